@@ -7,6 +7,7 @@ import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { explainElection, explainOldLeader } from './election.ts';
 import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
 import type { Role } from './leadership.ts';
+import { explainGap, explainOldReply, explainSuspicion } from './link.ts';
 import { describeOutage } from './outage.ts';
 import { explainAnswers, explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import {
@@ -185,6 +186,12 @@ export class Evidence {
         );
       case 'stall':
         return describeStall(records, lead, this.#nowMs);
+      case 'gap':
+        return explainGap(this.#calls.exchanges, lead);
+      case 'suspicion':
+        return explainSuspicion(this.#calls.exchanges, lead);
+      case 'unacknowledged':
+        return explainOldReply(this.#calls.exchanges, lead);
       case 'rivals':
         return explainRivals(records, lead);
       case 'unprovoked':

@@ -30,7 +30,7 @@ const EMPTY = new Set(['undefined', 'null', '[]', '{}']);
  */
 export function describeStall(
   { calls: { exchanges: all }, timers, boots, crashes }: Records,
-  { sinceMs, waiting = [], text }: Lead & { readonly kind: 'stall' },
+  { sinceMs, waiting = [], text, expectedTimerMs }: Lead & { readonly kind: 'stall' },
   nowMs: number,
 ): Finding | undefined {
   const scopes = new Set(all.filter(({ from }) => waiting.includes(from)).map(({ scope }) => scope));
@@ -51,7 +51,11 @@ export function describeStall(
   ).flatMap((loop) => describeLoop(loop) ?? []);
   const silent = nowMs - sinceMs < IN_FLIGHT_MS ? [] : silentAmong(relevant, during, waiting);
   const nodes = silent.filter((node) => isUp(node, boots, crashes)).sort();
-  const pending = describeTimers(timers, relevant, { sinceMs: (sinceMs + nowMs) / 2, waiting });
+  const pending = describeTimers(timers, relevant, {
+    sinceMs: (sinceMs + nowMs) / 2,
+    waiting,
+    expectedTimerMs,
+  });
   const parts = [
     nodes.length > 0
       ? say(pending === undefined ? 'no calls from' : 'silent', { ...span, nodes })

@@ -18,6 +18,13 @@ export interface PendingTimer {
   readonly stack: () => string;
 }
 
+/** A wait that timed out; see the `stall` lead. */
+interface Wait {
+  readonly sinceMs: number;
+  readonly waiting: readonly NodeId[];
+  readonly expectedTimerMs?: number | undefined;
+}
+
 /**
  * Describes the timers that may have kept a node from making progress. A timer counts if it has been pending since
  * `sinceMs`. Its node must also have been silent since then, or must have left a failed call unretried.
@@ -27,7 +34,7 @@ export interface PendingTimer {
 export function describeTimers(
   timers: Iterable<PendingTimer>,
   exchanges: readonly Exchange[],
-  { sinceMs, waiting }: { readonly sinceMs: number; readonly waiting: readonly NodeId[] },
+  { sinceMs, waiting, expectedTimerMs = 0 }: Wait,
 ): Sentence | undefined {
   const lastCalls = groupBy(exchanges, ({ from, method }) => `${from} ${method}`).flatMap((calls) =>
     calls.slice(-1),
@@ -38,7 +45,10 @@ export function describeTimers(
     if (mayMatter && own.every(({ sentMs }) => sentMs <= sinceMs)) return true;
     return own.some(({ sentMs, returnedMs }) => returnedMs === undefined && sentMs <= setMs);
   };
-  const candidates = [...timers].filter((timer) => timer.setMs <= sinceMs && isHeldUp(timer));
+  // A timer that is overdue belongs to a paused node, which isn't waiting for it.
+  const isSuspect = ({ setMs, ms }: PendingTimer): boolean =>
+    setMs <= sinceMs && setMs + ms >= sinceMs && Math.abs(ms - expectedTimerMs) > 1;
+  const candidates = [...timers].filter((timer) => isSuspect(timer) && isHeldUp(timer));
   // A timer with no stack frame was set by the test or by a lower layer.
   const placed = candidates.flatMap((timer) => {
     const [frame = ''] = timer.stack().split('\n');

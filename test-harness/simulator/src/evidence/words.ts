@@ -161,6 +161,30 @@ export const EVIDENCE = sentences('evidence', {
     '{node} last received {value} at {at}, in a delayed request. {from} had sent that request at {sent}: ',
     '{method} {request}.',
   ],
+  // The messages between two nodes.
+  overtaken: [
+    'The next request that {from} sent to {to}, at {sent}, was {method} {request}. It arrived only at {arrived}, ',
+    'after a later request (sent at {laterSent}, arrived at {laterArrived}). Check that {to} waits for earlier ',
+    'messages before it acts on a later one.',
+  ],
+  gap: [
+    'The next request that {from} sent to {to}, at {sent}, was {method} {request}. It never arrived, but a later ',
+    'request did (sent at {laterSent}, arrived at {laterArrived}). Check that {from} resends lost data, and that ',
+    "{to} doesn't act on later messages until the gap is filled.",
+  ],
+  'heartbeats missed': [
+    '{node} had last received a message from {peer} at {at}, {silence} earlier. Requests between the two that were ',
+    'lost or delayed in that time: {count}. Check that your failure timeout allows for several lost messages and ',
+    'a slow round trip.',
+  ],
+  'no heartbeats': [
+    '{node} had last received a message from {peer} at {at}, {silence} earlier. Neither server sent the other a ',
+    'request in that time. Check that idle servers send several heartbeats within each failure timeout.',
+  ],
+  'old reply': [
+    "Just before that, at {at}, {node} received {peer}'s reply to a request that {node} had sent at {sent}: {call}. ",
+    "That reply can't acknowledge anything that happened at {since}, so check what {node} concludes from it.",
+  ],
   // The calls during a wait that timed out.
   'no calls from': [
     '{nodes, } sent no request between {from} and {to}. If you expected one, look for a loop that ended or a ',

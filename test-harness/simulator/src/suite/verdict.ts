@@ -79,6 +79,8 @@ export type Lead =
       /** A wait has timed out. If a violation has no lead, `until` gives it this one. */
       readonly kind: 'stall';
       readonly sinceMs: number;
+      /** The delay of a timer that the nodes have a good reason to set, in ms. Such a timer isn't reported. */
+      readonly expectedTimerMs?: number;
       /** The nodes that the test was waiting for, if it knows them. */
       readonly waiting?: readonly NodeId[];
       /** A value that they need, such as the last one written to their key. */
@@ -88,6 +90,26 @@ export type Lead =
       /** A node did something unexpected at `atMs`, such as starting an election. Its latest calls should show why. */
       readonly kind: 'unprovoked';
       readonly node: NodeId;
+      readonly atMs: number;
+    }
+  | {
+      /** `to` lacks some news that `from` has had since `sinceMs`. */
+      readonly kind: 'gap';
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly sinceMs: number;
+    }
+  | {
+      /** A node treated a healthy peer as failed at `atMs`. */
+      readonly kind: 'suspicion';
+      readonly node: NodeId;
+      readonly atMs: number;
+    }
+  | {
+      /** A node acted at `atMs` as if a peer had acknowledged an event from `sinceMs`. */
+      readonly kind: 'unacknowledged';
+      readonly node: NodeId;
+      readonly sinceMs: number;
       readonly atMs: number;
     }
   | {

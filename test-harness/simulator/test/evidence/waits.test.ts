@@ -141,6 +141,13 @@ describe('a long timer during a wait that timed out', () => {
     expect(run.explain(STALL)?.includes(`n1 ${TIMER}`) ?? false).toBe(isNamed);
   });
 
+  it("isn't named if the lab expects it, or if it's overdue", () => {
+    const run = new Run().call('c1 n1 kv.put', V, { isLost: true });
+    run.sleep('c1');
+    expect(run.wait(900).explain({ ...STALL, expectedTimerMs: 60_000 })).not.toContain(TIMER);
+    expect(run.wait(200_000).explain(STALL)).not.toContain(TIMER);
+  });
+
   it.each<[string, (run: Run) => unknown]>([
     ['it was cancelled', (run) => run.sleep('c1')()],
     ['its node has restarted', (run) => [run.sleep('c1'), run.crash('c1').boot('c1')]],

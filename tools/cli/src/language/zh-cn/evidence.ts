@@ -106,6 +106,26 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'calls during': '回复这个操作的是 {node}。操作期间它最后发出的几次调用：{parts；}。',
   'came late':
     '{node} 最后一次收到 {value} 是在 {at}。这个值来自一个迟到的请求，{from} 早在 {sent} 就发出了该请求：{method} {request}。',
+  overtaken: [
+    '此后 {from} 发给 {to} 的第一个请求是 {sent} 发出的 {method} {request}。它直到 {arrived} 才到达，',
+    '晚于一个后发的请求（{laterSent} 发出，{laterArrived} 到达）。请检查 {to} 是否先等齐前面的消息，再处理后面的消息。',
+  ],
+  gap: [
+    '此后 {from} 发给 {to} 的第一个请求是 {sent} 发出的 {method} {request}。它一直没有到达，',
+    '但后发的请求到了（{laterSent} 发出，{laterArrived} 到达）。请检查 {from} 是否重发丢失的数据，以及 {to} 是否等缺口补齐后才处理后面的消息。',
+  ],
+  'heartbeats missed': [
+    '{node} 上一次收到 {peer} 的消息是在 {at}，相隔 {silence}。这段时间里，双方之间有 {count} 个请求丢失或延迟。',
+    '请检查故障超时是否足够长，能容忍连续几条消息丢失和较慢的往返。',
+  ],
+  'no heartbeats': [
+    '{node} 上一次收到 {peer} 的消息是在 {at}，相隔 {silence}。这段时间里，双方都没有向对方发送请求。',
+    '请检查空闲的服务器是否会在一个故障超时周期内发送多次心跳。',
+  ],
+  'old reply': [
+    '就在此前的 {at}，{node} 收到了 {peer} 的回复，对应的请求早在 {sent} 就已发出：{call}。',
+    '这条回复不可能确认 {since} 才发生的事，请检查 {node} 是如何处理它的。',
+  ],
   'no calls from':
     '从 {from} 到 {to} 这段时间，{nodes、} 没有发出任何请求。如果本该有请求，请检查是否有循环提前退出，或有 promise 一直没有完成。',
   silent: '从 {from} 到 {to} 这段时间，{nodes、} 没有发出任何请求。',
