@@ -27,7 +27,7 @@ export class Commands<Entry> {
     return { place: { position, index: last.index + 1, term: command.term }, command };
   }
 
-  /** Walks forward from `from` and returns the place at `position`, or at the end of the log if that comes first. */
+  /** Walks forward from `from` to `position`, and returns the place there. It stops early at the end of the log. */
   placeAt(position: number, from: Place): Place {
     return this.#walk(from, (place) => place.position >= position);
   }

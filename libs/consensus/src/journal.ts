@@ -48,8 +48,9 @@ const nothing = (): Changes => ({ head: false, snapshot: false, positions: new S
 
 /**
  * The in-memory copy of the persistent state, with a record of what hasn't been written yet. The state has three
- * parts: a head that stores the algorithm's promises, a snapshot, and the later entries, which may have gaps. All
- * changes go through this class, so none of them can bypass the disk. `Storage` decides when to write them.
+ * parts: a head, a snapshot, and the entries after the snapshot. The head stores the algorithm's promises, and the
+ * entries may have gaps. All changes go through this class, so none of them can bypass the disk. `Storage` decides
+ * when to write them.
  */
 export class Journal<Head, Entry> {
   #head: Head;
@@ -146,8 +147,8 @@ export class Journal<Head, Entry> {
   }
 
   /**
-   * The position up to which the disk matches memory. No entry counts until the head is on disk. Otherwise a leader
-   * could commit entries in a term that it would forget in a crash.
+   * The position up to which the disk matches memory. No entry counts as durable until the head is on disk. Otherwise
+   * a leader could commit entries in a term that it would forget in a crash.
    */
   get durable(): number {
     if (this.#changed.head || this.#underWay.head) return this.base.position;

@@ -32,7 +32,7 @@ export interface LeadershipEvents {
  * ignores it.
  *
  * The leader starts with a log that contains everything that may have been committed. It commits that whole log
- * before it accepts commands, so it knows the index of its first command immediately.
+ * before it accepts commands, so it can tell right away which index its first command gets.
  */
 export class Leadership<Entry> implements LeaderTerm {
   readonly kind = 'leader';

@@ -257,7 +257,10 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
     return this.#role.leaseReadIndex(clockDriftBound);
   }
 
-  /** Returns the state in terms of Raft's Figure 2. The log appears as it would if all of it were committed. */
+  /**
+   * Returns the state in terms of Raft's Figure 2. It shows the commands that the log would deliver if all of its
+   * entries were committed.
+   */
   inspect(): RaftInspection {
     const { base } = this.#parts.journal;
     const { commands } = this.#log;

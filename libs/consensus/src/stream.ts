@@ -25,7 +25,7 @@ export interface Answer {
 
 /** A connection to one follower, using the algorithm's own messages. */
 export interface Follower<Entry> {
-  /** True if the leader already knows, when its term starts, that this follower must be repaired first. */
+  /** True if the leader knows from the start of its term that this follower's log needs a repair. */
   readonly needsRepair: boolean;
   send(run: Run<Entry>, options: CallOptions): Promise<Answer>;
   /** Sends what the follower needs to catch up, such as a snapshot. Entries up to `committed` are committed. */
@@ -63,7 +63,7 @@ export class Stream<Entry> implements Channel {
   readonly #leader: LeaderTerm;
   readonly #follower: Follower<Entry>;
   #needsRepair: boolean;
-  /** The number of the latest call to this follower, and the number that was current when the last repair finished. */
+  /** The number of the latest call to this follower, and the value of that number when the last repair finished. */
   #lastCall = 0;
   #repairedAfter = 0;
 

@@ -44,7 +44,7 @@ const AGAIN_MS = 5;
 const KEYS = 50;
 /** A server that doesn't reply in this time counts as unreachable. */
 const CALL = { timeoutMs: 150 };
-/** A request that has waited this long has time for only one more call, so it goes to all remaining servers. */
+/** After this long, a request has time for only one more round of calls, so we send it to all remaining servers. */
 const HURRY_MS = 2 * CALL.timeoutMs;
 
 /** One server. It replies to clients as soon as it has a quorum, and synchronizes the replicas in the background. */
@@ -119,7 +119,7 @@ export class Server implements Dynamo {
       const peer = peers[turn % peers.length];
       const began = this.#host.clock.now();
       if (peer !== undefined) await unlessCutOff(this.#compareWith(peer));
-      // A server that has left may never reply. Its timeouts must not delay the deletion of tombstones.
+      // A server that has left may never reply. Waiting for it to time out must not delay the deletion of tombstones.
       const hasLeft = !this.#store.ring.members.includes(peer ?? this.#host.id);
       if (hasLeft && this.#host.clock.now() - began > CALL.timeoutMs - 1) this.#store.forget(CALL.timeoutMs);
     }

@@ -8,8 +8,8 @@ import { TimerHeap } from './timer-heap.ts';
 const MAX_DELAY_MS = 0x7fff_ffff;
 
 /**
- * If a timer is this late, the process was paused or busy. Messages that arrived in the meantime are handled first,
- * so that an election timer doesn't fire just because the process wasn't reading.
+ * If a timer is this late, the process was paused or busy. In that case we handle waiting messages first, so that an
+ * election timer doesn't fire just because the process wasn't reading.
  */
 const PAUSED_MS = 50;
 
@@ -22,7 +22,7 @@ export class ProcessClock implements Clock {
   readonly #timers = new TimerHeap<PendingTimer>();
   #sequence = 0;
   #wakeUp: { readonly dueMs: number; cancel(): void } | undefined;
-  /** Timers due before this time have already been postponed once, so that incoming messages could be handled first. */
+  /** Timers that are due before this time have already been postponed once to let incoming messages go first. */
   #caughtUpAtMs = -Infinity;
   #stoppedAtMs: number | undefined;
 

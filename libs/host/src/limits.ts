@@ -8,7 +8,9 @@ export interface HostLimits {
   readonly maxCallsPerPeer: number;
   /** The maximum number of calls from one peer that are handled at once. Further calls are rejected. */
   readonly maxHandledPerPeer: number;
-  /** How long an unanswered call counts against `maxHandledPerPeer`, unless its connection ends first. */
+  /**
+   * How long an unanswered call counts toward `maxHandledPerPeer`. It stops counting earlier if its connection ends.
+   */
   readonly handlerCountsForMs: number;
   /** The time limit for connecting, including the handshake. */
   readonly handshakeTimeoutMs: number;

@@ -5,7 +5,7 @@ import type { Host, KvClerk, KvLock, KvLockFactory } from '@lockstep/api';
 const PAUSE_MIN_MS = 5;
 const PAUSE_MAX_MS = 20;
 
-/** The value of a free lock. A key that has never been written has the same value. */
+/** The value of a free lock. This is also the value of a key that has never been written. */
 const FREE = '';
 
 /** Creates one client's handle for a lock. */

@@ -35,9 +35,9 @@ export type Verdict =
   | ({ readonly verdict: 'unknown'; readonly reached: LimitReached } & CheckCost);
 
 /**
- * Decides whether a history is linearizable (Herlihy & Wing 1990). It is if each operation can take effect at some
- * point between its call and its return, in an order that gives the recorded results. Pending operations may take
- * effect at any time after their call, or never.
+ * Decides whether a history is linearizable (Herlihy & Wing 1990). A history is linearizable if we can pick a point
+ * between each operation's call and return such that running the operations in that order gives the recorded results.
+ * Pending operations may take effect at any time after their call, or never.
  */
 export function check<State, Input, Output>(
   model: Model<State, Input, Output>,

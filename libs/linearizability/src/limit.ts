@@ -33,7 +33,7 @@ export class Budget {
     this.#turnEnd = this.#most;
   }
 
-  /** True once the overall step limit is exceeded. The current turn's limit doesn't count. */
+  /** True once the overall step limit is exceeded. It ignores the limit for the current turn. */
   get isUsedUp(): boolean {
     return this.steps > this.#most;
   }

@@ -7,7 +7,7 @@ import type { SearchOptions } from './search/search.ts';
 /** A partition's first turn has this many steps, plus `PER_OPERATION` for each operation. */
 const FIRST_TURN = 20_000;
 const PER_OPERATION = 16;
-/** Each turn is this many times longer than the last, so repeated work is a small share of the total. */
+/** Each turn is this many times longer than the previous one, so little of the total work is repeated. */
 const GROWTH = 8;
 
 /** A partition with its final verdict. */

@@ -82,13 +82,14 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
   next({ incarnation, turn, report }: NextArgs, from: NodeId = ''): Promise<NextReply> {
     const member = this.#heard(from, incarnation);
     // The request seems to come from an earlier boot of the worker, so usually nobody is waiting for the reply. But
-    // after a coordinator restart, a late message can make us think that the current boot is the old one. So we ask
-    // the worker to pick a new id.
+    // after a coordinator restart, a late message can make us mistake the worker's current boot for the old one. So
+    // we ask the worker to pick a new id.
     if (member === undefined) return Promise.resolve(this.#reply({ kind: 'rename' }));
     // A newer request has already arrived, so the worker isn't waiting for this reply.
     if (turn < member.turn) return Promise.resolve(this.#reply({ kind: 'wait' }));
     if (turn > member.turn) {
-      // The worker's earlier requests must have gone to a previous boot of this coordinator.
+      // If we first hear from a worker after its first turn, its earlier requests went to a previous boot of this
+      // coordinator.
       const isUnknown = member.turn === 0 && turn > 1;
       member.turn = turn;
       member.reply = isUnknown ? this.#reply({ kind: 'recall' }) : undefined;

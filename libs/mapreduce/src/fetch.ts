@@ -19,8 +19,8 @@ export async function serveFetch(local: FileStore, { file, offset, length }: Fet
 }
 
 /**
- * Returns a function that fetches map output from another worker or from the local disk. It retries an unresponsive
- * worker for as long as the coordinator would wait for it. If the worker never replies or the file is missing, the
+ * Returns a function that fetches map output from another worker or from the local disk. It keeps retrying an
+ * unresponsive worker until the worker timeout has passed. If the worker never replies or the file is missing, the
  * attempt reports all the output it needs from that worker as lost.
  */
 export function makeFetch(

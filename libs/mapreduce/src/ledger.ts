@@ -97,7 +97,7 @@ export class Ledger {
   }
 
   /**
-   * Returns true if an attempt is still needed. If we had already written the attempt off, it's recorded as running
+   * Returns true if an attempt is still needed. If we had already given up on the attempt, we record it as running
    * again.
    */
   isWanted({ phase, task: index, attempt }: HeartbeatArgs, worker: NodeId, now: number): boolean {

@@ -115,7 +115,10 @@ export interface MappedReport extends OfAttempt, Tally {
   readonly runs: readonly RunIndex[];
 }
 
-/** The file offset of each partition in one sorted run, followed by the offset at which the last partition ends. */
+/**
+ * The file offsets at which the partitions of one sorted run start, followed by the offset at which the last one
+ * ends.
+ */
 export type RunIndex = readonly number[];
 
 /** A reduce task's output is committed. */

@@ -1,8 +1,8 @@
 import type { Application, Json } from '@lockstep/api';
 
 /**
- * How many values a key can hold before the combiner merges them. This is small enough for the CPU cache, but large
- * enough that a combiner that merges lists isn't called for every value.
+ * How many values a key can hold before the combiner merges them. This is small enough to fit in the CPU cache. It's
+ * also large enough that we don't call a list-merging combiner for every value.
  */
 const ROOM = 4;
 
@@ -123,7 +123,10 @@ class CombinedValues implements Groups {
     return groups;
   }
 
-  /** Keeps the keys unless there are too many, because adding a key is ten times slower than finding one. */
+  /**
+   * Empties the buffer. It keeps the keys unless there are too many, because adding a key is ten times slower than
+   * looking one up.
+   */
   #empty(): void {
     if (this.#places.size <= this.#mostKept) {
       this.#values.fill(0);

@@ -20,9 +20,9 @@ const KEYS_BETWEEN_LOOKS = 256;
 export type Fetch = (source: Source, offset: number, length: number) => Promise<Uint8Array>;
 
 /**
- * Runs a reduce task (paper §3.1, steps 5 and 6). It fetches its partition from every map task, merges them by key,
- * passes each key and its values to the application, and writes the output to a temporary file. Renaming that file
- * commits it atomically and only once, even if another worker runs the same task (paper §3.3).
+ * Runs a reduce task (paper §3.1, steps 5 and 6). It fetches its partition from every map task and merges the data by
+ * key. It then passes each key and its values to the application, and writes the output to a temporary file. Renaming
+ * that file commits it atomically and only once, even if another worker runs the same task (paper §3.3).
  */
 export class ReduceTask {
   readonly #app: Application;

@@ -3,20 +3,20 @@ import type { NodeId } from '@lockstep/api';
 /** The minimum number of complaints before a worker is suspected. */
 const LEAST_COMPLAINTS = 2;
 
-/** A complaint is remembered for at least this long, and for at least this many worker timeouts. */
+/** A complaint is remembered for this many ms or this many worker timeouts, whichever is longer. */
 const MEMORY_MS = 10_000;
 const MEMORY_TIMEOUTS = 5;
 
 /**
- * Tracks workers that can't reach each other. If one worker can't fetch from another but both reach the coordinator,
- * either may be at fault. The worker involved in the most complaints gets no tasks for a while, because it can't
- * exchange map output with the others.
+ * Tracks workers that can't reach each other. If one worker can't fetch from another although both can reach the
+ * coordinator, either worker may be at fault. So the worker that appears in the most complaints gets no tasks for a
+ * while. It probably can't exchange map output with the others.
  */
 export class Suspicion {
   #complaints: { readonly between: readonly NodeId[]; readonly at: number }[] = [];
   readonly #memoryMs: number;
 
-  /** @param timeoutMs the worker timeout. A worker tries to fetch for that long before each complaint. */
+  /** @param timeoutMs the worker timeout. A worker keeps retrying a fetch for that long before it complains. */
   constructor(timeoutMs: number) {
     this.#memoryMs = Math.max(MEMORY_MS, MEMORY_TIMEOUTS * timeoutMs);
   }

@@ -102,7 +102,7 @@ export class Phase {
     task.attempts.set(attempt.id, attempt);
   }
 
-  /** Records a finished attempt. Only a task's first one counts, so this returns false for any later one. */
+  /** Records a finished attempt. Only a task's first finished attempt counts, so this returns false for later ones. */
   complete(task: Task, attempt: string, tally: Tally, now: number): boolean {
     const begun = task.attempts.get(attempt);
     if (task.isDone) return false;

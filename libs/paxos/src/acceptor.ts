@@ -65,8 +65,8 @@ export class Acceptor implements PaxosRpc {
   }
 
   /**
-   * Learns which values are chosen, but only where this acceptor has the current leader's proposal. A value from an
-   * earlier ballot may differ from the chosen one.
+   * Learns which values are chosen. This applies only to instances in which this acceptor holds the current leader's
+   * proposal. A value from an earlier ballot may differ from the chosen one.
    */
   async #accepted(ballot: number, chosen: number): Promise<AcceptReply> {
     const { instances, storage } = this.#node;

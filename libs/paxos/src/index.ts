@@ -11,8 +11,8 @@ import { Paxos } from './paxos.ts';
 export const contract = RAFT_CONTRACT;
 
 /**
- * The disk key under which each batch stores the last instance known to be chosen. Otherwise, after the whole cluster
- * restarts, it would have to recover every value that it accepted in the last ballot.
+ * The disk key under which each batch stores the last instance known to be chosen. Without this key, a restart of the
+ * whole cluster would force a server to recover every value that it accepted in the last ballot.
  */
 const CHOSEN = 'chosen';
 

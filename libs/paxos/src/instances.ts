@@ -5,8 +5,9 @@ import type { Accepted, AcceptorState, Value } from './messages.ts';
 export interface Promised {
   readonly ballot: number;
   /**
-   * The last instance known to be chosen when the promise was made. The acceptor learns later values in this ballot
-   * only by accepting them. So even after a restart, it can work out which values the leader doesn't have to resend.
+   * The last instance that the acceptor knew to be chosen when it made the promise. During this ballot, the acceptor
+   * learns later values only by accepting them. So even after a restart, it can tell which values it already has, and
+   * the leader doesn't have to resend them.
    */
   readonly chosen: number;
 }
@@ -14,7 +15,10 @@ export interface Promised {
 /** One server's Paxos instances, keyed by log position. */
 export type Instances = Journal<Promised, Accepted>;
 
-/** Accepts values in this ballot for the instances starting at `first`. Instances known to be chosen don't change. */
+/**
+ * Accepts values in this ballot for the instances starting at `first`. It skips instances that are already known to
+ * be chosen.
+ */
 export function accept(
   instances: Instances,
   ballot: number,
@@ -28,7 +32,7 @@ export function accept(
   }
 }
 
-/** Returns the highest instance up to which every value has been either chosen or accepted in this ballot. */
+/** Returns the highest instance such that it and all earlier ones are either chosen or accepted in this ballot. */
 export function acceptedIn(instances: Instances, ballot: number, chosen: number): number {
   let last = chosen;
   while (instances.at(last + 1)?.[0] === ballot) last++;

@@ -2,8 +2,8 @@ import type { NodeId } from '@lockstep/api';
 import type { Snapshot } from '@lockstep/consensus';
 
 /**
- * The value of one Paxos instance: either a command, or a no-op that fills a gap. A command records the ballot in
- * which its leader accepted it, along with the index and ballot of the previous command.
+ * The value of one Paxos instance: either a command, or a no-op that fills a gap. A command stores the ballot in
+ * which its leader accepted it. It also stores the index and ballot of the previous command.
  */
 export type Value =
   | readonly []
@@ -49,7 +49,7 @@ export interface AcceptArgs {
 /** Phase 2b. This is also the reply to {@link InstallArgs}. */
 export interface AcceptReply {
   readonly ballot: number;
-  /** Up to this instance, the acceptor has either accepted the leader's proposal or knows the chosen value. */
+  /** For every instance up to this one, the acceptor has accepted the leader's proposal or knows the chosen value. */
   readonly accepted: number;
 }
 

@@ -17,10 +17,10 @@ export function valueToPropose(accepted: readonly Accepted[]): Value {
 /**
  * Returns the command to deliver for the value chosen after `last`, if any.
  *
- * Instances are independent. When a leader fails, its second command may be chosen while its first is replaced by a
- * no-op or an older command. But `start` promised the service a specific index and predecessor. So a command counts
- * only if it follows the same command as it did in its leader's log. All servers see the same values, so they all
- * drop the same commands.
+ * Instances are independent. If a leader fails, its second command may be chosen even though its first is replaced by
+ * a no-op or an older command. But `start` promised the service that the command would have a specific index and
+ * predecessor. So we deliver a command only if its predecessor is the same as in its leader's log. All servers see
+ * the same values, so they all drop the same commands.
  */
 export function commandIn(value: Value, last: Place): Command | undefined {
   if (value.length === 0) return undefined;

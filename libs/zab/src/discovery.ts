@@ -13,9 +13,9 @@ import type {
 } from './messages.ts';
 
 /**
- * Phase 1 for a prospective leader. It picks an epoch later than any that a majority has accepted, gets a majority to
- * accept it, and adopts the most recent of their histories. Each attempt gets a new object, so a late reply goes to
- * the old object, which ignores it.
+ * Phase 1 for a prospective leader. It picks an epoch that is later than any accepted by a majority, and gets a
+ * majority to accept the new epoch. It then adopts the most recent history among those servers. Each attempt gets a
+ * new object, so a late reply goes to the old object, which ignores it.
  */
 export class Discovery implements Candidacy {
   readonly kind = 'candidate';

@@ -98,7 +98,7 @@ export class FollowerService implements ZabRpc {
     const last = history.end;
     this.#server.committed(Math.min(committed, last));
     await storage.persisted();
-    // Return the epoch as it is after the write, so that a replaced leader can't count this acknowledgement.
+    // Read the epoch after the write, so that a leader that was replaced meanwhile can't count this acknowledgement.
     return { epoch: history.head.accepted, last };
   }
 

@@ -42,7 +42,7 @@ export function lastShared(history: History, outline: Outline): number {
   return position;
 }
 
-/** Returns what another server is missing, given that its history matches this one up to `shared`. */
+/** Returns the data that another server is missing, given that its history matches ours up to position `shared`. */
 export function differenceAfter(history: History, shared: number): Difference {
   const { base, snapshot } = history;
   const after = Math.max(shared, base.position);

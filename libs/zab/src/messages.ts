@@ -6,8 +6,8 @@ export type Transaction = readonly [epoch: number, command: unknown];
 
 /**
  * A summary of a history. It lists the position of each epoch's last transaction, oldest first. The first item marks
- * the end of the snapshot. If two histories have the same epoch at the same position, they got that transaction from
- * the same leader, and they match up to that point.
+ * the end of the snapshot. If two histories have the same epoch at the same position, that transaction came from the
+ * same leader. So the histories match up to that point.
  */
 export type Outline = readonly (readonly [epoch: number, last: number])[];
 
@@ -15,7 +15,7 @@ export type Outline = readonly (readonly [epoch: number, last: number])[];
 export interface Difference {
   /** Included if the missing transactions are compacted. It replaces everything up to its position. */
   readonly snapshot?: Snapshot;
-  /** The two histories match up to this position, once any snapshot is installed. */
+  /** The two histories match up to this position, after the receiver has installed the snapshot, if there is one. */
   readonly after: number;
   readonly transactions: readonly Transaction[];
 }

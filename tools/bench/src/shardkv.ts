@@ -1,6 +1,6 @@
 /**
- * `nx run bench:shardkv` measures writes per virtual second with 1 to 16 groups. It also measures how much writes
- * slow down when a third group joins, which moves four of the twelve shards.
+ * `nx run bench:shardkv` measures writes per virtual second with 1 to 16 groups. It also measures the slowdown when a
+ * third group joins and four of the twelve shards move.
  */
 import { measureReference } from './reference.ts';
 import { print } from './measure.ts';

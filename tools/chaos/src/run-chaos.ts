@@ -51,7 +51,10 @@ export interface ChaosOutcome {
   /** The recorded history, as `lockstep check` reads it. */
   readonly history: string;
   readonly operations: number;
-  /** Why the run ended early, if the store stopped responding even after the faults were healed. */
+  /**
+   * Set if the run ended early because the store didn't respond even after the faults were healed. It gives the
+   * reason.
+   */
   readonly stuck?: string;
 }
 

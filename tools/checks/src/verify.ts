@@ -56,7 +56,8 @@ function runNx(targets: readonly string[], isFull: boolean): number {
   const env = {
     ...process.env,
     ...(isFull ? { LOCKSTEP_FULL: '1' } : {}),
-    // If Node can't strip types, Nx loads our plugin with ts-node, and warns each time unless we ask for that.
+    // If Node can't strip types, Nx falls back to ts-node for our plugin. It prints a warning each time unless we
+    // request ts-node explicitly.
     ...('typescript' in process.features ? {} : { NX_PREFER_TS_NODE: 'true' }),
   };
   const line = [

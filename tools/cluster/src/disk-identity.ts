@@ -36,8 +36,8 @@ export function diskIsGone(id: NodeId): string {
 
 /**
  * Returns the unique id of a multi-machine cluster. A later cluster on the same machines gets a different id. The
- * servers choose the id on the first request and store it. It is the disk id of the first server in the list that has
- * ever been up.
+ * servers choose the id on the first request and store it. They use the disk id of the first server in the list that
+ * has ever been up.
  *
  * @throws `Error` if no server responds.
  */
@@ -60,8 +60,8 @@ export async function identityOf(host: Host, servers: readonly NodeId[]): Promis
 /** The options of {@link introduceDisk}. */
 export interface IntroductionOptions {
   /**
-   * True if the cluster was restored from a backup, perhaps because a machine was lost. A majority, counting this
-   * server, is then enough to start.
+   * True if the cluster was restored from a backup, perhaps because a machine was lost. In that case, the server can
+   * start once it and the servers that accepted its disk form a majority.
    */
   readonly isRestored: boolean;
   /** Called if another server remembers a different disk. The promise then never settles. */
@@ -71,8 +71,8 @@ export interface IntroductionOptions {
 /**
  * Stops a server in a multi-machine cluster from restarting with an empty disk. The server would have forgotten its
  * votes, and could elect a second leader. Each disk has an id that the other servers remember. A server with a new
- * disk starts only after enough other servers have accepted it. "Enough" means that at least one of them would
- * remember an earlier disk, if there had been one.
+ * disk starts only after enough other servers have accepted it. "Enough" means so many that at least one would
+ * remember this server's earlier disk, if it had one.
  */
 export async function introduceDisk(
   host: Host,

@@ -24,8 +24,9 @@ export async function joinGroups(
   }
   if (missing.length === 0) return;
   if ((await host.disk.read(JOINING)) !== undefined) {
-    // An earlier process crashed while adding the groups, so its join may still be uncommitted in the controller's
-    // log. Commit a no-op first. After that, the old join has either taken effect or never will.
+    // An earlier process crashed while adding the groups, so its join may be in the controller's log but not yet
+    // committed. Commit a no-op first. Once the no-op is committed, the old join has either taken effect or never
+    // will.
     await controller.leave([]);
     missing = await findMissing();
     if (missing.length === 0) return;

@@ -11,7 +11,7 @@ import {
 } from './messages.ts';
 
 /**
- * This file lists the servers that have had a disk before. If such a server's folder is empty, the server has lost
+ * This file lists the servers that have had a disk before. If a listed server's folder is empty, that server has lost
  * its data.
  */
 const DISKS_MADE = 'disks-made';
@@ -37,9 +37,9 @@ export interface LostDisksOptions {
  * Restarts servers that lost their disks, once that is safe. Such a server has forgotten its votes and the entries
  * that it helped commit.
  *
- * It can safely rejoin once the other servers have elected a leader without it, and have all applied a command from
- * that leader's term. Its old votes then no longer matter, and a majority of the other servers has every committed
- * entry. To get a new leader elected, we restart the current one.
+ * It can safely rejoin once the other servers have elected a leader without it, and each has applied a command from
+ * that leader's term. At that point its old votes no longer matter, and a majority of the other servers has every
+ * committed entry. To get a new leader elected, we restart the current one.
  */
 export class LostDisks {
   readonly #options: LostDisksOptions;
@@ -47,8 +47,8 @@ export class LostDisks {
   readonly #waiting = new Map<NodeId, ServerSettings>();
   readonly #released = new Set<NodeId>();
   /**
-   * For each group, the other servers' terms at the time we noticed the disk loss. The server that lost its disk
-   * can't have voted in a later term.
+   * For each group, the terms that the other servers were in when we noticed the lost disk. The server that lost its
+   * disk can't have voted in a later term.
    */
   readonly #termsAtLoss = new Map<string, Map<NodeId, number>>();
   /** The servers that have had a disk. */
@@ -114,8 +114,7 @@ export class LostDisks {
     const isSafe = others.every((id) => (statusOf(id)?.appliedTerm ?? -1) > lastVotes);
     if (!isSafe) {
       const leader = others.find((id) => statusOf(id)?.isLeader === true);
-      // The others have already elected a leader without the servers that lost their disks, so there is no need to
-      // force an election.
+      // Force an election, unless the other servers have already elected a leader since the disks were lost.
       if (leader !== undefined && (statusOf(leader)?.term ?? 0) <= lastVotes) kill(leader);
       return;
     }

@@ -71,8 +71,8 @@ export interface Graded {
 }
 
 /**
- * Grades a class. No submission can make this function throw, and an internal error leaves the submission "not
- * graded". Throws `BadGrading` before anything runs if a list names an unknown student.
+ * Grades a class. A submission can never make this function throw. After an internal error, the submission is marked
+ * "not graded". Throws `BadGrading` before anything runs if a list names an unknown student.
  */
 export async function gradeClass(
   engine: Engine,
@@ -324,8 +324,8 @@ class SubmissionGrader {
 const NOTHING = 'Nothing was handed in.';
 
 /**
- * Returns the result for a student without a submission. The student gets 0 only if there is no sign that they handed
- * something in, and they have no time left to do so.
+ * Returns the result for a student without a submission. The student gets 0 only if their deadline has passed and
+ * there is no sign that they handed anything in.
  *
  * @param doubt a reason that applies to the whole class.
  */

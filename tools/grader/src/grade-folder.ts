@@ -49,7 +49,7 @@ export interface FolderGrade {
   readonly results: Results;
   /** The names of the rows that this grading wrote. Other rows are unchanged. */
   readonly updated: ReadonlySet<string>;
-  /** True if the grading was interrupted, and the earlier results were kept because they are more complete. */
+  /** True if the grading was interrupted and we kept the earlier results, which were more complete. */
   readonly hasKeptEarlier?: true;
   /** Stack traces of internal errors. The results hold only their first lines. */
   readonly faults: readonly string[];

@@ -186,7 +186,7 @@ class Scoring {
     return wanted;
   }
 
-  /** The size of the next round. The requested seeds run before any extra ones, as they do without rounds. */
+  /** The size of the next round. The requested seeds run before any extra seeds, just as they do without rounds. */
   #roundOf({ test, runs }: Progress, wanted: number): number {
     const { plan, grading } = this.#task;
     if (!grading.untilDecided) return wanted;
@@ -208,7 +208,7 @@ class Scoring {
 
   /**
    * Scores one of the teacher's tests that threw an error. If the test also throws on the reference, it doesn't count
-   * for anyone. That applies even to students whose runs failed before they reached the error.
+   * for anyone. This also applies to students whose runs failed before the test could throw.
    */
   async #scoreBroken(progress: Progress): Promise<TestScore | undefined> {
     const { plan, references, loaded } = this.#task;
@@ -220,7 +220,7 @@ class Scoring {
     if (mistake !== undefined) return scoreBroken(this.#evidence(progress), mistake, defects.length, true);
     const [defect] = defects;
     if (defect === undefined) return undefined;
-    // This was an extra seed, which the reference hasn't run yet.
+    // The test threw on an extra seed, which we haven't run on the reference yet.
     const isOwnFault = this.#defectsOf(await this.#tryReference(test, [defect.seed])).length > 0;
     return scoreBroken(this.#evidence(progress), defect, defects.length, isOwnFault);
   }

@@ -42,8 +42,8 @@ export async function scoreSearch(
   const [defect] = defects;
   const note = `${defects.length} of the search's runs hit an error in the suite and don't count`;
   const { costs = [] } = plan.lab;
-  // If the search found only an exceeded cost bound, score it like a general test, so that points aren't deducted
-  // twice.
+  // If the search only exceeded a cost bound, score it like a general test, so that the student doesn't lose points
+  // for that bound twice.
   const own = { test: { ...test, general: true }, runs: rows, asked: runs, points: 0 } as const;
   const isCost = found !== undefined && failedAspect(found.row, costs) === 'cost';
   const divided = isCost ? dividePoints([...undivided, own], costs, 'all-seeds').get(test.id) : undefined;

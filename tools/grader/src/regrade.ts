@@ -35,7 +35,7 @@ export class Regrade {
   readonly submissions: readonly Submission[];
   /** Existing rows that stay unless this grading replaces them. */
   readonly kept: readonly SubmissionResult[];
-  /** True if the existing results are for a different class, or for a different part of the same labs. */
+  /** True if the existing results are for a different class, or for different parts of the same labs. */
   readonly isOfOthers: boolean;
   readonly #folder: ResultsFolder;
   readonly #grading: Grading;
@@ -138,7 +138,7 @@ export class Regrade {
   }
 
   /**
-   * Refuses to regrade a student who has a graded row but no submission here, because they would end up with two
+   * Refuses to regrade a student who already has a graded row but has no submission here. They would end up with two
    * rows.
    */
   #withWork(chosen: MatchedClass): MatchedClass {
@@ -209,8 +209,8 @@ function labIdsOf({ labs }: ResultsHeader): string {
 }
 
 /**
- * True if both gradings have the same labs but no test in common. They are then different assignments, so the old
- * corrections don't apply.
+ * True if both gradings have the same labs but no test in common. In that case they are different assignments, so the
+ * old corrections don't apply.
  */
 function isOtherPart(before: Results | undefined, now: ResultsHeader): boolean {
   if (before === undefined || labIdsOf(before) !== labIdsOf(now)) return false;
@@ -247,7 +247,7 @@ export function gradedAgain(
   return areUpdates && submissions.every((one) => hasRow(results, one)) ? results : undefined;
 }
 
-/** The folder's results, if they are for a class that includes any of these submissions. */
+/** Returns the folder's results if they belong to a class that includes any of these submissions. */
 export function classBefore(
   { results }: ResultsFolder,
   submissions: readonly Submission[],

@@ -12,7 +12,7 @@ export interface TextOptions {
   readonly files: number;
   /** The total size. Each file ends at the first line break after it has reached its share. */
   readonly bytes: number;
-  /** The number of distinct words. The first is n times as frequent as the n-th (Zipf's law). */
+  /** The number of distinct words. The most common word is n times as frequent as the nth most common (Zipf's law). */
   readonly words: number;
   /** The folder for `text-00.txt`, `text-01.txt` and so on. Existing files are replaced. */
   readonly folder: string;
@@ -91,7 +91,7 @@ class TextMaker {
     return word;
   }
 
-  /** Builds the alias table. Each slot splits its probability between its own word and one frequent word. */
+  /** Builds the alias table. Each slot divides its probability between its own word and one more frequent word. */
   #weigh(words: number): void {
     let total = 0;
     for (let n = 1; n <= words; n++) total += 1 / n;

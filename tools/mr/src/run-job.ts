@@ -116,7 +116,7 @@ export const MR_PROGRAM: Program = { name: 'mr', source: `import './tools/mr/src
 
 type End = Omit<JobOutcome, 'committed'>;
 
-/** The job fails after this many crashes per process, on average, without any progress. */
+/** The job fails if its processes crash this many times each, on average, without making progress. */
 const DEATHS_PER_MACHINE = 4;
 
 /** A process that crashes at startup must not starve the others. */

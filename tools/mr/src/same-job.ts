@@ -3,7 +3,7 @@
  * ignores comments and paths. Releases up to eecf59b6 stored only a hash of the bundle, which depended on both.
  */
 
-/** How the job that wrote an output folder relates to the job that is about to run. */
+/** The relation between the job that is about to run and the job that last wrote the output folder. */
 export type Relation =
   | 'same'
   | 'different'

@@ -104,7 +104,8 @@ export class Workspace {
   /**
    * Moves the outputs from the scratch folder into place. Committed outputs with the same bytes stay untouched.
    *
-   * @throws {@link JobRefused} if an output differs, unless the job is known to be this one.
+   * @throws {@link JobRefused} if an output differs from the committed one, unless the same job is known to have
+   *   written both.
    */
   async adopt(): Promise<void> {
     const scratch = join(this.#control, NODES, SCRATCH);

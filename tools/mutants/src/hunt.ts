@@ -114,7 +114,7 @@ class Hunt {
     return early.map((outcome) => final.get(outcome.mutant) ?? outcome);
   }
 
-  /** If none of a test's runs reached its situation, count that as a failure that kills the mutant. */
+  /** A test also kills the mutant if none of its runs reached the test's situation. */
   #finish(outcome: Outcome): Outcome {
     const { seeds } = this.#options;
     const [test] = Object.entries(outcome.voids).find(([, runs]) => runs === seeds.length) ?? [];

@@ -48,8 +48,8 @@ export async function queuedEngine(engine: Engine, options: QueuedOptions): Prom
   const redis = await connect(options.url, options.onNote);
   const queue = new QueuedRuns(redis, await identityHere(engine, options.labs), options);
   await queue.start();
-  // Bundling starts a process, and more submissions are in flight than we have cores. So limit concurrent builds to
-  // the number of cores.
+  // Each build starts a process, and we have more submissions in flight than cores. So limit concurrent builds to the
+  // number of cores.
   const here = new PQueue({ concurrency: availableParallelism() });
   return {
     ...engine,
@@ -184,8 +184,8 @@ class QueuedRuns {
       signal?.removeEventListener('abort', stop);
       this.#awaited.delete(id);
       await this.#forget(id);
-      // Remove the outcome last. Until the job's data has been deleted, other callers with the same job must reuse
-      // this outcome.
+      // Remove the outcome last. Until the job's data is deleted, any other caller with the same job must reuse this
+      // outcome.
       this.#outcomes.delete(id);
     }
   }

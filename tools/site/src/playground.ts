@@ -33,8 +33,8 @@ export interface Tour {
 }
 
 /**
- * How much virtual time passes in a step. Waiting is long enough for an election. Other steps allow for a round trip
- * and a heartbeat.
+ * How much virtual time passes in a step. A `wait` step is long enough for an election. Other steps allow for a round
+ * trip and a heartbeat.
  */
 const STEP_MS = { wait: 1_000, other: 150 };
 

@@ -87,8 +87,8 @@ export class Processor {
 
   /**
    * Call this whenever an interrupt may have become pending or enabled. It wakes the processor and, if interrupts are
-   * enabled, takes the highest-priority one. We do this immediately rather than before the next instruction, so that
-   * the state depends only on the instruction count and the inputs.
+   * enabled, takes the highest-priority one. We take it now instead of before the next instruction. That way, the
+   * state depends only on the instruction count and the inputs.
    */
   settle(): void {
     const wanted = this.#bus.pending() & this.control.enabled;
@@ -260,7 +260,8 @@ export class Processor {
     const csr = word >>> 20;
     const operation = (word >>> 12) & 3;
     const source = (word >>> 15) & 31;
-    // Setting or clearing no bits isn't a write, so it's allowed on any register. csrrw always writes.
+    // An instruction that sets or clears no bits doesn't count as a write, so it's allowed on any register. `csrrw`
+    // always writes.
     const isWrite = operation === 1 || source !== 0;
     const old = this.control.read(csr, this.#bus.pending(), {
       cycles: count,

@@ -10,10 +10,7 @@ const FILE_NAME = /^values-(\d+)$/;
 interface ValuesFile {
   /** The number of names whose durable values are in this file. */
   names: number;
-  /**
-   * The number of reads in progress. The write that created the file counts as one too, until its log record is
-   * durable.
-   */
+  /** The number of reads in progress. The write that created the file also counts, until its log record is durable. */
   users: number;
 }
 
@@ -85,7 +82,7 @@ export class LargeValues {
         written.add(value.file);
       }
     }
-    // Release the files last, because a later batch may still have a value in one of them.
+    // Release the files last, because one of them may also hold a value from a later batch.
     for (const { file } of replaced) this.#release(file, 'names');
     for (const file of written) this.#release(file, 'users');
   }

@@ -10,8 +10,8 @@ import { closeSync, openSync } from 'node:fs';
  * created the highest-numbered lock owns the directory until it exits or releases the lock.
  *
  * To take a free directory, a process atomically creates the next lock, which fails if another process was faster. It
- * then checks that there is no higher lock, and removes the lower ones. The highest lock is never removed, so numbers
- * are never reused and two processes can't both take over an abandoned lock.
+ * then checks that there is no higher lock, and removes the lower ones. The highest lock is never removed. So numbers
+ * are never reused, and two processes can't both take over an abandoned lock.
  *
  * Process ids mean nothing in another container, where a lock would look abandoned. So the winner must also get a
  * kernel lock, if the system has one.

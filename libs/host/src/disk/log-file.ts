@@ -13,9 +13,9 @@ import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toReco
  *
  * The initial records hold everything that was stored when the file was created. The header gives their size, and
  * they are synced before the file gets its name. Later records are appended in groups, and each group is synced
- * before the next one starts. Each record notes how much of the file was durable before its group.
+ * before the next one starts. Each record stores how much of the file was durable before its group was written.
  *
- * A damaged or missing record counts as the torn tail of a crash, unless the header or a later valid record proves
+ * We assume that a damaged or missing record was torn by a crash, unless the header or a later valid record proves
  * that it was complete. In that case the write was acknowledged, and the file is corrupt. Damage to the last group
  * can't be told apart from a torn write, because no record follows it.
  */
@@ -81,10 +81,10 @@ export class LogFile {
     const file = await files.open(LOG, 'keep');
     await closedOnFailure(file, async () => {
       if (end < bytes.length) await file.truncate(end);
-      // Bytes that aren't known to be durable may exist only in the page cache, because the last process was killed
-      // or its fsync failed. After a failed fsync the pages count as clean, so another fsync would succeed without
-      // writing them (Rebello et al., "Can Applications Recover from fsync Failures?", 2020). Rewriting makes them
-      // dirty again. It is safe in a crash, since the bytes are the same.
+      // Rewrite the bytes that aren't known to be durable. If the last process was killed or its fsync failed, they
+      // may exist only in the page cache. After a failed fsync the pages count as clean, so another fsync would
+      // succeed without writing them (Rebello et al., "Can Applications Recover from fsync Failures?", 2020).
+      // Rewriting makes them dirty again. It is safe in a crash, since the bytes are the same.
       if (durableUpTo < end) await file.write(bytes.subarray(durableUpTo, end), durableUpTo);
       await file.sync();
       await files.syncDirectory();

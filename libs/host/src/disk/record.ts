@@ -13,8 +13,8 @@ import { fromFields, isPlace, toFields } from './place.ts';
  *   4 bytes  CRC-32 of all the rest, seeded with the file's salt
  *   …        the content: one batch in the canonical encoding
  *
- * The salt stops other bytes from passing as a record. A stored value may itself contain part of a log, and blocks of a
- * deleted file can reappear in a torn tail.
+ * The salt stops other bytes from passing as a record. Such bytes can come from a stored value that contains part of
+ * a log, or from a deleted file whose blocks reappear in a torn tail.
  */
 
 const MARK = Buffer.from('LSr1');

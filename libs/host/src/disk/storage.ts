@@ -119,7 +119,7 @@ export class Storage {
       const submitted = group.map(({ batch }) => batch);
       const placed = await this.#large.place(submitted);
       submitted.forEach((batch, index) => this.#settle(batch, placed[index]));
-      // A rewrite saves all visible entries, so it also saves this group.
+      // A rewrite saves all visible entries, which include this group of writes.
       if (this.#hasMuchGarbage()) await this.#log.rewrite(this.#contents);
       else await this.#log.append(placed.map(encodeBatch));
       this.#large.noteDurable(placed);

@@ -2,8 +2,8 @@ import { mkdir, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 
 /**
- * Creates a folder if necessary, and makes sure it survives a power failure. That requires syncing every ancestor up
- * to the root (fsync(2)), because the process that created them may not have synced them.
+ * Creates a folder if necessary, and makes sure it survives a power failure. That requires syncing every ancestor
+ * folder up to the root (see fsync(2)), because whoever created them may not have synced them.
  */
 export async function makeDurableFolder(folder: string): Promise<void> {
   const path = resolve(folder);

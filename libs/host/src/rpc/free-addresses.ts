@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net';
 import type { PortAddress } from './address.ts';
 
 /**
- * Finds free addresses for the nodes of a test. If possible, they use a separate loopback address, so no other
- * process can take a port before its node starts or while it is down.
+ * Finds free addresses for the nodes of a test. If possible, the addresses use their own loopback IP. Then no other
+ * process can take a node's port before the node starts or while it's down.
  */
 export async function findFreeAddresses(count: number): Promise<PortAddress[]> {
   const own = `127.${randomInt(1, 255)}.${randomInt(0, 255)}.${randomInt(1, 255)}`;

@@ -70,7 +70,8 @@ export class InboundPeer {
   #begin(wire: Wire, id: number, request: Request): void {
     const { clock, limits, self } = this.#parts;
     const call = { startedAtMs: clock.now() };
-    // A handler may never answer. If it counted forever, the peer would eventually be locked out.
+    // A handler may never answer. If its call counted toward the limit forever, the peer would eventually be locked
+    // out.
     for (const old of this.#running) {
       if (call.startedAtMs - old.startedAtMs < limits.handlerCountsForMs) break;
       this.#running.delete(old);

@@ -47,8 +47,8 @@ export class PeerLink {
   #deadline: Timer | undefined;
   #probe: Timer | undefined;
   /**
-   * The time since which we have been waiting for the peer to send anything, or undefined if no reply is outstanding.
-   * Withdrawn requests count as outstanding.
+   * When we started waiting to hear from the peer, or undefined if no reply is outstanding. Withdrawn requests count
+   * as outstanding.
    */
   #silentSinceMs: number | undefined;
   /** When the unanswered ping was sent. */

@@ -23,7 +23,7 @@ const STEPS_FOR_VERDICT = 50_000_000;
 /** The step budget for finding the partition that breaks first. All partitions share it. */
 const STEPS_FOR_OTHERS = 2_000_000;
 
-/** A non-linearizable partition, and the operation whose return made it non-linearizable. */
+/** A partition that isn't linearizable, and the first operation whose return shows this. */
 export interface Broken<Input, Output> extends BreakingPoint {
   readonly partition: Partition<Input, Output>;
   /** The contradicting operations that a decision procedure found, as indexes in the partition. */
@@ -89,7 +89,7 @@ function brokenAs<State, Input, Output>(
   return { partition, suspects: suspectsOf(judgement), ...point };
 }
 
-/** Checks whether a partition breaks before `moment`, and where. */
+/** Checks whether a partition stops being linearizable before `moment`, and if so, where. */
 function brokenBefore<State, Input, Output>(
   model: Model<State, Input, Output>,
   partition: Partition<Input, Output>,

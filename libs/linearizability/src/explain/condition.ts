@@ -28,7 +28,7 @@ export function explainCondition<State, Input, Output>(
     if (first !== undefined && writes.length === 0 && conditions.every((it) => it.found === it.required))
       return say('true condition', { key: first.key, required: first.required, operation: names.of(one) });
   }
-  // A successful write claims to have seen the versions that it required.
+  // Treat a successful write as having read the versions that it required.
   const claimed = (input: Input, output: Output | undefined): Versions => {
     const { writes, conditions = [] } = versions(input, output);
     return { writes, seen: writes.length > 0 ? conditions.map(({ key, required }) => [key, required]) : [] };

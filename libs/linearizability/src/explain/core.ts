@@ -22,12 +22,13 @@ export interface Core {
 /**
  * Finds a minimal set of operations that contradict each other.
  *
- * To leave an operation out, we forget when it ran, whether it took effect, and what it returned. A forgotten read
- * constrains nothing, and a forgotten write may take effect at any time or never. (If we simply removed a write,
- * every read of its value would be a contradiction by itself.)
+ * To leave an operation out, we forget its timing, its result, and whether it took effect. A forgotten read has no
+ * effect on the check. A forgotten write may take effect at any time, or never. (We can't just remove a write,
+ * because every read of its value would then be a contradiction.)
  *
- * Forgetting an operation can only allow more orders, so we reach a minimal set by leaving out one operation at a
- * time. The search starts from the first candidate set that is contradictory, or from all operations if none is.
+ * Forgetting an operation never rules out an order, so we can reach a minimal set by leaving out one operation at a
+ * time. The search starts from the first candidate set that contains a contradiction. If there is none, it starts
+ * from all operations.
  */
 export function findCore<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -61,9 +62,8 @@ class Minimizer<State, Input, Output> {
   }
 
   /**
-   * True if these operations contradict each other, regardless of the rest. It first tries a relaxed check, in which
-   * the others may take effect any number of times and needn't be tracked. With `isThorough`, the exact check
-   * follows.
+   * True if these operations contradict each other, regardless of the rest. It first tries a cheaper, relaxed check,
+   * in which the other operations may take effect any number of times. With `isThorough`, the exact check follows.
    */
   contradicts(indexes: readonly number[], isThorough: boolean): boolean {
     const kept = new Set(indexes);
@@ -122,7 +122,7 @@ class Minimizer<State, Input, Output> {
   }
 }
 
-/** Returns the history with the timing and outcome of every operation erased, except for the operations to keep. */
+/** Returns a copy of the history in which only the kept operations still have their timing and outcome. */
 export function relax<Input, Output>(
   model: Pick<Model<never, Input, Output>, 'observes'>,
   operations: readonly Operation<Input, Output>[],

@@ -14,15 +14,18 @@ import { sentenceFor } from './sentence.ts';
 /** Why a history isn't linearizable. All indexes refer to the history. */
 export interface Explanation extends LongestPrefix {
   /**
-   * A minimal set of contradicting operations, in call order. If the timing and outcome of any one of them were
-   * unknown, the rest would be linearizable.
+   * A minimal set of contradicting operations, in call order. The set is minimal in that forgetting the timing and
+   * outcome of any one operation would make it linearizable.
    */
   readonly core: readonly number[];
   /** False if a limit was hit, so the core may include unnecessary operations. */
   readonly isMinimal: boolean;
   /** True if the model found two operations that conflict, such as two holders of a lock. */
   readonly hasConflict: boolean;
-  /** The operations that the sentence is about: the two that conflict, or else the core. */
+  /**
+   * The operations that the sentence describes. These are the two conflicting operations if there are any, and
+   * otherwise the core.
+   */
   readonly culprits: readonly number[];
   /** The explanation in English. */
   readonly sentence: string;
@@ -45,7 +48,7 @@ export function explain<State, Input, Output>(
   if (broken === undefined) return undefined;
   const { partition } = broken;
   const conflict = explainConflict(model, broken, options.msAt);
-  // Finding the core can take seconds, and most callers don't need it if there is a conflict.
+  // Compute the core lazily. It can take seconds, and most callers don't need it if we found a conflict.
   let found: Core | undefined;
   const core = (): Core => (found ??= coreOf(model, broken, options.stepsPerQuestion ?? STEPS_PER_QUESTION));
   const culprits = conflict?.pair ?? core().indexes;
@@ -75,8 +78,8 @@ function coreOf<State, Input, Output>(
 ): Core {
   const returns = returnsOf(partition.operations);
   const prefix = prefixOf(partition.operations, returns, (returns.places[failing] ?? 0) + 1);
-  // Prefer a contradiction within the prefix. It may need a later operation, such as the write of a value that was
-  // read too early.
+  // Prefer a contradiction within the prefix. But the contradiction may involve a later operation, such as the write
+  // of a value that was read too early.
   const inPrefix = suspectsOf(judge(model, prefix.operations, steps)).map(
     (index) => prefix.indexes[index] ?? 0,
   );

@@ -15,10 +15,10 @@ const TOTAL_STEPS_FACTOR = 40;
 /**
  * Builds a contradictory set, starting from one operation. Use this for histories that are too large to minimize.
  *
- * At first, all other operations are free: only their inputs are known, and they may take effect at any time. If the
- * set is linearizable only because of some free inputs, we add the real operations with those inputs, so that their
- * timing counts. If it is linearizable without any, we add the latest earlier write. We repeat this until the set is
- * contradictory, and return `undefined` if that takes too long.
+ * At first, all other operations are *free*: we know only their inputs, and they may take effect at any time. If the
+ * set needs some free inputs to be linearizable, we add the real operations that have those inputs, along with their
+ * timing. If it needs no free inputs, we add the most recent write that came before it. We repeat this until the set
+ * is contradictory, and return `undefined` if that takes too long.
  */
 export function growContradiction<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -79,7 +79,7 @@ class Growth<State, Input, Output> {
     return undefined;
   }
 
-  /** Finds a minimal set of free inputs that makes the kept operations linearizable. */
+  /** Finds a minimal set of free inputs with which the kept operations are linearizable. */
   #needed(free: readonly unknown[]): readonly unknown[] {
     return minimize(free, (rest) => {
       if (this.#isSpent) return false;

@@ -9,7 +9,7 @@ export interface LongestPrefix {
   readonly partition: string;
   /** The operation whose return makes the history non-linearizable. */
   readonly failing: number;
-  /** False if a limit stopped the search for that return, so the prefix may really be shorter. */
+  /** False if a limit cut the search short. The real prefix may then be shorter. */
   readonly isEarliest: boolean;
   /** The number of operations that returned before `failing`. */
   readonly prefixLength: number;

@@ -5,7 +5,7 @@ import { judge } from '../judge.ts';
 export interface BreakingPoint {
   /** The index in the partition of the operation whose return makes it non-linearizable. */
   readonly failing: number;
-  /** False if a limit stopped the search, so an earlier return may already break it. */
+  /** False if a limit cut the search short. The history may then stop being linearizable at an earlier return. */
   readonly isEarliest: boolean;
 }
 
@@ -63,8 +63,8 @@ function endOf(operations: readonly Operation<unknown, unknown>[], index: number
 
 /**
  * Finds the first return after which a partition isn't linearizable. Every prefix of a linearizable history is
- * linearizable, so binary search works. `stuck` is where the search of the whole partition failed. That search also
- * used the results of operations that hadn't returned yet, so the answer may be later than `stuck`, but never
+ * linearizable, so binary search works. `stuck` is where the search of the whole partition failed. The answer may be
+ * later than `stuck`, because that search also used the results of operations that hadn't returned yet. It is never
  * earlier.
  */
 export function breakingPoint<State, Input, Output>(
@@ -77,7 +77,7 @@ export function breakingPoint<State, Input, Output>(
   let isEarliest = true;
   const breaks = (count: number): boolean => {
     const { verdict } = judge(model, prefixOf(operations, returns, count).operations, steps);
-    // If the check is inconclusive, it is safe to report the later return.
+    // If the check is inconclusive, we report a later return, which is always safe.
     if (verdict === 'unknown') isEarliest = false;
     return verdict === 'violated';
   };

@@ -75,7 +75,10 @@ function changesAround<Input, Output>(
   return [...before, say('changes under way', { operations: shown })];
 }
 
-/** Picks the operation to blame. This is the last one to return, but read-only operations take priority. */
+/**
+ * Picks the operation to blame. This is the last read-only operation to return or, if there is none, the last
+ * operation to return.
+ */
 function culpritOf<Input, Output>(
   model: Describing<Input, Output>,
   core: readonly Operation<Input, Output>[],

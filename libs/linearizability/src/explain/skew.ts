@@ -9,8 +9,8 @@ import { returnOrder } from './prefix.ts';
 type Seen = readonly [key: string, version: number];
 
 /**
- * An inconsistent read. `witness` saw `write` on the key `other`, but missed the earlier write `next` on the key
- * `one`.
+ * An inconsistent read. The operation `witness` saw `write` on key `other`, but missed the earlier write `next` on
+ * key `one`.
  */
 interface Skew<Input, Output> {
   readonly witness: Operation<Input, Output>;
@@ -53,7 +53,7 @@ export function firstSkew<State, Input, Output>(
     for (const [key, version] of model.versions?.(write.input, write.output).seen ?? [])
       made.set(key, [...(made.get(key) ?? []), { version, write }]);
   }
-  /** Of the writes that created a later version of this key, finds the one that returned first. */
+  /** Finds the first write to return among those that created a later version of this key. */
   const successor = ([key, version]: Seen): Operation<Input, Output> | undefined =>
     (made.get(key) ?? [])
       .filter((one) => one.version > version && one.write.ret !== undefined)

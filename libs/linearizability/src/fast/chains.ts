@@ -10,7 +10,7 @@ export const AMBIGUOUS = -2;
  *
  * A state is named after the write that created it. The initial state gets an extra write, `initial`, that precedes
  * everything. An append or compare-and-set directly follows the write whose state it changed. So writes form chains,
- * each starting with a write that ignores the state. A write that was never read forms its own chain, because the
+ * each starting with a write that ignores the state. A write that was never read forms a chain by itself, because the
  * next write must have overwritten it.
  */
 export class Chains {
@@ -26,14 +26,14 @@ export class Chains {
   /** For each read, the write whose state it saw. */
   readonly seen: number[];
   readonly isWrite: number[];
-  /** For each state, the earliest return and the latest call among its reads, and the indexes of those two reads. */
+  /** For each state, the earliest return time and the latest call time among its reads, and which reads those are. */
   readonly firstReturn: number[];
   readonly firstReturnOf: number[];
   readonly lastCall: number[];
   readonly lastCallOf: number[];
   /**
-   * Operations that are valid in every state, or in all but one. The map gives each operation's forbidden state, or
-   * NONE if it has none.
+   * The operations that are valid in every state, or in every state but one. Each maps to the state in which it's
+   * invalid, or to NONE if there is no such state.
    */
   readonly floating = new Map<number, number>();
 
@@ -91,7 +91,10 @@ export class Chains {
     return undefined;
   }
 
-  /** True if some operation proves that the write took effect. An unobserved pending write may not have. */
+  /**
+   * True if some operation proves that the write took effect. Without such proof, a pending write may never have
+   * taken effect.
+   */
   isObserved(write: number): boolean {
     return this.firstReturnOf[write] !== NONE || this.next[write] !== NONE || this.previous[write] !== NONE;
   }

@@ -7,8 +7,8 @@ type CounterOperation = Operation<CounterInput, number>;
 /**
  * Checks a counter whose additions all have the same amount, which makes them interchangeable. It goes through the
  * calls and returns in order, and delays each addition as long as possible. An addition takes effect when it returns,
- * or earlier if a read needs a higher count. For a read, we pick the addition that returns first, which is never
- * worse than another choice.
+ * or earlier if a read needs a higher count. When a read needs an addition, we pick the one that returns first. No
+ * other choice can be better.
  */
 export function decideCounter(operations: readonly CounterOperation[]): Decision | undefined {
   const amount = amountOf(operations);
@@ -110,7 +110,10 @@ class CounterRun {
     return true;
   }
 
-  /** The number of additions that a read saw. The result is fractional if no whole number gives the value read. */
+  /**
+   * The number of additions that a read saw. The result is a fraction if the value that was read isn't a multiple of
+   * the amount.
+   */
   #countOf(index: number): number {
     const count = (this.#operations[index]?.output ?? 0) / this.#amount;
     return count === 0 ? 0 : count;

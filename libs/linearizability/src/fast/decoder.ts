@@ -3,7 +3,7 @@ import { AMBIGUOUS, NONE, type Chains } from './chains.ts';
 /** The write that produced a value, or the operations that contradict it. */
 export type Decoded = { readonly write: number } | { readonly contradiction: readonly number[] };
 
-/** The longest value seen so far that starts with a given put, and the writes that produced it. */
+/** The longest value seen so far that begins with the text of a given put, and the writes that produced that value. */
 interface KnownChain {
   text: string;
   readonly writes: number[];
@@ -13,8 +13,8 @@ interface KnownChain {
  * Splits a string into the writes that produced it: an optional put, followed by appends. The result is AMBIGUOUS if
  * there is more than one way to split it.
  *
- * Values can have any length, and need no terminator. As long as only one value fits at each position, the string is
- * read from left to right. If several fit, the decoder counts all possible splits.
+ * Values can have any length, and need no terminator. The decoder reads the string from left to right for as long as
+ * only one value fits at each position. If several fit, the decoder counts all possible splits.
  */
 export class Decoder {
   readonly #chains: Chains;
@@ -22,7 +22,7 @@ export class Decoder {
   readonly #appends = new Map<string, number>();
   #putLengths: number[] = [];
   #appendLengths: number[] = [];
-  /** True if no appended value is a prefix of another, so a split doesn't depend on what follows. */
+  /** True if no appended value is a prefix of another. The decoder can then split a string without looking ahead. */
   #isPrefixFree = false;
   readonly #known = new Map<string, number>();
   readonly #longest = new Map<number, KnownChain>();
@@ -75,7 +75,7 @@ export class Decoder {
   #parse(value: string): number {
     const root = this.#match(value, 0, this.#puts, this.#putLengths);
     this.#writes = [];
-    // The empty string is a prefix of every value, so use the initial state only if no put fits.
+    // Start from the initial state only if no put fits, because its empty string is a prefix of every value.
     const first = this.#firstOf(value, root);
     if (first === AMBIGUOUS) return this.#parseAllWays(value);
     this.#writes.push(first.write);
@@ -104,7 +104,10 @@ export class Decoder {
     return couldAppend || write === AMBIGUOUS ? AMBIGUOUS : { write, length: putLength };
   }
 
-  /** If this value extends the longest known value with the same first write, skips that prefix. */
+  /**
+   * Skips the part of `value` that is already decoded, if it extends the longest known value with the same first
+   * write.
+   */
   #skipKnown(value: string, root: number, place: number): number {
     const chain = this.#isPrefixFree ? this.#longest.get(root) : undefined;
     if (chain === undefined || chain.text.length <= place || !value.startsWith(chain.text)) return place;
@@ -124,7 +127,7 @@ export class Decoder {
     return found;
   }
 
-  /** Counts the splits of a value, working backward. It only matters whether there are none, one, or more. */
+  /** Counts the splits of a value, working backward. We only need to know whether there are zero, one or several. */
   #parseAllWays(value: string): number {
     const ways = new Array<number>(value.length + 1).fill(0);
     const step = new Array<number>(value.length + 1).fill(0);

@@ -2,13 +2,13 @@ import type { Decision } from '../model.ts';
 import { NONE, type Chains } from './chains.ts';
 
 /**
- * Finds a linearization point for each operation that is valid in every state but one, such as a failed
+ * Finds a linearization point for each floating operation. These are valid in every state but one, like a failed
  * compare-and-set.
  *
- * If the history isn't linearizable without these operations, it isn't linearizable with them either. Otherwise, we
- * schedule the other operations as early as possible, or as late as possible if that doesn't work. Then we place each
- * floating operation before or after its forbidden state. If that fails, another order might still work, so we fall
- * back to the general search.
+ * Adding these operations can't make a non-linearizable history linearizable. If the history is linearizable without
+ * them, we schedule the other operations as early as possible. If that doesn't work, we schedule them as late as
+ * possible. Then we place each floating operation before or after the one state in which it's invalid. If that fails,
+ * another order might still work, so we fall back to the general search.
  */
 export function placeFloating(chains: Chains, decision: Decision): Decision | undefined {
   if (!decision.linearizable || decision.order === undefined || chains.floating.size === 0) return decision;

@@ -9,9 +9,9 @@ import type { KvInput, KvOutput } from '../models/operations.ts';
 type KvOperation = Operation<KvInput, KvOutput>;
 
 /**
- * Checks one key of a store with put, append and compare-and-set. There must be only one way to build each value that
- * was read from the values that were written. Each read then identifies the last put and the appends after it, so we
- * only need to order whole chains.
+ * Checks one key of a store with put, append and compare-and-set. This works only if each value that was read can be
+ * built from the written values in exactly one way. Each read then identifies the last put and the appends after it,
+ * so we only need to order whole chains.
  */
 export function decideKv(operations: readonly KvOperation[]): Decision | undefined {
   const chains = new Chains(operations);

@@ -3,7 +3,7 @@ import { AMBIGUOUS, NONE, type Chains } from './chains.ts';
 import type { Decoded } from './decoder.ts';
 
 /**
- * If a pending compare-and-set is known to have taken effect, links it to the write whose value it replaced. That
+ * Links each pending compare-and-set that is known to have taken effect to the write whose value it replaced. That
  * write then counts as observed too, even if it is pending. `replaced` returns the write that an operation must
  * follow, or undefined if it can follow any write.
  */

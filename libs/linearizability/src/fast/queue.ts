@@ -21,7 +21,7 @@ interface Passage {
  *
  * - A value is dequeued twice, before its enqueue, or without one.
  * - Two values are dequeued in the wrong order.
- * - A dequeue returns "empty" although the queue was never empty during it.
+ * - A dequeue returns "empty", although the queue wasn't empty at any point during the dequeue.
  *
  * A pending dequeue could have taken any value. It is ignored, and the search must then confirm any violation.
  */

@@ -10,8 +10,8 @@ interface Bound {
 
 /**
  * Checks an element that is never removed. The element appears at a single moment, when the first addition takes
- * effect. That moment must come after some addition was called, and after every `contains` that returned false was
- * called. It must come before any addition returns, and before any `contains` returns true.
+ * effect. That moment must come after the call of some addition, and after the call of every `contains` that returned
+ * false. It must come before any addition returns, and before any `contains` returns true.
  */
 export function decideSet(operations: readonly Operation<SetInput, boolean>[]): Decision | undefined {
   let firstAdd: Bound = { moment: Number.POSITIVE_INFINITY, of: NONE };

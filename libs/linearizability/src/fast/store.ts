@@ -8,8 +8,8 @@ type StoreModel = Model<Versioned, StoreInput, StoreOutput>;
 
 /**
  * Checks a store's history with a heavily pruned search. Responses include versions, so we know in advance which
- * operation created each version and what its value was. An operation with an unknown outcome can't have created a
- * version that another operation reported, or that was read with a different value.
+ * operation created each version and what its value was. So an operation with an unknown outcome can't have created a
+ * version if another operation reported creating it, or if a read saw a different value there.
  *
  * The pruning is safe, because every order that it skips would contradict a known response.
  */

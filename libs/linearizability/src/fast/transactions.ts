@@ -121,7 +121,10 @@ class KnownVersions {
   }
 }
 
-/** True if a write's response reveals which version of the key it created, directly or through a read. */
+/**
+ * True if a write's response shows which version of the key it created, either directly or through a read of that
+ * key.
+ */
 function saysVersion(input: TransactionsInput, output: TransactionsOutput | undefined, key: string): boolean {
   if (output === undefined) return false;
   if (input.op !== 'transact') return true;

@@ -23,7 +23,7 @@ interface Level {
 /**
  * Checks a history of versioned puts and gets. Each response includes a version, so the order is known: the put of
  * version 1, its readers, the put of version 2, and so on. We only need to check that order against real time. A
- * rejected put saw a *different* version than it expected, so it goes before or after that version.
+ * rejected put saw a version *other* than the one it expected, so we place it before or after the expected version.
  */
 export function decideVersioned(operations: readonly VersionedOperation[]): Decision | undefined {
   const levels = new Map<number, Level>([[0, { ...emptyLevel(), value: '' }]]);
@@ -39,8 +39,8 @@ export function decideVersioned(operations: readonly VersionedOperation[]): Deci
   if (chain === undefined) return { linearizable: false, suspects: [] };
   const suspects = timeForward(chain, operations) ?? placeRefused(chain, operations);
   if (suspects === undefined) return { linearizable: true, order: () => orderOf(chain, levels, operations) };
-  // A pending put may have created one more version that nobody read. That could explain the rejected puts, so we
-  // can't decide.
+  // A pending put may have created one more version that nobody read. That extra version could explain the rejected
+  // puts, so we can't decide.
   const top = chain[highest];
   const couldGrow = top !== undefined && top.pending.length > 0 && top.refused.length > 0;
   return couldGrow ? undefined : { linearizable: false, suspects };
@@ -105,7 +105,10 @@ function highestOf(levels: ReadonlyMap<number, Level>): number {
   return highest;
 }
 
-/** Returns the levels from 0 to the highest, each with its writer. A pending put fills in for a missing writer. */
+/**
+ * Returns the levels from 0 to the highest, each with its writer. If no completed put wrote a level, a pending put
+ * takes that role.
+ */
 function chainOf(
   levels: ReadonlyMap<number, Level>,
   highest: number,
@@ -130,7 +133,7 @@ function valueOf(operation: VersionedOperation | undefined): string | undefined 
   return operation?.input.op === 'put' ? operation.input.value : undefined;
 }
 
-/** Choose the pending operation that was called first, since its call time is its only constraint. */
+/** Choose the pending operation that was called first. Its call time is the only constraint on when it takes effect. */
 function earliestOf(pending: readonly number[] = [], operations: readonly VersionedOperation[]): number {
   let earliest = NONE;
   for (const index of pending) {
@@ -177,10 +180,10 @@ function tooEarly(level: Level, operations: readonly VersionedOperation[]): numb
 }
 
 /**
- * Finds a position for every rejected put, starting with the highest version. A put goes after the version that it
- * expected if the next version can exist by the time the put returns. Otherwise it goes before the expected version,
- * which then can't exist until the put is called. That doesn't delay later versions, because they start after the put
- * has returned.
+ * Finds a position for every rejected put, starting with the highest version. We place a put after the version that
+ * it expected, if the next version can exist by the time the put returns. Otherwise we place it before the expected
+ * version, which means that this version can't exist until the put is called. Later versions aren't delayed by this,
+ * because they start after the put has returned.
  */
 function placeRefused(
   chain: readonly Level[],

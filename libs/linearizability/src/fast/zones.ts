@@ -2,10 +2,10 @@ import type { Decision } from '../model.ts';
 import { NONE, type Chains } from './chains.ts';
 
 /**
- * The time span of a chain, between the earliest return and the latest call of its operations (Gibbons & Korach 1997,
- * "Testing shared memories", §4.1, for single writes and their readers). If the return comes first, it is a forward
- * zone, and the chain is current throughout. Otherwise it is a backward zone, and the chain is current for at least
- * one moment within it.
+ * The time between the earliest return and the latest call among a chain's operations. Gibbons & Korach define this
+ * for a single write and its readers (1997, "Testing shared memories", §4.1). If the return comes first, it is a
+ * forward zone, and the chain is current throughout. Otherwise it is a backward zone, and the chain must be current
+ * at some point within it.
  */
 interface Zone {
   readonly root: number;
@@ -21,10 +21,10 @@ interface Zone {
  * Chains can't interleave, so a linearization is an order of whole chains. Within a chain, the order of the states
  * must agree with real time. Between chains, C must precede D if C's first return comes before D's last call.
  *
- * Suppose these constraints form a cycle. Take the shortest cycle, and pick the chain in it whose first return is
- * earliest. That chain must precede all the others, including its own predecessor, so the cycle has length two. The
- * history is therefore linearizable unless two chains must precede each other. That happens only if two forward zones
- * overlap, or a backward zone lies inside a forward one.
+ * Suppose these constraints form a cycle. Take the shortest cycle, and in it the chain with the earliest first
+ * return. That chain must precede all the others, including its own predecessor in the cycle. So the cycle has length
+ * two. The history is therefore linearizable unless there are two chains that must each precede the other. That
+ * happens only if two forward zones overlap, or a backward zone lies inside a forward one.
  */
 export function decideByZones(chains: Chains): Decision {
   const zones: Zone[] = [];
@@ -86,7 +86,10 @@ function walk(chains: Chains, root: number): Walked {
   return { zone: { root, firstReturn, firstReturnOf, lastCall, lastCallOf }, length };
 }
 
-/** Returns two operations whose real-time order contradicts their chain, plus the witnesses for the chain's order. */
+/**
+ * Returns two operations whose real-time order contradicts their order in the chain, plus the operations that prove
+ * the chain's order.
+ */
 function clash(chains: Chains, earlier: number, later: number): number[] {
   return distinct(chains, [earlier, later, ...witnesses(chains, earlier), ...witnesses(chains, later)]);
 }

@@ -60,8 +60,8 @@ function tokenOf({ output }: LeaseOperation): number {
 }
 
 /**
- * Finds the operation that conflicts with a lease operation: an acquire that got the same token or the latest token,
- * or whatever ended the lease.
+ * Finds the operation that conflicts with a lease operation. This is the acquire that got the same token or the
+ * latest token, or the operation that ended the lease.
  */
 export function leaseConflict(
   operations: readonly LeaseOperation[],
@@ -95,7 +95,10 @@ function dequeued({ output }: QueueOperation): Scalar | undefined {
   return typeof output === 'object' ? output.value : undefined;
 }
 
-/** Finds the dequeue that had already taken the value, or the enqueue of an older value that was skipped. */
+/**
+ * Finds the dequeue that had already taken the value, or else the enqueue of an older value that the failing dequeue
+ * skipped.
+ */
 export function queueConflict(
   operations: readonly QueueOperation[],
   failing: QueueOperation,

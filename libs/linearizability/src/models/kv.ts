@@ -25,9 +25,9 @@ function step(state: string, input: KvInput, output: KvOutput | undefined): stri
 }
 
 /**
- * Treats values as equal if no operation can ever observe them. That is the case if a value isn't a prefix of
- * anything that was read or compared, no matter what is appended to it later. Without this merging, each order of
- * appends would be a separate state.
+ * Treats values as equal if no operation can ever observe them. A value is unobservable if it isn't a prefix of
+ * anything that was read or compared. Appending to it can't change that. Without this merging, each order of appends
+ * would be a separate state.
  */
 function representative(operations: readonly Operation<KvInput, KvOutput>[]): (value: string) => string {
   const read = new Set<string>();
@@ -41,7 +41,8 @@ function representative(operations: readonly Operation<KvInput, KvOutput>[]): (v
 }
 
 /**
- * True if one of the sorted texts starts with `text`. It is enough to check the first one that isn't less than it.
+ * True if one of the sorted texts starts with `text`. It's enough to check the first of them that doesn't sort before
+ * `text`.
  */
 function isPrefixOfAny(sorted: readonly string[], text: string): boolean {
   let [from, to] = [0, sorted.length];

@@ -59,9 +59,9 @@ function stepLease(state: Lease, input: LeaseInput, output: LeaseOutput | undefi
 }
 
 /**
- * Leases with fencing tokens. The model has no clock, so a lease may expire at any time. An `acquire` may therefore
- * succeed while another client thinks that it holds the lease, but it must get the next token. The old holder can
- * then no longer renew or release. An `acquire` may be refused only while there is a holder.
+ * Leases with fencing tokens. The model has no clock, so a lease may expire at any time. So an `acquire` may succeed
+ * while another client still thinks that it holds the lease. That `acquire` must get the next token. The old holder
+ * can then no longer renew or release. An `acquire` may be refused only while there is a holder.
  */
 export const lease: TextModel<Lease, LeaseInput, LeaseOutput> = {
   name: 'lease',

@@ -11,7 +11,10 @@ export type RegisterInput =
   | { readonly op: 'write'; readonly key: string; readonly value: Scalar }
   | { readonly op: 'cas'; readonly key: string; readonly from: Scalar; readonly to: Scalar };
 
-/** The value that a read returned, boxed because null is a valid value; or whether a cas succeeded. */
+/**
+ * The result of a read or a cas. A read's value is wrapped in an object, because null is a valid value. A cas returns
+ * whether it succeeded.
+ */
 export type RegisterOutput = { readonly value: Scalar } | boolean;
 
 /** An operation on one element of a set. */
@@ -62,7 +65,10 @@ export type StoreInput =
   | { readonly op: 'put' | 'append'; readonly key: string; readonly value: string }
   | { readonly op: 'put-if'; readonly key: string; readonly value: string; readonly version: number };
 
-/** The entry that a get returned, the version that a write created, or false if a put-if found another version. */
+/**
+ * A get returns the entry, and a write returns the version that it created. A put-if returns false if it found
+ * another version.
+ */
 export type StoreOutput = Versioned | number | false;
 
 /** A write in a transaction. With `version`, the transaction commits only if the key has that version. */

@@ -5,9 +5,9 @@ import { States } from './states.ts';
 
 /**
  * Follows all linearizations at once, from one return to the next: Lowe's just-in-time linearization (2017, §5). At
- * each return, it extends every configuration with open operations until the returning one is linearized. Then it
- * discards the older configurations. Memory depends on the widest frontier, not on the length of the history. It
- * doesn't record the order.
+ * each return, it extends every configuration by linearizing open operations until the returning operation is among
+ * them. Then it discards the older configurations. Memory depends on the widest frontier, not on the length of the
+ * history. It doesn't record the order.
  */
 export function searchBreadthFirst(problem: Problem, budget: Budget): SearchResult {
   return new BreadthFirst(problem, budget).run();
@@ -23,7 +23,7 @@ class BreadthFirst {
   readonly #changed: Int32Array;
   #current: Frontier;
   #next: Frontier;
-  /** The completed operations that are open now, and the number of pending ones that have been called. */
+  /** The operations that are open now and will complete later, and the number of pending operations called so far. */
   #open: number[] = [];
   #pendingOpen = 0;
   #nextCall = 0;

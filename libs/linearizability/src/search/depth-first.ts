@@ -30,7 +30,10 @@ class DepthFirst {
   readonly #memory: Configurations;
   readonly #open: OpenList;
   readonly #isLinearized: Uint8Array;
-  /** The configuration: the first unlinearized position in `byReturn`, the state, and the bits of open operations. */
+  /**
+   * The current configuration. It holds the first position in `byReturn` that isn't linearized, the state, and one
+   * bit per open operation.
+   */
   readonly #record: Int32Array;
   #first = 0;
   #state = States.INITIAL;

@@ -6,9 +6,10 @@ const NONE = -1;
 /**
  * A set of configurations. Each has a state, bits for completed operations, and bits for pending ones.
  *
- * Suppose two configurations differ only in their pending operations. If one has used only a subset of the pending
- * operations that the other has used, it has at least as many options left, so we drop the other. Otherwise,
- * operations with unknown outcomes would multiply the configurations, even though most of them explain nothing.
+ * Suppose two configurations differ only in their pending operations. If the first has used a subset of the second's
+ * pending operations, the first has at least as many options left. So we drop the second. Without this rule,
+ * operations with unknown outcomes would multiply the number of configurations, although most of them explain
+ * nothing.
  */
 export class Frontier {
   readonly #groups: Configurations;

@@ -37,8 +37,8 @@ export interface Problem {
   /** Pending operations in the order of their calls. */
   readonly pending: Int32Array;
   /**
-   * For each operation, the most recent identical operation (same input and output) that returned before it, or -1.
-   * If both are open, the search only has to try the earlier one.
+   * For each operation, the last operation with the same input and output that returned before it, or -1 if there is
+   * none. If both are open, the search only has to try the earlier one.
    */
   readonly twin: Int32Array;
   /** Each operation's bit. Completed operations come first, and pending ones start in a new word. */
@@ -47,8 +47,8 @@ export interface Problem {
   readonly words: number;
   readonly observes: Uint8Array;
   /**
-   * The number of free operations, which may take effect at any time, any number of times. `step` numbers them from
-   * `size` on. Only the breadth-first search uses them.
+   * The number of free operations, which may take effect at any time, any number of times. In calls to `step`, their
+   * numbers start at `size`. Only the breadth-first search uses them.
    */
   readonly free: number;
   /** Returns the state after an operation, or -1 if the model rejects it. */

@@ -48,8 +48,8 @@ function shouldTryOtherSearch(result: SearchResult, budget: Budget): boolean {
 }
 
 /**
- * True if the operations contradict each other even when the `free` inputs may take effect at any time, any number of
- * times. False if they don't, or if the budget runs out.
+ * True if the operations contradict each other even if we let the `free` inputs take effect at any time and any
+ * number of times. False if they don't, or if the budget runs out.
  */
 export function isContradiction<State, Input, Output>(
   model: Model<State, Input, Output>,

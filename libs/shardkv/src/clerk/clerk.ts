@@ -50,8 +50,8 @@ class Clerk implements ShardClerk {
   }
 
   async transact(reads: readonly string[], writes: readonly ShardWrite[]): Promise<TransactionOutcome> {
-    // The first shard is the coordinator. If two transactions conflict there, the later one doesn't hold any other
-    // locks yet.
+    // The first shard is the coordinator. If two transactions conflict on that shard, the later one doesn't hold any
+    // other locks yet.
     const shard = partsOf(reads, writes)[0]?.shard;
     if (shard === undefined) return { hasCommitted: true, entries: [] };
     return this.#once(shard, async (id) => {

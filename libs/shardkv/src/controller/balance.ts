@@ -35,8 +35,8 @@ function shardsByGroup(
 }
 
 /**
- * Returns how many shards each group should have. The remainder goes to the groups that already have the most,
- * because every shard they keep saves a move.
+ * Returns how many shards each group should have. The leftover shards go to the groups that already have the most,
+ * because each shard that stays saves a move.
  */
 function shares(owned: ReadonlyMap<GroupId, readonly number[]>, total: number): ReadonlyMap<GroupId, number> {
   const each = Math.floor(total / owned.size);

@@ -53,7 +53,7 @@ export class GroupMachine implements StateMachine<Command, Outcome> {
     const number = shardOf(key);
     const shard = this.ownership.served(number);
     if (shard === undefined) return this.ownership.refusal(number);
-    // The transaction that locked the key may already have committed, even though this shard doesn't know yet.
+    // Don't read a locked key. Its transaction may already have committed without this shard knowing yet.
     if (!shard.participant.locks.isReadable(key)) return { kind: 'locked' };
     return { kind: 'entry', entry: shard.store.get(key) };
   }

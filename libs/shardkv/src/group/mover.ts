@@ -45,7 +45,8 @@ export class Movers {
         return;
       }
       if (failures % client.length === client.length - 1) await this.#pause(host, failures);
-      // A server that hasn't seen the new configuration may be a disconnected leader that never will.
+      // Try another server now and then. This one may be a disconnected leader that will never see the new
+      // configuration.
       if (failures % PATIENCE === PATIENCE - 1) client.moveOn();
     }
   }

@@ -65,9 +65,9 @@ export interface StoredOwnership {
  * third group can get the shard before the new owner has it. The new owner never requests or waits for shards. It
  * simply serves those that have arrived and are assigned to it.
  *
- * So configurations don't have to wait for handovers. A group applies configurations one by one as they arrive. An
- * unresponsive group delays only the shards that it holds or may already have received. If a shard is reassigned in
- * transit, it still goes to its original destination first, because the old owner can't be sure that it hasn't
+ * So a new configuration never has to wait for a handover. A group applies configurations one by one as they arrive.
+ * An unresponsive group delays only the shards that it holds, or that it may have received. If a shard is reassigned
+ * while in transit, it still goes to its original destination first. The old owner can't rule out that it has already
  * arrived there.
  */
 export class ShardOwnership {
@@ -87,7 +87,10 @@ export class ShardOwnership {
     return this.#configuration;
   }
 
-  /** Applies a configuration only if it's the next one. A group that skipped one wouldn't know which shards exist. */
+  /**
+   * Applies a configuration only if it's the next one. If a group skipped a configuration, it wouldn't know which
+   * shards already exist.
+   */
   configure(next: ShardConfiguration): void {
     if (next.number !== this.#configuration.number + 1) return;
     this.#configuration = next;

@@ -41,8 +41,8 @@ export class Replica {
         const preparedBefore = command.kind === 'settle' ? countPrepared(machine) : 0;
         const outcome = machine.apply(command);
         if (command.kind === 'handed-over') trigger.request();
-        // Count a decision as progress only if it's new. Over a one-way link, the coordinator resends the same one
-        // forever.
+        // Count a decision as progress only if it's new. If a link works in only one direction, the coordinator
+        // resends the same decision forever.
         if (command.kind === 'settle' && countPrepared(machine) < preparedBefore)
           replica.retries.succeeded(command.id.shard);
         changes.notify();

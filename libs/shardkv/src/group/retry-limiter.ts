@@ -3,15 +3,16 @@ import type { Clock } from '@lockstep/api';
 /** A shard counts as stalled once calls about it have failed for this long. An election takes less time. */
 const STALLED_MS = 3000;
 
-/** All stalled shards share one call per interval. Together with polling, that stays below 60 calls a second. */
+/** All stalled shards together get one call per interval. Together with polling, that stays below 60 calls a second. */
 const INTERVAL_MS = 33;
 
 /** How many calls may go out at once after a quiet period. */
 const BURST = 8;
 
 /**
- * A token bucket for a leader's background calls. Any number of handovers and transactions can wait for a group that
- * is down, so a pause in each task doesn't limit the total. Stalled shards take turns, and other shards never wait.
+ * A token bucket for a leader's background calls. Pausing in each task wouldn't limit the total rate, because any
+ * number of handovers and transactions can be waiting for a group that is down. Stalled shards take turns, and other
+ * shards never wait.
  */
 export class RetryLimiter {
   readonly #clock: Clock;

@@ -24,7 +24,7 @@ const LOCK_PATIENCE_MS = 250;
 
 /**
  * How long a prepare request waits for a lock. This is short because its transaction already holds other locks. If
- * the lock's holder needs one of those, both transactions are stuck until one gives up.
+ * the lock's holder needs one of those other locks, both transactions are stuck until one of them gives up.
  */
 const PREPARE_PATIENCE_MS = 20;
 

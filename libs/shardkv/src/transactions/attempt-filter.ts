@@ -2,12 +2,12 @@
 export type StoredAttemptFilter = readonly [upTo: number, open: readonly number[]];
 
 /**
- * Tracks which of a coordinator's attempts a shard may still prepare. A duplicate prepare request can arrive after
- * the decision. At best, it would lock the keys needlessly. At worst, the coordinator would still report the attempt
- * as applied, and the writes would happen twice.
+ * Tracks which of a coordinator's attempts this shard is still allowed to prepare. A duplicate prepare request can
+ * arrive after the decision. If we executed it, it would at best lock the keys for no reason. At worst, the
+ * coordinator would report the attempt as applied again, and the writes would happen twice.
  *
  * Every message about an attempt lists the earlier attempts that are still open. So we only have to store the latest
- * attempt number and the open attempts up to it.
+ * attempt number, and which attempts up to that number are open.
  */
 export class AttemptFilter {
   #upTo = 0;
@@ -17,7 +17,10 @@ export class AttemptFilter {
     return number > this.#upTo || this.#open.has(number);
   }
 
-  /** Records a message about attempt `number`, sent while the attempts in `open` were unfinished. */
+  /**
+   * Records a message about attempt `number`. `open` lists the attempts that were unfinished when the message was
+   * sent.
+   */
   hear(number: number, open: readonly number[]): void {
     for (const one of open) if (one > this.#upTo && one <= number) this.#open.add(one);
     if (number > this.#upTo) {

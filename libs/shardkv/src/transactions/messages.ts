@@ -41,7 +41,7 @@ export interface TransactInSession extends OperationId {
 export interface Prepare {
   readonly kind: 'prepare';
   readonly id: TransactionId;
-  /** The numbers of the coordinator's unfinished attempts, up to this one. */
+  /** The numbers of the coordinator's unfinished attempts, up to the number of this attempt. */
   readonly open: readonly number[];
   readonly parts: readonly Part[];
 }

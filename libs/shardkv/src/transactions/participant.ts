@@ -57,7 +57,9 @@ export class Participant {
     return this.#votePrepared(part);
   }
 
-  /** Applies the decision. If the part isn't prepared yet, it can no longer be prepared. */
+  /**
+   * Applies the decision. If this shard's part hasn't been prepared yet, later prepare requests for it are rejected.
+   */
   settle(id: TransactionId, open: readonly number[], isApplied: boolean): void {
     this.#filter(id.shard).close(id.number, open);
     const prepared = this.#prepared.get(nameOf(id));

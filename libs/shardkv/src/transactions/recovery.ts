@@ -128,8 +128,9 @@ export class TransactionRecovery {
   }
 
   /**
-   * Commits the decision to the log. If nothing is written, we notify the prepared shards only once, because any that
-   * miss the message will ask. If there are writes, the coordinator's record ensures that all shards are told.
+   * Commits the decision to the log. If the transaction writes nothing, we notify the prepared shards only once. A
+   * shard that misses the message will ask. If there are writes, the coordinator's record ensures that all shards are
+   * told.
    */
   async #decide(id: TransactionId, decision: Conclude | Abandon, parts: readonly Part[]): Promise<void> {
     await this.#submit(decision);

@@ -6,7 +6,7 @@ export interface StoreClient {
 
 /** A key/value store that was started for a benchmark. */
 export interface RunningStore {
-  /** Creates clients. The store's usual Node library decides whether they share connections. */
+  /** Creates clients. Whether they share connections depends on the store's usual Node library. */
   connect(count: number): Promise<readonly StoreClient[]>;
   stop(): Promise<void>;
 }

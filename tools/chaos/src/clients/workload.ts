@@ -28,8 +28,8 @@ export class Workload {
   }
 
   /**
-   * Returns a client's next operation. Some clients must be read-only: a partitioned leader never acknowledges a
-   * write, so writers soon block and would miss its stale reads.
+   * Returns a client's next operation. Some clients must only read. Writers soon block at a partitioned leader, which
+   * never acknowledges a write, so they would miss its stale reads.
    */
   next(onlyReads: boolean): KvInput {
     if (onlyReads) return { op: 'get', key: this.#sharedKey() };

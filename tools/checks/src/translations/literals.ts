@@ -9,8 +9,8 @@ export interface Literal {
 }
 
 /**
- * The functions and classes that translate a text. The text is their first argument if that is a string, and their
- * last argument otherwise.
+ * The functions and classes that translate a text. If their first argument is a string, that is the text. Otherwise
+ * the text is the last argument.
  */
 const TRANSLATORS = /(?:^|\.#?)(?:said|say|UsageError|BrokenWork)$/;
 

@@ -17,7 +17,7 @@ export function changesBetween(file: string, before: string, after: string): Cha
   });
 }
 
-/** Widens a range of lines, alternately up and down, until its text is non-empty and unique. */
+/** Extends a range of lines upward and downward in turn, until its text is non-empty and unique. */
 function anchored(
   file: string,
   source: string,
@@ -27,7 +27,7 @@ function anchored(
 ): Change {
   let { from, to } = range;
   const text = (): string => lines.slice(from, to).join('\n');
-  // A pure deletion needs a neighbouring line, so that the line break is deleted too.
+  // If the change only deletes lines, include a neighbouring line so that the line break is deleted too.
   const isNarrow = (): boolean => added.length === 0 && to - from === range.to - range.from;
   for (let turn = 0; text() === '' || isNarrow() || !isUnique(source, text()); turn++) {
     if (turn % 2 === 0 && from > 0) from--;

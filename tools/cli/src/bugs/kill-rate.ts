@@ -50,8 +50,8 @@ export async function findBug(
 }
 
 /**
- * Runs all tests on the `matrix` seeds. On each extra `rate` seed, it stops as soon as one test catches the bug,
- * since that is enough for grading. The tests that have caught the bug most often run first, and cheaper tests win
+ * Runs all tests on the `matrix` seeds. On each extra `rate` seed, it stops at the first test that catches the bug,
+ * because grading needs only one. The tests that have caught the bug most often run first, and cheaper tests win
  * ties. An extra seed therefore usually costs one run. The order doesn't affect the result.
  */
 export async function tryBug(

@@ -18,8 +18,8 @@ type Sources = ReadonlyMap<string, string>;
 type PathOf = (name: string) => string;
 
 /**
- * Updates bug files after the reference has changed. A bug that no longer applies gets a three-way merge. The base is
- * the reference at the bug file's last commit, one side is the bug, and the other is the current reference. Review
+ * Updates bug files after the reference has changed. A bug that no longer applies gets a three-way merge. The merge
+ * base is the reference as of the bug file's last commit. The two sides are the bug and the current reference. Review
  * the rewritten files before you commit them.
  *
  * @param labs all labs, since a bug may be in a lower layer of `lab`.

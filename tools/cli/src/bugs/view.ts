@@ -34,8 +34,8 @@ export function showBugs(io: Io, reports: readonly BugReport[], general?: true):
 }
 
 /**
- * Reports whether a bug is held out. A hash of the id selects half of all bugs, and the general tests are tuned only
- * on the other half.
+ * Reports whether a bug is held out. A hash of the id holds out half of all bugs. We tune the general tests only on
+ * the other half.
  */
 export function isHeldOut(id: string): boolean {
   return Number.parseInt(createHash('sha256').update(id).digest('hex').slice(0, 2), 16) % 2 === 1;

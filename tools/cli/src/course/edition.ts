@@ -16,8 +16,8 @@ export interface Edition {
 }
 
 /**
- * The files that a suite may import from another lab. The handout isn't one of them, because including it would add
- * that lab to the course.
+ * The files that a suite may import from another lab. This excludes the handout, because copying it would add that
+ * lab to the course.
  */
 const FOR_OTHER_SUITES = /^labs\/[^/]+\/(lab\.ts|package\.json|(judges|src|suite)\/)/;
 

@@ -164,7 +164,7 @@ function notesOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): st
   return others.map((id) => `grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
 }
 
-/** When a submission is regraded, use all of the class's labs, even if it contains work for only some of them. */
+/** A regrade uses all of the class's labs, even if the submission has work for only some of them. */
 function withLabsOf(before: Results | undefined, list: ClassList, labs: readonly LabInfo[]): ClassList {
   const ids = before?.labs.map(({ id }) => id) ?? [];
   const isPart = list.labs.every(({ id }) => ids.includes(id));
@@ -283,7 +283,7 @@ function settle(
   }
   const differences = expected === undefined ? [] : compareWithExpected(results, expected);
   if (expected !== undefined) showDifferences(io, differences);
-  // A student with an unreadable file isn't graded either, but that doesn't make the command fail.
+  // Students with an unreadable file also count as not graded, but they don't make the command fail.
   const ungraded = results.submissions.filter(({ status }) => status === 'not-graded');
   if (ungraded.some(({ labs }) => labs.some(({ status }) => status === 'not-graded'))) {
     const what = "some students weren't graded, through no fault of their own; see the table.";

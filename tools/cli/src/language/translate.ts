@@ -43,8 +43,8 @@ export function translate(given: string | Sentence, language: Language): string 
 /** A marker that surrounds each inserted value while a sentence is being built. */
 const SEAM = '\0';
 /**
- * Matches the markers, so they can be removed. Between two Chinese characters it also matches the adjacent space,
- * because Chinese has no spaces between words.
+ * Matches the markers, so they can be removed. If a marker is between two Chinese characters, the space next to it
+ * matches too, because Chinese has no spaces between words.
  */
 const SEAMS = /(?<=\p{Script=Han}) \0+(?=\p{Script=Han})|(?<=\p{Script=Han})\0+ (?=\p{Script=Han})|\0/gu;
 

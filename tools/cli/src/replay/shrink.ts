@@ -72,7 +72,7 @@ export async function shrinkAndShow(
 }
 
 /**
- * Writes and prints the shrunk failure. This takes two more runs, which continue after the first Ctrl-C. A second
+ * Writes and prints the shrunk failure. This takes two more runs, which the first Ctrl-C doesn't interrupt. A second
  * Ctrl-C ends the process.
  */
 async function writeAndShow(

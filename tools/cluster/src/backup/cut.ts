@@ -36,18 +36,18 @@ const ATTEMPTS = 40;
 type Sightings = ReadonlyMap<NodeId, Sighting>;
 
 /**
- * Pins a consistent cut of a cluster. The cut contains every acknowledged write, and looks to clients like the state
+ * Pins a consistent cut of a cluster. The cut contains every acknowledged write. To clients, it looks like the state
  * after a crash.
  *
- * With one group, any long enough prefix of its log is a consistent cut. Several groups depend on each other, so no
- * server may apply anything between the first pin and the last. Every server must also be up. Otherwise, a server
- * that is down could have sent another group a result that the rest of its own group hasn't applied yet.
+ * With one group, any long enough prefix of its log is a consistent cut. With several groups, the logs depend on each
+ * other. So no server may apply anything between the first pin and the last. Every server must also be up. A server
+ * that is down may have sent a result to another group before the rest of its own group applied it.
  */
 export class Cuts {
   readonly #source: CutSource;
   /**
-   * The server processes that were up the last time all groups caught up. If a process died earlier, the rest of its
-   * group has already applied every result that it sent.
+   * The server processes that were up the last time all groups caught up. For any process that died before then, the
+   * rest of its group has already applied every result that it sent.
    */
   #settled: Sightings = new Map();
 

@@ -10,8 +10,8 @@ export interface BackupHeader {
   readonly taken: string;
   readonly kind: BackupKind;
   /**
-   * The id of the source cluster. An incremental backup can extend this backup only if it comes from the same
-   * cluster.
+   * The id of the source cluster. An incremental backup must come from the same cluster as the backup that it
+   * extends.
    */
   readonly history: string;
   /** The parts that follow, in this order. */

@@ -16,7 +16,7 @@ export interface FollowOptions {
   readonly data: string;
   /** Stops following. A cluster that starts in the folder then takes over. */
   readonly signal: AbortSignal;
-  /** Called when the folder has caught up with every write that was acknowledged before the last poll. */
+  /** Called once the folder contains every write that was acknowledged before the last poll. */
   readonly followed?: (header: BackupHeader) => void;
   /** Called when a poll fails. Polling continues. */
   readonly lost?: (reason: string) => void;

@@ -4,7 +4,7 @@ import { concatenate } from './entries.ts';
 const MAX_PINS = 64;
 
 /**
- * Together, all recordings may use this multiple of the largest recording's size. The budget is never less than
+ * The memory budget for all recordings, as a multiple of the largest recording's size. The budget is never less than
  * `MIN_BUDGET_BYTES`.
  */
 const MAX_COPIES = 3;
@@ -20,8 +20,8 @@ interface Kept {
 }
 
 /**
- * The recordings that a server keeps while backups are being read. Recordings share memory with each other and with
- * the log, so they cost little until a snapshot replaces the log. If a limit is exceeded, the least recently used
+ * The recordings that a server keeps while backups are being read. Recordings share memory with the log and with each
+ * other, so they are cheap until a snapshot replaces the log. If a limit is exceeded, the least recently used
  * recording is dropped.
  */
 export class Pins {

@@ -16,7 +16,7 @@ interface UsedClerk<Clerk> extends OpenedClerk<Clerk> {
 
 /**
  * Sends the requests of many clients to a store. A clerk retries forever and can't cancel a request. So after a
- * timeout, new requests go to a new clerk, and the old one is stopped once its other requests have finished.
+ * timeout, we send new requests to a new clerk. We stop the old clerk once its other requests have finished.
  */
 export class Clerks<Clerk> {
   readonly #open: () => OpenedClerk<Clerk>;

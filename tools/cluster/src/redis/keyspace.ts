@@ -11,8 +11,8 @@ const PRESENT = '=';
 
 /**
  * The prefix for long non-ASCII values, which are stored as Base64. Servers convert each value to and from UTF-8
- * several times, and that is a hundred times slower for non-ASCII text. The other servers would take such a busy
- * leader for dead.
+ * several times, and that is a hundred times slower for non-ASCII text. A leader that was that busy would look dead
+ * to the other servers.
  */
 const PRESENT_AS_BASE64 = '*';
 

@@ -6,7 +6,7 @@ import { eachOf, inSteps, partition } from './steps.ts';
 import { toError, type SentCommand, type Store, type StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
 
-/** A list command. The only one without a `read` function is `RPUSH`. */
+/** A list command. Every command except `RPUSH` has a `read` function. */
 interface ListCommand extends StoreCommand {
   readonly read?: (clerk: LogClerk, args: Request) => Promise<Reply>;
 }

@@ -3,15 +3,16 @@ import { RedisError } from './reply.ts';
 import { readInteger } from './string-commands.ts';
 
 /*
- * In Redis, a key can be set, incremented, deleted and reused for another type. A Dynamo key is a counter, a set or a
- * register for life, and a counter can't be reset. So one Redis key maps to several Dynamo keys:
+ * In Redis, a key can be set, incremented, deleted and reused for another type. A Dynamo key keeps its type (counter,
+ * set or register) forever, and a counter can't be reset. So one Redis key maps to several Dynamo keys:
  *
- * - The head is a register. It holds the value of the last SET, if any, and the current generation.
+ * - The head is a register. It holds the current generation, and the value of the last SET if there was one.
  * - Each generation has a body: the members of a set, or the sum of the increments since the last SET.
- * - Each generation has a mark, a counter that tells "INCR, then DECR" from a key that doesn't exist.
+ * - Each generation has a mark. This counter distinguishes a key that was incremented and decremented back to 0 from
+ *   a key that doesn't exist.
  *
- * SET and DEL reset a body by moving on to the next generation. Generations are consecutive numbers, so two servers
- * that reset the same counter concurrently pick the same one, and their later increments add up.
+ * SET and DEL reset a body by moving on to the next generation. Generations are numbered consecutively. So if two
+ * servers reset a counter concurrently, they pick the same generation, and their later increments add up.
  *
  * The body of generation 0 has the name of the Redis key. Earlier versions stored every type there, without a head.
  */
@@ -71,8 +72,8 @@ export class MergedKey {
 
   async set(value: string | undefined): Promise<void> {
     let { generation } = this.#head;
-    // Skip generations that are already in use. A concurrent reset may have written to one, even if its update of the
-    // head was overwritten.
+    // Skip generations that are already in use. A concurrent reset may have written to a generation, even if its
+    // update of the head was overwritten.
     for (let body = this.#body; isUsed(body); body = await readBody(this.#store, this.#name, generation))
       generation++;
     await this.#store.update(headKey(this.#name), {

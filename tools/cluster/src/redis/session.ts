@@ -18,7 +18,10 @@ export interface SessionParts extends Omit<ConnectionParts, 'others'> {
 /** The timeout for a backup command. The backup client waits a little longer. */
 const BACKUP_WITHIN_MS = 55_000;
 
-/** We delay WATCH's error by this long, so that a transaction sent right after it has time to arrive and be aborted. */
+/**
+ * How long we delay the error reply to WATCH. This gives a transaction sent right after WATCH time to arrive, so that
+ * we can abort it.
+ */
 const WATCH_DELAY_MS = 50;
 
 /** The commands that are allowed before authentication. */
@@ -45,7 +48,7 @@ export class Session {
   #queuedBytes = 0;
   /** True if EXEC must fail, because a command that the transaction relies on was rejected. */
   #mustAbort = false;
-  /** True if the client has sent a write since we last caught up with its requests. */
+  /** True if the client has sent a write since the last time all of its requests were answered. */
   #hasWrite = false;
   readonly #own: Readonly<Record<string, OwnCommand>> = {
     multi: { arity: 1, run: () => this.#multi() },
@@ -93,8 +96,8 @@ export class Session {
   }
 
   /**
-   * Call this when every request has been answered. A client that sends MULTI after that has already seen the error
-   * from WATCH, so we needn't abort its transaction.
+   * Call this when every request has been answered. If the client sends MULTI after this point, it has already seen
+   * the error from WATCH, so we don't need to abort the transaction.
    */
   caughtUp(): void {
     if (this.#queue !== undefined) return;
@@ -215,8 +218,8 @@ export class Session {
   }
 
   /**
-   * Rejects WATCH. The client may already have sent a transaction that relies on it, and that transaction must not
-   * run.
+   * Rejects WATCH. The client may already have sent a transaction that relies on the WATCH, so we must not run that
+   * transaction.
    */
   async #watch(): Promise<Reply> {
     if (this.#queue !== undefined) throw new RedisError('ERR WATCH inside MULTI is not allowed');

@@ -8,7 +8,7 @@ export interface Step {
 
 /**
  * Runs steps one after another, and returns each command's reply in order. If a command times out, we skip the
- * remaining steps, because the command could still take effect later and break the order.
+ * remaining steps. The command could still take effect after them, which would break the order.
  *
  * @param begin returns the replies of one step; the promises must not reject.
  */

@@ -52,7 +52,7 @@ export function runningExtension(
     const until = new Date(untilMs).toISOString().slice(0, 16).replace('T', ' ');
     return `The student has an extension until ${until} UTC. Grade again after that.`;
   }
-  // Without a due date, we don't know the time zone or the time of day, so allow two extra days.
+  // Allow two extra days, because without a due date we know neither the time zone nor the time of day.
   const isOver = ({ extendedTo = '' }: RosterEntry): boolean =>
     (parseExtension(extendedTo, { zone: 'Z', dueMs: 0 }) ?? Infinity) + 2 * DAY_MS < nowMs;
   if (!hasDays && entries.every(isOver)) return undefined;

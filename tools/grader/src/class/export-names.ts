@@ -2,10 +2,10 @@ import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
 
 /*
- * The name of an exported file starts with the platform's data about the student, and ends with the file name that
- * the student chose. We trust only the first part, so each pattern matches as little of the name as it can. A student
- * could also choose a name that imitates another platform or another student. We therefore look for one format that
- * fits every name in the export.
+ * An exported file's name starts with the platform's data about the student, and ends with the name that the student
+ * gave the file. We trust only the platform's part, so each pattern matches as little of the name as possible. A
+ * student could also choose a name that imitates another platform or another student. We therefore look for one
+ * format that fits every name in the export.
  */
 
 /** The parts of an exported file or folder name. */
@@ -29,7 +29,7 @@ interface Format {
   readonly patterns: readonly RegExp[];
 }
 
-/** Formats that a student's file name can't imitate come first. */
+/** The order matters: formats that a student can't imitate with a file name come first. */
 const FORMATS: readonly Format[] = [
   {
     // `Jane Doe_12345_assignsubmission_file_raft.zip`, or a folder whose name ends in `file` or `file_`. Moodle

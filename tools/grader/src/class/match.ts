@@ -24,7 +24,7 @@ export interface Identity {
 export interface Absent {
   readonly name: string;
   readonly identity: Identity;
-  /** A reason to think that the student handed something in after all. */
+  /** Evidence that the student did hand something in. */
   readonly evidence?: string;
   /** True if the student seems to have handed in a file that we can't read. */
   readonly isUnreadable?: true;
@@ -34,7 +34,7 @@ export interface Absent {
 export interface MatchedClass {
   readonly identities: ReadonlyMap<Submission, Identity>;
   readonly absent: readonly Absent[];
-  /** A reason to think that any of the absent students may have handed something in. */
+  /** Evidence that applies to all absent students, and suggests that they may have handed something in. */
   readonly doubt?: string;
 }
 
@@ -118,10 +118,10 @@ function rowsFor(files: readonly string[]): Absent[] {
   }));
 }
 
-/** A submission that may belong to a student who seems to have none. */
+/** A submission that may belong to an apparently absent student. */
 interface Clue {
   readonly submission: Submission;
-  /** The student whose id is on the submission, if the submission was matched to someone else or to nobody. */
+  /** The student whose id is on the submission. It is set only if the submission wasn't matched to that student. */
   readonly sender: RosterEntry | undefined;
   readonly isUnmatched: boolean;
 }
@@ -153,7 +153,7 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
   return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
 }
 
-/** If the matching is too unreliable to give absent students 0 points, returns the reason. */
+/** Returns the reason why the matching is too unreliable to give absent students 0 points, if it is. */
 function doubtOf(
   identities: ReadonlyMap<Submission, Identity>,
   known: Groups,
@@ -259,8 +259,8 @@ function identify(
 }
 
 /**
- * Extracts ids from a name that a student chose, such as `2100012345_Jane_lab2`: a leading number or email, and any
- * number with six or more digits.
+ * Extracts ids from a name that a student chose, such as `2100012345_Jane_lab2`. An id is a number or email at the
+ * start, or any number with six or more digits.
  */
 function numbersIn(name: string): string[] {
   const [address = ''] = /^[^\s@]+@[A-Za-z0-9.-]+/.exec(name) ?? [];

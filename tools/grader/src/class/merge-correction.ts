@@ -7,8 +7,8 @@ import { followImports } from './plain-code.ts';
 import { earlierName } from './renamed-files.ts';
 
 /*
- * Students often send only the file that they fixed. We merge such a correction into their earlier submission, so the
- * files and labs that they didn't send again still count.
+ * Students often send only the file that they fixed. We merge such a correction into their earlier submission, so
+ * that their other files and labs still count.
  */
 
 /** The sources to grade, or a sentence that explains why the correction can't be applied. */
@@ -112,8 +112,8 @@ const DEFAULT_EXPORT = /\bexport\s+default\b|\bexport\s*\{[^{}]{0,1000}\bdefault
 
 /**
  * A single file such as `ann.ts` is normally treated as the entry file. This function restores its original name if
- * it's really a helper. A file counts as a helper if the earlier sources have a file with that name, or if it has no
- * default export.
+ * it's really a helper. A file counts as a helper if it has no default export, or if the earlier sources have a file
+ * with the same name.
  */
 export function withHelperNames(
   { files: paths }: Handin,

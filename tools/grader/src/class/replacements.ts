@@ -80,8 +80,8 @@ export class Replacements {
   /**
    * Replaces students' submissions with their stored corrections.
    *
-   * @param rows the names in the earlier results. If a student sent only a correction, we add them to the class only
-   * if their name is in `rows`.
+   * @param rows the names in the earlier results. A student who sent nothing but a correction is added to the class
+   *   only if their name is in `rows`.
    */
   applyTo(submissions: readonly Submission[], rows: ReadonlySet<string>): readonly Submission[] {
     const places = new Set(submissions.map(({ handin }) => placeOf(handin)));
@@ -98,7 +98,7 @@ export class Replacements {
   }
 
   /**
-   * If the class folder has new code, uses it instead of the stored correction and adds a note.
+   * Uses the code in the class folder instead of the stored correction if that code is new, and adds a note.
    *
    * @param applied the result of {@link applyTo} for `found`.
    */
@@ -186,8 +186,8 @@ export class Replacements {
   }
 
   /**
-   * Returns the folder for a new correction. It overwrites the student's earlier correction, unless that covers a lab
-   * that isn't being graded now.
+   * Returns the folder for a new correction. It overwrites the student's earlier correction, unless the earlier one
+   * covers a lab that isn't being graded now.
    */
   #folderFor(name: string): string {
     const ids = this.#labs.map(({ id }) => id);
@@ -198,8 +198,8 @@ export class Replacements {
   }
 
   /**
-   * Returns the student's most recently graded sources, and the hashes of their code in the class folder at that
-   * time.
+   * Returns the sources that were last graded for the student, and the hashes that their code in the class folder had
+   * at that time.
    */
   async #lastGraded(
     engine: Reader,
@@ -226,7 +226,7 @@ export class Replacements {
     const hashes = sources === undefined ? {} : this.#hashes(sources);
     const replaces =
       record.replaces ?? Object.fromEntries(Object.entries(hashes).filter(([id]) => labs.includes(id)));
-    // Without code to compare, only the file times can hint at a newer submission.
+    // If we can't compare the code, the file times are our only hint that a submission is newer.
     const isComparable = record.replaces !== undefined && Object.keys(hashes).length > 0;
     const storedAt = this.#storedAt(record);
     const hints =
@@ -249,8 +249,8 @@ export class Replacements {
   }
 
   /**
-   * Returns a note for each of the student's other corrections that isn't being used, unless the applied correction
-   * makes it obsolete.
+   * Returns a note for each of the student's unused corrections, except for those that the applied correction makes
+   * obsolete.
    */
   #passedOver(applied: Replacement): string[] {
     const matters = (other: Replacement, id: string): boolean =>
@@ -268,7 +268,7 @@ export class Replacements {
     return modifiedAt(join(this.#folder, folder, RECORD));
   }
 
-  /** For each lab that the newer submission didn't change, keeps the corrected code. */
+  /** Keeps the corrected code for each lab that the newer submission didn't change. */
   #withUntouchedLabs(newer: Sources, stored: Sources, replaces: CodeHashes = {}): Sources {
     const hashes = this.#hashes(newer);
     const isChanged = ({ id }: LabInfo): boolean => hashes[id] !== undefined && hashes[id] !== replaces[id];

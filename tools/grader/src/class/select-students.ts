@@ -76,7 +76,7 @@ function isUnclaimed(submission: Submission, roster: Roster, rows: readonly RowK
 
 /**
  * Assigns a submission to the student whom the teacher names, as in `lockstep grade fixed.zip --student jdoe`.
- * Returns it unchanged if it is already theirs or the student is unknown.
+ * Returns the submission unchanged if it already belongs to that student, or if the student is unknown.
  *
  * @param rows the rows of an earlier grading. The submission takes the name of the student's row.
  */

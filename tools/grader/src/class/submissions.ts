@@ -127,8 +127,8 @@ function isOfOneStudent(folder: string): boolean {
 
 /**
  * Finds the class folder inside an outer folder. Teachers often keep it next to their lists, and Gradescope wraps its
- * export in a folder. If the inner folder could also be a single student's work, we don't guess, and the teacher must
- * name it.
+ * export in a folder. If the inner folder could also be a single student's work, we don't guess. The teacher must
+ * then name the folder.
  */
 function classWithin(folder: string, labs: readonly LabInfo[]): string {
   const items = classItems(folder);

@@ -2,10 +2,10 @@ import type { Results } from '../results.ts';
 import type { LabPlan } from './plan.ts';
 
 /**
- * Reorders each test's seeds, putting those that failed most often in an earlier grading near the front. With
+ * Reorders each test's seeds so that the ones that failed most often in an earlier grading run early. With
  * `--until-decided`, failing submissions then finish sooner. The set of seeds is the same, so the points are too. The
- * first seed stays first. Otherwise a submission could crash on three hard seeds and be stopped before it had passed
- * any other test.
+ * first seed stays first. Otherwise a submission could crash on three hard seeds, and we would give up on it before
+ * it had passed any test.
  */
 export function hardestFirst(plan: LabPlan, earlier: Results): LabPlan {
   const failures = countFailures(earlier, plan.lab.id);

@@ -65,8 +65,8 @@ export function planLab(input: PlanInput): LabPlan {
   const patterns = config.tests ?? ['*'];
   const knownThen = RELEASES[release - 1]?.[input.lab.id]?.tests;
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
-  // If the class was first graded with an older release, treat all tests added since then as new, including those
-  // that were later replaced.
+  // If the class was first graded with an older release, every test added since then counts as new, even if it was
+  // later replaced.
   const since = knownThen === undefined ? [] : RELEASES.slice(release - 1);
   const released = since.flatMap((labs) => labs[input.lab.id]?.tests ?? []);
   const kept = (input.lab.replaced ?? []).filter(({ id }) => patterns.includes(id) || released.includes(id));
@@ -112,7 +112,7 @@ export function planLab(input: PlanInput): LabPlan {
   };
 }
 
-/** Up to this release, a pattern could select a replaced test only if no current test matched it. */
+/** Up to and including this release, a pattern matched replaced tests only if it matched no current test. */
 const LAST_RELEASE_WITH_NARROW_PATTERNS = 3;
 
 /** Lists the replaced tests that are mentioned in the configuration, the overrides or the expected scores. */
@@ -138,8 +138,8 @@ export function overrideTargets(plans: readonly LabPlan[]): string[] {
 }
 
 /**
- * Lists the tests that match a pattern but were added after the class was first graded. If a pattern matches no older
- * test, the teacher must have meant the new ones, so they aren't listed.
+ * Lists the tests that match a pattern but were added after the class was first graded. If a pattern matches only
+ * such tests, we don't list them, because the teacher must have meant them.
  */
 function laterTests(
   all: ReadonlySet<string>,

@@ -1,13 +1,13 @@
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 
 /*
- * A general test can replace older tests and take over their points. A replaced test belongs to no part and doesn't run
- * by default, but its id still works: naming the test brings it back.
+ * A general test can replace older tests and take over their points. A replaced test belongs to no part and doesn't
+ * run by default. You can still run it by naming its id.
  */
 
 /**
- * Lists the replaced tests that a pattern matches. A pattern that matches a whole part refers to the part's current
- * tests, so it doesn't match that part's replaced tests.
+ * Lists the replaced tests that a pattern matches. If a pattern matches a whole part, it selects only the part's
+ * current tests, not its replaced ones.
  *
  * @param matches true if the pattern matches a test id.
  */
@@ -31,7 +31,8 @@ export function restoreTests(lab: LabInfo, tests: readonly TestInfo[]): LabInfo 
 }
 
 /**
- * Moves points back to the restored tests from the tests that replaced them. Each part's total stays the same.
+ * Gives the restored tests their points back, taking them from the tests that replaced them. Each part's total stays
+ * the same.
  *
  * @param lab a lab in which `tests` are already restored.
  * @param isPayer false for a test that isn't graded, and so has no points to give.
@@ -42,7 +43,7 @@ export function reclaimPoints(
   isPayer: (test: TestInfo) => boolean,
 ): LabInfo {
   const all = [...lab.parts.flatMap((part) => part.tests), ...(lab.replaced ?? [])];
-  /** A test's replacement, that test's replacement, and so on. */
+  /** Returns the chain of tests that successively replaced a test. */
   const successors = ({ replacedBy }: TestInfo): TestInfo[] =>
     all.filter(({ id }) => id === replacedBy).flatMap((next) => [next, ...successors(next)]);
   const parts = lab.parts.map((part) => {

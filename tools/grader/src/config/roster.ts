@@ -179,7 +179,7 @@ function isNoStudent(row: TableRow, name: string, { role, keys }: Places): boole
 
 function nameOf(row: TableRow, { name, first, last }: Places): string {
   const [whole, given] = [cell(row, name), cell(row, first)];
-  // If there is a first-name column, `Name` holds the last name, unless it already includes the first name.
+  // If there is a first-name column, treat `Name` as the last name, unless it already includes the first name.
   const words = new Set(plainKey(whole).split(/[\s,]+/));
   const hasFirst = plainKey(given)
     .split(/\s+/)

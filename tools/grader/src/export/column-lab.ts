@@ -23,8 +23,8 @@ export function namesLab(column: string, { id, title }: Lab): boolean {
 }
 
 /**
- * Decides whether a column is for a single lab or for the total. Returns the lab if both the column's title and its
- * points match that lab. Returns `undefined` if the column seems to be for the total.
+ * Decides whether a column is for a single lab or for the total. Returns a lab if the column matches it in both title
+ * and points. Returns `undefined` if the column seems to be for the total.
  *
  * @throws {@link BadGrading} if the column could be for either.
  */

@@ -7,9 +7,9 @@ import type { ExportInput } from './export-input.ts';
 import { explain, onlyRow, reportedTests, type ReportedTest } from './one-row.ts';
 
 /*
- * Writes `results.json` for a Gradescope autograder. Students can't see their total while any test is hidden, so
- * hidden tests become visible after the due date. The total is set explicitly, because it includes late penalties and
- * overrides.
+ * Writes `results.json` for a Gradescope autograder. Hidden tests become visible after the due date, because
+ * Gradescope doesn't show the total while any test is hidden. The total is set explicitly, because it includes late
+ * penalties and overrides.
  */
 
 /** Formats one submission's results for Gradescope. */

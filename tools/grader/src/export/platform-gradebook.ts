@@ -215,7 +215,8 @@ class ClassList {
       possible: possibleIn(this.table.rows[first] ?? {}),
     });
     const { byRow, unknown } = this.#match(results);
-    // If no listed student has any work, the names probably didn't match. Refuse to give everyone 0.
+    // If none of the listed students has any work, we probably failed to match their names. Refuse to give everyone
+    // 0.
     const hasNoWork = (row: SubmissionResult): boolean =>
       isAbsent(row) || row.labs.every(({ status, hash }) => status === 'not-graded' && hash === undefined);
     if ([...byRow.values()].every(hasNoWork))
@@ -261,7 +262,7 @@ class ClassList {
   }
 }
 
-/** True if the row says that the student handed in nothing, and no override gives them points. */
+/** True if the row shows that the student handed in nothing, and has no override. */
 function isAbsent({ status, labs, override, exportName }: SubmissionResult): boolean {
   const isEmpty = labs.every((lab) => lab.status === 'missing' && lab.override === undefined);
   return status === 'graded' && override === undefined && exportName === undefined && isEmpty;

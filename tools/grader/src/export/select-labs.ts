@@ -23,8 +23,8 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
 
 /**
  * True if all labs have the same late policy. Earlier releases recorded a lab's lateness only if the lab had its own
- * due date. For their results, we also check the daily penalty: if it varies or isn't a round number, there was a
- * second due date.
+ * due date. For results from those releases, we also look at the daily penalty. If it varies or isn't a round number,
+ * there must have been a second due date.
  */
 function hasOneDueDate({ submissions }: Results): boolean {
   if (submissions.some(({ labs }) => labs.some(({ late }) => late !== undefined))) return false;

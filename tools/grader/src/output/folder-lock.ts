@@ -16,9 +16,9 @@ import { BadGrading } from '../config/bad-grading.ts';
 
 /*
  * Only one grading at a time may update a results folder. To take the lock, a process creates a file with a unique
- * name and then lists the folder. If it sees no file of another live process, it has the lock. Otherwise it deletes
- * its file and retries. Names are never reused, so cleaning up after a dead process can't delete the file of the next
- * lock holder.
+ * name and then lists the folder. If the folder has no file from another live process, the process holds the lock.
+ * Otherwise it deletes its file and retries. Names are never reused, so cleaning up after a dead process can't delete
+ * the file of the next lock holder.
  */
 
 const LOCK_NAME = /^\.lock-(?<pid>\d+)-[0-9a-f]{8}-(?<host>.*)$/;

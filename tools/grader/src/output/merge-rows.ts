@@ -56,8 +56,8 @@ export function mergeRows(
   now: readonly SubmissionResult[],
 ): SubmissionResult[] {
   const names = new Set(now.map(({ name }) => name));
-  // A student may have several submissions. So a new row with a different name replaces the student's old row only if
-  // the old row had no submitted work.
+  // A student may have several submissions. So if a new row has a different name, it replaces the student's old row
+  // only if that row had no submitted work.
   const isReplaced = (row: SubmissionResult): boolean =>
     names.has(row.name) || (!hasWork(row) && now.some((own) => isSameRow(row, own)));
   const kept = before.filter((row) => !isReplaced(row));

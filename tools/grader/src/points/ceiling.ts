@@ -39,7 +39,7 @@ export function findCeiling(
   return ceilings.find(({ test }) => !hidden.has(test)) ?? ceilings[0];
 }
 
-/** Caps the lab's points. If they are already below the cap, the result has no `ceiling`. */
+/** Caps the lab's points. If the points are already below the cap, the result has no `ceiling`. */
 export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
   if (ceiling === undefined) return lab;
   const most = roundPoints((lab.possible * ceiling.percent) / 100);
@@ -51,7 +51,7 @@ export function describeCeiling({ percent, test, property }: Ceiling): string {
   return `The code violated a safety property (${property}) in ${test}, so the lab is capped at ${percent} %.`;
 }
 
-/** Says how many points a ceiling cost. */
+/** Describes how many points the safety ceiling removed. */
 export function describeCappedPoints({ lab, points }: LabResult, { before }: Ceiling): string {
   return `The safety ceiling lowers ${lab} from ${shortPoints(before)} to ${shortPoints(points)} points.`;
 }

@@ -63,7 +63,10 @@ function whyUnclear(time: string): string {
   return /^\d{5}([.,]\d+)?$/.test(time) ? ' (a spreadsheet date serial number)' : '';
 }
 
-/** Two overrides can apply to the same submission if they name members of one group, or one student in two ways. */
+/**
+ * Rejects contradictory overrides. Two overrides apply to the same submission if they name members of one group, or
+ * refer to one student by different names.
+ */
 function refuseContradiction(overrides: readonly Override[]): void {
   for (const { student, target, points } of overrides) {
     const other = overrides.find((one) => one.target === target && one.points !== points);

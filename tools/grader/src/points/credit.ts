@@ -9,8 +9,8 @@ export type Credit = (typeof CREDIT_POLICIES)[number];
  *
  * - `all-seeds`: all or nothing.
  * - `share`: the pass rate.
- * - `share-confident`: the lower bound of the pass rate's 95 % Wilson interval, divided by the bound for a perfect
- *   score. A few seeds prove little, so a failure costs more when there are fewer seeds.
+ * - `share-confident`: the lower bound of the 95 % Wilson interval for the pass rate, scaled so that passing every
+ *   seed gives 1. Passing a few seeds proves little, so each failure costs more when there are fewer seeds.
  */
 export function creditFor(credit: Credit, passed: number, total: number): number {
   if (passed >= total && total > 0) return 1;

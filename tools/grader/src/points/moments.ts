@@ -39,7 +39,10 @@ export function localOffsetIn(text: string): number | undefined {
   return /(Z|UTC|GMT)$/i.test(text.trim()) ? undefined : read(text)?.offsetMs;
 }
 
-/** Parses the end of an extension. A date without a time ends at the same time of day as the original deadline. */
+/**
+ * Parses the end of an extension. If the date has no time, the extension ends at the same time of day as the original
+ * deadline.
+ */
 export function parseExtension(
   text: string,
   { zone, dueMs }: { readonly zone: string; readonly dueMs: number },

@@ -8,7 +8,7 @@ export { isVoid, type ScoredRun };
 
 /** A failure as reports show it. It comes from a single run, or from all of a test's runs together. */
 export interface ScoredFailure {
-  /** `not-reached`: every run passed, but the runs missed the situation that the test is about. */
+  /** `not-reached` means that every run passed, but the runs missed the situation that the test is meant to check. */
   readonly kind: 'safety' | 'liveness' | 'budget' | 'crash' | 'hang' | 'not-reached';
   readonly property: string;
   readonly message: string;
@@ -56,7 +56,7 @@ export interface Evidence {
   /** The requested number of seeds. */
   readonly asked: number;
   readonly credit: Credit;
-  /** All runs so far, in seed order. Once a run has been skipped and counted as failed, no more seeds are drawn. */
+  /** All runs so far, in seed order. We draw no more seeds once a run has been skipped and counted as failed. */
   readonly runs: readonly ScoredRun[];
   /** The reference's runs on the same seeds, once {@link assess} has asked for them. */
   readonly reference?: readonly ScoredRun[] | undefined;
@@ -74,12 +74,13 @@ const MOST_TIMES = 4;
 /**
  * Scores one test under the partial-credit policy, or returns the runs that it still needs.
  *
- * A passing run that misses an `always` situation is void, and another seed replaces it. Other situations must be
- * reached in k of n seeds. If too few runs reach one, we draw more seeds, up to 4n. We don't draw more once a run has
- * failed, because failing runs end early.
+ * A passing run that misses an `always` situation is void, and we replace it with another seed. Other situations must
+ * be reached in k of n seeds. If too few runs reach one, we draw more seeds, up to 4n. We draw no more seeds once a
+ * run has failed, because a failing run may end before it reaches the situation.
  *
- * If the situation is still missing, the submission loses points only if the reference reaches it on the same seeds.
- * Missing an avoidable situation never costs points. Afterwards, `dividePoints` splits the points of general tests.
+ * If the runs still miss the situation, the submission loses points only if the reference reaches it with the same
+ * seeds. Missing an avoidable situation never costs points. Afterwards, `dividePoints` splits the points of general
+ * tests.
  */
 export function assess(evidence: Evidence): Assessment {
   const { test, runs, credit, costs = [] } = evidence;
@@ -248,8 +249,8 @@ function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {
 }
 
 /**
- * @param atLeast the minimum denominator of the pass rate. If the code caused void runs, this makes them count as
- * failures.
+ * @param atLeast the minimum denominator of the pass rate. This makes void runs count as failures if the submission
+ *   caused them.
  */
 function done(
   evidence: Evidence,

@@ -89,8 +89,8 @@ class Settlement {
   }
 
   /**
-   * Returns the maximum points of a test, a lab or the total. Overrides are relative to this maximum, even if a
-   * broken test doesn't count toward the student's total.
+   * Returns the maximum points of a test, a lab or the total. Overrides are measured against this maximum, even if it
+   * includes a broken test that doesn't count toward the student's total.
    */
   #worth(target: string): number {
     const tests = this.#grading.plans.flatMap(({ lab }) =>

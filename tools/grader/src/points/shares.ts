@@ -4,14 +4,14 @@ import { isVoid, type ScoredRun } from './situations.ts';
 
 /*
  * A general test checks safety, progress and cost in every run, so one small mistake could cost all of its points.
- * This file divides the points among those three. It also makes sure that exceeding a cost bound loses points in only
- * one test.
+ * This file divides the points among those three. It also ensures that a student who exceeds a cost bound loses
+ * points for it in only one test.
  */
 
 /** How a general test's points are divided. */
 export const SHARES = { safety: 0.5, progress: 0.25, cost: 0.25 } as const;
 
-/** One of the things that a general test judges. */
+/** One of the three things that a general test checks: safety, progress or cost. */
 export type Aspect = keyof typeof SHARES;
 
 /** See `Lab.costs`. */
@@ -21,8 +21,9 @@ export type Costs = NonNullable<LabInfo['costs']>;
 const RUNAWAY: readonly string[] = ['bounded work', 'bounded traffic', 'bounded timers'];
 
 /**
- * Returns the first share of the points that a run loses, or `undefined` if it passed. The shares are safety,
- * progress and cost, and losing one also loses those after it. A crash, a hang or a wrong answer loses all three.
+ * Returns the first share of the points that a run forfeits, or `undefined` if the run passed. The shares are safety,
+ * progress and cost, in that order. A run that forfeits one share also forfeits the later ones. A crash, a hang or a
+ * wrong answer loses all three.
  */
 export function failedAspect({ verdict, notRun }: ScoredRun, costs: Costs): Aspect | undefined {
   if (verdict.status === 'pass') return undefined;
@@ -57,8 +58,8 @@ export interface DividedScore {
  * Divides the points of the general tests in `scores`, which must be in the suite's order. Returns the tests that
  * gain points, keyed by id.
  *
- * Exceeding a cost bound loses points only once: in the targeted test for that bound if it fails, and otherwise in
- * the first general test that fails on the bound.
+ * A student loses points only once for each exceeded cost bound. If the dedicated test for that bound fails, the loss
+ * goes there. Otherwise it goes to the first general test that fails on the bound.
  */
 export function dividePoints(
   scores: readonly UndividedScore[],

@@ -10,7 +10,7 @@ export function isAvoidable({ avoidable = [] }: Situations, name: string): boole
   return avoidable.includes(name);
 }
 
-/** Lists the situations that this passing run missed, although the test sets them up on every seed. */
+/** Lists the `always` situations that this run missed, if it passed. */
 export function missedSituations({ situations }: Situations, { verdict, reached }: ScoredRun): string[] {
   if (verdict.status === 'fail') return [];
   return Object.keys(situations).filter((name) => situations[name] === 'always' && !reached.includes(name));

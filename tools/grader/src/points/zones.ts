@@ -1,7 +1,7 @@
 /*
- * A zone is either a fixed offset (`+02:00`, `Z`) or an IANA name (`Europe/Berlin`). A "local time" is the reading of a
- * clock in that zone, in ms since 1970 as if it were UTC. Adding days to a local time keeps the time of day, even when
- * the clocks change in between.
+ * A zone is either a fixed offset (`+02:00`, `Z`) or an IANA name (`Europe/Berlin`). A "local time" is what a clock
+ * in that zone shows, converted to ms since 1970 as if it were UTC. Adding days to a local time keeps the time of
+ * day, even when the clocks change in between.
  */
 
 /** The length of a day on which the clocks don't change. */
@@ -55,8 +55,8 @@ export function addDays(ms: number, days: number, zone: string): number {
 }
 
 /**
- * Finds a named zone whose clocks changed from the fixed offset `zone` at `fromMs` to `offsetMs` at `toMs`. Returns
- * `zone` itself if it already has a name, or if no such zone exists.
+ * Finds a named zone that had the fixed offset `zone` at `fromMs` and the offset `offsetMs` at `toMs`. Returns `zone`
+ * itself if it already has a name, or if no such zone exists.
  */
 export function zoneWithChange(zone: string, fromMs: number, toMs: number, offsetMs: number): string {
   const before = offsetAt(fromMs, zone);

@@ -207,7 +207,7 @@ async function describeDifference(
   return `${start} (${hashes}). They diverge at event ${event.sequence}, ${where}: ${event.text}`;
 }
 
-/** The first event at which the traces differ, taken from `a` unless `a` has ended. */
+/** Returns the first event at which the traces differ. It comes from `a`, or from `b` if `a` has already ended. */
 export function firstDifference(a: readonly TraceEvent[], b: readonly TraceEvent[]): TraceEvent | undefined {
   const length = Math.max(a.length, b.length);
   for (let i = 0; i < length; i++) {

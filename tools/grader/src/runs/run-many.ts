@@ -18,7 +18,7 @@ export interface RunsOutcome {
   readonly spentMs: number;
   /** Describes an error in Lockstep itself. Some runs then have no row and weren't graded. */
   readonly internalError?: string;
-  /** Runs in which the test itself threw. `isOfRuns` means that these are the only errors. */
+  /** Runs in which the test itself threw. `isOfRuns` is set if there were no other errors. */
   readonly defects: readonly RunDefect[];
   readonly isOfRuns?: true;
 }
@@ -39,8 +39,9 @@ export interface RunManyOptions {
 }
 
 /**
- * If every seed must pass, one run that crashes its process decides the test. We skip its other runs, which could
- * take seconds each. Once that has happened in three tests, we also skip the tests that haven't passed any run.
+ * If every seed must pass, a single run that crashes its process is enough to fail the test. We skip its other runs,
+ * which could take seconds each. Once that has happened in three tests, we also skip the tests that haven't passed
+ * any run.
  */
 const ALL_SEEDS_COUNT: Partial<Limits> = { lostRuns: 1, lostTests: 3 };
 

@@ -3,19 +3,21 @@ import type { Engine, EngineOutcome } from './engine.ts';
 import { keyOf } from './run-many.ts';
 
 /*
- * When fewer submissions than cores are left, some cores have nothing to do. We use them as helpers, which work
- * through a job's runs from the end while the job works from the start. The job stops once the helpers have finished
- * all of its remaining runs.
+ * Some cores are idle once there are fewer submissions left than cores. We use them as helpers. A job executes its
+ * runs from the start, while its helpers execute them from the end. The job stops once the helpers have finished all
+ * of its remaining runs.
  *
- * A run is a pure function, so it doesn't matter which process executes it. The exception is a run that crashes its
- * process, because the order of the runs then determines which ones are skipped. In that case, the helpers' rows are
+ * A run is a pure function, so it doesn't matter which process executes it. The exception is when a run crashes its
+ * process, because the order of the runs then decides which ones are skipped. In that case, the helpers' rows are
  * discarded.
  */
 
 /** How many runs a helper takes at a time. The job may repeat these when it catches up. */
 const BATCH = 4;
 
-/** A new child process is slow at first, so we start a helper only if the remaining runs need at least this long. */
+/**
+ * We start a helper only if the remaining runs need at least this long, because a new child process is slow at first.
+ */
 const LEAST_LEFT_MS = 2000;
 
 /** Counts the cores that no submission and no helper is using. */
@@ -91,7 +93,7 @@ class SharedJob {
 
   #advance(row: Row): void {
     const { runs } = this.#job;
-    // A run in which the test throws has no row, so we may have to skip several runs.
+    // We may have to skip several runs, because a run has no row if the test threw.
     while (this.#next < runs.length) {
       const run = runs[this.#next++];
       if (run?.test === row.test && run.seed === row.seed) break;

@@ -2,7 +2,7 @@ import type { Job, Row } from '@lockstep/test-harness/runner';
 
 /*
  * Stored runs stay valid after an upgrade, so that a class's points don't change. The exception is a verdict that an
- * earlier release got wrong. Each rule below selects the stored runs that one fix may affect, and the grader repeats
+ * earlier release got wrong. Each rule below selects the stored runs that one bug fix may affect. The grader repeats
  * those runs.
  */
 

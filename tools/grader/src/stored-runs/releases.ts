@@ -318,8 +318,8 @@ export const RELEASES: readonly Release[] = CHANGES.map((release, number) =>
 );
 
 /**
- * The tests that a search uses if the class was first graded with one of these releases. If we added tests, every
- * search would run differently, and unchanged code could get different points.
+ * The tests that a search uses for a class that was first graded with one of these releases. Adding tests would
+ * change every search, so the same code could get different points.
  */
 export const RELEASED_SEARCHES: readonly string[] = Object.entries({
   dynamo: 'storm quorums',

@@ -18,7 +18,7 @@ const lineSchema = z.strictObject({
   traceHash: z.string(),
   simulatedMs: z.number(),
   wallMs: z.number(),
-  /** For a run that was skipped and counted as failed: a key for its job's limits and list of tests. */
+  /** Set if the run was skipped and counted as failed. It identifies the job's limits and its list of tests. */
   limits: z.string().exactOptional(),
   /** Present if this line is the result of a search. */
   search: z
@@ -67,7 +67,7 @@ export class Shelf {
     this.#runs = new Map(readLines(this.#file, lineSchema).map((run) => [run.key, run]));
   }
 
-  /** Returns a stored run. A run that was skipped is reused only if the limits and the other tests are the same. */
+  /** Returns a stored run. A skipped run is reused only if the job has the same limits and the same tests as before. */
   get(
     { test, seed }: { readonly test: string; readonly seed: string },
     circumstances: readonly string[],

@@ -55,7 +55,7 @@ export function isOfRelease(row: Row): row is ReleasedRow {
   return 'isOfRelease' in row;
 }
 
-/** Returns a run that an earlier release stored, unless this version may judge it differently. */
+/** Returns a run stored by an earlier release, unless this version might give it a different verdict. */
 function stillValid(row: Row, job: Job): ReleasedRow | undefined {
   return isCorrected(row, job) ? undefined : { ...row, isOfRelease: true };
 }
@@ -66,7 +66,7 @@ function stillValidSearch(search: Searched, job: Job): Searched | undefined {
   return row && { ...search, found: { ...search.found, row } };
 }
 
-/** True if the job's rows depend only on code, test and seed, and the caller needs only their verdicts. */
+/** True if the job's rows depend only on the code, test and seed, and the caller needs nothing but their verdicts. */
 function isPlain({ record, recordChoices, explore, inspect, debug, untilFailure, runs }: Job): boolean {
   const isSpecial = [record, recordChoices, explore, inspect, untilFailure].includes(true);
   return !isSpecial && debug === undefined && runs.every((run) => Object.keys(run).length === 2);
@@ -92,8 +92,8 @@ class StoredRuns {
   async runMissing(job: Job, onRow: (row: Row) => void, how: RunOptions): Promise<EngineOutcome> {
     const { isReadOnly, onMade } = this.#options;
     const limits = JSON.stringify(job.limits ?? {});
-    // Whether a run is skipped can depend on the job's other tests, so a stored skip is valid only for the same set
-    // of tests. Older releases stored only the limits.
+    // A stored skip is valid only for the same set of tests, because the job's other tests can affect whether a run
+    // is skipped. Older releases stored only the limits.
     const circumstances = `${limits} ${digest([...new Set(job.runs.map(({ test }) => test))].sort())}`;
     const valid = [circumstances, limits];
     const known: Row[] = [];

@@ -74,8 +74,8 @@ ${GENERATOR}
 
 /**
  * Returns a service worker that caches the whole site for offline use. When online, the page itself comes from the
- * network, so updates appear immediately. A new version waits until no tab uses the old one, because the server may
- * no longer have the old files.
+ * network, so updates appear immediately. A new version isn't activated until all tabs with the old one are closed,
+ * because the server may no longer have the old files.
  */
 function serviceWorker(version: string, paths: readonly string[]): string {
   return `const PREFIX = 'lockstep ' + registration.scope + ' ';

@@ -89,8 +89,8 @@ export function passedParts(run: TestRun): string[] {
 }
 
 /**
- * Returns the first failing run in the handout's order. Returns nothing if the failure is in code that isn't written
- * yet, because the handout is then more useful than a timeline.
+ * Returns the first failing run in the handout's order. Returns nothing if the run failed in code that isn't written
+ * yet. In that case the handout is more useful than a timeline.
  */
 export function failureToShow({ parts, outcomes }: TestRun): AskedRun | undefined {
   for (const { id: test } of parts.flatMap(({ tests }) => tests)) {

@@ -12,7 +12,7 @@ export function trueAxis(endUs: number): Axis {
   return { length: endUs, positionOf: (atUs) => atUs, timeAt: (position) => Math.max(0, position) };
 }
 
-/** An idle gap longer than this is compressed: doubling its length adds only one unit on the axis. */
+/** Idle gaps longer than this are compressed, so that doubling a gap adds only one unit to the axis. */
 const UNIT_US = 25;
 
 /** A compressed axis. It shortens idle gaps logarithmically, so microseconds and seconds are visible together. */

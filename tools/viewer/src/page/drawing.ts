@@ -281,7 +281,7 @@ export class Drawing {
     }
   }
 
-  /** Connects the steps on the path to the failure where one caused the next. */
+  /** Draws a line between two steps on the failure path if the first caused the second. */
   #drawPathMessages(path: ReadonlySet<number>): void {
     const context = this.#context;
     context.strokeStyle = this.#palette.accent;

@@ -20,7 +20,7 @@ export function spreadMarkers<T extends Marker>(markers: readonly T[], left: num
   return markers.map((marker) => spread[visible.indexOf(marker)] ?? marker);
 }
 
-/** Pushes each marker in a direction until it's past the edge and all earlier markers. */
+/** Moves each marker in the given direction until it clears the edge and all earlier markers. */
 function pushedApart<T extends Marker>(markers: readonly T[], edge: number, direction: 1 | -1): T[] {
   const placed: T[] = [];
   for (const marker of markers) {

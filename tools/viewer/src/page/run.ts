@@ -21,7 +21,7 @@ export interface Message {
   readonly fate: 'delivered' | 'late' | 'lost' | 'refused';
   readonly isReply: boolean;
   readonly isCopy: boolean;
-  /** The step that sent it and the step that it triggered, or -1. */
+  /** The step that sent the message, and the step that the message triggered. Each is -1 if there is none. */
   readonly sentBy: number;
   readonly setOff: number;
 }

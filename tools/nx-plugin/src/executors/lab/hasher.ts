@@ -8,8 +8,8 @@ import { workspaceRoot } from 'nx/src/utils/workspace-root';
 const SKIPPED = new Set(['node_modules', '.git', '.nx', '.lockstep']);
 
 /**
- * Adds the code under test to a task's cache key. Nx's own inputs can't do that: the folder is named on the command
- * line, and it may be ignored by git or lie outside the workspace.
+ * Adds the code under test to a task's cache key. Nx's own inputs can't cover that code, because its folder is named
+ * on the command line and may be git-ignored or outside the workspace.
  */
 export async function hashLab(task: Task, context: HasherContext): Promise<Hash> {
   const { hasher, taskGraph, projectsConfigurations } = context;

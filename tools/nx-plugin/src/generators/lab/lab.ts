@@ -5,8 +5,8 @@ import { workspaceRoot } from 'nx/src/utils/workspace-root';
 import { format, type FormatConfig } from 'oxfmt';
 import { namesOf, render, type Names } from './names.ts';
 
-// Nx loads this file as CommonJS on Node 20 and as an ES module on Node 24. There is no way to get its own path that
-// works in both.
+// Nx loads this file as CommonJS on Node 20 and as an ES module on Node 24. No way of getting the file's own path
+// works in both formats.
 const TEMPLATES = join(workspaceRoot, 'tools/nx-plugin/src/generators/lab/files');
 const CONTRACTS = 'libs/api/src/index.ts';
 
