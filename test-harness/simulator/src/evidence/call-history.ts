@@ -16,6 +16,8 @@ export interface CallHeader {
 /** What happened to a call. Times are virtual, in ms. */
 export interface Exchange extends CallHeader {
   readonly sentMs: number;
+  /** When the caller stops waiting for a reply. */
+  readonly deadlineMs?: number;
   /** The beginning of the request, as text. */
   readonly request: string;
   /** The request in one line, with the lengths of its lists. */
@@ -33,6 +35,7 @@ export interface Exchange extends CallHeader {
  */
 export interface RecordedCall {
   readonly name: string;
+  readonly deadlineUs?: number;
   exchange?: Exchange | undefined;
 }
 
@@ -64,6 +67,7 @@ export class CallHistory {
       scope,
       method,
       sentMs,
+      deadlineMs: (call.deadlineUs ?? Infinity) / 1000,
       request,
       preview,
       arrivalsMs: [],

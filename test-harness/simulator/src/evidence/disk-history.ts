@@ -4,6 +4,7 @@ import type { Lead, Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
+import { listNodes } from './records.ts';
 import { say } from './words.ts';
 
 /** One batch that a node submitted to its disk. */
@@ -24,7 +25,7 @@ export interface Finding {
 }
 
 /** A write that added a value to a disk, or removed the disk's last copy of it. */
-interface Move {
+export interface Move {
   readonly write: Write;
   readonly isDrop: boolean;
   readonly key: string;
@@ -74,7 +75,7 @@ export class DiskHistory {
    * @param untilMs ignores the writes from this time on.
    */
   explainLost(text: string, value: string, untilMs = Infinity): Finding | undefined {
-    const all = this.#movesOf(text);
+    const all = this.movesOf(text);
     const moves = all.filter(({ write }) => write.atMs < untilMs);
     if (all.length === 0) return this.#explainUnwritten(text, value);
     if (moves.length === 0) return findingOf([say('written only later', { value })], []);
@@ -85,19 +86,19 @@ export class DiskHistory {
     if (first === undefined || last === undefined) {
       const drop = isPast ? undefined : this.#pendingDrop(nodes, text);
       if (drop !== undefined) {
-        const dropping = say('being dropped', { node: drop.write.node, write: describe(drop) });
+        const dropping = say('being dropped', { node: drop.write.node, write: describeMove(drop) });
         return findingOf([say('still stored', { value, nodes }), dropping], [drop]);
       }
       const id = isPast ? 'stored then' : nodes.length === 1 ? 'only stored' : 'stored';
       return findingOf([say(id, { value, nodes })], []);
     }
-    const dropped = { node: first.write.node, value, write: describe(first) };
+    const dropped = { node: first.write.node, value, write: describeMove(first) };
     const parts = [
       say(first === last && nodes.length === 0 ? 'only copy dropped' : 'first dropped', dropped),
     ];
     if (nodes.length > 0) parts.push(say(isPast ? 'stored then' : 'still stored', { value, nodes }));
     else if (first !== last)
-      parts.push(say('last dropped', { node: last.write.node, write: describe(last, false) }));
+      parts.push(say('last dropped', { node: last.write.node, write: describeMove(last, false) }));
     const { events } = findingOf([], nodes.length > 0 || first === last ? [first] : [first, last]);
     const reuse = this.#explainReuse(moves[0]?.write ?? first.write, first.write, value);
     return {
@@ -123,56 +124,6 @@ export class DiskHistory {
       };
     }
     return undefined;
-  }
-
-  /** Explains why a value that should be gone still exists. See {@link explainLost} for `text` and `value`. */
-  explainStale(text: string, value: string, boots: readonly Occurrence[]): Finding | undefined {
-    const moves = this.#movesOf(text);
-    const holders = holdersAfter(moves);
-    const firstDrop = moves.find(({ isDrop }) => isDrop);
-    const later = firstDrop === undefined ? [] : moves.slice(moves.indexOf(firstDrop));
-    const kept = holders.filter((node) => !later.some(({ write }) => write.node === node));
-    const parts = kept.length === 0 ? [] : [say('never dropped', { nodes: kept, value })];
-    // Ignore copies that arrived late and were dropped again.
-    const back = later.find(
-      (move) => !move.isDrop && later.findLast(({ write }) => write.node === move.write.node) === move,
-    );
-    if (firstDrop === undefined || back === undefined)
-      return parts.length === 0 ? undefined : findingOf(parts, []);
-    const { node } = back.write;
-    const own = later.findLast(({ isDrop, write }) => isDrop && write.node === node);
-    const drop = own ?? firstDrop;
-    const values = {
-      node,
-      other: drop.write.node,
-      value,
-      dropped: formatMs(drop.write.atMs),
-      write: describe(back),
-    };
-    if (own === undefined) return findingOf([...parts, say('stored late', values)], [drop, back]);
-    const marker = this.#describeMarker(own, back, boots);
-    return findingOf([...parts, say('stored again', values), ...marker], [drop, back]);
-  }
-
-  /** Explains what happened to the record, such as a tombstone, that should have kept a value from reappearing. */
-  #describeMarker(drop: Move, back: Move, boots: readonly Occurrence[]): Sentence[] {
-    const {
-      key,
-      write: { node, atMs: backMs },
-    } = back;
-    const entryOf = ({ entries }: Write): Write['entries'][number] | undefined =>
-      entries.findLast(([name]) => name === key);
-    if (drop.key !== key || entryOf(drop.write)?.[1] === undefined) return [];
-    const between = this.#durable.slice(this.#durable.indexOf(drop.write), this.#durable.indexOf(back.write));
-    const last =
-      between.findLast((write) => write.node === node && entryOf(write) !== undefined) ?? drop.write;
-    const content = entryOf(last)?.[1];
-    if (content === undefined) return [say('marker deleted', { key, at: formatMs(last.atMs) })];
-    const kept = say('marker kept', { key, content: detailOf(content, QUOTED_CHARACTERS) });
-    const boot = boots.findLast((one) => one.node === node && one.atMs > last.atMs && one.atMs <= backMs);
-    return boot === undefined
-      ? [kept]
-      : [kept, say('restarted with marker', { node, at: formatMs(boot.atMs) })];
   }
 
   /** Describes the write that a crash interrupted, or else the last one that the node finished. */
@@ -204,9 +155,38 @@ export class DiskHistory {
     return [...disk].filter(([key, value]) => keys.has(key) && value !== undefined);
   }
 
+  /** Returns the writes that added the text to a disk or removed it, in the order they were submitted. */
+  movesOf(text: string): Move[] {
+    const keysByNode = new Map<NodeId, Set<string>>();
+    const moves: Move[] = [];
+    for (const write of this.#durable) {
+      const keys = keysByNode.get(write.node) ?? new Set<string>();
+      keysByNode.set(write.node, keys);
+      const [before] = keys;
+      for (const [key, value] of write.entries) {
+        if (value !== undefined && contains([key, value], text)) keys.add(key);
+        else keys.delete(key);
+      }
+      const [after] = keys;
+      if (before === undefined && after !== undefined) moves.push({ write, isDrop: false, key: after });
+      if (before !== undefined && after === undefined) moves.push({ write, isDrop: true, key: before });
+    }
+    // Disks differ in speed, so a later write on one node may become durable before an earlier one on another.
+    return moves.sort((a, b) => a.write.atMs - b.write.atMs);
+  }
+
+  /** Returns the writes to one key of a node's disk. The content of a deletion is `undefined`. */
+  writesTo(node: NodeId, key: string): { readonly atMs: number; readonly content: unknown }[] {
+    return this.#durable
+      .filter((write) => write.node === node)
+      .flatMap(({ atMs, entries }) =>
+        entries.flatMap(([name, content]) => (name === key ? [{ atMs, content }] : [])),
+      );
+  }
+
   /** Returns the first write that removed a disk's last copy of the text. */
   firstDrop(text: string): Write | undefined {
-    return this.#movesOf(text).find(({ isDrop }) => isDrop)?.write;
+    return this.movesOf(text).find(({ isDrop }) => isDrop)?.write;
   }
 
   /** True if the text has ever been on a disk. */
@@ -248,7 +228,7 @@ export class DiskHistory {
   /** Names the first value that has too few copies, and the disks that hold or held it. */
   explainScarce({ values, copies }: Lead & { readonly kind: 'scarce' }, nowMs: number): Finding | undefined {
     for (const { key, text: value } of values) {
-      const moves = this.#movesOf(value);
+      const moves = this.movesOf(value);
       const nodes = holdersAfter(moves);
       // If no disk has the text, the value may be stored in another encoding.
       if (nodes.length === 0 || nodes.length >= copies) continue;
@@ -257,7 +237,7 @@ export class DiskHistory {
         say('few copies', { key, value, nodes }),
         drop === undefined
           ? say('no other copy', {})
-          : say('copy dropped', { node: drop.write.node, write: describe(drop, false) }),
+          : say('copy dropped', { node: drop.write.node, write: describeMove(drop, false) }),
       ];
       const { sentence, events } = findingOf(parts, moves);
       // The disks were measured at this instant, so the timeline doesn't need the latest calls.
@@ -272,7 +252,7 @@ export class DiskHistory {
    * @param ifAbsent whether to say anything if this node doesn't have the key.
    */
   describeDifference(node: NodeId, text: string, ifAbsent = true): Sentence[] {
-    const [other] = holdersAfter(this.#movesOf(text));
+    const [other] = holdersAfter(this.movesOf(text));
     const key = other === undefined ? undefined : this.copyOn(other, Infinity, text)?.key;
     if (other === undefined || key === undefined) return [];
     const [content, theirs] = [node, other].map((one) => {
@@ -321,33 +301,16 @@ export class DiskHistory {
       events: [{ node, atMs }],
     };
   }
-
-  #movesOf(text: string): Move[] {
-    const keysByNode = new Map<NodeId, Set<string>>();
-    const moves: Move[] = [];
-    for (const write of this.#durable) {
-      const keys = keysByNode.get(write.node) ?? new Set<string>();
-      keysByNode.set(write.node, keys);
-      const [before] = keys;
-      for (const [key, value] of write.entries) {
-        if (value !== undefined && contains([key, value], text)) keys.add(key);
-        else keys.delete(key);
-      }
-      const [after] = keys;
-      if (before === undefined && after !== undefined) moves.push({ write, isDrop: false, key: after });
-      if (before !== undefined && after === undefined) moves.push({ write, isDrop: true, key: before });
-    }
-    // Disks differ in speed, so a later write on one node may become durable before an earlier one on another.
-    return moves.sort((a, b) => a.write.atMs - b.write.atMs);
-  }
 }
 
-function holdersAfter(moves: readonly Move[]): NodeId[] {
+/** Returns the nodes that still have a value on disk after these moves. */
+export function holdersAfter(moves: readonly Move[]): NodeId[] {
   const latest = new Map(moves.map(({ write, isDrop }) => [write.node, isDrop]));
-  return [...latest].flatMap(([node, isDrop]) => (isDrop ? [] : [node])).sort();
+  return listNodes([...latest].flatMap(([node, isDrop]) => (isDrop ? [] : [node])));
 }
 
-function describe({ write, key, isDrop }: Move, quotes = true): Sentence {
+/** Says when and why a write added or dropped a value. With `quotes`, it includes the key's new content. */
+export function describeMove({ write, key, isDrop }: Move, quotes = true): Sentence {
   const values = { at: formatMs(write.atMs), trigger: write.trigger, key };
   const [, content] = write.entries.find(([name]) => name === key) ?? [];
   if (!isDrop) return say('wrote', values);
@@ -357,7 +320,8 @@ function describe({ write, key, isDrop }: Move, quotes = true): Sentence {
     : say('replaced', values);
 }
 
-function findingOf(parts: readonly Sentence[], moves: readonly Move[]): Finding {
+/** Joins sentences into a finding whose events are these moves. */
+export function findingOf(parts: readonly Sentence[], moves: readonly Move[]): Finding {
   return {
     sentence: say('sentences', { parts }),
     events: moves.map(({ write: { node, atMs } }) => ({ node, atMs })),

@@ -10,6 +10,8 @@ import type { Role } from './leadership.ts';
 import { explainGap, explainOldReply, explainSuspicion } from './link.ts';
 import { describeOutage } from './outage.ts';
 import { explainAnswers, explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
+import type { Records } from './records.ts';
+import { explainEntry, explainLostReplica } from './replicas.ts';
 import {
   explainLateCopy,
   explainMissing,
@@ -18,6 +20,8 @@ import {
   explainUnseen,
 } from './requests.ts';
 import { explainRivals } from './rivals.ts';
+import { describeLateReplies, describeRequestCalls } from './slow-calls.ts';
+import { explainStale } from './stale-values.ts';
 import { describeLaggard, describeStall } from './stall.ts';
 import type { PendingTimer } from './timers.ts';
 import { Traffic, type Item } from './traffic.ts';
@@ -29,6 +33,9 @@ interface Position {
   readonly sequence: number;
   readonly vocabulary?: Vocabulary | undefined;
 }
+
+/** The leads whose violations can be caused by calls that time out too soon. */
+const AFFECTED_BY_TIMEOUTS: ReadonlySet<Lead['kind']> = new Set(['lost', 'stale', 'stall', 'request']);
 
 /**
  * Collects messages and disk writes while a failing run is recorded, and uses a violation's {@link Lead} to find the
@@ -156,8 +163,16 @@ export class Evidence {
       boots: this.#boots,
       crashes: this.#crashes,
     };
+    const late = AFFECTED_BY_TIMEOUTS.has(lead.kind) ? describeLateReplies(records, this.#nowMs) : undefined;
+    return joined([late, this.#explain(records, lead, node)]);
+  }
+
+  #explain(records: Records, lead: Lead, node: NodeId | undefined): Finding | undefined {
     switch (lead.kind) {
       case 'lost': {
+        const { key } = lead;
+        if (key !== undefined && node !== undefined)
+          return explainLostReplica(records, { ...lead, key }, node, this.#nowMs);
         const outage = lead.awaited && describeOutage(this.#calls.exchanges, lead.awaited);
         // If the node never received any data, a comparison of its disk with the other disks would be misleading.
         const finding = explainMissing(records, lead, outage?.isStarved ? undefined : node, this.#nowMs);
@@ -173,7 +188,14 @@ export class Evidence {
         ]);
       }
       case 'stale':
-        return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);
+        return explainStale(records, lead);
+      case 'entry':
+        return node === undefined ? undefined : explainEntry(records, lead.text, node);
+      case 'request':
+        return node === undefined
+          ? undefined
+          : (describeRequestCalls(records, lead, node) ??
+              describeStall(records, { kind: 'stall', sinceMs: lead.sinceMs, waiting: [node] }, this.#nowMs));
       case 'scarce':
         return this.#history.explainScarce(lead, this.#nowMs);
       case 'unseen':

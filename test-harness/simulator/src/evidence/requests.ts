@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead, Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
-import { cut } from '../trace/bounded.ts';
 import { quote, type CallHistory, type Exchange } from './call-history.ts';
 import { findClientRecord } from './client-record.ts';
 import type { Finding } from './disk-history.ts';
@@ -22,16 +21,13 @@ const WRITE_MS = 100;
 /** Only the latest candidates are searched, because each search reads all disk writes. */
 const MAX_CANDIDATES = 8;
 
-/** How much of a key's data a sentence quotes. */
-const QUOTED_DATA = 240;
-
 /** After this many other requests, a table with a size limit may have evicted the original request. */
 const MANY_REQUESTS = 100;
 
 /** Explains which disks held a lost value, and whether it ever reached the node that is missing it. */
 export function explainMissing(
-  { calls, disks, boots, crashes }: Records,
-  { text, name: value = text, key, awaited }: Extract<Lead, { readonly kind: 'lost' | 'stale' }>,
+  { calls, disks }: Records,
+  { text, name: value = text, awaited }: Extract<Lead, { readonly kind: 'lost' | 'stale' }>,
   node: NodeId | undefined,
   nowMs: number,
 ): Finding | undefined {
@@ -41,14 +37,6 @@ export function explainMissing(
   if (finding.events.length > 0 || node === undefined) return withReplies(calls, finding);
   const quoted = JSON.stringify(text);
   const copy = disks.copyOn(node, Infinity, text);
-  const merge =
-    copy === undefined && key !== undefined
-      ? describeMerge({ calls, crashes }, node, key, quoted)
-      : undefined;
-  if (merge !== undefined) {
-    const parts = [finding.sentence, merge.sentence, ...disks.describeDifference(node, text, false)];
-    return { sentence: say('sentences', { parts }), events: merge.events };
-  }
   const request = calls.exchanges.findLast(
     (one) => one.to === node && one.arrivalsMs.length > 0 && one.request.includes(quoted),
   );
@@ -57,7 +45,6 @@ export function explainMissing(
   );
   const parts = [finding.sentence];
   if (copy !== undefined) parts.push(say('has it', { node, key: copy.key }));
-  if (copy !== undefined && key !== undefined) parts.push(...describeHolders({ calls, disks, boots }, text));
   if (poll?.returnedMs !== undefined)
     parts.push(
       say('got it in a reply', { node, at: formatMs(poll.returnedMs), method: poll.method, from: poll.to }),
@@ -84,88 +71,6 @@ export function explainMissing(
     sentence: say('sentences', { parts: [...parts, ...early, ...difference, ...last] }),
     events: gotMs === undefined ? [] : [{ node, atMs: gotMs }],
   };
-}
-
-/** Names the servers that never got a value, and the servers that stored it but have restarted since. */
-function describeHolders(
-  { calls, disks, boots }: Pick<Records, 'calls' | 'disks' | 'boots'>,
-  text: string,
-): Sentence[] {
-  const servers = [...new Set(calls.exchanges.map(({ to }) => to))].sort();
-  const copies = new Map(servers.map((node) => [node, disks.copyOn(node, Infinity, text)]));
-  const holders = servers.filter((node) => copies.get(node) !== undefined);
-  const others = servers.filter((node) => !holders.includes(node));
-  if (holders.length === 0 || others.length === 0 || disks.firstDrop(text) !== undefined) return [];
-  const isUnsent = others.every((node) => neverReached(calls, text, node));
-  const parts = [say(isUnsent ? 'never sent on' : 'never stored elsewhere', { holders, others })];
-  const nodes = holders.filter((node) =>
-    boots.some((boot) => boot.node === node && boot.atMs > (copies.get(node)?.write.atMs ?? Infinity)),
-  );
-  return nodes.length === 0 ? parts : [...parts, say('holders restarted', { nodes })];
-}
-
-/**
- * Quotes the data that a node received for a key together with the value, and the data that it later sent for that
- * key. Both must be from the same boot. The difference shows what its merge kept.
- */
-function describeMerge(
-  { calls: { exchanges }, crashes }: Pick<Records, 'calls' | 'crashes'>,
-  node: NodeId,
-  key: string,
-  quoted: string,
-): Finding | undefined {
-  const messages = exchanges.flatMap(({ from, to, request, sentMs, arrivalsMs, reply, returnedMs }) => [
-    { from, to, sentMs, arrivedMs: arrivalsMs[0] ?? Infinity, data: dataOf(request, key) },
-    ...(reply === undefined
-      ? []
-      : [
-          {
-            from: to,
-            to: from,
-            sentMs: reply.sentMs,
-            arrivedMs: returnedMs ?? Infinity,
-            data: dataOf(reply.text, key),
-          },
-        ]),
-  ]);
-  const arrivals = messages
-    .filter(({ to, arrivedMs, data }) => to === node && arrivedMs < Infinity && data.includes(quoted))
-    .sort((a, b) => a.arrivedMs - b.arrivedMs);
-  const sent = messages
-    .filter(({ from, data }) => from === node && data !== '')
-    .sort((a, b) => a.sentMs - b.sentMs)
-    .at(-1);
-  if (sent === undefined) return undefined;
-  const sinceMs = crashes.findLast((one) => one.node === node && one.atMs <= sent.sentMs)?.atMs ?? -1;
-  const got = arrivals.find(({ arrivedMs }) => arrivedMs > sinceMs && arrivedMs <= sent.sentMs);
-  if (got === undefined) return undefined;
-  const [received, answer] = [cut(got.data, QUOTED_DATA), cut(sent.data, QUOTED_DATA)];
-  const parts = [
-    say('got for a key', { node, key, from: got.from, at: formatMs(got.arrivedMs), data: received }),
-    say('sent for a key', { key, to: sent.to, at: formatMs(sent.sentMs), data: answer }),
-  ];
-  // Blame the merge only if the node had time to do it, and the message isn't truncated.
-  if (sent.data.includes(quoted)) parts.push(say('only in memory', { node }));
-  else if (sent.sentMs - got.arrivedMs >= WRITE_MS && !sent.data.includes('…'))
-    parts.push(say('not merged', { node }));
-  const events = [got.arrivedMs, sent.sentMs].map((atMs) => ({ node, atMs }));
-  return { sentence: say('sentences', { parts }), events };
-}
-
-/** Returns the object or array that comes after a key in a message, plus the remaining fields of that record. */
-function dataOf(message: string, key: string): string {
-  const name = [`${JSON.stringify(key)}, `, `{${key}: `, ` ${key}: `].find((one) => message.includes(one));
-  if (name === undefined) return '';
-  const rest = message.slice(message.indexOf(name) + name.length);
-  let depth = 0;
-  for (const { 0: token, index } of rest.matchAll(/"(?:[^"\\]|\\.)*"|[[\]{}]/g)) {
-    if (token === '[' || token === '{') depth++;
-    if (token !== ']' && token !== '}') continue;
-    // A list of keys or digests has no nested data.
-    if (--depth < 0) return /[[{]/.test(rest.slice(0, index)) ? rest.slice(0, index) : '';
-    if (depth === 0 && name.endsWith(': ')) return rest.slice(0, index + 1);
-  }
-  return /[[{]/.test(rest) ? rest : '';
 }
 
 /** If a reply caused a node to drop a value, adds the node's most recent replies to the finding. */
@@ -207,7 +112,7 @@ function describeEarlyReply(
 }
 
 /** True if the text appeared in some messages, but certainly in none that reached this node. */
-function neverReached({ exchanges }: CallHistory, text: string, node: NodeId): boolean {
+export function neverReached({ exchanges }: CallHistory, text: string, node: NodeId): boolean {
   const first = exchanges.findIndex(({ request }) => request.includes(text));
   const received = exchanges.slice(first).flatMap(({ from, to, request, arrivalsMs, reply, returnedMs }) => {
     if (to === node && arrivalsMs.length > 0) return [request];

@@ -6,7 +6,7 @@ import { cut } from '../trace/bounded.ts';
 import { quote, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
-import type { Records } from './records.ts';
+import { listNodes, type Records } from './records.ts';
 import { describeEarlyRetries, describeStartingOver, isDead } from './retries.ts';
 import { describeTimers } from './timers.ts';
 import { say } from './words.ts';
@@ -50,7 +50,7 @@ export function describeStall(
     (sinceMs + nowMs) / 2,
   ).flatMap((loop) => describeLoop(loop) ?? []);
   const silent = nowMs - sinceMs < IN_FLIGHT_MS ? [] : silentAmong(relevant, during, waiting);
-  const nodes = silent.filter((node) => isUp(node, boots, crashes)).sort();
+  const nodes = listNodes(silent.filter((node) => isUp(node, boots, crashes)));
   const pending = describeTimers(timers, relevant, {
     sinceMs: (sinceMs + nowMs) / 2,
     waiting,
@@ -110,11 +110,12 @@ function describeFutileCalls(
   const [first] = loop;
   if (first === undefined) return undefined;
   const { to, method } = first;
-  const from = [...new Set(loop.map((one) => one.from))].sort();
+  const from = listNodes(loop.map((one) => one.from));
   return say('futile calls', { from, to, method, count: loop.length, at: formatMs(downSince.get(to) ?? 0) });
 }
 
-function isUp(node: NodeId, boots: Records['boots'], crashes: Records['crashes']): boolean {
+/** True if the node has booted since its last crash. */
+export function isUp(node: NodeId, boots: Records['boots'], crashes: Records['crashes']): boolean {
   const lastMs = (events: Records['boots']): number =>
     events.findLast((one) => one.node === node)?.atMs ?? -1;
   return lastMs(boots) >= lastMs(crashes);
@@ -217,7 +218,7 @@ export function hasNews({ reply }: Exchange): boolean {
 /** Describes a call and how it ended. */
 export function describeExchange(exchange: Exchange): Sentence {
   const { from, to, method, request, preview } = exchange;
-  return say('exchange', {
+  return say(request === 'undefined' ? 'bare exchange' : 'exchange', {
     from,
     to,
     method,
@@ -245,7 +246,7 @@ function isUnanswered(exchange: Exchange | undefined): boolean {
 function describeLoop(loop: readonly Exchange[]): Sentence | undefined {
   const last = loop.at(-1);
   if (last === undefined) return undefined;
-  const nodes = (end: 'from' | 'to'): NodeId[] => [...new Set(loop.map((one) => one[end]))].sort();
+  const nodes = (end: 'from' | 'to'): NodeId[] => listNodes(loop.map((one) => one[end]));
   const values = { count: loop.length, from: nodes('from'), to: nodes('to'), method: last.method };
   if (last.reply !== undefined) {
     const { text } = last.reply;

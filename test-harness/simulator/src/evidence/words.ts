@@ -63,6 +63,53 @@ export const EVIDENCE = sentences('evidence', {
     "{node} didn't restart in between. Check that its merge keeps both ",
     'the new values and their metadata, such as clocks, and that it then saves the result.',
   ],
+  'confirmed early':
+    'When the write was confirmed at {at}, only {nodes, } had stored {value}, but the quorum is {quorum}.',
+  'reply ignored': [
+    "{from} sent {value} in its reply to {node}'s {method} call, but {node} left it out of its answer. Check that ",
+    'a read merges all the replies from its quorum.',
+  ],
+  entry: 'On {node}, the disk entry "{key}" contains {content}.',
+  overwritten: '{node} was the first to replace {value} with other values: {write}.',
+  'in that message': [
+    'That message had this for {key}: {data}. Check whether its metadata claims writes that the writer never ',
+    'saw, and whether the merge drops only the versions that the metadata covers.',
+  ],
+  'old context': [
+    'That client had read {other} before {node} deleted "{key}" at {at}. {node} created the key again for ',
+    '{value}. Check that a server never reuses the version numbers that such an old context covers.',
+  ],
+  'down when dropped': [
+    'Only {holders, } had ever stored the value, and the following servers were down at that time: {nodes, }. ',
+    'Check that a server keeps a key until it has handed it off, however long that takes.',
+  ],
+  'got it': "{node} received the value from {from} at {at} ({method}), but doesn't have it on disk.",
+  'was down': '{node} was down from {from} to {to}.',
+  'no calls from holders': [
+    'Since {at}, no request from {holders, } has reached {node}. Check that a server keeps retrying until ',
+    'its peers have the write, however long they were unreachable.',
+  ],
+  'calls from holders': 'Since {at}, the only calls from {holders, } that reached {node} were {methods, }.',
+  'stored after its successor': [
+    "At {at}, a client replaced or removed {value} on {node}, which hadn't stored that value yet. {node} stored it ",
+    'later: {write}.',
+  ],
+  'check the context':
+    "Check that a write records the client's whole context, including versions that haven't arrived yet.",
+  'check the merge': 'Check that a merge ignores versions that the server has already seen and replaced.',
+  'last marker': 'It had last written that entry {age} earlier, as {content}.',
+  'deleted before a holder': [
+    'At the time of the deletion, the value was still on disk on {nodes, }. A server must keep a tombstone until ',
+    'all servers know about this removal, including stand-ins and servers that are away.',
+  ],
+  'deleted before a message': [
+    'No disk had the value at the time of the deletion, but an old message can still bring it back. A server must ',
+    'keep a tombstone until no such message can arrive.',
+  ],
+  'restarted after dropping': [
+    '{nodes, } restarted after dropping the value. Check that a server loads its tombstones when it boots, and ',
+    'still sends them to the others.',
+  ],
   'few copies': 'For example, the value {value} of "{key}" is stored only on {nodes, }.',
   'no other copy': 'No other server ever stored it.',
   'copy dropped': '{node} dropped its copy: {write}.',
@@ -144,6 +191,7 @@ export const EVIDENCE = sentences('evidence', {
     'earlier, at {at}.',
   ],
   exchange: '{from} sent {method} {request} to {to}{outcome}',
+  'bare exchange': '{from} sent {method} to {to}{outcome}',
   'between write and read': 'Between the write and the read: {parts; }.',
   // Two answers that contradict each other.
   'answers from': '{node} returned {first} at {firstAt}, and {other} returned {second} at {secondAt}.',
@@ -185,7 +233,19 @@ export const EVIDENCE = sentences('evidence', {
     "Just before that, at {at}, {node} received {peer}'s reply to a request that {node} had sent at {sent}: {call}. ",
     "That reply can't acknowledge anything that happened at {since}, so check what {node} concludes from it.",
   ],
+  // The calls that a server made for a client's request.
+  'calls for a key': 'Since the request began, {node} has sent these calls about the key: {parts; }.',
+  'round lost': 'at {at}, {method} to {to, } (never arrived)',
+  'round unanswered': 'at {at}, {method} to {to, } (no reply)',
+  'round late': 'at {at}, {method} to {to, } (answered after the timeout)',
+  'round answered': 'at {at}, {method} to {to, } (answered)',
+  'more rounds': '{count} more attempts',
+  'never asked': 'It sent none to {nodes, }.',
   // The calls during a wait that timed out.
+  'late replies': [
+    "{from}'s {method} calls to {to} time out before their replies arrive. The timeout is {timeout}, but the last ",
+    'reply took {latency}. All of the last {count} replies came too late.',
+  ],
   'no calls from': [
     '{nodes, } sent no request between {from} and {to}. If you expected one, look for a loop that ended or a ',
     'promise that never settled.',
@@ -209,12 +269,12 @@ export const EVIDENCE = sentences('evidence', {
   'no calls':
     'No request was sent between {from} and {to}, so look for a loop that ended or a promise that never settled.',
   'repeated calls': 'While the test waited ({from} to {to}): {parts; }.',
-  'calls answered': '{from, } sent {count} × {method} to {to, }, and the reply was {reply}',
+  'calls answered': '{from, } sent {count} × {method} to {to, }, and the reply was always {reply}',
   'calls answered alike': '{from, } sent {count} × {method} to {to, }, and the last reply was {reply}',
   'calls answered at length':
     '{from, } sent {count} × {method} to {to, }, most recently {request}, and the reply was {reply}',
   'calls unanswered': '{from, } sent {count} × {method} to {to, }, and the handler never replied',
-  'calls lost': '{from, } sent {count} × {method} to {to, } that never arrived',
+  'calls lost': '{from, } sent {count} × {method} to {to, }, and none of those requests arrived',
   'futile calls': '{from, } kept sending {method} to {to} ({count} times), which has been down since {at}.',
   'started over': [
     'The {method} calls from {from} to {to} started over {count} times, about every {period}. The field ',

@@ -48,12 +48,27 @@ export type Lead =
       readonly name?: string;
       /** The key that the value was written to, as it appears in messages. */
       readonly key?: string;
+      /** When the lost value's write was confirmed, and how many servers had to store it first. */
+      readonly confirmed?: { readonly atMs: number; readonly quorum: number };
+      /** Where and when a client replaced or removed the stale value. */
+      readonly replaced?: Occurrence;
       /** A node that has been waiting for the lost value, and since when. */
       readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
       /** The election of a leader that should have had the lost value. */
       readonly election?: Occurrence;
       /** Set this if all servers replicate one log, so that their terms can be compared. */
       readonly isInOneLog?: boolean;
+    }
+  | {
+      /** The metadata that the failing node stores with this value should explain the violation. */
+      readonly kind: 'entry';
+      readonly text: string;
+    }
+  | {
+      /** The failing node answered a client's request for a key too early, or not in time. */
+      readonly kind: 'request';
+      readonly key: string;
+      readonly sinceMs: number;
     }
   | {
       /** Some of these values are on fewer disks than `copies`. */

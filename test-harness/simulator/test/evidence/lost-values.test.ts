@@ -98,7 +98,9 @@ describe('a removed value that is back', () => {
   });
 
   it('says that the tombstone was still on disk, and whether the server had restarted', () => {
-    expect(explainReturn(removed())).toMatch(/still had "k" on disk, with the value "gone"\.$/);
+    expect(explainReturn(removed())).toMatch(
+      /still had "k" on disk, with the value "gone"\. Check that a merge/,
+    );
     expect(explainReturn(removed().boot('n1'))).toContain(
       'n1 had restarted at 3.0 ms, so check that it loads',
     );

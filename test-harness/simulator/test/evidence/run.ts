@@ -22,7 +22,7 @@ export class Run {
   /** Makes a call such as `c1 n1 kv.put`. The callee writes `stores`, and answers if there is a `reply`. */
   call(line: string, request: unknown, fate: Fate = {}): this {
     const [from = '', to = '', method = ''] = line.split(' ');
-    const call = { name: method };
+    const call = { name: method, deadlineUs: (this.now + 1 + (fate.timeoutMs ?? Infinity)) * 1000 };
     const header = { from, to, method, scope: method.split('.')[0] ?? '' };
     this.wait().#evidence.called(call, header, textOf(request), 1);
     if (fate.isLost === true) return this;
@@ -86,6 +86,7 @@ export class Run {
 export interface Fate {
   readonly isLost?: boolean;
   readonly delayMs?: number;
+  readonly timeoutMs?: number;
   readonly stores?: string;
   readonly reply?: unknown;
 }

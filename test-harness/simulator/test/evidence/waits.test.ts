@@ -11,8 +11,8 @@ describe('a wait that timed out', () => {
       run.call('n1 n2 raft.append', [], { reply: true }).call('n1 n2 kv.poll', 1, { reply: [] });
     }
     expect(run.explain(STALL)).toBe(
-      'While the test waited (0.0 ms to 12.0 ms): c1 sent 3 × kv.put to n1, and the reply was "locked"; ' +
-        'c1 sent 3 × kv.put to n2, and the reply was {leader: "n1"}.',
+      'While the test waited (0.0 ms to 12.0 ms): c1 sent 3 × kv.put to n1, and the reply was always "locked"; ' +
+        'c1 sent 3 × kv.put to n2, and the reply was always {leader: "n1"}.',
     );
   });
 
@@ -25,7 +25,7 @@ describe('a wait that timed out', () => {
   it('names requests that keep getting lost', () => {
     const run = new Run();
     for (let round = 0; round < 3; round++) run.call('c1 n1 kv.put', V, { isLost: true }).wait(600);
-    expect(run.explain(STALL)).toMatch(/: c1 sent 3 × kv.put to n1 that never arrived\.$/);
+    expect(run.explain(STALL)).toMatch(/: c1 sent 3 × kv.put to n1, and none of those requests arrived\.$/);
   });
 
   it('names a lost request only if nobody retried it', () => {

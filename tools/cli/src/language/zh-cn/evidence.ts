@@ -32,6 +32,43 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'on a reply': ' 处理 {from} 对 {method} 的回复时',
   'on an operation': ' 执行“{operation}”时',
   'has it': '{node} 本地就有这个值，保存在 "{key}" 中。',
+  'confirmed early': '这次写入在 {at} 得到确认时，只有 {nodes、} 保存了 {value}，而法定人数是 {quorum}。',
+  'reply ignored':
+    '{from} 回复 {node} 的 {method} 调用时带上了 {value}，{node} 返回的结果里却没有它。请检查读操作是否合并了法定人数内的所有回复。',
+  entry: '{node} 磁盘上 "{key}" 的内容是 {content}。',
+  overwritten: '最先用其他值取代 {value} 的是 {node}：{write}。',
+  'in that message':
+    '那条消息中 {key} 的数据是 {data}。请检查其中的元数据是否覆盖了写入方从未见过的写入，以及合并时是否只丢弃元数据覆盖的版本。',
+  'old context':
+    '该客户端读到 {other} 之后，{node} 在 {at} 删除了 "{key}"，后来又为 {value} 重新创建了这个键。请确保服务器不会重用这类旧 context 覆盖的版本号。',
+  'down when dropped':
+    '只有 {holders、} 保存过这个值，而当时 {nodes、} 处于停机状态。请确保服务器在移交完成之前一直保留这个键，无论要等多久。',
+  'got it': '{node} 在 {at} 从 {from} 收到了这个值（{method}），但它的磁盘上没有。',
+  'was down': '{node} 从 {from} 到 {to} 处于停机状态。',
+  'no calls from holders':
+    '从 {at} 起，{node} 没有收到过 {holders、} 的任何请求。请确保服务器一直重试到对方收到这次写入为止，无论对方失联了多久。',
+  'calls from holders': '从 {at} 起，{node} 从 {holders、} 收到的调用只有 {methods、}。',
+  'stored after its successor':
+    '客户端在 {at} 通过 {node} 取代或删除 {value} 时，{node} 还没有这个值，后来却保存了它：{write}。',
+  'check the context': '请检查写入时是否记下了客户端 context 覆盖的全部版本，包括还没有到达的版本。',
+  'check the merge': '请检查合并时是否忽略了服务器已经见过并取代的版本。',
+  'last marker': '这一项最后一次写入是在清除前 {age}，内容是 {content}。',
+  'deleted before a holder':
+    '清除时，{nodes、} 的磁盘上还有这个值。墓碑必须保留到所有服务器都知道这次删除为止，包括代存的服务器和失联的服务器。',
+  'deleted before a message':
+    '清除时，所有磁盘上都已没有这个值，但旧消息仍可能把它带回来。墓碑必须保留到这类消息不可能再到达为止。',
+  'restarted after dropping':
+    '{nodes、} 删掉这个值之后重启过。请检查服务器启动时是否加载了墓碑，并继续把它们发给其他服务器。',
+  'bare exchange': '{from} 向 {to} 发送 {method}{outcome}',
+  'calls for a key': '请求开始以来，{node} 为这个键发出了以下调用：{parts；}。',
+  'round lost': '在 {at} 向 {to、} 发送 {method}（未送达）',
+  'round unanswered': '在 {at} 向 {to、} 发送 {method}（没有回复）',
+  'round late': '在 {at} 向 {to、} 发送 {method}（超时后才收到回复）',
+  'round answered': '在 {at} 向 {to、} 发送 {method}（已回复）',
+  'more rounds': '另有 {count} 次尝试',
+  'never asked': '它没有为这个键调用过 {nodes、}。',
+  'late replies':
+    '{from} 发给 {to} 的 {method} 调用在回复到达之前就超时了。超时时间是 {timeout}，而最近一次回复用了 {latency}。最近 {count} 次回复全都来迟了。',
   'never sent on': '只有 {holders、} 上有副本，{others、} 从未收到这个值。',
   'never stored elsewhere': '只有 {holders、} 上有副本，{others、} 从未保存过这个值。',
   'holders restarted':
@@ -162,7 +199,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'no calls':
     '从 {from} 到 {to} 这段时间没有发出任何调用，请检查是否有循环提前退出，或有 promise 一直没有完成。',
   'repeated calls': '测试等待期间（{from} 到 {to}）：{parts；}。',
-  'calls answered': '{from、} 向 {to、} 发了 {count} 次 {method}，回复是 {reply}',
+  'calls answered': '{from、} 向 {to、} 发了 {count} 次 {method}，回复始终是 {reply}',
   'calls answered at length':
     '{from、} 向 {to、} 发了 {count} 次 {method}，最后一次的请求是 {request}，回复是 {reply}',
   'calls unanswered': '{from、} 向 {to、} 发了 {count} 次 {method}，处理函数一直没有返回',
