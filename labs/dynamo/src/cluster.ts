@@ -165,7 +165,7 @@ export class Cluster {
     await this.look(keys);
   }
 
-  /** Reads keys on all servers at a time when they must agree. The judges check that they do. */
+  /** Reads keys on all servers at a time when they must agree. The judges check that the answers match. */
   async look(keys: readonly string[]): Promise<void> {
     const settled = this.nextSettled();
     for (const key of keys) await Promise.all(this.servers.map((server) => this.read(server, key, settled)));

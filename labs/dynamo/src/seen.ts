@@ -10,7 +10,7 @@ export interface Writing {
   readonly text: string | Sentence;
   readonly id: string;
   readonly key: string;
-  /** The writes that the client had seen, according to the context that it passes. */
+  /** The writes that the client had seen, as recorded in the context that it passes. */
   readonly seen: readonly string[];
   readonly isRemoval: boolean;
 }

@@ -102,7 +102,7 @@ interface AnyPoint {
 /** If a worker hasn't made enough sends and writes by this time, we treat it as idle. */
 const AT_WORK_MS = 500;
 
-/** Crashes a worker right after `effects` messages and writes. Returns whether it got that far. */
+/** Crashes a worker right after `effects` messages and writes. Returns whether the worker made that many in time. */
 async function diesAfter(cluster: Cluster, node: NodeId, effects: number): Promise<boolean> {
   const latest = cluster.world.now + AT_WORK_MS;
   cluster.world.crashAfterEffects(node, effects);

@@ -140,7 +140,7 @@ const LONG_CALL_TIMEOUTS = 1.5;
 /** The approximate limit on the total duration of repeated faults. */
 const REPEATS_MS = 1_500_000;
 
-/** Adjusts the drawn numbers to each other, so that the round is fair and cheap to simulate. */
+/** Adjusts the drawn numbers to fit each other, so that the round is fair and cheap to simulate. */
 function makeRound(
   draw: Draw,
   kind: Round['kind'],

@@ -14,7 +14,7 @@ export interface Accepted {
   readonly value: unknown;
 }
 
-/** Phase 1a, for part A. Part B: add how far the proposer knows the chosen values. */
+/** Phase 1a, for part A. Part B: add the last instance that the proposer knows to be chosen. */
 export interface PrepareArgs {
   readonly ballot: number;
 }

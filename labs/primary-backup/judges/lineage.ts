@@ -6,7 +6,7 @@ import { say } from '../src/words.ts';
 import { requestKey } from './record.ts';
 import type { MachineRecord, Requested } from './record.ts';
 
-/** The packets (O*) and disk requests that a single machine produces from the lineage's inputs. */
+/** The packets (O*) and disk requests that a single machine would produce if it got the lineage's inputs. */
 export interface Lineage {
   /** Packets by number, in hex. */
   readonly outputs: ReadonlyMap<number, string>;

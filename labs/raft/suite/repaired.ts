@@ -7,7 +7,7 @@ import type { Burst } from './bursts.ts';
 import { distant, reliable } from './networks.ts';
 
 /*
- * After all faults are repaired, the cluster must meet the same limits as in the special tests. Each limit is taken
+ * Once all faults are repaired, the cluster must meet the same limits as in the dedicated tests. Each limit is taken
  * from the test that is named next to it.
  */
 

@@ -7,7 +7,7 @@ import type { RecordedAdministrator } from '../src/recorded-administrator.ts';
 import type { Plan, Round } from './scale-plan.ts';
 import { checkLogs, forEach, Stage, upTo } from './scale-stage.ts';
 
-/** Runs the rounds on a controller without real groups. */
+/** Runs the rounds on a controller whose groups exist only as names. */
 export async function playController(cluster: Cluster, { rounds, maxLogBytes }: Plan): Promise<void> {
   await cluster.administer('two groups join', (one) => one.join(onPaper(1, 2)));
   let stage: Stage | undefined;

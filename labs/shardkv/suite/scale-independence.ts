@@ -15,7 +15,7 @@ export async function checkIndependence(stage: Stage, owners: Owners): Promise<v
   const { cluster, round } = stage;
   const [client, kept, operations] = [cluster.client(0), new Kept(), operationsOf(stage)];
   const group = owners.of(round.shard);
-  // A design may lock whole shards, so the waiting transactions get a reachable shard of their own.
+  // Give the waiting transactions their own reachable shard, because a design may lock whole shards.
   const others = ALL_SHARDS.map((distance) => (round.shard + distance) % ALL_SHARDS.length)
     .slice(1)
     .toSorted((one, other) => Number(owners.of(one) === group) - Number(owners.of(other) === group))

@@ -7,7 +7,7 @@ export const REST_MS = 150;
 /** In a simple design, a transaction across two groups takes about as long as this many operations. */
 export const TRANSACTION_STEPS = 6;
 
-/** One operation on `key`. Only a transaction over two shards uses `other` too. */
+/** One operation on `key`. `other` is used only by transactions across two shards. */
 export type Operation = (clerk: ShardClerk, key: string, other: string) => Promise<unknown>;
 
 /** Returns one operation of each kind that the lab has asked for so far. */

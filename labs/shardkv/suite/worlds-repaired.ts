@@ -140,7 +140,7 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
   );
 }
 
-/** The pause between operations on shards that don't move, and how long they are observed. */
+/** The pause between operations on shards that don't move, and how long we watch those shards. */
 const WATCH_REST_MS = 30;
 const WATCHED_MS = 500;
 

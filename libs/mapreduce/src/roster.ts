@@ -6,7 +6,7 @@ export interface Member {
   readonly node: NodeId;
   readonly incarnation: string;
   heardAt: number;
-  /** False after the worker times out. Any message from it makes this true again. */
+  /** False after the worker times out. It becomes true again when any message arrives from the worker. */
   isAlive: boolean;
   /** The number of its latest request, and the reply once there is one. */
   turn: number;

@@ -69,7 +69,7 @@ export interface GroupRpc {
   prepare(args: PrepareArgs): Promise<Votes | NotLeader>;
   /** A coordinator announces its decision. */
   settle(args: SettleArgs): Promise<Told | NotLeader>;
-  /** A prepared shard asks for a decision that it hasn't received. */
+  /** Called by a prepared shard to ask for a decision that it hasn't received. */
   fate(id: TransactionId): Promise<FateReply | Refusal | NotLeader>;
   /** Asks whether the group wants a shard. That is cheaper than sending the shard and having it rejected. */
   announce(args: Omit<Arrival, 'contents'>): Promise<InstallReply | NotLeader>;

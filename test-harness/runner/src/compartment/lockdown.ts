@@ -24,7 +24,7 @@ repairIntrinsics({
 Object.defineProperty(String.prototype, 'localeCompare', { value: localeCompare });
 enableOverrides();
 hardenIntrinsics();
-// This is deep enough to find a frame of the submission below those of built-ins and the harness.
+// Keep enough frames to reach the submission's code, below the frames of built-ins and the harness.
 Error.stackTraceLimit = 30;
 
 /**

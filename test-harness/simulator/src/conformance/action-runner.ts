@@ -7,8 +7,8 @@ export type ActionOutcome =
   | { readonly ok: false; readonly reason: string };
 
 /**
- * Runs the actions of one boot of a node, and keeps their outcomes until they are fetched. A world that can't await a
- * node's promise polls for the outcome instead.
+ * Runs the actions of one boot of a node, and keeps their outcomes until they are fetched. If a world can't await a
+ * node's promise, it polls for the outcome instead.
  */
 export class ActionRunner {
   readonly #actions: Actions;

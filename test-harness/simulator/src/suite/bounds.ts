@@ -72,7 +72,7 @@ export function missedBound(
   );
 }
 
-/** Returns the label of a missed bound that has a sentence of its own. */
+/** Returns the label of a missed bound, if that bound has its own sentence. */
 export function labelOfBound({ id, values }: Pick<Phrase, 'id'> & Partial<Phrase>): string | undefined {
   const parts = id === 'world/bound/missed' ? values?.['parts'] : undefined;
   const [first] = typeof parts === 'object' && !('id' in parts) ? parts : [];

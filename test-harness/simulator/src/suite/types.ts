@@ -445,9 +445,9 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   fail(violation: Violation): never;
   /**
    * Records a measured value, and fails with kind `budget` if it's outside its bound. Reports show the remaining
-   * headroom. With `of`, a failure also breaks the amount down. It lists the messages sent between the test's last
-   * calls to `counters`, or the keys on the fullest disk. To supply your own breakdown, pass `why`, which is appended
-   * to the failure's message.
+   * headroom. With `of`, a failure also shows a breakdown of the amount. It lists the messages sent between the
+   * test's last calls to `counters`, or the keys on the fullest disk. To supply your own breakdown, pass `why`, which
+   * is appended to the failure's message.
    */
   bound(name: string, value: number, bound: Bound): void;
 }

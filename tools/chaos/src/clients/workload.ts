@@ -5,8 +5,8 @@ import type { KvInput } from '@lockstep/linearizability';
 const SHARED_KEYS = 4;
 
 /**
- * The percentages of operations that use a shared key, and that write a new key. All other operations read one of the
- * new keys.
+ * The percentage of operations that use a shared key, and the percentage that write a new key. All other operations
+ * read one of the new keys.
  */
 const SHARED_PERCENT = 60;
 const OWN_WRITE_PERCENT = 20;

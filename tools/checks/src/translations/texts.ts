@@ -17,7 +17,7 @@ export interface Text {
   readonly dictionary: 'program' | 'page' | 'none';
 }
 
-/** Where suites put fixed texts that end up in a verdict. */
+/** Patterns that find the fixed texts in a suite that can appear in a verdict. */
 const IN_SUITES = [
   /(?:message:|what:|why:|why =)\s+'([^'\n]+)'/g,
   /(?:refused|misused|\.when)\(\s*'([^'\n]+)'/g,

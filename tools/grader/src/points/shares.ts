@@ -97,7 +97,7 @@ function divide(
     counted.filter((run) => failedAspect(run, costs) === aspect).length;
   const passed = count(undefined);
   const live = passed + count('cost');
-  // Code that does nothing is safe, so safety earns points only if at least one run made progress.
+  // Safety earns points only if at least one run made progress, because code that does nothing is trivially safe.
   if (live === 0 || passed === counted.length) return undefined;
   const chargers = counted.flatMap((run) => {
     const cost = exceededCost(run, costs);
