@@ -7,6 +7,8 @@ interface Progress extends Occurrence {
   readonly boot: number;
   readonly index: number;
   readonly term: number;
+  /** True if a snapshot brought the server to this index. */
+  readonly isSnapshot?: boolean;
 }
 
 /**
@@ -21,9 +23,12 @@ export function applyOrder(): Judge<RaftSeen> {
     const { index } = seen;
     if (seen.kind === 'restored') return checkRestored(index, last, node);
     if (index <= last.index) {
+      const facts = { events: [last], lead: { kind: 'triggered', node } } as const;
+      if (last.isSnapshot === true)
+        return broken('apply order/behind a snapshot', { node, index, last: last.index }, facts);
       return index === last.index
-        ? broken('apply order/twice', { node, index }, { events: [last] })
-        : broken('apply order/again', { node, index, last: last.index }, { events: [last] });
+        ? broken('apply order/twice', { node, index }, facts)
+        : broken('apply order/again', { node, index, last: last.index }, facts);
     }
     if (index > last.index + 1) {
       return last.index === 0
@@ -47,7 +52,14 @@ export function applyOrder(): Judge<RaftSeen> {
       if (node === undefined || (seen.kind !== 'applied' && seen.kind !== 'restored')) return undefined;
       const known = nodes.get(node);
       const last = known?.boot === boot ? known : { boot, index: 0, term: 0, atMs: 0 };
-      nodes.set(node, { node, boot, atMs, index: seen.index, term: seen.term });
+      nodes.set(node, {
+        node,
+        boot,
+        atMs,
+        index: seen.index,
+        term: seen.term,
+        isSnapshot: seen.kind === 'restored',
+      });
       return check(seen, last, node);
     },
   };
@@ -55,5 +67,6 @@ export function applyOrder(): Judge<RaftSeen> {
 
 function checkRestored(index: number, last: Progress, node: NodeId): Violation | undefined {
   if (index >= last.index) return undefined;
-  return broken('apply order/restored', { node, index, last: last.index }, { events: [last] });
+  const facts = { events: [last], lead: { kind: 'triggered', node } } as const;
+  return broken('apply order/restored', { node, index, last: last.index }, facts);
 }

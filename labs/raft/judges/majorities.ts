@@ -12,7 +12,7 @@ import { say } from '../src/words.ts';
  * The parts before persistence don't check disks.
  */
 export function majorities(
-  world: Pick<WorldView, 'servers' | 'settings' | 'causality' | 'isUp'>,
+  world: Pick<WorldView, 'servers' | 'settings' | 'causality' | 'isUp' | 'isWriting'>,
 ): Judge<RaftSeen> {
   const isDurable = world.settings['isDurable'] === true;
   const isStrict = world.settings['isStrict'] === true;

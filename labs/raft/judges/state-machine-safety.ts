@@ -32,7 +32,8 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
       const moved = shifted(terms, { node, index, term, command, boot: moment.boot }, snapshots.get(node));
       if (moved !== undefined) return moved;
       const restarted = since(first, boots);
-      const both = { ...values, term, first: first.term, restarted, cause: terms.blameOldTerm(first) };
+      const cause = terms.blameOldTerm(first) || terms.blameLeftover(node, term, first);
+      const both = { ...values, term, first: first.term, restarted, cause };
       return broken('state machine safety/different', both, terms.factsOfLoss(first, node, command));
     }
     return broken('state machine safety/term', { ...values, term, first: first.term }, events);
@@ -114,7 +115,7 @@ function shifted(
   const place = terms.indexOf(command, term);
   const home = terms.at(place);
   if (home === undefined) return undefined;
-  const restart = boot > 1 ? say('read back', { node }) : '';
+  const restart = say(boot > 1 ? 'read back' : 'stored out of place', { node });
   const cause = place <= last ? say('behind a snapshot', { node, last }) : restart;
   const name = show(command);
   const values = { node, command: name, index, place, other: home.node, since: rounded(home.atMs), cause };

@@ -69,11 +69,22 @@ export class Terms {
       text: entry.command,
       name: this.nameOf(entry.command, rival),
       isInOneLog: true,
+      // If the entry should never have been committed, the election isn't to blame.
+      rule:
+        this.blameOldTerm(entry) === ''
+          ? say(this.#isRaft ? 'rule of votes' : 'rule of recovery', {})
+          : undefined,
     } as const;
     if (election === undefined) return { events: [entry], lead };
     // Don't blame an election from before the entry was applied. The leader that won it wasn't required to have the
     // entry.
     return { events: [entry, election], lead: election.atMs > entry.atMs ? { ...lead, election } : lead };
+  }
+
+  /** Returns a hint if a follower has applied an entry that a later leader had replaced. */
+  blameLeftover(node: NodeId, term: number, first: FirstApplied): Value {
+    const leader = this.#elections.get(this.#current.get(node) ?? 0)?.node;
+    return term < first.term && leader !== node ? say('leftover', { node }) : '';
   }
 
   /** Returns a hint about Figure 8 if that bug could explain the lost entry. Otherwise returns an empty text. */

@@ -435,7 +435,7 @@ export class Cluster {
       awaited: textOf(awaited),
       servers: this.reports(),
     };
-    const facts = { kind: 'liveness', property, lead: { kind: 'stall', sinceMs: from } } as const;
+    const facts = { kind: 'liveness', property, lead: { kind: 'leaderless', sinceMs: from } } as const;
     const wait = { sinceMs: from, needed, isDurable: this.#world.settings['isDurable'] === true };
     const lag = property === 'agreement' ? explainLag(this.#progress(), wait) : undefined;
     if (lag === undefined) return broken('waited', values, facts);
@@ -453,6 +453,7 @@ export class Cluster {
       const past = {
         boot: service.boot,
         appliedBefore,
+        snapshotIndex: service.snapshotIndex,
         reconnectedMs: this.#reconnectedMs.get(node),
         lastTermChange,
       };

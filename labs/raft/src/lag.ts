@@ -2,7 +2,6 @@ import type { NodeId, RaftStatus } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/suite';
-import { show } from './commands.ts';
 import type { Command } from './commands.ts';
 import type { Accepted, TermChange } from './driver.ts';
 import { UNKNOWN } from './service.ts';
@@ -15,6 +14,8 @@ export interface ServerProgress {
   /** The commands that it has applied in this boot. */
   readonly commands: readonly Command[];
   readonly appliedAtMs: number;
+  /** The last index in its latest snapshot. */
+  readonly snapshotIndex?: number;
   readonly accepted?: Accepted | undefined;
   readonly boot: { readonly number: number; readonly atMs: number };
   /** The last index that it applied in its previous boot, if that is known. */
@@ -57,8 +58,19 @@ export function explainLag(servers: readonly ServerProgress[], wait: Wait): Lag 
     .slice(0, MOST_LAGGARDS);
   const [first] = laggards;
   if (first === undefined) return explainStandstill(servers, front, wait);
-  const sentences = laggards.flatMap((server) => describeLaggard(server, front));
-  return { sentences, ...leadTo(first, front, wait) };
+  const leader = leaderAmong(servers);
+  const sentences = [
+    ...laggards.flatMap((server) => describeLaggard(server, front)),
+    ...describeCompaction(first, leader),
+  ];
+  const missing = front.commands.slice(first.commands.length);
+  const unknown = missing.indexOf(UNKNOWN);
+  const entries = unknown < 0 ? missing : missing.slice(0, unknown);
+  return {
+    sentences,
+    node: first.node,
+    lead: leadTo(first, leader, first.commands.length + 1, entries, wait),
+  };
 }
 
 function describeLaggard(server: ServerProgress, front: ServerProgress): Sentence[] {
@@ -80,9 +92,7 @@ function explainStandstill(servers: readonly ServerProgress[], front: ServerProg
   const times = servers.filter(({ commands }) => commands.length === index).map((one) => one.appliedAtMs);
   const standstill =
     index === 0 ? say('nothing applied', {}) : say('standstill', { index, at: formatMs(Math.min(...times)) });
-  const [leader] = servers
-    .filter(({ status }) => status.isLeader)
-    .toSorted((a, b) => b.status.term - a.status.term);
+  const leader = leaderAmong(servers);
   if (leader === undefined) return { sentences: [standstill, say('nobody leads', {})] };
   const { node, status, accepted } = leader;
   if (accepted?.term !== status.term || accepted.index <= index)
@@ -92,9 +102,26 @@ function explainStandstill(servers: readonly ServerProgress[], front: ServerProg
     say('accepted more', { node, index: accepted.index }),
     ...describePast(leader),
   ];
-  const follower = servers.find((one) => one !== leader && one.status.term === status.term);
-  if (!wait.isDurable || follower === undefined) return { sentences };
-  return { sentences, lead: leadToCommand(accepted.command, follower.node, wait) };
+  // The follower that is furthest behind is the most likely one to hold up the majority.
+  const [follower] = servers
+    .filter((one) => one !== leader && one.status.term === status.term)
+    .toSorted((a, b) => a.commands.length - b.commands.length);
+  if (follower === undefined) return { sentences };
+  return {
+    sentences: [...sentences, ...describeCompaction(follower, leader)],
+    lead: leadTo(follower, leader, accepted.index, [accepted.command], wait),
+  };
+}
+
+function leaderAmong(servers: readonly ServerProgress[]): ServerProgress | undefined {
+  return servers.filter(({ status }) => status.isLeader).toSorted((a, b) => b.status.term - a.status.term)[0];
+}
+
+/** Says so if the leader may no longer have the entries that a server needs next. */
+function describeCompaction({ node, commands }: ServerProgress, leader?: ServerProgress): Sentence[] {
+  const index = leader?.snapshotIndex ?? 0;
+  if (leader === undefined || index <= commands.length) return [];
+  return [say('may need a snapshot', { node, leader: leader.node, index })];
 }
 
 function describePast(server: ServerProgress): Sentence[] {
@@ -112,20 +139,16 @@ function describePast(server: ServerProgress): Sentence[] {
   return [say('entered at', { node, term: lastTermChange.term, at: formatMs(lastTermChange.atMs) })];
 }
 
-/**
- * Picks a command that the lagging server lacks, so that the report can trace it. A restarted server has to apply the
- * whole log again, so its next command is rarely the problem. It's more likely that the server lost its last command,
- * or never received the newest command.
- */
-function leadTo(server: ServerProgress, front: ServerProgress, wait: Wait): Pick<Violation, 'node' | 'lead'> {
-  const { node, commands, boot, appliedBefore = 0 } = server;
-  const next = boot.number > 1 && commands.length === 0 ? front.commands.length : commands.length + 1;
-  const command = front.commands[(appliedBefore > commands.length ? appliedBefore : next) - 1];
-  return command === undefined || command === UNKNOWN
-    ? { node }
-    : { node, lead: leadToCommand(command, node, wait) };
-}
-
-function leadToCommand(command: Command, node: NodeId, { sinceMs }: Wait): NonNullable<Violation['lead']> {
-  return { kind: 'lost', text: command, name: show(command), awaited: { node, sinceMs } };
+/** Points to the commands that a server needs, which start at index `first`. */
+function leadTo(
+  { node, appliedBefore }: ServerProgress,
+  leader: ServerProgress | undefined,
+  first: number,
+  commands: readonly Command[],
+  { sinceMs, isDurable }: Wait,
+): NonNullable<Violation['lead']> {
+  const source = leader && { node: leader.node, snapshotIndex: leader.snapshotIndex ?? 0 };
+  // Before part C, a server doesn't have to store anything.
+  const entries = isDurable === true ? commands : [];
+  return { kind: 'behind', node, sinceMs, first, entries, appliedBefore, leader: source };
 }

@@ -75,7 +75,14 @@ const ENGLISH = {
   'apply order/twice': '{node} applied index {index} twice; apply each entry once, in log order',
   'apply order/again':
     '{node} applied index {index} again after index {last}; apply each entry once, in log order',
-  'apply order/first': '{node} applied index {index} first; expected index {next}',
+  'apply order/behind a snapshot': [
+    '{node} applied index {index} after it had restored a snapshot up to index {last}. After a snapshot, continue ',
+    'with the entry that follows it.',
+  ],
+  'apply order/first': [
+    '{node} applied index {index} first; expected index {next}. If a snapshot covers the earlier entries, pass ',
+    'that snapshot to apply first.',
+  ],
   'apply order/gap': '{node} applied index {index} right after index {last}; expected index {next}',
   'apply order/terms': [
     '{node} applied an entry of term {term} at index {index}, after an entry of term {before}; terms in a ',
@@ -102,6 +109,32 @@ const ENGLISH = {
     'check how you convert an index to a position in the log.',
   ],
   'read back': ' {node} has restarted, so check that it reads its log back from disk complete and in order.',
+  'stored out of place': [
+    ' Check that {node} stores the entries of a request in order and at their own indexes, and that it leaves no ',
+    'gap before them.',
+  ],
+  leftover: [
+    ' So {node} applied an old entry that a later leader had replaced. A follower must replace such entries, and ',
+    "may apply only entries that it knows to match the current leader's.",
+  ],
+  'rule of votes': [
+    "A server must reject a candidate whose log is behind its own: compare the last entries' terms first, and ",
+    "then their indexes. Check that comparison, and check that the request describes the candidate's current log.",
+  ],
+  'rule of recovery': [
+    'A new leader must take over the most recent entries that a majority has. Check that it receives all of them, ',
+    'however many there are, and check how it chooses among them.',
+  ],
+  'rule of reads':
+    'Before it answers a read, a leader must confirm with a majority that it is still the leader.',
+  'rule of leases': [
+    'A lease must expire before another leader can be elected. Check that the leader shortens it to allow for ',
+    'clock drift, and that followers refuse to vote until it has expired, for every value of clockDriftBound.',
+  ],
+  'rule of first reads': [
+    "{node} hadn't applied an entry of its own term yet. A new leader must commit one before it answers reads, ",
+    "because until then it doesn't know what is committed.",
+  ],
   'old term': [
     ' {node} applied that entry from term {term} during term {inTerm}, although no entry from term {inTerm} ',
     'was ever applied. A leader may count replicas only for entries of its own term (Figure 8, §5.4.2).',
@@ -197,6 +230,7 @@ const ENGLISH = {
   standstill: 'No connected server has advanced past index {index} since {at}.',
   'nothing applied': 'No connected server has applied anything.',
   'accepted more': 'The leader, {node}, has accepted commands up to index {index}.',
+  'may need a snapshot': '{leader} has a snapshot up to index {index}, so {node} may need it to catch up.',
   'nobody leads': 'None of them claims to be leader.',
   'restarted at': '{node} restarted at {at}.',
   'restarted behind': '{node} restarted at {at}, and had applied up to index {index} before it crashed.',

@@ -20,6 +20,8 @@ export interface Exchange extends CallHeader {
   readonly deadlineMs?: number;
   /** The beginning of the request, as text. */
   readonly request: string;
+  /** The size of the request. */
+  readonly bytes?: number;
   /** The request in one line, with the lengths of its lists. */
   readonly preview?: string;
   /** When the request reached the callee. The network may deliver it more than once. */
@@ -60,6 +62,7 @@ export class CallHistory {
     { from, to, scope, method }: CallHeader,
     { start: request, preview }: MessageText,
     sentMs: number,
+    bytes: number,
   ): void {
     const exchange = {
       from,
@@ -69,6 +72,7 @@ export class CallHistory {
       sentMs,
       deadlineMs: (call.deadlineUs ?? Infinity) / 1000,
       request,
+      bytes,
       preview,
       arrivalsMs: [],
     };

@@ -36,6 +36,11 @@ const QUOTED_CHARACTERS = 160;
 /** How much of an entry a sentence quotes to compare two disks. The difference may be anywhere in it. */
 const COMPARED_CHARACTERS = 320;
 
+/** A write with this many keys counts as large. */
+const MANY_KEYS = 100;
+/** After this many texts weren't found on a disk, only whole strings are compared. */
+const MAX_MISSES = 10;
+
 /**
  * The maximum total size of the writes that we keep. Without a limit, code that rewrites its whole state on every
  * change would exhaust memory. If the limit is exceeded, we drop the whole history, because an incomplete one could
@@ -126,16 +131,49 @@ export class DiskHistory {
     return undefined;
   }
 
+  /** Describes the last write that a node submitted until a time, and finished. */
+  describeLastWrite(node: NodeId, untilMs = Infinity): Sentence | undefined {
+    const write = this.#durable.findLast((one) => one.node === node && one.atMs <= untilMs);
+    return write && say('last write', { node, at: formatMs(write.atMs), what: describeKeys(write) });
+  }
+
+  /** Describes a node's write with the most keys, if it has so many that a limit may have cut it short. */
+  describeLargestWrite(node: NodeId): Sentence | undefined {
+    const [write] = this.#durable
+      .filter((one) => one.node === node && one.entries.length >= MANY_KEYS)
+      .sort((a, b) => b.entries.length - a.entries.length);
+    return write && say('largest write', { node, at: formatMs(write.atMs), what: describeKeys(write) });
+  }
+
+  /** For each text, returns whether it is on a node's disk now. */
+  holds(node: NodeId, texts: readonly string[]): boolean[] {
+    const disk = new Map(this.#durable.flatMap((write) => (write.node === node ? write.entries : [])));
+    const values = [...disk.values()].filter((value) => value !== undefined);
+    const strings = stringsOf(values);
+    // A text may be part of a longer string or of binary data. Searching for those is slow, so we limit the misses.
+    let misses = 0;
+    return texts.map((text) => {
+      if (strings.has(text) || (misses < MAX_MISSES && contains(values, text))) return true;
+      misses++;
+      return false;
+    });
+  }
+
+  /** Returns the write that removed the text from a node's disk, unless the node has stored the text again. */
+  lastDrop(
+    node: NodeId,
+    text: string,
+  ): { readonly atMs: number; readonly description: Sentence } | undefined {
+    const move = this.movesOf(text).findLast(({ write }) => write.node === node);
+    return move?.isDrop === true ? { atMs: move.write.atMs, description: describeMove(move) } : undefined;
+  }
+
   /** Describes the write that a crash interrupted, or else the last one that the node finished. */
   describeCrash(node: NodeId, atMs: number): Sentence | undefined {
     const [lost] = this.#lost.findLast(([one, ms]) => one.node === node && ms === atMs) ?? [];
     const write = lost ?? this.#durable.findLast((one) => one.node === node && one.atMs <= atMs);
     if (write === undefined) return undefined;
-    const keys = write.entries.map(([key]) => cut(key, MAX_NAME));
-    const ends = { first: keys[0] ?? '', last: keys.at(-1) ?? '' };
-    const what =
-      keys.length === 1 ? say('one key', ends) : say('several keys', { ...ends, count: keys.length });
-    const values = { node, at: formatMs(atMs), written: formatMs(write.atMs), what };
+    const values = { node, at: formatMs(atMs), written: formatMs(write.atMs), what: describeKeys(write) };
     return say(lost === undefined ? 'crashed after a write' : 'crashed in a write', values);
   }
 
@@ -318,6 +356,22 @@ export function describeMove({ write, key, isDrop }: Move, quotes = true): Sente
   return quotes
     ? say('overwrote', { ...values, content: detailOf(content, QUOTED_CHARACTERS) })
     : say('replaced', values);
+}
+
+function describeKeys({ entries }: Write): Sentence {
+  const keys = entries.map(([key]) => cut(key, MAX_NAME));
+  const ends = { first: keys[0] ?? '', last: keys.at(-1) ?? '' };
+  const what =
+    keys.length === 1 ? say('one key', ends) : say('several keys', { ...ends, count: keys.length });
+  return entries.every(([, value]) => value === undefined) ? say('deletions', { what }) : what;
+}
+
+/** Collects all strings in plain data. */
+function stringsOf(value: unknown, strings = new Set<string>()): Set<string> {
+  if (typeof value === 'string') strings.add(value);
+  else if (typeof value === 'object' && value !== null && !(value instanceof Uint8Array))
+    for (const item of Object.values(value)) stringsOf(item, strings);
+  return strings;
 }
 
 /** Joins sentences into a finding whose events are these moves. */

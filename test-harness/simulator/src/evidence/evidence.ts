@@ -1,14 +1,15 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence, Vocabulary } from '@lockstep/linearizability';
+import { inVocabulary, type Sentence, type Vocabulary } from '@lockstep/linearizability';
 import type { Observation } from '../suite/types.ts';
 import type { Lead } from '../suite/verdict.ts';
 import { CallHistory, type CallHeader, type MessageText, type RecordedCall } from './call-history.ts';
+import { explainConsensus } from './consensus/index.ts';
+import { joined } from './consensus/messages.ts';
+import { explainSenders } from './consensus/senders.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
-import { explainElection, explainOldLeader } from './election.ts';
 import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
 import type { Role } from './leadership.ts';
 import { explainGap, explainOldReply, explainSuspicion } from './link.ts';
-import { describeOutage } from './outage.ts';
 import { explainAnswers, explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import type { Records } from './records.ts';
 import { explainEntry, explainLostReplica } from './replicas.ts';
@@ -22,7 +23,7 @@ import {
 import { explainRivals } from './rivals.ts';
 import { describeLateReplies, describeRequestCalls } from './slow-calls.ts';
 import { explainStale } from './stale-values.ts';
-import { describeLaggard, describeStall } from './stall.ts';
+import { describeStall } from './stall.ts';
 import type { PendingTimer } from './timers.ts';
 import { Traffic, type Item } from './traffic.ts';
 import { say } from './words.ts';
@@ -35,7 +36,13 @@ interface Position {
 }
 
 /** The leads whose violations can be caused by calls that time out too soon. */
-const AFFECTED_BY_TIMEOUTS: ReadonlySet<Lead['kind']> = new Set(['lost', 'stale', 'stall', 'request']);
+const AFFECTED_BY_TIMEOUTS: ReadonlySet<Lead['kind']> = new Set([
+  'lost',
+  'behind',
+  'stale',
+  'stall',
+  'request',
+]);
 
 /**
  * Collects messages and disk writes while a failing run is recorded, and uses a violation's {@link Lead} to find the
@@ -63,7 +70,7 @@ export class Evidence {
   /** A node sends a request. `call` identifies it later. */
   called(call: RecordedCall, header: CallHeader, text: MessageText, bytes: number): void {
     this.#count('request', header, bytes);
-    this.#calls.sent(call, header, text, this.#nowMs);
+    this.#calls.sent(call, header, text, this.#nowMs, bytes);
   }
 
   /** A node sends a reply. */
@@ -170,23 +177,18 @@ export class Evidence {
   #explain(records: Records, lead: Lead, node: NodeId | undefined): Finding | undefined {
     switch (lead.kind) {
       case 'lost': {
-        const { key } = lead;
-        if (key !== undefined && node !== undefined)
-          return explainLostReplica(records, { ...lead, key }, node, this.#nowMs);
-        const outage = lead.awaited && describeOutage(this.#calls.exchanges, lead.awaited);
-        // If the node never received any data, a comparison of its disk with the other disks would be misleading.
-        const finding = explainMissing(records, lead, outage?.isStarved ? undefined : node, this.#nowMs);
-        const wait =
-          lead.awaited === undefined ? undefined : describeLaggard(records, lead.awaited, this.#nowMs);
-        const oldLeader = explainOldLeader(records, lead, this.#world.vocabulary);
-        return joined([
-          withoutEvents(outage?.sentence),
-          finding,
-          oldLeader,
-          explainElection(records, lead),
-          wait,
-        ]);
+        const { key, isInOneLog } = lead;
+        if (isInOneLog === true) return this.#inLabWords(explainConsensus(records, lead, node, this.#nowMs));
+        return key === undefined || node === undefined
+          ? explainMissing(records, lead, node, this.#nowMs)
+          : explainLostReplica(records, { ...lead, key }, node, this.#nowMs);
       }
+      case 'behind':
+      case 'leaderless':
+      case 'miscounted':
+      case 'stale read':
+      case 'triggered':
+        return this.#inLabWords(explainConsensus(records, lead, node, this.#nowMs));
       case 'stale':
         return explainStale(records, lead);
       case 'entry':
@@ -225,12 +227,18 @@ export class Evidence {
       case 'answers':
         return explainAnswers(records, lead);
       case 'amount':
-        return this.#breakDown(lead);
+        return this.#breakDown(records, lead);
     }
   }
 
   get #nowMs(): number {
     return this.#world.nowUs / 1000;
+  }
+
+  #inLabWords(finding: Finding | undefined): Finding | undefined {
+    const { vocabulary } = this.#world;
+    if (finding === undefined || vocabulary === undefined) return finding;
+    return { ...finding, sentence: inVocabulary(finding.sentence, vocabulary) };
   }
 
   #count(kind: Item['kind'], { from: node, to, scope, method: name }: CallHeader, bytes: number): void {
@@ -242,7 +250,7 @@ export class Evidence {
     if (this.#trigger?.sequence !== sequence) this.#trigger = { sequence, sentence };
   }
 
-  #breakDown({ unit, measured }: Lead & { readonly kind: 'amount' }): Finding | undefined {
+  #breakDown(records: Records, { unit, measured }: Lead & { readonly kind: 'amount' }): Finding | undefined {
     if (unit === 'disk') return this.#describeDisks(measured);
     const breakdown =
       measured === undefined
@@ -255,7 +263,9 @@ export class Evidence {
     );
     const shown = example === undefined ? [] : [{ node: example.to, atMs: example.arrivalsMs[0] ?? 0 }];
     // The timeline shows only the measured period, with one example of the most common kind of call.
-    return { sentence, events: [{ atMs: fromMs }, { atMs: toMs }, ...shown] };
+    const events = [{ atMs: fromMs }, { atMs: toMs }, ...shown];
+    const senders = explainSenders(records, unit, { method: largest, fromMs, toMs });
+    return joined([{ sentence, events }, this.#inLabWords(senders)]);
   }
 
   /**
@@ -273,13 +283,6 @@ export class Evidence {
       sizes.length > 1 && bytes !== measured ? say('disks', { parts: describeByNode(sizes) }) : undefined;
     return joined([all, describeDisk(node, this.#disks.get(node) ?? new Map())].map(withoutEvents));
   }
-}
-
-function joined(findings: readonly (Finding | undefined)[]): Finding | undefined {
-  const all = findings.filter((finding) => finding !== undefined);
-  if (all.length < 2) return all[0];
-  const parts = all.map(({ sentence }) => sentence);
-  return { sentence: say('sentences', { parts }), events: all.flatMap(({ events }) => events) };
 }
 
 function withoutEvents(sentence: Sentence | undefined): Finding | undefined {

@@ -134,41 +134,6 @@ function describeRequest({ from, to, method, request, sentMs }: Exchange): Sente
   return say('request at', { at: formatMs(sentMs), from, to, method, request: quote(request) });
 }
 
-/** Describes a node that made no progress: its last write before a crash, its timers, and the calls that it got. */
-export function describeLaggard(
-  { calls: { exchanges }, disks, timers, crashes }: Records,
-  { node, sinceMs }: { readonly node: NodeId; readonly sinceMs: number },
-  nowMs: number,
-): Finding | undefined {
-  const halfwayMs = (sinceMs + nowMs) / 2;
-  const received = exchanges.filter(
-    ({ to, sentMs }) => to === node && sentMs >= sinceMs && sentMs <= nowMs - IN_FLIGHT_MS,
-  );
-  // Prefer calls from the second half of the wait. Earlier ones, such as an election's, don't explain why the node is
-  // still stuck.
-  const late = received.filter(({ sentMs }) => sentMs >= halfwayMs);
-  const last = kindsOf(late.length > 0 ? late : received)
-    .flatMap((kind) => kind.slice(-1))
-    .sort((a, b) => a.sentMs - b.sentMs)
-    .slice(-NAMED_PARTS);
-  const calls = last.map((one) =>
-    say('at a time', { at: formatMs(one.sentMs), what: describeExchange(one) }),
-  );
-  const crash = crashes.findLast((one) => one.node === node && one.atMs >= sinceMs - IN_FLIGHT_MS);
-  const span = { from: formatMs(sinceMs), to: formatMs(nowMs) };
-  const parts = [
-    crash === undefined ? undefined : disks.describeCrash(node, crash.atMs),
-    describeTimers(timers, exchanges, { sinceMs: halfwayMs, waiting: [node] }),
-    calls.length === 0 ? undefined : say('last calls during', { node, ...span, parts: calls }),
-  ].filter((part) => part !== undefined);
-  // Mention only a late call. The timeline ends at the last event that we mention, so an early call would hide the
-  // rest of the wait.
-  const events = late
-    .slice(-1)
-    .flatMap(({ arrivalsMs }) => arrivalsMs.slice(0, 1).map((atMs) => ({ node, atMs })));
-  return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events };
-}
-
 /** Groups the calls that ended the same way. The waiting nodes' calls come first. */
 function loopsOf(
   exchanges: readonly Exchange[],
@@ -206,7 +171,8 @@ export function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
     .map(describeExchange);
 }
 
-function kindsOf(exchanges: readonly Exchange[]): Exchange[][] {
+/** Groups calls by method and outcome, and leaves out polls with an empty reply. */
+export function kindsOf(exchanges: readonly Exchange[]): Exchange[][] {
   return groupBy(exchanges.filter(hasNews), (one) => `${one.method} ${outcomeOf(one)}`);
 }
 

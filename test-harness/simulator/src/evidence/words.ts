@@ -123,6 +123,106 @@ export const EVIDENCE = sentences('evidence', {
     'At {reported}, {client} reported that the write of {value} was rejected, although it had no reply saying ',
     'so. {node} stored the value at {at}.',
   ],
+  // The servers of a replicated log.
+  'last write': 'The last disk write of {node} before that, at {at}, had {what}.',
+  'largest write': 'The largest disk write of {node}, at {at}, had {what}.',
+  deletions: '{what} (deleted)',
+  'handled a request': 'At {at}, {node} was handling this request from {from}: {method} {request}.',
+  'handled a reply': 'At {at}, {node} was handling the reply to this call: {call}.',
+  'sent long before': 'That message was late: the request had been sent {age} earlier.',
+  'leader has it':
+    '{node} is the leader, so check that it takes over its whole log before it accepts or applies commands.',
+  'answered without storing':
+    '{node} answered a request that carried the value, but never stored the value: {call}.',
+  'voter restarted': [
+    '{node} had restarted only {age} before it replied. Check that it loads its log before it answers, and that ',
+    "its disk doesn't keep entries that it had removed.",
+  ],
+  'request after stepping down': [
+    '{from} had led term {term}, but was no longer the leader when it sent that {method} request at {at}. Check ',
+    'its role and term again after each await.',
+  ],
+  'has the entries': '{node} has the entries that it needs on disk, up to index {index}.',
+  'lacks the entry': "{node} doesn't have the entry for index {index} on disk.",
+  'has a hole':
+    "{node} doesn't have the entry for index {index} on disk, although it has later ones, up to index {last}.",
+  'leader lacks the entry': "The leader, {node}, doesn't have the entry for index {index} on its own disk.",
+  'dropped the entry': 'It had stored that entry, but dropped it: {write}.',
+  'applied, never written':
+    '{node} had applied that entry before it crashed, but had never written it to disk.',
+  'counting down': [
+    'In {count} {method} calls from {from} to {to}, "{field}" only went down from {start} to {end}. Check that ',
+    'a leader backs up in larger steps, and retries at once.',
+  ],
+  'same reply': 'Since {at}, {to} has given the same reply to all {count} {method} calls from {from}.',
+  'kept its term': [
+    '{node} stayed in term {own} after it received a request from {from}, which was in term {term}: at {at}, ',
+    '{call}. Servers ignored a higher term {count} times while the test waited.',
+  ],
+  'adopt the term': 'A server must adopt a higher term even if it rejects the request.',
+  'loyal followers': [
+    '{leader} was still the leader of term {term}. If followers ignore other servers while they have a leader, ',
+    "that leader must step down when it can't reach a majority.",
+  ],
+  'still sends': [
+    '{node} led term {term} and has stepped down since, but it still sends {method}: {call}. Check that a ',
+    "leader's timers and loops stop when it steps down.",
+  ],
+  'never takes over': [
+    '{node} has been in term {term} since {at} and keeps getting replies, but it never becomes leader. Check ',
+    'what it is waiting for. Its last call: {call}.',
+  ],
+  'never ran': [
+    '{nodes, } never started an election while {from}, {sender}, kept sending {method}. Check that a rejected ',
+    'request does not reset the election timer.',
+  ],
+  'an old leader': 'the leader of the older term {term}',
+  'not a leader': 'which was not a leader',
+  'slow replies':
+    'Every reply took at least {ms} to arrive. Check that your calls and elections wait that long.',
+  'split votes': [
+    'In {count} of {terms} terms, several servers started their elections within {ms} ms of each other. Check ',
+    'that election timeouts are random.',
+  ],
+  'free voters': [
+    'These requests reached servers that were still in an earlier term, and so had not yet supported anyone in ',
+    'the new one: {parts; }. Check how a server decides, and that it clears its old choice in a new term.',
+  ],
+  'no new term': [
+    'No server has moved to a new term since {at}. Check that servers keep starting elections, and that their ',
+    "timeouts don't grow without limit.",
+  ],
+  'applied as a follower': [
+    "{node} isn't the leader, so it may apply an entry only after the leader has said that the entry is ",
+    'committed.',
+  ],
+  'reply from an old term': [
+    '{node} sent that request in term {sentIn}, but is now in term {term}. Check that it ignores replies to ',
+    'requests from earlier terms.',
+  ],
+  'not carried': [
+    "That request didn't carry the entry. Check that a reply counts only for the entries that its request ",
+    'covered, and that a follower confirms only entries that it has.',
+  ],
+  'answered repeatedly': '{other} answered {count} times. Check that {node} counts servers, not replies.',
+  'size of a majority': "A majority is more than half of all servers, including those that don't reply.",
+  'old votes': 'Also check that {node} starts counting from scratch in each term.',
+  'old progress': [
+    "{node} also led term {term}, so check that it resets what it knows about its followers' logs when it wins ",
+    'again.',
+  ],
+  senders: 'Who sent {method}: {parts; }.',
+  'sent as leader': '{count} from {node}, the leader of term {term}',
+  'sent as another': "{count} from {node}, which was in term {term} and wasn't the leader",
+  'largest call': 'The largest request had {bytes} bytes: {call}.',
+  'sent alike': '{from} sent that same request to {to} {count} times.',
+  'reply before': 'Before that, the last reply from {to} had reached {from} at {at}: {call}.',
+  'busiest link': '{from} sent {count} of them to {to}, most recently: {parts; }.',
+  'same request': '{from} sent the same request to {to} {count} times: {call}.',
+  'not leading':
+    "{from} isn't the leader, so check that it stops sending when its election or its leadership ends.",
+  'led often':
+    '{from} has become leader {count} times since it booted, so check that its earlier timers have stopped.',
   // Two winners of one election.
   'answered both': '{node} answered both {first} and {second}: {parts; }.',
   'answered its rival': '{node} answered {other}, although it was a candidate itself: {call}.',

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Causality, Judge, Mark, Observation, WorldView } from '../suite/types.ts';
-import type { Violation } from '../suite/verdict.ts';
+import type { Lead, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 
 /** An observation in the form that {@link majority} needs. It describes the node that reported it. */
@@ -34,7 +34,8 @@ interface Entry {
 }
 
 /** The part of the world that the judge needs. */
-type MajorityWorld = Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'isUp'>>;
+type MajorityWorld = Pick<WorldView, 'servers' | 'causality'> &
+  Partial<Pick<WorldView, 'isUp' | 'isWriting'>>;
 
 /**
  * Checks that a leader has the votes of a majority, and that a committed value is stored on a majority.
@@ -118,7 +119,8 @@ class MajorityWatch {
       return !this.#hasReportedTerm(server) && this.#hasHeard(node, server, own);
     });
     if (isMajority(voters, among)) return undefined;
-    return broken('election needs a majority/few', { node, term, few: onlyThese(voters, among) });
+    const lead = { kind: 'miscounted', node, term } as const;
+    return broken('election needs a majority/few', { node, term, few: onlyThese(voters, among) }, { lead });
   }
 
   #checkCopies(
@@ -138,14 +140,29 @@ class MajorityWatch {
       if (holders.length <= most) continue;
       most = holders.length;
       const values = { node, what, few: onlyThese(holders, group) };
+      const lead = { kind: 'miscounted', node, text: id } as const;
       violation = isMajority(heard, group)
-        ? broken('commitment needs a majority/too early', {
-            ...values,
-            culprit: blameEarly(node, heard, holders),
-          })
-        : broken('commitment needs a majority/few', values);
+        ? this.#tooEarly(
+            values,
+            lead,
+            heard.filter((server) => server !== node && !holders.includes(server)),
+          )
+        : broken('commitment needs a majority/few', values, { lead });
     }
     return violation;
+  }
+
+  /** @param servers the other servers that had sent a message, but hadn't written the value to disk. */
+  #tooEarly(
+    values: { readonly node: NodeId; readonly what: string | Sentence; readonly few: Sentence },
+    lead: Lead & { readonly kind: 'miscounted' },
+    servers: readonly NodeId[],
+  ): Violation {
+    const writing = servers.filter((server) => this.#world.isWriting?.(server) ?? true);
+    const isUnwritten = servers.length > 0 && writing.length === 0;
+    const culprit = isUnwritten ? say('not written', { servers }) : blameEarly(values.node, writing);
+    const facts = { lead: { ...lead, isUnwritten } };
+    return broken('commitment needs a majority/too early', { ...values, culprit }, facts);
   }
 
   #hasHeard(node: NodeId, server: NodeId, since: Mark | undefined): boolean {
@@ -164,8 +181,7 @@ class MajorityWatch {
 }
 
 /** Names the servers that were counted in the majority before they had written the value to disk. */
-function blameEarly(node: NodeId, heard: readonly NodeId[], holders: readonly NodeId[]): Sentence {
-  const servers = heard.filter((server) => server !== node && !holders.includes(server));
+function blameEarly(node: NodeId, servers: readonly NodeId[]): Sentence {
   const [first] = servers;
   if (first === undefined) return say('counted itself early', { node });
   return servers.length === 1

@@ -108,10 +108,7 @@ export interface BootContext<Seen extends Observation = Observation> {
   copy<T>(value: T, what: string): T;
   /** Reports that this node has reached one of the test's `situations`. */
   reached(situation: string): void;
-  /**
-   * Sends an observation to the advisory judges only, without affecting the trace hash or the counters. It is present
-   * if the run uses `inspect`.
-   */
+  /** Reports to the advisory judges only, without affecting the hash or counters. Set if the run uses `inspect`. */
   readonly peek?: (seen: Seen) => void;
   /**
    * Records part of the node's state for display, under a name such as `term` or `log/7`. The value is the lab's own
@@ -161,6 +158,8 @@ export interface WorldView {
   /** The test's `settings`, or an empty object. */
   readonly settings: Readonly<Record<string, unknown>>;
   isUp(node: NodeId): boolean;
+  /** True if the node has submitted a disk write that hasn't finished. */
+  isWriting?(node: NodeId): boolean;
   /** Returns the totals over all boots for one node, one scope of a node, or all nodes. */
   counters(node?: NodeId, scope?: string): Counters;
   /** Returns the happens-before relation. Tracking starts at the first call, so call this when you create a judge. */

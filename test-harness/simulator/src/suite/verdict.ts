@@ -52,12 +52,52 @@ export type Lead =
       readonly confirmed?: { readonly atMs: number; readonly quorum: number };
       /** Where and when a client replaced or removed the stale value. */
       readonly replaced?: Occurrence;
-      /** A node that has been waiting for the lost value, and since when. */
-      readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
       /** The election of a leader that should have had the lost value. */
       readonly election?: Occurrence;
       /** Set this if all servers replicate one log, so that their terms can be compared. */
       readonly isInOneLog?: boolean;
+      /** A node that has been waiting for the lost value, and since when. */
+      readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
+      /** The rule to check if a server that had the value helped to elect a leader without it. */
+      readonly rule?: Sentence | undefined;
+    }
+  | {
+      /** A server of a replicated log has been behind since `sinceMs`. */
+      readonly kind: 'behind';
+      readonly node: NodeId;
+      readonly sinceMs: number;
+      /** The entries that it needs on disk, starting at index `first`. Each is a text that occurs in every copy. */
+      readonly entries: readonly string[];
+      readonly first: number;
+      /** The last index that it applied before its latest crash. */
+      readonly appliedBefore?: number | undefined;
+      readonly leader?: { readonly node: NodeId; readonly snapshotIndex: number } | undefined;
+    }
+  | {
+      /** A wait for the servers of a replicated log has timed out, possibly because they have no leader. */
+      readonly kind: 'leaderless';
+      readonly sinceMs: number;
+    }
+  | {
+      /** A server won `term`, or committed the value `text`, without a majority. */
+      readonly kind: 'miscounted';
+      readonly node: NodeId;
+      readonly term?: number;
+      readonly text?: string;
+      /** Set if a majority had replied. True if the servers that lacked the value weren't writing anything either. */
+      readonly isUnwritten?: boolean;
+    }
+  | {
+      /** A server has just answered a read that began at `sinceMs` with stale data. */
+      readonly kind: 'stale read';
+      readonly node: NodeId;
+      readonly sinceMs: number;
+      readonly rule?: Sentence | undefined;
+    }
+  | {
+      /** The message that a node is handling right now has caused the violation. */
+      readonly kind: 'triggered';
+      readonly node: NodeId;
     }
   | {
       /** The metadata that the failing node stores with this value should explain the violation. */

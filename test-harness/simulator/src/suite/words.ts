@@ -91,6 +91,7 @@ const ENGLISH = {
   'commitment needs a majority/too early': '{node} {what}, but {few} could have it on disk: {culprit}',
   'acknowledged early': '{node} acknowledged it before its own write had finished',
   'all acknowledged early': '{servers, } acknowledged it before their own writes had finished',
+  'not written': '{servers, } had replied without storing it',
   'counted itself early': '{node} counted its own copy before its write had finished',
   none: 'none of {count} servers',
   only: 'only {servers, } (of {count} servers)',

@@ -199,6 +199,7 @@ export function reach(world: World, situations: ReadonlySet<string>, situation: 
 type NodeControl = Pick<
   ScriptWorld,
   | 'isUp'
+  | 'isWriting'
   | 'counters'
   | 'invoke'
   | 'overlap'
@@ -220,6 +221,7 @@ function makeNodeControl(world: World, scheduler: ScriptScheduler, options: Scri
     scheduler.schedule(world.nowUs + Math.round(ms * 1000), act);
   return {
     isUp: (id) => world.node(id).incarnation !== undefined,
+    isWriting: (id) => world.node(id).disk.isWriting,
     counters: (id, scope) => countersOf(world, id, scope),
     invoke: <R>(id: NodeId, name: string, body: (driver: never) => R) =>
       invoke<R>(world, scheduler, world.node(id), name, body, options.cuts),

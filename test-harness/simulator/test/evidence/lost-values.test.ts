@@ -114,14 +114,6 @@ it('names the node that nearly all messages of an amount involve', () => {
   expect(run.send('n3', 'n4').explain(lead)).not.toContain('mostly');
 });
 
-it('says what a node was sent while it waited for a value', () => {
-  const run = new Run().write('n1', 'log', V).call('n1 n3 raft.append', { after: 1 }, { reply: true });
-  run.call('n1 n2 raft.append', { after: 9 }, { reply: false }).wait(600);
-  expect(run.explain({ kind: 'lost', text: V, awaited: { node: 'n2', sinceMs: 0 } })).toMatch(
-    /The last calls to n2 [^:]*: at 3.0 ms, n1 sent raft.append \{after: 9\} to n2, and the reply was false\.$/,
-  );
-});
-
 describe('a value that was dropped', () => {
   const LOST = { kind: 'lost', text: V } as const;
 
@@ -192,7 +184,7 @@ describe('a committed value that a new leader lacks', () => {
   it('names the leader, the replies that elected it, and the voters that had the value', () => {
     const run = new Run().write('n1', 'log/2', V).call('n3 n1 raft.vote', 4, { reply: true });
     const election = { node: 'n3', atMs: run.now };
-    expect(run.explain({ kind: 'lost', text: V, election })).toContain(
+    expect(run.explain({ kind: 'lost', text: V, isInOneLog: true, election })).toContain(
       'n3 became leader at 2.0 ms without <v7> on its disk. Before that, n3 had received replies to these calls: ' +
         'n3 sent raft.vote 4 to n1, and the reply was true. n1 already had <v7> on disk when replying.',
     );
@@ -201,9 +193,9 @@ describe('a committed value that a new leader lacks', () => {
   it('gives the length of a long list in a reply', () => {
     const reply = { after: 26, items: Array.from({ length: 1000 }, () => 'a long command') };
     const run = new Run().write('n1', 'log/2', V).call('n3 n1 fetch', 1, { reply });
-    expect(run.explain({ kind: 'lost', text: V, election: { node: 'n3', atMs: run.now } })).toContain(
-      'the reply was {after: 26, items: [1000 items]}.',
-    );
+    expect(
+      run.explain({ kind: 'lost', text: V, isInOneLog: true, election: { node: 'n3', atMs: run.now } }),
+    ).toContain('the reply was {after: 26, items: [1000 items]}.');
   });
 
   it.each([
@@ -221,15 +213,15 @@ describe('a committed value that a new leader lacks', () => {
   it('quotes a reply from each phase of the election', () => {
     const run = new Run().write('n1', 'log/2', V).call('n3 n1 prepare', 1, { reply: 'few' });
     for (const round of [1, 2, 3]) run.call('n3 n1 accept', round, { reply: true });
-    expect(run.explain({ kind: 'lost', text: V, election: { node: 'n3', atMs: run.now } })).toContain(
-      'n3 sent prepare 1 to n1, and the reply was "few"; n3 sent accept 3 to n1',
-    );
+    expect(
+      run.explain({ kind: 'lost', text: V, isInOneLog: true, election: { node: 'n3', atMs: run.now } }),
+    ).toContain('n3 sent prepare 1 to n1, and the reply was "few"; n3 sent accept 3 to n1');
   });
 
   it.each(['n1', 'nobody'])('does not blame the leader if the value is on the disk of %s', (holder) => {
     const run = new Run().write('n1', 'log/2', holder === 'n1' ? V : 'other').wait();
     const election = { node: 'n1', atMs: run.now };
-    expect(run.explain({ kind: 'lost', text: V, election })).not.toContain('became leader');
+    expect(run.explain({ kind: 'lost', text: V, isInOneLog: true, election })).not.toContain('became leader');
   });
 
   it('names an unfinished write that drops the value', () => {

@@ -96,30 +96,6 @@ describe('a wait that timed out', () => {
   });
 });
 
-describe('a node that is stuck behind the others', () => {
-  const STUCK = { kind: 'lost', text: V, awaited: { node: 'n2', sinceMs: 0 } } as const;
-
-  it('is shown with its latest calls, and without those that stopped early', () => {
-    const run = new Run().write('n1', 'log', V).call('n1 n2 raft.vote', 1, { reply: true });
-    for (const after of [1, 2, 3, 4]) run.call('n1 n2 raft.append', { after }, { reply: false }).wait(600);
-    expect(run.explain(STUCK)).toMatch(/\): at 1806.0 ms, n1 sent raft.append \{after: 4\} to n2[^;]*$/);
-  });
-
-  it.each([
-    ['lose', 'n2 crashed at 3.0 ms and lost its unfinished write of the key "log/9".'],
-    ['keep', 'n2 crashed at 3.0 ms. Its last disk write before that, at 2.0 ms, had the key "log/9".'],
-  ] as const)('is shown with its last write, if it crashed recently: %s', (fate, sentence) => {
-    const run = new Run().write('n1', 'log', V);
-    const write = run.submit('n2', 'log/9', 'x');
-    run.crash('n2');
-    write[fate]();
-    expect(run.explain(STUCK)).toContain(sentence);
-    expect(run.wait(900).explain({ ...STUCK, awaited: { node: 'n2', sinceMs: 800 } })).not.toContain(
-      'crashed',
-    );
-  });
-});
-
 describe('a long timer during a wait that timed out', () => {
   const STALL = { kind: 'stall', sinceMs: 100, waiting: ['c1'] } as const;
   const TIMER = 'still has a 60000 ms timer pending, which it set at 2.0 ms in retry (clerk.ts:7:3).';
@@ -196,7 +172,7 @@ describe('a node that is behind after an outage', () => {
     const run = new Run().write('n1', 'log', [V]).call('n1 n2 accept', { values: [] }, { reply: 0 });
     for (const _ of [1, 2, 3]) run.call('n1 n2 accept', { values: [V] }, { isLost: true }).wait(100_000);
     for (const _ of [1, 2, 3]) run.call('n1 n2 accept', { values }, { reply: 0 });
-    return run.wait(600).explain({ kind: 'lost', text: V, awaited: { node: 'n2', sinceMs } }, 'n2');
+    return run.wait(600).explain({ kind: 'behind', node: 'n2', sinceMs, first: 1, entries: [V] });
   };
 
   it('is shown with the length of the outage, and with the empty requests since', () => {

@@ -79,6 +79,65 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'last calls to': '{node} 最后回复的几次调用：{parts；}。',
   'elected without': '{node} 在 {at} 成为领导者，当时它的磁盘上没有 {value}。',
   'replies before': '此前，{node} 的这些调用收到了回复：{parts；}。',
+  'last write': '在此之前，{node} 最后一次写磁盘是在 {at}，涉及{what}。',
+  'largest write': '{node} 最大的一次磁盘写入发生在 {at}，涉及{what}。',
+  deletions: '{what}（删除）',
+  'handled a request': '在 {at}，{node} 正在处理来自 {from} 的这个请求：{method} {request}。',
+  'handled a reply': '在 {at}，{node} 正在处理这次调用的回复：{call}。',
+  'sent long before': '这条消息迟到了：请求是在 {age} 之前发出的。',
+  'leader has it': '{node} 是领导者，请检查它是否先接手了完整的日志，再接受或应用命令。',
+  'answered without storing': '{node} 回复了带有这个值的请求，却一直没有存储这个值：{call}。',
+  'voter restarted':
+    '{node} 在回复之前 {age} 才重启。请检查它是否先加载日志再回复，以及磁盘上是否残留了它已经删除的条目。',
+  'request after stepping down':
+    '{from} 当过任期 {term} 的领导者，但在 {at} 发出这个 {method} 请求时已经不是领导者。每次 await 之后都要重新检查角色和任期。',
+  'has the entries': '{node} 的磁盘上有它需要的条目，直到索引 {index}。',
+  'lacks the entry': '{node} 的磁盘上没有索引 {index} 的条目。',
+  'has a hole': '{node} 的磁盘上没有索引 {index} 的条目，却有更靠后的条目，直到索引 {last}。',
+  'leader lacks the entry': '领导者 {node} 自己的磁盘上没有索引 {index} 的条目。',
+  'dropped the entry': '它存储过这个条目，后来又丢掉了：{write}。',
+  'applied, never written': '{node} 崩溃前应用过这个条目，却从未把它写入磁盘。',
+  'counting down':
+    '在 {from} 发给 {to} 的 {count} 次 {method} 调用中，"{field}" 只从 {start} 降到了 {end}。请检查领导者是否大步回退，并且立即重试。',
+  'same reply': '从 {at} 起，{to} 对 {from} 的 {count} 次 {method} 调用都给出了相同的回复。',
+  'kept its term':
+    '{node} 收到了 {from} 的请求，当时 {from} 的任期是 {term}，但 {node} 的任期仍是 {own}：在 {at}，{call}。测试等待期间，服务器共 {count} 次忽略了更大的任期。',
+  'adopt the term': '即使拒绝请求，服务器也必须采用更大的任期。',
+  'loyal followers':
+    '当时 {leader} 仍是任期 {term} 的领导者。如果跟随者在有领导者时忽略其他服务器，那么领导者联系不上多数派时就必须卸任。',
+  'still sends':
+    '{node} 当过任期 {term} 的领导者，卸任后却仍在发送 {method}：{call}。请检查领导者卸任时，它的定时器和循环是否都会停止。',
+  'never takes over':
+    '{node} 从 {at} 起任期一直是 {term}，也不断收到回复，却始终没有成为领导者。请检查它在等待什么。它的最后一次调用：{call}。',
+  'never ran':
+    '{from}（{sender}）不断发送 {method}，而 {nodes、} 始终没有发起选举。请检查被拒绝的请求是否会重置选举定时器。',
+  'an old leader': '较早的任期 {term} 的领导者',
+  'not a leader': '不是领导者',
+  'slow replies': '每个回复都至少要 {ms} 才能到达。请检查调用和选举是否等得足够久。',
+  'split votes':
+    '{terms} 个任期中有 {count} 个，多台服务器在 {ms} ms 之内相继发起选举。请检查选举超时是否随机。',
+  'free voters':
+    '这些请求到达时，对方的任期还比较小，因此在新任期里还没有支持过任何服务器：{parts；}。请检查服务器如何作出决定，以及任期更新时是否清除了原来的选择。',
+  'no new term': '从 {at} 起，没有服务器进入新的任期。请检查服务器是否持续发起选举，以及超时是否会无限增长。',
+  'applied as a follower': '{node} 不是领导者，所以只有领导者告知某个条目已提交之后，它才能应用该条目。',
+  'reply from an old term':
+    '{node} 发出该请求时任期是 {sentIn}，现在任期已是 {term}。请检查它是否忽略了较早任期的请求的回复。',
+  'not carried':
+    '该请求并没有携带这个条目。请检查回复是否只对其请求覆盖的条目有效，以及跟随者是否只确认自己确实有的条目。',
+  'answered repeatedly': '{other} 回复了 {count} 次。请检查 {node} 统计的是服务器数，而不是回复数。',
+  'size of a majority': '多数派是指超过全部服务器的一半，没有回复的服务器也要算在总数里。',
+  'old votes': '还要检查 {node} 是否在每个任期都重新计数。',
+  'old progress': '{node} 还当过任期 {term} 的领导者，请检查它再次当选时是否重置了对跟随者日志的记录。',
+  senders: '{method} 的发送方：{parts；}。',
+  'sent as leader': '{node}（任期 {term} 的领导者）{count} 次',
+  'sent as another': '{node}（任期 {term}，不是领导者）{count} 次',
+  'largest call': '最大的请求有 {bytes} 字节：{call}。',
+  'sent alike': '{from} 把同一个请求向 {to} 发送了 {count} 次。',
+  'reply before': '在此之前，{from} 最后一次收到 {to} 的回复是在 {at}：{call}。',
+  'busiest link': '其中 {count} 次是 {from} 发给 {to} 的，最近的是：{parts；}。',
+  'same request': '{from} 把同一个请求向 {to} 发送了 {count} 次：{call}。',
+  'not leading': '{from} 不是领导者，请检查它在选举结束或卸任之后是否停止发送。',
+  'led often': '{from} 启动以来当选过 {count} 次，请检查它以前的定时器是否都已停止。',
   'answered both': '{node} 既答复了 {first}，也答复了 {second}：{parts；}。',
   'answered its rival': '{node} 自己也参加了选举，却答复了 {other}：{call}。',
   'restart between answers':

@@ -66,7 +66,8 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
   'apply order/twice': '{node} 把索引 {index} 应用了两次；每个条目只能按日志顺序应用一次',
   'apply order/again': '{node} 在索引 {last} 之后又应用了索引 {index}；每个条目只能按日志顺序应用一次',
-  'apply order/first': '{node} 最先应用的是索引 {index}，应当是索引 {next}',
+  'apply order/first':
+    '{node} 最先应用的是索引 {index}，应当是索引 {next}。如果快照覆盖了更早的条目，请先把快照传给 apply。',
   'apply order/gap': '{node} 在索引 {last} 之后直接应用了索引 {index}，应当是索引 {next}',
   'apply order/terms':
     '{node} 在索引 {index} 应用了任期 {term} 的条目，但前一个条目属于任期 {before}。日志中的任期不能递减',
@@ -84,6 +85,21 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'behind a snapshot':
     '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
   'read back': '{node} 重启过，请检查它是否从磁盘完整、按顺序地读回了日志。',
+  'apply order/behind a snapshot':
+    '{node} 恢复了到索引 {last} 为止的快照，之后却应用了索引 {index}。恢复快照后，应从快照之后的条目继续应用。',
+  'stored out of place': '请检查 {node} 是否按顺序把请求中的条目存到各自的索引处，并且前面没有留下空洞。',
+  leftover:
+    '可见 {node} 应用了一个旧条目，而后来的领导者已经替换了它。跟随者必须替换这类条目，并且只能应用已确认与当前领导者一致的条目。',
+  'rule of votes':
+    '候选人的日志比自己的旧时，服务器必须拒绝它：先比较最后一个条目的任期，再比较索引。请检查这个比较，并检查请求描述的是不是候选人当前的日志。',
+  'rule of recovery':
+    '新领导者必须接手多数派中最新的条目。请检查它是否收到了全部条目（无论有多少），以及它如何从中选择。',
+  'rule of reads': '回答读请求之前，领导者必须向多数派确认自己仍是领导者。',
+  'rule of leases':
+    '租约必须在其他领导者可能当选之前到期。请检查领导者是否为时钟漂移缩短了租约，以及无论 clockDriftBound 取何值，跟随者是否都在租约到期前拒绝投票。',
+  'rule of first reads':
+    '{node} 当时还没有应用过本任期的条目。新领导者必须先提交一个本任期的条目才能回答读请求，因为在此之前它不知道哪些条目已经提交。',
+  'may need a snapshot': '{leader} 有一个到索引 {index} 为止的快照，{node} 可能需要它才能追上。',
   'old term': [
     '该条目属于任期 {term}，而 {node} 是在任期 {inTerm} 应用它的。当时还没有服务器应用过任期 {inTerm} 的条目。',
     '领导者不能通过统计副本数来提交之前任期的条目（图 8，§5.4.2）。',

@@ -64,6 +64,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'commitment needs a majority/too early': '{node} {what}，但{few}可能已把该条目写入磁盘：{culprit}',
   'acknowledged early': '{node} 还没写完磁盘就发出了确认',
   'all acknowledged early': '{servers、} 还没写完磁盘就发出了确认',
+  'not written': '{servers、} 作了回复，却没有存储它',
   'counted itself early': '{node} 还没写完磁盘就把自己计入了多数派',
   none: ' {count} 台服务器中没有一台',
   only: ' {count} 台服务器中只有 {servers、} ',

@@ -1,24 +1,20 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import { formatMs } from '../text/index.ts';
-import type { Exchange } from './call-history.ts';
-import { say } from './words.ts';
+import { formatMs } from '../../text/index.ts';
+import type { Exchange } from '../call-history.ts';
+import { say } from '../words.ts';
 
 /** A shorter gap between two requests doesn't count as an outage. */
 const MIN_OUTAGE_MS = 1_000;
+
+/** Tests cut servers off for a few seconds all the time, so only a longer outage is news by itself. */
+const LONG_OUTAGE_MS = 10_000;
 
 /** How many calls it takes to tell a pattern from chance. */
 const MIN_CALLS = 3;
 
 /** Matches a list with items, binary data, or a truncated part that could hide either. */
 const PAYLOAD = /\[(?!\])| bytes|…/;
-
-/** A period in which no request reached a node, together with the requests that reached it afterward. */
-export interface Outage {
-  readonly sentence: Sentence;
-  /** True if the node has received only empty requests since. */
-  readonly isStarved: boolean;
-}
 
 /**
  * Describes the last outage of a node that has been behind since `sinceMs`. An outage that ended long before
@@ -27,7 +23,7 @@ export interface Outage {
 export function describeOutage(
   exchanges: readonly Exchange[],
   { node, sinceMs }: { readonly node: NodeId; readonly sinceMs: number },
-): Outage | undefined {
+): Sentence | undefined {
   const sent = exchanges.filter(({ to }) => to === node);
   const timeOf = ({ arrivalsMs: [atMs = 0] }: Exchange): number => atMs;
   const arrived = sent
@@ -44,10 +40,10 @@ export function describeOutage(
   const later = arrived.slice(end);
   const field = emptyFieldOf(later);
   if (field === undefined)
-    return toMs < sinceMs - MIN_OUTAGE_MS ? undefined : { sentence: outage, isStarved: false };
+    return toMs < sinceMs - MIN_OUTAGE_MS || toMs - fromMs < LONG_OUTAGE_MS ? undefined : outage;
   const from = [...new Set(later.map((one) => one.from))].sort();
   const empty = say('only empty requests', { node, from, count: later.length, field });
-  return { sentence: say('sentences', { parts: [outage, empty] }), isStarved: true };
+  return say('sentences', { parts: [outage, empty] });
 }
 
 /** If the requests carry no data apart from a list that is always empty, returns the name of that list. */

@@ -1,0 +1,141 @@
+import type { Sentence } from '@lockstep/linearizability';
+import type { Lead } from '../../suite/verdict.ts';
+import { formatMs } from '../../text/index.ts';
+import type { Exchange } from '../call-history.ts';
+import type { Finding } from '../disk-history.ts';
+import { groupBy, NAMED_PARTS } from '../footprint.ts';
+import type { Records } from '../records.ts';
+import { describeStartingOver } from '../retries.ts';
+import { kindsOf } from '../stall.ts';
+import { describeTimers } from '../timers.ts';
+import { say } from '../words.ts';
+import { describeIgnoredTerm } from './leaderless.ts';
+import { describeTimed, explainTrigger, findingOf, joined } from './messages.ts';
+import { describeOutage } from './outage.ts';
+
+type Lag = Lead & { readonly kind: 'behind' };
+
+/** How many calls it takes to tell a loop from chance. */
+const MIN_REPEATS = 10;
+
+/** A call that was sent less than this long ago may still be in flight. */
+const IN_FLIGHT_MS = 500;
+
+/** Explains why a server of a replicated log stays behind: what its disk lacks, and what it has been sent. */
+export function explainLaggard(records: Records, lead: Lag, nowMs: number): Finding | undefined {
+  const { exchanges } = records.calls;
+  const { node, sinceMs } = lead;
+  const received = exchanges.filter(
+    ({ to, sentMs, reply }) => to === node && sentMs >= sinceMs && reply !== undefined,
+  );
+  return joined([
+    findingOf([describeOutage(exchanges, lead)]),
+    explainDisk(records, lead),
+    findingOf([
+      describeIgnoredTerm(records, sinceMs),
+      describeStartingOver(received) ?? describeLoop(received),
+    ]),
+    explainLastCalls(records, lead, nowMs),
+  ]);
+}
+
+/** Finds the first of the awaited entries that isn't on the server's disk, and what happened to it. */
+function explainDisk({ calls, disks, crashes }: Records, lead: Lag): Finding | undefined {
+  const { node, first, entries, appliedBefore = 0 } = lead;
+  const isStored = disks.holds(node, entries);
+  const position = isStored.indexOf(false);
+  const text = entries[position];
+  if (text === undefined) {
+    const index = first + entries.length - 1;
+    const stored = entries.length === 0 ? undefined : say('has the entries', { node, index });
+    return joined([findingOf([stored]), explainLeaderDisk({ calls, disks }, lead, index, entries.at(-1))]);
+  }
+  // If no disk has ever shown the entry, the implementation may use an encoding of its own.
+  if (!disks.wasStored(text)) return undefined;
+  const index = first + position;
+  const last = first + isStored.lastIndexOf(true);
+  const lacks =
+    last > index ? say('has a hole', { node, index, last }) : say('lacks the entry', { node, index });
+  const drop = disks.lastDrop(node, text);
+  if (drop !== undefined) {
+    const dropped = findingOf([lacks, say('dropped the entry', { write: drop.description })]);
+    const crash = crashes.find(
+      (one) => one.node === node && one.atMs >= drop.atMs && one.atMs < drop.atMs + IN_FLIGHT_MS,
+    );
+    const interrupted = crash && findingOf([disks.describeCrash(node, crash.atMs)]);
+    return joined([dropped, explainTrigger(calls.exchanges, node, drop.atMs), interrupted]);
+  }
+  const unwritten =
+    index <= appliedBefore ? [say('applied, never written', { node }), disks.describeLargestWrite(node)] : [];
+  return joined([findingOf([lacks, ...unwritten]), explainLeaderDisk({ calls, disks }, lead, index, text)]);
+}
+
+/** Reports that the leader's own disk lacks an entry, unless a snapshot has replaced the entry. */
+function explainLeaderDisk(
+  { calls, disks }: Pick<Records, 'calls' | 'disks'>,
+  { leader }: Lag,
+  index: number,
+  text: string | undefined,
+): Finding | undefined {
+  if (leader === undefined || text === undefined || index <= leader.snapshotIndex) return undefined;
+  const { node } = leader;
+  if (disks.copyOn(node, Infinity, text) !== undefined) return undefined;
+  const lacks = say('leader lacks the entry', { node, index });
+  const drop = disks.lastDrop(node, text);
+  if (drop === undefined) return findingOf([lacks, disks.describeLastWrite(node)]);
+  const dropped = findingOf([lacks, say('dropped the entry', { write: drop.description })]);
+  return joined([dropped, explainTrigger(calls.exchanges, node, drop.atMs)]);
+}
+
+/** Describes a server's pending timers, and the last call of each kind that it was sent. */
+function explainLastCalls(
+  { calls: { exchanges }, timers }: Records,
+  { node, sinceMs }: Lag,
+  nowMs: number,
+): Finding | undefined {
+  const halfwayMs = (sinceMs + nowMs) / 2;
+  const sent = exchanges.filter(
+    ({ to, sentMs }) => to === node && sentMs >= sinceMs && sentMs <= nowMs - IN_FLIGHT_MS,
+  );
+  // Calls from the first half of the wait, such as an election's, don't explain why the server is still stuck. Lost
+  // calls matter only if none arrived.
+  const late = sent.filter(({ sentMs }) => sentMs >= halfwayMs);
+  const arrived = late.filter(({ arrivalsMs }) => arrivalsMs.length > 0);
+  const parts = kindsOf([arrived, late].find((calls) => calls.length > 0) ?? sent)
+    .flatMap((kind) => kind.slice(-1))
+    .sort((a, b) => a.sentMs - b.sentMs)
+    .slice(-NAMED_PARTS)
+    .map(describeTimed);
+  const finding = findingOf([
+    describeTimers(timers, exchanges, { sinceMs: halfwayMs, waiting: [node] }),
+    parts.length === 0
+      ? undefined
+      : say('last calls during', { node, from: formatMs(sinceMs), to: formatMs(nowMs), parts }),
+  ]);
+  // The timeline ends at the last event that we mention, so an early call would hide the rest of the wait.
+  const events = arrived.slice(-1).map(({ arrivalsMs: [atMs = 0] }) => ({ node, atMs }));
+  return finding && { ...finding, events };
+}
+
+/** Describes the most frequent call to a server, if it never changes or if one of its fields only counts down. */
+function describeLoop(received: readonly Exchange[]): Sentence | undefined {
+  const links = groupBy(received, ({ from, method }) => `${from} ${method}`);
+  const [calls = []] = links.sort((a, b) => b.length - a.length);
+  const [first] = calls;
+  if (first === undefined || calls.length < MIN_REPEATS) return undefined;
+  const { from, to, method } = first;
+  const values = { from, to, method, count: calls.length };
+  for (const [, field = ''] of first.request.matchAll(/(\w+): \d+(?=[,}])/g)) {
+    const pattern = new RegExp(`\\b${field}: (\\d+)`);
+    const series = calls.map(({ request }) => Number(pattern.exec(request)?.[1]));
+    const [start = 0, end = 0] = [series[0], series.at(-1)];
+    if (start - end >= MIN_REPEATS && series.every((value, i) => value <= (series[i - 1] ?? value)))
+      return say('counting down', { ...values, field, start, end });
+  }
+  const last = calls.at(-1);
+  const since = calls.findLastIndex(({ reply }) => reply?.text !== last?.reply?.text) + 1;
+  const count = calls.length - since;
+  return count < MIN_REPEATS
+    ? undefined
+    : say('same reply', { ...values, count, at: formatMs(calls[since]?.sentMs ?? 0) });
+}

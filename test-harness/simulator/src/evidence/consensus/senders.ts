@@ -1,0 +1,82 @@
+import type { Sentence } from '@lockstep/linearizability';
+import type { Unit } from '../../suite/verdict.ts';
+import { formatMs } from '../../text/index.ts';
+import type { Exchange } from '../call-history.ts';
+import type { Finding } from '../disk-history.ts';
+import { groupBy, NAMED_PARTS } from '../footprint.ts';
+import type { Records } from '../records.ts';
+import { describeExchange } from '../stall.ts';
+import { say } from '../words.ts';
+import { DELAYED_MS, describeTimed, findingOf } from './messages.ts';
+import { Roles } from './roles.ts';
+
+/** The calls that make up most of a measured amount. */
+interface Period {
+  readonly method: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** Splits the calls of one method by sender and term, and shows typical ones. Only servers with a term count. */
+export function explainSenders(
+  records: Records,
+  unit: Unit,
+  { method, fromMs, toMs }: Period,
+): Finding | undefined {
+  const roles = new Roles(records.roles);
+  const { exchanges } = records.calls;
+  const calls = exchanges.filter(
+    (one) => one.method === method && one.sentMs >= fromMs && one.sentMs <= toMs,
+  );
+  const sent = calls.flatMap((call) => {
+    const role = roles.at(call.from, call.sentMs);
+    return role === undefined || roles.at(call.to) === undefined ? [] : [role];
+  });
+  if (sent.length === 0 || sent.length < calls.length) return undefined;
+  const senders = groupBy(sent, ({ node, atMs }) => `${node} ${atMs}`).sort((a, b) => b.length - a.length);
+  const parts = senders.slice(0, NAMED_PARTS).flatMap((same) =>
+    same.slice(0, 1).map(({ node, term, isLeader }) => {
+      return say(isLeader ? 'sent as leader' : 'sent as another', { node, term, count: same.length });
+    }),
+  );
+  const rest = senders.slice(NAMED_PARTS).flat().length;
+  return findingOf([
+    say('senders', { method, parts: rest === 0 ? parts : [...parts, say('rest', { amount: rest })] }),
+    ...(unit === 'bytes' ? describeLargest(exchanges, calls) : describeBusiest(records, roles, calls)),
+  ]);
+}
+
+/** Shows the largest request, and the reply that may have caused it. */
+function describeLargest(all: readonly Exchange[], calls: readonly Exchange[]): Sentence[] {
+  const largest = calls.reduce((one, other) => ((other.bytes ?? 0) > (one.bytes ?? 0) ? other : one));
+  const { from, to, sentMs, bytes = 0 } = largest;
+  const parts = [say('largest call', { bytes, call: describeTimed(largest) })];
+  const alike = calls.filter((one) => one.to === to && one.request === largest.request).length;
+  if (alike > 1) parts.push(say('sent alike', { from, to, count: alike }));
+  const [cause] = all
+    .filter(({ returnedMs = Infinity, ...one }) => one.from === from && one.to === to && returnedMs <= sentMs)
+    .sort((a, b) => (b.returnedMs ?? 0) - (a.returnedMs ?? 0));
+  if (cause?.returnedMs === undefined) return parts;
+  const ageMs = cause.returnedMs - cause.sentMs;
+  parts.push(
+    say('reply before', { from, to, at: formatMs(cause.returnedMs), call: describeExchange(cause) }),
+  );
+  return ageMs > DELAYED_MS ? [...parts, say('sent long before', { age: formatMs(ageMs) })] : parts;
+}
+
+/** Shows the last calls on the busiest link. If they are all the same, timers from earlier terms may be running. */
+function describeBusiest({ boots }: Records, roles: Roles, calls: readonly Exchange[]): Sentence[] {
+  const [link = []] = groupBy(calls, ({ from, to }) => `${from} ${to}`).sort((a, b) => b.length - a.length);
+  const last = link.at(-1);
+  if (last === undefined) return [];
+  const { from, to } = last;
+  const values = { from, to, count: link.length };
+  if (link.length < 2 || link.some(({ request }) => request !== last.request))
+    return [say('busiest link', { ...values, parts: link.slice(-2).map(describeTimed) })];
+  const parts = [say('same request', { ...values, call: describeExchange(last) })];
+  const bootMs = boots.findLast(({ node }) => node === from)?.atMs ?? 0;
+  const count = roles.of(from).filter(({ isLeader, atMs }) => isLeader && atMs >= bootMs).length;
+  if (roles.at(from, last.sentMs)?.isLeader !== true) parts.push(say('not leading', { from }));
+  else if (count > 1) parts.push(say('led often', { from, count }));
+  return parts;
+}

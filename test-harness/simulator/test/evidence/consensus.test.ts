@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import { Run, V } from './run.ts';
+
+const times = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+
+describe('a server that stays behind', () => {
+  const BEHIND = { kind: 'behind', node: 'n2', sinceMs: 0, first: 7, entries: [V, '<v8>'] } as const;
+  const leader = (): Run => new Run().write('n1', 'log/7', V).write('n1', 'log/8', '<v8>');
+
+  it('is shown with its latest calls, and without those that stopped early or were lost', () => {
+    const run = leader().call('n1 n2 vote', 1, { reply: true });
+    for (const after of times(4))
+      run.call('n1 n2 append', { after }, { reply: false }).call('n3 n2 vote', 9, { isLost: true }).wait(600);
+    expect(run.explain(BEHIND)).toMatch(/\): at 1810.0 ms, n1 sent append \{after: 4\} to n2[^;]*$/);
+  });
+
+  it('is shown with the hole on its disk, which it had never written although it applied the entry', () => {
+    expect(
+      leader()
+        .write('n2', 'log/8', '<v8>')
+        .explain({ ...BEHIND, appliedBefore: 8 }),
+    ).toBe(
+      "n2 doesn't have the entry for index 7 on disk, although it has later ones, up to index 8. " +
+        'n2 had applied that entry before it crashed, but had never written it to disk.',
+    );
+  });
+
+  it('is not said to lack entries that are inside a longer string, or in an unknown encoding', () => {
+    expect(leader().write('n2', 'log', `["${V}","<v8>"]`).explain(BEHIND)).toContain('has the entries');
+    expect(new Run().write('n1', 'log', 'PHY3Pg==').explain(BEHIND)).toBeUndefined();
+  });
+
+  it('is shown with the write that dropped the entry, and the crash right after it', () => {
+    const run = leader().write('n2', 'log/7', V).write('n2', 'log/7', undefined).crash('n2');
+    expect(run.explain(BEHIND)).toMatch(/dropped it: at 4.0 ms, it deleted "log\/7"\. n2 crashed at 5.0 ms/);
+  });
+
+  it("is told about an entry that the leader dropped, unless the leader's snapshot covers it", () => {
+    const run = leader().write('n1', 'log/7', undefined);
+    const explain = (snapshotIndex: number) =>
+      run.explain({ ...BEHIND, leader: { node: 'n1', snapshotIndex } });
+    expect(explain(6)).toContain("The leader, n1, doesn't have the entry for index 7 on its own disk.");
+    expect(explain(7)).not.toContain('dropped');
+  });
+
+  it.each([
+    [(i: number) => 100 - i, '"after" only went down from 99 to 88'],
+    [() => 100, 'n2 has given the same reply to all 12 append calls from n1'],
+  ])('is shown with the loop that its leader is in: %#', (after, sentence) => {
+    const run = leader();
+    for (const i of times(12)) run.call('n1 n2 append', { after: after(i) }, { reply: false });
+    expect(run.explain(BEHIND)).toContain(sentence);
+  });
+});
+
+describe('a wait without a leader', () => {
+  const explain = (run: Run): string => run.explain({ kind: 'leaderless', sinceMs: 10 }) ?? '';
+  const cluster = (): Run => new Run().role('n1', 1, false).role('n2', 1, false).wait(10);
+
+  it.each([
+    ['a request with a higher term', 0, true],
+    ['a pre-vote', 1, false],
+  ])('says whether a server has ignored %s', (_, ahead, isBlamed) => {
+    const run = cluster();
+    for (const term of [2, 3, 4])
+      run.role('n1', term, false).call('n1 n2 vote', { term: term + ahead }, { reply: 0 });
+    const blame = 'n2 stayed in term 1 after it received a request from n1, which was in term 4';
+    expect(explain(run).includes(blame)).toBe(isBlamed);
+  });
+
+  it('names the servers that never start an election', () => {
+    const run = cluster();
+    for (const term of [2, 3, 4, 5, 6, 7, 8])
+      run.role('n1', term, false).role('n2', term, false).call('n1 n2 vote', { term }, { reply: 0 });
+    expect(explain(run)).toContain('n2 never started an election while n1, which was not a leader, kept');
+  });
+
+  it.each([
+    [0, true],
+    [50, false],
+  ])('reports split votes only if elections start at the same time: %i ms apart', (gapMs, isSplit) => {
+    const run = cluster();
+    for (const term of [2, 3, 4]) {
+      run.role('n1', term, false).role('n2', term, false).call('n1 n2 vote', { term }, { reply: 0 });
+      run.wait(gapMs).call('n2 n1 vote', { term }, { reply: 0 });
+    }
+    expect(explain(run).includes('In 3 of 3 terms, several servers started')).toBe(isSplit);
+  });
+
+  it('names a server that keeps sending heartbeats after it has stepped down', () => {
+    const run = cluster().role('n1', 1, true).call('n1 n2 append', 1, { reply: 0 }).role('n1', 2, false);
+    for (const _ of times(8)) run.call('n1 n2 append', 1, { reply: 0 });
+    expect(explain(run)).toContain('n1 led term 1 and has stepped down since, but it still sends append');
+  });
+
+  it('names a server that never finishes taking over, and says nothing if it has', () => {
+    const after = (isLeader: boolean): string => {
+      const run = cluster().role('n1', 1, isLeader);
+      for (const _ of times(8)) run.call('n1 n2 accept', 1, { reply: 0 }).wait(10);
+      return explain(run);
+    };
+    expect(after(false)).toContain('but it never becomes leader');
+    expect(after(true)).toMatch(/^While the test waited/);
+  });
+
+  it('says since when no election has started', () => {
+    expect(explain(cluster())).toContain('No server has moved to a new term since 2.0 ms.');
+  });
+});
+
+describe('a majority that was counted wrongly', () => {
+  const COMMIT = { kind: 'miscounted', node: 'n1', text: V } as const;
+  const leader = (): Run => new Run().role('n1', 3, true);
+
+  it('names a server that answered more than once', () => {
+    const run = leader().call('n1 n2 append', V, { reply: true });
+    expect(run.explain(COMMIT)).toContain('A majority is more than half');
+    expect(run.call('n1 n2 append', V, { reply: true }).explain(COMMIT)).toContain('n2 answered 2 times.');
+  });
+
+  it("says that the reply's request didn't carry the entry", () => {
+    const explain = (request: string[]) =>
+      leader()
+        .call('n1 n2 append', request, { reply: true })
+        .explain({ ...COMMIT, isUnwritten: true });
+    expect(explain([])).toContain("That request didn't carry the entry.");
+    expect(explain([V])).not.toContain("didn't carry");
+  });
+
+  it('mentions an earlier term as leader', () => {
+    expect(leader().role('n1', 5, true).explain(COMMIT)).toContain('n1 also led term 3');
+  });
+});
+
+describe('the calls that exceed a limit', () => {
+  const run = (): Run => new Run().role('n1', 2, true).role('n2', 2, false).role('n3', 1, false);
+
+  it('are split by sender and term', () => {
+    const calls = run().call('n1 n2 append', 2).call('n1 n2 append', 2).call('n3 n2 append', 1);
+    expect(calls.explain({ kind: 'amount', unit: 'calls' })).toContain(
+      "Who sent append: 2 from n1, the leader of term 2; 1 from n3, which was in term 1 and wasn't the leader. " +
+        'n1 sent the same request to n2 2 times',
+    );
+  });
+
+  it('are not split if a client made them', () => {
+    expect(run().call('c1 n1 get', 1).explain({ kind: 'amount', unit: 'calls' })).not.toContain('Who sent');
+  });
+});
+
+it('describes the message that caused a violation, and says if it was late', () => {
+  const explain = (delayMs: number) =>
+    new Run().call('n1 n2 snapshot', { last: 4 }, { delayMs }).explain({ kind: 'triggered', node: 'n2' });
+  expect(explain(1)).toBe('At 2.0 ms, n2 was handling this request from n1: snapshot {last: 4}.');
+  expect(explain(900)).toContain('the request had been sent 900.0 ms earlier');
+});
