@@ -2,13 +2,13 @@ import type { Judge } from '@lockstep/test-harness/suite';
 import { showData } from '../src/seen.ts';
 import type { DynamoSeen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
-import { leadOf } from './history.ts';
+import type { History } from './history.ts';
 
 /** A test that compares reads this soon after a write relies on overlapping quorums, not on convergence. */
 const RECENT_MS = 1_000;
 
 /** Some time after the last fault and the last write, all replicas must have converged (Dynamo §4.7). */
-export function convergence(): Judge<DynamoSeen> {
+export function convergence(history: History): Judge<DynamoSeen> {
   const first = new Map<
     string,
     {
@@ -33,15 +33,13 @@ export function convergence(): Judge<DynamoSeen> {
       first.set(look, other);
       if (other.values === values) return undefined;
       const differing = { given: values, key: seen.key, other: other.node, before: other.values };
-      const missing = [...versions, ...other.versions].find(
-        (one) => versions.includes(one) !== other.versions.includes(one),
-      );
-      const lead = missing === undefined ? {} : { lead: leadOf('lost', missing, seen.key) };
-      const facts = { kind: 'liveness', events: [other], ...lead } as const;
+      const facts = { kind: 'liveness', events: [other] } as const;
       const writtenMs = confirmedMs.get(seen.key) ?? -Infinity;
-      if (atMs - writtenMs < RECENT_MS)
-        return broken('convergence/no overlap', { node, ...differing, at: writtenMs.toFixed(1) }, facts);
-      return broken('convergence/differs', { node, ...differing }, facts);
+      const violation =
+        atMs - writtenMs < RECENT_MS
+          ? broken('convergence/no overlap', { node, ...differing, at: writtenMs.toFixed(1) }, facts)
+          : broken('convergence/differs', { node, ...differing }, facts);
+      return history.withDifference(violation, seen.key, [{ node, versions }, other]);
     },
   };
 }

@@ -1,6 +1,6 @@
-import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
+import type { Judge, Moment, Sentence, Violation } from '@lockstep/test-harness/suite';
 import type { DynamoSeen, ReadData, Updating } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, withHints } from '../src/words.ts';
 
 /** An update that a client has requested. `began` and `ended` count observations. */
 interface Change extends Pick<Updating, 'key' | 'update'>, Pick<Moment, 'node' | 'atMs'> {
@@ -19,21 +19,29 @@ interface Place {
 /** How many of the latest updates a violation refers to. */
 const SUSPECTS = 12;
 
+/** The largest 32-bit signed integer. */
+const MAX_INT32 = 0x7fffffff;
+
 function against(changes: readonly Change[]): Pick<Violation, 'events'> {
   return { events: changes.slice(-SUSPECTS) };
 }
 
 /** Creates the judges for keys that merge automatically (CRDTs; Shapiro et al., 2011). */
-export function dataTypes(): readonly Judge<DynamoSeen>[] {
+export function dataTypes(isUp: (node: string) => boolean): readonly Judge<DynamoSeen>[] {
   return [
-    onData('counter', counted),
+    onData('counter', (seen, changes, place) => counted(seen, changes, place, isUp)),
     onData('set', (seen, changes, place) => present(seen, changes, place) ?? absent(seen, changes, place)),
     onData('register', assigned),
   ];
 }
 
 /** A counter includes each confirmed increment once, and may include any of the unconfirmed ones. */
-function counted({ data }: ReadData, changes: readonly Change[], place: Place): Violation | undefined {
+function counted(
+  { data }: ReadData,
+  changes: readonly Change[],
+  place: Place,
+  isUp: (node: string) => boolean,
+): Violation | undefined {
   const adds = changes.filter(({ update }) => update.kind === 'add');
   let [least, most] = [0, 0];
   for (const { update, ended } of adds) {
@@ -44,7 +52,28 @@ function counted({ data }: ReadData, changes: readonly Change[], place: Place): 
   }
   if (data.count >= least && data.count <= most) return undefined;
   const expected = least === most ? least : say('range', { least, most });
-  return broken('counter/wrong', { ...place, count: data.count, expected }, against(adds));
+  const violation = broken('counter/wrong', { ...place, count: data.count, expected }, against(adds));
+  return withHints(violation, explainCount(adds, least === most ? least - data.count : undefined, isUp));
+}
+
+/** Names the likely causes of a wrong sum. `missing` is how much too small it is, if that is known. */
+function explainCount(
+  adds: readonly Change[],
+  missing: number | undefined,
+  isUp: (node: string) => boolean,
+): Sentence[] {
+  const amounts = adds.flatMap(({ node = '', update }) =>
+    update.kind === 'add' ? [{ node, amount: update.amount }] : [],
+  );
+  const servers = [...new Set(amounts.map(({ node }) => node))].sort();
+  const subtotalOf = (nodes: readonly string[]): number =>
+    amounts.reduce((sum, { node, amount }) => (nodes.includes(node) ? sum + amount : sum), 0);
+  const nodes = [servers.filter((node) => !isUp(node)), ...servers.map((node) => [node])].find(
+    (group) => subtotalOf(group) === missing,
+  );
+  if (nodes !== undefined) return [say('subtotals missing', { nodes })];
+  const isLarge = amounts.some(({ amount }) => Math.abs(amount) > MAX_INT32);
+  return [...(isLarge ? [say('large amounts', {})] : []), say('counted twice or lost', {})];
 }
 
 /** A member must be present if it was inserted after every erase of it had finished. */
@@ -56,8 +85,12 @@ function present(
   for (const { update, began, ended } of changes) {
     if (update.kind !== 'insert' || ended === Infinity || members.includes(update.member)) continue;
     const erases = changes.filter((other) => isErase(other, update.member));
-    if (erases.every((erase) => erase.ended < began))
-      return broken('set/lacking', { ...place, member: update.member }, against(changes));
+    if (!erases.every((erase) => erase.ended < began)) continue;
+    const hasOtherErases = erases.length === 0 && changes.some((other) => other.update.kind === 'erase');
+    return withHints(
+      broken('set/lacking', { ...place, member: update.member }, against(changes)),
+      hasOtherErases ? [say('other erases', {})] : [],
+    );
   }
   return undefined;
 }
@@ -71,17 +104,22 @@ function absent(
   const byMember = new Map<string, Change[]>(members.map((member) => [member, []]));
   for (const change of changes)
     if ('member' in change.update) byMember.get(change.update.member)?.push(change);
-  const foreign = members.find((member) => {
-    const own = byMember.get(member) ?? [];
+  for (const [member, own] of byMember) {
     const inserts = own.filter(({ update }) => update.kind === 'insert');
-    const erases = own.filter((change) => isErase(change, member) && change.ended < Infinity);
-    return (
-      inserts.length === 0 || erases.some((erase) => inserts.every((insert) => isKnownTo(insert, erase)))
+    const erase = own.find(
+      (change) =>
+        isErase(change, member) &&
+        change.ended < Infinity &&
+        inserts.every((insert) => isKnownTo(insert, change)),
     );
-  });
-  return foreign === undefined
-    ? undefined
-    : broken('set/foreign', { ...place, member: foreign }, against(changes));
+    if (inserts.length > 0 && erase === undefined) continue;
+    return withHints(broken('set/foreign', { ...place, member }, against(changes)), [
+      inserts.length === 0
+        ? say('never inserted', {})
+        : say('erased after all inserts', { node: erase?.node ?? '' }),
+    ]);
+  }
+  return undefined;
 }
 
 /** A register must hold an assigned value. The value must not be one that a server has seen and then overwritten. */
@@ -94,9 +132,12 @@ function assigned({ data }: ReadData, changes: readonly Change[], place: Place):
   const source = assigns.find(({ update }) => update.kind === 'assign' && update.value === data.value);
   const values = { ...place, value: data.value };
   if (source === undefined) return broken('register/foreign', values, facts);
-  return confirmed.some((later) => isKnownTo(source, later))
-    ? broken('register/replaced', values, facts)
-    : undefined;
+  const later = confirmed.find((one) => isKnownTo(source, one));
+  if (later?.update.kind !== 'assign') return undefined;
+  const servers = { first: source.node ?? '', second: later.node ?? '' };
+  return withHints(broken('register/replaced', values, facts), [
+    say('assigned later', { ...servers, value: later.update.value }),
+  ]);
 }
 
 function isErase({ update }: Change, member: string): boolean {

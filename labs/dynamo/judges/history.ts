@@ -1,5 +1,7 @@
 import type { Moment, Violation } from '@lockstep/test-harness/suite';
 import type { DynamoSeen, Writing } from '../src/seen.ts';
+import { lengthOf } from '../src/values.ts';
+import { say, withHints } from '../src/words.ts';
 
 /** Where and when a write was requested. */
 type Asked = Pick<Moment, 'node' | 'atMs'>;
@@ -7,9 +9,12 @@ type Asked = Pick<Moment, 'node' | 'atMs'>;
 /** How many suspect writes a violation refers to. These writes may have replaced a version by mistake. */
 const SUSPECTS = 2;
 
-/** Returns the hint that lets a report find a value on the disks. It omits the value's padding. */
-export function leadOf(kind: 'lost' | 'stale', value: string, key: string): NonNullable<Violation['lead']> {
-  return { kind, key, text: value.replace(/\.+$/, '') };
+/** A report points out a lost value's length from this many characters on. */
+const LARGE_VALUE = 100_000;
+
+/** Returns the text by which a report finds a value on the disks. It omits the value's padding. */
+export function textOf(value: string): string {
+  return value.replace(/\.+$/, '');
 }
 
 /** A write and its causal past. Sets of writes are bit masks, with one bit for each write to the key. */
@@ -20,23 +25,35 @@ interface Entry {
   readonly past: bigint;
 }
 
+/** The versions that a server returned for a read. */
+interface Answer {
+  readonly node: string;
+  readonly versions: readonly string[];
+}
+
 /** The writes to one key. */
 interface KeyHistory {
   /** The writes, in the order they were requested. */
   readonly entries: Entry[];
-  /** The writes, in the order they were confirmed. */
-  readonly confirmed: Set<Entry>;
+  /** The writes, in the order they were confirmed, with the time of each confirmation. */
+  readonly confirmed: Map<Entry, number>;
 }
 
 /** The clients' writes, and which earlier writes each one had seen. */
 export class History {
   readonly #entries = new Map<string, Entry>();
   readonly #keys = new Map<string, KeyHistory>();
+  readonly #quorum: number;
+
+  /** @param quorum how many servers must store a write before it's confirmed. */
+  constructor(quorum = 1) {
+    this.#quorum = quorum;
+  }
 
   /** Records an observation. Recording it again has no effect, because several judges share one history. */
   add(seen: DynamoSeen, { node, atMs }: Asked): void {
     const confirmed = seen.kind === 'written' ? this.#entries.get(seen.id) : undefined;
-    if (confirmed !== undefined) this.#of(confirmed.write.key).confirmed.add(confirmed);
+    if (confirmed !== undefined) this.#of(confirmed.write.key).confirmed.set(confirmed, atMs);
     if (seen.kind !== 'writing' || this.#entries.has(seen.id)) return;
     const { entries } = this.#of(seen.key);
     const bit = 1n << BigInt(entries.length);
@@ -82,7 +99,50 @@ export class History {
     const { entries, confirmed } = this.#of(key);
     const removals = entries.filter(({ write }) => write.isRemoval).map(({ write }) => write.id);
     const accounted = this.#withPast([...values, ...removals]);
-    return [...confirmed].findLast(({ bit }) => (accounted & bit) === 0n)?.write.id;
+    return [...confirmed.keys()].findLast(({ bit }) => (accounted & bit) === 0n)?.write.id;
+  }
+
+  /** Adds what a report needs to find out why a read is missing the value `id`. */
+  withLost(violation: Violation, key: string, id: string, missingOn?: string): Violation {
+    const entry = this.#entries.get(id);
+    const atMs = entry && this.#of(key).confirmed.get(entry);
+    const confirmed = atMs === undefined ? {} : { confirmed: { atMs, quorum: this.#quorum } };
+    const length = lengthOf(id);
+    return {
+      ...withHints(violation, length < LARGE_VALUE ? [] : [say('large value', { length })]),
+      lead: {
+        kind: 'lost',
+        key,
+        text: textOf(id),
+        ...confirmed,
+        ...(missingOn === undefined ? {} : { missingOn }),
+      },
+    };
+  }
+
+  /** Adds what a report needs to find out why a read returned the value `id`, although `successor` replaced it. */
+  withStale(violation: Violation, key: string, id: string, successor: string): Violation {
+    const replaced = this.#entries.get(successor)?.asked;
+    const lead = { kind: 'stale', key, text: textOf(id) } as const;
+    return { ...violation, lead: replaced === undefined ? lead : { ...lead, replaced } };
+  }
+
+  /**
+   * Adds what a report needs to find out why two reads differ. A read isn't at fault for leaving out a version that
+   * was replaced, so such a version counts as stale.
+   */
+  withDifference(violation: Violation, key: string, reads: readonly Answer[]): Violation {
+    const differing = reads
+      .flatMap(({ versions }) => versions)
+      .flatMap((id) => reads.flatMap(({ node, versions }) => (versions.includes(id) ? [] : [{ id, node }])));
+    const successorOf = (id: string): string | undefined =>
+      this.#of(key).entries.find(({ write }) => this.knew(write.id, id))?.write.id;
+    const first = differing.find(({ id }) => successorOf(id) === undefined) ?? differing[0];
+    if (first === undefined) return violation;
+    const successor = successorOf(first.id);
+    return successor === undefined
+      ? this.withLost(violation, key, first.id, first.node)
+      : this.withStale(violation, key, first.id, successor);
   }
 
   /** Returns these writes, along with every write that their clients had seen. */
@@ -93,7 +153,7 @@ export class History {
   }
 
   #of(key: string): KeyHistory {
-    const history = this.#keys.get(key) ?? { entries: [], confirmed: new Set() };
+    const history = this.#keys.get(key) ?? { entries: [], confirmed: new Map<Entry, number>() };
     this.#keys.set(key, history);
     return history;
   }

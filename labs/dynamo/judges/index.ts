@@ -4,7 +4,7 @@ import type { DynamoSeen, Read } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 import { convergence } from './convergence.ts';
 import { dataTypes } from './data-types.ts';
-import { History, leadOf } from './history.ts';
+import { History, textOf } from './history.ts';
 import { quorums } from './quorums.ts';
 import { unseenInserts } from './unseen-inserts.ts';
 
@@ -14,15 +14,15 @@ const CONTEXT_BYTES = 100;
 /** Creates the judges for one run. */
 export function judges(world: WorldView): readonly Judge<DynamoSeen>[] {
   const { tracesCausality = false, quorum = 1 }: DynamoSettings = world.settings;
-  const history = new History();
+  const history = new History(quorum);
   return [
     integrity(history),
     needlessConflicts(history),
     boundedContexts(history, world.servers.length),
-    convergence(),
+    convergence(history),
     removal(history),
     durability(history),
-    ...dataTypes(),
+    ...dataTypes((node) => world.isUp(node)),
     ...(tracesCausality ? [quorums(world, quorum), unseenInserts(world)] : []),
   ];
 }
@@ -43,10 +43,11 @@ function needlessConflicts(history: History): Judge<DynamoSeen> {
     for (const value of values) {
       const replaced = values.find((other) => history.knew(value, other));
       if (replaced !== undefined)
-        return broken(
-          'causality/seen',
-          { node, replaced, value, key },
-          { lead: leadOf('stale', replaced, key) },
+        return history.withStale(
+          broken('causality/seen', { node, replaced, value, key }),
+          key,
+          replaced,
+          value,
         );
     }
     return undefined;
@@ -55,9 +56,10 @@ function needlessConflicts(history: History): Judge<DynamoSeen> {
 
 /** A context may grow with the number of servers, but not with clients or writes (Preguiça et al., 2010). */
 function boundedContexts(history: History, servers: number): Judge<DynamoSeen> {
-  return onReads('size of metadata', history, ({ key, contextBytes: bytes }, node) => {
+  return onReads('size of metadata', history, ({ key, values: [value], contextBytes: bytes }, node) => {
     if (bytes <= CONTEXT_BYTES * servers) return undefined;
-    return broken('size of metadata/context', { node, bytes, key, enough: CONTEXT_BYTES, servers });
+    const facts = value === undefined ? {} : ({ lead: { kind: 'entry', text: textOf(value) } } as const);
+    return broken('size of metadata/context', { node, bytes, key, enough: CONTEXT_BYTES, servers }, facts);
   });
 }
 
@@ -70,12 +72,12 @@ function removal(history: History): Judge<DynamoSeen> {
       if (successor === undefined) continue;
       // If the newer write is missing too, the report should explain that loss instead.
       const missing = successor.isRemoval ? undefined : history.lost(key, values);
-      const facts = {
-        lead: missing === undefined ? leadOf('stale', value, key) : leadOf('lost', missing, key),
-      };
-      return successor.isRemoval
-        ? broken('no resurrection/removed', { node, value, key }, facts)
-        : broken('no resurrection/replaced', { node, value, key, successor: successor.id }, facts);
+      const violation = successor.isRemoval
+        ? broken('no resurrection/removed', { node, value, key })
+        : broken('no resurrection/replaced', { node, value, key, successor: successor.id });
+      return missing === undefined
+        ? history.withStale(violation, key, value, successor.id)
+        : history.withLost(violation, key, missing);
     }
     return undefined;
   });
@@ -87,11 +89,12 @@ function durability(history: History): Judge<DynamoSeen> {
     if (settled === undefined) return undefined;
     const value = history.lost(key, values);
     if (value === undefined) return undefined;
-    return broken(
+    const violation = broken(
       'durability/lost',
       { node, value, key },
-      { events: history.suspects(key, value), lead: leadOf('lost', value, key) },
+      { events: history.suspects(key, value) },
     );
+    return history.withLost(violation, key, value);
   });
 }
 

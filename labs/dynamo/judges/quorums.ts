@@ -1,11 +1,15 @@
 import type { Judge, Mark, WorldView } from '@lockstep/test-harness/suite';
 import type { DynamoSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, say, withHints } from '../src/words.ts';
+
+/** A request that waited this long, in ms, probably ran into a limit on its retries. */
+const LONG_WAIT_MS = 1_000;
 
 /** A request that hasn't been answered yet. */
 interface Request {
   readonly key: string;
   readonly mark: Mark;
+  readonly sinceMs: number;
   readonly quorum: number;
   /** True if the request adds data, so a server that accepts it must write to its disk. */
   readonly needsDisk: boolean;
@@ -20,24 +24,35 @@ export function quorums(world: WorldView, usualQuorum: number): Judge<DynamoSeen
   const pending = new Map<string, Request>();
   return {
     property: 'quorum',
-    observe(seen, { node = '' }) {
+    observe(seen, { node = '', atMs }) {
       const name = 'id' in seen ? seen.id : seen.request;
       if (name === undefined) return undefined;
       const request = pending.get(name);
       if (request === undefined) {
         if (seen.kind === 'written' || mayDoNothing(seen)) return undefined;
         const quorum = 'quorum' in seen ? seen.quorum : usualQuorum;
-        pending.set(name, { key: seen.key, mark: causality.mark(node), quorum, needsDisk: addsData(seen) });
+        pending.set(name, {
+          key: seen.key,
+          mark: causality.mark(node),
+          sinceMs: atMs,
+          quorum,
+          needsDisk: addsData(seen),
+        });
         return undefined;
       }
       pending.delete(name);
-      const { key, mark, quorum, needsDisk } = request;
+      const { key, mark, sinceMs, quorum, needsDisk } = request;
       const { length: count } = world.servers.filter(
         (server) =>
           causality.hasHeard(node, server, mark) && (!needsDisk || causality.hasStored(server, mark)),
       );
       if (count >= quorum) return undefined;
-      return broken(needsDisk ? 'quorum/write' : 'quorum/replies', { node, key, quorum, count });
+      const lead = { kind: 'request', key, sinceMs } as const;
+      const seconds = Math.round((atMs - sinceMs) / 1000);
+      return withHints(
+        broken(needsDisk ? 'quorum/write' : 'quorum/replies', { node, key, quorum, count }, { lead }),
+        atMs - sinceMs < LONG_WAIT_MS ? [] : [say('long wait', { seconds })],
+      );
     },
   };
 }

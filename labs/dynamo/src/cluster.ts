@@ -3,11 +3,11 @@ import type { DynamoData, DynamoUpdate, NodeId } from '@lockstep/api';
 import { promptDisk, labrpc } from '@lockstep/test-harness/faults';
 import { ClientTasks, cut } from '@lockstep/test-harness/services';
 import { Interrupted } from '@lockstep/test-harness/suite';
-import type { NetworkControl, ScriptWorld } from '@lockstep/test-harness/suite';
+import type { NetworkControl, ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
 import { Driver } from './boot.ts';
 import type { DynamoSettings, Look } from './boot.ts';
 import { withLength } from './values.ts';
-import { broken } from './words.ts';
+import { broken, say, withHints } from './words.ts';
 
 /** How long the script waits for an answer, and how often it checks. Both are in ms. */
 export interface Patience {
@@ -17,6 +17,9 @@ export interface Patience {
 
 /** The contract's limit. */
 export const PROMPT: Patience = { withinMs: ANSWER_MS, everyMs: 2 };
+
+/** How many membership changes a report lists. */
+const LISTED_CHANGES = 3;
 
 /** Lets a test's script drive the servers and their clients. The judges check correctness; this class doesn't. */
 export class Cluster {
@@ -29,6 +32,7 @@ export class Cluster {
   /** The servers that can reach a quorum, and since when. Other servers don't have to answer. */
   #inReach: { readonly servers: readonly NodeId[]; readonly since: number } | undefined;
   readonly #answers = new Map<NodeId, number>();
+  readonly #changes: Sentence[] = [];
   readonly #valueBytes: number;
   #writes = 0;
   #settled = 0;
@@ -54,49 +58,55 @@ export class Cluster {
 
   /** Reads a key. Returns `undefined` if the server is down, or crashes before it answers. */
   read(server: NodeId, key: string, settled?: number): Promise<Look | undefined> {
-    return this.#ask(server, `get(${key})`, (driver) => driver.read(key, settled));
+    return this.#ask(server, 'get', key, (driver) => driver.read(key, settled));
   }
 
   /** Writes a new value that replaces the versions in `look`. With `bytes`, the value has at least that length. */
   async put(server: NodeId, key: string, look?: Look, bytes = 0): Promise<void> {
     const id = withLength(this.#name('v'), bytes).padEnd(this.#valueBytes, '.');
-    await this.#ask(server, `put(${key})`, (driver) => driver.write({ key, id, isRemoval: false, look }));
+    await this.#ask(server, 'put', key, (driver) => driver.write({ key, id, isRemoval: false, look }));
   }
 
   /** Removes the versions in `look`. */
   async remove(server: NodeId, key: string, look: Look | undefined): Promise<void> {
     if (look === undefined) return;
     const id = this.#name('r');
-    await this.#ask(server, `remove(${key})`, (driver) => driver.write({ key, id, isRemoval: true, look }));
+    await this.#ask(server, 'remove', key, (driver) => driver.write({ key, id, isRemoval: true, look }));
   }
 
   /** Reads a key whose values aren't unique. The script must check the result itself. */
   readText(server: NodeId, key: string): Promise<Look | undefined> {
-    return this.#ask(server, `get(${key})`, (driver) => driver.readText(key));
+    return this.#ask(server, 'get', key, (driver) => driver.readText(key));
   }
 
   /** Writes a value that isn't unique, or removes the versions in `look` if `text` is undefined. */
   async writeText(server: NodeId, key: string, text: string | undefined, look?: Look): Promise<void> {
-    const what = `${text === undefined ? 'remove' : 'put'}(${key})`;
-    await this.#ask(server, what, (driver) => driver.writeText(key, text, look));
+    await this.#ask(server, text === undefined ? 'remove' : 'put', key, (driver) =>
+      driver.writeText(key, text, look),
+    );
   }
 
   /** Updates a key that merges automatically. */
   async update(server: NodeId, key: string, update: DynamoUpdate): Promise<void> {
     const id = this.#name('u');
-    await this.#ask(server, `${update.kind}(${key})`, (driver) => driver.update(id, key, update));
+    await this.#ask(server, update.kind, key, (driver) => driver.update(id, key, update));
   }
 
   /** Reads a key that merges automatically. */
   readData(server: NodeId, key: string, settled?: number): Promise<DynamoData | undefined> {
-    return this.#ask(server, `read(${key})`, (driver) => driver.readData(key, settled));
+    return this.#ask(server, 'read', key, (driver) => driver.readData(key, settled));
   }
 
   /** Tells one server the new list of members. */
   async setMembers(server: NodeId, members: readonly NodeId[], change: number): Promise<void> {
-    await this.#ask(server, `setMembers(${members.join(' ')})`, (driver) =>
-      driver.setMembers(members, change),
-    );
+    this.#changes.push(say('membership change', { node: server, change, members }));
+    await this.#ask(server, 'setMembers', members.join(' '), (driver) => driver.setMembers(members, change));
+  }
+
+  /** Lists the latest membership changes for a report, if there were any. */
+  describeChanges(): Sentence[] {
+    const parts = this.#changes.slice(-LISTED_CHANGES);
+    return parts.length === 0 ? [] : [say('membership changes', { parts })];
   }
 
   /** Returns how many requests a server has answered. */
@@ -196,10 +206,12 @@ export class Cluster {
 
   async #ask<T>(
     server: NodeId,
-    what: string,
+    operation: string,
+    key: string,
     request: (driver: Driver) => Promise<T>,
   ): Promise<T | undefined> {
     const { patience } = this;
+    const what = `${operation}(${key})`;
     let answer: T | undefined;
     const begun = await this.tasks
       .begin(server, what, async (driver) => {
@@ -208,20 +220,26 @@ export class Cluster {
       .catch(unlessInterrupted);
     if (begun === undefined) return undefined;
     const from = this.world.now;
-    const { quorum = 1 }: DynamoSettings = this.world.settings;
     const isExcused = (): boolean =>
       this.world.now >= from + ANSWER_MS - 10 && !this.#wasInReach(server, from);
     await this.world.until(() => this.tasks.isOver(begun) || isExcused(), {
       ...patience,
-      violation: () =>
-        broken(
-          quorum === 1 ? 'availability/alone' : 'availability/no answer',
-          { node: server, what, limit: patience.withinMs },
-          { kind: 'liveness' },
-        ),
+      violation: () => this.#unanswered({ node: server, what, limit: patience.withinMs }, key, from),
     });
     this.#answers.set(server, this.answersOf(server) + 1);
     return answer;
+  }
+
+  #unanswered(
+    values: { node: NodeId; what: string; limit: number },
+    key: string,
+    sinceMs: number,
+  ): Violation {
+    const { quorum = 1, copies = Infinity }: DynamoSettings = this.world.settings;
+    const facts = { kind: 'liveness', lead: { kind: 'request', key, sinceMs } } as const;
+    if (quorum === 1) return broken('availability/alone', values, facts);
+    const hints = copies < this.servers.length ? [say('use stand-ins', {})] : [];
+    return withHints(broken('availability/no answer', values, facts), hints);
   }
 
   #wasInReach(server: NodeId, from: number): boolean {

@@ -61,7 +61,11 @@ export function boundDisks(cluster: Cluster, filling: Filling): void {
 export function boundShares(cluster: Cluster): void {
   const bytes = disksOf(cluster);
   const share = Math.max(...bytes) / (bytes.reduce((sum, one) => sum + one, 0) / bytes.length);
-  cluster.world.bound('fullest disk, by the mean of all', round(share), { atMost: 1.3, of: 'disk' });
+  cluster.world.bound('fullest disk, by the mean of all', round(share), {
+    atMost: 1.3,
+    of: 'disk',
+    why: say('spread the keys', {}),
+  });
 }
 
 /** The circumstances of a membership change. An administrator announces it to one server. */

@@ -1,4 +1,5 @@
 import { violations } from '@lockstep/test-harness/suite';
+import type { Sentence, Violation } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './hashed-words.ts';
 
 const ENGLISH = {
@@ -9,8 +10,8 @@ const ENGLISH = {
     '{replaced}, so the older value should be gone.',
   ],
   'size of metadata/context': [
-    '{node} returned a context of {bytes} bytes for {key}. The limit is {enough} bytes for each of the ',
-    '{servers} servers.',
+    '{node} returned a context of {bytes} bytes for {key}. The limit is {enough} bytes per server, and the cluster ',
+    "has {servers}. A context mustn't grow with the number of writes, clients or restarts.",
   ],
   'no resurrection/removed':
     '{node} returned {value} for {key}, although a client had read that value and removed it.',
@@ -27,18 +28,52 @@ const ENGLISH = {
     'at {at} ms. Some replicas may not have it yet, but every read quorum includes one that does, so both reads ',
     'must reflect it.',
   ],
-  'counter/wrong': [
-    '{node} returned {count} for the counter {key}, but the increments add up to {expected}. Check whether an ',
-    "increment is counted in two subtotals, or whether one server's update overwrites another's.",
+  'counter/wrong': '{node} returned {count} for the counter {key}, but the increments add up to {expected}.',
+  'counted twice or lost':
+    "Check whether an increment is counted in two subtotals, or whether one server's update overwrites another's.",
+  'subtotals missing': [
+    'The result is what you get without the increments that were made on {nodes, }. Check that a read adds up ',
+    'the subtotals of all servers, including those that are down or no longer members.',
   ],
+  'large amounts': "Some increments don't fit in 32 bits, so check for bitwise operators and integer arrays.",
+  'never inserted': 'No client ever inserted that member.',
+  'erased after all inserts': 'A client erased that member on {node}, which had seen all of its inserts.',
+  'other erases':
+    'Clients erased only other members, so check that an erase cancels just the inserts of its own member.',
+  'assigned later': [
+    'A client assigned the old value on {first}, and later assigned "{value}" on {second}. Check that an ',
+    'assignment replaces every value that its server has seen, regardless of clocks and server names.',
+  ],
+  'large value':
+    'The value is {length} characters long, so check for a limit on the size of messages or writes.',
+  'long wait':
+    "The request had been waiting for {seconds} s. Check that a request doesn't give up waiting for its quorum.",
+  'use stand-ins': [
+    "If a key's own servers don't respond, a server must ask the others to stand in. It doesn't have time to wait ",
+    'for their timeouts one after another.',
+  ],
+  'membership changes': [
+    'The last membership changes were: {parts; }. Every server must learn of the change with the highest number, ',
+    'whatever the order of the calls, and place its keys accordingly.',
+  ],
+  'membership change': 'setMembers([{members, }], {change}) on {node}',
+  'only one server':
+    'This cluster has only one server, so check that the cleanup also runs when there are no peers.',
+  'reads during cleanup':
+    "Clients kept reading the removed keys, so check that a read doesn't postpone the cleanup.",
+  'unknown keys':
+    'The keys with "unknown" in their names were never written, only removed. They must disappear too.',
+  'spread the keys':
+    'Check that each server has many positions on the ring, and that your hash spreads similar keys evenly.',
+  sentences: '{parts }',
   'copies on disk': [
     'The current values take {size} bytes, and each belongs on {copies} of the servers. Check that other servers ',
     'delete their copies after handing them off, and that replaced versions are deleted.',
   ],
   'announced to one server': [
-    'The test announced the membership change only to {node}, which must pass it on. Servers that disagree ',
-    'about the membership keep sending each other keys. Once they agree, only keys that have a new owner may ',
-    'move.',
+    'There are two usual causes. First, the test announced the change only to {node}. If {node} fails to pass it ',
+    'on, the servers keep sending each other keys. Second, the placement may move too many keys, as a hash modulo ',
+    'the number of servers does. With consistent hashing, keys move only to the new server.',
   ],
   'quiet during an outage': [
     'The total traffic was {all} bytes, but only the messages among {servers} count. These servers should be ',
@@ -47,10 +82,7 @@ const ENGLISH = {
   range: '{least} to {most}',
   'set/lacking':
     '{node} is missing "{member}" from the set {key}, although that member was inserted and wasn\'t erased afterward.',
-  'set/foreign': [
-    '{node} has "{member}" in the set {key}. Either that member was never inserted, or it was erased on a ',
-    'server that had seen all of its inserts.',
-  ],
+  'set/foreign': '{node} has "{member}" in the set {key}, but that member shouldn\'t be there.',
   'register/empty': '{node} returned no value for the register {key}, although a client assigned a value.',
   'register/foreign': '{node} returned "{value}" for the register {key}, but no client assigned that value.',
   'register/replaced': [
@@ -97,6 +129,32 @@ const ENGLISH = {
     'The servers sent {value} bytes, although their replicas were already in sync. The limit is {limit}.',
   'bound/too much stored data/bytes on all disks, by those of the values':
     'Together, the disks hold {value} times the size of the values. The limit is {limit}.',
+  'bound/too much traffic/bytes sent when a sixth server joins':
+    'The servers sent {value} bytes when a sixth server joined. The limit is {limit}.',
+  'bound/too much traffic/bytes sent during an outage':
+    'During an outage, the remaining servers sent each other {value} bytes. The limit is {limit}.',
+  'bound/too much traffic/bytes sent to repair a difference':
+    'The servers sent {value} bytes to synchronize the keys that had changed. The limit is {limit}.',
+  'bound/too much stored data/bytes on all disks':
+    'Together, the disks hold {value} bytes. The limit is {limit}.',
+  'bound/too much stored data/bytes on disk for one key':
+    'One key takes {value} bytes on disk after many writes. The limit is {limit}.',
+  'bound/too much stored data/bytes on disk after 200 keys were removed': [
+    'A disk still holds {value} bytes, long after all keys were removed. The limit is {limit}. The tombstones ',
+    'should have been deleted by now.',
+  ],
+  'bound/too much stored data/bytes on disk after keys were removed': [
+    'A disk still holds {value} bytes, long after keys were removed. The limit is {limit}. The tombstones should ',
+    'have been deleted by now.',
+  ],
+  'bound/too much stored data/bytes on disk for a counter, a register and a set':
+    'A counter, a register and a set take {value} bytes on one disk. The limit is {limit}.',
+  'bound/too many disk writes/disk writes during reads': [
+    'A server wrote to its disk {value} times while clients were only reading. The limit is {limit}. Check that ',
+    'a read writes to disk only if it has changed something.',
+  ],
+  'bound/too many disk writes/disk writes during an outage':
+    'An idle server wrote to its disk {value} times during an outage. The limit is {limit}.',
   'bound/uneven load/fullest disk, by the mean of all':
     'The fullest disk holds {value} times as much as the average disk. The limit is {limit}.',
   'bound/too many calls/calls per second to each server while a request waits':
@@ -108,3 +166,10 @@ const ENGLISH = {
 export const DYNAMO = violations('dynamo', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = DYNAMO;
+
+/** Adds sentences about the likely cause to a violation's message. */
+export function withHints(violation: Violation, hints: readonly Sentence[]): Violation {
+  if (violation.phrase === undefined || hints.length === 0) return violation;
+  const phrase = say('sentences', { parts: [violation.phrase, ...hints] });
+  return { ...violation, message: String(phrase), phrase };
+}

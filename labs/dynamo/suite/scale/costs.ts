@@ -1,8 +1,9 @@
 import { ANSWER_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { lengthOf } from '../../src/values.ts';
-import { broken, say } from '../../src/words.ts';
+import { broken, say, withHints } from '../../src/words.ts';
 import type { Conditions, Sides } from './conditions.ts';
 import { below } from './workload.ts';
 import type { Workload } from './workload.ts';
@@ -44,6 +45,7 @@ export async function boundRest(cluster: Cluster): Promise<void> {
   world.bound('bytes sent by equal copies', world.counters().bytes - before, {
     atMost: restBytes(cluster, REST_MS),
     of: 'bytes',
+    ...because(cluster.describeChanges()),
   });
 }
 
@@ -176,7 +178,7 @@ export async function boundContents(conditions: Conditions, contents: readonly C
   world.bound('bytes on all disks', total(), {
     atMost,
     of: 'disk',
-    why: say('copies on disk', { size, copies }),
+    ...because([say('copies on disk', { size, copies }), ...cluster.describeChanges()]),
   });
   if (total() >= atLeast) return;
   const values = contents
@@ -185,7 +187,8 @@ export async function boundContents(conditions: Conditions, contents: readonly C
     .slice(0, SEARCHED_VALUES);
   const held = Math.floor((10 * total()) / size) / 10;
   const facts = { kind: 'liveness', lead: { kind: 'scarce', values, copies } } as const;
-  world.fail(broken('replication/too few', { total: total(), size, copies, held }, facts));
+  const violation = broken('replication/too few', { total: total(), size, copies, held }, facts);
+  world.fail(withHints(violation, cluster.describeChanges()));
 }
 
 /**
@@ -196,12 +199,30 @@ export function boundBalance({ cluster: { world, servers }, copies }: Conditions
   if (keys * copies < 100 * servers.length) return;
   const bytes = servers.map((server) => world.diskBytes(server));
   const share = (Math.max(...bytes) * bytes.length) / bytes.reduce((sum, one) => sum + one, 0);
-  world.bound('fullest disk, by the mean of all', Math.round(share * 100) / 100, { atMost: 2, of: 'disk' });
+  world.bound('fullest disk, by the mean of all', Math.round(share * 100) / 100, {
+    atMost: 2,
+    of: 'disk',
+    why: say('spread the keys', {}),
+  });
 }
 
-/** After the cleanup, a disk may hold the keys that still exist, and nothing about the removed ones. */
-export function boundRemaining(cluster: Cluster, remaining: readonly Contents[]): void {
-  boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining));
+/**
+ * After the cleanup, a disk may hold the keys that still exist, and nothing about the removed ones.
+ * @param markerBytes a disk that holds less than this has deleted the tombstones of keys that had been written.
+ */
+export function boundRemaining(
+  { cluster, round }: Conditions,
+  remaining: readonly Contents[],
+  markerBytes: number,
+): void {
+  const fullest = Math.max(...cluster.servers.map((server) => cluster.world.diskBytes(server)));
+  const hints = [
+    ...(cluster.world.servers.length === 1 ? [say('only one server', {})] : []),
+    ...(round.traffic === 'none' ? [] : [say('reads during cleanup', {})]),
+    ...(fullest < markerBytes ? [say('unknown keys', {})] : []),
+    ...cluster.describeChanges(),
+  ];
+  boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining), hints);
 }
 
 /** Returns true if {@link boundRemaining} would pass now, regardless of these keys' values. */
@@ -220,8 +241,21 @@ function remainingBytes(remaining: readonly Contents[]): number {
 }
 
 /** Checks what each server still stores after the clients have removed their data. */
-export function boundLeftovers(cluster: Cluster, name: string, bytes: number): void {
+export function boundLeftovers(
+  cluster: Cluster,
+  name: string,
+  bytes: number,
+  hints: readonly Sentence[] = [],
+): void {
   const { world, servers } = cluster;
   for (const server of servers)
-    world.bound(name, world.diskBytes(server), { atMost: forCluster(cluster, bytes), of: 'disk' });
+    world.bound(name, world.diskBytes(server), {
+      atMost: forCluster(cluster, bytes),
+      of: 'disk',
+      ...because(hints),
+    });
+}
+
+function because(parts: readonly Sentence[]): { readonly why?: Sentence } {
+  return parts.length === 0 ? {} : { why: say('sentences', { parts }) };
 }

@@ -254,7 +254,7 @@ export class KeyWorkload implements Workload {
     await conditions.cleanUp(() => holdsOnly(cluster, kept));
     // Reading a sample is enough, because the disk check also catches removed keys that have reappeared.
     await this.look(conditions, cluster.servers, [...kept, ...removed.slice(-SAMPLE).map(([key]) => key)]);
-    boundRemaining(cluster, this.#contents(kept));
+    boundRemaining(conditions, this.#contents(kept), MARKERS.count * MARKERS.bytes);
     for (const [key] of removed) this.#keys.delete(key);
     this.#markers = [];
   }

@@ -177,11 +177,11 @@ export class Evidence {
   #explain(records: Records, lead: Lead, node: NodeId | undefined): Finding | undefined {
     switch (lead.kind) {
       case 'lost': {
-        const { key, isInOneLog } = lead;
+        const { key, isInOneLog, missingOn = node } = lead;
         if (isInOneLog === true) return this.#inLabWords(explainConsensus(records, lead, node, this.#nowMs));
-        return key === undefined || node === undefined
+        return key === undefined || missingOn === undefined
           ? explainMissing(records, lead, node, this.#nowMs)
-          : explainLostReplica(records, { ...lead, key }, node, this.#nowMs);
+          : explainLostReplica(records, { ...lead, key }, missingOn, this.#nowMs);
       }
       case 'behind':
       case 'leaderless':

@@ -7,6 +7,7 @@ import { detailOf } from '../trace/detail.ts';
 import { describeMove, findingOf, holdersAfter, type Finding, type Move } from './disk-history.ts';
 import { listNodes, type Records } from './records.ts';
 import { neverReached } from './requests.ts';
+import { describeLateReplies } from './slow-calls.ts';
 import { isUp } from './stall.ts';
 import { say } from './words.ts';
 
@@ -54,6 +55,8 @@ export function explainLostReplica(
       [merge.sentence, ...records.disks.describeDifference(node, text, false)],
       merge.events,
     );
+  // If the calls time out too soon, that explains why the value never arrived.
+  if (describeLateReplies(records, nowMs) !== undefined) return finding;
   return extended(finding, describeDelivery(records, text, node, moves));
 }
 
@@ -213,6 +216,7 @@ function describeDelivery(records: Records, text: string, node: NodeId, moves: r
     ...never,
     ...outage,
     contact,
+    say('keep retrying', {}),
     ...describeRestarts(records, moves),
     ...(sent.length === 0 ? [] : difference),
   ];

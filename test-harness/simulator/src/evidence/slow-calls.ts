@@ -45,7 +45,7 @@ export function describeRequestCalls(
     ({ from, sentMs, request }) =>
       from === node && sentMs >= sinceMs && names.some((name) => request.includes(name)),
   );
-  const rounds = groupBy(own, (one) => `${one.sentMs} ${one.method} ${outcomeOf(one)}`).flatMap(
+  const rounds = groupBy(own, (one) => `${formatMs(one.sentMs)} ${one.method} ${outcomeOf(one)}`).flatMap(
     describeRound,
   );
   if (rounds.length === 0) return undefined;

@@ -85,11 +85,11 @@ export const EVIDENCE = sentences('evidence', {
   ],
   'got it': "{node} received the value from {from} at {at} ({method}), but doesn't have it on disk.",
   'was down': '{node} was down from {from} to {to}.',
-  'no calls from holders': [
-    'Since {at}, no request from {holders, } has reached {node}. Check that a server keeps retrying until ',
-    'its peers have the write, however long they were unreachable.',
-  ],
-  'calls from holders': 'Since {at}, the only calls from {holders, } that reached {node} were {methods, }.',
+  'no calls from holders': 'Since {at}, no request from {holders, } has reached {node}.',
+  'calls from holders':
+    'Since {at}, {node} has received only these kinds of calls from {holders, }: {methods, }.',
+  'keep retrying':
+    'Check that a server keeps sending a write until its peers have it, however long they were unreachable.',
   'stored after its successor': [
     "At {at}, a client replaced or removed {value} on {node}, which hadn't stored that value yet. {node} stored it ",
     'later: {write}.',

@@ -19,6 +19,13 @@ export function labrpc(options: LabrpcOptions = {}): NetworkModel {
   const switches = Object.entries({ unreliable, longDelays, longReordering }).filter(([, on]) => on);
   return {
     name: `labrpc(${switches.map(([name]) => name).join(', ') || 'reliable'})`,
+    effects: [
+      ...(unreliable
+        ? ['messages are lost with probability 0.1', 'requests are delayed by up to 26 ms']
+        : []),
+      ...(longDelays ? ['calls to unreachable nodes take up to 7 s to fail'] : []),
+      ...(longReordering ? ['two out of three replies are delayed by 200 to 2200 ms'] : []),
+    ],
     request(fate, draw) {
       if (!unreliable) return;
       fate.delayUs += draw.below('jitter', 27) * 1000;

@@ -68,7 +68,7 @@ export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
   const span = Math.max(1, Math.round(hiMs * 1000) - lo + 1);
   return symmetric(
     `delay ${loMs}-${hiMs} ms`,
-    `messages are delayed by ${loMs} to ${hiMs} ms`,
+    loMs === hiMs ? `messages are delayed by ${loMs} ms` : `messages are delayed by ${loMs} to ${hiMs} ms`,
     (fate, draw) => {
       fate.delayUs += lo + draw.below('jitter', span);
     },

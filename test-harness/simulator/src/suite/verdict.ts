@@ -48,6 +48,8 @@ export type Lead =
       readonly name?: string;
       /** The key that the value was written to, as it appears in messages. */
       readonly key?: string;
+      /** The node that is missing the value for that key. Default: the node where the violation was detected. */
+      readonly missingOn?: NodeId;
       /** When the lost value's write was confirmed, and how many servers had to store it first. */
       readonly confirmed?: { readonly atMs: number; readonly quorum: number };
       /** Where and when a client replaced or removed the stale value. */

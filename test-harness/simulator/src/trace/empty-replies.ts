@@ -10,8 +10,10 @@ import { visibleText } from './visible-text.ts';
  * After a liveness failure, names the methods that only ever replied `undefined`. Their handlers may be missing a
  * `return`. Returns `undefined` if there are no such methods.
  *
- * An empty reply isn't suspicious in three cases: the caller acted on it, a client went on to call another method, or
- * the handler called back to the caller.
+ * Some handlers have nothing to return, so we leave a method out in three cases:
+ * - Its caller acted on the empty reply.
+ * - A client got the empty reply and then called a different method.
+ * - Its handler answered by sending a request to the caller.
  */
 export function emptyRepliesSentence(kind: string, events?: readonly TraceEvent[]): string | undefined {
   return emptyReplies(kind, events)?.toString();

@@ -23,6 +23,7 @@ export const HASHED_WORDS = {
   disconnect: 'disconnect {node}',
   connect: 'connect {node}',
   partition: 'partition {groups | }',
+  'isolate all': 'partition ',
   cut: 'cut {links}',
   mend: 'mend {links}',
   heal: 'heal the network',

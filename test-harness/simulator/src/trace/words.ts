@@ -61,6 +61,8 @@ const ENGLISH = {
   'in any order': '{fate}, each independently',
   network: 'set the network to {model + }',
   'network effects': 'change the network ({effects; })',
+  'reliable network': 'make the network reliable',
+  'isolate all': 'isolate every node',
   disconnect: 'disconnect {node}',
   connect: 'connect {node}',
   partition: 'partition {groups | }',

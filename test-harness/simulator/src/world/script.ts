@@ -329,7 +329,10 @@ function invoke<R>(
 function describeNetwork({ name, effects }: NetworkModel): Sentence {
   const named = say('network', { model: name.split(' + ').map(textOf) });
   if (effects === undefined) return named;
-  const shown = say('network effects', { effects: effects.map(textOf) });
+  const shown =
+    effects.length === 0
+      ? say('reliable network', {})
+      : say('network effects', { effects: effects.map(textOf) });
   return new Sentence(shown, (isForHash) => (isForHash ? named.hashedText : String(shown)));
 }
 
@@ -354,7 +357,11 @@ function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
     },
     partition: (...groups) => {
       world.countFault('partitions');
-      fault(say('partition', { groups: groups.map((group) => `{${group.join(' ')}}`) }));
+      fault(
+        say(groups.length === 0 ? 'isolate all' : 'partition', {
+          groups: groups.map((group) => `{${group.join(' ')}}`),
+        }),
+      );
       network.setGroups(
         new Map(groups.flatMap((group, number) => group.map((id) => [index(id), number] as const))),
       );

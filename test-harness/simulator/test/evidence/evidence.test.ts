@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { causesOf, describeExplanation } from '../../src/failure/index.ts';
-import { compose, disk, silentLoss, slowDirection } from '../../src/faults/index.ts';
+import { compose, disk, labrpc, silentLoss, slowDirection, uniformDelay } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { inspector } from '../../src/services/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
@@ -75,6 +75,22 @@ it('describes a network by its effects, and hashes only its name', async () => {
     'change the network (messages are lost with probability 0.1; messages from n1 to n2 are delayed by 30 ms)',
   );
   expect(shown.traceHash).toBe((await run(async (world) => world.network.use(named))).traceHash);
+});
+
+it.each<readonly [string, (network: World['network']) => void]>([
+  [
+    'change the network (messages are delayed by 25 ms)',
+    (network) => network.use(compose(labrpc(), uniformDelay(25, 25))),
+  ],
+  ['make the network reliable', (network) => network.use(labrpc())],
+  ['isolate every node', (network) => network.partition()],
+])('describes a fault as "%s"', async (text, cause) => {
+  const { trace } = await run(async (world) => cause(world.network));
+  expect(trace?.find(({ kind }) => kind === 'fault')?.text).toBe(text);
+});
+
+it('hashes the isolation of all nodes as an empty partition', () => {
+  expect(say('isolate all', { groups: [] }).hashedText).toBe(say('partition', { groups: [] }).hashedText);
 });
 
 describe('a lost value', () => {

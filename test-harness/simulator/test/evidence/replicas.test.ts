@@ -28,7 +28,9 @@ describe('a value that a replica is missing', () => {
     expect(run.explain(LOST, 'n3')).toContain(
       'n3 was down from 1.0 ms to 904.0 ms. Since 904.0 ms, no request from n1 has reached n3.',
     );
-    expect(run.call('n1 n3 ping', 0).explain(LOST, 'n3')).toContain('from n1 that reached n3 were ping.');
+    expect(run.call('n1 n3 ping', 0).explain(LOST, 'n3')).toContain(
+      'only these kinds of calls from n1: ping.',
+    );
   });
 
   it('is traced to the message that replaced it, and not to an earlier handoff', () => {

@@ -85,11 +85,18 @@ export function whyPath(
   const found = search(story);
   const chosen = choose(story, found);
   const renderer = new Renderer(story, chosen.length);
-  const steps = chosen.map((work) => renderer.stepOf(work, found.get(work)?.said ?? []));
+  const steps = chosen
+    .filter((work, i) => !chosen.slice(0, i).some((other) => areJoinedFaults(work, other)))
+    .map((work) => renderer.stepOf(work, found.get(work)?.said ?? []));
   return [
     ...steps.sort((a, b) => a.sequence - b.sequence),
     stepAt(story.violation, phrases.addViolation(story.violation)),
   ];
+}
+
+/** One step describes all of a node's simultaneous faults, so a second step would repeat it. */
+function areJoinedFaults({ opener: one }: Work, { opener: other }: Work): boolean {
+  return one.kind === 'fault' && other.kind === 'fault' && one.node === other.node && one.atUs === other.atUs;
 }
 
 function search(story: Story): Found {

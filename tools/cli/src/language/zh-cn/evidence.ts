@@ -45,8 +45,8 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '只有 {holders、} 保存过这个值，而当时 {nodes、} 处于停机状态。请确保服务器在移交完成之前一直保留这个键，无论要等多久。',
   'got it': '{node} 在 {at} 从 {from} 收到了这个值（{method}），但它的磁盘上没有。',
   'was down': '{node} 从 {from} 到 {to} 处于停机状态。',
-  'no calls from holders':
-    '从 {at} 起，{node} 没有收到过 {holders、} 的任何请求。请确保服务器一直重试到对方收到这次写入为止，无论对方失联了多久。',
+  'no calls from holders': '从 {at} 起，{node} 没有收到过 {holders、} 的任何请求。',
+  'keep retrying': '请确保服务器一直重试到对方收到这次写入为止，无论对方失联了多久。',
   'calls from holders': '从 {at} 起，{node} 从 {holders、} 收到的调用只有 {methods、}。',
   'stored after its successor':
     '客户端在 {at} 通过 {node} 取代或删除 {value} 时，{node} 还没有这个值，后来却保存了它：{write}。',

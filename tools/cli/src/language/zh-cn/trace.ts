@@ -59,6 +59,8 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'in any order': '{fate}，各次写入相互独立',
   network: '把网络设为 {model + }',
   'network effects': '调整网络（{effects；}）',
+  'reliable network': '把网络设为可靠',
+  'isolate all': '隔离所有节点',
   disconnect: '{node} 断网',
   connect: '{node} 恢复联网',
   partition: '网络分区：{groups | }',
