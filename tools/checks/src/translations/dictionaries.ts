@@ -1,7 +1,7 @@
 import type { Text } from './texts.ts';
 
-/** Looks up a text in one of the two dictionaries. */
-export type IsTranslated = (text: string, dictionary: 'program' | 'page') => boolean;
+/** Looks up a text in one of the dictionaries. */
+export type IsTranslated = (text: string, dictionary: Exclude<Text['dictionary'], 'none'>) => boolean;
 
 const PLACEHOLDER = /\{\d+\}/;
 

@@ -30,13 +30,13 @@ async function checkDictionaries(): Promise<string[]> {
   const texts = await englishTexts(ROOT);
   const commander = filesIn(COMMANDER).flatMap((path) => literalsIn(path, read(path)));
   const english = [...texts, ...commander].map(({ text }) => text.replace(/^error: /, ''));
-  const missing = missingTexts(texts, (text, dictionary) =>
-    dictionary === 'page'
-      ? [pageWords(LANGUAGE), CHINESE.site].some((words) => Object.hasOwn(words, text))
-      : CHINESE.texts.has(text) ||
-        translate(text, LANGUAGE) !== text ||
-        CHINESE.sentences.some(([key]) => canProduce(text, key)),
-  );
+  const missing = missingTexts(texts, (text, dictionary) => {
+    if (dictionary === 'page')
+      return [pageWords(LANGUAGE), CHINESE.site].some((words) => Object.hasOwn(words, text));
+    if (CHINESE.texts.has(text)) return true;
+    if (dictionary === 'comment') return false;
+    return translate(text, LANGUAGE) !== text || CHINESE.sentences.some(([key]) => canProduce(text, key));
+  });
   const leftOver = filesIn(DICTIONARIES)
     .filter((path) => path.endsWith('.json'))
     .flatMap((path) =>

@@ -13,8 +13,11 @@ export interface Text {
   readonly text: string;
   /** Where to find it: `file:line`, a test id or a command. */
   readonly place: string;
-  /** The dictionary that must contain the text. With `none`, a translation is optional. */
-  readonly dictionary: 'program' | 'page' | 'none';
+  /**
+   * The dictionary that must contain the text. With `none`, a translation is optional. A comment needs an entry of its
+   * own, because a general pattern such as `{1}: {2}` would translate only its punctuation.
+   */
+  readonly dictionary: 'program' | 'comment' | 'page' | 'none';
 }
 
 /** Patterns that find the fixed texts in a suite that can appear in a verdict. */
@@ -87,7 +90,8 @@ function commentTexts(root: string, folder: string): Text[] {
       comments.push(text);
       return text;
     });
-    return required(relative(root, join(folder, name)), comments);
+    const place = relative(root, join(folder, name));
+    return comments.map((text): Text => ({ text, place, dictionary: 'comment' }));
   });
 }
 
