@@ -105,6 +105,10 @@ export interface Versions {
   readonly seen: readonly (readonly [key: string, version: number])[];
   /** The value that it writes to each key. */
   readonly values?: ReadonlyMap<string, string>;
+  /** The value that it read from each key. */
+  readonly read?: ReadonlyMap<string, string>;
+  /** The version that it created, if the response shows that. */
+  readonly made?: readonly [key: string, version: number] | undefined;
   /** The version that it requires of each key, and the version that the key had, if the response shows that. */
   readonly conditions?: readonly {
     readonly key: string;

@@ -5,7 +5,7 @@ const ENGLISH = {
   // Operations.
   text: '{text}',
   'with a version': '{operation} = {value} at version {version}',
-  'made a version': '{operation} made version {version}',
+  'made a version': '{operation} = version {version}',
   'by a client': '{operation} by client {client}',
   'by a client, in time': '{operation} by client {client} {span}',
   span: '({from} to {to} ms)',
@@ -42,6 +42,10 @@ const ENGLISH = {
   'last change': ' The last write that returned before it started was {operation}.',
   'changes under way': ' Concurrent writes: {operations, }.',
   // Fewer versions than writes.
+  'missed a transaction': [
+    '{sentence} That write was a transaction. Check that a commit reaches every key, and that reads wait for ',
+    'locked keys.',
+  ],
   shortfall: [
     'An operation saw {key} at version {version}, but {writes} had returned before it started. ',
     'The operation was {witness}. The last write was {last}.',
@@ -60,26 +64,42 @@ const ENGLISH = {
     '{required}, as required. The operation was {operation}.',
   ],
   // Versions of two keys that never existed together.
+  'torn read': [
+    'A read saw only part of a transaction: it got the new value of {one}, but an older value of {other}. The read ',
+    'was {witness}. The transaction was {write}. Check that each reader keeps its keys locked until it has read ',
+    'them all.',
+  ],
   skew: [
-    '{witness} shows {one} and {other} in a state that never existed: {next} had returned before {write} started, but ',
-    "only the later write is visible. So it read {one} first, and didn't keep that key locked until it read {other}.",
+    'A transaction read {one} and {other} in a state that never existed. The transaction was {witness}. It saw ',
+    '{write}, but missed {next}, which had returned before that write started. So {one} changed while the ',
+    'transaction was running. Check that writes wait for read locks, and that a retry never reuses the reads of an ',
+    'aborted attempt.',
   ],
   // More versions than writes.
-  surplus:
-    '{key} reached version {version}, as {witness} shows, but only {writes} had started by then: {excess}',
-  'surplus, or refused': [
-    '{key} reached version {version}, as {witness} shows, but only {writes} had started by then without being ',
-    'rejected: {excess}',
+  surplus: [
+    'An operation saw {key} at version {version}, but only {writes} had started by then. The operation was ',
+    '{witness}. So {excess}',
   ],
+  'surplus, or refused': [
+    'An operation saw {key} at version {version}, but only {writes} had started by then, not counting rejected ',
+    'writes. The operation was {witness}. So {excess}',
+  ],
+  'rejected, but seen':
+    'An operation read the value of a rejected write. The operation was {witness}. The write was {write}.',
   'one write': '1 write to it',
   writes: '{count} writes to it',
-  'it twice': 'it took effect twice{doubt}. The write is {writes}.',
-  'it more often': 'it took effect more than once{doubt}. The write is {writes}.',
-  'one twice': 'one of them took effect twice{doubt}. {writes}.',
-  'one more often': 'one of them took effect more than once{doubt}. {writes}.',
+  'it twice': 'that write took effect twice{doubt}. The write was {writes}.',
+  'it more often': 'that write took effect more than once{doubt}. The write was {writes}.',
+  'one twice': 'one write took effect twice{doubt}. {writes}.',
+  'one more often': 'at least one write took effect more than once{doubt}. {writes}.',
   'or a refused one': ', or a rejected write took effect anyway',
-  'the writes': 'The writes are {writes}',
-  'the last writes': 'The last {count} writes are {writes}',
+  'the writes': 'The writes were {writes}',
+  'the last writes': 'The last {count} writes were {writes}',
+  // One version from two writes.
+  'same version': [
+    'Two writes to {key} both returned version {version}, but each write must create a new version. The writes were ',
+    '{first} and {second}. If one of them was retried, check that the retry gets the result of the first execution.',
+  ],
 } as const;
 
 /** The sentences about operations and their order. */

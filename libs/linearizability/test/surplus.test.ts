@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
   explainCondition,
+  explainSameVersion,
   explainShortfall,
   explainSkew,
+  explainTornRead,
   findSurplus,
   findSuspects,
   store,
@@ -42,7 +44,7 @@ describe('the suspects', () => {
     const history = [
       put('a', 0, 1),
       { client: 'c1', call: 2, ret: 3, input, output: false } as const,
-      get('b', 2, 5, 6),
+      get('a', 2, 5, 6),
     ];
     expect(findSuspects(store, history)).toMatchObject({
       kind: 'surplus',
@@ -64,6 +66,28 @@ describe('fewer versions than there were writes', () => {
   });
 });
 
+test('two writes that return the same version are named together', () => {
+  const history = (version: number): Stored[] => [
+    { ...put('a', 0, 3), output: 2 },
+    { ...put('b', 1, 2), output: version },
+    get('a', 2, 4, 5),
+  ];
+  expect(String(explainSameVersion(store, history(2)))).toMatch(
+    /^Two writes to k both returned version 2, .* were put\(k, "b"\) .* and put\(k, "a"\)/,
+  );
+  expect(explainSameVersion(store, history(1))).toBeUndefined();
+});
+
+test('a long transaction is abbreviated if the sentence names the key that matters', () => {
+  const writes = Array.from({ length: 50 }, (_, i) => ({ key: i === 0 ? 'k' : `k${i}`, value: 'a' }));
+  const input = { op: 'transact', reads: [], writes } as const;
+  const write = { client: 'c1', call: 0, ret: 1, input, output: { hasCommitted: true, entries: [] } };
+  const sentence = String(explainShortfall(transactions, [write, get('', 0, 2, 3)]));
+  expect(sentence).toMatch(
+    /The last write was transact\(.{100,120} by client c1\. That write was a transaction/,
+  );
+});
+
 test('versions of two keys that never coexisted are a skew', () => {
   const write = (key: string, version: number, call: number): Stored => ({
     client: 'c1',
@@ -81,18 +105,38 @@ test('versions of two keys that never coexisted are a skew', () => {
   });
   const writes = [write('k', 1, 1), write('l', 1, 3)];
   expect(String(explainSkew(transactions, [...writes, read(0, 1)]))).toContain(
-    'shows k and l in a state that never existed: put(k, "") made version 1 by client c1 had returned before ' +
-      'put(l, "") made version 1 by client c1 started',
+    'It saw put(l, "") = version 1 by client c1, but missed put(k, "") = version 1 by client c1, which had returned',
   );
   expect(explainSkew(transactions, [...writes, read(1, 0)])).toBeUndefined();
+});
+
+test('a read that sees one of two keys of a transaction is torn', () => {
+  type Some = Operation<TransactionsInput, TransactionsOutput>;
+  const write = (value: string, call: number): Some => ({
+    client: 'c1',
+    call,
+    ret: call + 1,
+    input: { op: 'transact', reads: [], writes: ['k', 'l'].map((key) => ({ key, value })) },
+    output: { hasCommitted: true, entries: [] },
+  });
+  const explained = (values: string[], ...more: Some[]): string | undefined => {
+    const output = { hasCommitted: true, entries: values.map((value) => ({ value, version: 1 })) };
+    const input = { op: 'transact', reads: ['k', 'l'], writes: [] } as const;
+    const read: Some = { client: 'c2', call: 2, ret: 9, input, output };
+    return explainTornRead(transactions, [write('a', 0), write('b', 3), read, ...more])?.toString();
+  };
+  expect(explained(['a', 'b'])).toContain('it got the new value of l, but an older value of k');
+  expect(explained(['b', 'b'])).toBeUndefined();
+  expect(explained(['a', 'b'], write('a', 5))).toBeUndefined();
 });
 
 describe('more versions than there were writes', () => {
   test('prove that a write took effect twice', () => {
     const history = [put('a', 0, 1), put('b', 2), get('b', 3, 4, 5), get('b', 3, 6, 7)];
     expect(findSurplus(store, history, { msAt })).toBe(
-      'k reached version 3, as get(k) = "b" at version 3 by client c2 (4.0 to 5.0 ms) shows, but only 2 writes to it ' +
-        'had started by then: one of them took effect twice. The writes are put(k, "a") by client c1 ' +
+      'An operation saw k at version 3, but only 2 writes to it had started by then. The operation was ' +
+        'get(k) = "b" at version 3 by client c2 (4.0 to 5.0 ms). So one write took effect twice. ' +
+        'The writes were put(k, "a") by client c1 ' +
         '(0.0 to 1.0 ms), and put(k, "b") by client c1 (from 2.0 ms, no reply). This all ' +
         'happened between 0.0 and 5.0 ms.',
     );
@@ -102,16 +146,14 @@ describe('more versions than there were writes', () => {
     const writes = [0, 1, 2, 3].map((i) => put(`${i}`, i * 2, i * 2 + 1));
     const last: Stored = { ...put('4', 8, 9), output: 7 };
     const sentence = findSurplus(store, [...writes, last]);
-    expect(sentence).toContain(
-      'only 5 writes to it had started by then: one of them took effect more than once',
-    );
-    expect(sentence).toContain('The last 3 writes are put(k, "2") by client c1,');
+    expect(sentence).toContain('So at least one write took effect more than once');
+    expect(sentence).toContain('The last 3 writes were put(k, "2") by client c1,');
   });
 
   test("are counted when they are seen, so later writes don't explain them", () => {
     const history = [put('a', 0, 1), get('a', 2, 2, 3), put('b', 4, 5)];
     expect(findSurplus(store, history)).toContain(
-      'only 1 write to it had started by then: it took effect twice. The write is put(k, "a") by client c1.',
+      'So that write took effect twice. The write was put(k, "a") by client c1.',
     );
   });
 
@@ -124,9 +166,14 @@ describe('more versions than there were writes', () => {
       output: false,
     };
     expect(findSurplus(store, [put('a', 0, 1), refused, get('a', 2, 3, 4)])).toContain(
-      'but only 1 write to it had started by then without being rejected: it took effect twice, or a rejected write ' +
-        'took effect anyway. The write is put(k, "a") by client c1.',
+      'So that write took effect twice, or a rejected write took effect anyway.',
     );
+    const history = [put('a', 0, 1), refused, get('b', 2, 3, 4)];
+    expect(findSurplus(store, history)).toBe(
+      'An operation read the value of a rejected write. The operation was get(k) = "b" at version 2 by client c2. ' +
+        'The write was put-if(k, "b", version 7) by client c3.',
+    );
+    expect(findSuspects(store, history)).toMatchObject({ values: [], rejected: [{ value: 'b' }] });
   });
 
   test("aren't reported if each version could have its own write", () => {
@@ -168,7 +215,7 @@ describe('more versions than there were writes', () => {
     });
     expect(findSurplus(transactions, [write, read(1)])).toBeUndefined();
     expect(findSurplus(transactions, [write, read(2)])).toMatch(
-      /^l reached version 2, .* it took effect twice/,
+      /^An operation saw l at version 2, .* that write took effect twice/,
     );
   });
 });

@@ -5,6 +5,9 @@ import { say } from '../words.ts';
 /** A sentence that names more operations than this also gives their overall time range. */
 const MAX_WITHOUT_RANGE = 2;
 
+/** The length from which {@link Names.brief} abbreviates an operation. */
+const MAX_BRIEF = 160;
+
 /** Converts a time in the history to milliseconds. */
 export type Clock = (moment: number) => number;
 
@@ -36,8 +39,20 @@ export class Names<Input, Output> {
   }
 
   of(operation: Operation<Input, Output>): Sentence {
+    return this.#withClient(operation, nameOperation(this.#model, operation));
+  }
+
+  /** Like {@link of}, but abbreviates a long operation. Use it if the sentence names the key that matters. */
+  brief(operation: Operation<Input, Output>): Sentence {
+    const name = nameOperation(this.#model, operation);
+    const text = String(name);
+    const short = `${text.slice(0, MAX_BRIEF / 2)} … ${text.slice(-MAX_BRIEF / 4)}`;
+    return this.#withClient(operation, text.length > MAX_BRIEF ? short : name);
+  }
+
+  #withClient(operation: Operation<Input, Output>, text: string | Sentence): Sentence {
     const { client, call, ret } = operation;
-    const name = { operation: nameOperation(this.#model, operation), client };
+    const name = { operation: text, client };
     if (this.#msAt === undefined || this.#named.has(operation)) return say('by a client', name);
     this.#named.add(operation);
     const span = spanOf(this.#msAt(call), ret === undefined ? undefined : this.#msAt(ret));

@@ -28,9 +28,12 @@ export function explainShortfall<State, Input, Output>(
   if (shortfall === undefined) return undefined;
   const { key, version, count } = shortfall;
   const names = new Names(model, options.msAt);
-  const witness = names.of(shortfall.witness);
+  const witness = names.brief(shortfall.witness);
   const writes = count === 1 ? say('one write', {}) : say('writes', { count });
-  return say('shortfall', { key, version, witness, writes, last: names.of(shortfall.last) });
+  const sentence = say('shortfall', { key, version, witness, writes, last: names.brief(shortfall.last) });
+  const last = model.versions?.(shortfall.last.input, shortfall.last.output);
+  const keys = new Set([...(last?.writes ?? []), ...(last?.read?.keys() ?? [])]);
+  return keys.size > 1 ? say('missed a transaction', { sentence }) : sentence;
 }
 
 /** Finds the first operation that returned an outdated version. */

@@ -16,6 +16,8 @@ export interface Surplus<Input, Output> {
   /** The writes to the key that started before `witness` returned, in call order. Rejected writes are left out. */
   readonly writes: readonly Operation<Input, Output>[];
   readonly hasRefused: boolean;
+  /** A rejected write whose value `witness` read, if no other write had that value. */
+  readonly seenRejected: Operation<Input, Output> | undefined;
 }
 
 /**
@@ -40,8 +42,13 @@ export function explainSurplus<State, Input, Output>(
   if (surplus === undefined) return undefined;
   const { key, version, writes: all, hasRefused } = surplus;
   const names = new Names(model, options.msAt);
-  const witness = names.of(surplus.witness);
-  const latest = listed(all.slice(-MAX_NAMED).map((write) => names.of(write)));
+  const witness = names.brief(surplus.witness);
+  if (surplus.seenRejected !== undefined)
+    return say('rejected, but seen', {
+      witness,
+      write: names.brief({ ...surplus.seenRejected, output: undefined }),
+    });
+  const latest = listed(all.slice(-MAX_NAMED).map((write) => names.brief(write)));
   const count = all.length;
   const isTwice = version === count + 1;
   const doubt = hasRefused ? say('or a refused one', {}) : '';
@@ -66,7 +73,7 @@ export function firstSurplus<State, Input, Output>(
   if (versions === undefined) return undefined;
   const calls = operations.toSorted((a, b) => a.call - b.call);
   const writesOf = new Map<string, Operation<Input, Output>[]>();
-  const refused = new Set<string>();
+  const refused = new Map<string, Operation<Input, Output>[]>();
   let called = 0;
   for (const index of returnOrder(operations)) {
     const witness = operations[index];
@@ -75,13 +82,18 @@ export function firstSurplus<State, Input, Output>(
       const { writes } = versions(next.input, next.ret === undefined ? undefined : next.output);
       for (const key of writes) addTo(writesOf, key, next);
       if (writes.length > 0) continue;
-      for (const key of versions(next.input, undefined).writes) refused.add(key);
+      for (const key of versions(next.input, undefined).writes) addTo(refused, key, next);
     }
     for (const [key, version] of versions(witness.input, witness.output).seen) {
       const writes = writesOf.get(key) ?? [];
       // Without any writes, the version came from nowhere, which is a different violation.
       if (writes.length > 0 && version > writes.length) {
-        return { key, version, witness, writes, hasRefused: refused.has(key) };
+        const valueOf = ({ input }: Operation<Input, Output>): string =>
+          versions(input, undefined).values?.get(key) ?? '';
+        const read = versions(witness.input, witness.output).read?.get(key);
+        const isExplained = writes.some((write) => read?.endsWith(valueOf(write)));
+        const seenRejected = isExplained ? undefined : refused.get(key)?.find((one) => valueOf(one) === read);
+        return { key, version, witness, writes, hasRefused: refused.has(key), seenRejected };
       }
     }
   }

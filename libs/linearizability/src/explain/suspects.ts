@@ -22,7 +22,11 @@ export function findSuspects<State, Input, Output>(
     writes.flatMap(({ input }) => model.versions?.(input, undefined).values?.get(key) ?? []);
   const surplus = firstSurplus(model, operations);
   if (surplus !== undefined) {
-    const { key, witness, writes } = surplus;
+    const { key, witness, writes, seenRejected } = surplus;
+    const withReturn = (write: Operation<Input, Output>): { value: string; ret: number }[] =>
+      valuesOf(key, [write]).map((value) => ({ value, ret: write.ret ?? 0 }));
+    if (seenRejected !== undefined)
+      return { kind: 'surplus', witness, values: [], rejected: withReturn(seenRejected) };
     // Only recent writes are suspects, because the version numbers were still correct shortly before.
     const since = writes.at(-MAX_NAMED)?.call ?? 0;
     const rejected = operations.filter(
@@ -36,9 +40,7 @@ export function findSuspects<State, Input, Output>(
       kind: 'surplus',
       witness,
       values: valuesOf(key, writes),
-      rejected: rejected.flatMap((write) =>
-        valuesOf(key, [write]).map((value) => ({ value, ret: write.ret ?? 0 })),
-      ),
+      rejected: rejected.flatMap(withReturn),
     };
   }
   const shortfall = firstShortfall(model, operations);

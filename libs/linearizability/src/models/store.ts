@@ -29,6 +29,8 @@ function versions(input: StoreInput, output: StoreOutput | undefined): Versions 
     writes: isWrite ? [key] : [],
     seen: typeof version === 'number' ? [[key, version]] : [],
     values: new Map(input.op === 'get' ? [] : [[key, input.value]]),
+    read: new Map(typeof output === 'object' ? [[key, output.value]] : []),
+    made: typeof output === 'number' ? [key, output] : undefined,
     conditions:
       input.op === 'put-if'
         ? [{ key, required: input.version, found: typeof output === 'number' ? output - 1 : undefined }]

@@ -73,6 +73,7 @@ function versions(input: TransactionsInput, output: TransactionsOutput | undefin
       ? input.reads.map((key, place) => [key, output.entries[place]?.version ?? 0] as const)
       : [],
     values: new Map(input.writes.map(({ key, value }) => [key, value])),
+    read: new Map(entries.map(({ value }, place) => [input.reads[place] ?? '', value])),
     conditions: input.writes.flatMap(({ key, version: required }) =>
       required === undefined ? [] : [{ key, required, found: entries[input.reads.indexOf(key)]?.version }],
     ),

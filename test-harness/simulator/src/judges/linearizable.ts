@@ -3,9 +3,11 @@ import {
   check,
   explain,
   explainCondition,
+  explainSameVersion,
   explainShortfall,
   explainSkew,
   explainSurplus,
+  explainTornRead,
   findLongestPrefix,
   findSuspects,
   firstSkew,
@@ -93,6 +95,8 @@ function judge<State, Input, Output>(
     explainShortfall(model, history, { msAt }) ??
     explainSkew(model, history, { msAt }) ??
     explainCondition(model, history, { msAt }) ??
+    explainSameVersion(model, history, { msAt }) ??
+    explainTornRead(model, history, { msAt }) ??
     inGeneral() ??
     say('linearizability/no order', {});
   const values = { count: history.length, key: verdict.partition, why };

@@ -43,19 +43,28 @@ export const HISTORY: Translation<typeof ENGLISH> = {
     '有一次写入要求 {key} 的版本是 {required}，而这个键早已达到版本 {count}，但写入仍然成功了。这个操作是 {operation}。此前最后一次写入是 {last}。',
   'true condition':
     '有一次写入被拒绝了，但它自己的结果表明所有条件都成立：{key} 的版本正是所要求的 {required}。这个操作是 {operation}。',
+  'torn read':
+    '有一次读取只看到了某个事务的一部分：它读到了 {one} 的新值，却读到了 {other} 的旧值。这次读取是 {witness}。这个事务是 {write}。请检查每个读者是否在读完所有键之前一直持有这些键的锁。',
+  'missed a transaction':
+    '{sentence}那次写入是一个事务。请检查提交是否送达了每一个键，以及读取是否会等待被锁住的键。',
   skew: [
-    '{witness}读取了 {one} 和 {other}，但读到的两个值从未同时存在过。{next} 返回之后，{write} 才开始，而该事务只看到了后一次写入。',
-    '可见该事务读完 {one} 之后没有一直持有锁，就去读了 {other}。',
+    '有一个事务读取了 {one} 和 {other}，但读到的两个值从未同时存在过。这个事务是 {witness}。它看到了 {write}，',
+    '却漏掉了在那次写入开始之前就已返回的 {next}。可见 {one} 在事务执行期间被修改了。请检查写入是否会等待读锁，以及重试时是否沿用了已中止的尝试读到的值。',
   ],
-  surplus: '{witness}表明 {key} 的版本已是 {version}，但此前客户端只发起过{writes}：{excess}',
+  surplus:
+    '有一个操作看到 {key} 的版本是 {version}，但此前客户端只发起过{writes}。这个操作是 {witness}。可见{excess}',
   'surplus, or refused':
-    '{witness}表明 {key} 的版本已是 {version}，但不算被拒绝的写入，此前客户端只发起过{writes}：{excess}',
+    '有一个操作看到 {key} 的版本是 {version}，但不算被拒绝的写入，此前客户端只发起过{writes}。这个操作是 {witness}。可见{excess}',
+  'rejected, but seen':
+    '有一个操作读到了某次被拒绝的写入的值。这个操作是 {witness}。被拒绝的写入是 {write}。',
+  'same version':
+    '对 {key} 的两次写入都返回了版本 {version}，但每次写入都应产生新的版本。这两次写入是 {first}和 {second}。如果其中一次重试过，请检查重试得到的是不是第一次执行的结果。',
   'one write': ' 1 次写入',
   writes: ' {count} 次写入',
-  'it twice': '它生效了两次{doubt}。这次写入是 {writes}。',
-  'it more often': '它生效了不止一次{doubt}。这次写入是 {writes}。',
-  'one twice': '其中有一次写入生效了两次{doubt}。{writes}。',
-  'one more often': '其中有一次写入多次生效{doubt}。{writes}。',
+  'it twice': '那次写入生效了两次{doubt}。这次写入是 {writes}。',
+  'it more often': '那次写入生效了不止一次{doubt}。这次写入是 {writes}。',
+  'one twice': '有一次写入生效了两次{doubt}。{writes}。',
+  'one more often': '至少有一次写入多次生效{doubt}。{writes}。',
   'or a refused one': '，或者有一次被拒绝的写入还是生效了',
   'the writes': '这些写入是 {writes}',
   'the last writes': '其中最后 {count} 次是 {writes}',
