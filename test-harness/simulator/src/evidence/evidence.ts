@@ -10,20 +10,16 @@ import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
 import type { Role } from './leadership.ts';
 import { explainGap, explainOldReply, explainSuspicion } from './link.ts';
+import { explainPartial, explainUnseen } from './missed-write.ts';
 import { explainAnswers, explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import type { Records } from './records.ts';
 import { explainEntry, explainLostReplica } from './replicas.ts';
-import {
-  explainLateCopy,
-  explainMissing,
-  explainRejected,
-  explainRepeated,
-  explainUnseen,
-} from './requests.ts';
+import { explainLateCopy, explainMissing, explainRejected, explainRepeated } from './requests.ts';
 import { explainRivals } from './rivals.ts';
 import { describeLateReplies, describeRequestCalls } from './slow-calls.ts';
 import { explainStale } from './stale-values.ts';
 import { describeStall } from './stall.ts';
+import { explainReply, explainStuckClient } from './stuck-client.ts';
 import type { PendingTimer } from './timers.ts';
 import { Traffic, type Item } from './traffic.ts';
 import { say } from './words.ts';
@@ -206,10 +202,13 @@ export class Evidence {
         return (
           explainRejected(records, lead.rejected ?? []) ??
           explainRepeated(records, lead.texts) ??
-          explainLateCopy(records, lead.rejected ?? [])
+          explainLateCopy(records, lead)
         );
       case 'stall':
-        return describeStall(records, lead, this.#nowMs);
+        return joined([
+          describeStall(records, lead, this.#nowMs),
+          explainStuckClient(records, lead, this.#nowMs),
+        ]);
       case 'gap':
         return explainGap(this.#calls.exchanges, lead);
       case 'suspicion':
@@ -222,6 +221,10 @@ export class Evidence {
         return explainUnprovoked(records, lead);
       case 'misplaced':
         return node === undefined ? undefined : explainMisplaced(records, lead, node);
+      case 'partial':
+        return explainPartial(records, lead);
+      case 'reply':
+        return explainReply(records, lead);
       case 'torn':
         return explainTorn(records, lead);
       case 'answers':

@@ -1,14 +1,14 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { Lead, Occurrence } from '../suite/verdict.ts';
+import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { quote, type CallHistory, type Exchange } from './call-history.ts';
 import { findClientRecord } from './client-record.ts';
 import type { Finding } from './disk-history.ts';
 import { NAMED_PARTS } from './footprint.ts';
-import { describeLeadership } from './leadership.ts';
 import type { Records } from './records.ts';
-import { describeExchange, describeKinds } from './stall.ts';
+import { replicasOf } from './service-calls.ts';
+import { describeExchange } from './stall.ts';
 import { say } from './words.ts';
 
 interface Arrival extends Exchange {
@@ -146,11 +146,12 @@ export function explainRejected(
 /** Finds a write that was rejected at first, but stored later when a duplicate of the request arrived. */
 export function explainLateCopy(
   { calls, disks }: Records,
-  rejected: readonly { readonly text: string; readonly atMs: number }[],
+  { texts, rejected = [] }: Lead & { readonly kind: 'repeated' },
 ): Finding | undefined {
   for (const { text: value, atMs: reportedMs } of rejected) {
+    // Without other suspects, we don't need a disk write as proof.
     const late = arrivalsOf(calls, value).find(
-      ({ to, atMs }) => atMs > reportedMs && disks.wroteAt(to, atMs, value),
+      ({ to, atMs }) => atMs > reportedMs && (texts.length === 0 || disks.wroteAt(to, atMs, value)),
     );
     if (late === undefined) continue;
     const { from: client, to: node, atMs } = late;
@@ -170,69 +171,6 @@ export function explainLateCopy(
   return undefined;
 }
 
-/** Explains which server answered a read that missed a value, and where the value was. */
-export function explainUnseen(
-  { calls, disks, roles }: Records,
-  text: string,
-  read: Occurrence,
-): Finding | undefined {
-  const call = calls.exchanges.findLast(
-    ({ from, returnedMs }) => from === read.node && returnedMs === read.atMs,
-  );
-  if (call?.reply === undefined) return disks.explainLost(text, text, read.atMs);
-  const {
-    to: node,
-    arrivalsMs: [arrivedMs = 0],
-    reply: { sentMs },
-  } = call;
-  const copy = disks.copyOn(node, sentMs, text);
-  const whereabouts = disks.explainLost(text, text, sentMs);
-  const values = { node, at: formatMs(sentMs), value: text };
-  const parts = [
-    copy === undefined
-      ? say('read without it', values)
-      : say('read with it', { ...values, key: copy.key, since: formatMs(copy.write.atMs) }),
-  ];
-  const leadership = describeLeadership({ calls, roles }, { node, scope: call.scope, arrivedMs, sentMs });
-  parts.push(...(leadership ?? describeUnconfirmedReply(calls, node, arrivedMs, sentMs)));
-  // Shard transfers and transactions show up as calls between servers in the scope that the client uses.
-  const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
-  const servers = new Set(inScope.map(({ to }) => to));
-  const writtenMs = inScope.find(({ request }) => request.includes(text))?.sentMs ?? Infinity;
-  const between = describeKinds(
-    inScope.filter((one) => servers.has(one.from) && one.sentMs >= writtenMs && one.sentMs <= sentMs),
-  );
-  if (between.length > 0) parts.push(say('between write and read', { parts: between }));
-  const events = [{ node, atMs: sentMs }];
-  if (copy !== undefined || whereabouts === undefined)
-    return { sentence: say('sentences', { parts }), events };
-  return {
-    sentence: say('sentences', { parts: [...parts, whereabouts.sentence] }),
-    events: [...events, ...whereabouts.events],
-  };
-}
-
-/**
- * Detects a server that answered a request without contacting any other server, and reports its last contact with
- * one.
- */
-function describeUnconfirmedReply(
-  { exchanges }: CallHistory,
-  node: NodeId,
-  arrivedMs: number,
-  sentMs: number,
-): Sentence[] {
-  const own = exchanges.filter(({ from }) => from === node);
-  const lastMs = own.reduce(
-    (latest, { returnedMs = -1 }) => (returnedMs <= sentMs ? Math.max(latest, returnedMs) : latest),
-    -1,
-  );
-  // A single server has no peers to call.
-  if (own.length === 0 || lastMs >= arrivedMs) return [];
-  if (lastMs < 0) return [say('read alone', {})];
-  return [say('read alone since', { at: formatMs(lastMs), age: formatMs(sentMs - lastMs) })];
-}
-
 /** Explains which server received a write twice, and what happened to that server between the two copies. */
 export function explainRepeated(records: Records, texts: readonly string[]): Finding | undefined {
   const candidates = texts.slice(-MAX_CANDIDATES).map((text) => {
@@ -247,14 +185,37 @@ export function explainRepeated(records: Records, texts: readonly string[]): Fin
   const found =
     candidates.findLast(({ stored }) => stored.length > 1) ??
     (texts.length === 1 ? candidates[0] : undefined);
-  if (found === undefined) return undefined;
+  if (found === undefined) return explainLateForward(records, texts.slice(-MAX_CANDIDATES));
   const { text, arrivals, stored } = found;
   // A busy server batches its writes, so we can't always match a write with the request that caused it.
   const relevant = stored.length > 1 ? stored : arrivals;
   const [first, again] = [relevant[0], relevant.at(-1)];
   if (first === undefined || again === undefined) return undefined;
   if (first !== again) return describeRetry(records, text, first, again);
-  return { sentence: say('arrived once', { value: text, node: first.to }), events: [] };
+  const once = { sentence: say('arrived once', { value: text, node: first.to }), events: [] };
+  return explainLateForward(records, [text]) ?? once;
+}
+
+/** Finds a request between servers that was sent during a write, and stored after the client had its answer. */
+function explainLateForward({ calls, disks }: Records, texts: readonly string[]): Finding | undefined {
+  const candidates = texts.flatMap((value) => {
+    const write = arrivalsOf(calls, value).findLast(({ returnedMs }) => returnedMs !== undefined);
+    if (write?.returnedMs === undefined) return [];
+    const { from: client, scope, returnedMs } = write;
+    return calls.exchanges
+      .filter((one) => one.scope === scope && one.from !== client && one.sentMs < returnedMs)
+      .filter(({ request }) => request.includes(value))
+      .flatMap((one) => one.arrivalsMs.map((atMs) => ({ ...one, atMs, value, returnedMs })))
+      .filter(({ to, atMs }) => atMs > returnedMs && disks.wroteAt(to, atMs, value));
+  });
+  const late = candidates.sort((a, b) => a.atMs - b.atMs).at(-1);
+  if (late === undefined) return undefined;
+  const { from, to: node, method, value, atMs } = late;
+  const times = { sent: formatMs(late.sentMs), at: formatMs(atMs), returned: formatMs(late.returnedMs) };
+  return {
+    sentence: say('forwarded late', { from, node, method, value, ...times }),
+    events: [{ node, atMs }],
+  };
 }
 
 /**
@@ -276,22 +237,25 @@ function describeRetry(
 ): Finding {
   const { from, to: node, method, atMs } = again;
   const times = { firstAt: formatMs(first.atMs), at: formatMs(atMs) };
-  const parts = [say('arrived again', { method, from, value, first: first.to, node, ...times })];
+  const id = first.sentMs === again.sentMs && first.to === node ? 'delivered again' : 'arrived again';
+  const parts = [say(id, { method, from, value, first: first.to, node, ...times })];
   const copy = disks.copyOn(node, atMs, value);
   const boot = boots.findLast((one) => one.node === node && one.atMs > first.atMs && one.atMs <= atMs);
   if (copy !== undefined) parts.push(say('knew it', { node, key: copy.key }));
-  if (again.request !== first.request) parts.push(describeChange(first.request, again.request));
+  const change = describeChange(calls, first, again);
+  parts.push(...change);
+  const isReplica = replicasOf(calls, node, again.scope).includes(first.to);
+  if (!isReplica) parts.push(say('different groups', { first: first.to, node }));
   if (boot !== undefined) {
     // If the retry differs from the original, it may look like a new write regardless of what the server saved.
-    const saved =
-      again.request === first.request ? describeSaved({ calls, disks }, again, value, boot.atMs) : [];
+    const saved = change.length === 0 ? describeSaved({ calls, disks }, again, value, boot.atMs) : [];
     parts.push(...(saved.length > 0 ? saved : [say('restarted between', { node, at: formatMs(boot.atMs) })]));
   } else if (node === first.to)
     parts.push(
       say((first.reply?.sentMs ?? Infinity) > atMs ? 'still pending' : 'already answered', { node }),
     );
-  else if (copy !== undefined)
-    parts.push(say('received between', { at: formatMs(copy.write.atMs), trigger: copy.write.trigger }));
+  else if (copy !== undefined && isReplica)
+    parts.push(say('replicated between', { at: formatMs(copy.write.atMs), trigger: copy.write.trigger }));
   const between = calls.exchanges.filter(
     (one) =>
       one.method === method &&
@@ -334,12 +298,21 @@ function describeSaved(
   ];
 }
 
-/** Quotes the first field in which a retry differs from the original request. */
-function describeChange(original: string, retry: string): Sentence {
-  const [before, after] = [original.split(/, |[{}]/), retry.split(/, |[{}]/)];
-  const at = Math.max(
-    0,
-    before.findIndex((field, i) => field !== after[i]),
-  );
-  return say('retry differs', { before: quote(before[at] ?? ''), after: quote(after[at] ?? '') });
+/**
+ * Quotes the first field in which a retry differs from the original request. It skips a number that seems to
+ * acknowledge earlier results: one that has grown, but not past a number that stayed the same, and that no server
+ * has assigned.
+ */
+function describeChange({ exchanges }: CallHistory, original: Exchange, retry: Exchange): Sentence[] {
+  const fieldsOf = (text = ''): string[] => text.split(/, |[{}]/);
+  const numberIn = (field = ''): number => Number(/^\w+: (\d+)$/.exec(field)?.[1]);
+  const [before, after] = [fieldsOf(original.request), fieldsOf(retry.request)];
+  const isAcknowledgement = (field: string, at: number): boolean =>
+    numberIn(field) > numberIn(before[at]) &&
+    after.some((other, i) => other === before[i] && numberIn(other) >= numberIn(field)) &&
+    !exchanges.some(({ from, reply }) => from === retry.from && fieldsOf(reply?.text).includes(field));
+  const at = after.findIndex((field, i) => field !== before[i] && !isAcknowledgement(field, i));
+  return at < 0
+    ? []
+    : [say('retry differs', { before: quote(before[at] ?? ''), after: quote(after[at] ?? '') })];
 }

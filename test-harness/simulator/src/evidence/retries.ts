@@ -33,6 +33,7 @@ export function describeStartingOver(exchanges: readonly Exchange[]): Sentence |
       const period = typical(gapsOf(drops.map(({ call }) => call)));
       if (period === undefined) continue;
       if (isDead(link)) return describeDeadLink(exchanges, drop.call, link.length);
+      if (!link.some(carriesData)) continue;
       const { from, to, method } = drop.call;
       const highest = values.reduce((a, b) => Math.max(a, b));
       return say('started over', {
@@ -99,4 +100,9 @@ function gapsOf(calls: readonly Exchange[]): number[] {
 function typical(durationsMs: readonly number[]): string | undefined {
   const median = durationsMs.toSorted((a, b) => a - b)[Math.floor(durationsMs.length / 2)] ?? 0;
   return durationsMs.every((ms) => ms > median / 2 && ms < median * 2) ? formatMs(median) : undefined;
+}
+
+/** False for a call that has only numbers and a short reply. Such calls are polls, not pieces of a transfer. */
+function carriesData({ request, reply }: Exchange): boolean {
+  return /["[]| bytes/.test(request) || (reply !== undefined && quote(reply.text) !== reply.text);
 }

@@ -8,6 +8,7 @@ import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
 import { listNodes, type Records } from './records.ts';
 import { describeEarlyRetries, describeStartingOver, isDead } from './retries.ts';
+import { forKey } from './service-calls.ts';
 import { describeTimers } from './timers.ts';
 import { say } from './words.ts';
 
@@ -30,12 +31,16 @@ const EMPTY = new Set(['undefined', 'null', '[]', '{}']);
  */
 export function describeStall(
   { calls: { exchanges: all }, timers, boots, crashes }: Records,
-  { sinceMs, waiting = [], text, expectedTimerMs }: Lead & { readonly kind: 'stall' },
+  lead: Lead & { readonly kind: 'stall' },
   nowMs: number,
 ): Finding | undefined {
+  const { sinceMs, waiting = [], text, expectedTimerMs } = lead;
   const scopes = new Set(all.filter(({ from }) => waiting.includes(from)).map(({ scope }) => scope));
   const relevant = all.filter(({ scope }) => scopes.size === 0 || scopes.has(scope));
-  const during = relevant.filter(({ sentMs }) => sentMs >= sinceMs);
+  const during = forKey(
+    relevant.filter(({ sentMs }) => sentMs >= sinceMs),
+    lead,
+  );
   const span = { from: formatMs(sinceMs), to: formatMs(nowMs) };
   // A handler that a crash interrupted isn't stuck.
   const isInterrupted = ({ to, arrivalsMs: [arrivedMs = Infinity] }: Exchange): boolean =>

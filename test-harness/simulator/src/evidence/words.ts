@@ -116,8 +116,8 @@ export const EVIDENCE = sentences('evidence', {
   'answered too early':
     "{from} answered the last {method} call at {at}, but didn't write {value} to disk until {stored}.",
   'rejected, then stored': [
-    'The write of {value} was rejected at {reported}. A copy of that request reached {node} at {at}, and {node} ',
-    'stored it. Check that servers remember rejections too.',
+    'The write of {value} was rejected at {reported}. A copy of that request reached {node} at {at}, and it took ',
+    'effect then. Check that servers remember rejections too, even after a restart.',
   ],
   'rejected in doubt': [
     'At {reported}, {client} reported that the write of {value} was rejected, although it had no reply saying ',
@@ -247,6 +247,19 @@ export const EVIDENCE = sentences('evidence', {
     '{from} sent {value} in two {method} requests. One reached {first} at {firstAt}, and the other reached ',
     '{node} at {at}.',
   ],
+  'delivered again':
+    'The network delivered the {method} request with {value} from {from} to {node} twice, at {firstAt} and {at}.',
+  'forwarded late': [
+    '{from} sent {value} to {node} in a {method} request at {sent}, and the client got its answer at {returned}. A ',
+    'copy of that request arrived at {at}, and {node} stored it. Check that servers ignore late requests for work ',
+    'that has finished.',
+  ],
+  'different groups':
+    '{first} and {node} are in different groups, so check that your duplicate-detection state moves with the data.',
+  'replicated between': [
+    'The server received that copy at {at}{trigger}. Check that every replica records a request when it applies it, ',
+    'not just the server that answers the client.',
+  ],
   'arrived once':
     'Only one request with {value} arrived (at {node}), so the servers must have duplicated it.',
   'knew it': 'By then, {node} had the first copy on disk in "{key}".',
@@ -258,10 +271,6 @@ export const EVIDENCE = sentences('evidence', {
     'That record was the same before "{key}" contained {value}. Check that you update it along with the data.',
   'check the record':
     'Check that the saved record includes the request for {value}, and that the server restores it from "{key}".',
-  'received between': [
-    'The server received that copy at {at}{trigger}. Check that your duplicate-detection state is transferred ',
-    'along with the data.',
-  ],
   'retry differs':
     'The retry has {after} where the first request had {before}, so it may look like a new write.',
   'still pending':
@@ -275,6 +284,34 @@ export const EVIDENCE = sentences('evidence', {
   'read with it':
     '{node} answered that operation at {at}. It had written {value} to "{key}" on its disk at {since}.',
   'read without it': '{node} answered that operation at {at}, and did not have {value} on disk.',
+  'had it before': '{node} used to have {value}: {stored}. Then it dropped the value: {dropped}.',
+  'restarted in between': '{node} had restarted in between, at {at}.',
+  'elected in between': '{node} had become the leader in between, at {at}.',
+  'compacted into it':
+    'That write replaced these entries, so one of them probably removed the value: {parts; }.',
+  'restored state':
+    'Before that, {node} had restored its state from "{key}", so check that it restores every part of it.',
+  'compacted without it': [
+    'At that time it also wrote "{key}", without the value. Check that a snapshot includes the last entry that it ',
+    "replaces, and that the write wasn't mistaken for a duplicate of another client's request.",
+  ],
+  'key set to': '"{key}" = {content}',
+  'restarted with it': '{node} restarted after that, at {at}, so check that it restores all of its state.',
+  'in another group':
+    '{other} acknowledged the write at {at}, but the group of {node} ({group, }) never stored {value}.',
+  'two owners':
+    'Either {other} accepted the write after it had sent the data away, or {node} answered from an old copy.',
+  'acknowledged, then crashed': [
+    '{other} acknowledged the write at {at} and crashed at {crashed}. Check that it remembers its decision after a ',
+    'restart.',
+  ],
+  'acknowledged by a replica': [
+    'Its replica {other} had acknowledged the write at {at}. Check that {node} applies the whole log before it ',
+    'answers, and that servers change their state only by applying log entries.',
+  ],
+  'between write and read': 'Between the write and the read: {parts; }.',
+  'calls about it': 'Calls between servers about that write: {parts; }.',
+  'last reply': 'The call that ended the operation: {call}.',
   'read alone': 'It answered the request without waiting for a reply from any other server.',
   'read alone since': [
     'It answered without waiting for any other server. The last reply from another server had arrived {age} ',
@@ -292,7 +329,6 @@ export const EVIDENCE = sentences('evidence', {
   ],
   exchange: '{from} sent {method} {request} to {to}{outcome}',
   'bare exchange': '{from} sent {method} to {to}{outcome}',
-  'between write and read': 'Between the write and the read: {parts; }.',
   // Two answers that contradict each other.
   'answers from': '{node} returned {first} at {firstAt}, and {other} returned {second} at {secondAt}.',
   'replicas may differ':
@@ -379,6 +415,19 @@ export const EVIDENCE = sentences('evidence', {
   'started over': [
     'The {method} calls from {from} to {to} started over {count} times, about every {period}. The field ',
     '"{field}" kept going back to {first} and never got past {highest}.',
+  ],
+  'leader since': '{node} has been the leader of term {term} since {at}.',
+  'leader not asked':
+    '{node} has been the leader of term {term} since {at}, but {client} keeps trying other servers instead.',
+  'leader replied':
+    '{node} has been the leader of term {term} since {at}, and its last reply to {client} was {reply}.',
+  'held elsewhere': [
+    '{value} is on disk on {nodes, }, but not on {group, }. Either the client is asking the wrong group, or the ',
+    "data hasn't moved. Check that a transfer resumes after every restart and election, and never waits for another.",
+  ],
+  'on no disk': [
+    '{value} is no longer on any disk. Check that a group keeps data, in its snapshots too, until the new owner has ',
+    'committed it.',
   ],
   'dead link': '{from} sent {count} × {method} to {to}, and none of them arrived.',
   'named it':

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { ScriptWorld } from '../suite/types.ts';
-import { Interrupted } from '../suite/verdict.ts';
+import { Interrupted, type Lead } from '../suite/verdict.ts';
 import { broken, textOf } from '../suite/words.ts';
 import type { ClientMachine, Task } from './client-machine.ts';
 
@@ -11,6 +11,9 @@ export interface Begun<Machine> {
   readonly driver: Machine;
   readonly number: number;
 }
+
+/** What the waiting machines need, so that a report can concentrate on it. */
+export type Needs = Pick<Extract<Lead, { readonly kind: 'stall' }>, 'text' | 'key' | 'ifRejected'>;
 
 /** Lets a script start tasks on client machines and wait for them. */
 export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
@@ -49,7 +52,7 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
     tasks: readonly Begun<Machine>[],
     withinMs: number,
     why: string | Sentence | ((waiting: readonly Machine[]) => string | Sentence),
-    needs: (waiting: readonly Machine[]) => string | undefined = () => undefined,
+    needs: (waiting: readonly Machine[]) => string | Needs | undefined = () => undefined,
   ): Promise<void> {
     const from = this.#world.now;
     await this.#world.until(() => tasks.every((task) => this.isOver(task)), {
@@ -61,13 +64,9 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
         const waited = Math.round(this.#world.now - from);
         const machines = [...new Set(waiting.map(({ driver }) => driver))];
         const said = textOf(typeof why === 'function' ? why(machines) : why);
-        const text = needs(machines);
-        const lead = {
-          kind: 'stall',
-          sinceMs: from,
-          waiting: clients,
-          ...(text === undefined ? {} : { text }),
-        } as const;
+        const needed = needs(machines);
+        const details = typeof needed === 'string' ? { text: needed } : needed;
+        const lead = { kind: 'stall', sinceMs: from, waiting: clients, ...details } as const;
         return broken('progress/no answer', { waited, clients, why: said }, { kind: 'liveness', lead });
       },
     });

@@ -4,7 +4,7 @@ export type { CartPlan } from './carts.ts';
 export { ClientMachine } from './client-machine.ts';
 export type { Task } from './client-machine.ts';
 export { ClientTasks } from './client-tasks.ts';
-export type { Begun } from './client-tasks.ts';
+export type { Begun, Needs } from './client-tasks.ts';
 export { crashAtWork } from './crash-at-work.ts';
 export { bareMajority, drawMajorityRound, drawnNetwork, LINKS } from './bare-majority.ts';
 export type { MajorityRound, MajorityRounds, Replicas } from './bare-majority.ts';

@@ -141,7 +141,11 @@ export type Lead =
       /** The nodes that the test was waiting for, if it knows them. */
       readonly waiting?: readonly NodeId[];
       /** A value that they need, such as the last one written to their key. */
-      readonly text?: string;
+      readonly text?: string | undefined;
+      /** The key of the operation that the violation names. Calls for other keys aren't listed. */
+      readonly key?: string | undefined;
+      /** What to check if the leader keeps answering, and there is no `text` to trace. */
+      readonly ifRejected?: Sentence | undefined;
     }
   | {
       /** A node did something unexpected at `atMs`, such as starting an election. Its latest calls should show why. */
@@ -180,6 +184,18 @@ export type Lead =
       readonly kind: 'misplaced';
       readonly text: string;
       readonly name: string;
+    }
+  | {
+      /** A write took effect only in part. A request that carries the missing part contains all of `texts`. */
+      readonly kind: 'partial';
+      readonly texts: readonly string[];
+      readonly call: Occurrence;
+    }
+  | {
+      /** An operation had a wrong outcome. The server's restarts and elections after `sinceMs` may explain it. */
+      readonly kind: 'reply';
+      readonly returned: Occurrence;
+      readonly sinceMs?: number | undefined;
     }
   | {
       /** An operation on several keys wasn't atomic. */

@@ -44,11 +44,44 @@ describe('a write that took effect twice', () => {
     expect(said?.includes(`answered ${count} other kv.put requests`)).toBe(count === 100);
   });
 
-  it('is traced to the message that brought the first copy to another server', () => {
+  it('is traced to a move between groups', () => {
     const run = new Run().call('c1 n1 kv.put', V, { stores: 'k' }).call('n1 n2 kv.move', V, { stores: 'k' });
     expect(run.call('c1 n2 kv.put', V, { stores: 'l' }).explain(REPEATED)).toContain(
-      'The server received that copy at 2.0 ms, while handling kv.move from n1. Check',
+      'n1 and n2 are in different groups',
     );
+  });
+
+  it('is traced to a replica that got the first copy from the leader', () => {
+    const run = new Run()
+      .call('c1 n1 kv.put', V, { stores: 'k' })
+      .call('n1 n2 raft.append', V, { stores: 'k' });
+    expect(run.call('c1 n2 kv.put', V, { stores: 'l' }).explain(REPEATED)).toMatch(
+      /"k". The server received that copy at 2.0 ms, while handling raft.append from n1. Check that every replica/,
+    );
+  });
+
+  it('is traced to a request between servers that arrived after the answer', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { stores: 'k', reply: 1 });
+    const late = new Run();
+    const answer = late.begin('c1 n1 kv.put', V);
+    const deliver = late.post('n1 n2 kv.prepare', V);
+    answer(1);
+    deliver('log/1');
+    expect(late.explain(REPEATED)).toContain('A copy of that request arrived at 4.0 ms, and n2 stored it');
+    expect(run.call('n1 n2 kv.move', V, { stores: 'k' }).explain(REPEATED)).toContain('Only one request');
+  });
+
+  it.each([
+    [{ session: 1, sequence: 5, acknowledged: 3 }, false],
+    [{ session: 1, sequence: 6, acknowledged: 3 }, true],
+    [{ session: 2, sequence: 5, acknowledged: 1 }, true],
+  ])('ignores a changed field only if it acknowledges earlier results: %o', (retry, isNamed) => {
+    const said = new Run()
+      .call('c1 n1 kv.put', { session: 1, sequence: 5, acknowledged: 1, value: V })
+      .call('c1 n1 kv.open', {}, { reply: { session: 2 } })
+      .call('c1 n1 kv.put', { ...retry, value: V })
+      .explain(REPEATED);
+    expect(said?.includes('The retry has')).toBe(isNamed);
   });
 
   it('is traced to both requests even if the first was written later', () => {
@@ -151,12 +184,55 @@ describe('a read that missed a write', () => {
     );
   });
 
-  it('names a server that had the value, and the calls between servers since the write', () => {
-    const run = new Run().call('c1 n2 kv.put', V, { stores: 'k' }).call('n2 n1 kv.abort', 4, { reply: 'ok' });
-    expect(explain(run.write('n1', 'log/1', V), 'n1')).toBe(
-      'n1 answered that operation at 4.0 ms. It had written <v7> to "log/1" on its disk at 3.0 ms. ' +
-        'Between the write and the read: n2 sent kv.abort 4 to n1, and the reply was "ok".',
+  it('lists all calls between servers since the write if none of them shows the value', () => {
+    const run = new Run()
+      .call('c1 n2 kv.put', V, { stores: 'k' })
+      .call('n2 n1 kv.move', 4, { reply: 'ok' })
+      .call('n2 n1 kv.ask', 4, { reply: { leader: 'n2' } });
+    expect(explain(run, 'n1')).toMatch(/Between the write and the read: n2 sent kv.move 4 to n1, [^;]*$/);
+  });
+
+  it('lists the calls between servers about the same transaction, and a crash of its coordinator', () => {
+    const run = new Run();
+    const answer = run.begin('c1 n2 kv.put', V);
+    run.call('n2 n1 kv.prepare', { id: 4, writes: [V] }, { stores: 'log/1', reply: 'yes' });
+    answer(1);
+    run
+      .crash('n2')
+      .call('n2 n1 kv.abort', { id: 4 }, { reply: 'ok' })
+      .call('n2 n1 kv.commit', { id: 5 }, { reply: 'ok' });
+    expect(explain(run, 'n1')).toBe(
+      'n1 answered that operation at 7.0 ms. It had written <v7> to "log/1" on its disk at 2.0 ms. Calls between ' +
+        'servers about that write: n2 sent kv.prepare {id: 4, writes: ["<v7>"]} to n1, and the reply was "yes"; n2 ' +
+        'sent kv.abort {id: 4} to n1, and the reply was "ok". n2 acknowledged the write at 3.0 ms and crashed at ' +
+        '4.0 ms. Check that it remembers its decision after a restart.',
     );
+    const lead = { kind: 'partial', texts: [V], call: { node: 'c1', atMs: 0 } } as const;
+    expect(run.explain(lead)).toMatch(
+      /^Calls between servers .* kv.abort \{id: 4\} to n1, and the reply was "ok"\.$/,
+    );
+  });
+
+  it("shows how the answering server lost its own copy, instead of another group's deletion", () => {
+    const run = new Run().write('n1', 'snapshot', V).write('n1', 'snapshot', '').write('n2', 'snapshot', V);
+    const said = explain(run.boot('n2').write('n2', 'log/8', 'configure').compact('n2', '', 'log/8'), 'n2');
+    expect(said).toContain(
+      'n2 used to have <v7>: at 3.0 ms, it wrote "snapshot". Then it dropped the value: at 6.0 ms, it overwrote ' +
+        '"snapshot". That write replaced these entries, so one of them probably removed the value: "log/8" = ' +
+        '"configure". Before that, n2 had restored its state from "snapshot"',
+    );
+    expect(explain(new Run().write('n2', 'log/8', V).compact('n2', '', 'log/8'), 'n2')).toContain(
+      'it also wrote "snapshot", without the value',
+    );
+    expect(said).not.toContain('n1');
+  });
+
+  it.each([
+    ['g1', 'the group of n1 (n1, n2) never stored <v7>. Either g1 accepted the write after'],
+    ['n2', '<v7> had been written to disk on n2'],
+  ])('says whether the write went to another group: %s', (writer, expected) => {
+    const run = new Run().call('n1 n2 raft.append', [], { reply: true });
+    expect(explain(run.call(`c1 ${writer} kv.put`, V, { stores: 'k', reply: 1 }), 'n1')).toContain(expected);
   });
 });
 

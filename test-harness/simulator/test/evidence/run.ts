@@ -1,3 +1,4 @@
+import type { CallHeader, RecordedCall } from '../../src/evidence/call-history.ts';
 import { Evidence } from '../../src/evidence/evidence.ts';
 import type { Lead } from '../../src/suite/verdict.ts';
 import { ContentText } from '../../src/trace/content-texts.ts';
@@ -21,10 +22,8 @@ export class Run {
 
   /** Makes a call such as `c1 n1 kv.put`. The callee writes `stores`, and answers if there is a `reply`. */
   call(line: string, request: unknown, fate: Fate = {}): this {
-    const [from = '', to = '', method = ''] = line.split(' ');
-    const call = { name: method, deadlineUs: (this.now + 1 + (fate.timeoutMs ?? Infinity)) * 1000 };
-    const header = { from, to, method, scope: method.split('.')[0] ?? '' };
-    this.wait().#evidence.called(call, header, textOf(request), 1);
+    const { call, header } = this.#send(line, request, fate);
+    const { from, to } = header;
     if (fate.isLost === true) return this;
     if (fate.delayMs !== undefined) this.wait(fate.delayMs);
     this.#evidence.received(call, from, true);
@@ -35,12 +34,42 @@ export class Run {
     return this;
   }
 
+  /** Delivers a request. Returns a function that answers it. */
+  begin(line: string, request: unknown): (reply: unknown) => void {
+    const { call, header } = this.#send(line, request);
+    const { from, to } = header;
+    this.#evidence.received(call, from, true);
+    return (reply) => {
+      this.wait().#evidence.answered(call, { ...header, from: to, to: from }, textOf(reply), 1);
+      this.#evidence.received(call, to, false);
+    };
+  }
+
+  /** Sends a request. Returns a function that delivers it, and makes the callee store it under a key. */
+  post(line: string, request: unknown): (key: string) => void {
+    const { call, header } = this.#send(line, request);
+    return (key) => {
+      this.wait().#evidence.received(call, header.from, true);
+      this.#write(header.to, key, request);
+    };
+  }
+
   send(node: string, to: string): this {
     return this.call(`${node} ${to} sync`, 0, { isLost: true });
   }
 
   write(node: string, key: string, value: unknown): this {
     this.wait().#write(node, key, value);
+    return this;
+  }
+
+  /** Writes a snapshot and deletes a log entry, in one batch. */
+  compact(node: string, snapshot: unknown, deleted: string): this {
+    const batch = [
+      ['snapshot', snapshot],
+      [deleted, undefined],
+    ] as const;
+    this.wait().#evidence.kept(this.#evidence.submitted(node, '', batch, 1), 1);
     return this;
   }
 
@@ -76,6 +105,14 @@ export class Run {
 
   explain(lead: Lead, node?: string): string | undefined {
     return this.#evidence.follow(lead, node)?.sentence.toString();
+  }
+
+  #send(line: string, request: unknown, fate: Fate = {}): { call: RecordedCall; header: CallHeader } {
+    const [from = '', to = '', method = ''] = line.split(' ');
+    const call = { name: method, deadlineUs: (this.now + 1 + (fate.timeoutMs ?? Infinity)) * 1000 };
+    const header = { from, to, method, scope: method.split('.')[0] ?? '' };
+    this.wait().#evidence.called(call, header, textOf(request), 1);
+    return { call, header };
   }
 
   #write(node: string, key: string, value: unknown): void {

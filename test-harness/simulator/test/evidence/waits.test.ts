@@ -137,11 +137,15 @@ describe('a long timer during a wait that timed out', () => {
 });
 
 describe('a transfer during a wait that timed out', () => {
-  const explain = (offsets: readonly number[]): string | undefined => {
+  const explain = (offsets: readonly number[], data: unknown = 'piece'): string | undefined => {
     const run = new Run();
-    for (const at of offsets) run.wait(99).call('n1 n2 copy', { at }, { reply: true });
+    for (const at of offsets) run.wait(99).call('n1 n2 copy', { at, data }, { reply: true });
     return run.explain({ kind: 'stall', sinceMs: 0 });
   };
+
+  it("isn't confused with polls that carry no data", () => {
+    expect(explain([0, 8, 0, 8, 0, 8, 0], 1)).not.toContain('started over');
+  });
 
   it('is reported if it keeps starting over', () => {
     expect(explain([0, 8, 0, 8, 0, 8, 0])).toContain(

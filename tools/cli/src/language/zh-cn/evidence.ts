@@ -169,17 +169,25 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'answered too early':
     '{from} 在 {at} 就回复了最后一次 {method} 调用，但直到 {stored} 才把 {value} 写入磁盘。',
   'rejected, then stored':
-    '写入 {value} 的请求在 {reported} 被拒绝。但重复的请求在 {at} 到达后，{node} 又保存了这个值。请检查服务器是否也记录了被拒绝的请求。',
+    '写入 {value} 的请求在 {reported} 被拒绝。但重复的请求在 {at} 到达 {node} 后，这次写入生效了。请检查服务器是否也记录了被拒绝的请求，并且重启后仍然记得。',
   'rejected in doubt':
     '{client} 在 {reported} 报告写入 {value} 的请求被拒绝，但它并没有收到这样的回复。{node} 在 {at} 存下了这个值。',
   exchange: '{from} 向 {to} 发送 {method} {request}{outcome}',
-  'between write and read': '从写入到读取期间：{parts；}。',
   outdated: [
     '{from} 在 {at} 重发了一个旧请求（首次发送于 {first}）：向 {to} 发送 {method} {request}{outcome}。',
     '请确认旧请求的回复不会影响之后收到的新数据。',
   ],
   'restarted after': '随后 {node} 在 {at} 重启。',
   'arrived again': '{from} 的 {method} 请求在 {firstAt} 把 {value} 送到 {first}，在 {at} 又送到 {node}。',
+  'delivered again':
+    '{from} 发给 {node} 的 {method} 请求带有 {value}，网络在 {firstAt} 和 {at} 把它送达了两次。',
+  'forwarded late': [
+    '{from} 在 {sent} 通过 {method} 请求把 {value} 发给 {node}，客户端在 {returned} 得到了回复。',
+    '这个请求的一个副本在 {at} 才到达，而 {node} 保存了它。请检查服务器是否会忽略针对已完成工作的迟到请求。',
+  ],
+  'different groups': '{first} 和 {node} 属于不同的组，请检查去重记录是否随数据一起迁移。',
+  'replicated between':
+    '该服务器是在 {at}{trigger} 得到这个值的。请检查是否每个副本都会在应用请求时记录它，而不只是回复客户端的那台服务器。',
   'arrived once': '带有 {value} 的请求只送达过一次（送到 {node}），可见是服务器自己重复执行了。',
   'knew it': '这时，{node} 已经把第一次请求的值写入了磁盘上的 "{key}"。',
   'restarted between': '{node} 在 {at} 重启过，请检查重启后是否恢复了已处理请求的记录。',
@@ -188,7 +196,6 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'same record': '在 "{key}" 包含 {value} 之前，这条记录就是这样。请检查保存数据时是否也更新了这条记录。',
   'check the record':
     '请检查保存的记录是否已包含写入 {value} 的那个请求，以及服务器是否从 "{key}" 恢复了这条记录。',
-  'received between': '该服务器是在 {at}{trigger} 得到这个值的。请检查传输数据时是否也带上了去重记录。',
   'retry differs': '第一次请求带的是 {before}，重试时却变成了 {after}，所以服务器可能把重试当成了新的写入。',
   'many between':
     '在两次请求之间，服务器还回复了 {count} 个其他的 {method} 请求。如果你的代码只记住有限数量的客户端或请求，这个请求的记录可能已被淘汰。',
@@ -242,6 +249,24 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'calls answered alike': '{from、} 向 {to、} 发了 {count} 次 {method}，最后一次的回复是 {reply}',
   'read with it': '{node} 在 {at} 回复了这次操作。这台服务器在 {since} 就已把 {value} 写入磁盘上的 "{key}"。',
   'read without it': '{node} 在 {at} 回复了这次操作，当时它的磁盘上没有 {value}。',
+  'had it before': '{node} 曾经有 {value}：{stored}。后来它丢掉了这个值：{dropped}。',
+  'restarted in between': '在此期间，{node} 于 {at} 重启过。',
+  'elected in between': '在此期间，{node} 于 {at} 成为领导者。',
+  'compacted into it': '那次写入取代了以下条目，这个值很可能是被其中之一删掉的：{parts；}。',
+  'restored state': '在此之前，{node} 从 "{key}" 恢复过状态，请检查它是否恢复了状态的每一部分。',
+  'compacted without it':
+    '同一时刻，它还写入了 "{key}"，其中没有这个值。请检查快照是否包含它所取代的最后一个条目，以及这次写入是否被误认为其他客户端请求的重复。',
+  'key set to': '"{key}" = {content}',
+  'restarted with it': '此后 {node} 在 {at} 重启过，请检查它是否恢复了全部状态。',
+  'in another group': '{other} 在 {at} 确认了这次写入，但 {node} 所在的组（{group、}）从未保存过 {value}。',
+  'two owners': '要么 {other} 把数据送走之后仍然接受了写入，要么 {node} 用过时的副本作了回答。',
+  'acknowledged, then crashed':
+    '{other} 在 {at} 确认了这次写入，随后在 {crashed} 崩溃。请检查它重启后是否还记得自己的决定。',
+  'acknowledged by a replica':
+    '同组的 {other} 已在 {at} 确认了这次写入。请检查 {node} 是否在回答之前应用了整个日志，以及服务器是否只通过应用日志条目来改变状态。',
+  'between write and read': '从写入到读取期间：{parts；}。',
+  'calls about it': '服务器之间与这次写入有关的调用：{parts；}。',
+  'last reply': '结束这次操作的调用：{call}。',
   'read alone': '这台服务器没有等待其他服务器的回复，就直接回复了请求。',
   'read on a follower': '{node} 当时不是领导者。',
   'read on the leader': '{node} 从 {at} 起是任期 {term} 的领导者。',
@@ -266,6 +291,13 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'futile calls': '{to} 从 {at} 起一直停机，{from、} 却不断向它发送 {method}（共 {count} 次）。',
   'started over':
     '{from} 发给 {to} 的一系列 {method} 调用从头重来了 {count} 次，每轮约 {period}。字段 "{field}" 每次都回到 {first}，从未超过 {highest}。',
+  'leader since': '{node} 从 {at} 起一直是任期 {term} 的领导者。',
+  'leader not asked': '{node} 从 {at} 起一直是任期 {term} 的领导者，但 {client} 一直只尝试其他服务器。',
+  'leader replied': '{node} 从 {at} 起一直是任期 {term} 的领导者，它给 {client} 的最后一次回复是 {reply}。',
+  'held elsewhere':
+    '{value} 在 {nodes、} 的磁盘上，但不在 {group、} 上。要么客户端问错了组，要么数据还没有迁移。请检查迁移是否在每次重启和选举之后都会继续，并且不会等待别的迁移。',
+  'on no disk':
+    '{value} 已经不在任何磁盘上。请检查在新的所有者提交数据之前，原来的组是否一直保留着数据（快照里也要保留）。',
   'dead link': '{from} 向 {to} 发送了 {count} 次 {method}，没有一次送达。',
   'named it': '它在另外 {count} 个请求里提到了 {node}，最后一个发给了 {to}：{method} {request}。',
   'resent early':

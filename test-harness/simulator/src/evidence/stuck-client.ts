@@ -1,0 +1,99 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Lead } from '../suite/verdict.ts';
+import { formatMs } from '../text/index.ts';
+import { quote, type Exchange } from './call-history.ts';
+import type { Finding } from './disk-history.ts';
+import type { Role } from './leadership.ts';
+import { listNodes, type Records } from './records.ts';
+import { forKey, replicasOf, replyAt } from './service-calls.ts';
+import { describeExchange } from './stall.ts';
+import { say } from './words.ts';
+
+/** Quotes the reply that ended a client's operation, and says how the server had changed since an earlier time. */
+export function explainReply(
+  { calls, boots, roles }: Records,
+  { returned, sinceMs = Infinity }: Lead & { readonly kind: 'reply' },
+): Finding | undefined {
+  const call = replyAt(calls, returned);
+  if (call?.reply === undefined) return undefined;
+  const { to: node, reply } = call;
+  const isBetween = (one: Pick<Role, 'node' | 'atMs'>): boolean =>
+    one.node === node && one.atMs > sinceMs && one.atMs <= reply.sentMs;
+  const [boot, elected] = [
+    boots.findLast(isBetween),
+    roles.findLast((one) => one.isLeader && isBetween(one)),
+  ];
+  const parts = [say('last reply', { call: describeExchange(call) })];
+  if (boot !== undefined) parts.push(say('restarted in between', { node, at: formatMs(boot.atMs) }));
+  else if (elected !== undefined) parts.push(say('elected in between', { node, at: formatMs(elected.atMs) }));
+  return { sentence: say('sentences', { parts }), events: [{ node, atMs: reply.sentMs }] };
+}
+
+/** Says whether a waiting client was asking the leader, and which disks have the value that it needs. */
+export function explainStuckClient(
+  records: Records,
+  lead: Lead & { readonly kind: 'stall' },
+  nowMs: number,
+): Finding | undefined {
+  const { sinceMs, waiting = [], text, ifRejected } = lead;
+  const { exchanges } = records.calls;
+  const halfwayMs = (sinceMs + nowMs) / 2;
+  const late = forKey(
+    exchanges.filter(({ from, sentMs }) => waiting.includes(from) && sentMs >= halfwayMs),
+    lead,
+  );
+  const isClient = ({ from }: Exchange): boolean => !exchanges.some(({ to }) => to === from);
+  const last = late.at(-1);
+  if (last === undefined || !isClient(last)) return undefined;
+  const own = late.filter(({ from }) => from === last.from);
+  const groups = [...new Set(own.toReversed().map(({ to }) => to))].map((to) =>
+    replicasOf(records.calls, to, last.scope),
+  );
+  const leaders = groups
+    .flatMap((group) => leaderAmong(records, group) ?? [])
+    .filter(({ atMs }) => atMs <= halfwayMs);
+  // If the client tries several groups, a leader that it avoids is the best clue.
+  const leader = leaders.find(({ node }) => !own.some(({ to }) => to === node)) ?? leaders[0];
+  const advice = text === undefined && ifRejected !== undefined ? [ifRejected] : [];
+  const parts = [
+    ...(leader === undefined ? [] : describeLeader(leader, own, last.from, advice)),
+    ...(text === undefined ? [] : describeHolders(records, text, listNodes(groups.flat()))),
+  ];
+  return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events: [] };
+}
+
+/** Returns the role of the running server that leads the highest term, if there is one. */
+function leaderAmong({ roles, crashes }: Records, group: readonly NodeId[]): Role | undefined {
+  // A server that is cut off may have a higher term than the leader, so only leaders' terms count.
+  const [leader] = roles
+    .filter(({ node, isLeader }) => isLeader && group.includes(node))
+    .sort((a, b) => b.term - a.term);
+  if (leader === undefined || roles.findLast(({ node }) => node === leader.node)?.isLeader !== true)
+    return undefined;
+  return crashes.some(({ node, atMs }) => node === leader.node && atMs >= leader.atMs) ? undefined : leader;
+}
+
+function describeLeader(
+  { node, term, atMs }: Role,
+  calls: readonly Exchange[],
+  client: NodeId,
+  ifRejected: readonly Sentence[],
+): Sentence[] {
+  const values = { node, term, at: formatMs(atMs), client };
+  const asked = calls.filter(({ to }) => to === node);
+  // A client that is waiting for one reply has no reason to ask another server.
+  if (asked.length === 0) return calls.length > 1 ? [say('leader not asked', values)] : [];
+  const reply = asked.findLast((one) => one.reply !== undefined)?.reply;
+  return reply === undefined
+    ? [say('leader since', values)]
+    : [say('leader replied', { ...values, reply: quote(reply.text) }), ...ifRejected];
+}
+
+/** Says where a value is, unless the group that the client asks has it. */
+function describeHolders({ calls, disks }: Records, value: string, group: readonly NodeId[]): Sentence[] {
+  const servers = [...new Set(calls.exchanges.map(({ to }) => to))].sort();
+  const nodes = servers.filter((node) => disks.copyOn(node, Infinity, value) !== undefined);
+  if (nodes.some((node) => group.includes(node)) || !disks.wasStored(value)) return [];
+  return [nodes.length === 0 ? say('on no disk', { value }) : say('held elsewhere', { value, nodes, group })];
+}
