@@ -8,6 +8,8 @@ import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { KvSeen } from '../src/seen.ts';
 import type { KvSettings } from '../src/settings.ts';
 import { contract } from './contract.ts';
+import { explainEvicted, explainForgotten } from './forgotten.ts';
+import { explained } from './history.ts';
 import { locks } from './locks.ts';
 import { majorities } from './majorities.ts';
 import { reads } from './reads.ts';
@@ -16,11 +18,13 @@ import { reads } from './reads.ts';
 export function judges(
   world: Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'settings'>>,
 ): readonly Judge<KvSeen>[] {
-  const { isDrawn, reads: way }: KvSettings = world.settings ?? {};
+  const { isDrawn, reads: way, maxClerks }: KvSettings = world.settings ?? {};
   return [
-    contract(),
+    explained(contract(), (violation, history) => explainForgotten(violation, history, maxClerks)),
     locks(),
-    exactlyOnce(appendEventOf),
+    explained(exactlyOnce(appendEventOf), (violation, history) =>
+      explainEvicted(violation, history, maxClerks),
+    ),
     linearizable(store, historyOf),
     majorities(world),
     ...(isDrawn === true && way !== 'lease' ? [reads(world)] : []),

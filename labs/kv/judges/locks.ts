@@ -1,44 +1,21 @@
-import type { StoreInput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/linearizability';
 import { mutualExclusion } from '@lockstep/test-harness/judges';
 import type { LockEvent } from '@lockstep/test-harness/judges';
-import type { Judge, Violation } from '@lockstep/test-harness/suite';
+import type { Judge, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { describe } from '../src/client.ts';
 import type { KvSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
-
-/** A write that hasn't been rejected. It has a version and a return time once it has returned. */
-interface Write {
-  readonly node: string | undefined;
-  readonly input: StoreInput;
-  readonly callMs: number;
-  returnMs?: number;
-  version?: number;
-}
+import { explained, writesOf, type Entry, type Write } from './history.ts';
 
 /** How many writes a violation lists. Three are enough for an acquire, a wrong release and another acquire. */
 const LISTED = 3;
 
+/** Longer keys are abbreviated in the list. */
+const KEY_CHARACTERS = 24;
+
 /** Checks mutual exclusion. A violation lists the last writes to the lock's keys, because one of them is at fault. */
 export function locks(): Judge<KvSeen> {
-  const judge = mutualExclusion(lockEventOf);
-  const writes = new Map<string, Write>();
-  return {
-    property: judge.property,
-    observe(seen, moment) {
-      const { node, atMs } = moment;
-      if (seen.kind === 'called' && seen.input.op !== 'get')
-        writes.set(seen.id, { node, input: seen.input, callMs: atMs });
-      if (seen.kind === 'returned') {
-        const write = writes.get(seen.id);
-        if (write !== undefined && typeof seen.output === 'number')
-          Object.assign(write, { returnMs: atMs, version: seen.output });
-        else writes.delete(seen.id);
-      }
-      const violation = judge.observe(seen, moment);
-      if (violation === undefined || seen.kind !== 'acquired') return violation;
-      return withWrites(violation, lastWrites([...writes.values()], seen.lock));
-    },
-  };
+  return explained(mutualExclusion(lockEventOf), withWrites);
 }
 
 function lockEventOf(seen: KvSeen): LockEvent | undefined {
@@ -47,18 +24,35 @@ function lockEventOf(seen: KvSeen): LockEvent | undefined {
     : undefined;
 }
 
-/** Returns the last writes to a lock's keys. An unanswered write counts only if it could explain a missing version. */
-function lastWrites(all: readonly Write[], lock: string): Write[] {
-  const own = all.filter(({ input: { key } }) => key === lock || key.startsWith(`${lock}/`));
-  const made = new Set(own.map(({ input, version }) => `${version} ${input.key}`));
-  const versionOf = ({ input, version }: Write): number =>
-    version ?? (input.op === 'put-if' ? input.version + 1 : Infinity);
-  const listed = own.filter(
-    (one) => one.version !== undefined || !made.has(`${versionOf(one)} ${one.input.key}`),
+function withWrites(violation: Violation, history: readonly Entry[]): Violation {
+  const last = history.at(-1);
+  if (last?.seen.kind !== 'acquired') return violation;
+  const { lock } = last.seen;
+  const all = writesOf(history).filter(
+    ({ input: { key }, outcome }) => outcome !== 'rejected' && (key === lock || key.startsWith(`${lock}/`)),
   );
+  const writes = lastWrites(all, lock);
+  if (writes.length === 0) return violation;
+  const holders = [...(violation.events ?? []), last];
+  const values = {
+    what: violation.phrase ?? violation.message,
+    parts: writes.map(describeWrite),
+    unearned: all.every(({ input }) => input.key === lock)
+      ? holders.flatMap((holder) => describeUnearned(all, holder))
+      : [],
+  };
+  const events = writes.map(({ node, callMs, endMs = callMs }) => ({ node, atMs: endMs }));
+  const facts = { property: violation.property, events: [...(violation.events ?? []), ...events] };
+  return { ...violation, ...broken('mutual exclusion/last writes', values, facts) };
+}
+
+/** Returns the last writes to a lock's keys. An unanswered write counts only if it could explain a missing version. */
+function lastWrites(own: readonly Write[], lock: string): Write[] {
+  const made = new Set(own.map(({ input, outcome }) => `${outcome} ${input.key}`));
+  const listed = own.filter((one) => hasVersion(one) || !made.has(`${versionOf(one)} ${one.input.key}`));
   // Versions give the exact order, but only within one key.
   const isOneKey = listed.every(({ input }) => input.key === lock);
-  const latest = listed.reduce((most, { version = 0 }) => Math.max(most, version), 0);
+  const latest = listed.filter(hasVersion).reduce((most, one) => Math.max(most, versionOf(one)), 0);
   const ordered = isOneKey && listed.every((one) => versionOf(one) < Infinity);
   return (
     ordered
@@ -67,14 +61,28 @@ function lastWrites(all: readonly Write[], lock: string): Write[] {
   ).slice(-LISTED);
 }
 
-function withWrites(violation: Violation, writes: readonly Write[]): Violation {
-  if (writes.length === 0) return violation;
-  const parts = writes.map(({ node: client = '', input, callMs, version }) => {
-    const values = { client, operation: describe(input), at: callMs.toFixed(1) };
-    return version === undefined ? say('unanswered write', values) : say('write', { ...values, version });
-  });
-  const what = violation.phrase ?? violation.message;
-  const events = writes.map(({ node, callMs, returnMs = callMs }) => ({ node, atMs: returnMs }));
-  const facts = { property: violation.property, events: [...(violation.events ?? []), ...events] };
-  return { ...violation, ...broken('mutual exclusion/last writes', { what, parts }, facts) };
+function hasVersion({ outcome }: Write): boolean {
+  return typeof outcome === 'number';
+}
+
+/** The version that a write made, or would make if it took effect. */
+function versionOf({ input, outcome }: Write): number {
+  if (typeof outcome === 'number') return outcome;
+  return input.op === 'put-if' ? input.version + 1 : Infinity;
+}
+
+/** Describes a client that acquired a lock although it can't have made the lock's latest write. */
+function describeUnearned(writes: readonly Write[], { node, atMs }: Occurrence): Sentence[] {
+  const latest = writes
+    .filter((one) => hasVersion(one) && (one.endMs ?? Infinity) <= atMs)
+    .reduce((most, one) => Math.max(most, versionOf(one)), 0);
+  const isEarned = writes.some((one) => one.node === node && one.callMs <= atMs && versionOf(one) >= latest);
+  return isEarned ? [] : [say('unearned', { client: node ?? '', at: atMs.toFixed(1) })];
+}
+
+function describeWrite({ node: client = '', input, callMs, outcome }: Write): Sentence {
+  const key = input.key.length > KEY_CHARACTERS ? `…${input.key.slice(-KEY_CHARACTERS)}` : input.key;
+  const values = { client, operation: describe({ ...input, key }), at: callMs.toFixed(1) };
+  if (typeof outcome === 'number') return say('write', { ...values, version: outcome });
+  return say(outcome === 'unknown' ? 'unknown write' : 'unanswered write', values);
 }

@@ -91,7 +91,7 @@ export class Cluster {
   /** Runs one task, with the time limit of an ordinary operation. */
   async run(client: NodeId, what: string, task: Task, withinMs: number = N.SETTLE_MS): Promise<void> {
     const begun = await this.begin(client, what, task);
-    await this.ended([begun], withinMs, say('a majority in reach', { what }));
+    await this.ended([begun], withinMs, say('a majority in reach', {}));
   }
 
   /** Stops the endless tasks of all clients. */

@@ -10,16 +10,51 @@ const ENGLISH = {
   'leader election/neither': 'Neither of {servers and } became leader within {limit} s',
   'progress/not saved': "{server} didn't finish saving its state",
   'progress/stalled': '{clients, } made no progress for {limit} s ({what}), although the store was reachable',
-  'mutual exclusion/last writes': '{what}. The last writes to the lock: {parts; }.',
+  'mutual exclusion/last writes': '{what}. The last writes to the lock: {parts; }.{unearned}',
   write: '{client} called {operation} at {at} ms, which made version {version}',
   'unanswered write': '{client} called {operation} at {at} ms and has no answer yet',
+  'unknown write': '{client} called {operation} at {at} ms, which threw OutcomeUnknown',
+  unearned: [
+    " {client}'s acquire() returned at {at} ms, although {client} hadn't made the latest write to the lock. If a ",
+    'write throws OutcomeUnknown, read the key to find out whether the write took effect.',
+  ],
+  // Forgotten clerks.
+  'contract/forgotten': '{what}. {parts }',
+  threw: 'Clerk {clerk} called {operation} at {at} ms and got OutcomeUnknown.',
+  'first write': [
+    "That was the clerk's first write. Check that a new clerk can't end up with a session that the servers have ",
+    'already forgotten.',
+  ],
+  'threw before': [
+    'Its previous write had also thrown OutcomeUnknown, at {at} ms. After that error, a clerk must start a new ',
+    'session.',
+  ],
+  'wrote before': 'Its previous write had returned at {at} ms, and {others} had written since.',
+  'no other clerk': 'no other clerk',
+  'one other clerk': '1 other clerk',
+  'other clerks': '{count} other clerks',
+  overtaken: [
+    'A later write from the same clerk had already returned. Check that neither the clerk nor the servers treat a ',
+    'write as finished just because a later one is.',
+  ],
+  'forget the same': [
+    "Every server must forget the clerk whose latest write is oldest in the log. Don't choose by a clerk's first ",
+    'write, by a clock, or at random.',
+  ],
+  'forget nobody':
+    'Without maxClerks, servers must not limit the number of clerks or how long they remember them.',
+  'exactly once/evicted': [
+    '{what} While that append was pending, {count} other clerks wrote. With maxClerks = {maxClerks}, the servers may ',
+    'have forgotten {clerk}. They must then reject its retry, and the clerk must not resend the write in a new ',
+    'session.',
+  ],
   'smaller drift':
     'the server passed the clockDriftBound {passed} to Raft, although it was configured with {given}',
   'unknown outcome':
     '{operation} threw OutcomeUnknown, but in this test the servers must remember every clerk',
-  'not remembered': 'the servers forgot one of the {count} clerks that wrote most recently',
+  'not remembered': 'the servers forgot a clerk that they had to remember (maxClerks = {count})',
   'key of another': "the lock {lock} used the key {key}, which doesn't belong to it",
-  'a majority in reach': '{what}, while a majority of the servers was reachable',
+  'a majority in reach': 'a majority of the servers was reachable',
   told: 'gets an answer ({what})',
   // Client events.
   'its outcome': '{operation}: outcome unknown',
@@ -29,8 +64,10 @@ const ENGLISH = {
   acquired: '{holder} acquires the lock {lock}',
   releasing: '{holder} releases the lock {lock}',
   // Missed bounds, as `bound/LABEL/NAME`.
-  'bound/too many calls/Raft’s calls for a put, 64 at a time':
-    'With 64 concurrent puts, Raft made {value} calls per put. The limit is {limit}.',
+  'bound/too many calls/Raft’s calls for a put, 64 at a time': [
+    'With 64 concurrent puts from one clerk, Raft made {value} calls per put. The limit is {limit}. Raft can batch ',
+    'the puts only if neither the clerk nor the server waits for one before it starts the next.',
+  ],
   'bound/too many calls/Raft’s calls for a get, 64 at a time':
     'With 64 concurrent gets, Raft made {value} calls per get. The limit is {limit}.',
   'bound/too many calls/Raft’s calls for a read, 64 at a time':
@@ -57,13 +94,22 @@ const ENGLISH = {
     'The servers made {value} disk writes per get. The limit is {limit}.',
   'bound/too many disk writes/writes to disks for a read':
     'The servers made {value} disk writes per read. The limit is {limit}.',
-  'bound/too many disk writes/snapshots per server': 'A server took {value} snapshots. The limit is {limit}.',
+  'bound/too many disk writes/snapshots per server':
+    'A server took {value} snapshots. The limit is {limit}. Take one only when the log has grown to maxLogBytes.',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
     'The snapshot grew by {value} bytes after 100 more puts. The limit is {limit}.',
   'bound/too much stored data/bytes of the snapshot for a past client':
     'The snapshot holds {value} bytes for each client that has finished. The limit is {limit}.',
   'bound/too much stored data/bytes kept of a past client':
     'The server keeps {value} bytes for each client that has finished. The limit is {limit}.',
+  'bound/too much stored data/bytes added to the saved state': [
+    'The saved state grew by {value} bytes in this step. The limit is {limit}. Look for something that accumulates, ',
+    'such as acknowledged results, extra sessions for one clerk, or entries for keys that were never written.',
+  ],
+  'bound/too much stored data/bytes of Raft state on disk': [
+    "Raft's log takes up {value} bytes on one server. The limit is {limit}. Take a snapshot whenever the log's size ",
+    'in bytes reaches maxLogBytes.',
+  ],
   'bound/too much stored data/bytes taken over a planned restart':
     'The server saved {value} bytes for a planned restart. The limit is {limit}.',
   'bound/too much stored data/bytes added to the restart state by 50 puts': [

@@ -93,7 +93,8 @@ class History {
       return broken('configurations/later than asked', { asked, number });
     const isLatest = asked === undefined || number < asked;
     if (isLatest && number < floor) {
-      return broken('configurations/not the latest', { asked: asked ?? '', number, before: floor });
+      const lead = { kind: 'reply', returned: moment } as const;
+      return broken('configurations/not the latest', { asked: asked ?? '', number, before: floor }, { lead });
     }
     const known = this.#known.get(number);
     this.#known.set(number, known ?? found);

@@ -41,10 +41,14 @@ export function conservation(): Judge<ShardSeen> {
     const sum = entries.reduce((all, { value }) => all + amountOf(value), 0);
     const span = spanOf(calledMs, atMs);
     if (sum !== TOTAL) {
-      const half = writers.halfSeen(ACCOUNTS, entries);
+      const half = writers.halfSeen(ACCOUNTS, entries, calledMs);
       const why = half?.why ?? changes(entries, before);
       const events = [{ node, atMs: calledMs }, { node, atMs }, ...(half?.events ?? [])];
-      return broken('atomicity/sum', { client, span, sum, total: TOTAL, why }, { events });
+      return broken(
+        'atomicity/sum',
+        { client, span, sum, total: TOTAL, why },
+        { events, ...(half && { lead: half.lead }) },
+      );
     }
     before = { client, span, values: entries.map(({ value }) => value) };
     return undefined;

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { spanOf } from '@lockstep/linearizability';
 import type { Sentence, Transact, TransactionsOutput, Versioned } from '@lockstep/linearizability';
 import type { Called } from '@lockstep/test-harness/services';
-import type { Moment, Occurrence } from '@lockstep/test-harness/suite';
+import type { Moment, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { say } from '../src/words.ts';
 
 /** A transaction that writes. */
@@ -19,6 +19,7 @@ interface Writer {
 interface HalfSeen {
   readonly why: Sentence;
   readonly events: readonly Occurrence[];
+  readonly lead: NonNullable<Violation['lead']>;
 }
 
 /** Records who wrote what, so that we can find a transaction that a read saw only part of. */
@@ -38,7 +39,7 @@ export class Writers {
   }
 
   /** Describes the transaction that these entries show only partly, or returns `undefined` if there is none. */
-  halfSeen(keys: readonly string[], entries: readonly Versioned[]): HalfSeen | undefined {
+  halfSeen(keys: readonly string[], entries: readonly Versioned[], readMs: number): HalfSeen | undefined {
     const found = new Map(keys.map((key, place) => [key, entries[place]]));
     for (const [key, entry] of found) {
       const writers = [...this.#writers.values()].filter((writer) => hasMade(writer, key, entry));
@@ -50,10 +51,14 @@ export class Writers {
       if (writer === undefined || missing === undefined || unseen.includes(undefined)) continue;
       const span = spanOf(writer.calledMs, writer.returnedMs);
       const unseenWrite = { missing: missing.key, unseen: missing.value };
-      const values = { key, value: entry?.value ?? '', ...unseenWrite, client: writer.client, span };
+      const isAfter = (writer.returnedMs ?? Infinity) < readMs;
+      const advice = isAfter ? say('seen after it', { missing: missing.key }) : say('seen during it', {});
+      const values = { advice, key, value: entry?.value ?? '', ...unseenWrite, client: writer.client, span };
       const { node, calledMs, returnedMs = calledMs } = writer;
       const events = [calledMs, returnedMs].map((atMs) => ({ node, atMs }));
-      return { why: say('half seen', values), events };
+      const texts = [missing.key, missing.value].map((text) => JSON.stringify(text));
+      const lead = { kind: 'partial', texts, call: { node, atMs: calledMs } } as const;
+      return { why: say('half seen', values), events, lead };
     }
     return undefined;
   }

@@ -13,7 +13,7 @@ import type { RecordedAdministrator } from './recorded-administrator.ts';
 import { topologyOf } from './settings.ts';
 import type { Group, Topology } from './settings.ts';
 import type { ShardSettings } from './settings.ts';
-import { neededValue, unanswered, type Answer } from './unanswered.ts';
+import { needsOf, unanswered, type Answer } from './unanswered.ts';
 import { broken, say } from './words.ts';
 
 /** A piece of work for a client machine. */
@@ -129,7 +129,7 @@ export class Cluster {
           (key) => this.#answersFor(key),
         ),
       (machines) =>
-        neededValue(
+        needsOf(
           machines.flatMap(({ open }) => open),
           (key) => this.#answersFor(key),
         ),

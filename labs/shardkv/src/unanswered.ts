@@ -1,6 +1,7 @@
 import { shardOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Sentence, TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
+import type { Needs } from '@lockstep/test-harness/services';
 import { say } from './words.ts';
 
 /** How many of an operation's keys a message names. */
@@ -74,19 +75,26 @@ export function unanswered(
       ...(answer === undefined || isHolder ? [] : [describe('last answer', answer)]),
       ...(holder === undefined
         ? []
-        : [describe(holder.isReadOnly ? 'reading lock holder' : 'lock holder', holder)]),
+        : [
+            describe(holder.isReadOnly ? 'reading lock holder' : 'lock holder', holder),
+            say('missed decision', {}),
+          ]),
     ],
   });
 }
 
-/**
- * Returns a token that was written to one of the unanswered operation's keys. The report uses it to trace where the
- * data went.
- */
-export function neededValue(
+/** Returns the unanswered operation's first key, and a token stored under its keys that a report can trace. */
+export function needsOf(
   open: readonly TransactionsInput[],
   answersFor: (key: string) => readonly Answer[],
-): string | undefined {
-  const answers = open.slice(-1).flatMap(keysOf).flatMap(answersFor);
-  return answers.map(({ text }) => /<\w+>/.exec(String(text))?.[0]).findLast((token) => token !== undefined);
+): Needs {
+  const keys = open.slice(-1).flatMap(keysOf);
+  const answers = keys.flatMap(answersFor);
+  const text = answers
+    .map((one) => /<\w+>/.exec(String(one.text))?.[0])
+    .findLast((token) => token !== undefined);
+  // `unanswered` already gives advice if a lock may have been left behind.
+  if (keys.some((key) => unreleased(answersFor(key)).length > 0)) return { key: keys[0], text };
+  const hasTransactions = open.some(({ op }) => op === 'transact');
+  return { key: keys[0], text, ifRejected: say(hasTransactions ? 'no time to vote' : 'not arrived', {}) };
 }

@@ -20,6 +20,15 @@ const ENGLISH = {
     'The client sees "committed", but there is nothing to apply, so your servers may end it like an aborted ',
     'transaction. Check that they release the locks both on an abort and when there are no writes.',
   ],
+  'not arrived': [
+    'If the group is waiting for the shard, check that all groups apply every configuration in order. Also check that ',
+    'each transfer is resent until it is committed, and that an old transfer is never mistaken for a new one.',
+  ],
+  'missed decision': ' A shard that is prepared but gets no decision must ask the coordinator for it.',
+  'no time to vote': [
+    'If the transaction keeps being aborted and retried, check that an attempt has time to get all votes over ',
+    'slow links.',
+  ],
   shard: 'shard {shard}',
   shards: 'shards {shards, }',
   told: 'gets an answer ({what})',
@@ -29,15 +38,22 @@ const ENGLISH = {
     'query() must return a configuration with its number, an owner for each of the {shards} shards, and the groups',
   'no servers': "query() returned a group {group} whose servers aren't a list of names",
   // Configurations.
-  'configurations/too many': 'Configuration {number} exists, but only {changes} changes were requested',
+  'configurations/too many': [
+    'Configuration {number} exists, but only {changes} changes were requested, so a change was applied twice. The ',
+    'controller must recognize a retry, even after a leader change or a restart from a snapshot.',
+  ],
   'configurations/known before':
     'A {operation} returned configuration {number}, but configuration {before} already existed before the call',
   'configurations/made twice': 'Two operations both claim to have created configuration {number}',
   'configurations/later than asked': 'query({asked}) returned configuration {number}',
-  'configurations/not the latest':
-    'query({asked}) returned configuration {number} as the latest, but configuration {before} already existed',
-  'configurations/two contents':
-    'Two queries disagree about configuration {number}: one got {one}, the other {other}',
+  'configurations/not the latest': [
+    'query({asked}) returned configuration {number} as the latest, but configuration {before} already existed. A ',
+    "server's own copy may be out of date, so it must answer through the log or confirm that it is the leader.",
+  ],
+  'configurations/two contents': [
+    'Two queries disagree about configuration {number}: one got {one}, the other {other}. Every server must compute ',
+    'the same configurations, and a change must not modify objects that an older configuration uses.',
+  ],
   'configurations/not empty': 'Configuration 0 must be empty, but it is {content}',
   'configurations/wrong':
     'Configuration {number} {complaint}. Before {operation}: {before}. After it: {after}.',
@@ -62,8 +78,15 @@ const ENGLISH = {
     '{client} read all accounts in one transaction {span}, and they add up to {sum} instead of {total}: {why}',
   'half seen': [
     'the read saw {key} = {value} but not {missing} = {unseen}, although {client} wrote both values in one ',
-    'transaction {span}',
+    'transaction {span}. {advice}',
   ],
+  'seen after it': [
+    'That transaction had returned before the read began. So the shard of {missing} either never applied the commit, ',
+    "or didn't make the read wait for it. A coordinator must keep and resend its decision until every shard has ",
+    'acknowledged it.',
+  ],
+  'seen during it':
+    'The two transactions overlapped, so check that each keeps all its keys locked until it has been decided.',
   'changed since they were opened':
     'the following balances have changed since the accounts were opened: {changes, }',
   'changed since':

@@ -1,17 +1,20 @@
 import { expect, test } from 'vitest';
-import { effectOn, neededValue, unanswered, type Answer } from '../src/unanswered.ts';
+import { effectOn, needsOf, unanswered, type Answer } from '../src/unanswered.ts';
 import { say } from '../src/words.ts';
 
 const answersFor = (key: string): Answer[] =>
-  key === 'k1' ? [{ node: 'c1', atMs: 1, text: 'append(k1, "<03e1>") made version 1' }] : [];
+  key === 'k1' ? [{ node: 'c1', atMs: 1, text: 'append(k1, "<03e1>") = version 1' }] : [];
 
 test('a waiting client needs the token that its last open key holds', () => {
   const [one, two] = [
     { op: 'get', key: 'k1' },
     { op: 'get', key: 'k2' },
   ] as const;
-  expect(neededValue([two, one], answersFor)).toBe('<03e1>');
-  expect(neededValue([one, two], answersFor)).toBeUndefined();
+  expect(needsOf([two, one], answersFor)).toMatchObject({ key: 'k1', text: '<03e1>' });
+  expect(needsOf([one, two], answersFor)).toMatchObject({ key: 'k2', text: undefined });
+  const transact = { op: 'transact', reads: ['k1'], writes: [] } as const;
+  expect(String(needsOf([one], answersFor).ifRejected)).toContain('waiting for the shard');
+  expect(String(needsOf([transact], answersFor).ifRejected)).toContain('aborted and retried');
 });
 
 test('a transaction that aborts or only reads may hold the lock until its key is written again', () => {

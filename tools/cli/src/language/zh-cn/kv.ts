@@ -10,14 +10,35 @@ export const KV: Translation<typeof ENGLISH> = {
   'leader election/neither': '{limit} s 内，{servers 和 } 都没有成为领导者',
   'progress/not saved': '{server} 没有保存完状态',
   'progress/stalled': '存储服务可以连上，但 {clients、} 在 {limit} s 内毫无进展（{what}）',
-  'mutual exclusion/last writes': '{what}。对这把锁的最后几次写入：{parts；}。',
+  'mutual exclusion/last writes': '{what}。对这把锁的最后几次写入：{parts；}。{unearned}',
   write: '{client} 在 {at} ms 调用 {operation}，产生了版本 {version}',
   'unanswered write': '{client} 在 {at} ms 调用 {operation}，尚未收到回复',
+  'unknown write': '{client} 在 {at} ms 调用 {operation}，抛出了 OutcomeUnknown',
+  unearned:
+    '{client} 的 acquire() 在 {at} ms 返回，但对这把锁的最近一次写入并非来自 {client}。写入抛出 OutcomeUnknown 时，请读取这个键，确认写入是否生效。',
+  'contract/forgotten': '{what}。{parts}',
+  threw: 'clerk {clerk} 在 {at} ms 调用 {operation}，得到了 OutcomeUnknown。',
+  'first write': '这是该 clerk 的第一次写入。请检查新的 clerk 会不会拿到服务器已经遗忘的会话。',
+  'threw before':
+    '它的上一次写入也在 {at} ms 抛出了 OutcomeUnknown。出现这个错误后，clerk 必须开启新的会话。',
+  'wrote before': '它的上一次写入在 {at} ms 返回，此后{others}写入过。',
+  'no other clerk': '没有其他 clerk ',
+  'one other clerk': '另有 1 个 clerk ',
+  'other clerks': '另有 {count} 个 clerk ',
+  overtaken:
+    '同一个 clerk 更晚发起的一次写入已经先返回了。请检查 clerk 或服务器是否因为后面的写入已完成，就认为前面的写入也已完成。',
+  'forget the same':
+    '每台服务器都必须按日志顺序，遗忘最久没有写入的 clerk。不要按首次写入的先后或时钟来选，也不要随机选。',
+  'forget nobody': '没有设置 maxClerks 时，服务器不能限制记住的 clerk 数量，也不能限制记住多久。',
+  'exactly once/evicted': [
+    '{what}这次追加等待回复期间，另有 {count} 个 clerk 写入。maxClerks = {maxClerks}，所以服务器可能已经遗忘了 {clerk}。',
+    '这时服务器必须拒绝它的重试，clerk 也不能在新会话中重发这次写入。',
+  ],
   'smaller drift': '服务器传给 Raft 的 clockDriftBound 是 {passed}，但服务器选项中的值是 {given}',
   'unknown outcome': '{operation} 抛出了 OutcomeUnknown，但本测试不允许服务器遗忘任何 clerk',
-  'not remembered': '服务器应当记住最近写入过的 {count} 个 clerk，却遗忘了其中一个',
+  'not remembered': '服务器遗忘了一个必须记住的 clerk（maxClerks = {count}）',
   'key of another': '锁 {lock} 使用了不属于它的键 {key}',
-  'a majority in reach': '{what}，此时多数服务器都能连上',
+  'a majority in reach': '多数服务器都能连上',
   told: '得到回复（{what}）',
   'its outcome': '{operation}：结果未知',
   'another version': '版本不符',
@@ -26,7 +47,7 @@ export const KV: Translation<typeof ENGLISH> = {
   acquired: '{holder} 获得锁 {lock}',
   releasing: '{holder} 释放锁 {lock}',
   'bound/too many calls/Raft’s calls for a put, 64 at a time':
-    '64 个 put 并发时，Raft 平均为每个 put 发起 {value} 次调用。上限是 {limit}。',
+    '一个 clerk 并发执行 64 个 put 时，Raft 平均为每个 put 发起 {value} 次调用。上限是 {limit}。只有 clerk 和服务器都不等上一个 put 完成就开始下一个，Raft 才能批量处理。',
   'bound/too many calls/Raft’s calls for a get, 64 at a time':
     '64 个 get 并发时，Raft 平均为每个 get 发起 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/Raft’s calls for a read, 64 at a time':
@@ -50,13 +71,18 @@ export const KV: Translation<typeof ENGLISH> = {
     '不计 Raft 的消息，每次操作平均发送了 {value} 字节。上限是 {limit}。',
   'bound/too many disk writes/writes to disks for a get': '平均每个 get 写盘 {value} 次。上限是 {limit}。',
   'bound/too many disk writes/writes to disks for a read': '平均每次读取写盘 {value} 次。上限是 {limit}。',
-  'bound/too many disk writes/snapshots per server': '一台服务器生成了 {value} 个快照。上限是 {limit}。',
+  'bound/too many disk writes/snapshots per server':
+    '有一台服务器生成了 {value} 次快照。上限是 {limit}。只应在日志增长到 maxLogBytes 时生成快照。',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
     '再执行 100 次 put 后，快照增大了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes of the snapshot for a past client':
     '快照为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes kept of a past client':
     '服务器为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
+  'bound/too much stored data/bytes added to the saved state':
+    '在这一步中，保存的状态增加了 {value} 字节。上限是 {limit}。请查找不断累积的数据，例如已确认的结果、同一个 clerk 的多余会话，或从未写入过的键的记录。',
+  'bound/too much stored data/bytes of Raft state on disk':
+    '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。日志的字节数一达到 maxLogBytes，就应当生成快照。',
   'bound/too much stored data/bytes taken over a planned restart':
     '服务器在计划内重启时保存了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes added to the restart state by 50 puts':

@@ -18,19 +18,25 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '。如果有键一直被锁住，持锁的多半是 {client} 的事务。该事务在 {at} ms 结束，没有写入这个键：{answer}。',
     '事务即使中止或者只读，也必须释放锁。',
   ],
+  'not arrived':
+    '如果这个组在等待分片，请检查所有组是否按顺序应用了每一个配置。还要检查每次迁移是否一直重发到提交为止，以及旧的迁移会不会被误认为新的。',
+  'missed decision': '分片如果已经准备好，却一直没有收到决定，就必须主动询问协调者。',
+  'no time to vote': '如果这个事务反复中止又重试，请检查在慢速链路上，一次尝试是否有足够的时间收齐所有投票。',
   shard: '分片 {shard}',
   shards: '分片 {shards、}',
   told: '得到回复（{what}）',
   'no number': '{operation}() 返回了 {given}，应为配置编号（从 1 开始的整数）',
   'no configuration': 'query() 必须返回一个配置：编号、{shards} 个分片各自所属的组，以及所有的组',
   'no servers': 'query() 返回的组 {group} 中，服务器列表不是由名称组成的数组',
-  'configurations/too many': '出现了配置 {number}，但一共只请求过 {changes} 次变更',
+  'configurations/too many':
+    '配置 {number} 已经存在，但总共只请求过 {changes} 次变更，可见有一次变更被执行了两次。即使更换了领导者或从快照重启，控制器也必须能识别重试。',
   'configurations/known before': '{operation} 返回了配置 {number}，但调用之前配置 {before} 已经存在',
   'configurations/made twice': '两个操作都声称创建了配置 {number}',
   'configurations/later than asked': 'query({asked}) 返回了配置 {number}',
   'configurations/not the latest':
-    'query({asked}) 把配置 {number} 当作最新配置返回，但配置 {before} 已经存在',
-  'configurations/two contents': '两次查询得到的配置 {number} 不一致：一次是 {one}，另一次是 {other}',
+    'query({asked}) 把配置 {number} 当作最新配置返回，但配置 {before} 早已存在。服务器本地的副本可能已经过时，所以它必须通过日志来回答，或者先确认自己仍是领导者。',
+  'configurations/two contents':
+    '两次查询得到的配置 {number} 不一致：一次是 {one}，另一次是 {other}。每台服务器必须算出相同的配置，而且变更不能修改旧配置正在使用的对象。',
   'configurations/not empty': '配置 0 必须为空，实际是 {content}',
   'configurations/wrong': '配置 {number} {complaint}。{operation} 之前：{before}。之后：{after}。',
   owners: '{parts；}',
@@ -48,7 +54,10 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'needless moves': '移动了 {moved} 个分片，其实 {fewest} 个就够了',
   'atomicity/sum': '{client}（{span}）在一个事务里读了所有账户，总额是 {sum}，而不是 {total}：{why}',
   'half seen':
-    '读到了 {key} 的新值 {value}，却没有读到 {missing} 的新值 {unseen}，而这两个值是 {client}（{span}）在同一个事务里写入的',
+    '读到了 {key} 的新值 {value}，却没有读到 {missing} 的新值 {unseen}，而这两个值是 {client}（{span}）在同一个事务里写入的。{advice}',
+  'seen after it':
+    '这个事务在读取开始之前就已返回。可见 {missing} 所在的分片没有应用这次提交，或者没有让读取等待它。在每个分片都确认之前，协调者必须保留并重发它的决定。',
+  'seen during it': '这两个事务是并发的，请检查每个事务是否在作出决定之前一直锁住自己的所有键。',
   'changed since they were opened': '开户以来有变化的账户：{changes、}',
   'changed since': '{client}（{span}）读到正确的总额之后，有变化的账户：{changes、}',
   change: '{account} 从 {before} 到 {now}',
