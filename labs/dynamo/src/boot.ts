@@ -20,7 +20,7 @@ import { withKeys } from '@lockstep/test-harness/suite';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { showData } from './seen.ts';
 import type { DynamoSeen, Updating, Writing } from './seen.ts';
-import { idOf, valueOf } from './values.ts';
+import { idOf, shortKey, valueOf } from './values.ts';
 import { say } from './words.ts';
 
 /** The result of a client's read. The client passes its context to a later write. */
@@ -78,7 +78,7 @@ export class Driver extends ClientMachine {
         ...request,
         ...(settled === undefined ? {} : { settled }),
       });
-      this.#context.show?.(`returned/${key}`, show(look.values));
+      this.#context.show?.(`returned/${shortKey(key)}`, show(look.values));
       return look;
     });
   }
@@ -147,7 +147,7 @@ export class Driver extends ClientMachine {
         ...request,
         ...(settled === undefined ? {} : { settled }),
       });
-      this.#context.show?.(`returned/${key}`, showData(data));
+      this.#context.show?.(`returned/${shortKey(key)}`, showData(data));
       return data;
     });
   }
@@ -179,7 +179,7 @@ export class Driver extends ClientMachine {
         text: say('confirmed', { operation: seen.text }),
         id: seen.id,
       });
-      this.#context.show?.(`confirmed/${seen.key}`, seen.text);
+      this.#context.show?.(`confirmed/${shortKey(seen.key)}`, seen.text);
     });
   }
 
@@ -234,11 +234,11 @@ function readStore(made: unknown): Dynamo {
   return store as Dynamo;
 }
 
-/** Formats values without their padding. */
 function call(operation: string, key: string, ...rest: readonly string[]): string | Sentence {
-  return withKeys((name) => `${operation}(${[name(key), ...rest].join(', ')})`);
+  return withKeys((name) => `${operation}(${[name(key), ...rest].join(', ')})`, shortKey);
 }
 
+/** Formats values without their padding. */
 function show(values: readonly string[]): string | Sentence {
   return values.map((value) => value.replace(/\.+$/, '')).join(' | ') || say('nothing', {});
 }

@@ -6,7 +6,7 @@
 const WITH_LENGTH = /^<v\d+-[0-9a-f]+\+(\d+)>/;
 /** The filler consists of numbered blocks of this length, so swapping two pieces changes the value. */
 const BLOCK = 61;
-/** How many characters of a damaged value are shown. */
+/** How many characters of a damaged value are shown. Keys up to this length aren't abbreviated. */
 const SHOWN = 40;
 
 /** The longest filler so far. Every shorter filler is a prefix of it. */
@@ -38,4 +38,9 @@ export function idOf(value: string): string {
   // Compare the lengths first, because a store could claim any length.
   const isIntact = value.length === lengthOf(id) && value === valueOf(id);
   return isIntact ? id : `${value.slice(0, SHOWN)}… (${value.length})`;
+}
+
+/** Abbreviates the padding of a long key, which would otherwise fill several lines of a report. */
+export function shortKey(key: string): string {
+  return key.length <= SHOWN ? key : key.replace(/-{12,}|_{12,}/g, (padding) => `${padding.slice(0, 3)}…`);
 }

@@ -1,6 +1,7 @@
 import { violations } from '@lockstep/test-harness/suite';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './hashed-words.ts';
+import { shortKey } from './values.ts';
 
 const ENGLISH = {
   'integrity/foreign': '{node} returned "{value}" for {key}, but no client wrote that value to that key.',
@@ -165,7 +166,13 @@ const ENGLISH = {
 /** This lab's sentences for violations and timelines. */
 export const DYNAMO = violations('dynamo', ENGLISH, HASHED_WORDS);
 
-export const { broken, say } = DYNAMO;
+export const { say } = DYNAMO;
+
+/** Creates a violation. Its key is abbreviated in the same way as in the timeline. */
+export const broken: typeof DYNAMO.broken = (id, values, facts) => {
+  const { key }: Readonly<Record<string, unknown>> = values;
+  return DYNAMO.broken(id, typeof key === 'string' ? { ...values, key: shortKey(key) } : values, facts);
+};
 
 /** Adds sentences about the likely cause to a violation's message. */
 export function withHints(violation: Violation, hints: readonly Sentence[]): Violation {

@@ -1,5 +1,6 @@
+import { withKeys } from '@lockstep/test-harness/suite';
 import { describe, expect, test } from 'vitest';
-import { idOf, lengthOf, valueOf, withLength } from '../src/values.ts';
+import { idOf, lengthOf, shortKey, valueOf, withLength } from '../src/values.ts';
 
 const ID = '<v12-0a1b2c3d>';
 
@@ -18,4 +19,11 @@ describe('a long value', () => {
     for (const damaged of [value.slice(0, -1), value.slice(0, id.length), swapped])
       expect(idOf(damaged)).not.toBe(id);
   });
+});
+
+test('abbreviates the padding of a key for people, but not for the trace hash', () => {
+  const key = `1.5${'-'.repeat(1400)}`;
+  const text = withKeys((name) => `get(${name(key)})`, shortKey);
+  expect(String(text)).toBe('get(1.5---…)');
+  expect(text).toHaveProperty('hashedText', `get(${key})`);
 });

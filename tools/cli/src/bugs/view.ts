@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { fit, plainName, visibleText } from '@lockstep/test-harness/text';
+import { fit, visibleText } from '@lockstep/test-harness/text';
+import { labelOf } from '@lockstep/test-harness/trace';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import { GRADER_SEEDS } from '../shared/options.ts';
 import { count, outOf, renderTable } from '../shared/table.ts';
@@ -53,9 +54,9 @@ function headOf(io: Io, { id, seeds, seedsCaught, chanceAtLeast, changesNoRun }:
 function testsOf(io: Io, { caughtBy }: BugReport): string[][] {
   const room = Math.max(20, io.columns - 72);
   return caughtBy.map((caught) => {
-    const { test, seeds, furtherSeeds, property, isStated } = caught;
+    const { test, seeds, furtherSeeds, isStated } = caught;
     const further = furtherSeeds === 0 ? '' : ` + ${furtherSeeds}`;
-    const reason = fit(visibleText(`${said(io, plainName(property))}: ${saidVerdict(io, caught)}`), room);
+    const reason = fit(visibleText(`${said(io, labelOf(caught))}: ${saidVerdict(io, caught)}`), room);
     const remark = isStated
       ? reason
       : io.colors.yellow(`${said(io, 'not declared in the bug file')}: ${reason}`);

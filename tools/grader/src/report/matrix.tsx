@@ -1,5 +1,4 @@
-import { plainName } from '@lockstep/test-harness/text';
-import { visibleText, worded } from '@lockstep/test-harness/trace';
+import { labelOf, visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { isSearch, SEARCH_PART } from '../config/search-plan.ts';
@@ -193,9 +192,7 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
   const title =
     failure === undefined
       ? share
-      : visibleText(
-          `${share}. ${say(plainName(failure.property))}: ${say(worded(failure.message, failure.phrase))}`,
-        );
+      : visibleText(`${share}. ${say(labelOf(failure))}: ${say(worded(failure.message, failure.phrase))}`);
   const text = cellText(score);
   return (
     <td class={`${place} ${score.passed > 0 ? 'part-way' : 'fail'}`} title={title}>
