@@ -9,6 +9,7 @@ import { condensedStates } from '../../src/trace/condensed-states.ts';
 import { detailOf } from '../../src/trace/detail.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
 import { shortenOldValues, StateRecorder, type StateChange } from '../../src/trace/states.ts';
+import { whyPath } from '../../src/trace/why/path.ts';
 import { say } from '../../src/trace/words.ts';
 import { toyRun, type ToyNode, type ToyProgram } from '../world/toy.ts';
 
@@ -337,4 +338,14 @@ describe('values for the page', () => {
       ['inspect/inspect() threw', expect.stringContaining('JSON')],
     ]);
   });
+});
+
+it('shows simultaneous faults in one step, even if the violation refers to several of them', async () => {
+  const { trace = [] } = await run(async (world) => {
+    await world.sleep(1);
+    world.network.heal();
+    world.network.disconnect('n2');
+    world.fail({ kind: 'safety', property: 'durability', message: 'gone', events: [{ atMs: world.now }] });
+  });
+  expect(whyPath(trace, []).filter(({ kind }) => kind === 'fault')).toHaveLength(1);
 });
