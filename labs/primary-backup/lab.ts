@@ -2,7 +2,6 @@ import { PRIMARY_BACKUP_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Part } from '@lockstep/test-harness/suite';
 import { judges, witnessOf } from './judges/index.ts';
-import { whyBehind } from './judges/missing-input.ts';
 import { boot } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
@@ -42,5 +41,10 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
-  script: (world) => new Cluster(world, (server) => whyBehind(witnessOf(world).follower(server))),
+  script(world) {
+    const witness = witnessOf(world);
+    const cluster = new Cluster(world, witness);
+    witness.devices = cluster.deviceCauses;
+    return cluster;
+  },
 });

@@ -1,9 +1,10 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { Causality, Mark, Occurrence } from '@lockstep/test-harness/suite';
+import type { Causality, Mark, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/suite';
+import type { Cause, DeviceCauses } from '../src/causes.ts';
 import type { OutputMade } from '../src/seen.ts';
-import { say } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';
 
 /** If a new primary stops replaying early after this many ms, the cause may be a timeout. */
@@ -45,23 +46,28 @@ export class Departures {
     this.#left.set(number, { from, atMs, count, heardFrom: new Set(heardFrom) });
   }
 
-  /** Explains why the live machine never sends a packet that has already gone out. */
-  whyGone(number: number, live: MachineRecord | undefined): Sentence {
+  /**
+   * Explains why the live machine never sends a packet that has already gone out.
+   *
+   * @param claim says what became of a machine's claim of the newest epoch.
+   */
+  whyGone(
+    number: number,
+    live: MachineRecord | undefined,
+    claim: (from: MachineRecord) => Sentence | '',
+  ): Cause {
     const departure = this.#left.get(number);
     if (departure === undefined || live === undefined || live === departure.from || this.#past === undefined)
-      return say('left before the backup had it', {});
-    const { atMs, count, heardFrom } = departure;
-    const between = { from: departure.from.node, live: live.node };
-    if (atMs > live.liveSinceMs) return say('sent by a past primary', between);
-    if (heardFrom.has(live.node)) {
-      const at = live.ownSince ?? live.count;
-      const why = say('left the log', { live: live.node, at, sent: count });
-      const { announced, liveSinceMs } = live;
-      if (announced === undefined || announced.atMs - liveSinceMs < LONG_REPLAY_MS) return why;
-      const times = { won: formatMs(liveSinceMs), gap: formatMs(announced.atMs - liveSinceMs) };
-      return say('replayed for', { why, live: live.node, ...times, count: announced.count });
-    }
-    return say(live.isCopy ? 'did not wait' : 'left before it was known', between);
+      return { why: say('left before the backup had it', {}) };
+    const { from, atMs, count, heardFrom } = departure;
+    const between = { from: from.node, live: live.node };
+    if (atMs > live.liveSinceMs)
+      return { why: say('sent by a past primary', { ...between, claim: claim(from) }) };
+    if (heardFrom.has(live.node)) return { why: stoppedEarly(live, count) };
+    return {
+      why: say(live.copy === undefined ? 'left before it was known' : 'did not wait', between),
+      lead: { kind: 'unacknowledged', node: from.node, sinceMs: from.madeAtMs.get(number) ?? atMs, atMs },
+    };
   }
 
   eventsOf(number: number, live: MachineRecord | undefined): Occurrence[] {
@@ -70,6 +76,46 @@ export class Departures {
     const { from, atMs } = departure;
     return unacknowledged({ from, atMs, madeAtMs: from.madeAtMs.get(number) ?? atMs }, live);
   }
+}
+
+/** Describes a successor that went live before its guest had reached the instruction `sent`. */
+function stoppedEarly(live: MachineRecord, sent: number): Sentence {
+  const why = say('left the log', { live: live.node, at: live.ownSince ?? live.count, sent });
+  const { announced, liveSinceMs } = live;
+  if (announced === undefined || announced.atMs - liveSinceMs < LONG_REPLAY_MS) return why;
+  const times = { won: formatMs(liveSinceMs), gap: formatMs(announced.atMs - liveSinceMs) };
+  return say('replayed for', { why, live: live.node, ...times, count: announced.count });
+}
+
+/** Says what each server that had a packet did with it, and how the live server came by it. */
+export function whyNeverSent(
+  number: number,
+  live: MachineRecord,
+  primaries: readonly MachineRecord[],
+  devices: DeviceCauses | undefined,
+): Sentence[] {
+  const sends = primaries
+    .filter(({ outputs }) => outputs.has(number))
+    .flatMap((machine) => devices?.describeSends(machine, number) ?? []);
+  const madeMs = live.madeAtMs.get(number) ?? 0;
+  const values = { live: live.node, made: formatMs(madeMs), won: formatMs(live.liveSinceMs) };
+  if (live.copy !== undefined && number <= live.copy.outputs)
+    return [...sends, say('made before the copy', { ...values, saved: formatMs(live.copy.savedMs) })];
+  const isReplayed = live.model !== undefined && live.model.outputs.get(number) === live.outputs.get(number);
+  return [...sends, say(isReplayed ? 'made in a replay' : 'made while live', values)];
+}
+
+/** Reports a packet that one server sent twice without a failover in between. */
+export function sentTwice(machine: MachineRecord, number: number, firstMs: number): Violation {
+  const { node, copy, madeAtMs } = machine;
+  // The copy may have listed the packet as unsent, although the replay produces it again.
+  const originalMs = machine.model?.madeAtMs.get(number) ?? Infinity;
+  const isDuringCopy = copy !== undefined && number > copy.outputs && originalMs <= copy.restoredMs;
+  const why = isDuringCopy
+    ? say('made during the copy', { node, saved: formatMs(copy.savedMs), made: formatMs(originalMs) })
+    : say('first sent', { at: formatMs(firstMs) });
+  const events = [firstMs, madeAtMs.get(number) ?? firstMs].map((atMs) => ({ node, atMs }));
+  return broken('no packet twice/again', { node, number, why }, { events });
 }
 
 /** Points to the moment when the primary released an output that its successor hadn't acknowledged yet. */

@@ -1,9 +1,9 @@
 import { CLOCK_SKEW_MS, encode } from '@lockstep/api';
 import type { DiskCompletion, Input } from '@lockstep/api';
-import type { Violation } from '@lockstep/test-harness/suite';
+import type { Sentence, Violation } from '@lockstep/test-harness/suite';
 import { toHex } from '../src/hex.ts';
 import { START_US } from '../src/numbers.ts';
-import { broken } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 import { digest } from './digest.ts';
 import { Ledger } from './ledger.ts';
 import type { MachineRecord } from './record.ts';
@@ -18,6 +18,8 @@ const SLACK_MS = 1;
  */
 export class GenuineInputs {
   readonly #ledger = new Ledger();
+  /** Whether each completion that the storage returned was a success, by machine and request. */
+  readonly #results = new Map<string, boolean[]>();
 
   drawn(id: string, word: number): void {
     this.#ledger.give(id, `entropy ${word}`);
@@ -30,6 +32,14 @@ export class GenuineInputs {
 
   completed(id: string, completion: DiskCompletion): void {
     this.#ledger.give(id, `disk ${digest(encode(completion))}`);
+    const request = `${id} ${completion.id}`;
+    this.#results.set(request, [...(this.#results.get(request) ?? []), completion.ok]);
+  }
+
+  /** Reports a request that the storage has completed more than once for a machine. */
+  repeatedCompletion({ id: machine, node }: MachineRecord, id: number): Violation | undefined {
+    const count = this.#results.get(`${machine} ${id}`)?.length ?? 0;
+    return count > 1 ? broken('genuine inputs/disk twice', { node, id, count }) : undefined;
   }
 
   /** Checks a machine's latest input. Returns the violation, if any. */
@@ -54,8 +64,15 @@ export class GenuineInputs {
       case 'disk':
         return this.#ledger.spend(id, `disk ${digest(encode(input))}`)
           ? undefined
-          : broken('genuine inputs/disk', { node });
+          : broken('genuine inputs/disk', { node, why: this.#whyForged(machine, input) });
     }
+  }
+
+  #whyForged({ id: machine, node }: MachineRecord, { id, ok }: DiskCompletion): Sentence {
+    const results = this.#results.get(`${machine} ${id}`) ?? [];
+    if (results.length === 0) return say('not completed', { node, id });
+    if (results.includes(ok)) return say('completion changed', { id });
+    return say('result changed', { node, id, given: String(ok), real: String(!ok) });
   }
 }
 
@@ -63,8 +80,20 @@ function clockFault(machine: MachineRecord, microseconds: number, atMs: number):
   const { node } = machine;
   const before = machine.clockBefore(machine.inputs.length - 1);
   if (microseconds < before)
-    return broken('genuine inputs/clock back', { node, back: before - microseconds });
+    return broken('genuine inputs/clock back', {
+      node,
+      back: before - microseconds,
+      why: whyClockBack(machine),
+    });
   const offMs = Math.abs((microseconds - START_US) / 1000 - atMs);
   if (offMs <= CLOCK_SKEW_MS + SLACK_MS) return undefined;
   return broken('genuine inputs/clock off', { node, off: Math.round(offMs) });
+}
+
+/** Says where the previous clock value came from, if it wasn't this server's own clock. */
+function whyClockBack({ node, inputs, liveSinceMs, ownSince = 0 }: MachineRecord): Sentence | '' {
+  const last = inputs.slice(0, -1).findLast(({ input }) => input.kind === 'clock');
+  if (last === undefined) return '';
+  if (last.node !== node) return say('clock before the copy', { node, other: last.node });
+  return last.atMs < liveSinceMs || last.count < ownSince ? say('clock from the log', { node }) : '';
 }

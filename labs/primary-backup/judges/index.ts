@@ -12,9 +12,21 @@ const contract: Judge<Seen> = {
   observe: (seen) => (seen.kind === 'misused' ? misused(seen.what) : undefined),
 };
 
+/** Creates an advisory judge that explains why a live machine rejected a disk completion. */
+function repeatedCompletions(witness: Witness): Judge<Seen> {
+  return {
+    property: 'genuine inputs',
+    advisory: true,
+    observe: (seen, { node = '' }) =>
+      seen.kind === 'rejected' && seen.input === 'disk'
+        ? witness.repeatedCompletion(node, seen.id)
+        : undefined,
+  };
+}
+
 const witnesses = new WeakMap<WorldView, Witness>();
 
-/** Returns a run's witness. The script asks it to explain a backup that is behind. */
+/** Returns a run's witness. The script asks it to explain its own failures. */
 export function witnessOf(world: WorldView): Witness {
   const witness =
     witnesses.get(world) ??
@@ -31,5 +43,6 @@ export function judges(world: WorldView): readonly Judge<Seen>[] {
     outputRule(world),
     clients(),
     rejectedInputs((node) => witnessOf(world).follower(node)),
+    repeatedCompletions(witnessOf(world)),
   ];
 }

@@ -1,54 +1,144 @@
+import type { Input } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { Judge } from '@lockstep/test-harness/suite';
+import { formatMs } from '@lockstep/test-harness/suite';
+import type { Judge, Violation } from '@lockstep/test-harness/suite';
+import type { Cause } from '../src/causes.ts';
+import { shortHex, toHex } from '../src/hex.ts';
 import type { Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import type { MachineRecord, Recorded } from './record.ts';
 
 /**
- * Explains why a backup's machine lags behind the machine that it replays. Either the machine is missing an input, or
- * its server isn't running the machine.
+ * Explains why a backup's machine lags behind the machine that it replays. Either it lacks an input, or its server
+ * isn't running it.
  */
-export function whyBehind(machine: MachineRecord | undefined): Sentence | '' {
-  if (machine === undefined) return '';
+export function whyBehind(machine: MachineRecord | undefined): Cause {
+  if (machine === undefined) return { why: '' };
   const next = machine.model?.inputs[machine.inputs.length];
-  return next !== undefined && next.count <= machine.count
-    ? neverGot(machine, next)
-    : say('not run further', { node: machine.node });
+  const { node, count } = machine;
+  if (next === undefined) return { why: say('not run further', { node }) };
+  if (next.count <= count) return neverGot(machine, next);
+  const values = { node, count, what: nameOf(next.input), primary: next.node, at: next.count };
+  return { why: say('stopped before', values), ...gapBefore(machine, next) };
 }
 
-/** If a backup's machine got an input too early, this names the input that it skipped. */
-export function skippedInput(machine: MachineRecord, made: Recorded): Sentence | undefined {
-  const [skipped, ...later] = machine.model?.inputs.slice(machine.inputs.length - 1) ?? [];
-  // Each key has the form `count:input`.
-  const isSame = ({ key }: Recorded): boolean => key.endsWith(made.key.slice(made.key.indexOf(':')));
-  return skipped !== undefined && !isSame(skipped) && later.some(isSame)
-    ? neverGot(machine, skipped)
-    : undefined;
-}
-
-/** Names the input that a backup's machine was waiting for when it rejected an input of this kind. */
-function neededFirst(machine: MachineRecord, kind: string): Sentence | undefined {
+/** Reports a backup whose state differs from the primary's at a checkpoint. It may have run past an input. */
+export function otherState(machine: MachineRecord, at: number): Violation {
   const next = machine.model?.inputs[machine.inputs.length];
-  const isOther = next !== undefined && next.count <= machine.count && next.input.kind !== kind;
-  return isOther ? neverGot(machine, next) : undefined;
+  const { why, ...facts } = next !== undefined && next.count < at ? ranPast(machine, next) : { why: '' };
+  return broken('deterministic replay/state', { node: machine.node, at, why }, facts);
 }
 
-/** Creates an advisory judge that explains a rejected input. */
+/**
+ * Reports that a backup's latest input differs from the primary's.
+ *
+ * @param primaries the machines that are or were live.
+ */
+export function wrongInput(
+  machine: MachineRecord,
+  made: Recorded,
+  primaries: readonly MachineRecord[],
+): Violation {
+  const number = machine.inputs.length;
+  const values = { node: machine.node, input: made.input.kind, at: made.count, number };
+  const [there, ...later] = machine.model?.inputs.slice(number - 1) ?? [];
+  const isSame = (other: Recorded): boolean => contentOf(other) === contentOf(made);
+  const origin = whereFrom(machine, made, primaries);
+  if (there === undefined) return broken('deterministic replay/no input', { ...values, why: origin });
+  const both = { ...values, other: there.input.kind, there: there.count };
+  if (isSame(there) && origin === '') {
+    const early = { why: say('injected early', {}) };
+    const { why, ...facts }: Cause = made.count > there.count ? ranPast(machine, there) : early;
+    return broken('deterministic replay/input', { ...both, why }, facts);
+  }
+  if (origin === '' && later.some(isSame)) {
+    const { why, ...facts } = neverGot(machine, there);
+    return broken('deterministic replay/skipped', { ...values, why }, facts);
+  }
+  const inputs = say('two inputs', {
+    node: machine.node,
+    own: nameOf(made.input),
+    other: nameOf(there.input),
+  });
+  if (there.input.kind === made.input.kind && there.count === made.count && origin === '')
+    return broken('deterministic replay/like input', { ...both, why: inputs });
+  return broken('deterministic replay/input', {
+    ...both,
+    why: origin || repeated(machine, isSame) || inputs,
+  });
+}
+
+/** Recognizes an input that the machine has had at this very instruction, or that a former primary got there. */
+function whereFrom(
+  machine: MachineRecord,
+  made: Recorded,
+  primaries: readonly MachineRecord[],
+): Sentence | '' {
+  const isEqual = ({ key }: Recorded): boolean => key === made.key;
+  const isInTheLog = machine.model?.inputs.some(isEqual) === true;
+  const former = primaries.find((other) => other !== machine && other.inputs.some(isEqual));
+  if (former === undefined || isInTheLog) return repeated(machine, isEqual);
+  return say('from an old log', { former: former.node });
+}
+
+/** Names an earlier input that matches the machine's latest one. All timer interrupts look alike, so they don't count. */
+function repeated({ node, inputs }: MachineRecord, matches: (input: Recorded) => boolean): Sentence | '' {
+  const first = inputs.slice(0, -1).findLastIndex((one) => one.input.kind !== 'timer' && matches(one));
+  return first < 0 ? '' : say('injected twice', { node, number: first + 1 });
+}
+
+/** Creates an advisory judge that names the input that a follower's machine needed when it rejected another kind. */
 export function rejectedInputs(follower: (node: string) => MachineRecord | undefined): Judge<Seen> {
   return {
     property: 'deterministic replay',
     advisory: true,
     observe(seen, { node = '' }) {
-      if (seen.kind !== 'rejected') return undefined;
-      const machine = follower(node);
-      const why = machine === undefined ? undefined : neededFirst(machine, seen.input);
-      return why === undefined ? undefined : broken('deterministic replay/rejected', { node, why });
+      const machine = seen.kind === 'rejected' ? follower(node) : undefined;
+      const next = machine?.model?.inputs[machine.inputs.length];
+      if (seen.kind !== 'rejected' || machine === undefined || next === undefined) return undefined;
+      if (next.count > machine.count || next.input.kind === seen.input) return undefined;
+      return broken('deterministic replay/rejected', { node, why: neverGot(machine, next).why });
     },
   };
 }
 
-function neverGot({ node, model }: MachineRecord, { input, count }: Recorded): Sentence {
-  const what =
-    input.kind === 'disk' ? say('a completion', { id: input.id }) : say(`an input: ${input.kind}`, {});
-  return say('never got', { node, what, primary: model?.node ?? '', at: count });
+function neverGot(machine: MachineRecord, missing: Recorded): Cause {
+  const { node, copy } = machine;
+  const values = { node, what: nameOf(missing.input), primary: missing.node, at: missing.count };
+  const time = formatMs(missing.atMs);
+  if (copy === undefined || missing.atMs > copy.restoredMs)
+    return { why: say('never got', values), ...gapBefore(machine, missing) };
+  const times = { time, saved: formatMs(copy.savedMs), restored: formatMs(copy.restoredMs) };
+  return { why: say('input during the copy', { ...values, ...times }) };
+}
+
+function ranPast(machine: MachineRecord, missing: Recorded): Cause {
+  const { node: primary, input, count: at, atMs } = missing;
+  const values = { node: machine.node, what: nameOf(input), primary, at, time: formatMs(atMs) };
+  return { why: say('ran past', values), ...gapBefore(machine, missing) };
+}
+
+/** Asks the harness what became of the first message that could have carried an input's log entry. */
+function gapBefore({ node: to }: MachineRecord, { node: from, atMs }: Recorded): Pick<Cause, 'lead'> {
+  return { lead: { kind: 'gap', from, to, sinceMs: atMs } };
+}
+
+/** A key is the count, a colon and the input. */
+function contentOf({ key }: Recorded): string {
+  return key.slice(key.indexOf(':'));
+}
+
+function nameOf(input: Input): Sentence {
+  switch (input.kind) {
+    case 'disk':
+      return say('a completion', { id: input.id });
+    case 'packet':
+      return say('an input: packet', { value: shortHex(toHex(input.packet)) });
+    case 'clock':
+      return say('an input: clock', { value: input.microseconds });
+    case 'entropy':
+      return say('an input: entropy', { value: input.word });
+    case 'timer':
+      return say('an input: timer', {});
+  }
 }

@@ -56,7 +56,8 @@ export function outputRule({
       { node, atMs: cause.atMs },
       { node, atMs, needed: { from: backup, sinceMs: cause.atMs } },
     ];
-    return broken(words, { node, number, backup }, { events });
+    const lead = { kind: 'unacknowledged', node, sinceMs: cause.atMs, atMs } as const;
+    return broken(words, { node, number, backup }, { events, lead });
   };
   const bind = (to: Bound | undefined): void => {
     bound = to;

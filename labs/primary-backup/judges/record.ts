@@ -9,6 +9,9 @@ export interface Recorded {
   readonly count: number;
   readonly input: Input;
   readonly key: string;
+  /** The server that injected it, and when. A copy inherits the records of the original machine. */
+  readonly node: string;
+  readonly atMs: number;
 }
 
 /** A guest's disk request, and the key for comparing it. */
@@ -26,6 +29,9 @@ export type Part = 'follower' | 'live' | 'dead';
 export class MachineRecord {
   /** The server and its boot: `n1.1`. */
   readonly id: string;
+  /** The server that the machine runs on. */
+  readonly node: string;
+  readonly boot: number;
   readonly guest: GuestName;
   readonly maxLag: number;
   part: Part = 'follower';
@@ -49,8 +55,8 @@ export class MachineRecord {
   ownSince: number | undefined;
   /** The time and instruction count at which this machine first took the service's address since it last went live. */
   announced: { readonly atMs: number; readonly count: number } | undefined;
-  /** True if its state was copied from another machine. */
-  isCopy = false;
+  /** If its state was copied from another machine: when, and how many packets the guest had produced by then. */
+  copy: { readonly savedMs: number; readonly restoredMs: number; readonly outputs: number } | undefined;
   /** When the guest produced each packet, in ms. */
   readonly madeAtMs = new Map<number, number>();
   readonly requests = new Map<number, Requested>();
@@ -61,13 +67,10 @@ export class MachineRecord {
 
   constructor(id: string, { guest, maxLag }: MachineOn) {
     this.id = id;
+    this.node = id.slice(0, id.lastIndexOf('.'));
+    this.boot = Number(id.slice(this.node.length + 1));
     this.guest = guest;
     this.maxLag = maxLag;
-  }
-
-  /** The server that the machine runs on. */
-  get node(): string {
-    return this.id.slice(0, this.id.lastIndexOf('.'));
   }
 
   /** Equals `count`, or `count` + 1 if the last input completed a read of the clock or of a random word. */
@@ -77,8 +80,8 @@ export class MachineRecord {
     return isRead && last.count === this.count ? this.count + 1 : this.count;
   }
 
-  add({ count, input }: InputSeen): Recorded {
-    const recorded = { count, input, key: keyOf(count, input) };
+  add({ count, input }: InputSeen, atMs: number): Recorded {
+    const recorded = { count, input, key: keyOf(count, input), node: this.node, atMs };
     this.inputs.push(recorded);
     return recorded;
   }
@@ -103,11 +106,11 @@ export class MachineRecord {
   }
 
   /** Copies another machine's record, up to the point where the state was saved. */
-  inherit(saved: SavedState): void {
+  inherit(saved: SavedState, restoredMs: number): void {
     const from = saved.of;
     this.model = from;
     this.isFollowing = true;
-    this.isCopy = true;
+    this.copy = { savedMs: saved.atMs, restoredMs, outputs: saved.outputs };
     this.ownSince = undefined;
     this.part = 'follower';
     this.count = saved.count;
@@ -121,9 +124,9 @@ export class MachineRecord {
   }
 
   /** Captures the current state, for a machine that restores it later. */
-  save(seen: StateSeen): SavedState {
+  save(seen: StateSeen, atMs: number): SavedState {
     const { armedAt, inputs, requests } = this;
-    return { ...seen, of: this, armedAt, inputs: inputs.length, requests: requests.size };
+    return { ...seen, of: this, atMs, armedAt, inputs: inputs.length, requests: requests.size };
   }
 }
 
@@ -137,6 +140,7 @@ function take<T>(to: Map<number, T>, from: ReadonlyMap<number, T>, last: number)
 /** A state that one of the service's machines has been in. */
 export interface SavedState extends StateSeen {
   readonly of: MachineRecord;
+  readonly atMs: number;
   readonly armedAt: number;
   readonly inputs: number;
   readonly requests: number;

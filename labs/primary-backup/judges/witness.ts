@@ -1,13 +1,14 @@
-import type { Causality, Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
+import type { Causality, Judge, Moment, Sentence, Violation, WorldView } from '@lockstep/test-harness/suite';
+import type { Cause, DeviceCauses, MachineCauses } from '../src/causes.ts';
 import { shortHex } from '../src/hex.ts';
 import { IN_DOUBT_MS, SETTLED_MS } from '../src/numbers.ts';
 import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
-import { Departures, unacknowledged } from './departures.ts';
+import { Departures, sentTwice, unacknowledged, whyNeverSent } from './departures.ts';
 import { replayLineage } from './lineage.ts';
-import { skippedInput } from './missing-input.ts';
+import { otherState, whyBehind, wrongInput } from './missing-input.ts';
 import { MachineRecord, requestKey } from './record.ts';
 import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';
@@ -38,8 +39,10 @@ interface Written {
  *
  * Most violations are reported as they happen. To find the rest, the judge replays the lineage at the end of the run.
  */
-export class Witness implements Judge<Seen> {
+export class Witness implements Judge<Seen>, MachineCauses {
   readonly property = 'single-machine equivalence';
+  /** Set by the script, which owns the devices. */
+  devices: DeviceCauses | undefined;
   readonly #first: string;
   readonly #second: string;
   readonly #machines = new Map<string, MachineRecord>();
@@ -95,6 +98,24 @@ export class Witness implements Judge<Seen> {
     return machine?.part === 'follower' && machine.count > 0 ? machine : undefined;
   }
 
+  whyBehind(server: string): Cause {
+    return whyBehind(this.follower(server));
+  }
+
+  staleWrite(): Sentence | '' {
+    return this.#disk.staleWrite;
+  }
+
+  /** Reports a disk request that completed more than once on a server's live machine. */
+  repeatedCompletion(node: string, id: number): Violation | undefined {
+    return this.#live?.node === node ? this.#inputs.repeatedCompletion(this.#live, id) : undefined;
+  }
+
+  /** The machines that are or were live. */
+  get #primaries(): MachineRecord[] {
+    return [...this.#machines.values()].filter(({ lives }) => lives > 0);
+  }
+
   #deviceSeen(seen: Seen, moment: Moment): Violation | undefined {
     if (seen.kind === 'gave-up') this.#lostMs = seen.soundUntilMs ?? 0;
     if (seen.kind === 'takeover-delayed') this.#delayedMs = seen.ms;
@@ -129,7 +150,7 @@ export class Witness implements Judge<Seen> {
         this.#inputs.drawn(machine.id, seen.word);
         return undefined;
       case 'input':
-        return this.#input(machine, machine.add(seen), moment);
+        return this.#input(machine, machine.add(seen, moment.atMs), moment);
       case 'output-made':
         machine.madeAtMs.set(seen.number, moment.atMs);
         this.#departures.made(machine, seen);
@@ -150,10 +171,10 @@ export class Witness implements Judge<Seen> {
       case 'checkpoint':
         return checkpoint(machine, seen.count, seen.hash);
       case 'saved':
-        this.#saved.set(seen.hash, machine.save(seen));
+        this.#saved.set(seen.hash, machine.save(seen, moment.atMs));
         return undefined;
       case 'restored':
-        return this.#restored(machine, seen);
+        return this.#restored(machine, seen, moment);
       default:
         return undefined;
     }
@@ -173,12 +194,12 @@ export class Witness implements Judge<Seen> {
     this.#live = machine;
   }
 
-  #restored(machine: MachineRecord, { hash }: StateSeen): Violation | undefined {
+  #restored(machine: MachineRecord, { hash }: StateSeen, { atMs }: Moment): Violation | undefined {
     const saved = this.#saved.get(hash);
     const { node } = machine;
     if (saved === undefined) return broken('genuine state/foreign', { node });
     if (machine.part === 'live') return broken('genuine state/live', { node });
-    machine.inherit(saved);
+    machine.inherit(saved, atMs);
     return undefined;
   }
 
@@ -189,16 +210,7 @@ export class Witness implements Judge<Seen> {
   #input(machine: MachineRecord, made: Recorded, { atMs }: Moment): Violation | undefined {
     const index = machine.inputs.length - 1;
     if (machine.isFollowing && this.#isOfTheLog(machine, made, index)) return undefined;
-    if (machine.part === 'follower') {
-      const values = { node: machine.node, input: made.input.kind, at: made.count, number: index + 1 };
-      const there = machine.model?.inputs[index];
-      if (there === undefined) return broken('deterministic replay/no input', values);
-      const why = skippedInput(machine, made);
-      if (why !== undefined) return broken('deterministic replay/skipped', { ...values, why });
-      const isLike = there.input.kind === made.input.kind && there.count === made.count;
-      const other = { other: there.input.kind, there: there.count };
-      return broken(`deterministic replay/${isLike ? 'like input' : 'input'}`, { ...values, ...other });
-    }
+    if (machine.part === 'follower') return wrongInput(machine, made, this.#primaries);
     machine.isFollowing = false;
     machine.ownSince ??= made.count;
     return this.#inputs.faultOf(machine, made.input, atMs);
@@ -242,7 +254,8 @@ export class Witness implements Judge<Seen> {
     const spoken = this.#spoken.get(number) ?? { packet, sentAtMs: new Map<string, number>() };
     this.#spoken.set(number, spoken);
     const life = lifeOf(machine);
-    if (spoken.sentAtMs.has(life)) return broken('no packet twice/again', { node, number });
+    const firstMs = spoken.sentAtMs.get(life);
+    if (firstMs !== undefined) return sentTwice(machine, number, firstMs);
     const [sender = '', beforeMs = atMs] = [...spoken.sentAtMs].at(-1) ?? [];
     spoken.sentAtMs.set(life, atMs);
     if (spoken.packet === packet) this.#departures.left(machine, number, atMs);
@@ -274,7 +287,7 @@ export class Witness implements Judge<Seen> {
     if (made?.key !== key)
       return broken('genuine outputs/request', { node: machine.node, request: request.id });
     if (request.operation === 'read' || !completion.ok) return undefined;
-    this.#disk.executed(request);
+    this.#disk.executed(request, machine.node, atMs);
     this.#written.set(request.id, { key, from: machine, madeAtMs: made.madeAtMs ?? atMs, atMs });
     const live = this.#live?.requests.get(request.id);
     return live === undefined || live.key === key ? undefined : this.#deadWrite(request.id);
@@ -288,9 +301,15 @@ export class Witness implements Judge<Seen> {
 
   /** Reports a packet that went out, but that the live machine doesn't send. */
   #deadBranch(number: number, packet: string): Violation {
-    const why = this.#departures.whyGone(number, this.#live);
+    const epoch = Math.max(...this.#winners.keys());
+    const claim = (from: MachineRecord): Sentence | '' => this.devices?.describeClaim(from, epoch) ?? '';
+    const { why, ...facts } = this.#departures.whyGone(number, this.#live, claim);
     const events = this.#departures.eventsOf(number, this.#live);
-    return broken('single-machine equivalence/packet', { number, packet: shortHex(packet), why }, { events });
+    return broken(
+      'single-machine equivalence/packet',
+      { number, packet: shortHex(packet), why },
+      { events, ...facts },
+    );
   }
 
   #deadWrite(request: number): Violation {
@@ -316,10 +335,12 @@ export class Witness implements Judge<Seen> {
     for (const [number, packet] of outputs) {
       const ageMs = (this.#lostMs ?? atMs) - (live.madeAtMs.get(number) ?? 0);
       if (this.#spoken.has(number) || ageMs < SETTLED_MS) continue;
-      return broken('no packet lost/never seen', { number, packet: shortHex(packet) });
+      const why = whyNeverSent(number, live, this.#primaries, this.devices);
+      const events = [{ node: live.node, atMs: live.liveSinceMs }, { atMs: live.madeAtMs.get(number) ?? 0 }];
+      return broken('no packet lost/never seen', { number, packet: shortHex(packet), why }, { events });
     }
     const sector = this.#disk.firstDifference(requests, live.inputs);
-    return sector === undefined ? undefined : broken('one disk/sector', { sector });
+    return sector === undefined ? undefined : broken('one disk/sector', { sector, why: this.staleWrite() });
   }
 }
 
@@ -333,5 +354,5 @@ function checkpoint(machine: MachineRecord, count: number, hash: string): Violat
   machine.hashes.set(count, hash);
   const other = machine.part === 'follower' ? machine.model?.hashes.get(count) : undefined;
   if (other === undefined || other === hash) return undefined;
-  return broken('deterministic replay/state', { node: machine.node, at: count });
+  return otherState(machine, count);
 }

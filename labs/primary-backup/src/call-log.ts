@@ -4,9 +4,9 @@ import { say } from './words.ts';
 
 /**
  * What became of a call to a device. `lost` means that the device executed it, but the caller got an error.
- * `completed` is `done` for a disk request.
+ * `completed` is `done` for a disk request, and `refused` is `done` for a claim that another server won.
  */
-export type Outcome = 'pending' | 'failed' | 'lost' | 'done' | 'completed' | 'fenced';
+export type Outcome = 'pending' | 'failed' | 'lost' | 'done' | 'completed' | 'fenced' | 'refused';
 
 /** One boot of one server. */
 export interface Caller {
@@ -46,6 +46,11 @@ export class CallLog {
   ended(caller: Caller, number: number, outcome: Outcome, atMs: number): void {
     const calls = this.#calls.get(keyOf(caller, number));
     if (calls !== undefined) Object.assign(calls, { outcome, atMs });
+  }
+
+  /** Returns how often a server has called for this number, and when it last did. */
+  attempts(caller: Caller, number: number): Readonly<Pick<Calls, 'count' | 'atMs'>> | undefined {
+    return this.#calls.get(keyOf(caller, number));
   }
 
   /** Describes a server's latest call of `method` for this number. */

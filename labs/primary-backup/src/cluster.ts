@@ -1,6 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import { crashAtWork } from '@lockstep/test-harness/services';
+import { formatMs } from '@lockstep/test-harness/suite';
 import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
+import type { DeviceCauses, MachineCauses } from './causes.ts';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
@@ -9,7 +11,8 @@ import { FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
 import type { Storage } from './storage.ts';
 import { describeSuccessors } from './successors.ts';
 import type { Switch } from './switch.ts';
-import { broken } from './words.ts';
+import { whyNoAnswer } from './unfinished.ts';
+import { broken, say } from './words.ts';
 
 /** What a server can be cut off from. */
 export type Lifeline = 'peers' | 'clients' | 'storage';
@@ -26,22 +29,30 @@ export class Cluster {
   /** A client of the guest that counts arriving packets. */
   readonly gauge: GaugeClient;
 
-  /** Says why a server's machine lags behind the machine that it replays. */
-  readonly whyBehind: (server: NodeId) => Sentence | '';
+  /** What the judges know about the machines. */
+  readonly causes: MachineCauses;
 
-  constructor(world: ScriptWorld<Driver>, whyBehind: Cluster['whyBehind']) {
-    this.whyBehind = whyBehind;
+  constructor(world: ScriptWorld<Driver>, causes: MachineCauses) {
+    this.causes = causes;
     this.world = world;
     this.network = world.devices['switch'] as Switch;
     this.storage = world.devices['storage'] as Storage;
-    this.kv = new KvClients(world, this.network);
-    this.disk = new DiskClient(world, this.network, this.storage);
+    this.kv = new KvClients(world, this.network, (sinceMs) => whyNoAnswer(this, sinceMs));
+    this.disk = new DiskClient(this);
     this.gauge = new GaugeClient(this.network);
   }
 
   /** The winner of the newest epoch. */
   get live(): NodeId {
     return this.storage.holder;
+  }
+
+  /** What the devices know about failed calls. */
+  get deviceCauses(): DeviceCauses {
+    return {
+      describeSends: (caller, number) => this.network.describeSends(caller, number),
+      describeClaim: ({ node, boot }, epoch) => this.storage.describeClaim(node, epoch, boot),
+    };
   }
 
   /** Returns the instruction count of a server's machine, or -1 while the server is down. */
@@ -105,7 +116,7 @@ export class Cluster {
     for (const server of this.world.servers) {
       const epoch = this.world.driver(server)?.primaryIn;
       if (epoch === undefined || this.storage.winnerOf(epoch) === server) continue;
-      const mistaken = { ...values, server, epoch };
+      const mistaken = { ...values, server, epoch, claim: this.storage.describeClaim(server, epoch) };
       return broken('availability/mistaken', mistaken, { kind: 'liveness' });
     }
     const rest = this.world.servers.filter((one) => one !== before);
@@ -154,10 +165,14 @@ export class Cluster {
     }
   }
 
-  /** Fails if any server has won a new epoch. */
-  checkNobodyWentLive(): void {
-    if (this.storage.epoch === 1) return;
-    this.world.fail(broken('stability/went on', { live: this.live }, { kind: 'liveness' }));
+  /** Fails if any server has won an epoch after `since`. */
+  checkNobodyWentLive(since = 1, id: 'went on' | 'went live' = 'went on'): void {
+    const epoch = since + 1;
+    const [live, atMs] = [this.storage.winnerOf(epoch), this.storage.wonAt(epoch)];
+    if (live === undefined || atMs === undefined) return;
+    const why = say('won at', { live, epoch, at: formatMs(atMs) });
+    const lead = { kind: 'suspicion', node: live, atMs } as const;
+    this.world.fail(broken(`stability/${id}`, { live, why }, { kind: 'liveness', lead }));
   }
 
   /** Lets pending work finish after all faults have ended. */

@@ -1,10 +1,11 @@
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
+import type { Cluster } from './cluster.ts';
 import type { Driver } from './driver.ts';
-import { destinationOf, NoAnswer } from './kv-clients.ts';
+import { NoAnswer } from './kv-clients.ts';
 import { FAILOVER_MS } from './numbers.ts';
-import type { Storage } from './storage.ts';
 import type { Switch } from './switch.ts';
+import { whyNoAnswer } from './unfinished.ts';
 import { broken } from './words.ts';
 
 /** A reply holds the client, the request's number, the count of wrong words, and a checksum. */
@@ -14,7 +15,7 @@ const REPLY_BYTES = 16;
 export class DiskClient {
   readonly #world: ScriptWorld<Driver>;
   readonly #network: Switch;
-  readonly #storage: Storage;
+  readonly #cluster: Cluster;
   /** The time limit for one pass, in ms. */
   patienceMs = 2 * FAILOVER_MS;
   /** How long to wait before retrying, in ms. The guest makes a full pass for every request. */
@@ -26,23 +27,20 @@ export class DiskClient {
   /** How often the client polls for the end of a pass, in ms. */
   lookMs = 1;
 
-  constructor(world: ScriptWorld<Driver>, network: Switch, storage: Storage) {
-    this.#storage = storage;
-    this.#world = world;
-    this.#network = network;
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#world = cluster.world;
+    this.#network = cluster.network;
   }
 
   /** Explains why the guest doesn't answer. It may be waiting for a disk request. */
-  #silence(): Violation {
-    const { address: server } = this.#network;
-    const fates = this.#storage.describeRequests(
-      server,
-      this.#world.driver(server)?.machine.pendingDisk ?? [],
-    );
-    const destination = destinationOf(this.#world, this.#network);
-    return fates.length === 0
-      ? broken('disk requests/no answer', { destination }, { kind: 'liveness' })
-      : broken('disk requests/waits', { server, fates }, { kind: 'liveness' });
+  #silence(sinceMs: number): Violation {
+    const { live: server } = this.#cluster;
+    const fates = this.#network.address === server ? this.#cluster.diskFates(server) : [];
+    if (fates.length > 0 && this.#cluster.storage.isHeld)
+      return broken('disk requests/waits', { server, fates }, { kind: 'liveness' });
+    const { why: destination, ...facts } = whyNoAnswer(this.#cluster, sinceMs);
+    return broken('disk requests/no answer', { destination }, { kind: 'liveness', ...facts });
   }
 
   /** Sends the guest a packet that needs no answer. */
@@ -65,7 +63,7 @@ export class DiskClient {
     const began = world.now;
     for (let sent = -Infinity; mismatches === undefined; await world.sleep(this.lookMs)) {
       if (world.now - began > this.patienceMs) {
-        const silence = this.#silence();
+        const silence = this.#silence(began);
         if (this.mayBeLost) throw new NoAnswer(silence);
         world.fail(silence);
       }
@@ -74,6 +72,6 @@ export class DiskClient {
       this.#network.fromClient(packet, 0.1);
     }
     if (mismatches === 0) return;
-    world.fail(broken('one disk/read', { count: mismatches }));
+    world.fail(broken('one disk/read', { count: mismatches, why: this.#cluster.causes.staleWrite() }));
   }
 }

@@ -1,8 +1,8 @@
 import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
 import type { KvReply, KvRequest } from '@lockstep/guest-machine';
-import type { Sentence } from '@lockstep/linearizability';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { FAILOVER_MS } from './numbers.ts';
+import type { Cause } from './causes.ts';
 import type { Switch } from './switch.ts';
 import { broken, say } from './words.ts';
 
@@ -27,11 +27,6 @@ export class NoAnswer extends Error {
   }
 }
 
-/** Says which server the clients' requests go to. */
-export function destinationOf(world: Pick<ScriptWorld, 'isUp'>, { address: server }: Switch): Sentence {
-  return say(world.isUp(server) ? 'address of' : 'address of one that is down', { server });
-}
-
 /** Clients of the key/value guest. Each has one request in flight at a time. */
 export class KvClients {
   /** The time limit for an answer, in ms. */
@@ -45,10 +40,12 @@ export class KvClients {
   takesTime = false;
   readonly #world: ScriptWorld;
   readonly #network: Switch;
+  readonly #whyNoAnswer: (sinceMs: number) => Cause;
   readonly #replies = new Map<string, KvReply>();
   readonly #numbers = new Map<number, number>();
 
-  constructor(world: ScriptWorld, network: Switch) {
+  constructor(world: ScriptWorld, network: Switch, whyNoAnswer: (sinceMs: number) => Cause) {
+    this.#whyNoAnswer = whyNoAnswer;
     this.#world = world;
     this.#network = network;
   }
@@ -127,12 +124,9 @@ export class KvClients {
         return reply;
       }
       if (waitedMs <= this.patienceMs) continue;
-      const values = {
-        client,
-        waited: Math.round(waitedMs),
-        destination: destinationOf(this.#world, this.#network),
-      };
-      const silence = broken('availability/client', values, { kind: 'liveness' });
+      const { why: destination, ...facts } = this.#whyNoAnswer(began);
+      const values = { client, waited: Math.round(waitedMs), destination };
+      const silence = broken('availability/client', values, { kind: 'liveness', ...facts });
       if (this.mayBeLost) throw new NoAnswer(silence);
       this.#world.fail(silence);
     }

@@ -29,8 +29,8 @@ export class MachineBoundary {
   readonly #host: Host;
   /** The factor by which the machine is slowed down. */
   slowness = 1;
-  /** How many times a snapshot has been restored, and the size of the latest snapshot. */
-  readonly restored = { times: 0, bytes: 0 };
+  /** The number of restored snapshots, and the size and time of the latest. */
+  readonly restored = { times: 0, bytes: 0, atMs: -1 };
   #finish: Finish | undefined;
   #isStopWanted = false;
   #outputs = 0;
@@ -206,7 +206,10 @@ export class MachineBoundary {
     const count = this.count;
     const isTaken = this.#misusable(
       () => this.#core.inject(input),
-      () => this.#context.peek?.({ kind: 'rejected', input: String((input as Partial<Input> | null)?.kind) }),
+      () => {
+        const { kind, id } = (input as Partial<Record<'kind' | 'id', unknown>> | null) ?? {};
+        this.#context.peek?.({ kind: 'rejected', input: String(kind), id: typeof id === 'number' ? id : 0 });
+      },
     );
     this.injected.inputs++;
     this.injected.bytes += sizeOf(input);
@@ -239,6 +242,7 @@ export class MachineBoundary {
     this.#outputs = new DataView(bytes.buffer, bytes.byteOffset).getFloat64(0);
     this.restored.times++;
     this.restored.bytes = bytes.length;
+    this.restored.atMs = this.#context.worldMs?.() ?? 0;
     this.#showState('restored');
   }
 

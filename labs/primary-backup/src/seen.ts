@@ -21,8 +21,8 @@ export type MachineSeen =
   | RequestMade
   | { readonly kind: 'timer-armed'; readonly count: number; readonly delayUs: number }
   | { readonly kind: 'drawn'; readonly word: number }
-  /** The machine has rejected an input of this kind. Only advisory judges see this. */
-  | { readonly kind: 'rejected'; readonly input: string }
+  /** The machine has rejected an input of this kind. `id` is a completion's request. Only advisory judges see this. */
+  | { readonly kind: 'rejected'; readonly input: string; readonly id: number }
   | { readonly kind: 'ran'; readonly count: number }
   | StateSeen;
 

@@ -61,6 +61,8 @@ export class Storage implements Device {
   #holder: Holder;
   /** The winner of each epoch so far, starting with epoch 1. */
   readonly #winners: Holder[];
+  /** When each of these epochs was won, in ms. */
+  readonly #wonMs = [0];
 
   /** @param first the server whose first boot holds epoch 1. */
   constructor(first: NodeId, sectors: number, times: DiskTimes) {
@@ -100,6 +102,11 @@ export class Storage implements Device {
     return this.#winners[epoch - 1]?.node;
   }
 
+  /** Returns when an epoch was won, in ms, or `undefined` if it has no winner yet. */
+  wonAt(epoch: number): number | undefined {
+    return this.#wonMs[epoch - 1];
+  }
+
   /** Says what became of each of these requests on a server. */
   describeRequests(node: NodeId, requests: readonly Pick<DiskRequest, 'id' | 'operation'>[]): Sentence[] {
     const caller = { node, boot: this.#world?.bootOf(node) ?? 1 };
@@ -119,8 +126,8 @@ export class Storage implements Device {
   }
 
   /** Says what became of a server's claim of an epoch. */
-  describeClaim(node: NodeId, epoch: number): Sentence {
-    return this.#claims.describe({ node, boot: this.#world?.bootOf(node) ?? 1 }, epoch, 'storage.testAndSet');
+  describeClaim(node: NodeId, epoch: number, boot = this.#world?.bootOf(node) ?? 1): Sentence {
+    return this.#claims.describe({ node, boot }, epoch, 'storage.testAndSet');
   }
 
   /** Reports to the judges that the live server has one of these servers as its backup. */
@@ -145,7 +152,9 @@ export class Storage implements Device {
     const sinceMs = this.#claimingSinceMs.get(caller) ?? context.atMs;
     if (epoch === this.#epoch + 1) this.#claimingSinceMs.set(caller, sinceMs);
     const answer = this.#unlessCut(context, () => this.#testAndSet(epoch, context, context.atMs - sinceMs));
-    const outcome = answer === undefined ? 'failed' : 'done';
+    const isWon = this.winnerOf(epoch) === context.from && this.#winners[epoch - 1]?.boot === context.boot;
+    const error = isWon && this.#cut.get(context.from) === 'answers' ? 'lost' : 'failed';
+    const outcome = answer === undefined ? error : isWon ? 'done' : 'refused';
     this.#claims.called({ node: context.from, boot: context.boot }, epoch, outcome, context.atMs);
     return this.#slowly(context, answer);
   }
@@ -179,6 +188,7 @@ export class Storage implements Device {
     this.#claimingSinceMs.clear();
     this.#holder = by;
     this.#winners.push(by);
+    this.#wonMs.push(this.#world?.atMs ?? 0);
     this.#showHolder();
     for (const pending of this.#pending) {
       if (pending.by.node === by.node && pending.by.boot === by.boot) continue;

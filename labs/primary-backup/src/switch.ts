@@ -1,8 +1,10 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { TRACE } from '@lockstep/test-harness/services';
+import { formatMs } from '@lockstep/test-harness/suite';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
 import { CallLog } from './call-log.ts';
+import type { Caller } from './call-log.ts';
 import { shortHex, toHex } from './hex.ts';
 import { Refusals } from './refusals.ts';
 import type { ClientSeen } from './seen.ts';
@@ -96,19 +98,35 @@ export class Switch implements Device {
 
   /** Says what a server has done with the first packet that hasn't gone out. */
   describeUnsent(node: NodeId): Sentence {
-    while (this.#sent.has(this.#firstUnsent)) this.#firstUnsent++;
-    const number = this.#firstUnsent;
+    const number = this.#nextUnsent();
     const fate = this.#sends.describe({ node, boot: this.#world?.bootOf(node) ?? 1 }, number, 'network.send');
     return say('fate of a packet', { number, fate });
   }
 
+  /** True if a server has tried to send the first packet that hasn't gone out. */
+  hasTriedUnsent(node: NodeId): boolean {
+    return (
+      this.#sends.attempts({ node, boot: this.#world?.bootOf(node) ?? 1 }, this.#nextUnsent()) !== undefined
+    );
+  }
+
+  #nextUnsent(): number {
+    while (this.#sent.has(this.#firstUnsent)) this.#firstUnsent++;
+    return this.#firstUnsent;
+  }
+
+  /** Says how often a server tried to send a packet that never went out. */
+  describeSends(caller: Caller, number: number): Sentence {
+    const { node } = caller;
+    const { count = 0, atMs = 0 } = this.#sends.attempts(caller, number) ?? {};
+    if (count === 0) return say('never tried', { node });
+    return say(count === 1 ? 'tried once' : 'tried often', { node, count, at: formatMs(atMs) });
+  }
+
   /** Says why a server doesn't have the service's address. */
   describeAnnouncement(node: NodeId): Sentence {
-    return this.#announcements.describe(
-      { node, boot: this.#world?.bootOf(node) ?? 1 },
-      0,
-      'network.announce',
-    );
+    const caller = { node, boot: this.#world?.bootOf(node) ?? 1 };
+    return this.#announcements.describe(caller, 0, 'network.announce');
   }
 
   /** Cuts a server off from the clients' network. */

@@ -11,29 +11,93 @@ const ENGLISH = {
     "{node} sent packet {number} with contents that its guest didn't produce: {packet}",
   'genuine outputs/request':
     '{node} sent disk request {request} to the storage, but its guest never made that request',
-  'deterministic replay/no input':
-    '{node} injected {input} at instruction {at} as input {number}, but the primary never got that input',
-  'deterministic replay/input':
-    '{node} injected {input} at instruction {at} as input {number}, but the primary injected {other} at {there}',
+  'deterministic replay/no input': [
+    '{node} injected {input} at instruction {at} as input {number}, but the primary never got that input. ',
+    '{why}',
+  ],
+  'deterministic replay/input': [
+    '{node} injected {input} at instruction {at} as input {number}, but the primary injected {other} at ',
+    '{there}. {why}',
+  ],
   'deterministic replay/like input': [
     "{node} injected {input} at instruction {at} as input {number}, but the primary's {other} at {there} had ",
-    'a different value. A backup must take every input from the log.',
+    'a different value. A backup must take every input from the log. {why}',
   ],
-  'deterministic replay/state': "at instruction {at}, the state of {node} differs from the primary's",
+  'deterministic replay/state': "at instruction {at}, the state of {node} differs from the primary's. {why}",
+  'two inputs': 'The guest got {other} on the primary, but {own} on {node}.',
+  'injected early': [
+    "It's the right input, but too early. Run the machine up to an entry's instruction count before you ",
+    'inject it.',
+  ],
+  'injected twice': [
+    '{node} had already injected the same input as input {number}. Check that it ignores log entries that ',
+    'arrive twice.',
+  ],
+  'from an old log': [
+    'Only {former} got that input, as the primary of another epoch. Check that a backup accepts entries only ',
+    'from the primary of its own epoch.',
+  ],
+  'ran past': [
+    '{node} ran its guest past instruction {at} without {what}, which {primary} had injected there at ',
+    '{time}. A backup may run only as far as it has every log entry.',
+  ],
   'genuine inputs/timer': "{node} fired the guest's timer {early} ms early",
   'genuine inputs/entropy': "{node} gave its guest a random word that didn't come from its hardware",
   'genuine inputs/packet': '{node} gave its guest a packet that it never received',
-  'genuine inputs/disk': "{node} gave its guest a disk completion that didn't come from the storage",
-  'genuine inputs/clock back': "{node} set its guest's clock back by {back} µs",
+  'genuine inputs/disk': "{node} gave its guest a disk completion that didn't come from the storage. {why}",
+  'not completed': "The storage hasn't completed request {id} for {node}.",
+  'completion changed':
+    'The storage did complete request {id}, but with different data. Inject each completion once, unchanged.',
+  'result changed': [
+    "The storage completed request {id} with ok: {real}, but {node} injected ok: {given}. Pass the storage's ",
+    'result to the guest unchanged.',
+  ],
+  'genuine inputs/disk twice': [
+    '{node} issued disk request {id} more than once, and got {count} completions. The guest accepts only ',
+    "one. Repeat a request only if the call has failed, not if it's slow.",
+  ],
+  'genuine inputs/clock back': "{node} set its guest's clock back by {back} µs. {why}",
+  'clock from the log': [
+    "The guest's previous clock value came from the log. The servers' clocks differ, so {node} must never ",
+    'give its guest less than the last value that it replayed.',
+  ],
+  'clock before the copy': [
+    "The guest last read the clock on {other}, before the snapshot that {node} restored. The servers' clocks ",
+    'differ, so a copy must include the last clock value, and {node} must continue from it.',
+  ],
   'genuine inputs/clock off':
     "{node} gave its guest a time that is off by {off} ms. No server's clock is that far off.",
   'bounded lag/ahead': '{node} is {ahead} instructions ahead of its backup; the limit is {limit}',
-  'no packet twice/again': '{node} sent packet {number} a second time',
-  'no packet twice/late':
-    '{node} sent packet {number} again, although it had gone out {age} ms before {node} went live',
-  'no packet lost/never seen': [
-    'the guest sent packet {number} ({packet}), but no server ever put it on the network. A primary must retry a send ',
-    'that fails, and its successor must send every packet that may not have gone out.',
+  'no packet twice/again': '{node} sent packet {number} a second time. {why}',
+  'first sent': 'The first copy had gone out at {at}, and there was no failover in between.',
+  'made during the copy': [
+    'The guest produced that packet at {made}, after the snapshot that {node} restored was taken ({saved}), ',
+    'so the replay produces it again. Check that a copy includes only the packets that were unsent at the ',
+    'time of the snapshot.',
+  ],
+  'no packet twice/late': [
+    '{node} sent packet {number} again, although it had gone out {age} ms before {node} went live. A primary ',
+    'must tell its backup which packets have gone out, so that the backup can discard them.',
+  ],
+  'no packet lost/never seen':
+    'the guest sent packet {number} ({packet}), but no server ever put it on the network. {why }',
+  'never tried': '{node} never called network.send for it.',
+  'tried once': "{node} called network.send for it once, at {at}. The call failed, and {node} didn't retry.",
+  'tried often':
+    '{node} called network.send for it {count} times, most recently at {at}, and each call failed.',
+  'made before the copy': [
+    'The guest produced the packet at {made}. {live} started from a later snapshot ({saved}) and went live ',
+    'at {won}, so it never replayed that packet. A copy must include every packet that may not have gone ',
+    "out, whether it's still held back or its send hasn't succeeded.",
+  ],
+  'made in a replay': [
+    'The guest on {live} produced the packet at {made} while replaying the log, and {live} went live at ',
+    '{won}. A backup must keep each packet until the primary reports that it has gone out, and send the rest ',
+    'when it goes live.',
+  ],
+  'made while live': [
+    'The guest produced the packet at {made} on {live}, which is still live. A primary must send every ',
+    'packet, and retry a send that fails.',
   ],
   'output rule/too early': [
     '{node} sent packet {number} before {backup} had acknowledged the log up to that packet (the Output ',
@@ -48,7 +112,10 @@ const ENGLISH = {
     'packet {number} ({packet}) went out, but the machine that is live now never sends it: {why}',
   'left before the backup had it':
     'the packet was sent before the backup had the log entries that led to it (the Output Rule, §2.2)',
-  'sent by a past primary': '{from} sent the packet after {live} had won the next epoch (§2.3)',
+  'sent by a past primary': [
+    '{from} sent the packet after {live} had won the next epoch (§2.3). {claim} A primary may stop waiting ',
+    'for its backup only if it wins that epoch itself.',
+  ],
   'left the log': [
     'the primary sent it after a reply from {live}. The guest produces the packet at instruction {sent}, but ',
     '{live} stopped replaying at {at}. Before a backup goes live, it must replay everything that it has ',
@@ -74,10 +141,18 @@ const ENGLISH = {
     'at instruction {at}, its state differs from that of a fresh machine that was given the same inputs',
   'stands elsewhere': 'given the same inputs, a fresh machine stops at instruction {at}, not at {expected}',
   'other packet': 'given the same inputs, a fresh machine sends different data in packet {number}',
-  'one disk/sector': 'sector {sector} of the disk differs from what a single machine would have written',
-  'one disk/read': "the guest read {count} words from its disk that it hadn't written there",
+  'one disk/sector':
+    'sector {sector} of the disk differs from what a single machine would have written. {why}',
+  'one disk/read': "the guest read {count} words from its disk that it hadn't written there. {why}",
+  'stale write': [
+    'At {at}, write {id} from {node} overwrote sector {sector}, which already held the data of the later ',
+    'write {newer}. Reissue only the requests that the guest is still waiting for (machine.pendingDisk).',
+  ],
   'one machine/key': 'the key {key} holds "{value}", but a single machine would hold "{expected}"',
-  'one machine/new': "{live} went live without any of the service's state",
+  'one machine/new': [
+    "{live} went live without any of the service's state. A server that has rebooted is a spare, and must ",
+    'wait for a copy of the machine.',
+  ],
   // Failures that the tests report.
   'availability/none took over':
     '{before} is gone, and no other server went live within {limit} ms. {others }',
@@ -88,17 +163,26 @@ const ENGLISH = {
   'old primary': '{server} still reports that it is the primary of an earlier epoch.',
   'availability/mistaken': [
     '{before} is gone, and no other server went live within {limit} ms. {server} is acting as the primary of ',
-    "epoch {epoch}, although it didn't win that epoch (§2.3). That keeps it from serving as a spare",
+    "epoch {epoch}, although it didn't win that epoch (§2.3). That keeps it from serving as a spare. {claim}",
   ],
   'availability/fast again':
     "{before} is gone, but {server} hasn't gone live, although its machine is fast again",
   'availability/client': 'client {client} has been waiting {waited} ms for an answer: {destination}',
+  'primary down': 'the last primary, {live}, has crashed. {claims}',
+  'primary silent': "the primary, {live}, hasn't handled any event since {at}. {claims}",
+  'no successor yet': 'No server has won epoch {epoch}. {fates }',
+  alone: [
+    '{work} {live} has no backup that it can reach, and a primary must win the next epoch before it drops ',
+    'its backup. {claims}',
+  ],
+  'work and cause': '{work} {why}',
+  // The next two are no longer produced, but stored failures may contain them.
   'address of': "the service's address points to {server}",
   'address of one that is down': "the service's address points to {server}, which is down",
   'availability/packet': "the guest hasn't answered packet {number} after {waited} ms: {destination}",
   'availability/answered': 'the guest answered only {count} of {total} packets',
   'availability/given nothing': 'the guest got no input for {waited} ms while its disk was busy',
-  'availability/live': "the guest hasn't answered for {waited} ms, although its server is live",
+  'availability/live': "the guest hasn't answered for {waited} ms, although its server is live: {why}",
   'disk requests/reads nothing': 'the disk guest never reads from the disk',
   'availability/takes no packets': "n1 doesn't take packets from its network card",
   'redundancy/no copy': "the primary didn't copy its machine to the spare in time",
@@ -110,26 +194,46 @@ const ENGLISH = {
   'availability/no address': "the backup doesn't take over the service's address",
   'availability/not done':
     "the guest hasn't finished after 15 s, although the backup needs only 2 s for the same work",
-  'stability/went on': '{live} dropped the other server and continued alone, although neither had failed',
-  'stability/went live': '{live} went live, although nothing had failed for several seconds',
+  'stability/went on':
+    '{live} dropped the other server and continued alone, although neither had failed. {why}',
+  'stability/went live': '{live} went live, although nothing had failed for several seconds. {why}',
+  'won at': '{live} won epoch {epoch} at {at}.',
   'disk requests/no answer': "the disk guest doesn't answer: {destination}",
   'disk requests/waits':
     "the guest on {server} doesn't answer, because it's still waiting for its disk. {fates }",
   'replay/behind':
     'the primary reached instruction {primary}, but 0.5 s later the backup is only at {backup}. {why}',
-  'timers/key': 'a key that should expire after {ttl} ms still exists {waited} ms after the failover',
+  'timers/key': [
+    'a key that should expire after {ttl} ms still exists {waited} ms after the failover. The guest deletes ',
+    "it when its timer fires, so check that a new primary arms the guest's timer (machine.timer).",
+  ],
   'redundancy/not copied': 'the machine was never copied to {server}',
   'availability/stalled': 'the service has made no progress for {waited} ms: {why}',
   'no successor': 'no server has won epoch {epoch}. {fates }',
   'no address': "{live} is live, but hasn't taken the service's address. {fate}",
+  'won, not live': "{live} has won epoch {epoch}, but hasn't gone live. {claim}",
   'packets unsent': "{live} hasn't sent {count} of the guest's packets. {fate}",
-  'packets untaken': "{live} isn't taking packets from the network switch ({count} waiting)",
+  'packets untaken': [
+    "{live} isn't taking packets from the network switch ({count} waiting), although its guest is idle. ",
+    'Check the condition under which it calls network.receive.',
+  ],
   'packets ungiven': '{live} took {count} packets from its network card, but never gave them to its guest',
   'disk pending': 'the guest on {live} is still waiting for its disk. {fates }',
-  'guest stopped': "{live} isn't running its guest, although the guest has work to do",
+  'guest stopped': "{live} isn't running its guest, although the guest has work to do.",
   'backup behind': "the backup's machine hasn't caught up with {live}. {why }",
-  'no request': "the guest on {live} isn't getting the clients' requests",
-  'redundancy/none': '{live} has no backup, although a spare has been available for at least {waited} ms',
+  'no request': "the guest on {live} isn't getting the clients' requests.",
+  'redundancy/none':
+    '{live} has no backup, although a spare has been available for at least {waited} ms. {why }',
+  'nothing restored': 'No server restored a snapshot in that time, although these were up: {servers, }.',
+  'waiting since': '{server} booted at {at}, and reports the role {role}.',
+  'copy hints': [
+    'Check that {live} keeps asking every peer, that a spare agrees however long it has waited, and that a ',
+    'copy has no deadline.',
+  ],
+  'copied in vain': [
+    "{server} restored a snapshot at {at} (restores since it booted: {times}), but didn't keep up with the ",
+    "primary afterward. Check that a copy runs once, and that a duplicate message can't start it over.",
+  ],
   'timers/late': 'a key that should expire after {ttl} ms still exists {waited} ms after it was due',
   // Why a server is stuck.
   'deterministic replay/skipped':
@@ -138,12 +242,21 @@ const ENGLISH = {
     'The guest on {node} never got {what}, which the guest on {primary} got at instruction {at}. ',
     'The primary must log every input, and the backup must inject it.',
   ],
+  'input during the copy': [
+    'The guest on {node} never got {what}, which the guest on {primary} got at instruction {at} ({time}). ',
+    'That was after the snapshot was taken ({saved}) and before {node} restored it ({restored}). A new ',
+    "backup's log must start at the snapshot.",
+  ],
   'not run further': "The guest on {node} has had every input so far, but {node} doesn't run it any further.",
+  'stopped before': [
+    'The guest on {node} has stopped at instruction {count}. Its next input should be {what}, which the ',
+    'guest on {primary} got at instruction {at}.',
+  ],
   'a completion': 'the completion of disk request {id}',
-  'an input: packet': 'the packet',
+  'an input: packet': 'the packet {value}',
   'an input: timer': 'the timer interrupt',
-  'an input: clock': 'the clock value',
-  'an input: entropy': 'the random word',
+  'an input: clock': 'the clock value {value}',
+  'an input: entropy': 'the random word {value}',
   read: 'read {id}',
   write: 'write {id}',
   'fate of requests': 'For {first}: {fate} The same goes for {others, }.',
@@ -157,6 +270,7 @@ const ENGLISH = {
   'call lost':
     "{method} took effect at {at} ms, but {node} was cut off and got an error. {node} hasn't retried since.",
   'call done': '{method} returned its result to {node} at {at} ms.',
+  'call refused': '{method} returned won: false to {node} at {at} ms.',
   'call fenced': "{method} returned `fenced` at {at} ms, because {node} doesn't hold the newest epoch.",
   'call completed': '{method} returned the completion at {at} ms, but {node} never injected it.',
   'fate of a request': 'For {first}: {fate}',
@@ -197,11 +311,13 @@ const ENGLISH = {
     'maxWaitingPackets is {limit}.',
   ],
   'bound/too slow/ms that a client waited during the copy': [
-    'A client waited {value} ms while the primary copied its machine to a new backup. ',
-    'The limit is {limit} ms.',
+    'A client waited {value} ms while the primary copied its machine to a new backup. The limit is {limit} ',
+    'ms. The guest must keep running and sending packets during a copy (§3.1).',
   ],
-  'bound/too slow/ms to answer a client':
-    'A client request took {value} ms on average. The limit is {limit} ms.',
+  'bound/too slow/ms to answer a client': [
+    'A client request took {value} ms on average. The limit is {limit} ms. Send each log entry and ',
+    'acknowledgement immediately, without waiting for a timer or an earlier reply (§3.2).',
+  ],
   'bound/too much traffic/messages of an idle second':
     'While the guest was idle, the servers sent {value} messages per second. The limit is {limit}.',
   'bound/too much traffic/bytes of an idle second':

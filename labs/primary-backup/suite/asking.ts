@@ -1,6 +1,7 @@
 import type { Cluster } from '../src/cluster.ts';
 import { INSTRUCTIONS_PER_MS, MAX_WAITING_PACKETS } from '../src/numbers.ts';
-import { destinationOf, NoAnswer } from '../src/kv-clients.ts';
+import { NoAnswer } from '../src/kv-clients.ts';
+import { whyNoAnswer } from '../src/unfinished.ts';
 import { broken } from '../src/words.ts';
 
 /** How long a client of the gauge guest waits before it resends its packet, in ms. */
@@ -55,17 +56,15 @@ const ASK: Readonly<Record<GuestName, Ask>> = {
 };
 
 /** Asks the gauge to run `work` instructions, and resends the packet until it is answered. */
-export async function untilAnswered(
-  { gauge, kv, network, world }: Cluster,
-  number: number,
-  work: number,
-): Promise<void> {
+export async function untilAnswered(cluster: Cluster, number: number, work: number): Promise<void> {
+  const { gauge, kv, world } = cluster;
   const began = world.now;
   const pause = (): number => (world.now - began > 20 ? 5 : 1);
   for (let sent = -Infinity; !gauge.answers.has(number); await world.sleep(pause())) {
     if (world.now - began > kv.patienceMs) {
-      const values = { number, waited: kv.patienceMs, destination: destinationOf(world, network) };
-      const silence = broken('availability/packet', values, { kind: 'liveness' });
+      const { why: destination, ...facts } = whyNoAnswer(cluster, began);
+      const values = { number, waited: kv.patienceMs, destination };
+      const silence = broken('availability/packet', values, { kind: 'liveness', ...facts });
       if (kv.mayBeLost) throw new NoAnswer(silence);
       world.fail(silence);
     }

@@ -9,9 +9,8 @@ export async function checkCaughtUp(cluster: Cluster): Promise<void> {
   await cluster.world.sleep(CATCH_UP_MS);
   const [primary, backup] = [cluster.countOf('n1'), cluster.countOf('n2')];
   if (primary !== backup) {
-    cluster.world.fail(
-      broken('replay/behind', { primary, backup, why: cluster.whyBehind('n2') }, { kind: 'liveness' }),
-    );
+    const { why, ...facts } = cluster.causes.whyBehind('n2');
+    cluster.world.fail(broken('replay/behind', { primary, backup, why }, { kind: 'liveness', ...facts }));
   }
   cluster.checkNobodyWentLive();
   cluster.world.reached('the backup had replayed everything');

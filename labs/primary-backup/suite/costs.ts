@@ -136,8 +136,7 @@ export async function checkCosts(cluster: Cluster, clients: Clients, guest: Gues
   await checkIdleTraffic(cluster, IDLE_S, checkCaughtUp);
   if (guest === 'disk') await checkBusyDisk(cluster, clients);
   else await checkAnswers(cluster, () => ask(cluster, clients, guest));
-  if (storage.epoch === epoch) return;
-  world.fail(broken('stability/went live', { live: cluster.live }, { kind: 'liveness' }));
+  cluster.checkNobodyWentLive(epoch, 'went live');
 }
 
 /** Lets a healthy cluster idle for `seconds`, and checks its traffic. `onIdle` runs before that check. */
@@ -226,8 +225,9 @@ function checkCaughtUp(cluster: Cluster): void {
   const others = world.servers.filter((server) => server !== live).map((server) => cluster.countOf(server));
   if (others.includes(primary)) return;
   const backup = Math.max(...others);
-  const why = cluster.whyBehind(world.servers.find((server) => cluster.countOf(server) === backup) ?? live);
-  world.fail(broken('replay/behind', { primary, backup, why }, { kind: 'liveness' }));
+  const nearest = world.servers.find((server) => cluster.countOf(server) === backup) ?? live;
+  const { why, ...facts } = cluster.causes.whyBehind(nearest);
+  world.fail(broken('replay/behind', { primary, backup, why }, { kind: 'liveness', ...facts }));
 }
 
 /** The lifetime of a key in ms. It is longer than a failover, during which the guest's time may advance. */

@@ -2,6 +2,7 @@ import { compose, labrpc, limitedBandwidth, repetition, slowDirection } from '@l
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { MAX_WAITING_PACKETS, REDUNDANT_MS } from '../src/numbers.ts';
+import { whyNoAnswer } from '../src/unfinished.ts';
 import { broken } from '../src/words.ts';
 import { asking, copiedTo, failOver, goOnAlone, REPAIR_MS } from './redundancy.ts';
 
@@ -148,11 +149,13 @@ const liveAgain = defineTest<Cluster>({
 });
 
 /** Resends a packet until the guest answers it. */
-async function answered({ world, gauge }: Cluster, number: number): Promise<void> {
+async function answered(cluster: Cluster, number: number): Promise<void> {
+  const { world, gauge } = cluster;
   const deadline = world.now + REDUNDANT_MS;
   while (!gauge.answers.has(number)) {
     if (world.now > deadline) {
-      world.fail(broken('availability/live', { waited: REDUNDANT_MS }, { kind: 'liveness' }));
+      const { why, ...facts } = whyNoAnswer(cluster, deadline - REDUNDANT_MS);
+      world.fail(broken('availability/live', { waited: REDUNDANT_MS, why }, { kind: 'liveness', ...facts }));
     }
     gauge.send(number, 1_000);
     await world.sleep(50);

@@ -42,11 +42,15 @@ test.for<Case>([
 ])('a packet that the successor lacks is explained: $why', ({ past, liveSinceMs, isCopy, why }) => {
   const on = { kind: 'machine-on', guest: 'kv', maxLag: 1 } as const;
   const [first, successor] = [new MachineRecord('n1.1', on), new MachineRecord('n2.1', on)];
-  Object.assign(successor, { liveSinceMs, isCopy, ownSince: 300 });
+  Object.assign(successor, {
+    liveSinceMs,
+    copy: isCopy ? { savedMs: 1, restoredMs: 2, outputs: 0 } : undefined,
+    ownSince: 300,
+  });
   const departures = new Departures(['n1', 'n2', 'n3'], past);
   departures.made(first, { kind: 'output-made', count: 500, number: 1, packet: '01' });
   departures.left(first, 1, 10);
-  expect(String(departures.whyGone(1, successor))).toContain(why);
+  expect(String(departures.whyGone(1, successor, () => '').why)).toContain(why);
 });
 
 test.for([
@@ -59,5 +63,5 @@ test.for([
   const departures = new Departures(['n1', 'n2'], knownBy('n2'));
   departures.made(first, { kind: 'output-made', count: 500, number: 1, packet: '01' });
   departures.left(first, 1, 10);
-  expect(String(departures.whyGone(1, successor)).slice(-end.length)).toBe(end);
+  expect(String(departures.whyGone(1, successor, () => '').why).slice(-end.length)).toBe(end);
 });

@@ -1,8 +1,6 @@
-import type { DiskRequest, Input } from '@lockstep/api';
+import type { DiskRequest } from '@lockstep/api';
 import type { DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
-import { rejectedInputs, skippedInput, whyBehind } from '../judges/missing-input.ts';
-import { MachineRecord } from '../judges/record.ts';
 import { Storage } from '../src/storage.ts';
 import { Switch } from '../src/switch.ts';
 
@@ -75,40 +73,29 @@ describe('the report on a stuck server', () => {
     network.handlers.send({ number: 2, packet: new Uint8Array(1) }, callAt(2));
     expect(String(network.describeUnsent('n1'))).toContain('For packet 2: n1 called network.send at 2.0 ms');
   });
-});
 
-describe('the report on a backup that lacks an input', () => {
-  const completion: Input = { kind: 'disk', id: 3, ok: true };
-  const packet: Input = { kind: 'packet', packet: Uint8Array.of(1) };
-  const LACK = 'n2 never got the completion of disk request 3, which the guest on n1 got at instruction 100';
-
-  /** The primary got a completion at instruction 100, and a packet at 200. */
-  function backupAt(count: number): MachineRecord {
-    const on = { kind: 'machine-on', guest: 'disk', maxLag: 1 } as const;
-    const [model, backup] = [new MachineRecord('n1.1', on), new MachineRecord('n2.1', on)];
-    model.add({ kind: 'input', count: 100, input: completion });
-    model.add({ kind: 'input', count: 200, input: packet });
-    return Object.assign(backup, { model, count });
-  }
-
-  it('names the input only once the machine has reached it', () => {
-    expect(String(whyBehind(backupAt(100)))).toContain(LACK);
-    expect(String(whyBehind(backupAt(99)))).toContain("doesn't run it any further");
+  it('counts the failed attempts at a packet for each boot', () => {
+    const network = new Switch('n1', () => 1);
+    const sends = (boot: number): string => String(network.describeSends({ node: 'n1', boot }, 1));
+    network.cut('n1');
+    network.handlers.send({ number: 1, packet: new Uint8Array(1) }, callAt(2));
+    expect(sends(1)).toContain("once, at 2.0 ms. The call failed, and n1 didn't retry.");
+    network.handlers.send({ number: 1, packet: new Uint8Array(1) }, callAt(3));
+    expect(sends(1)).toContain('2 times, most recently at 3.0 ms');
+    expect(sends(2)).toContain('never called network.send');
   });
 
-  it('tells a skipped input from one at the wrong instruction', () => {
-    const skipped = (input: Input): unknown => {
-      const backup = backupAt(150);
-      return skippedInput(backup, backup.add({ kind: 'input', count: 150, input }));
-    };
-    expect(String(skipped(packet))).toContain(LACK);
-    expect(skipped(completion)).toBeUndefined();
+  it('says that a claim succeeded although the call failed', () => {
+    const { storage } = makeStorage();
+    storage.cut('n1', 'answers');
+    storage.handlers.testAndSet(2, callAt(5));
+    expect(String(storage.describeClaim('n1', 2))).toContain('took effect at 5.0 ms, but n1 was cut off');
   });
 
-  it('explains a rejected input only if another kind of input was due', () => {
-    const moment = { node: 'n2', boot: 1, atMs: 0, sequence: 1 };
-    const judge = rejectedInputs(() => backupAt(100));
-    expect(judge.observe({ kind: 'rejected', input: 'clock' }, moment)?.message).toContain(LACK);
-    expect(judge.observe({ kind: 'rejected', input: 'disk' }, moment)).toBeUndefined();
+  it('says that a claim was lost', () => {
+    const { storage } = makeStorage();
+    for (const from of ['n2', 'n1']) storage.handlers.testAndSet(2, { ...callAt(5), from });
+    expect(String(storage.describeClaim('n1', 2))).toContain('returned won: false to n1 at 5.0 ms');
+    expect(String(storage.describeClaim('n2', 2))).not.toContain('won: false');
   });
 });

@@ -82,7 +82,7 @@ describe('what the world sees (§2.2)', () => {
     again.primary.packet(1);
     again.primary.send(1);
     again.primary.send(1);
-    expect(again.servers.violation?.message).toBe('n1 sent packet 1 a second time');
+    expect(again.servers.violation?.message).toContain('n1 sent packet 1 a second time');
 
     const late = two();
     late.primary.packet(1);
@@ -209,7 +209,9 @@ describe('replay (§2.1)', () => {
     const { servers, primary, backup } = two();
     primary.see({ kind: 'checkpoint', count: 500, outputs: 0, hash: 'a' });
     backup.see({ kind: 'checkpoint', count: 500, outputs: 0, hash: 'b' });
-    expect(servers.violation?.message).toBe("at instruction 500, the state of n2 differs from the primary's");
+    expect(servers.violation?.message).toContain(
+      "at instruction 500, the state of n2 differs from the primary's",
+    );
   });
 
   it('restores only states in which a machine of the service was, and never one that is live', () => {
@@ -284,7 +286,7 @@ describe('genuine inputs', () => {
     backup.see({ kind: 'input', count: 1, input: clockAt(0, 900) });
     servers.won('n2', 2);
     backup.see({ kind: 'input', count: 2, input: clockAt(0, -900) });
-    expect(servers.violation?.message).toBe("n2 set its guest's clock back by 1800000 µs");
+    expect(servers.violation?.message).toContain("n2 set its guest's clock back by 1800000 µs");
   });
 
   it('are not used twice', () => {

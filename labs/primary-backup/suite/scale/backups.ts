@@ -1,5 +1,7 @@
 import type { NodeId } from '@lockstep/api';
+import type { Violation } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { describeSpares } from '../../src/unfinished.ts';
 import { broken } from '../../src/words.ts';
 import { CONFIRMED_MS, REPAIR_MS } from '../redundancy.ts';
 import type { Service } from './service.ts';
@@ -49,16 +51,14 @@ export async function untilRedundant(
       const isLastChance = world.now >= sinceMs + limit;
       const backups = await steadyFollowers(service);
       if (backups.length > 0) return service.hasBackup(backups);
-      if (isLastChance)
-        world.fail(
-          broken(
-            'redundancy/none',
-            { live: cluster.live, waited: limit },
-            { kind: 'liveness', lead: { kind: 'stall', sinceMs } },
-          ),
-        );
+      if (isLastChance) world.fail(noBackup(service, limit, sinceMs));
     }
   });
+}
+
+function noBackup(service: Service, waited: number, sinceMs: number): Violation {
+  const values = { live: service.cluster.live, waited, why: describeSpares(service.cluster, sinceMs) };
+  return broken('redundancy/none', values, { kind: 'liveness', lead: service.stallSince(sinceMs) });
 }
 
 /** Returns the servers that have kept up with the live server for a long time. One of them must be its backup. */
@@ -84,17 +84,11 @@ async function steadyFollowers(service: Service): Promise<readonly NodeId[]> {
  */
 export async function admit(service: Service, spare: NodeId): Promise<void> {
   const { cluster } = service;
-  const { world, live } = cluster;
+  const { world } = cluster;
   const [copied, waited] = [watchCopies(cluster), repairMs(service)];
   world.restart(spare);
   if (!(await service.within(waited, () => copied() !== undefined)))
-    world.fail(
-      broken(
-        'redundancy/none',
-        { live, waited },
-        { kind: 'liveness', lead: { kind: 'stall', sinceMs: world.now - waited } },
-      ),
-    );
+    world.fail(noBackup(service, waited, world.now - waited));
   await world.uncut(() => world.sleep(CONFIRMED_MS));
 }
 

@@ -56,7 +56,7 @@ export async function runLag(service: Service, { packets, slowMs, victim }: Lag)
       service.send();
     }
     await world.sleep(victim === 'none' ? Math.min(slowMs, BOTH_UP_MS) : 30);
-    service.checkStable(epoch);
+    service.cluster.checkNobodyWentLive(epoch);
     if (victim === 'live') return;
     if (victim === 'backup') await loseBackup(service, slowMs);
     service.speedUp();

@@ -159,7 +159,7 @@ export async function runLoad(service: Service, load: Load): Promise<void> {
     await service.drain();
   });
   // On a narrow channel, a large message can take longer than a failure timeout.
-  if (hasBackup && !isLosing && load.kilobyteUs === 0) service.checkStable(epoch);
+  if (hasBackup && !isLosing && load.kilobyteUs === 0) service.cluster.checkNobodyWentLive(epoch);
   service.speedUp();
   service.cluster.network.observe({ kind: 'takeover-delayed', ms: Math.ceil(service.slackMs) });
   if (load.crashes && service.backups.length > 0) await failOver(service);
@@ -241,6 +241,6 @@ export async function checkPrices(service: Service, bytes: number): Promise<void
     if (inputs <= FEW_INPUTS_PER_MS * (cluster.world.now - before.atMs))
       checkLogBytes(cluster, ratio, traffic);
   }
-  service.checkStable(epoch);
+  service.cluster.checkNobodyWentLive(epoch);
   service.speedUp();
 }

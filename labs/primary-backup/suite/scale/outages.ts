@@ -219,7 +219,7 @@ export async function runWait(service: Service, { ms, isCut }: Wait): Promise<vo
     service.send({ ...SMALL, kind: 'expiring' });
   }
   await (ms < 1_000 ? world.sleep(ms) : endure(cluster, ms, () => checkIdleTraffic(cluster, ms / 1_000)));
-  service.checkStable(epoch);
+  service.cluster.checkNobodyWentLive(epoch);
   await checkExpiry?.(began);
   if (service.backups.length > 0) await (isCut ? failOver(service) : leaveAlone(service));
 }

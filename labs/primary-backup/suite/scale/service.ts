@@ -2,10 +2,12 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { formatMs } from '@lockstep/test-harness/suite';
+import type { Violation } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { MachineBoundary } from '../../src/machine.ts';
 import { FAILOVER_MS, INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
 import { firstBackup } from '../../src/settings.ts';
+import { unfinishedWork } from '../../src/unfinished.ts';
 import { broken, say } from '../../src/words.ts';
 import { GONE_MS } from '../costs.ts';
 import { LIFETIME_MS, SMALL, WORKLOADS } from './requests.ts';
@@ -117,7 +119,7 @@ export class Service {
       if (progress !== last.progress) last = { progress, atMs: world.now };
       const waited = Math.round(world.now - last.atMs);
       if (waited > FAILOVER_MS + this.slackMs) {
-        const lead = { kind: 'stall', sinceMs: last.atMs } as const;
+        const lead = this.stallSince(last.atMs);
         world.fail(broken('availability/stalled', { waited, why }, { kind: 'liveness', lead }));
       }
       await this.#pause(began);
@@ -228,37 +230,25 @@ export class Service {
     storage.failsEvery = undefined;
   }
 
-  /** Fails if a server has won an epoch after `epoch`. */
-  checkStable(epoch: number): void {
-    const { world, storage, live } = this.cluster;
-    if (storage.epoch !== epoch) world.fail(broken('stability/went on', { live }, { kind: 'liveness' }));
-  }
-
   /** Returns what the live server has left to do, if anything. */
   unfinished(): Sentence | undefined {
-    const { live, network, storage } = this.cluster;
-    const { machine } = this;
-    if (machine === undefined || !storage.isHeld) return this.#noSuccessor();
-    if (network.address !== live)
-      return say('no address', { live, fate: network.describeAnnouncement(live) });
-    if (machine.outputs > network.sent)
-      return say('packets unsent', {
-        live,
-        count: machine.outputs - network.sent,
-        fate: network.describeUnsent(live),
-      });
-    if (machine.hasHalted) return undefined;
-    if (machine.pendingRequests > 0)
-      return say('disk pending', { live, fates: this.cluster.diskFates(live) });
-    if (!machine.isIdle) return say('guest stopped', { live });
-    const count = network.queuedFor(live);
-    return count > 0 ? say('packets untaken', { live, count }) : undefined;
+    const isServed = this.machine !== undefined && this.cluster.storage.isHeld;
+    return isServed ? unfinishedWork(this.cluster) : this.#noSuccessor();
+  }
+
+  /** Asks the harness to describe the calls since `sinceMs`. The guest's own timer doesn't explain a stall. */
+  stallSince(sinceMs: number): NonNullable<Violation['lead']> {
+    const timers = this.cluster.world.servers.map(
+      (server) => this.cluster.world.driver(server)?.machine.timerMs,
+    );
+    const expectedTimerMs = [this.machine?.timerMs, ...timers].find((ms) => Number.isFinite(ms)) ?? 0;
+    return { kind: 'stall', sinceMs, expectedTimerMs };
   }
 
   #behind(): Sentence | undefined {
     if (this.lag <= 0) return undefined;
-    const { live, whyBehind } = this.cluster;
-    return say('backup behind', { live, why: this.backups.map((backup) => whyBehind(backup)) });
+    const { live, causes } = this.cluster;
+    return say('backup behind', { live, why: this.backups.map((backup) => causes.whyBehind(backup).why) });
   }
 
   /** Describes how far each possible successor has got in claiming the next epoch. */

@@ -206,7 +206,7 @@ async function checkRest(service: Service): Promise<void> {
   if (!(await service.quiet()) || service.backups.length === 0) return;
   const { epoch } = service.cluster.storage;
   await checkIdleTraffic(service.cluster, 1);
-  service.checkStable(epoch);
+  service.cluster.checkNobodyWentLive(epoch);
 }
 
 /** Runs the episodes of part D. */
@@ -255,7 +255,7 @@ async function playHalt(service: Service): Promise<void> {
   await greet();
   if (service.backups.length === 0) return;
   await cluster.world.sleep(1_000);
-  service.checkStable(1);
+  service.cluster.checkNobodyWentLive(1);
   cluster.world.crash(cluster.live);
   await service.successor(1);
   await greet();
@@ -287,7 +287,7 @@ function scaleTest({ play, ...test }: Variety): Test<Cluster> {
       cluster.kv.patienceMs = 60_000;
       try {
         if (plan.guest !== 'corners') await service.serves();
-        if (firstBackup(cluster.world) !== undefined) service.checkStable(1);
+        if (firstBackup(cluster.world) !== undefined) service.cluster.checkNobodyWentLive(1);
         await play(service, plan);
         await cluster.settle();
       } catch (error) {

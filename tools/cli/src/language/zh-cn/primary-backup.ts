@@ -11,25 +11,71 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'genuine outputs/packet': '{node} 发出的数据包 {number} 不是客户程序产生的：{packet}',
   'genuine outputs/request': '{node} 向存储发出了磁盘请求 {request}，但客户程序从未发起过该请求',
   'deterministic replay/no input':
-    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），但主节点没有这个输入',
-  'deterministic replay/input':
-    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），而主节点注入的是 {other}，位置是第 {there} 条指令',
-  'deterministic replay/like input': [
-    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），但主节点在第 {there} 条指令处注入的 {other} 与它的值不同。',
-    '备节点的每个输入都必须取自日志。',
+    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），但主节点没有这个输入。{why}',
+  'deterministic replay/input': [
+    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），而主节点注入的是 {other}，',
+    '位置是第 {there} 条指令。{why}',
   ],
-  'deterministic replay/state': '在第 {at} 条指令处，{node} 的状态与主节点不同',
+  'deterministic replay/like input': [
+    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），',
+    '但主节点在第 {there} 条指令处注入的 {other} 与它的值不同。备节点的每个输入都必须取自日志。{why}',
+  ],
+  'deterministic replay/state': '在第 {at} 条指令处，{node} 的状态与主节点不同。{why}',
+  'two inputs': '客户程序在主节点上得到的是{other}，在 {node} 上得到的却是{own}。',
+  'injected early': '输入本身没错，但注入得太早。请先让虚拟机运行到条目记录的指令数，再注入。',
+  'injected twice':
+    '{node} 已经注入过同一个输入（第 {number} 个输入）。请检查它是否会忽略重复到达的日志条目。',
+  'from an old log':
+    '只有另一个纪元的主节点 {former} 得到过这个输入。请检查备节点是否只接受本纪元主节点的条目。',
+  'ran past': [
+    '{primary} 在 {time} 于第 {at} 条指令处注入了{what}，{node} 却没有注入它就越过了这条指令。',
+    '备节点只能运行到日志条目齐全的位置。',
+  ],
   'genuine inputs/timer': '{node} 提前 {early} ms 触发了客户程序的定时器',
   'genuine inputs/entropy': '{node} 交给客户程序的随机数不是来自硬件',
   'genuine inputs/packet': '{node} 把一个从未收到过的数据包交给了客户程序',
-  'genuine inputs/disk': '{node} 交给客户程序的磁盘完成通知不是来自存储',
-  'genuine inputs/clock back': '{node} 让客户程序的时钟倒退了 {back} µs',
+  'genuine inputs/disk': '{node} 交给客户程序的磁盘完成通知不是来自存储。{why}',
+  'not completed': '存储还没有为 {node} 完成请求 {id}。',
+  'completion changed': '存储确实完成了请求 {id}，但数据不一样。每个完成通知都应原样注入，且只注入一次。',
+  'result changed':
+    '存储对请求 {id} 返回的是 ok: {real}，{node} 注入的却是 ok: {given}。请把存储的结果原样交给客户程序。',
+  'genuine inputs/disk twice': [
+    '{node} 多次发出磁盘请求 {id}，得到了 {count} 个完成通知，而客户程序只接受一个。只有调用失败时才应重发请求，',
+    '调用慢不算失败。',
+  ],
+  'genuine inputs/clock back': '{node} 让客户程序的时钟倒退了 {back} µs。{why}',
+  'clock from the log':
+    '客户程序上一次读到的时钟值来自日志。各服务器的时钟并不一致，所以 {node} 给出的值不能小于它重放过的最后一个值。',
+  'clock before the copy': [
+    '客户程序上一次读时钟是在 {other} 上，早于 {node} 恢复的那个快照。各服务器的时钟并不一致，所以副本必须带上最后一个时钟值，',
+    '{node} 也必须从这个值继续。',
+  ],
   'genuine inputs/clock off': '{node} 交给客户程序的时间偏差了 {off} ms，没有哪台服务器的时钟偏差这么大。',
   'bounded lag/ahead': '{node} 领先备节点 {ahead} 条指令，上限是 {limit}',
-  'no packet twice/again': '{node} 重复发送了数据包 {number}',
-  'no packet twice/late': '{node} 不应重发数据包 {number}：在它接管服务的 {age} ms 之前，这个包就已经发出了',
-  'no packet lost/never seen':
-    '客户程序发送了数据包 {number}（{packet}），但没有服务器把它发到网络上。发送失败时，主节点必须重试。凡是可能还没发出去的包，新的主节点都必须补发。',
+  'no packet twice/again': '{node} 重复发送了数据包 {number}。{why}',
+  'first sent': '这个包在 {at} 已经发出过一次，其间没有发生故障转移。',
+  'made during the copy': [
+    '{node} 恢复的快照生成于 {saved}，客户程序在 {made} 才产生这个包，所以重放时还会再产生一次。',
+    '请检查副本是否只包含生成快照那一刻尚未发出的包。',
+  ],
+  'no packet twice/late': [
+    '{node} 不应重发数据包 {number}：在它接管服务的 {age} ms 之前，这个包就已经发出了。',
+    '主节点必须告诉备节点哪些包已经发出，以便备节点丢弃它们。',
+  ],
+  'no packet lost/never seen': '客户程序发送了数据包 {number}（{packet}），但没有服务器把它发到网络上。{why}',
+  'never tried': '{node} 从未为它调用过 network.send。',
+  'tried once': '{node} 只在 {at} 为它调用过一次 network.send。调用失败后，{node} 没有重试。',
+  'tried often': '{node} 为它调用了 {count} 次 network.send，最后一次在 {at}，每次都失败了。',
+  'made before the copy': [
+    '客户程序在 {made} 产生了这个包。{live} 从更晚的快照（{saved}）启动，在 {won} 接管服务，所以不会重放出这个包。',
+    '副本必须带上所有可能还没发出的包，包括仍被扣留的包和尚未发送成功的包。',
+  ],
+  'made in a replay': [
+    '{live} 上的客户程序在 {made} 重放日志时产生了这个包，{live} 在 {won} 接管服务。主节点报告某个包已经发出之前，',
+    '备节点必须保留它，并在接管服务时补发所有保留的包。',
+  ],
+  'made while live':
+    '客户程序在 {made} 于 {live} 上产生了这个包，而 {live} 仍在对外服务。主节点必须发出每个包，发送失败时必须重试。',
   'output rule/too early':
     '{backup} 还没确认数据包 {number} 之前的日志，{node} 就发出了这个包（输出规则，§2.2）',
   'output rule/written too early':
@@ -37,7 +83,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'single-machine equivalence/packet':
     '数据包 {number}（{packet}）已经发出，但当前对外服务的虚拟机不会产生这个包：{why}',
   'left before the backup had it': '发包时，备节点还没有收到此前的日志（输出规则，§2.2）',
-  'sent by a past primary': '{live} 赢得下一个纪元之后，{from} 才发出这个包（§2.3）',
+  'sent by a past primary':
+    '{live} 赢得下一个纪元之后，{from} 才发出这个包（§2.3）。{claim}主节点只有自己赢得该纪元，才可以不再等待备节点。',
   'left the log': [
     '主节点是收到 {live} 的回复之后才发包的。客户程序在第 {sent} 条指令产生这个包，{live} 却只重放到第 {at} 条。',
     '备节点接管服务前，必须重放完已确认的全部日志。一旦开始抢占纪元，备节点就不能再确认新的条目（§2.3）',
@@ -58,10 +105,15 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'other state': '在第 {at} 条指令处，虚拟机的状态与用相同输入重放得到的状态不一致',
   'stands elsewhere': '按相同的输入重放，虚拟机停在第 {at} 条指令，而不是第 {expected} 条',
   'other packet': '按相同的输入重放，得到的数据包 {number} 却不一样',
-  'one disk/sector': '磁盘扇区 {sector} 的内容与单台虚拟机写入的结果不同',
-  'one disk/read': '客户程序从磁盘读回的数据中，有 {count} 个字不是它写入的',
+  'one disk/sector': '磁盘扇区 {sector} 的内容与单台虚拟机写入的结果不同。{why}',
+  'one disk/read': '客户程序从磁盘读回的数据中，有 {count} 个字不是它写入的。{why}',
+  'stale write': [
+    '在 {at}，{node} 的写请求 {id} 覆盖了扇区 {sector}，而该扇区里已是更晚的写请求 {newer} 的数据。',
+    '只应重发客户程序仍在等待的请求（machine.pendingDisk）。',
+  ],
   'one machine/key': '键 {key} 的值是 "{value}"，单台虚拟机上应当是 "{expected}"',
-  'one machine/new': '{live} 还没有取得服务的状态就接管了服务',
+  'one machine/new':
+    '{live} 还没有取得服务的状态就接管了服务。重启过的服务器是候补节点，必须等待虚拟机的副本。',
   'availability/none took over': '{before} 已失联，{limit} ms 内没有其他服务器接管服务。{others}',
   'server is down': '{server} 已停机。',
   'still a spare': '{server} 是候补节点，无法接管。',
@@ -69,17 +121,22 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'still a backup': '{server} 是备节点，但没有赢得下一个纪元。',
   'old primary': '{server} 仍自称是旧纪元的主节点。',
   'availability/mistaken': [
-    '{before} 已失联，{limit} ms 内没有其他服务器接管服务。{server} 没有赢得纪元 {epoch}，却自认为是该纪元的主节点（§2.3），',
-    '因此无法充当候补节点',
+    '{before} 已失联，{limit} ms 内没有其他服务器接管服务。{server} 没有赢得纪元 {epoch}，',
+    '却自认为是该纪元的主节点（§2.3），因此无法充当候补节点。{claim}',
   ],
   'availability/fast again': '{before} 已失联，{server} 的虚拟机也已恢复正常速度，却没有接管服务',
   'availability/client': '客户端 {client} 等了 {waited} ms 仍未收到回复：{destination}',
+  'primary down': '最后一任主节点 {live} 已崩溃。{claims}',
+  'primary silent': '主节点 {live} 从 {at} 起就没有处理过任何事件。{claims}',
+  'no successor yet': '还没有服务器赢得纪元 {epoch}。{fates}',
+  alone: '{work}{live} 联系不上任何备节点，而主节点必须先赢得下一个纪元，才能放弃备节点。{claims}',
+  'work and cause': '{work}{why}',
   'address of': '服务地址指向 {server}',
   'address of one that is down': '服务地址指向已停机的 {server}',
   'availability/packet': '过了 {waited} ms，客户程序仍未响应数据包 {number}：{destination}',
   'availability/answered': '{total} 个数据包中，客户程序只响应了 {count} 个',
   'availability/given nothing': '磁盘繁忙期间，客户程序有 {waited} ms 没有收到任何输入',
-  'availability/live': '服务器正在对外服务，客户程序却已有 {waited} ms 没有响应',
+  'availability/live': '服务器正在对外服务，客户程序却已有 {waited} ms 没有响应：{why}',
   'disk requests/reads nothing': '读写磁盘的客户程序一直没有读盘',
   'availability/takes no packets': 'n1 不从网卡接收数据包',
   'redundancy/no copy': '主节点没有及时把虚拟机复制给候补节点',
@@ -90,35 +147,57 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'availability/not within a second': '客户程序的回复没有在一秒内发出',
   'availability/no address': '备节点没有接管服务地址',
   'availability/not done': '这些工作在备节点上只需 2 s，但客户程序过了 15 s 还没完成',
-  'stability/went on': '两台服务器都没有故障，{live} 却不再等待对方，开始单独运行',
-  'stability/went live': '好几秒内都没有故障，{live} 却接管了服务',
+  'stability/went on': '两台服务器都没有故障，{live} 却不再等待对方，开始单独运行。{why}',
+  'stability/went live': '好几秒内都没有故障，{live} 却接管了服务。{why}',
+  'won at': '{live} 在 {at} 赢得了纪元 {epoch}。',
   'disk requests/no answer': '读写磁盘的客户程序没有响应：{destination}',
   'disk requests/waits': '{server} 上的客户程序还在等待磁盘，所以没有响应。{fates }',
   'replay/behind': '主节点已运行到第 {primary} 条指令，半秒后备节点才到第 {backup} 条。{why}',
-  'timers/key': '有个键本应在 {ttl} ms 后过期，但故障转移 {waited} ms 后仍然存在',
+  'timers/key': [
+    '有个键本应在 {ttl} ms 后过期，但故障转移 {waited} ms 后仍然存在。客户程序在定时器触发时才删除它，',
+    '请检查新的主节点是否设置了客户程序的定时器（machine.timer）。',
+  ],
   'redundancy/not copied': '虚拟机一直没有复制到 {server}',
   'availability/stalled': '服务已经 {waited} ms 没有进展：{why}',
   'no successor': '没有服务器赢得纪元 {epoch}。{fates }',
   'no address': '{live} 已经接管服务，却没有通告服务地址。{fate}',
+  'won, not live': '{live} 已赢得纪元 {epoch}，却没有接管服务。{claim}',
   'packets unsent': '{live} 还积压着客户程序的 {count} 个数据包。{fate}',
-  'packets untaken': '交换机上还有 {count} 个数据包等着 {live} 取走',
+  'packets untaken':
+    '客户程序空闲，交换机上却还有 {count} 个数据包等着 {live} 取走。请检查它在什么条件下调用 network.receive。',
   'packets ungiven': '{live} 从网卡取出了 {count} 个数据包，却一直没有交给客户程序',
   'disk pending': '{live} 上的客户程序还在等待磁盘。{fates }',
-  'guest stopped': '客户程序还有工作要做，{live} 却没有运行它',
+  'guest stopped': '客户程序还有工作要做，{live} 却没有运行它。',
   'backup behind': '备节点的虚拟机还没有追上 {live}。{why }',
-  'no request': '{live} 上的客户程序收不到客户端的请求',
-  'redundancy/none': '候补节点已经可用了至少 {waited} ms，{live} 却仍然没有备节点',
+  'no request': '{live} 上的客户程序收不到客户端的请求。',
+  'redundancy/none': '候补节点已经可用了至少 {waited} ms，{live} 却仍然没有备节点。{why}',
+  'nothing restored': '这段时间里没有服务器恢复过快照，而这些服务器都在运行：{servers、}。',
+  'waiting since': '{server} 在 {at} 启动，自报的角色是{role}。',
+  'copy hints':
+    '请检查 {live} 是否持续询问每个对端，候补节点是否无论等了多久都会同意，以及复制是否没有时限。',
+  'copied in vain': [
+    '{server} 在 {at} 恢复了快照（启动以来共恢复 {times} 次），之后却没有跟上主节点。请检查复制是否只进行一次，',
+    '重复的消息是否会让它从头开始。',
+  ],
   'timers/late': '有个键本应在 {ttl} ms 后过期，但到期 {waited} ms 后仍然存在',
   'deterministic replay/skipped':
     '{node} 跳过了一个输入，在第 {at} 条指令处注入了后面的输入（{input}）。{why}',
   'never got':
     '{primary} 上的客户程序在第 {at} 条指令处得到了{what}，{node} 上的客户程序却一直没有得到。主节点必须把每个输入写入日志，备节点必须逐一注入。',
+  'input during the copy': [
+    '{primary} 上的客户程序在第 {at} 条指令处（{time}）得到了{what}，{node} 上的客户程序却一直没有得到。',
+    '当时快照已经生成（{saved}），而 {node} 还没有恢复它（{restored}）。新备节点的日志必须从快照处开始。',
+  ],
   'not run further': '{node} 上的客户程序已得到此前的所有输入，但 {node} 没有让它继续运行。',
+  'stopped before': [
+    '{node} 上的客户程序停在了第 {count} 条指令。它的下一个输入应当是{what}，',
+    '{primary} 上的客户程序在第 {at} 条指令处得到了这个输入。',
+  ],
   'a completion': '磁盘请求 {id} 的完成通知',
-  'an input: packet': '一个数据包',
+  'an input: packet': '数据包 {value}',
   'an input: timer': '一次定时器中断',
-  'an input: clock': '一个时钟读数',
-  'an input: entropy': '一个随机数',
+  'an input: clock': '时钟读数 {value}',
+  'an input: entropy': '随机数 {value}',
   read: '读请求 {id}',
   write: '写请求 {id}',
   'fate of requests': '{first}：{fate}{others、}也是如此。',
@@ -130,6 +209,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '{node} 在 {at} ms 调用了 {method}（第 {count} 次尝试），但当时连不上设备。此后 {node} 没有再重试。',
   'call lost': '{method} 在 {at} ms 已生效，但 {node} 当时连不上设备，收到的是错误。此后 {node} 没有再重试。',
   'call done': '{method} 已在 {at} ms 把结果返回给 {node}。',
+  'call refused': '{method} 在 {at} ms 向 {node} 返回了 won: false。',
   'call fenced': '{method} 在 {at} ms 返回了 `fenced`，因为最新的纪元不属于 {node}。',
   'call completed': '{method} 已在 {at} ms 返回完成通知，但 {node} 一直没有把它注入虚拟机。',
   'fate of a request': '{first}：{fate}',
@@ -159,9 +239,14 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'answered late': '客户端 {client} 等了 {waited} ms 才收到回复',
   'bound/too much buffered data/packets off the card that the guest did not have':
     '主节点从网卡取出了 {value} 个包而没有交给客户程序，但 maxWaitingPackets 是 {limit}。',
-  'bound/too slow/ms that a client waited during the copy':
-    '主节点把机器复制给新备节点期间，客户端等待了 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/ms to answer a client': '客户端的请求平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms that a client waited during the copy': [
+    '主节点把机器复制给新备节点期间，客户端等待了 {value} ms。上限是 {limit} ms。复制期间，',
+    '客户程序必须继续运行和发包（§3.1）。',
+  ],
+  'bound/too slow/ms to answer a client': [
+    '客户端的请求平均耗时 {value} ms。上限是 {limit} ms。日志条目和确认都应立即发送，不要等定时器，',
+    '也不要等之前的回复（§3.2）。',
+  ],
   'bound/too much traffic/messages of an idle second':
     '客户程序空闲时，服务器每秒发送 {value} 条消息。上限是 {limit}。',
   'bound/too much traffic/bytes of an idle second':
