@@ -48,7 +48,11 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges: (world) => [
-    ...judges(world.settings['showsProgress'] === true, world.settings['countsEveryJob'] === true),
+    ...judges(
+      watchOf(world),
+      world.settings['showsProgress'] === true,
+      world.settings['countsEveryJob'] === true,
+    ),
     watchOf(world),
     watchOf(world).reduceInput,
   ],

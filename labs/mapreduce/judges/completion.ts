@@ -1,7 +1,7 @@
 import { outputPath } from '@lockstep/api';
 import type { Judge } from '@lockstep/test-harness/suite';
 import type { JobPosted, Seen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 
 /**
  * The coordinator must not report success until all outputs are committed. A worker must not finish before the
@@ -14,18 +14,18 @@ export function completion(isWhole: boolean): Judge<Seen> {
   let isOver = false;
   const committed = new Set<string>();
 
-  function missing(): string | undefined {
+  function missing(): { readonly path: string; readonly isEmpty: boolean } | undefined {
     if (job === undefined) return undefined;
     for (let task = 0; task < job.reduceTasks; task++) {
       const path = outputPath(job.output, task);
-      if (!committed.has(path)) return path;
+      if (!committed.has(path)) return { path, isEmpty: job.expected[task] === '' };
     }
     return undefined;
   }
 
   return {
     property: 'completion',
-    observe(seen, { node = '' }) {
+    observe(seen, { node = '', atMs }) {
       if (seen.kind === 'job-posted') {
         job = seen;
         isOver = false;
@@ -33,13 +33,16 @@ export function completion(isWhole: boolean): Judge<Seen> {
       }
       if (seen.kind === 'file-changed' && seen.how === 'rename') committed.add(seen.path);
       if (seen.kind === 'worker-finished' && !isOver) {
-        return broken('completion/early exit', { node });
+        return broken('completion/early exit', { node }, { lead: { kind: 'unprovoked', node, atMs } });
       }
       if (seen.kind !== 'progressed') return undefined;
       const { state, reduce } = seen.progress;
       if (state !== 'running') isOver = true;
-      const path = state === 'succeeded' ? missing() : undefined;
-      if (path !== undefined) return broken('completion/output missing', { path }, { node });
+      const output = state === 'succeeded' ? missing() : undefined;
+      if (output !== undefined) {
+        const why = output.isEmpty ? say('empty output', {}) : '';
+        return broken('completion/output missing', { path: output.path, why }, { node });
+      }
       if (!isWhole || reduce.done <= committed.size) return undefined;
       return broken('completion/too early', { done: reduce.done, count: committed.size }, { node });
     },

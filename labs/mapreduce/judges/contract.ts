@@ -58,9 +58,11 @@ function wrongWith(
     const { done, total } = reduce;
     return say('reduce tasks missing', { done, total, expected: job.reduceTasks });
   }
-  return map.total === job.mapTasks
-    ? undefined
-    : say('map tasks missing', { total: map.total, expected: job.mapTasks });
+  if (map.total === job.mapTasks) return undefined;
+  return say(map.total === 0 ? 'no map tasks' : 'map tasks missing', {
+    total: map.total,
+    expected: job.mapTasks,
+  });
 }
 
 function wrongFurther(

@@ -1,5 +1,7 @@
 import type { Judge } from '@lockstep/test-harness/suite';
+import { whyCountedLess, whyCountedTwice } from '../src/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
+import type { Watch } from '../src/watch.ts';
 import { broken } from '../src/words.ts';
 
 /**
@@ -9,7 +11,7 @@ import { broken } from '../src/words.ts';
  * @param isWhole if false, counters are checked only on success, and only in the coordinator's first boot.
  * @param isEveryJob if true, "first boot" means the first in each job rather than the first in the run.
  */
-export function counters(isWhole: boolean, isEveryJob = false): Judge<Seen> {
+export function counters(watch: Watch, isWhole: boolean, isEveryJob = false): Judge<Seen> {
   let job: JobPosted | undefined;
   let firstBoot: number | undefined;
   return {
@@ -27,7 +29,8 @@ export function counters(isWhole: boolean, isEveryJob = false): Judge<Seen> {
       for (const name of new Set([...Object.keys(job.counters), ...Object.keys(actual)])) {
         const [expected, count] = [countIn(job.counters, name), countIn(actual, name)];
         if (isFinal ? count === expected : count <= expected) continue;
-        return broken('counters/wrong', { count, name, expected }, { node });
+        const why = count > expected ? whyCountedTwice(watch) : whyCountedLess(watch, job.records);
+        return broken('counters/wrong', { count, name, expected, why }, { node });
       }
       return undefined;
     },

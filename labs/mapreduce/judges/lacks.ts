@@ -1,11 +1,10 @@
-import type { Violation } from '@lockstep/test-harness/suite';
+import type { Sentence, Violation } from '@lockstep/test-harness/suite';
+import { describeSources, quoted } from '../src/causes.ts';
 import type { FileChanged, JobPosted } from '../src/seen.ts';
 import { hashOf } from '../src/sequential.ts';
+import type { Watch } from '../src/watch.ts';
 import { broken, say } from '../src/words.ts';
 import type { MappedRecords } from './mapped-records.ts';
-
-/** How many input files a message names. */
-const MAX_FILES = 5;
 
 /**
  * Collects outputs that are correct except for missing lines. We can't tell until the job ends whether those lines
@@ -32,24 +31,26 @@ export class Lacks {
   }
 
   /** Reports the lines that are missing from every output. Call it when the job has ended. */
-  violation(job: JobPosted | undefined, mapped: MappedRecords): Violation | undefined {
+  violation(job: JobPosted | undefined, mapped: MappedRecords, watch: Watch): Violation | undefined {
     const [line = ''] = this.#lines;
     if (this.#first === undefined || job === undefined) return undefined;
-    const unmapped = mapped.blame(job, this.#first);
+    const unmapped = mapped.blame(job, this.#first, watch.interrupted);
     if (unmapped !== undefined) return unmapped;
     const { path, by } = this.#first;
     const all = job.expected.flatMap(linesOf);
-    const values = { path, line: line.slice(0, 60), lacking: this.#lines.length, lines: all.length };
+    const values = { path, lacking: this.#lines.length, lines: all.length };
     const lacking = new Set(this.#lines);
     const isOfTheSign = all.every((one) => lacking.has(one) === hashOf(keyOf(one)) < 0);
-    const from = Object.keys(job.records).filter((file) =>
-      job.records[file]?.some((it) => it.includes(keyOf(line))),
-    );
-    const why = isOfTheSign
-      ? say('hashes below 0', {})
-      : say('mapped from', { files: from.length > MAX_FILES ? [...from.slice(0, MAX_FILES), '…'] : from });
-    return broken('output/nowhere', { ...values, why }, { node: by });
+    const key = watch.facts?.keyOf(line) ?? keyOf(line);
+    const why = isOfTheSign ? [say('hashes below 0', {})] : whyMissing(watch, key);
+    return broken('output/key missing', { ...values, key: quoted(key), why }, { node: by });
   }
+}
+
+function whyMissing(watch: Watch, key: string): Sentence[] {
+  if (watch.reduced.has(key)) return [say('reduced, not written', {})];
+  if (key === '') return [say('empty key', {})];
+  return [say('never reduced', {}), ...describeSources(watch, key), say('store before reporting', {})];
 }
 
 function linesOf(text: string): string[] {

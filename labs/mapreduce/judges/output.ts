@@ -1,6 +1,8 @@
 import { outputPath } from '@lockstep/api';
 import type { Judge, Value, Violation } from '@lockstep/test-harness/suite';
+import { quoted, whyMisplaced } from '../src/causes.ts';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
+import type { Watch } from '../src/watch.ts';
 import { broken, say } from '../src/words.ts';
 import { keyOf, Lacks } from './lacks.ts';
 import { MappedRecords } from './mapped-records.ts';
@@ -12,13 +14,13 @@ const SHOWN = 60;
  * Checks each output as it's committed. If map and reduce are deterministic, it must match a sequential run byte for
  * byte. Otherwise it must be an output that some sequential run could produce (paper §3.3).
  */
-export function output(): Judge<Seen> {
+export function output(watch: Watch): Judge<Seen> {
   let job: JobPosted | undefined;
   const lacks = new Lacks();
   const mapped = new MappedRecords();
   return {
     property: 'output',
-    finish: () => lacks.violation(job, mapped),
+    finish: () => lacks.violation(job, mapped, watch),
     observe(seen) {
       if (seen.kind === 'job-posted') {
         job = seen;
@@ -27,7 +29,7 @@ export function output(): Judge<Seen> {
       }
       if (seen.kind === 'mapping') mapped.add(seen);
       if (seen.kind === 'progressed' && seen.progress.state !== 'running')
-        return lacks.violation(job, mapped);
+        return lacks.violation(job, mapped, watch);
       if (seen.kind !== 'file-changed' || seen.how !== 'rename' || job === undefined) return undefined;
       const { path, content = '', by } = seen;
       const task = partOf(path, job);
@@ -38,15 +40,15 @@ export function output(): Judge<Seen> {
       const parts = job.expected.map(comparable);
       const [actual, expected] = [comparable(content), parts[task] ?? ''];
       if (expected === actual) return undefined;
-      const elsewhere = misplaced(seen, job, parts, actual);
+      const elsewhere = misplaced(seen, job, parts, actual, watch);
       if (elsewhere !== undefined) return elsewhere;
       // Don't report missing lines yet. If they turn up in another output, we can give a more precise message.
       if (!job.isTagged && lacks.take(seen, expected)) return undefined;
       return (
-        mapped.blame(job, seen) ??
-        misplacedKey(seen, job, parts, actual) ??
-        repeatedKey(seen, actual, expected) ??
-        difference({ path, node: by }, actual, expected)
+        mapped.blame(job, seen, watch.interrupted) ??
+        misplacedKey(seen, job, parts, actual, watch) ??
+        repeatedKey(seen, actual, expected, watch) ??
+        difference({ path, node: by }, actual, expected, watch)
       );
     },
   };
@@ -63,6 +65,7 @@ function misplaced(
   { output: folder }: JobPosted,
   parts: readonly string[],
   actual: string,
+  watch: Watch,
 ): Violation | undefined {
   const homes = new Map(
     parts.flatMap((text, task) => text.split('\n').map((line) => [line, outputPath(folder, task)])),
@@ -71,7 +74,12 @@ function misplaced(
   const at = lines.findIndex((line) => line !== '' && (homes.get(line) ?? path) !== path);
   const [line = '', home = ''] = [lines[at], homes.get(lines[at] ?? '')];
   if (at < 0) return undefined;
-  return broken('output/misplaced', { path, line: at + 1, given: line.slice(0, SHOWN), home }, { node: by });
+  const why = whyMisplaced(watch, watch.facts?.keyOf(line));
+  return broken(
+    'output/misplaced',
+    { path, line: at + 1, given: line.slice(0, SHOWN), home, why },
+    { node: by },
+  );
 }
 
 /** Reports the first key that is in the wrong output file, compared with a sequential run. */
@@ -80,6 +88,7 @@ function misplacedKey(
   { output: folder }: JobPosted,
   parts: readonly string[],
   actual: string,
+  watch: Watch,
 ): Violation | undefined {
   const homes = new Map<string, string>();
   for (const [task, text] of parts.entries())
@@ -92,18 +101,30 @@ function misplacedKey(
   if (key === undefined) return undefined;
   return broken(
     'output/key misplaced',
-    { path, key: key.slice(0, SHOWN), home: homes.get(key) ?? '' },
+    { path, key: key.slice(0, SHOWN), home: homes.get(key) ?? '', why: whyMisplaced(watch, key) },
     { node: by },
   );
 }
 
 /** Reports the first key that has several lines, although a sequential run writes one. */
-function repeatedKey({ path, by }: FileChanged, actual: string, expected: string): Violation | undefined {
+function repeatedKey(
+  { path, by }: FileChanged,
+  actual: string,
+  expected: string,
+  watch: Watch,
+): Violation | undefined {
   const wanted = countKeys(expected);
-  const [key, count] =
+  const [word, count] =
     [...countKeys(actual)].find(([one, lines]) => lines > 1 && wanted.get(one) === 1) ?? [];
-  if (key === undefined || count === undefined) return undefined;
-  return broken('output/repeated key', { path, key: key.slice(0, SHOWN), count }, { node: by });
+  if (word === undefined || count === undefined) return undefined;
+  const right = expected.split('\n').find((line) => line !== '' && keyOf(line) === word) ?? '';
+  const key = watch.facts?.keyOf(right) ?? word;
+  // Some applications write several lines in one call. The values of that call must have been wrong.
+  if (watch.reduced.get(key) === 1) return undefined;
+  const isCopied = actual.split('\n').filter((line) => line === right).length > 1;
+  const order = watch.facts?.app.compare === undefined ? [] : [say('own order', {})];
+  const why = isCopied ? [say('shared file', {})] : [say('not grouped', {}), ...order];
+  return broken('output/repeated key', { path, key: key.slice(0, SHOWN), count, why }, { node: by });
 }
 
 function countKeys(text: string): ReadonlyMap<string, number> {
@@ -117,7 +138,12 @@ function countKeys(text: string): ReadonlyMap<string, number> {
 }
 
 /** Reports the first wrong line. */
-function difference(file: { path: string; node: string }, actual: string, expected: string): Violation {
+function difference(
+  file: { path: string; node: string },
+  actual: string,
+  expected: string,
+  watch: Watch,
+): Violation {
   const lines = actual.split('\n');
   const wanted = expected.split('\n');
   const at = wanted.findIndex((line, i) => lines[i] !== line);
@@ -130,8 +156,11 @@ function difference(file: { path: string; node: string }, actual: string, expect
     text === '' ? say('nothing', {}) : `"${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN)}"`;
   const found = { given: show(given), line: line + 1, wanted: show(other) };
   const counts = { lines: lines.length - 1, expected: wanted.length - 1 };
+  const key = watch.facts?.keyOf(other);
+  const hasCombiner = watch.facts?.app.combine !== undefined;
+  const why = hasCombiner && key !== undefined ? say('check the combiner', { key: quoted(key) }) : '';
   const id = actual !== '' && hasKeysInOrder(lines, wanted) ? 'output/other pairs' : 'output/differs';
-  return broken(id, { ...file, ...found, ...counts });
+  return broken(id, { ...file, ...found, ...counts, why });
 }
 
 /**

@@ -1,6 +1,8 @@
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
+import { whyCountedTwice, whyValuesLost } from '../src/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import type { Watch } from '../src/watch.ts';
+import { broken } from '../src/words.ts';
 import { MappedRecords } from './mapped-records.ts';
 
 /**
@@ -11,9 +13,14 @@ export class ReduceInput implements Judge<Seen> {
   readonly property = 'reduce input';
   readonly advisory = true;
   readonly #mapped = new MappedRecords();
+  readonly #watch: Watch;
   #job: JobPosted | undefined;
   #hasSkippedRecord = false;
   #expected: ReadonlyMap<string, number> = new Map();
+
+  constructor(watch: Watch) {
+    this.#watch = watch;
+  }
 
   /** Sets how many values map emits for each key of the next job. Pass an empty map if a combiner may merge them. */
   expect(counts: ReadonlyMap<string, number>): void {
@@ -35,7 +42,7 @@ export class ReduceInput implements Judge<Seen> {
     this.#hasSkippedRecord =
       this.#job !== undefined && this.#mapped.blame(this.#job, { path: '', by: node }) !== undefined;
     if (this.#hasSkippedRecord) return undefined;
-    const where = say(count < expected ? 'values lost' : 'values repeated', {});
+    const where = count < expected ? whyValuesLost(this.#watch, key) : whyCountedTwice(this.#watch);
     return broken('reduce input/count', { node, key: key.slice(0, 60), count, expected, where }, { node });
   }
 }

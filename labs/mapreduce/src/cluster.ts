@@ -1,26 +1,25 @@
-import { outputPath } from '@lockstep/api';
+import { DEFAULT_WORKER_TIMEOUT_MS, outputPath } from '@lockstep/api';
 import type { Job, JobProgress, NodeId } from '@lockstep/api';
 import { noteScales } from '@lockstep/test-harness/services';
-import type { Draw, NetworkControl, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
+import type { Draw, NetworkControl, Occurrence, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
 import { textOf } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { COORDINATOR } from './boot.ts';
+import { whyMappedAgain } from './causes.ts';
 import type { Driver } from './driver.ts';
 import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
-import { describeIdle } from './idle-workers.ts';
 import type { Posting } from './job-board.ts';
+import { JobFacts } from './job-facts.ts';
 import { asLabDevices } from './lab-devices.ts';
 import type { LabDevices } from './lab-devices.ts';
 import * as N from './numbers.ts';
 import { recordsOf, runSequentially } from './sequential.ts';
 import type { Input, Sequential } from './sequential.ts';
+import { whyUnfinished } from './unfinished.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
-
-/** Backup tasks and a few crashes can't explain this many attempts per task. */
-const MANY_ATTEMPTS = 4;
 
 /** A test's job. Anything that most tests don't care about has a default. */
 export type JobOptions = Omit<Posting, 'job'> & {
@@ -112,7 +111,9 @@ export class Cluster {
       ...options.job,
     };
     for (const { path, text } of inputs) this.devices.shared.put(path, text);
-    const sequential = runSequentially(makeApp(app, { draw: () => 0, failures: 0 }), job, inputs, isBad);
+    const application = makeApp(app, { draw: () => 0, failures: 0 });
+    const sequential = runSequentially(application, job, inputs, isBad);
+    this.watch.facts = new JobFacts(application, job, inputs, isBad);
     const { outputs, counters, mapTasks } = sequential;
     const { memoryBytes, pace, longCalls, blockBytes } = options;
     this.watch.reduceInput.expect(sequential.valueCounts);
@@ -201,17 +202,35 @@ export class Cluster {
 
   /** Checks how often the average record was mapped. A failure names the first task that ran again. */
   boundMapCalls(records: number, atMost: number): void {
-    const { again, mapCalls } = this.watch;
-    const why =
-      again &&
-      say(this.#world.isUp(again.first.node) ? 'mapped again' : 'mapped again, down', {
-        path: again.path,
-        first: again.first.node,
-        firstMs: again.first.atMs.toFixed(1),
-        second: again.second.node,
-        secondMs: again.second.atMs.toFixed(1),
-      });
-    this.#world.bound('map calls for each record', mapCalls / records, { atMost, ...(why && { why }) });
+    this.#world.bound('map calls for each record', this.watch.mapCalls / records, {
+      atMost,
+      ...this.#whyMappedAgain(),
+    });
+  }
+
+  /** Checks that no record was mapped twice. */
+  boundExtraMapCalls(records: number): void {
+    const extra = this.watch.mapCalls - records;
+    this.#world.bound('map calls beyond one for each record', extra, {
+      atMost: 0,
+      ...this.#whyMappedAgain(),
+    });
+  }
+
+  #whyMappedAgain(): { readonly why?: Sentence; readonly events?: readonly Occurrence[] } {
+    const { watch } = this;
+    if (watch.again === undefined) return {};
+    const hasCrashed = (node: NodeId): boolean =>
+      watch.restartsOf(node) > 0 ||
+      (!this.#world.isUp(node) && (node === COORDINATOR || watch.lastCalls.has(node)));
+    const crashed = [COORDINATOR, ...this.workers].filter(hasCrashed);
+    const timeoutMs = watch.facts?.job.workerTimeoutMs ?? DEFAULT_WORKER_TIMEOUT_MS;
+    const { second, workersDrop, mapsDrop } = watch.again;
+    const drops = [workersDrop, mapsDrop].flatMap((drop) =>
+      drop ? [{ node: COORDINATOR, atMs: drop.atMs }] : [],
+    );
+    const why = say('sentences', { parts: whyMappedAgain(watch, crashed, timeoutMs) });
+    return { why, events: [...drops, { node: second.node, atMs: second.atMs }] };
   }
 
   #fullestWorker(): (Held & { readonly node: NodeId }) | undefined {
@@ -385,31 +404,7 @@ export class Cluster {
       return say('phase', { done, total, phase, running, attempts });
     });
     const up = this.workers.filter((node) => this.#world.isUp(node));
-    const isRunning = progress.map.running + progress.reduce.running > 0;
-    return say('progress', {
-      phases,
-      workers: progress.workers,
-      stuck: (!isRunning && describeIdle(this.watch, up)) || this.#describeStuck() || this.#describeRepeats(),
-    });
-  }
-
-  /** Reports reduce tasks that keep being retried although no map task has run again. */
-  #describeRepeats(): Sentence | '' {
-    const { progress, watch } = this;
-    if (progress === undefined || watch.again !== undefined) return '';
-    const { attempts, total, done } = progress.reduce;
-    // Repeated reduce calls for one key show that the attempts are receiving their input.
-    const isFed = [...watch.reduced.values()].some((calls) => calls > 1);
-    return !isFed && done < total && attempts > MANY_ATTEMPTS * total ? say('reduce repeats', {}) : '';
-  }
-
-  /** Describes a map or reduce call that started long ago, never returned, and wasn't retried on another worker. */
-  #describeStuck(): Sentence | '' {
-    const calls = [...this.watch.unfinished.values()];
-    const call = calls.find(({ atMs }) => this.#world.now - atMs > N.PER_FAILURE_MS + this.#slowestMs);
-    if (call === undefined) return '';
-    const { node, phase, of, atMs, restarts } = call;
-    const hasCrashed = !this.#world.isUp(node) || this.watch.restartsOf(node) > restarts;
-    return say(hasCrashed ? 'stuck, down' : 'stuck', { node, phase, of, at: atMs.toFixed(1) });
+    const job = { watch: this.watch, progress, up, nowMs: this.#world.now, slowestMs: this.#slowestMs };
+    return say('progress', { phases, workers: progress.workers, stuck: whyUnfinished(job) });
   }
 }

@@ -1,7 +1,8 @@
-import type { NodeId } from '@lockstep/api';
+import type { JobProgress, NodeId } from '@lockstep/api';
 import type { Judge, Moment } from '@lockstep/test-harness/suite';
 import { ReduceInput } from '../judges/reduce-input.ts';
 import { COORDINATOR } from './boot.ts';
+import type { JobFacts } from './job-facts.ts';
 import type { Mapping, Seen } from './seen.ts';
 
 interface MapCall {
@@ -11,6 +12,30 @@ interface MapCall {
   readonly restarts: number;
 }
 
+/** A call of map or reduce that hasn't returned. */
+interface OpenCall extends MapCall {
+  readonly phase: 'map' | 'reduce';
+  /** The input file or the key. */
+  readonly of: string;
+  /** The record or the key. */
+  readonly item: string;
+  /** How many calls in a row haven't returned for this record or key. */
+  readonly tries: number;
+}
+
+/** A decrease of one of the coordinator's counts. */
+interface Drop {
+  readonly atMs: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The latest decreases of the coordinator's counts of workers and of finished map tasks. */
+interface Drops {
+  workersDrop?: Drop;
+  mapsDrop?: Drop;
+}
+
 /**
  * Tracks a run for the script: which machines are calling the application, how often each record was mapped, and
  * which outputs exist. It never reports a violation.
@@ -18,13 +43,13 @@ interface MapCall {
 export class Watch implements Judge<Seen> {
   readonly property = 'bookkeeping';
   /** A judge of reduce's input. Before each job, the script tells it how many values to expect for each key. */
-  readonly reduceInput = new ReduceInput();
+  readonly reduceInput = new ReduceInput(this);
   /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();
   readonly reduced = new Map<string, number>();
   /** The first map call for each record, and the first call that repeated a record. */
   readonly #first = new Map<string, MapCall>();
-  again: { readonly path: string; readonly first: MapCall; readonly second: MapCall } | undefined;
+  again: ({ readonly path: string; readonly first: MapCall; readonly second: MapCall } & Drops) | undefined;
   /** The machines that are currently running a map or reduce call, as far as we know. */
   readonly mapping = new Set<NodeId>();
   readonly reducing = new Set<NodeId>();
@@ -35,10 +60,15 @@ export class Watch implements Judge<Seen> {
   /** How often each machine has called map. */
   readonly mappers = new Map<NodeId, number>();
   /** Calls of map and reduce that haven't returned, by record or key. A later call replaces an earlier one. */
-  readonly unfinished = new Map<
-    string,
-    MapCall & { readonly phase: 'map' | 'reduce'; readonly of: string }
-  >();
+  readonly unfinished = new Map<string, OpenCall>();
+  /** The first call that was repeated before it had returned. It threw, or its worker failed or was too slow. */
+  interrupted: OpenCall | undefined;
+  /** What the script knows about the latest job. */
+  facts: JobFacts | undefined;
+  /** The coordinator's latest progress in this job, and the boot that reported it. */
+  progress: JobProgress | undefined;
+  #boot = 0;
+  #drops: Drops = {};
   /** How often each machine has restarted during the job. */
   readonly restarts = new Map<NodeId, number>();
   /** A copy of {@link restarts}, taken at the coordinator's latest restart. */
@@ -46,7 +76,10 @@ export class Watch implements Judge<Seen> {
   /** Each machine's last call of map or reduce. */
   readonly lastCalls = new Map<NodeId, MapCall>();
 
-  observe(seen: Seen, { node = '', atMs }: Pick<Moment, 'node' | 'atMs'>): undefined {
+  observe(
+    seen: Seen,
+    { node = '', atMs, boot = 1 }: Pick<Moment, 'node' | 'atMs'> & Partial<Moment>,
+  ): undefined {
     switch (seen.kind) {
       case 'job-posted':
         return this.#reset();
@@ -58,11 +91,7 @@ export class Watch implements Judge<Seen> {
         return undefined;
       case 'reducing':
         this.reduced.set(seen.key, (this.reduced.get(seen.key) ?? 0) + 1);
-        this.unfinished.set(`reduce ${seen.key}`, {
-          ...this.#called(node, atMs),
-          phase: 'reduce',
-          of: seen.key,
-        });
+        this.#open(`reduce ${seen.key}`, this.#called(node, atMs), 'reduce', seen.key, seen.key);
         this.reducing.add(node);
         this.mostReducing = Math.max(this.mostReducing, this.reducing.size);
         return undefined;
@@ -70,6 +99,8 @@ export class Watch implements Judge<Seen> {
         this.unfinished.delete(`reduce ${seen.key}`);
         this.reducing.delete(node);
         return undefined;
+      case 'progressed':
+        return this.#progressed(seen.progress, boot, atMs);
       case 'file-changed':
         if (seen.how === 'rename') this.committed.add(seen.path);
         return undefined;
@@ -82,6 +113,29 @@ export class Watch implements Judge<Seen> {
     const call = { node, atMs, restarts: this.restartsOf(node) };
     this.lastCalls.set(node, call);
     return call;
+  }
+
+  #open(
+    id: string,
+    { node, atMs, restarts }: MapCall,
+    phase: OpenCall['phase'],
+    of: string,
+    item: string,
+  ): void {
+    const earlier = this.unfinished.get(id);
+    this.interrupted ??= earlier;
+    this.unfinished.set(id, { node, atMs, restarts, phase, of, item, tries: (earlier?.tries ?? 0) + 1 });
+  }
+
+  #progressed(progress: JobProgress, boot: number, atMs: number): undefined {
+    // A coordinator that has restarted counts from zero.
+    const before = (boot === this.#boot ? this.progress : undefined) ?? progress;
+    if (progress.workers < before.workers)
+      this.#drops.workersDrop = { atMs, from: before.workers, to: progress.workers };
+    if (progress.map.done < before.map.done)
+      this.#drops.mapsDrop = { atMs, from: before.map.done, to: progress.map.done };
+    this.progress = progress;
+    this.#boot = boot;
   }
 
   /** Counts a restart. */
@@ -101,13 +155,13 @@ export class Watch implements Judge<Seen> {
   }
 
   #mapping({ path, line }: Mapping, call: MapCall): undefined {
-    const { node, atMs, restarts } = call;
+    const { node } = call;
     const record = `${path} ${line}`;
     const first = this.#first.get(record);
     if (first === undefined) this.#first.set(record, call);
-    else this.again ??= { path, first, second: call };
+    else this.again ??= { path, first, second: call, ...this.#drops };
     this.mapped.set(record, first === undefined ? 1 : (this.mapped.get(record) ?? 0) + 1);
-    this.unfinished.set(`map ${record}`, { node, atMs, restarts, phase: 'map', of: path });
+    this.#open(`map ${record}`, call, 'map', path, line);
     this.mapping.add(node);
     this.mappers.set(node, (this.mappers.get(node) ?? 0) + 1);
     this.mostMapping = Math.max(this.mostMapping, this.mapping.size);
@@ -137,7 +191,8 @@ export class Watch implements Judge<Seen> {
     this.mapped.clear();
     this.unfinished.clear();
     this.#first.clear();
-    this.again = undefined;
+    this.again = this.interrupted = this.progress = undefined;
+    this.#drops = {};
     this.reduced.clear();
     this.mapping.clear();
     this.mappers.clear();

@@ -10,16 +10,24 @@ const ENGLISH = {
     'rename it.',
   ],
   'atomic commit/foreign': "{node} removed {path}, which doesn't belong to this job",
-  'completion/early exit': "{node} reports that it's finished, but the job isn't over yet",
+  'completion/early exit': [
+    "{node} reports that it's finished, but the job isn't over yet. A worker must keep asking until the ",
+    'coordinator says that the job is over, even if there is no task for it or a call fails.',
+  ],
   'completion/untold': [
     "{node} reports that it's finished, but it can't know that the job is over, because it was cut off before ",
     'the job ended',
   ],
-  'completion/output missing': "the coordinator reports success, but {path} doesn't exist",
+  'completion/output missing': [
+    "the coordinator reports success, but {path} doesn't exist. A worker may report a reduce task as done ",
+    'only after its rename has returned. {why}',
+  ],
+  'empty output': 'This task has nothing to write, and must still commit an empty file.',
   'completion/too early':
     'the coordinator counts {done} reduce tasks as done, but only {count} outputs are committed',
   'contract/progress': "the coordinator's progress() is wrong: {what}",
-  'too many done': '{done} of {total} {phase} tasks are done',
+  'too many done':
+    '{done} of {total} {phase} tasks are done. Count each task once, even if several of its attempts finish.',
   'too many backups': 'it reports more {phase} backup tasks than attempts',
   'too much input': 'it reports more processed input than the job has in total',
   'other input': "{done} of {total} map tasks are done, which doesn't match {bytes} of {all} input bytes",
@@ -35,51 +43,112 @@ const ENGLISH = {
   'reduce tasks missing':
     'the job has succeeded, so reduce.done and reduce.total must be {expected}; they are {done} and {total}',
   'map tasks missing': 'it reports {total} map tasks, but the inputs have {expected} splits',
-  'counters/wrong': 'the counter "{name}" is {count}, but a sequential run counts {expected}',
+  'no map tasks': [
+    "the job has succeeded with {total} map tasks, but the inputs have {expected} splits. Don't hand out ",
+    'tasks until you have the sizes of all inputs.',
+  ],
+  'counters/wrong': 'the counter "{name}" is {count}, but a sequential run counts {expected}. {why}',
+  'empty lines skipped': 'Map was never called for the empty lines of {file}. An empty line is a record too.',
   'output/foreign': "{path} isn't one of the job's outputs",
-  'output/differs':
-    '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} expected)',
+  'output/differs': [
+    '{path} has {given} in line {line}, but a sequential run has {wanted} (lines: {lines}; expected: ',
+    '{expected}). {why}',
+  ],
   'output/other pairs': [
-    '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} ',
-    'expected). The keys are in the right file and in the right order, so reduce probably got the wrong ',
-    'pairs. Check that each record is mapped once. Also check that reduce reads all the output of every map ',
-    'task, including tasks that had to run again. If there is a combiner, check that you treat its result ',
-    'like any other value.',
+    '{path} has {given} in line {line}, but a sequential run has {wanted} (lines: {lines}; expected: ',
+    '{expected}). The keys are in the right file and in the right order, so reduce probably got the wrong ',
+    'pairs. {why}',
   ],
-  'output/repeated key': [
-    '{path} has {count} lines for the key "{key}", but a sequential run has one. Reduce must get all values of a key ',
-    'in one call, so check that the pairs are sorted before you merge and group them. Also check that each attempt ',
-    'starts with an empty file.',
+  'check the combiner': [
+    'This job has a combiner. Check that every value of the key {key} reaches either the combiner or reduce, ',
+    'including the results of earlier combiner calls.',
   ],
+  'output/repeated key': '{path} has {count} lines for the key "{key}", but a sequential run has one. {why }',
+  'shared file': [
+    'The correct line appears more than once, so two attempts probably appended to the same temporary file. ',
+    'Each attempt needs its own file name, even after the coordinator or a worker restarts.',
+  ],
+  'not grouped': [
+    'Reduce must get all values of a key in one call. Check that each run of pairs is sorted, and that you ',
+    'group equal keys across all runs.',
+  ],
+  'own order': 'This application has a compare function, which both the sort and the merge must use.',
   'output/unmapped': [
     '{path} was committed, but map was never called for "{record}", which is {where} of {file}. Records that ',
-    "weren't mapped: {count}. Check how a split finds its first and last line, and that reduce waits for all ",
-    'map tasks.',
+    "weren't mapped: {count}. {why}",
   ],
-  'reduce input/count':
-    '{node} called reduce for "{key}" with values.length = {count}, but in a sequential run it is {expected}. {where}',
+  'check the splits':
+    'Check how a split finds its first and last line, and that reduce waits for all map tasks.',
+  'skip one record': [
+    "The map call for {record}, in the same file, didn't return normally. If you skip a bad record, you must ",
+    'still map the rest of its split (§4.6).',
+  ],
+  'reduce input/count': [
+    '{node} called reduce for "{key}" with values.length = {count}, but in a sequential run it is ',
+    '{expected}. {where }',
+  ],
   'values lost': [
-    'Reduce needs all values of a key in one call. Trace the missing values from emit through partitioning, ',
-    'the intermediate files and the merge.',
+    'Reduce needs all values of a key in one call. Check that all workers put the key in the same partition, ',
+    "that a map task sorts and reports every run that it writes, and that the merge keeps reading a key's ",
+    'values at the end of a block or a run.',
   ],
-  'values repeated': "A record was mapped twice, or a map task's output was read twice.",
+  sources: 'Map emitted these numbers of values for the key: {parts, }.',
+  'values from': '{count} from {file}',
+  'maps not done': [
+    'At that time, the coordinator counted only {done} of {total} map tasks as done. A reduce task needs the ',
+    'output of all of them.',
+  ],
+  'map still running': [
+    'At that time, the coordinator counted all {total} map tasks as done, but also {running} as running. A ',
+    'map task that has to run again must not count as done.',
+  ],
+  'nothing ran twice': [
+    'No record was mapped twice, so check for a report, a reduce task or a piece of map output that counts ',
+    'twice.',
+  ],
+  'ran twice': [
+    'The first map task to run twice reads {path}: {first} ran it at {firstAt}, and {second} ran it again at ',
+    '{secondAt}.',
+  ],
+  'use one attempt': [
+    '{ran} Only one attempt of a task may count, and each attempt must start with an empty buffer and its ',
+    'own files.',
+  ],
+  'discard failed attempts': [
+    'At {at}, {node} called map for {record}, and the task ran again before that call had returned normally. ',
+    "Discard the pairs and counts of an attempt that fails or isn't used.",
+  ],
   'last line': 'the last line',
   'some line': 'line {line}',
-  'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}',
-  'output/key misplaced':
-    '{path} has a line for the key "{key}", but that key belongs in {home}. Check your partition function.',
-  'output/mixed': [
-    "{path} mixes the output of two different map calls for record {record} of {file}. That can't happen in a ",
-    'sequential run.',
+  'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}. {why}',
+  'output/key misplaced': '{path} has a line for the key "{key}", but that key belongs in {home}. {why}',
+  'own partition': 'This application has a partition function, which replaces the default (§4.1).',
+  'own partition, empty key':
+    "The key is the empty string. The application's partition function applies to it too (§4.1).",
+  'default partition': [
+    'Check your default partition function against the contract. It must give the same result on every ',
+    'worker.',
   ],
-  'output/nowhere': [
-    '"{line}" is missing from {path} and from every other output. In all, {lacking} of the job\'s {lines} ',
-    'lines are missing. {why}',
+  'default partition, bytes':
+    "The key isn't plain ASCII. The default partition function hashes its UTF-8 bytes, not its characters.",
+  'output/mixed': [
+    '{path} mixes the output of two different map calls for record {record} of {file}. A reduce task must ',
+    "read all of a map task's output from one attempt, so a rerun must not replace a file that is being read.",
+  ],
+  'output/key missing': [
+    'the output for the key {key} is missing from {path} and from every other file. Missing lines: {lacking} ',
+    'of {lines}. {why }',
+  ],
+  'empty key':
+    'Reduce was never called for it. The empty string is a valid key, so look for a test such as `if (key)`.',
+  'never reduced': 'Reduce was never called for it.',
+  'store before reporting': "A map task must store all its pairs before it reports that it's done.",
+  'reduced, not written': [
+    'Reduce was called for it, so check that it got all values, and that you write all its lines before the ',
+    'rename.',
   ],
   'hashes below 0':
     'The missing keys are exactly those with a negative hash. The default partition function ignores the sign.',
-  'mapped from':
-    "Map emitted this key for {files, }. A map task must store all its pairs before it reports that it's done.",
   nothing: 'nothing',
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
   'whole records/cut': 'map was called with "{line}", which isn\'t a line of {path}{cause}',
@@ -94,13 +163,28 @@ const ENGLISH = {
     '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
     'ms. {count} records were mapped again, although no worker had failed or slowed down (§3.6).',
   ],
-  'mapped again': [
-    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
-    '{secondMs} ms. {first} is up now.',
+  sentences: '{parts }',
+  'first crashed': '{first} crashed during the job, so that repeat may have been necessary.',
+  'others crashed': [
+    "{first} didn't crash. Only these machines did: {crashed, }. Rerun only the map tasks whose output was ",
+    'lost (§3.3).',
   ],
-  'mapped again, down': [
-    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
-    '{secondMs} ms. {first} is down now.',
+  'none crashed': 'No machine crashed.',
+  'workers dropped': "At {at}, the coordinator's count of live workers dropped from {from} to {to}.",
+  'maps dropped': "At {at}, the coordinator's count of finished map tasks dropped from {from} to {to}.",
+  'check the timeout': [
+    'A worker counts as failed only after {timeoutMs} ms without any message (job.workerTimeoutMs). Check ',
+    'that the coordinator waits that long, and that a worker sends several messages in that time, even while ',
+    'it backs off.',
+  ],
+  'check the fetch': [
+    'The output was still on disk, so a reduce task may have given up too soon. It should keep waiting for a ',
+    'fetch, and retry a failed one, for {timeoutMs} ms (job.workerTimeoutMs).',
+  ],
+  'check the assignment': [
+    "The coordinator hadn't reported the loss of a worker or a task. Check that a duplicate request doesn't ",
+    'get a second task, that backup tasks start only for slow tasks, and that a worker has {timeoutMs} ms to ',
+    'send a message.',
   ],
   held: [
     'On {node}, map emitted {pairs} pairs, but the worker wrote none of them to deps.local. The latest pairs ',
@@ -116,7 +200,7 @@ const ENGLISH = {
   'job completion/late': "The job still isn't over after {waited} ms. {progress}",
   'job completion/never': 'Timed out after {waited} ms waiting for {what}. {progress}',
   'job completion/lines': 'map was called for {count} of the {total} lines of in/0',
-  'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers and }.",
+  'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers, }.",
   'maps done': '{count} finished map tasks',
   'maps undone': 'the coordinator to reset the finished map tasks of a lost machine',
   'outputs committed': '{count} committed outputs',
@@ -132,8 +216,30 @@ const ENGLISH = {
   'restarts of': '{count} on {node}',
   'last worked': '{node} last ran a task at {at} ms, before restart {next} of {count}',
   'never worked': '{node} never ran a task (restarts: {count})',
-  'stuck, down':
-    ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has repeated that call.',
+  'stuck, down': [
+    ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has repeated that call. ',
+    'The coordinator must reassign the running tasks of a worker that stays silent (§3.3).',
+  ],
+  'nothing assigned': [
+    ' No task is running, although these workers are up: {up, }. Check why the coordinator gives them none of ',
+    'the remaining tasks.',
+  ],
+  'keeps throwing': ' The last {count} calls of {phase} for {item} all failed to return normally. {rule}',
+  'must skip': [
+    'This job sets skipBadRecords, so skip a record or key after it has thrown twice, however long that ',
+    'takes (§4.6).',
+  ],
+  'must fail':
+    'If the application throws in {limit} attempts at one task, the job must fail, however long that takes.',
+  'map repeats': [
+    " Map tasks keep starting over. Check that the coordinator doesn't cancel an attempt whose worker is ",
+    'still sending heartbeats, either because it takes long or because an old request arrives late.',
+  ],
+  'running in name only': [
+    ' No worker has called map or reduce since {at}, although the coordinator counts tasks as running. If a ',
+    'reply that assigns a task is lost, the coordinator must assign that task again. Also check for a worker ',
+    'that waits forever.',
+  ],
   phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',
   // Timeline events.
   job: '{job}: {app}, {maps} map tasks, {reduces} reduce tasks',
@@ -160,6 +266,10 @@ const ENGLISH = {
     " Reduce tasks keep starting over, but no map task has run twice. If a reducer can't fetch a map task's ",
     'output, the coordinator must run that map task again (§3.3).',
   ],
+  'reduce still repeats': [
+    ' Reduce tasks keep starting over without calling reduce, although map tasks have run again. Check that ',
+    'each new attempt gets the current locations of all map outputs (§3.3).',
+  ],
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/too much buffered data/bytes of intermediate data in memory between two writes':
     'A worker held {value} bytes of intermediate data in memory. The limit is {limit}.',
@@ -173,8 +283,10 @@ const ENGLISH = {
     'Map was called more than once for the same record (extra calls: {value}).',
   'bound/repeated work/reduce calls beyond one for each key':
     'Reduce was called more than once for the same key (extra calls: {value}).',
-  'bound/repeated work/reduce calls on keys whose output was committed':
-    'Reduce was called again for keys whose output was already committed (extra calls: {value}).',
+  'bound/repeated work/reduce calls on keys whose output was committed': [
+    'Reduce was called again for keys whose output was already committed (extra calls: {value}). After a ',
+    'restart, the coordinator must look for committed outputs before it assigns reduce tasks.',
+  ],
   'bound/repeated work/backup tasks though none were needed':
     'The coordinator started backup tasks that the job did not need ({value} in all).',
   'bound/repeated work/backup tasks though none were asked for':
@@ -221,6 +333,22 @@ const ENGLISH = {
     'No more than {value} of the {limit} workers ran map at the same time.',
   'bound/too little parallelism/concurrent reduce workers':
     'No more than {value} of the {limit} workers ran reduce at the same time.',
+  // No longer produced, but stored failures may contain these.
+  'values repeated': "A record was mapped twice, or a map task's output was read twice.",
+  'output/nowhere': [
+    '"{line}" is missing from {path} and from every other output. In all, {lacking} of the job\'s {lines} ',
+    'lines are missing. {why}',
+  ],
+  'mapped from':
+    "Map emitted this key for {files, }. A map task must store all its pairs before it reports that it's done.",
+  'mapped again': [
+    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
+    '{secondMs} ms. {first} is up now.',
+  ],
+  'mapped again, down': [
+    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
+    '{secondMs} ms. {first} is down now.',
+  ],
 } as const;
 
 /** This lab's sentences for violations and timelines. */

@@ -146,9 +146,7 @@ async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): 
 /** Checks that a job without failures did everything once, and that no task read much more than its split. */
 function checkOnce(cluster: Cluster, built: BuiltJob, expected: Expected, bytesRead: number): void {
   const { watch } = cluster;
-  cluster.world.bound('map calls beyond one for each record', watch.mapCalls - expected.records, {
-    atMost: 0,
-  });
+  cluster.boundExtraMapCalls(expected.records);
   cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
     atMost: 0,
   });

@@ -156,9 +156,7 @@ async function playCalm(running: Running): Promise<void> {
   await cluster.sleep(Math.floor(conditions.workerTimeoutMs / 3));
   world.resume(paused);
   await cluster.succeedEventually(jobMs + conditions.workerTimeoutMs, { sinceMs: now });
-  cluster.world.bound('map calls beyond one for each record', watch.mapCalls - expected.records, {
-    atMost: 0,
-  });
+  cluster.boundExtraMapCalls(expected.records);
   cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
     atMost: 0,
   });

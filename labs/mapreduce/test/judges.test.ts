@@ -10,6 +10,7 @@ import { ReduceInput } from '../judges/reduce-input.ts';
 import { validity } from '../judges/validity.ts';
 import { lackingProgress } from '../src/driver.ts';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
+import { Watch } from '../src/watch.ts';
 
 type Row = readonly [node: string, seen: Seen, boot?: number];
 
@@ -118,7 +119,7 @@ describe('files of others', () => {
 });
 
 describe('output', () => {
-  const verdict = (...rows: Row[]) => verdictOf(output(), rows);
+  const verdict = (...rows: Row[]) => verdictOf(output(new Watch()), rows);
 
   it('accepts what a sequential run gives', () => {
     expect(
@@ -150,9 +151,7 @@ describe('output', () => {
       /part-00000 has "c 1"/,
     );
     const over = verdict(...lacking, file('w2', 'rename', 0, 'a 1\n'), progress('succeeded'));
-    expect(over?.message).toMatch(
-      /"c 1" is missing from \S+part-00001 and from every other .* 1 of the job's 3 .* for in\/0/,
-    );
+    expect(over?.message).toMatch(/key "c" is missing from \S+part-00001 and from every other .* 1 of 3/);
   });
 
   it('blames a wrong output on a record that map never got', () => {
@@ -246,7 +245,7 @@ describe('whole records', () => {
 });
 
 describe('counters (paper §4.9)', () => {
-  const verdict = (...rows: Row[]) => verdictOf(counters(true), [posted, ...rows]);
+  const verdict = (...rows: Row[]) => verdictOf(counters(new Watch(), true), [posted, ...rows]);
 
   it('fires when an execution counts twice, or not at all', () => {
     expect(verdict(progress('succeeded'))).toBeUndefined();
@@ -310,7 +309,7 @@ describe('contract', () => {
 
 describe('the input of reduce', () => {
   const verdict = (key: string, count: number): string | undefined => {
-    const judge = new ReduceInput();
+    const judge = new ReduceInput(new Watch());
     judge.expect(new Map([['cat', 3]]));
     return verdictOf(judge, [['n1', { kind: 'reduce-input', key, count }]])?.message;
   };
@@ -320,7 +319,7 @@ describe('the input of reduce', () => {
   });
 
   it("isn't reported if a record was never mapped, because the output judge names that record", () => {
-    const judge = new ReduceInput();
+    const judge = new ReduceInput(new Watch());
     judge.expect(new Map([['cat', 3]]));
     const rows: Row[] = [
       ['c', { ...job, records: { in: ['a', 'b'] } }],
@@ -334,6 +333,6 @@ describe('the input of reduce', () => {
     expect(verdict('cat', 2)).toMatch(
       /^n1 called reduce for "cat" with values.length = 2, .* is 3\. Reduce needs all/,
     );
-    expect(verdict('cat', 4)).toContain('A record was mapped twice');
+    expect(verdict('cat', 4)).toContain('No record was mapped twice');
   });
 });

@@ -8,12 +8,16 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'atomic commit/rename': '{first} 已经提交了 {path}，{node} 却替换了该文件',
   'atomic commit/half': '{node} 直接写入 {path}，其他机器可能读到不完整的输出。应当先写临时文件，再重命名。',
   'atomic commit/foreign': '{node} 删除了不属于本作业的文件 {path}',
-  'completion/early exit': '{node} 报告自己已结束，但作业还没有结束',
+  'completion/early exit':
+    '{node} 报告自己已结束，但作业还没有结束。即使暂时没有任务或者调用失败，worker 也必须继续询问，直到协调者宣布作业结束。',
   'completion/untold': '{node} 报告自己已结束，但它在作业结束前就已断网，不可能收到作业结束的通知',
-  'completion/output missing': '协调者报告作业成功，但 {path} 不存在',
+  'completion/output missing':
+    '协调者报告作业成功，但 {path} 不存在。worker 必须等 rename 返回之后，才能报告 reduce 任务完成。{why}',
+  'empty output': '这个任务没有内容可写，但仍然必须提交一个空文件。',
   'completion/too early': '协调者认为 {done} 个 reduce 任务已完成，但只提交了 {count} 个输出',
   'contract/progress': '协调者的 progress() 不对：{what}',
-  'too many done': '{total} 个 {phase} 任务完成了 {done} 个',
+  'too many done':
+    '{total} 个 {phase} 任务完成了 {done} 个。即使一个任务的多次执行都完成了，也只能计数一次。',
   'too many backups': '{phase} 阶段的备份任务数大于总执行次数',
   'too much input': '已处理的输入量超过了输入总量',
   'other input': 'map 任务的进度是 {done}/{total}，输入字节的进度却是 {bytes}/{all}，两者对不上',
@@ -26,35 +30,81 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'reduce tasks missing':
     '作业已成功，所以 reduce.done 和 reduce.total 都应为 {expected}，实际却是 {done} 和 {total}',
   'map tasks missing': '报告中有 {total} 个 map 任务，但输入有 {expected} 个分片',
-  'counters/wrong': '计数器 "{name}" 的值是 {count}，顺序执行得到的是 {expected}',
+  'no map tasks':
+    '作业成功时只有 {total} 个 map 任务，但输入有 {expected} 个分片。取得所有输入的大小之前，不要分配任务。',
+  'counters/wrong': '计数器 "{name}" 的值是 {count}，顺序执行得到的是 {expected}。{why}',
+  'empty lines skipped': '{file} 中的空行从未传给 map。空行也是一条记录。',
   'output/foreign': '{path} 不是这个作业的输出',
-  'output/differs':
-    '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，应为 {expected} 行）',
+  'output/differs': [
+    '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，',
+    '应为 {expected} 行）。{why}',
+  ],
   'output/other pairs': [
-    '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，应为 {expected} 行）。',
-    '键所在的文件和顺序都对，所以多半是 reduce 收到的键值对有误。请检查每条记录是否只 map 了一次，',
-    '以及 reduce 是否读到了每个 map 任务（包括重做的任务）的全部输出。',
-    '如果有 combiner，还要检查合并结果有没有作为一个值保留下来。',
+    '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，',
+    '应为 {expected} 行）。键所在的文件和顺序都对，所以多半是 reduce 收到的键值对有误。{why}',
   ],
-  'output/repeated key': [
-    '{path} 里键 "{key}" 有 {count} 行，顺序执行只会写一行。同一个键的所有值必须一次性交给 reduce。',
-    '请检查键值对在归并和分组之前是否已经排好序，以及每次执行是否都从空文件写起。',
-  ],
+  'check the combiner':
+    '这个作业有 combiner。请检查键 {key} 的每个值（包括之前合并得到的结果）是否都交给了 combiner 或 reduce。',
+  'output/repeated key': '{path} 里键 "{key}" 有 {count} 行，顺序执行只会写一行。{why}',
+  'shared file':
+    '正确的那一行出现了不止一次，多半是两次执行写入了同一个临时文件。每次执行都要用不同的文件名，协调者或 worker 重启之后也不例外。',
+  'not grouped':
+    '同一个键的所有值必须一次性交给 reduce。请检查每一段键值对是否都排好了序，以及相同的键是否跨所有段合并成了一组。',
+  'own order': '这个应用程序提供了 compare 函数，排序和归并都必须使用它。',
   'output/unmapped': [
     '{path} 已经提交，但 {file} 的{where} "{record}" 从未传给 map。这样的记录共有 {count} 条。',
-    '请检查输入分片的首行和末行是否正确，以及 reduce 是否在所有 map 任务完成之后才开始。',
+    '{why}',
   ],
-  'reduce input/count':
-    '{node} 对 "{key}" 调用 reduce 时传入了 {count} 个值，而顺序执行时是 {expected} 个。{where}',
-  'values lost':
-    '一个键的所有值必须在一次调用中交给 reduce。请从 emit 开始，依次排查分区、写文件和归并各个环节。',
+  'check the splits': '请检查输入分片的首行和末行是否正确，以及 reduce 是否在所有 map 任务完成之后才开始。',
+  'skip one record':
+    '同一文件中对 {record} 的 map 调用没有正常返回。跳过坏记录之后，仍须处理分片中的其余记录（§4.6）。',
+  'reduce input/count': [
+    '{node} 对 "{key}" 调用 reduce 时传入了 {count} 个值，而顺序执行时是 {expected} 个。',
+    '{where}',
+  ],
+  'values lost': [
+    '一个键的所有值必须在一次调用中交给 reduce。请检查所有 worker 是否把这个键放进同一个分区，',
+    'map 任务是否对写出的每一段都排序并上报，以及归并读到数据块或一段的末尾时是否继续读取同一个键的值。',
+  ],
+  sources: 'map 为这个键产生的值的个数：{parts，}。',
+  'values from': '{file} {count} 个',
+  'maps not done':
+    '当时协调者认为 {total} 个 map 任务只完成了 {done} 个。reduce 任务需要所有 map 任务的输出。',
+  'map still running': [
+    '当时协调者认为 {total} 个 map 任务都已完成，同时又认为有 {running} 个在运行。',
+    '需要重做的 map 任务不能算作已完成。',
+  ],
+  'nothing ran twice':
+    '没有记录被 map 处理过两次，请检查是否有报告、reduce 任务或某段 map 输出被计算了两次。',
+  'ran twice': [
+    '最先重复执行的 map 任务来自 {path}：{first} 在 {firstAt} 执行过，',
+    '{second} 在 {secondAt} 又执行了一次。',
+  ],
+  'use one attempt': '{ran}每个任务只能采用一次执行的结果，每次执行都必须从空的缓冲区和自己的文件开始。',
+  'discard failed attempts': [
+    '{node} 在 {at} 对 {record} 调用了 map，这次调用还没有正常返回，任务就重新执行了。',
+    '失败或未被采用的执行所产生的键值对和计数都必须丢弃。',
+  ],
   'values repeated': '可能是对同一条记录调用了两次 map，也可能是重复读取了某个 map 任务的输出。',
   'last line': '最后一行',
   'some line': '第 {line} 行',
-  'output/misplaced': '{path} 的第 {line} 行是 "{given}"，这一行应当在 {home} 里',
-  'output/key misplaced': '{path} 中出现了键 "{key}"，但这个键应当在 {home} 中。请检查分区函数。',
-  'output/mixed':
-    '{file} 的第 {record} 条记录执行过两次 map，{path} 混用了两次的结果。顺序执行时不会出现这种情况。',
+  'output/misplaced': '{path} 的第 {line} 行是 "{given}"，这一行应当在 {home} 里。{why}',
+  'output/key misplaced': '{path} 中出现了键 "{key}"，但这个键应当在 {home} 中。{why}',
+  'own partition': '这个应用程序提供了 partition 函数，必须用它代替默认的分区函数（§4.1）。',
+  'own partition, empty key': '这个键是空字符串。应用程序的 partition 函数同样适用于它（§4.1）。',
+  'default partition': '请对照契约检查默认的分区函数。它在每个 worker 上都必须给出相同的结果。',
+  'default partition, bytes': '这个键含有非 ASCII 字符。默认的分区函数对 UTF-8 字节求哈希，而不是对字符。',
+  'output/mixed': [
+    '{file} 的第 {record} 条记录执行过两次 map，{path} 混用了两次的结果。',
+    'reduce 任务读取的某个 map 任务的输出必须全部来自同一次执行，所以重做时不能替换正在被读取的文件。',
+  ],
+  'output/key missing':
+    '{path} 缺少键 {key} 的输出，其他文件里也没有。作业的 {lines} 行输出共缺 {lacking} 行。{why}',
+  'empty key': '从未对它调用过 reduce。空字符串也是合法的键，请查找 `if (key)` 之类的判断。',
+  'never reduced': '从未对它调用过 reduce。',
+  'store before reporting': 'map 任务必须先存好全部键值对，才能报告完成。',
+  'reduced, not written':
+    '已经对它调用过 reduce，请检查这次调用是否拿到了所有的值，以及它写出的每一行是否都在 rename 之前写入了文件。',
   'output/nowhere': '{path} 缺少 "{line}"，其他输出里也没有。作业的 {lines} 行输出共缺 {lacking} 行。{why}',
   'hashes below 0': '缺少的恰好都是哈希值为负数的键。默认的分区函数会忽略哈希值的符号位。',
   'mapped from': '这个键是 map 处理 {files、} 时产生的。map 任务必须先存好全部键值对，才能报告完成。',
@@ -67,6 +117,24 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'map calls beyond one for each record/again': [
     '{second} 在 {secondMs} ms 开始执行 {path} 的一个 map 任务，但 {first} 早在 {firstMs} ms 就开始执行该任务了。',
     '所有 worker 都没有故障，也没有变慢，却有 {count} 条记录被重复处理（§3.6）。',
+  ],
+  sentences: '{parts}',
+  'first crashed': '{first} 在作业期间崩溃过，所以这次重做可能是必要的。',
+  'others crashed': '{first} 没有崩溃，崩溃过的只有 {crashed、}。只应重做输出已丢失的 map 任务（§3.3）。',
+  'none crashed': '没有机器崩溃过。',
+  'workers dropped': '在 {at}，协调者统计的存活 worker 数从 {from} 降到了 {to}。',
+  'maps dropped': '在 {at}，协调者统计的已完成 map 任务数从 {from} 降到了 {to}。',
+  'check the timeout': [
+    '只有连续 {timeoutMs} ms（job.workerTimeoutMs）没有消息，worker 才算故障。',
+    '请检查协调者是否等了这么久，以及 worker 是否在这段时间内发送多条消息，退避期间也不例外。',
+  ],
+  'check the fetch': [
+    '输出其实还在磁盘上，所以可能是 reduce 任务放弃得太早。',
+    '在 {timeoutMs} ms（job.workerTimeoutMs）之内，它应当继续等待取数据的调用，失败了就重试。',
+  ],
+  'check the assignment': [
+    '协调者此前没有报告过丢失 worker 或任务。请检查重复的请求是否会再领到一个任务，备份任务是否只针对慢任务启动，',
+    '以及 worker 是否有 {timeoutMs} ms 的时间发送消息。',
   ],
   'mapped again':
     '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前仍在运行。',
@@ -95,7 +163,23 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'restarts of': '{node} {count} 次',
   'last worked': '{node} 已重启 {count} 次，最后一次执行任务是在第 {next} 次重启之前（{at} ms）',
   'never worked': '{node} 已重启 {count} 次，从未执行过任务',
-  'stuck, down': '{node} 在 {at} ms 对 "{of}" 调用了 {phase}，随后崩溃。没有其他 worker 重做这次调用。',
+  'stuck, down': [
+    '{node} 在 {at} ms 对 "{of}" 调用了 {phase}，随后崩溃。没有其他 worker 重做这次调用。',
+    'worker 长时间没有消息时，协调者必须重新分配它正在执行的任务（§3.3）。',
+  ],
+  'nothing assigned':
+    '这些 worker 都在运行：{up、}，却没有任何任务在执行。请检查协调者为什么不把剩余的任务分给它们。',
+  'keeps throwing': '最近 {count} 次对 {item} 调用 {phase} 都没有正常返回。{rule}',
+  'must skip':
+    '这个作业设置了 skipBadRecords，所以一条记录或一个键抛出两次异常后就应跳过，不论两次相隔多久（§4.6）。',
+  'must fail':
+    '如果应用程序在同一个任务的 {limit} 次执行中都抛出异常，作业就必须失败，不论这些执行相隔多久。',
+  'map repeats':
+    'map 任务不断重新开始。只要 worker 还在发送心跳，协调者就不应取消它的执行。请检查是否因为执行时间长或旧请求迟到而取消了任务。',
+  'running in name only': [
+    '协调者认为有任务在运行，但从 {at} 起就没有 worker 调用过 map 或 reduce。如果分配任务的回复丢失了，',
+    '协调者必须重新分配该任务。也请检查是否有 worker 一直在等待。',
+  ],
   'bad record':
     '{node} 在 {at} 第一次对 "{record}" 调用 map。只失败一次可能是机器的问题，所以应在第二次失败后跳过这条记录（§4.6）。',
   'two jobs': [
@@ -104,6 +188,10 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   ],
   'reduce repeats':
     'reduce 任务不断重新开始，却没有任何 map 任务重新执行过。如果 reduce 取不到某个 map 任务的输出，协调者必须重新执行该 map 任务（§3.3）。',
+  'reduce still repeats': [
+    'map 任务已经重做过，reduce 任务却不断重新开始，始终没有调用 reduce。',
+    '请检查每次新的执行是否都拿到了所有 map 输出的最新位置（§3.3）。',
+  ],
   phase: '{total} 个 {phase} 任务中 {done} 个已完成，{running} 个在运行（共执行 {attempts} 次）',
   'another contract': 'mapreduce.ts 导出的契约不对，这个实验要求 "{contract}"',
   'no function': 'mapreduce.ts 的默认导出里没有函数 {role}',
@@ -125,8 +213,10 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '对同一条记录重复调用了 map（多出 {value} 次）。',
   'bound/repeated work/reduce calls beyond one for each key':
     '对同一个键重复调用了 reduce（多出 {value} 次）。',
-  'bound/repeated work/reduce calls on keys whose output was committed':
-    '输出已经提交，却又对其中的键调用了 reduce（多出 {value} 次）。',
+  'bound/repeated work/reduce calls on keys whose output was committed': [
+    '输出已经提交，却又对其中的键调用了 reduce（多出 {value} 次）。协调者重启后，必须先查找已提交的输出，',
+    '再分配 reduce 任务。',
+  ],
   'bound/repeated work/backup tasks though none were needed': '协调者启动了 {value} 个不必要的备份任务。',
   'bound/repeated work/backup tasks though none were asked for':
     '作业关闭了备份任务，协调者却启动了 {value} 个。',

@@ -1,0 +1,89 @@
+import { formatMs } from '@lockstep/test-harness/suite';
+import type { Sentence } from '@lockstep/test-harness/suite';
+import type { Watch } from './watch.ts';
+import { say } from './words.ts';
+
+/* Explanations of wrong results, from what `Watch` has seen. */
+
+/** How many input files a message names. */
+const MAX_FILES = 5;
+
+/** How many characters of a key or a record a message shows. */
+const SHOWN = 60;
+
+/** Quotes a key or a record so that an empty string, quotes and line breaks are visible. */
+export function quoted(text: string): string {
+  return JSON.stringify(text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text);
+}
+
+/** Lists the input files that a key's values come from. */
+export function describeSources({ facts }: Watch, key: string): Sentence[] {
+  const all = [...(facts?.sourcesOf(key) ?? [])].map(([file, count]) => say('values from', { file, count }));
+  const parts = all.length > MAX_FILES ? [...all.slice(0, MAX_FILES), '…'] : all;
+  return all.length === 0 ? [] : [say('sources', { parts })];
+}
+
+/** Explains a reduce call that got too few values. */
+export function whyValuesLost(watch: Watch, key: string): Sentence[] {
+  const { progress, facts, again } = watch;
+  const { done = 0, total = 0, running = 0 } = progress?.map ?? {};
+  if (done < total) return [say('maps not done', { done, total })];
+  if (again !== undefined && running > 0) return [say('map still running', { total, running })];
+  return [
+    ...describeSources(watch, key),
+    say('values lost', {}),
+    ...(facts?.app.compare === undefined ? [] : [say('own order', {})]),
+  ];
+}
+
+/** Explains values or counts that appear more often than in a sequential run. */
+export function whyCountedTwice({ again, interrupted }: Watch): Sentence {
+  if (again === undefined) return say('nothing ran twice', {});
+  const { path, first, second } = again;
+  const times = { firstAt: formatMs(first.atMs), secondAt: formatMs(second.atMs) };
+  const ran = say('ran twice', { path, first: first.node, second: second.node, ...times });
+  if (interrupted?.phase !== 'map') return say('use one attempt', { ran });
+  const { node, atMs, item } = interrupted;
+  return say('discard failed attempts', { node, at: formatMs(atMs), record: quoted(item) });
+}
+
+/** Explains a counter that is too low, if map never got an empty line. */
+export function whyCountedLess(
+  watch: Watch,
+  records: Readonly<Record<string, readonly string[]>>,
+): Sentence | '' {
+  const file = Object.keys(records).find(
+    (path) => records[path]?.includes('') && !watch.mapped.has(`${path} `),
+  );
+  return file === undefined ? '' : say('empty lines skipped', { file });
+}
+
+/** Says which partition function should have placed a key. */
+export function whyMisplaced({ facts }: Watch, key: string | undefined): Sentence | '' {
+  if (facts === undefined) return '';
+  if (facts.app.partition !== undefined)
+    return say(key === '' ? 'own partition, empty key' : 'own partition', {});
+  const isAscii = new TextEncoder().encode(key).length === (key ?? '').length;
+  return say(isAscii ? 'default partition' : 'default partition, bytes', {});
+}
+
+/** Says what the coordinator reported before a map task first ran again, and what that suggests. */
+export function whyMappedAgain(watch: Watch, crashed: readonly string[], timeoutMs: number): Sentence[] {
+  if (watch.again === undefined) return [];
+  const { path, first, second, workersDrop, mapsDrop } = watch.again;
+  const times = { firstAt: formatMs(first.atMs), secondAt: formatMs(second.atMs) };
+  const ran = say('ran twice', { path, first: first.node, second: second.node, ...times });
+  if (crashed.includes(first.node)) return [ran, say('first crashed', { first: first.node })];
+  const drop = (id: 'workers dropped' | 'maps dropped', change: typeof mapsDrop): Sentence[] =>
+    change === undefined ? [] : [say(id, { ...change, at: formatMs(change.atMs) })];
+  if (crashed.length > 0) {
+    const others = say('others crashed', { first: first.node, crashed });
+    return [ran, ...drop('maps dropped', mapsDrop), others];
+  }
+  const facts = [ran, say('none crashed', {})];
+  if (workersDrop !== undefined)
+    return [...facts, ...drop('workers dropped', workersDrop), say('check the timeout', { timeoutMs })];
+  if (mapsDrop !== undefined)
+    return [...facts, ...drop('maps dropped', mapsDrop), say('check the fetch', { timeoutMs })];
+  return [...facts, say('check the assignment', { timeoutMs })];
+}
