@@ -152,8 +152,11 @@ function difference(
   let same = 0;
   while (same < given.length && given[same] === other[same]) same++;
   const from = Math.max(0, same - SHOWN / 2);
-  const show = (text: string): Value =>
-    text === '' ? say('nothing', {}) : `"${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN)}"`;
+  const show = (text: string): Value => {
+    const part = `${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN)}${text.length > from + SHOWN ? '…' : ''}`;
+    if (text === '') return say('nothing', {});
+    return part.includes('"') ? `\`${part}\`` : `"${part}"`;
+  };
   const found = { given: show(given), line: line + 1, wanted: show(other) };
   const counts = { lines: lines.length - 1, expected: wanted.length - 1 };
   const key = watch.facts?.keyOf(other);

@@ -25,11 +25,11 @@ export function describeSources({ facts }: Watch, key: string): Sentence[] {
 
 /** Explains a reduce call that got too few values. */
 export function whyValuesLost(watch: Watch, key: string): Sentence[] {
-  const { progress, facts, again } = watch;
+  const { progress, facts } = watch;
   const { done = 0, total = 0, running = 0 } = progress?.map ?? {};
   if (done < total) return [say('maps not done', { done, total })];
-  if (again !== undefined && running > 0) return [say('map still running', { total, running })];
   return [
+    ...(running > 0 ? [say('map still running', { total, running })] : []),
     ...describeSources(watch, key),
     say('values lost', {}),
     ...(facts?.app.compare === undefined ? [] : [say('own order', {})]),

@@ -92,7 +92,7 @@ const ENGLISH = {
     "that a map task sorts and reports every run that it writes, and that the merge keeps reading a key's ",
     'values at the end of a block or a run.',
   ],
-  sources: 'Map emitted these numbers of values for the key: {parts, }.',
+  sources: 'Values that map emitted for this key: {parts, }.',
   'values from': '{count} from {file}',
   'maps not done': [
     'At that time, the coordinator counted only {done} of {total} map tasks as done. A reduce task needs the ',
@@ -224,7 +224,7 @@ const ENGLISH = {
     ' No task is running, although these workers are up: {up, }. Check why the coordinator gives them none of ',
     'the remaining tasks.',
   ],
-  'keeps throwing': ' The last {count} calls of {phase} for {item} all failed to return normally. {rule}',
+  'keeps throwing': ' None of the last {count} calls of {phase} for {item} returned normally. {rule}',
   'must skip': [
     'This job sets skipBadRecords, so skip a record or key after it has thrown twice, however long that ',
     'takes (§4.6).',

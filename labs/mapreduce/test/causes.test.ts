@@ -98,6 +98,10 @@ describe('a wrong output', () => {
     expect(new Run().commit('cat 2\ndog 1\n')).not.toContain('combiner');
   });
 
+  it("doesn't nest quotes", () => {
+    expect(new Run().commit('cat "2"\ndog 1\n')).toContain('has `cat "2"` in line 1');
+  });
+
   it('names the partition function that applies', () => {
     expect(String(whyMisplaced(new Run('ordered').watch, 'cat'))).toContain('has a partition function');
     expect(String(whyMisplaced(new Run().watch, 'café'))).toContain('UTF-8');

@@ -43,8 +43,13 @@ export function wrongInput(
   const values = { node: machine.node, input: made.input.kind, at: made.count, number };
   const [there, ...later] = machine.model?.inputs.slice(number - 1) ?? [];
   const isSame = (other: Recorded): boolean => contentOf(other) === contentOf(made);
-  const origin = whereFrom(machine, made, primaries);
-  if (there === undefined) return broken('deterministic replay/no input', { ...values, why: origin });
+  const isEqual = ({ key }: Recorded): boolean => key === made.key;
+  // A match at the very same instruction is stronger evidence than equal contents, since clients retry.
+  const origin = fromOldLog(machine, isEqual, primaries) || repeated(machine, isEqual);
+  if (there === undefined) {
+    const why = origin || fromOldLog(machine, isSame, primaries) || repeated(machine, isSame);
+    return broken('deterministic replay/no input', { ...values, why });
+  }
   const both = { ...values, other: there.input.kind, there: there.count };
   if (isSame(there) && origin === '') {
     const early = { why: say('injected early', {}) };
@@ -68,17 +73,16 @@ export function wrongInput(
   });
 }
 
-/** Recognizes an input that the machine has had at this very instruction, or that a former primary got there. */
-function whereFrom(
+/** Names another primary that got a matching input after its history had diverged from the replayed one. */
+function fromOldLog(
   machine: MachineRecord,
-  made: Recorded,
+  matches: (input: Recorded) => boolean,
   primaries: readonly MachineRecord[],
 ): Sentence | '' {
-  const isEqual = ({ key }: Recorded): boolean => key === made.key;
-  const isInTheLog = machine.model?.inputs.some(isEqual) === true;
-  const former = primaries.find((other) => other !== machine && other.inputs.some(isEqual));
-  if (former === undefined || isInTheLog) return repeated(machine, isEqual);
-  return say('from an old log', { former: former.node });
+  const isOwn = (one: Recorded, index: number): boolean =>
+    one.input.kind !== 'timer' && matches(one) && machine.model?.inputs[index]?.key !== one.key;
+  const former = primaries.find((other) => other !== machine && other.inputs.some(isOwn));
+  return former === undefined ? '' : say('from an old log', { former: former.node });
 }
 
 /** Names an earlier input that matches the machine's latest one. All timer interrupts look alike, so they don't count. */

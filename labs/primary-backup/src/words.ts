@@ -34,8 +34,8 @@ const ENGLISH = {
     'arrive twice.',
   ],
   'from an old log': [
-    'Only {former} got that input, as the primary of another epoch. Check that a backup accepts entries only ',
-    'from the primary of its own epoch.',
+    '{former} got that input as the primary of another epoch. Check that a backup accepts entries only from ',
+    'the primary of its own epoch.',
   ],
   'ran past': [
     '{node} ran its guest past instruction {at} without {what}, which {primary} had injected there at ',
@@ -250,7 +250,8 @@ const ENGLISH = {
   'not run further': "The guest on {node} has had every input so far, but {node} doesn't run it any further.",
   'stopped before': [
     'The guest on {node} has stopped at instruction {count}. Its next input should be {what}, which the ',
-    'guest on {primary} got at instruction {at}.',
+    "guest on {primary} got at instruction {at}. Check that {primary} resends every log entry until it's ",
+    'acknowledged, and that {node} keeps replaying.',
   ],
   'a completion': 'the completion of disk request {id}',
   'an input: packet': 'the packet {value}',

@@ -67,7 +67,7 @@ it.for<{ inputs: [number, Input][]; why: string }>([
     ],
     why: 'the packet 01 on the primary, but the packet 02 on n2',
   },
-  { inputs: [[150, packet(9)]], why: 'Only n3 got that input' },
+  { inputs: [[150, packet(9)]], why: 'n3 got that input as the primary of another epoch' },
 ])("a backup's wrong input is explained: $why", ({ inputs, why }) => {
   const [backup, former] = [backupAt(0), machineOn('n3')];
   former.add({ kind: 'input', count: 150, input: packet(9) }, 1);

@@ -66,7 +66,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '一个键的所有值必须在一次调用中交给 reduce。请检查所有 worker 是否把这个键放进同一个分区，',
     'map 任务是否对写出的每一段都排序并上报，以及归并读到数据块或一段的末尾时是否继续读取同一个键的值。',
   ],
-  sources: 'map 为这个键产生的值的个数：{parts，}。',
+  sources: 'map 为这个键产生的值：{parts，}。',
   'values from': '{file} {count} 个',
   'maps not done':
     '当时协调者认为 {total} 个 map 任务只完成了 {done} 个。reduce 任务需要所有 map 任务的输出。',

@@ -26,7 +26,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'injected twice':
     '{node} 已经注入过同一个输入（第 {number} 个输入）。请检查它是否会忽略重复到达的日志条目。',
   'from an old log':
-    '只有另一个纪元的主节点 {former} 得到过这个输入。请检查备节点是否只接受本纪元主节点的条目。',
+    '{former} 担任另一个纪元的主节点时得到过这个输入。请检查备节点是否只接受本纪元主节点的条目。',
   'ran past': [
     '{primary} 在 {time} 于第 {at} 条指令处注入了{what}，{node} 却没有注入它就越过了这条指令。',
     '备节点只能运行到日志条目齐全的位置。',
@@ -191,7 +191,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'not run further': '{node} 上的客户程序已得到此前的所有输入，但 {node} 没有让它继续运行。',
   'stopped before': [
     '{node} 上的客户程序停在了第 {count} 条指令。它的下一个输入应当是{what}，',
-    '{primary} 上的客户程序在第 {at} 条指令处得到了这个输入。',
+    '{primary} 上的客户程序在第 {at} 条指令处得到了这个输入。请检查 {primary} 是否一直重发未确认的日志条目，',
+    '以及 {node} 是否在继续重放。',
   ],
   'a completion': '磁盘请求 {id} 的完成通知',
   'an input: packet': '数据包 {value}',
