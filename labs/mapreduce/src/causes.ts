@@ -25,11 +25,11 @@ export function describeSources({ facts }: Watch, key: string): Sentence[] {
 
 /** Explains a reduce call that got too few values. */
 export function whyValuesLost(watch: Watch, key: string): Sentence[] {
-  const { progress, facts } = watch;
-  const { done = 0, total = 0, running = 0 } = progress?.map ?? {};
+  const { progress, facts, again, wiped } = watch;
+  const { done = 0, total = 0 } = progress?.map ?? {};
   if (done < total) return [say('maps not done', { done, total })];
+  if (wiped !== undefined && again === undefined) return [say('output lost', { node: wiped, total })];
   return [
-    ...(running > 0 ? [say('map still running', { total, running })] : []),
     ...describeSources(watch, key),
     say('values lost', {}),
     ...(facts?.app.compare === undefined ? [] : [say('own order', {})]),

@@ -364,7 +364,9 @@ export class Cluster {
     if (this.#world.isUp(node)) this.#world.crash(node);
     this.watch.mapping.delete(node);
     this.watch.reducing.delete(node);
-    if (disk === 'lost') this.devices.local.lose(node);
+    if (disk === 'kept') return;
+    this.devices.local.lose(node);
+    if (this.watch.mappers.has(node)) this.watch.wiped ??= node;
   }
 
   restart(node: NodeId): void {

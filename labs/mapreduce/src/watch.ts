@@ -63,6 +63,8 @@ export class Watch implements Judge<Seen> {
   readonly unfinished = new Map<string, OpenCall>();
   /** The first call that was repeated before it had returned. It threw, or its worker failed or was too slow. */
   interrupted: OpenCall | undefined;
+  /** The first machine that lost its disk after it had called map. */
+  wiped: NodeId | undefined;
   /** What the script knows about the latest job. */
   facts: JobFacts | undefined;
   /** The coordinator's latest progress in this job, and the boot that reported it. */
@@ -191,7 +193,7 @@ export class Watch implements Judge<Seen> {
     this.mapped.clear();
     this.unfinished.clear();
     this.#first.clear();
-    this.again = this.interrupted = this.progress = undefined;
+    this.again = this.interrupted = this.wiped = this.progress = undefined;
     this.#drops = {};
     this.reduced.clear();
     this.mapping.clear();

@@ -98,9 +98,9 @@ const ENGLISH = {
     'At that time, the coordinator counted only {done} of {total} map tasks as done. A reduce task needs the ',
     'output of all of them.',
   ],
-  'map still running': [
-    'At that time, the coordinator counted all {total} map tasks as done, but also {running} as running. A ',
-    'map task that has to run again must not count as done.',
+  'output lost': [
+    '{node} had lost its disk after running map, and no map task had run again, but the coordinator counted ',
+    'all {total} map tasks as done. A task whose output is lost must stop counting as done (§3.3).',
   ],
   'nothing ran twice': [
     'No record was mapped twice, so check for a report, a reduce task or a piece of map output that counts ',

@@ -111,14 +111,10 @@ describe('a wrong output', () => {
   it('blames missing values on unfinished map tasks only if there are some', () => {
     const why = (run: Run): string => whyValuesLost(run.watch, 'cat').join(' ');
     expect(why(new Run().report({ map: { done: 1 } }))).toContain('only 1 of 2 map tasks');
-    expect(
-      why(
-        new Run()
-          .map('n1')
-          .map('n2')
-          .report({ map: { running: 1 } }),
-      ),
-    ).toContain('also 1 as running');
+    const run = new Run().map('n1').report({});
+    run.watch.wiped = 'n1';
+    expect(why(run)).toContain('n1 had lost its disk');
+    expect(why(run.map('n2'))).not.toContain('lost its disk');
     expect(why(new Run().report({}))).toContain('2 from in/0');
   });
 

@@ -85,7 +85,7 @@ function fromOldLog(
   return former === undefined ? '' : say('from an old log', { former: former.node });
 }
 
-/** Names an earlier input that matches the machine's latest one. All timer interrupts look alike, so they don't count. */
+/** Names an earlier input that matches the latest one. Timer interrupts all look alike, so they don't count. */
 function repeated({ node, inputs }: MachineRecord, matches: (input: Recorded) => boolean): Sentence | '' {
   const first = inputs.slice(0, -1).findLastIndex((one) => one.input.kind !== 'timer' && matches(one));
   return first < 0 ? '' : say('injected twice', { node, number: first + 1 });

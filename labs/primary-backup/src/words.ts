@@ -224,7 +224,7 @@ const ENGLISH = {
   'no request': "the guest on {live} isn't getting the clients' requests.",
   'redundancy/none':
     '{live} has no backup, although a spare has been available for at least {waited} ms. {why }',
-  'nothing restored': 'No server restored a snapshot in that time, although these were up: {servers, }.',
+  'nothing restored': 'Other servers that are up: {servers, }. No snapshot was restored there in that time.',
   'waiting since': '{server} booted at {at}, and reports the role {role}.',
   'copy hints': [
     'Check that {live} keeps asking every peer, that a spare agrees however long it has waited, and that a ',

@@ -70,9 +70,9 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'values from': '{file} {count} 个',
   'maps not done':
     '当时协调者认为 {total} 个 map 任务只完成了 {done} 个。reduce 任务需要所有 map 任务的输出。',
-  'map still running': [
-    '当时协调者认为 {total} 个 map 任务都已完成，同时又认为有 {running} 个在运行。',
-    '需要重做的 map 任务不能算作已完成。',
+  'output lost': [
+    '{node} 执行过 map 之后丢失了磁盘，此后没有任何 map 任务重做过，协调者却认为 {total} 个 map 任务都已完成。',
+    '输出丢失的任务不能再算作已完成（§3.3）。',
   ],
   'nothing ran twice':
     '没有记录被 map 处理过两次，请检查是否有报告、reduce 任务或某段 map 输出被计算了两次。',

@@ -171,7 +171,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'backup behind': '备节点的虚拟机还没有追上 {live}。{why }',
   'no request': '{live} 上的客户程序收不到客户端的请求。',
   'redundancy/none': '候补节点已经可用了至少 {waited} ms，{live} 却仍然没有备节点。{why}',
-  'nothing restored': '这段时间里没有服务器恢复过快照，而这些服务器都在运行：{servers、}。',
+  'nothing restored': '其他正在运行的服务器：{servers、}。这段时间里，它们都没有恢复过快照。',
   'waiting since': '{server} 在 {at} 启动，自报的角色是{role}。',
   'copy hints':
     '请检查 {live} 是否持续询问每个对端，候补节点是否无论等了多久都会同意，以及复制是否没有时限。',
