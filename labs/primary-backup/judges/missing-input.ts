@@ -73,6 +73,19 @@ export function wrongInput(
   });
 }
 
+/** If a new primary's latest input comes from further on in the log, names the input that it skipped. */
+export function skippedInput(machine: MachineRecord, made: Recorded): Sentence | '' {
+  const [skipped, ...later] = machine.model?.inputs.slice(machine.inputs.length - 1) ?? [];
+  if (skipped === undefined || !later.some((one) => contentOf(one) === contentOf(made))) return '';
+  const values = {
+    node: machine.node,
+    primary: skipped.node,
+    what: nameOf(skipped.input),
+    at: skipped.count,
+  };
+  return say('skipped in the takeover', values);
+}
+
 /** Names another primary that got a matching input after its history had diverged from the replayed one. */
 function fromOldLog(
   machine: MachineRecord,

@@ -8,7 +8,7 @@ import { broken } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
 import { Departures, sentTwice, unacknowledged, whyNeverSent } from './departures.ts';
 import { replayLineage } from './lineage.ts';
-import { otherState, whyBehind, wrongInput } from './missing-input.ts';
+import { otherState, skippedInput, whyBehind, wrongInput } from './missing-input.ts';
 import { MachineRecord, requestKey } from './record.ts';
 import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';
@@ -211,9 +211,12 @@ export class Witness implements Judge<Seen>, MachineCauses {
     const index = machine.inputs.length - 1;
     if (machine.isFollowing && this.#isOfTheLog(machine, made, index)) return undefined;
     if (machine.part === 'follower') return wrongInput(machine, made, this.#primaries);
+    const wasFollowing = machine.isFollowing;
     machine.isFollowing = false;
     machine.ownSince ??= made.count;
-    return this.#inputs.faultOf(machine, made.input, atMs);
+    return this.#inputs.faultOf(machine, made.input, atMs, () =>
+      wasFollowing ? skippedInput(machine, made) : '',
+    );
   }
 
   /**

@@ -127,6 +127,9 @@ export class Storage implements Device {
 
   /** Says what became of a server's claim of an epoch. */
   describeClaim(node: NodeId, epoch: number, boot = this.#world?.bootOf(node) ?? 1): Sentence {
+    const { count = 0 } = this.#claims.attempts({ node, boot }, epoch) ?? {};
+    if (count > 1 && this.claimMs > 0 && this.winnerOf(epoch) === node)
+      return say('slow claims', { node, count, ms: this.claimMs });
     return this.#claims.describe({ node, boot }, epoch, 'storage.testAndSet');
   }
 

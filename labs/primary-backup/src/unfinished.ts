@@ -2,18 +2,22 @@ import { formatMs } from '@lockstep/test-harness/suite';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Cause } from './causes.ts';
 import type { Cluster } from './cluster.ts';
+import type { MachineBoundary } from './machine.ts';
 import { FAILOVER_MS } from './numbers.ts';
 import { say } from './words.ts';
 
 /** Returns what the live server has left to do, if anything. That server must be up. */
 export function unfinishedWork(cluster: Cluster): Sentence | undefined {
-  const { live, network, storage, world } = cluster;
+  const { live, storage, world } = cluster;
   const driver = world.driver(live);
-  if (driver === undefined) return undefined;
-  const { machine } = driver;
+  const work = driver === undefined ? undefined : workOf(cluster, driver.machine);
   const { epoch } = storage;
-  if (network.address !== live && driver.primaryIn !== epoch)
-    return say('won, not live', { live, epoch, claim: storage.describeClaim(live, epoch) });
+  if (work === undefined || driver?.primaryIn === epoch) return work;
+  return say('won, not live', { live, epoch, claim: storage.describeClaim(live, epoch) });
+}
+
+function workOf(cluster: Cluster, machine: MachineBoundary): Sentence | undefined {
+  const { live, network } = cluster;
   if (network.address !== live) return say('no address', { live, fate: network.describeAnnouncement(live) });
   if (machine.outputs > network.sent) {
     const count = machine.outputs - network.sent;

@@ -42,8 +42,12 @@ const ENGLISH = {
     '{time}. A backup may run only as far as it has every log entry.',
   ],
   'genuine inputs/timer': "{node} fired the guest's timer {early} ms early",
-  'genuine inputs/entropy': "{node} gave its guest a random word that didn't come from its hardware",
-  'genuine inputs/packet': '{node} gave its guest a packet that it never received',
+  'genuine inputs/entropy': "{node} gave its guest a random word that didn't come from its hardware. {why}",
+  'genuine inputs/packet': '{node} gave its guest a packet that it never received. {why}',
+  'skipped in the takeover': [
+    'That input comes from later in the log of {primary}. {node} skipped {what} at instruction {at}. A ',
+    'backup must keep and replay every entry that it has acknowledged, however many there are.',
+  ],
   'genuine inputs/disk': "{node} gave its guest a disk completion that didn't come from the storage. {why}",
   'not completed': "The storage hasn't completed request {id} for {node}.",
   'completion changed':
@@ -211,7 +215,12 @@ const ENGLISH = {
   'availability/stalled': 'the service has made no progress for {waited} ms: {why}',
   'no successor': 'no server has won epoch {epoch}. {fates }',
   'no address': "{live} is live, but hasn't taken the service's address. {fate}",
-  'won, not live': "{live} has won epoch {epoch}, but hasn't gone live. {claim}",
+  'won, not live':
+    "{live} has won epoch {epoch}, but doesn't report that it's the primary of that epoch. {claim}",
+  'slow claims': [
+    '{node} has called storage.testAndSet for that epoch {count} times, and an answer takes {ms} ms. Wait ',
+    'for the answer, however long it takes.',
+  ],
   'packets unsent': "{live} hasn't sent {count} of the guest's packets. {fate}",
   'packets untaken': [
     "{live} isn't taking packets from the network switch ({count} waiting), although its guest is idle. ",

@@ -2,7 +2,7 @@ import type { DiskRequest, Input } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { sentTwice, whyNeverSent } from '../judges/departures.ts';
 import { GenuineInputs } from '../judges/genuine-inputs.ts';
-import { otherState, rejectedInputs, whyBehind, wrongInput } from '../judges/missing-input.ts';
+import { otherState, rejectedInputs, skippedInput, whyBehind, wrongInput } from '../judges/missing-input.ts';
 import { MachineRecord } from '../judges/record.ts';
 import { SharedDisk } from '../judges/shared-disk.ts';
 
@@ -39,6 +39,15 @@ describe('the report on a backup that lacks an input', () => {
   it('explains a different state only if the machine has run past an input', () => {
     expect(otherState(backupAt(150), 150).message).toContain('n2 ran its guest past instruction 100');
     expect(otherState(backupAt(50), 50).message).not.toContain('past');
+  });
+
+  it('says that a new primary skipped ahead in the log', () => {
+    const skipped = (input: Input): string => {
+      const machine = backupAt(150);
+      return String(skippedInput(machine, machine.add({ kind: 'input', count: 150, input }, 30)));
+    };
+    expect(skipped(packet(1))).toContain('n2 skipped the completion of disk request 3');
+    expect(skipped(packet(2))).toBe('');
   });
 
   it('explains a rejected input only if another kind of input was due', () => {
@@ -104,7 +113,7 @@ describe('the report on a packet', () => {
 describe("the report on a live machine's input", () => {
   const faultOf = (inputs: GenuineInputs, machine: MachineRecord, input: Input): string | undefined => {
     machine.add({ kind: 'input', count: 300, input }, 50);
-    return inputs.faultOf(machine, input, 50)?.message;
+    return inputs.faultOf(machine, input, 50, () => '')?.message;
   };
 
   it("compares a completion with the storage's result, and counts repeated ones", () => {

@@ -92,6 +92,13 @@ describe('the report on a stuck server', () => {
     expect(String(storage.describeClaim('n1', 2))).toContain('took effect at 5.0 ms, but n1 was cut off');
   });
 
+  it('says that a slow claim is being repeated', () => {
+    const { storage } = makeStorage();
+    storage.claimMs = 2_000;
+    for (const atMs of [5, 1_005]) storage.handlers.testAndSet(2, callAt(atMs));
+    expect(String(storage.describeClaim('n1', 2))).toContain('2 times, and an answer takes 2000 ms');
+  });
+
   it('says that a claim was lost', () => {
     const { storage } = makeStorage();
     for (const from of ['n2', 'n1']) storage.handlers.testAndSet(2, { ...callAt(5), from });

@@ -32,8 +32,12 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '备节点只能运行到日志条目齐全的位置。',
   ],
   'genuine inputs/timer': '{node} 提前 {early} ms 触发了客户程序的定时器',
-  'genuine inputs/entropy': '{node} 交给客户程序的随机数不是来自硬件',
-  'genuine inputs/packet': '{node} 把一个从未收到过的数据包交给了客户程序',
+  'genuine inputs/entropy': '{node} 交给客户程序的随机数不是来自硬件。{why}',
+  'genuine inputs/packet': '{node} 把一个从未收到过的数据包交给了客户程序。{why}',
+  'skipped in the takeover': [
+    '这个输入来自 {primary} 日志中更靠后的位置。{node} 跳过了第 {at} 条指令处的{what}。',
+    '备节点必须保留并重放它确认过的每个条目，不论有多少。',
+  ],
   'genuine inputs/disk': '{node} 交给客户程序的磁盘完成通知不是来自存储。{why}',
   'not completed': '存储还没有为 {node} 完成请求 {id}。',
   'completion changed': '存储确实完成了请求 {id}，但数据不一样。每个完成通知都应原样注入，且只注入一次。',
@@ -161,7 +165,11 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'availability/stalled': '服务已经 {waited} ms 没有进展：{why}',
   'no successor': '没有服务器赢得纪元 {epoch}。{fates }',
   'no address': '{live} 已经接管服务，却没有通告服务地址。{fate}',
-  'won, not live': '{live} 已赢得纪元 {epoch}，却没有接管服务。{claim}',
+  'won, not live': '{live} 已赢得纪元 {epoch}，却没有报告自己是该纪元的主节点。{claim}',
+  'slow claims': [
+    '{node} 已为该纪元调用了 {count} 次 storage.testAndSet，而每次答复需要 {ms} ms。不论多久，',
+    '都应等待答复。',
+  ],
   'packets unsent': '{live} 还积压着客户程序的 {count} 个数据包。{fate}',
   'packets untaken':
     '客户程序空闲，交换机上却还有 {count} 个数据包等着 {live} 取走。请检查它在什么条件下调用 network.receive。',
