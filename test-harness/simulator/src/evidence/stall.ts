@@ -165,7 +165,8 @@ function loopsOf(
 /** Returns a grouping key for how a call ended. It ignores numbers and node names. */
 function outcomeOf(exchange: Exchange): string {
   const { reply } = exchange;
-  return reply === undefined ? String(isUnanswered(exchange)) : quote(reply.text.replace(/\w*\d\w*/g, '#'));
+  if (reply === undefined) return isUnanswered(exchange) ? '(unanswered)' : '(lost)';
+  return quote(reply.text.replace(/\w*\d\w*/g, '#'));
 }
 
 /** Gives an example of each of the last few kinds of calls. Polls with an empty reply don't count. */

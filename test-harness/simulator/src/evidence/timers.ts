@@ -45,9 +45,11 @@ export function describeTimers(
     if (mayMatter && own.every(({ sentMs }) => sentMs <= sinceMs)) return true;
     return own.some(({ sentMs, returnedMs }) => returnedMs === undefined && sentMs <= setMs);
   };
+  // The code may have subtracted the time that had already passed.
+  const isExpected = (ms: number): boolean => ms <= expectedTimerMs + 1 && ms >= 0.9 * expectedTimerMs;
   // A timer that is overdue belongs to a paused node, which isn't waiting for it.
   const isSuspect = ({ setMs, ms }: PendingTimer): boolean =>
-    setMs <= sinceMs && setMs + ms >= sinceMs && Math.abs(ms - expectedTimerMs) > 1;
+    setMs <= sinceMs && setMs + ms >= sinceMs && !isExpected(ms);
   const candidates = [...timers].filter((timer) => isSuspect(timer) && isHeldUp(timer));
   // A timer with no stack frame was set by the test or by a lower layer.
   const placed = candidates.flatMap((timer) => {

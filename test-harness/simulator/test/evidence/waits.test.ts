@@ -96,6 +96,15 @@ describe('a wait that timed out', () => {
   });
 });
 
+it("a wait that timed out doesn't confuse lost calls with the reply false", () => {
+  const run = new Run();
+  for (let i = 0; i < 9; i++)
+    run.wait(200).call('n1 n2 ask', 0, { isLost: true }).call('n1 n3 ask', 0, { reply: false });
+  expect(run.explain({ kind: 'stall', sinceMs: 0 })).toContain(
+    '9 × ask to n3, and the reply was always false',
+  );
+});
+
 describe('a long timer during a wait that timed out', () => {
   const STALL = { kind: 'stall', sinceMs: 100, waiting: ['c1'] } as const;
   const TIMER = 'still has a 60000 ms timer pending, which it set at 2.0 ms in retry (clerk.ts:7:3).';
@@ -120,7 +129,7 @@ describe('a long timer during a wait that timed out', () => {
   it("isn't named if the lab expects it, or if it's overdue", () => {
     const run = new Run().call('c1 n1 kv.put', V, { isLost: true });
     run.sleep('c1');
-    expect(run.wait(900).explain({ ...STALL, expectedTimerMs: 60_000 })).not.toContain(TIMER);
+    expect(run.wait(900).explain({ ...STALL, expectedTimerMs: 60_090 })).not.toContain(TIMER);
     expect(run.wait(200_000).explain(STALL)).not.toContain(TIMER);
   });
 
