@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/linearizability';
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
-import { show } from '../src/commands.ts';
+import { CHANGED, show } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import { FALSY_SNAPSHOT } from '../src/payloads.ts';
 import type { RaftSeen } from '../src/seen.ts';
@@ -32,9 +32,14 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
       const moved = shifted(terms, { node, index, term, command, boot: moment.boot }, snapshots.get(node));
       if (moved !== undefined) return moved;
       const restarted = since(first, boots);
-      const cause = terms.blameOldTerm(first) || terms.blameLeftover(node, term, first);
+      const cause = command === CHANGED ? say('shared object', {}) : terms.blameOldTerm(first);
+      const leftover = term < first.term ? say('leftover', { node }) : undefined;
       const both = { ...values, term, first: first.term, restarted, cause };
-      return broken('state machine safety/different', both, terms.factsOfLoss(first, node, command));
+      return broken(
+        'state machine safety/different',
+        both,
+        command === CHANGED ? events : terms.factsOfLoss(first, node, command, leftover),
+      );
     }
     return broken('state machine safety/term', { ...values, term, first: first.term }, events);
   }
@@ -116,7 +121,8 @@ function shifted(
   const home = terms.at(place);
   if (home === undefined) return undefined;
   const restart = say(boot > 1 ? 'read back' : 'stored out of place', { node });
-  const cause = place <= last ? say('behind a snapshot', { node, last }) : restart;
+  const expected = say('expected command', { index, command: show(terms.at(index)?.command ?? '') });
+  const cause = place <= last ? say('behind a snapshot', { node, last }) : [expected, restart];
   const name = show(command);
   const values = { node, command: name, index, place, other: home.node, since: rounded(home.atMs), cause };
   return broken('state machine safety/shifted', values, {

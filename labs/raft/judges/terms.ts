@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Value } from '@lockstep/linearizability';
+import type { Sentence, Value } from '@lockstep/linearizability';
 import type { Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { showAmong } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
@@ -57,11 +57,16 @@ export class Terms {
     return showAmong(command, [rival, ...this.#applied.flatMap((entry) => entry.command)]);
   }
 
-  /** Returns the evidence for a lost entry: when it was first applied, and the election of `node`'s current leader. */
+  /**
+   * Returns the evidence for a lost entry: when it was first applied, and the election of `node`'s current leader.
+   *
+   * @param leftover the advice to give if `node` is a follower, and the other servers still have the entry.
+   */
   factsOfLoss(
     entry: FirstApplied,
     node: NodeId,
     rival?: Command,
+    leftover?: Sentence,
   ): Required<Pick<Violation, 'events' | 'lead'>> {
     const election = this.#elections.get(this.#current.get(node) ?? 0);
     const lead = {
@@ -69,6 +74,7 @@ export class Terms {
       text: entry.command,
       name: this.nameOf(entry.command, rival),
       isInOneLog: true,
+      leftover: election?.node === node ? undefined : leftover,
       // If the entry should never have been committed, the election isn't to blame.
       rule:
         this.blameOldTerm(entry) === ''
@@ -79,12 +85,6 @@ export class Terms {
     // Don't blame an election from before the entry was applied. The leader that won it wasn't required to have the
     // entry.
     return { events: [entry, election], lead: election.atMs > entry.atMs ? { ...lead, election } : lead };
-  }
-
-  /** Returns a hint if a follower has applied an entry that a later leader had replaced. */
-  blameLeftover(node: NodeId, term: number, first: FirstApplied): Value {
-    const leader = this.#elections.get(this.#current.get(node) ?? 0)?.node;
-    return term < first.term && leader !== node ? say('leftover', { node }) : '';
   }
 
   /** Returns a hint about Figure 8 if that bug could explain the lost entry. Otherwise returns an empty text. */

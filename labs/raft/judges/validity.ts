@@ -39,7 +39,11 @@ export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
     if (answer === 'not the leader') return broken('validity/refused', values, events);
     if (!isInPlace) {
       const place = { term, answered: answer.index, before: answer.term };
-      return broken('validity/elsewhere', { ...values, ...place }, events);
+      return broken(
+        answer.index === index ? 'validity/other term' : 'validity/elsewhere',
+        { ...values, ...place },
+        events,
+      );
     }
     return broken(hops === 2 ? 'validity/before others' : 'validity/before it heard', values, events);
   }

@@ -436,7 +436,7 @@ export class Cluster {
       servers: this.reports(),
     };
     const facts = { kind: 'liveness', property, lead: { kind: 'leaderless', sinceMs: from } } as const;
-    const wait = { sinceMs: from, needed, isDurable: this.#world.settings['isDurable'] === true };
+    const wait = { sinceMs: from, needed };
     const lag = property === 'agreement' ? explainLag(this.#progress(), wait) : undefined;
     if (lag === undefined) return broken('waited', values, facts);
     const { sentences, ...pointers } = lag;

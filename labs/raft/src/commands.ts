@@ -32,7 +32,8 @@ export interface Box {
   readonly text: Command;
 }
 
-const CHANGED = 'changed after it was handed over';
+/** The text that {@link change} leaves behind. */
+export const CHANGED = 'changed after it was handed over';
 
 /** Mutates data, to expose an implementation that didn't copy it. In a list, only the first item changes. */
 export function change(data: unknown): void {

@@ -38,8 +38,6 @@ export interface Wait {
    * advanced server count, because the test may have cut off the others.
    */
   readonly needed?: readonly NodeId[] | undefined;
-  /** True if commands must be written to disk in this test. */
-  readonly isDurable?: boolean;
 }
 
 /** Explains which servers are behind, by how much and for how long, and what last happened to each. */
@@ -144,11 +142,9 @@ function leadTo(
   { node, appliedBefore }: ServerProgress,
   leader: ServerProgress | undefined,
   first: number,
-  commands: readonly Command[],
-  { sinceMs, isDurable }: Wait,
+  entries: readonly Command[],
+  { sinceMs }: Wait,
 ): NonNullable<Violation['lead']> {
   const source = leader && { node: leader.node, snapshotIndex: leader.snapshotIndex ?? 0 };
-  // Before part C, a server doesn't have to store anything.
-  const entries = isDurable === true ? commands : [];
   return { kind: 'behind', node, sinceMs, first, entries, appliedBefore, leader: source };
 }

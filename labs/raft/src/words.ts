@@ -14,7 +14,7 @@ const ENGLISH = {
     "{node} claims to be the leader of term {term}, but hasn't called options.onLeader for that term",
   'contract/wrong hint': [
     '{node} gave {hint} as its leaderHint in term {term}, but {leader} leads that term. Clear the hint when ',
-    'the term changes.',
+    "the term changes, and check that two servers can't both lead the same term.",
   ],
   'contract/early onLeader': [
     '{node} called onLeader({term}) and then rejected a command, although it accepted a later command in that ',
@@ -51,8 +51,10 @@ const ENGLISH = {
     "{node} went back from term {before} to term {term}; a server's term never decreases",
   'term monotonicity/applied':
     "{node} is in term {term}, but has applied an entry of term {before}; a server's term never decreases",
-  'term monotonicity/led':
-    "{node} restarted in term {term}, although it led term {before} earlier: currentTerm wasn't on its disk",
+  'term monotonicity/led': [
+    '{node} restarted in term {term}, although it led term {before} earlier. Check that it saves currentTerm ',
+    'before it starts an election, and reads it back when it boots.',
+  ],
   'term monotonicity/first':
     'A leader was elected, but the servers are still in term {term}. A candidate must increment its term first.',
   'leader completeness/lacks': [
@@ -108,13 +110,19 @@ const ENGLISH = {
     " {node}'s snapshot ends at index {last}, so it already covered the entry. Skip such entries in a request, and ",
     'check how you convert an index to a position in the log.',
   ],
-  'read back': ' {node} has restarted, so check that it reads its log back from disk complete and in order.',
+  'read back':
+    ' {node} has restarted, so check that it reads its log back from disk complete, unchanged and in order.',
   'stored out of place': [
     ' Check that {node} stores the entries of a request in order and at their own indexes, and that it leaves no ',
     'gap before them.',
   ],
+  'expected command': ' The command at index {index} should be {command}.',
+  'shared object': [
+    " The test changes a command's object after passing it to start(), and after receiving it in apply. Keep your ",
+    'own copy in the log, and pass another copy to apply.',
+  ],
   leftover: [
-    ' So {node} applied an old entry that a later leader had replaced. A follower must replace such entries, and ',
+    '{node} applied an old entry that a later leader had replaced. A follower must replace such entries, and ',
     "may apply only entries that it knows to match the current leader's.",
   ],
   'rule of votes': [
@@ -158,7 +166,11 @@ const ENGLISH = {
     '{node} applied {command} at index {index}, although start() on {other} had rejected it',
   'validity/elsewhere': [
     '{node} applied {command} at index {index} (term {term}), but start() on {other} returned index ',
-    '{answered} and term {before}',
+    '{answered} and term {before}. A command must never move. If an earlier command is lost, drop this one too.',
+  ],
+  'validity/other term': [
+    '{node} applied {command} at index {index} (term {term}), but start() on {other} returned term {before}. ',
+    'Append the entry before start() returns, because the term can change during any later await.',
   ],
   'validity/before others': [
     '{node} applied {command} at index {index} before any other server could have stored it; {other} accepted ',
@@ -298,6 +310,15 @@ const ENGLISH = {
   'follower began a term': [
     'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough. Each heartbeat must reset ',
     'the election timer, and make a candidate step down. Granting a vote must reset the timer too.',
+  ],
+  'with traffic': [
+    "The test kept sending reads, and commands for followers to reject. Lease reads and rejected commands shouldn't ",
+    'cause calls or disk writes.',
+  ],
+  'with lease reads': "The test kept calling leaseReadIndex(), which shouldn't cause calls or disk writes.",
+  'slower than before': [
+    'Commands were fast enough before the faults. Check that the leader sends each command at once to every ',
+    "follower, including one that was away, and doesn't wait for the next heartbeat.",
   ],
   'without the snapshot': "The service's latest snapshot doesn't count toward this limit.",
   'snapshot kept/gone':

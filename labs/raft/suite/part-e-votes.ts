@@ -184,7 +184,7 @@ const copiedRequests = defineTest<Cluster>({
       cluster.network.use(reliable());
       cluster.restart(...cluster.servers);
     }
-    const awaited = 'a candidate to be elected by the second answer to its request, where the first was lost';
+    const awaited = 'a voter to grant its vote again to the same candidate, after its first reply was lost';
     if (won === 0) cluster.notLive('leader election', awaited, from);
     cluster.reached('a second answer elected a candidate that had not heard the first');
     await cluster.agree('last', cluster.size, { retry: true });

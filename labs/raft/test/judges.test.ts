@@ -91,7 +91,7 @@ describe('term monotonicity (Raft §5.1)', () => {
       proposed('n1', 'a#1', { index: 1, term: 9 }),
     ]) {
       expect(verdict(led, status('n1', 2, { boot: 2 }))?.message).toContain('although it led term 9');
-      expect(verdict(led, status('n1', 2, { boot: 3 }))?.message).toContain("wasn't on its disk");
+      expect(verdict(led, status('n1', 2, { boot: 3 }))?.message).toContain('it saves currentTerm');
       expect(verdict(led, status('n1', 9, { boot: 2 }))).toBeUndefined();
     }
   });
@@ -126,7 +126,8 @@ describe('state machine safety (Raft, Figure 3)', () => {
   it('says where a shifted entry belongs, and whether a snapshot already covered it', () => {
     const rows = [applied('n1', 1, 'a#1', { atMs: 5 }), applied('n1', 2, 'b#2')];
     expect(verdict(...rows, applied('n2', 2, 'a#1'))?.message).toBe(
-      'n2 applied "a" at index 2, but that entry belongs at index 1, where n1 applied it at 5 ms. Check that ' +
+      'n2 applied "a" at index 2, but that entry belongs at index 1, where n1 applied it at 5 ms. ' +
+        'The command at index 2 should be "b". Check that ' +
         'n2 stores the entries of a request in order and at their own indexes, and that it leaves no gap before them.',
     );
     expect(verdict(...rows, applied('n2', 2, 'a#1', { boot: 2 }))?.message).toContain('n2 has restarted');
@@ -253,9 +254,7 @@ describe('validity (Raft §5.3)', () => {
   it('fires on a command at another place than start() answered', () => {
     const rows = [offered('n1', 'a#1'), proposed('n1', 'a#1', place)];
     expect(verdict(...rows, applied('n2', 2, 'a#1'))?.message).toContain('returned index 1 and term 1');
-    expect(verdict(...rows, applied('n2', 1, 'a#1', { term: 2 }))?.message).toContain(
-      'returned index 1 and term 1',
-    );
+    expect(verdict(...rows, applied('n2', 1, 'a#1', { term: 2 }))?.message).toContain('returned term 1');
   });
 
   it('fires on a command that is applied before any message could have told of it', () => {

@@ -13,7 +13,7 @@ function server(node: string, applied: number, more: Partial<ServerProgress> = {
 
 describe('a wait for agreement that timed out', () => {
   const leader = server('n1', 4);
-  const wait = { sinceMs: 900, isDurable: true };
+  const wait = { sinceMs: 900 };
 
   it('names the server that is behind, how far and since when, and points to the commands that it needs', () => {
     const lag = explainLag([leader, server('n2', 1, { reconnectedMs: 700 }), server('n3', 4)], wait);

@@ -18,6 +18,16 @@ describe('linearizable reads', () => {
     expect(verdict(applied('n2', 1, 'a#1'), reading('n1'), read('n1', 0))).toContain('stale');
   });
 
+  it.each([
+    ['a deposed leader', 1, 3, 'confirm with a majority'],
+    ['a new leader', 1, 2, 'a new leader must commit one'],
+  ])('name the rule that %s has broken', (_, ownTerm, laterTerm, rule) => {
+    const own = [status('n1', 2, { isLeader: true }), applied('n1', 1, 'a#1', { term: ownTerm })];
+    const rows = [...own, applied('n2', 2, 'b#1', { term: laterTerm }), reading('n1'), read('n1', 1)];
+    const { lead } = verdictOf(linearizableReads(), rows) ?? {};
+    expect(lead?.kind === 'stale read' && String(lead.rule).toLowerCase()).toContain(rule);
+  });
+
   it('may return an uncommitted index, but not one that no command has', () => {
     const before = [proposed('n1', 'a#1', { index: 1, term: 1 }), reading('n1')];
     expect(verdict(...before, read('n1', 1))).toBeUndefined();

@@ -8,7 +8,7 @@ import { say } from '../../src/words.ts';
 import { IDLE } from '../bursts.ts';
 import { counting, reliable } from '../networks.ts';
 import { commit, expectWithin, leads, poll, powerCycleStalled } from './steps.ts';
-import { pass } from './traffic.ts';
+import { hasTraffic, pass } from './traffic.ts';
 
 /* The handout's cost limits, scaled to the size of the cluster and to the work that a test asks for. */
 
@@ -56,16 +56,27 @@ export function idleWrites({ size }: Cluster): number {
   return Math.max(5, size);
 }
 
-/** Checks the calls and disk writes of an interval in which no command was accepted. */
-export function boundIdle(cluster: Cluster, { seconds, reads, calls, diskWrites }: Spent): void {
+/**
+ * Checks the calls and disk writes of an interval in which no command was accepted.
+ *
+ * @param activity says what the test did in that time, which should have cost nothing.
+ */
+export function boundIdle(
+  cluster: Cluster,
+  { seconds, reads, calls, diskWrites }: Spent,
+  activity = hasTraffic(cluster) ? say('with traffic', {}) : undefined,
+): void {
   const { world } = cluster;
   const idleCalls = Math.max(0, calls - readCosts(cluster, reads).calls);
   const each = (amount: number): number => Math.floor(amount / Math.max(1, seconds));
+  const why = activity === undefined ? {} : { why: activity };
   world.bound('calls in an idle second', each(idleCalls), {
+    ...why,
     atMost: heartbeats(cluster, 1).calls,
     of: 'calls',
   });
   world.bound('disk writes in an idle second', each(diskWrites), {
+    ...why,
     atMost: idleWrites(cluster),
     of: 'writes',
   });
@@ -147,7 +158,11 @@ export async function watchCommands(cluster: Cluster): Promise<CheckCommands> {
       const writes = EACH_COMMAND.diskWrites * size * IN_A_ROW + idleWrites(cluster) * Math.ceil(seconds);
       if (isLast || ((ms <= EACH_COMMAND.ms || !wasPrompt) && diskWrites <= writes)) {
         world.bound('disk writes for 5 commands', diskWrites, { atMost: writes, of: 'writes' });
-        if (wasPrompt) world.bound('ms for each command', ms, { atMost: EACH_COMMAND.ms });
+        if (wasPrompt)
+          world.bound('ms for each command', ms, {
+            atMost: EACH_COMMAND.ms,
+            why: say('slower than before', {}),
+          });
         return;
       }
       await cluster.sleep(ELECTION_MS);

@@ -31,7 +31,7 @@ export async function refuseCheaply(cluster: Cluster, requests: number): Promise
     await cluster.sleep(1);
   }
   await cluster.sleep(QUIET_MS);
-  if (leads(cluster, first)) boundIdle(cluster, spent());
+  if (leads(cluster, first)) boundIdle(cluster, spent(), say('with traffic', {}));
 }
 
 /** A healthy leader must resolve every read, with at most two calls to each follower and no disk writes. */
@@ -76,7 +76,7 @@ export async function leaseCheaply(cluster: Cluster): Promise<void> {
     await read(cluster, first.node, 0);
     await cluster.sleep(2);
   }
-  if (leads(cluster, first)) boundIdle(cluster, spent());
+  if (leads(cluster, first)) boundIdle(cluster, spent(), say('with lease reads', {}));
 }
 
 /**

@@ -30,7 +30,8 @@ export async function read(cluster: Cluster, node: NodeId, count = 1): Promise<v
   });
 }
 
-function hasTraffic({ world }: Cluster): boolean {
+/** True if the test keeps sending reads, and commands for followers to reject, while it waits. */
+export function hasTraffic({ world }: Cluster): boolean {
   return (world.settings as ServiceSettings).hasTraffic === true;
 }
 

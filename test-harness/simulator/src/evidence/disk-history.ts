@@ -361,9 +361,7 @@ export function describeMove({ write, key, isDrop }: Move, quotes = true): Sente
 function describeKeys({ entries }: Write): Sentence {
   const keys = entries.map(([key]) => cut(key, MAX_NAME));
   const ends = { first: keys[0] ?? '', last: keys.at(-1) ?? '' };
-  const what =
-    keys.length === 1 ? say('one key', ends) : say('several keys', { ...ends, count: keys.length });
-  return entries.every(([, value]) => value === undefined) ? say('deletions', { what }) : what;
+  return keys.length === 1 ? say('one key', ends) : say('several keys', { ...ends, count: keys.length });
 }
 
 /** Collects all strings in plain data. */

@@ -27,7 +27,7 @@ const MANY_REQUESTS = 100;
 /** Explains which disks held a lost value, and whether it ever reached the node that is missing it. */
 export function explainMissing(
   { calls, disks }: Records,
-  { text, name: value = text, awaited }: Extract<Lead, { readonly kind: 'lost' | 'stale' }>,
+  { text, name: value = text }: Extract<Lead, { readonly kind: 'lost' | 'stale' }>,
   node: NodeId | undefined,
   nowMs: number,
 ): Finding | undefined {
@@ -63,9 +63,8 @@ export function explainMissing(
   const early = hasGotIt ? [] : describeEarlyReply({ calls, disks }, { text, value }, node, nowMs);
   const difference = copy === undefined ? disks.describeDifference(node, text) : [];
   // If the node has different data under the same key, show its last calls. They reveal how it merged the two
-  // versions. The report of a wait has its own list of calls.
-  const last =
-    hasGotIt || difference.length === 0 || awaited !== undefined ? [] : describeLastCalls(calls, node);
+  // versions.
+  const last = hasGotIt || difference.length === 0 ? [] : describeLastCalls(calls, node);
   const gotMs = poll?.returnedMs ?? (copy === undefined ? request?.arrivalsMs[0] : undefined);
   return {
     sentence: say('sentences', { parts: [...parts, ...early, ...difference, ...last] }),

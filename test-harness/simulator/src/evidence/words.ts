@@ -40,7 +40,7 @@ export const EVIDENCE = sentences('evidence', {
     '{nodes, } restarted after storing it, so check that a server loads all of its keys when it boots, ',
     'including those that it must hand off.',
   ],
-  'holds instead': 'The disk entry "{key}" contains {content} on {node}, but {theirs} on {other}.',
+  'holds instead': 'On disk, "{key}" contains {content} on {node}, but {theirs} on {other}.',
   'holds nothing': '{node} has no "{key}" on disk. On {other}, that key contains {theirs}.',
   'being dropped': '{node} has started a disk write that will remove the value: {write}.',
   'last calls to': 'The last calls that {node} answered: {parts; }.',
@@ -124,9 +124,9 @@ export const EVIDENCE = sentences('evidence', {
     'so. {node} stored the value at {at}.',
   ],
   // The servers of a replicated log.
-  'last write': 'The last disk write of {node} before that, at {at}, had {what}.',
+  'last write': '{node} had last written to disk at {at}, and that write had {what}.',
   'largest write': 'The largest disk write of {node}, at {at}, had {what}.',
-  deletions: '{what} (deleted)',
+  discontinued: '{from} has stopped sending {method} to {to}. This was the last such call: {call}.',
   'handled a request': 'At {at}, {node} was handling this request from {from}: {method} {request}.',
   'handled a reply': 'At {at}, {node} was handling the reply to this call: {call}.',
   'sent long before': 'That message was late: the request had been sent {age} earlier.',
@@ -135,8 +135,8 @@ export const EVIDENCE = sentences('evidence', {
   'answered without storing':
     '{node} answered a request that carried the value, but never stored the value: {call}.',
   'voter restarted': [
-    '{node} had restarted only {age} before it replied. Check that it loads its log before it answers, and that ',
-    "its disk doesn't keep entries that it had removed.",
+    '{node} had restarted {age} before it replied. If the comparison is right, check that it loads its log before ',
+    "it answers, and that entries that it had removed don't come back from its disk.",
   ],
   'request after stepping down': [
     '{from} had led term {term}, but was no longer the leader when it sent that {method} request at {at}. Check ',
@@ -168,6 +168,12 @@ export const EVIDENCE = sentences('evidence', {
     '{node} led term {term} and has stepped down since, but it still sends {method}: {call}. Check that a ',
     "leader's timers and loops stop when it steps down.",
   ],
+  'short leaders': [
+    '{count} elections succeeded, but each leader stepped down within {ms} ms. The last one was {node}, which ',
+    'stepped down at {at}.',
+  ],
+  'no message':
+    "It wasn't handling a message then, so look for a timer that is left over from an earlier term.",
   'never takes over': [
     '{node} has been in term {term} since {at} and keeps getting replies, but it never becomes leader. Check ',
     'what it is waiting for. Its last call: {call}.',
@@ -197,8 +203,8 @@ export const EVIDENCE = sentences('evidence', {
     'committed.',
   ],
   'reply from an old term': [
-    '{node} sent that request in term {sentIn}, but is now in term {term}. Check that it ignores replies to ',
-    'requests from earlier terms.',
+    'At {at}, {node} received a reply from {other} to a request that it had sent in term {sentIn}, but it is now in ',
+    'term {term}. Check that it ignores such replies.',
   ],
   'not carried': [
     "That request didn't carry the entry. Check that a reply counts only for the entries that its request ",

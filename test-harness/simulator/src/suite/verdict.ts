@@ -58,8 +58,8 @@ export type Lead =
       readonly election?: Occurrence;
       /** Set this if all servers replicate one log, so that their terms can be compared. */
       readonly isInOneLog?: boolean;
-      /** A node that has been waiting for the lost value, and since when. */
-      readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
+      /** The advice to give if the node has other data in the value's place, and no disk has dropped the value. */
+      readonly leftover?: Sentence | undefined;
       /** The rule to check if a server that had the value helped to elect a leader without it. */
       readonly rule?: Sentence | undefined;
     }

@@ -43,6 +43,13 @@ describe('a server that stays behind', () => {
     expect(explain(7)).not.toContain('dropped');
   });
 
+  it('is shown with a kind of call that its leader has stopped sending', () => {
+    const run = leader().role('n1', 1, true).call('n1 n2 snapshot', 6, { isLost: true }).wait(2_000);
+    run.call('n1 n2 append', 7, { reply: false }).wait(600);
+    const explanation = run.explain({ ...BEHIND, leader: { node: 'n1', snapshotIndex: 8 } });
+    expect(explanation).toMatch(/n1 has stopped sending snapshot to n2\..* never arrived/);
+  });
+
   it.each([
     [(i: number) => 100 - i, '"after" only went down from 99 to 88'],
     [() => 100, 'n2 has given the same reply to all 12 append calls from n1'],
@@ -66,6 +73,13 @@ describe('a wait without a leader', () => {
       run.role('n1', term, false).call('n1 n2 vote', { term: term + ahead }, { reply: 0 });
     const blame = 'n2 stayed in term 1 after it received a request from n1, which was in term 4';
     expect(explain(run).includes(blame)).toBe(isBlamed);
+  });
+
+  it("doesn't blame a server that is still booting for its term", () => {
+    const run = cluster();
+    for (const term of [2, 3, 4])
+      run.role('n1', term, false).call('n1 n2 vote', { term }, { reply: 'not serving' });
+    expect(explain(run)).not.toContain('stayed in term');
   });
 
   it('names the servers that never start an election', () => {
@@ -103,6 +117,15 @@ describe('a wait without a leader', () => {
     expect(after(true)).toMatch(/^While the test waited/);
   });
 
+  it('shows what deposed the last of several leaders that stepped down at once', () => {
+    const run = cluster();
+    for (const term of [2, 3, 4]) {
+      run.role('n1', term, true);
+      run.call('n1 n2 append', { term: 1 }, { reply: term, meanwhile: () => run.role('n1', term, false) });
+    }
+    expect(explain(run)).toMatch(/^3 elections succeeded, .* n1 was handling the reply to this call/);
+  });
+
   it('says since when no election has started', () => {
     expect(explain(cluster())).toContain('No server has moved to a new term since 2.0 ms.');
   });
@@ -118,13 +141,20 @@ describe('a majority that was counted wrongly', () => {
     expect(run.call('n1 n2 append', V, { reply: true }).explain(COMMIT)).toContain('n2 answered 2 times.');
   });
 
+  it('names a reply to a request from an earlier term', () => {
+    const run = leader();
+    run.call('n1 n2 append', 0, { reply: true, meanwhile: () => run.role('n1', 5, true) });
+    expect(run.explain(COMMIT)).toContain('that it had sent in term 3, but it is now in term 5');
+  });
+
   it("says that the reply's request didn't carry the entry", () => {
     const explain = (request: string[]) =>
       leader()
+        .write('n1', 'log', V)
         .call('n1 n2 append', request, { reply: true })
         .explain({ ...COMMIT, isUnwritten: true });
     expect(explain([])).toContain("That request didn't carry the entry.");
-    expect(explain([V])).not.toContain("didn't carry");
+    expect(explain([V])).toBeUndefined();
   });
 
   it('mentions an earlier term as leader', () => {

@@ -236,7 +236,7 @@ describe('a committed value that a new leader lacks', () => {
   it('shows what a node has in its place', () => {
     const run = new Run().write('n1', 'log/2', V).write('n2', 'log/2', 'other');
     expect(run.explain({ kind: 'lost', text: V }, 'n2')).toContain(
-      'The disk entry "log/2" contains "other" on n2, but "<v7>" on n1.',
+      'On disk, "log/2" contains "other" on n2, but "<v7>" on n1.',
     );
   });
 });

@@ -28,6 +28,7 @@ export class Run {
     if (fate.delayMs !== undefined) this.wait(fate.delayMs);
     this.#evidence.received(call, from, true);
     if (fate.stores !== undefined) this.#write(to, fate.stores, request);
+    fate.meanwhile?.();
     if (!('reply' in fate)) return this;
     this.#evidence.answered(call, { ...header, from: to, to: from }, textOf(fate.reply), 1);
     this.#evidence.received(call, to, false);
@@ -125,6 +126,8 @@ export interface Fate {
   readonly delayMs?: number;
   readonly timeoutMs?: number;
   readonly stores?: string;
+  /** Runs between the request and the reply. */
+  readonly meanwhile?: () => void;
   readonly reply?: unknown;
 }
 

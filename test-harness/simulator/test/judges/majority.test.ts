@@ -14,12 +14,20 @@ class Scene {
   readonly #ids: readonly string[];
   readonly #past: HappenedBefore;
   readonly #judge;
+  /** The servers that have an unfinished disk write. */
+  readonly writing = new Set<string>();
+  /** The message of the last violation. */
+  message: string | undefined;
 
   constructor(servers: number, others: readonly string[] = []) {
     const ids = Array.from({ length: servers }, (_, i) => `n${i + 1}`);
     this.#ids = [...ids, ...others];
     this.#past = new HappenedBefore(this.#world, this.#ids.length);
-    this.#judge = majority<Seen>({ servers: ids, causality: () => this.#past }, ({ event }) => event);
+    const isWriting = (node: string): boolean => this.writing.has(node);
+    this.#judge = majority<Seen>(
+      { servers: ids, causality: () => this.#past, isWriting },
+      ({ event }) => event,
+    );
     for (const id of ids) {
       this.#world.sequence++;
       this.#past.booted(id);
@@ -31,7 +39,9 @@ class Scene {
    */
   shows(node: string, event: MajorityEvent, boot = 1): string | undefined {
     const moment: Moment = { node, boot, atMs: 0, sequence: this.#world.sequence };
-    return this.#judge.observe({ kind: 'seen', event }, moment)?.property;
+    const violation = this.#judge.observe({ kind: 'seen', event }, moment);
+    this.message = violation?.message;
+    return violation?.property;
   }
 
   /** An event in which a node sends something that arrives at once. */
@@ -180,6 +190,19 @@ describe('a committed value', () => {
     expect(scene.shows('n1', durable)).toBe(COMMITMENT);
     scene.writes('n3');
     expect(scene.shows('n1', durable)).toBeUndefined();
+  });
+
+  test('was acknowledged too early only by a server that is still writing', () => {
+    const scene = new Scene(3);
+    scene.shows('n1', proposed);
+    scene
+      .asks('n1', 'n2')
+      .writes('n1')
+      .shows('n1', { ...committed, isDurable: true });
+    expect(scene.message).toContain('n2 had replied without storing it');
+    scene.writing.add('n2');
+    scene.shows('n1', { ...committed, isDurable: true });
+    expect(scene.message).toContain('n2 acknowledged it before its own write had finished');
   });
 
   test('survives a crash of the server that accepted it', () => {

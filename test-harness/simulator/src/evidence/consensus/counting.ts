@@ -1,5 +1,7 @@
+import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../../suite/verdict.ts';
+import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';
 import type { Finding } from '../disk-history.ts';
 import { groupBy } from '../footprint.ts';
@@ -20,33 +22,52 @@ export function explainMiscount(records: Records, lead: Miscount, nowMs: number)
   const trigger = explainTrigger(exchanges, node, nowMs);
   if (text !== undefined && !role.isLeader)
     return joined([trigger, findingOf([say('applied as a follower', { node })])]);
+  const last = exchanges.findLast(({ from, returnedMs }) => from === node && returnedMs === nowMs);
+  if (lead.isUnwritten !== undefined) {
+    // If the request carried the value, the violation has already said everything.
+    if (last === undefined || last.request.includes(text ?? '')) return undefined;
+    return joined([trigger, findingOf([describeUnrelated(records, last, lead)])]);
+  }
   const term = lead.term ?? role.term;
-  const enteredMs = roles.of(node).findLast((one) => one.term < term)?.atMs ?? 0;
-  const own = exchanges.filter(({ from, sentMs }) => from === node && sentMs >= enteredMs);
-  const current = own.filter(({ sentMs, request }) =>
+  const own = exchanges.filter(({ from }) => from === node);
+  const stale = describeStale(own, roles, term, text === undefined ? nowMs : role.atMs);
+  if (stale !== undefined && text === undefined) return joined([trigger, findingOf([stale])]);
+  const first = own.findIndex(({ sentMs, request }) =>
     text === undefined ? roles.at(node, sentMs)?.term === term : request.includes(text),
   );
-  const last = exchanges.findLast(({ from, returnedMs }) => from === node && returnedMs === nowMs);
-  const sentIn = last === undefined ? term : (roles.at(node, last.sentMs)?.term ?? term);
-  const hint =
-    sentIn < term
-      ? say('reply from an old term', { node, sentIn, term })
-      : (describeUnrelated(last, lead) ?? describeRepeats(current, lead) ?? describeUsual(roles, term, lead));
-  return joined([trigger, findingOf([hint])]);
+  const repeats = first < 0 ? undefined : describeRepeats(own.slice(first), node);
+  // A follower also answers heartbeats, so repeated answers don't rule out the other causes of an early commit.
+  const usual = repeats !== undefined && text === undefined ? undefined : describeUsual(roles, term, lead);
+  return joined([trigger, findingOf([stale, repeats, usual])]);
+}
+
+/** Describes the last reply since `sinceMs` to a request from an earlier term. */
+function describeStale(
+  own: readonly Exchange[],
+  roles: Roles,
+  term: number,
+  sinceMs: number,
+): Sentence | undefined {
+  for (const { from: node, to: other, sentMs, returnedMs = -1 } of own.toReversed()) {
+    const sentIn = roles.at(node, sentMs)?.term ?? term;
+    if (returnedMs >= sinceMs && sentIn < term)
+      return say('reply from an old term', { node, other, sentIn, term, at: formatMs(returnedMs) });
+  }
+  return undefined;
 }
 
 /** Reports that the last reply can't have acknowledged the value, because its request didn't carry the value. */
 function describeUnrelated(
-  last: Exchange | undefined,
+  { disks }: Records,
+  last: Exchange,
   { text, isUnwritten }: Miscount,
 ): Sentence | undefined {
-  if (last === undefined || text === undefined || isUnwritten !== true) return undefined;
-  // The value could be hidden in a truncated part of the request, or in binary data.
-  return last.request.includes(text) || /…| bytes/.test(last.request) ? undefined : say('not carried', {});
+  // The value could be in an encoding of the server's own, in a truncated part of the request, or in binary data.
+  const isVisible = text !== undefined && disks.wasStored(text) && !/…| bytes/.test(last.request);
+  return isUnwritten === true && isVisible ? say('not carried', {}) : undefined;
 }
 
-function describeRepeats(calls: readonly Exchange[], { node, isUnwritten }: Miscount): Sentence | undefined {
-  if (isUnwritten !== undefined) return undefined;
+function describeRepeats(calls: readonly Exchange[], node: NodeId): Sentence | undefined {
   const answered = calls.filter(({ returnedMs }) => returnedMs !== undefined);
   for (const link of groupBy(answered, ({ to, method }) => `${to} ${method}`)) {
     const count = link.reduce((sum, { arrivalsMs }) => sum + arrivalsMs.length, 0);
@@ -56,12 +77,7 @@ function describeRepeats(calls: readonly Exchange[], { node, isUnwritten }: Misc
 }
 
 /** Lists the usual causes. Counts from an earlier term are a suspect only if the server has had such a term. */
-function describeUsual(
-  roles: Roles,
-  term: number,
-  { node, text, isUnwritten }: Miscount,
-): Sentence | undefined {
-  if (isUnwritten !== undefined) return undefined;
+function describeUsual(roles: Roles, term: number, { node, text }: Miscount): Sentence | undefined {
   const earlier = roles.of(node).filter((role) => role.term < term && role.term > 0);
   const led = earlier.findLast(({ isLeader }) => isLeader);
   const parts = [say('size of a majority', {})];

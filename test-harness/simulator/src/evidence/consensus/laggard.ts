@@ -1,9 +1,11 @@
+import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';
 import type { Finding } from '../disk-history.ts';
 import { groupBy, NAMED_PARTS } from '../footprint.ts';
+import type { Role } from '../leadership.ts';
 import type { Records } from '../records.ts';
 import { describeStartingOver } from '../retries.ts';
 import { kindsOf } from '../stall.ts';
@@ -12,6 +14,7 @@ import { say } from '../words.ts';
 import { describeIgnoredTerm } from './leaderless.ts';
 import { describeTimed, explainTrigger, findingOf, joined } from './messages.ts';
 import { describeOutage } from './outage.ts';
+import { Roles } from './roles.ts';
 
 type Lag = Lead & { readonly kind: 'behind' };
 
@@ -89,8 +92,8 @@ function explainLeaderDisk(
 
 /** Describes a server's pending timers, and the last call of each kind that it was sent. */
 function explainLastCalls(
-  { calls: { exchanges }, timers }: Records,
-  { node, sinceMs }: Lag,
+  { calls: { exchanges }, timers, roles }: Records,
+  { node, sinceMs, leader }: Lag,
   nowMs: number,
 ): Finding | undefined {
   const halfwayMs = (sinceMs + nowMs) / 2;
@@ -108,6 +111,7 @@ function explainLastCalls(
     .map(describeTimed);
   const finding = findingOf([
     describeTimers(timers, exchanges, { sinceMs: halfwayMs, waiting: [node] }),
+    leader && describeDiscontinued(exchanges, new Roles(roles).at(leader.node), node, late),
     parts.length === 0
       ? undefined
       : say('last calls during', { node, from: formatMs(sinceMs), to: formatMs(nowMs), parts }),
@@ -115,6 +119,22 @@ function explainLastCalls(
   // The timeline ends at the last event that we mention, so an early call would hide the rest of the wait.
   const events = arrived.slice(-1).map(({ arrivalsMs: [atMs = 0] }) => ({ node, atMs }));
   return finding && { ...finding, events };
+}
+
+/** Describes the last call of a kind that the leader no longer sends to a server, such as a snapshot. */
+function describeDiscontinued(
+  exchanges: readonly Exchange[],
+  leader: Role | undefined,
+  node: NodeId,
+  late: readonly Exchange[],
+): Sentence | undefined {
+  const methods = new Set(late.map(({ method }) => method));
+  const last = exchanges.findLast(
+    ({ from, to, method, sentMs }) =>
+      from === leader?.node && to === node && sentMs > leader.atMs && !methods.has(method),
+  );
+  if (last === undefined || late.length === 0) return undefined;
+  return say('discontinued', { from: last.from, to: node, method: last.method, call: describeTimed(last) });
 }
 
 /** Describes the most frequent call to a server, if it never changes or if one of its fields only counts down. */
@@ -129,7 +149,7 @@ function describeLoop(received: readonly Exchange[]): Sentence | undefined {
     const pattern = new RegExp(`\\b${field}: (\\d+)`);
     const series = calls.map(({ request }) => Number(pattern.exec(request)?.[1]));
     const [start = 0, end = 0] = [series[0], series.at(-1)];
-    if (start - end >= MIN_REPEATS && series.every((value, i) => value <= (series[i - 1] ?? value)))
+    if (new Set(series).size >= MIN_REPEATS && series.every((value, i) => value <= (series[i - 1] ?? value)))
       return say('counting down', { ...values, field, start, end });
   }
   const last = calls.at(-1);

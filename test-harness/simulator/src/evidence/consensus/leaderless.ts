@@ -8,7 +8,7 @@ import type { Records } from '../records.ts';
 import { describeLateReplies } from '../slow-calls.ts';
 import { describeExchange } from '../stall.ts';
 import { say } from '../words.ts';
-import { DELAYED_MS, findingOf } from './messages.ts';
+import { DELAYED_MS, explainTrigger, findingOf, joined } from './messages.ts';
 import { Roles } from './roles.ts';
 
 /** How many times something must happen to count as a pattern. */
@@ -16,6 +16,9 @@ const MIN_REPEATS = 3;
 
 /** Elections that start within this many ms of each other start at the same time. */
 const SAME_TIME_MS = 5;
+
+/** A leader that steps down within this many ms hasn't lasted until an election timeout. */
+const SHORT_LEADERSHIP_MS = 150;
 
 /** A request that was answered, with the roles that both servers had reported. */
 interface Contact {
@@ -35,6 +38,8 @@ export function explainLeaderless(records: Records, sinceMs: number, nowMs: numb
   const halfwayMs = (sinceMs + nowMs) / 2;
   const late = all.filter(({ call }) => call.sentMs >= halfwayMs);
   const ignored = describeIgnoredTerm(records, sinceMs);
+  const shortLived = explainShortLeaders(records, roles, sinceMs);
+  if (ignored === undefined && shortLived !== undefined) return shortLived;
   // If a leader has followers, the test was waiting for something else.
   if (ignored !== undefined || late.some(({ isLeader, term, before }) => isLeader && term >= before))
     return findingOf([ignored]);
@@ -46,7 +51,7 @@ export function explainLeaderless(records: Records, sinceMs: number, nowMs: numb
       describeSlowReplies(late) ??
       describeSplitVotes(all) ??
       describeFreeVoters(late) ??
-      describeLastTerm(roles, sinceMs),
+      describeLastTerm(records, roles, sinceMs),
   ]);
 }
 
@@ -73,10 +78,32 @@ export function describeIgnoredTerm(records: Records, sinceMs: number): Sentence
   });
 }
 
+/** Reports that every leader soon stepped down again, and shows the message that deposed the last one. */
+function explainShortLeaders({ calls }: Records, roles: Roles, sinceMs: number): Finding | undefined {
+  const ends = roles.servers
+    .flatMap((node) =>
+      roles.of(node).flatMap(({ isLeader, atMs }, i, own) => {
+        const endMs = own[i + 1]?.atMs ?? Infinity;
+        return isLeader && atMs >= sinceMs ? [{ node, endMs, lengthMs: endMs - atMs }] : [];
+      }),
+    )
+    .sort((a, b) => a.endMs - b.endMs);
+  const last = ends.at(-1);
+  if (last === undefined || ends.length < MIN_REPEATS) return undefined;
+  if (ends.some(({ lengthMs }) => lengthMs > SHORT_LEADERSHIP_MS)) return undefined;
+  const { node, endMs } = last;
+  const values = { count: ends.length, ms: SHORT_LEADERSHIP_MS, node, at: formatMs(endMs) };
+  return joined([
+    findingOf([say('short leaders', values)]),
+    explainTrigger(calls.exchanges, node, endMs) ?? findingOf([say('no message', {})]),
+  ]);
+}
+
 function contactsOf({ calls }: Records, roles: Roles, sinceMs: number): Contact[] {
   return calls.exchanges.flatMap((call) => {
     const { from, to, sentMs, reply, arrivalsMs } = call;
-    if (sentMs < sinceMs || reply === undefined) return [];
+    // A reply that is only a string is an error, for example from a server that is still booting.
+    if (sentMs < sinceMs || reply === undefined || reply.text.startsWith('"')) return [];
     const sender = roles.at(from, sentMs);
     const [before, after] = [roles.before(to, arrivalsMs[0] ?? 0), roles.at(to, reply.sentMs)];
     if (sender === undefined || before === undefined || after === undefined) return [];
@@ -168,7 +195,12 @@ function describeFreeVoters(late: readonly Contact[]): Sentence | undefined {
 }
 
 /** Reports that no server has moved to a new term during the whole wait. */
-function describeLastTerm(roles: Roles, sinceMs: number): Sentence | undefined {
+function describeLastTerm(records: Records, roles: Roles, sinceMs: number): Sentence | undefined {
+  const isBooting = records.boots.some(
+    ({ node, atMs }) =>
+      isUp(records, node) && !records.roles.some((one) => one.node === node && one.atMs >= atMs),
+  );
+  if (isBooting) return undefined;
   const [last] = roles.servers.flatMap((node) => roles.at(node) ?? []).sort((a, b) => b.atMs - a.atMs);
   return last === undefined || last.atMs >= sinceMs || last.isLeader || roles.servers.length === 1
     ? undefined

@@ -31,7 +31,7 @@ export function explainLostEntry(
   nowMs: number,
 ): Finding | undefined {
   const { calls, disks } = records;
-  const { text, name: value = text, election } = lead;
+  const { text, name: value = text, election, leftover } = lead;
   const drop = disks.firstDrop(text);
   const elected = explainElection(records, lead);
   if (drop === undefined && elected !== undefined) return elected;
@@ -54,6 +54,7 @@ export function explainLostEntry(
   return joined([
     findingOf([whereabouts.sentence, ...disks.describeDifference(node, text)]),
     explainUnstored(records, text, node, nowMs) ?? explainTrigger(calls.exchanges, node, nowMs),
+    findingOf([leftover]),
   ]);
 }
 
@@ -106,7 +107,10 @@ function explainElection(
   const parts = [say('elected without', { node, value, at: formatMs(atMs) })];
   if (replies.length > 0) parts.push(say('replies before', { node, parts: replies.map(describeExchange) }));
   if (nodes.length > 0) parts.push(say('repliers had it', { value, nodes }));
-  if (nodes.length > 0 && rule !== undefined) parts.push(rule, ...describeRestart(records, holders));
+  if (nodes.length > 0 && rule !== undefined) {
+    // A voter's restart matters only where its vote is all that protects its entries.
+    parts.push(rule, ...(phases.length === 1 ? describeRestart(records, holders) : []));
+  }
   const events = replies.map(({ to, arrivalsMs: [arrivedMs = 0] }) => ({ node: to, atMs: arrivedMs }));
   return { sentence: say('sentences', { parts }), events };
 }

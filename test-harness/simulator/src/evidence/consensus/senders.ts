@@ -39,10 +39,15 @@ export function explainSenders(
       return say(isLeader ? 'sent as leader' : 'sent as another', { node, term, count: same.length });
     }),
   );
+  // If a leader sends this method too, the other senders have probably kept a timer from an earlier term.
+  const other = sent.some(({ isLeader }) => isLeader)
+    ? sent.findLast(({ isLeader }) => !isLeader)
+    : undefined;
   const rest = senders.slice(NAMED_PARTS).flat().length;
   return findingOf([
     say('senders', { method, parts: rest === 0 ? parts : [...parts, say('rest', { amount: rest })] }),
     ...(unit === 'bytes' ? describeLargest(exchanges, calls) : describeBusiest(records, roles, calls)),
+    unit === 'bytes' || other === undefined ? undefined : say('not leading', { from: other.node }),
   ]);
 }
 
@@ -76,7 +81,8 @@ function describeBusiest({ boots }: Records, roles: Roles, calls: readonly Excha
   const parts = [say('same request', { ...values, call: describeExchange(last) })];
   const bootMs = boots.findLast(({ node }) => node === from)?.atMs ?? 0;
   const count = roles.of(from).filter(({ isLeader, atMs }) => isLeader && atMs >= bootMs).length;
-  if (roles.at(from, last.sentMs)?.isLeader !== true) parts.push(say('not leading', { from }));
+  if (calls.every((one) => roles.at(one.from, one.sentMs)?.isLeader !== true))
+    parts.push(say('not leading', { from }));
   else if (count > 1) parts.push(say('led often', { from, count }));
   return parts;
 }

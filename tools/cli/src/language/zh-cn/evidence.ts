@@ -81,14 +81,14 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'replies before': '此前，{node} 的这些调用收到了回复：{parts；}。',
   'last write': '在此之前，{node} 最后一次写磁盘是在 {at}，涉及{what}。',
   'largest write': '{node} 最大的一次磁盘写入发生在 {at}，涉及{what}。',
-  deletions: '{what}（删除）',
+  discontinued: '{from} 不再向 {to} 发送 {method}。最后一次这样的调用是：{call}。',
   'handled a request': '在 {at}，{node} 正在处理来自 {from} 的这个请求：{method} {request}。',
   'handled a reply': '在 {at}，{node} 正在处理这次调用的回复：{call}。',
   'sent long before': '这条消息迟到了：请求是在 {age} 之前发出的。',
   'leader has it': '{node} 是领导者，请检查它是否先接手了完整的日志，再接受或应用命令。',
   'answered without storing': '{node} 回复了带有这个值的请求，却一直没有存储这个值：{call}。',
   'voter restarted':
-    '{node} 在回复之前 {age} 才重启。请检查它是否先加载日志再回复，以及磁盘上是否残留了它已经删除的条目。',
+    '{node} 在回复之前 {age} 重启过。如果比较没有问题，请检查它是否先加载日志再回复，以及已经删除的条目是否又从磁盘上读了回来。',
   'request after stepping down':
     '{from} 当过任期 {term} 的领导者，但在 {at} 发出这个 {method} 请求时已经不是领导者。每次 await 之后都要重新检查角色和任期。',
   'has the entries': '{node} 的磁盘上有它需要的条目，直到索引 {index}。',
@@ -107,6 +107,9 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '当时 {leader} 仍是任期 {term} 的领导者。如果跟随者在有领导者时忽略其他服务器，那么领导者联系不上多数派时就必须卸任。',
   'still sends':
     '{node} 当过任期 {term} 的领导者，卸任后却仍在发送 {method}：{call}。请检查领导者卸任时，它的定时器和循环是否都会停止。',
+  'short leaders':
+    '有 {count} 次选举成功了，但每个领导者都在 {ms} ms 之内卸任。最后一个是 {node}，它在 {at} 卸任。',
+  'no message': '当时它没有在处理消息，请查找较早的任期遗留下来的定时器。',
   'never takes over':
     '{node} 从 {at} 起任期一直是 {term}，也不断收到回复，却始终没有成为领导者。请检查它在等待什么。它的最后一次调用：{call}。',
   'never ran':
@@ -121,7 +124,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'no new term': '从 {at} 起，没有服务器进入新的任期。请检查服务器是否持续发起选举，以及超时是否会无限增长。',
   'applied as a follower': '{node} 不是领导者，所以只有领导者告知某个条目已提交之后，它才能应用该条目。',
   'reply from an old term':
-    '{node} 发出该请求时任期是 {sentIn}，现在任期已是 {term}。请检查它是否忽略了较早任期的请求的回复。',
+    '在 {at}，{node} 收到了 {other} 的回复。对应的请求是它在任期 {sentIn} 发出的，而现在任期已是 {term}。请检查它是否忽略了这类回复。',
   'not carried':
     '该请求并没有携带这个条目。请检查回复是否只对其请求覆盖的条目有效，以及跟随者是否只确认自己确实有的条目。',
   'answered repeatedly': '{other} 回复了 {count} 次。请检查 {node} 统计的是服务器数，而不是回复数。',

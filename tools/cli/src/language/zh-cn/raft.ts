@@ -10,7 +10,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 在任期 {term} 接受了 {command}，但它的 status() 显示自己处于任期 {other}，且不是领导者',
   'contract/two leaders': '{node} 自称任期 {term} 的领导者，leaderHint 却指向 {leader}',
   'contract/wrong hint':
-    '{node} 在任期 {term} 给出的 leaderHint 是 {hint}，但该任期的领导者是 {leader}。任期变化时应清除这个提示。',
+    '{node} 在任期 {term} 给出的 leaderHint 是 {hint}，但该任期的领导者是 {leader}。任期变化时应清除这个提示，并检查是否可能有两台服务器领导同一个任期。',
   'contract/early onLeader':
     '{node} 调用 onLeader({term}) 之后拒绝了一条命令，随后又在同一任期接受了另一条。应等到 start() 能接受命令时再调用 onLeader。',
   'linearizable reads/stale':
@@ -49,7 +49,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'term monotonicity/back': '{node} 从任期 {before} 退回到了任期 {term}；服务器的任期只增不减',
   'term monotonicity/applied': '{node} 处于任期 {term}，却应用过任期 {before} 的条目；服务器的任期只增不减',
   'term monotonicity/led':
-    '{node} 重启后处于任期 {term}，虽然它当过任期 {before} 的领导者：currentTerm 没有写入磁盘',
+    '{node} 重启后处于任期 {term}，虽然它当过任期 {before} 的领导者。请确保：currentTerm 在发起选举之前已写入磁盘，启动时也会读回。',
   'term monotonicity/first': '已经选出了领导者，服务器却仍处于任期 {term}。候选人必须先把任期加一。',
   'leader completeness/lacks': [
     '任期 {term} 的领导者 {node} 把 {command} 放在了索引 {index}，',
@@ -84,12 +84,12 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 在索引 {index} 应用了 {command}，但这个条目的索引应当是 {place}。{other} 在 {since} ms 就是按索引 {place} 应用它的。{cause}',
   'behind a snapshot':
     '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
-  'read back': '{node} 重启过，请检查它是否从磁盘完整、按顺序地读回了日志。',
+  'read back': '{node} 重启过，请检查它是否从磁盘完整、原样、按顺序地读回了日志。',
   'apply order/behind a snapshot':
     '{node} 恢复了到索引 {last} 为止的快照，之后却应用了索引 {index}。恢复快照后，应从快照之后的条目继续应用。',
   'stored out of place': '请检查 {node} 是否按顺序把请求中的条目存到各自的索引处，并且前面没有留下空洞。',
   leftover:
-    '可见 {node} 应用了一个旧条目，而后来的领导者已经替换了它。跟随者必须替换这类条目，并且只能应用已确认与当前领导者一致的条目。',
+    '{node} 应用了一个旧条目，而后来的领导者已经替换了它。跟随者必须替换这类条目，并且只能应用已确认与当前领导者一致的条目。',
   'rule of votes':
     '候选人的日志比自己的旧时，服务器必须拒绝它：先比较最后一个条目的任期，再比较索引。请检查这个比较，并检查请求描述的是不是候选人当前的日志。',
   'rule of recovery':
@@ -122,8 +122,18 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'validity/refused': '{node} 在索引 {index} 应用了 {command}，但 {other} 的 start() 已经拒绝了这条命令',
   'validity/elsewhere': [
     '{node} 在索引 {index}（任期 {term}）应用了 {command}，',
-    '但 {other} 的 start() 返回的是索引 {answered}、任期 {before}',
+    '但 {other} 的 start() 返回的是索引 {answered}、任期 {before}。命令的位置不能变。如果前面的命令丢失了，这条命令也必须丢弃。',
   ],
+  'validity/other term':
+    '{node} 在索引 {index}（任期 {term}）应用了 {command}，但 {other} 的 start() 返回的是任期 {before}。请在 start() 返回之前追加条目，因为之后的任何一次 await 期间任期都可能改变。',
+  'expected command': '索引 {index} 处的命令应当是 {command}。',
+  'shared object':
+    '测试把命令对象传给 start() 之后，以及从 apply 收到它之后，都会修改这个对象。请在日志里保存自己的副本，传给 apply 的也要是另一份副本。',
+  'with traffic':
+    '测试一直在发送读请求，以及应被跟随者拒绝的命令。租约读和被拒绝的命令不应引起调用或写磁盘。',
+  'with lease reads': '测试一直在调用 leaseReadIndex()，而它不应引起调用或写磁盘。',
+  'slower than before':
+    '故障发生之前，命令的速度是够快的。请检查领导者是否立即把每条命令发给所有跟随者（包括曾经离线的），而不是等到下一次心跳。',
   'validity/before others':
     '{node} 过早地在索引 {index} 应用了 {command}。{other} 刚刚才接受这条命令，其他服务器还来不及保存',
   'validity/before it heard':
