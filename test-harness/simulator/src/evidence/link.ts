@@ -11,6 +11,9 @@ const JITTER_MS = 1;
 /** If a node acts within this many ms of receiving a reply, the reply has probably triggered the action. */
 const REACTION_MS = 0.25;
 
+/** A failure timeout is almost never shorter than this, in ms. */
+const SHORTEST_TIMEOUT_MS = 15;
+
 /** Describes the first request that could have carried some news, if it was lost or overtaken by a later one. */
 export function explainGap(
   exchanges: readonly Exchange[],
@@ -60,7 +63,10 @@ export function explainSuspicion(
   ).length;
   const values = { node, peer, count, at: formatMs(lastMs), silence: formatMs(atMs - lastMs) };
   return {
-    sentence: say(count === 0 ? 'no heartbeats' : 'heartbeats missed', values),
+    sentence:
+      atMs - lastMs < SHORTEST_TIMEOUT_MS
+        ? say('no silence', { ...values, call: describeExchange(last), took: formatMs(lastMs - last.sentMs) })
+        : say(count === 0 ? 'no heartbeats' : 'heartbeats missed', values),
     events: [
       { node, atMs: lastMs },
       { node, atMs },
@@ -84,7 +90,13 @@ export function explainOldReply(
     since: formatMs(sinceMs),
   };
   return {
-    sentence: say('old reply', { node, peer: call.to, call: describeExchange(call), ...times }),
+    sentence: say('old reply', {
+      node,
+      peer: call.to,
+      method: call.method,
+      reply: quote(call.reply?.text ?? ''),
+      ...times,
+    }),
     events: [],
   };
 }

@@ -372,8 +372,14 @@ export const EVIDENCE = sentences('evidence', {
     'request in that time. Check that idle servers send several heartbeats within each failure timeout.',
   ],
   'old reply': [
-    "Just before that, at {at}, {node} received {peer}'s reply to a request that {node} had sent at {sent}: {call}. ",
-    "That reply can't acknowledge anything that happened at {since}, so check what {node} concludes from it.",
+    'Just before that, at {at}, {node} received the reply {reply} from {peer}. It answered a {method} ',
+    "request that {node} had sent at {sent}, so it can't acknowledge anything that happened at {since}. ",
+    'Check what {node} concludes from that reply.',
+  ],
+  'no silence': [
+    '{node} had received a message from {peer} only {silence} earlier: {call}. That message arrived {took} ',
+    'after the request was sent. Check whether {node} ignores such a message or treats it as a failure, and ',
+    'that it talks to the right server.',
   ],
   // The calls that a server made for a client's request.
   'calls for a key': 'Since the request began, {node} has sent these calls about the key: {parts; }.',

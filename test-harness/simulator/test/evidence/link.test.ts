@@ -39,6 +39,10 @@ describe('a node that gave up on its peer', () => {
     );
   });
 
+  it('is shown the last message if there was hardly any silence', () => {
+    expect(explain('n1', call(9, 10, 49))).toMatch(/only 1.0 ms earlier: .* arrived 40.0 ms after/);
+  });
+
   it('counts a reply as a sign of life, and notices that no heartbeats were sent', () => {
     expect(explain('n1', call(9, 10, 20))).toContain('from n2 at 20.0 ms, 30.0 ms earlier. Neither server');
   });
@@ -54,7 +58,7 @@ describe('an action without an acknowledgement', () => {
     })?.sentence.toString();
 
   it('is traced to an old reply that came just before', () => {
-    expect(explain(call(10, 11, 49.9))).toContain('a request that n1 had sent at 10.0 ms');
+    expect(explain(call(10, 11, 49.9))).toContain('a ship request that n1 had sent at 10.0 ms');
   });
 
   it("isn't traced to a reply that came long before, or to one that is new enough", () => {

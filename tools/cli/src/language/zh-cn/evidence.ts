@@ -229,8 +229,13 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '请检查空闲的服务器是否会在一个故障超时周期内发送多次心跳。',
   ],
   'old reply': [
-    '就在此前的 {at}，{node} 收到了 {peer} 的回复，对应的请求早在 {sent} 就已发出：{call}。',
-    '这条回复不可能确认 {since} 才发生的事，请检查 {node} 是如何处理它的。',
+    '就在此前的 {at}，{node} 收到了 {peer} 的回复 {reply}。',
+    '对应的 {method} 请求早在 {sent} 就已发出，所以这条回复不可能确认 {since} 才发生的事。',
+    '请检查 {node} 是如何处理它的。',
+  ],
+  'no silence': [
+    '就在 {silence} 之前，{node} 还收到过 {peer} 的消息：{call}。这条消息在请求发出 {took} 之后到达。',
+    '请检查 {node} 是否忽略了这样的消息或把它当成了故障，以及它联系的服务器是否正确。',
   ],
   'no calls from':
     '从 {from} 到 {to} 这段时间，{nodes、} 没有发出任何请求。如果本该有请求，请检查是否有循环提前退出，或有 promise 一直没有完成。',
