@@ -124,8 +124,10 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 在索引 {index}（任期 {term}）应用了 {command}，',
     '但 {other} 的 start() 返回的是索引 {answered}、任期 {before}。命令的位置不能变。如果前面的命令丢失了，这条命令也必须丢弃。',
   ],
-  'validity/other term':
-    '{node} 在索引 {index}（任期 {term}）应用了 {command}，但 {other} 的 start() 返回的是任期 {before}。请在 start() 返回之前追加条目，因为之后的任何一次 await 期间任期都可能改变。',
+  'validity/other term': [
+    '{node} 在索引 {index}（任期 {term}）应用了 {command}，但 {other} 的 start() 返回的是任期 {before}。',
+    '请在 start() 返回之前追加条目，因为之后的任何一次 await 期间任期都可能改变。',
+  ],
   'expected command': '索引 {index} 处的命令应当是 {command}。',
   'shared object':
     '测试把命令对象传给 start() 之后，以及从 apply 收到它之后，都会修改这个对象。请在日志里保存自己的副本，传给 apply 的也要是另一份副本。',
