@@ -22,7 +22,11 @@ function begins(cluster: Cluster, client: NodeId, what: Work): Promise<Begun> {
 }
 
 async function does(cluster: Cluster, client: NodeId, what: Work): Promise<void> {
-  await cluster.ended([await begins(cluster, client, what)], SETTLE_MS, 'a majority was in reach');
+  await cluster.ended(
+    [await begins(cluster, client, what)],
+    SETTLE_MS,
+    'a majority of the servers was reachable',
+  );
 }
 
 /** Isolates one client with the leader, and lets the other servers elect a new one. */

@@ -5,6 +5,8 @@
 export const HASHED_WORDS = {
   'unknown outcome': '{operation} ended with OutcomeUnknown, but no clerk may be forgotten',
   'not remembered': 'one of the {count} clerks that wrote last was told that it is not remembered',
+  'forgotten again':
+    'a clerk that was forgotten is a new one from then on, and its next write was not remembered',
   'key of another': 'the lock {lock} has used the key {key}, which is not its own',
   'its outcome': '{operation}: its outcome is unknown',
   'another version': 'another version',

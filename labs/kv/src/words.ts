@@ -53,7 +53,9 @@ const ENGLISH = {
   'unknown outcome':
     '{operation} threw OutcomeUnknown, but in this test the servers must remember every clerk',
   'not remembered': 'the servers forgot a clerk that they had to remember (maxClerks = {count})',
+  'forgotten again': "a forgotten clerk's next write must succeed, but it failed too",
   'key of another': "the lock {lock} used the key {key}, which doesn't belong to it",
+  'leads again': 'the client could reach {leader}, which was the leader again',
   'a majority in reach': 'a majority of the servers was reachable',
   told: 'gets an answer ({what})',
   // Client events.

@@ -127,7 +127,7 @@ export const snapshotValues = defineTest<Cluster>({
     cluster.crash(...cluster.servers);
     cluster.restart(...cluster.servers);
     cluster.network.heal();
-    await cluster.ended([appends], SETTLE_MS, 'the client could be heard and hear again');
+    await cluster.ended([appends], SETTLE_MS, 'the client was connected again');
     await cluster.run(busy, 'a look at all of them', (client) => find(clerks.of(client, 'busy'), token));
     await cluster.run(busy, 'a last look', readAll(6));
   },

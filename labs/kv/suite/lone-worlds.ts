@@ -159,7 +159,7 @@ export const loneWorlds = defineTest<Cluster, Plan>({
     }
     network.use(reliable());
     await cluster.stop();
-    await cluster.ended(begun, 2 * SETTLE_MS, 'the server was there all the time');
+    await cluster.ended(begun, 2 * SETTLE_MS, 'the server was always up');
     await boundSaved(cluster, clients);
   },
 });

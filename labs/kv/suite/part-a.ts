@@ -10,7 +10,7 @@ import { duplicating, reliable, unreliable } from './networks.ts';
 import { scaleWorlds } from './scale-worlds.ts';
 
 const LOAD_MS = 1000;
-const WHY = 'the server was there all the time';
+const WHY = 'the server was always up';
 
 /** Runs all clients for a while, and then reads every key. */
 async function load(cluster: Cluster, seeds: readonly number[], keys: number, width = 1): Promise<void> {

@@ -4,7 +4,7 @@ import type { Task } from '../src/client.ts';
 import type { Begun, Cluster } from '../src/cluster.ts';
 import { readAll } from '../src/load.ts';
 import { ELECTION_MS, SETTLE_MS } from '../src/numbers.ts';
-import { broken } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 import { reliable, unreliable } from './networks.ts';
 import { bringToLead } from './scenes.ts';
 
@@ -120,7 +120,7 @@ const abandoned = defineTest<Cluster, number[]>({
       if (begun.some((task) => !cluster.hasEnded(task))) {
         cluster.reached('operations were under way at the leader that was cut off');
       }
-      await cluster.ended(begun, SETTLE_MS, 'a majority of the servers was there');
+      await cluster.ended(begun, SETTLE_MS, 'a majority of the servers was reachable');
       cluster.network.heal();
       await cluster.sleep(ELECTION_MS);
     }
@@ -151,7 +151,7 @@ const deposed = defineTest<Cluster>({
       await cluster.sleep(ELECTION_MS * 0.6);
       await cluster.waitForLeader(others);
       const begun = await crowd(cluster, cluster.client(1), 'k4', false);
-      await cluster.ended([begun], SETTLE_MS, 'a majority was there');
+      await cluster.ended([begun], SETTLE_MS, 'a majority of the servers was reachable');
       await cluster.run(cluster.client(2), 'another append', appendOnce(cluster));
       // The old leader may not know yet that it has been deposed.
       const late = await cluster.begin(cluster.client(0), 'a late look', readAll(5));
@@ -197,7 +197,7 @@ const again = defineTest<Cluster>({
     await cluster.sleep(ELECTION_MS / 2);
     if (!(await bringToLead(cluster, leader))) return;
     cluster.reached(LEADS_AGAIN);
-    await cluster.ended([stuck], SETTLE_MS, `${leader}, which it hears, leads again`);
+    await cluster.ended([stuck], SETTLE_MS, say('leads again', { leader }));
     cluster.network.heal();
     await cluster.run(other, 'a last look', readAll(5));
   },

@@ -31,7 +31,7 @@ async function unheard(cluster: Cluster, round: number, meanwhile: () => Promise
   await cluster.sleep(ELECTION_MS);
   await meanwhile();
   cluster.network.heal();
-  await cluster.ended([begun], SETTLE_MS, 'the client could be heard and hear again');
+  await cluster.ended([begun], SETTLE_MS, 'the client was connected again');
   return begun;
 }
 
@@ -107,8 +107,7 @@ export const forgotten = defineTest<Cluster>({
       await cluster.run(cluster.client(0), 'the client that was forgotten asks again', async (machine) => {
         const clerk = kept.get(machine);
         if (clerk === undefined) throw new Error('the client’s machine has not restarted');
-        const why =
-          'a clerk that was forgotten is a new one from then on, and its next write was not remembered';
+        const why = say('forgotten again', {});
         await remembered(machine, why, () => clerk.append('k2', cluster.token()));
       });
       // Three concurrent clerks fit within the limit, so all of them must be remembered.

@@ -59,7 +59,7 @@ export function appliedLate(
         if ((cluster.below(next)?.late ?? 0) > 0) cluster.reached(BEHIND);
         await cluster.sleep(ELECTION_MS);
         await cluster.stop();
-        await cluster.ended([reads], SETTLE_MS, 'a majority was there');
+        await cluster.ended([reads], SETTLE_MS, 'a majority of the servers was reachable');
         delayApply(cluster, others, 0);
         cluster.restart(leader);
         await cluster.sleep(ELECTION_MS / 2);

@@ -55,7 +55,7 @@ async function succeed(cluster: Cluster, put: Task, place: number): Promise<void
   cluster.world.useDisk(successor, disk());
   restore();
   cluster.network.heal();
-  await cluster.ended([reads], SETTLE_MS, 'a majority was there');
+  await cluster.ended([reads], SETTLE_MS, 'a majority of the servers was reachable');
 }
 
 /** Tests a new leader whose slow disk delays its first commit. */
@@ -119,7 +119,7 @@ async function loseLeadership(cluster: Cluster, leader: NodeId, put: Task): Prom
   await cluster.run(reader, 'a read at the leader', faithful.once);
   cluster.cut([leader, reader], others);
   const begun = await cluster.begin(writer, 'a put that it cannot do', put);
-  await cluster.ended([begun], SETTLE_MS, 'the client could hear the others, who are a majority');
+  await cluster.ended([begun], SETTLE_MS, 'the client could reach the other servers, which were a majority');
   const late = await cluster.begin(reader, 'a read at the old leader', faithful.once);
   await cluster.sleep(LATE_READ_MS);
   cluster.network.heal();

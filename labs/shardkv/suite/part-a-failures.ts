@@ -78,7 +78,7 @@ const partitioned = defineTest<Cluster>({
         world.fail(broken('answers need a majority/cut off', { leader }));
       }
       cluster.network.heal();
-      await cluster.ended(stuck, 'all servers hear each other again');
+      await cluster.ended(stuck, 'the network had healed');
       await cluster.administer('a look', history);
     }
   },
@@ -118,11 +118,7 @@ const crashes = defineTest<Cluster, number[]>({
       cluster.restart(leader);
     }
     for (const server of cluster.controllers) cluster.world.crashAfterEffects(server, Infinity);
-    await cluster.ended(
-      begun,
-      'a majority of the controller’s servers was there nearly all the time',
-      20_000,
-    );
+    await cluster.ended(begun, 'a majority of the controller servers was almost always up', 20_000);
     await cluster.administer('a last look', history);
   },
 });

@@ -142,7 +142,7 @@ const concurrent = defineTest<Cluster>({
       };
       begun.push(await cluster.begin(machine, 'changes', (client) => task(client.makeAdministrator())));
     }
-    await cluster.ended(begun, 'the controller was there all the time', 20_000);
+    await cluster.ended(begun, 'the controller was always up', 20_000);
     await cluster.administer('a last look', history);
   },
 });

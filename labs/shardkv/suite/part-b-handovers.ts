@@ -38,7 +38,7 @@ const uninformed = defineTest<Cluster, number[]>({
       cluster.mend(servers, cluster.controllers);
       await cluster.sleep(QUIET_MS / 4);
       await cluster.stop();
-      await cluster.ended(begun, 'everybody hears everybody again');
+      await cluster.ended(begun, 'the network had healed');
       for (const shard of moving) await cluster.move(shard, 1);
     }
     await cluster.run(cluster.client(0), 'a last look', readAll());
@@ -84,7 +84,7 @@ const deposedOwner = defineTest<Cluster>({
       await cluster.sleep(QUIET_MS / 2);
       await cluster.run(outside, 'more appends', appendToAll(cluster));
       cluster.network.heal();
-      await cluster.ended([late], 'everybody hears everybody again');
+      await cluster.ended([late], 'the network had healed');
     }
     await cluster.run(outside, 'a last look', readAll());
   },
@@ -115,7 +115,7 @@ const thereAndBack = defineTest<Cluster, number[]>({
     }
     await cluster.sleep(QUIET_MS);
     await cluster.stop();
-    await cluster.ended(begun, 'every group was there all the time');
+    await cluster.ended(begun, 'every group was always up');
     await cluster.run(cluster.client(0), 'a last look', readAll());
   },
 });
@@ -147,7 +147,7 @@ const quickReturn = defineTest<Cluster, number[]>({
       if (round % 3 > 0) await cluster.move(shard, 1);
     }
     await cluster.stop();
-    await cluster.ended(begun, 'a majority of every group was there all the time');
+    await cluster.ended(begun, 'a majority of every group was always up');
     await cluster.run(cluster.client(0), 'a last look', readAll());
   },
 });

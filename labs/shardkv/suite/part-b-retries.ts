@@ -75,7 +75,7 @@ const retried = defineTest<Cluster>({
       cluster.restart(...all);
       await cluster.sleep(ELECTION_MS);
       cluster.network.heal();
-      await cluster.ended([begun], 'the client could hear and be heard again');
+      await cluster.ended([begun], 'the client was connected again');
     }
     await cluster.run(other, 'a last look', readAll());
   },
@@ -118,7 +118,7 @@ const bothGroups = defineTest<Cluster>({
         ),
       );
       cluster.network.heal();
-      await cluster.ended(open, 'the client could hear and be heard again');
+      await cluster.ended(open, 'the client was connected again');
       for (const shard of [a, b]) await cluster.move(shard, 3 - target);
     }
     await cluster.run(other, 'a last look', readAll());

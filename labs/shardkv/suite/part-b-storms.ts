@@ -76,7 +76,7 @@ function stormTest({
         else await cluster.sleep(pauses[stage] ?? 0);
       }
       await cluster.stop();
-      await cluster.ended(begun, 'all groups were there', 2 * SETTLE_MS);
+      await cluster.ended(begun, 'all groups were up', 2 * SETTLE_MS);
       await cluster.run(cluster.client(0), 'a last look', readAll(ONE_OF_EACH), 2 * SETTLE_MS);
       if (isCompacted) cluster.boundLogs();
     },

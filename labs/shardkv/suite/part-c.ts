@@ -121,7 +121,7 @@ const unaffected = defineTest<Cluster>({
     cluster.crash(...dead);
     await cluster.leave(1);
     await cluster.sleep(QUIET_MS / 2);
-    const why = 'they did not move, and the group that had the others is down';
+    const why = "these shards hadn't moved, and only the previous owner of other shards was down";
     const keys = kept.map((shard) => keyOf(shard));
     const open: Begun[] = [...(await expectServed(cluster, kept, { why }))];
     await cluster.run(client, 'looks and appends to what did not move', readAndAppend(cluster, keys));
@@ -130,7 +130,7 @@ const unaffected = defineTest<Cluster>({
     await cluster.run(client, 'looks and appends to what did not move', readAndAppend(cluster, keys));
     open.push(...(await expectServed(cluster, kept, { why, client: cluster.client(1) })));
     cluster.restart(...dead);
-    await cluster.ended(open, 'the group that had the shards is back');
+    await cluster.ended(open, "the shards' previous owner was back");
     await cluster.run(client, 'looks and appends', readAndAppend(cluster));
   },
 });
@@ -155,7 +155,7 @@ const partial = defineTest<Cluster>({
     cluster.crash(...dead);
     await cluster.leave(1, 3);
     const served = othersThan(lost);
-    const why = 'only shards of group 1, which is down, cannot have arrived';
+    const why = 'only the shards coming from group 1 were held up, because that group was down';
     const keys = served.map((shard) => keyOf(shard));
     const open = await expectServed(cluster, served, { why });
     await cluster.run(client, 'looks and appends to what has arrived', readAndAppend(cluster, keys));
@@ -163,7 +163,7 @@ const partial = defineTest<Cluster>({
     cluster.restart(...newOwner);
     await cluster.run(client, 'looks and appends to what has arrived', readAndAppend(cluster, keys));
     cluster.restart(...dead);
-    await cluster.ended(open, 'group 1 is back');
+    await cluster.ended(open, 'group 1 was back');
     await cluster.run(client, 'looks and appends', readAndAppend(cluster));
   },
 });
@@ -188,7 +188,7 @@ const deadNewOwner = defineTest<Cluster>({
     await cluster.join(2, 3);
     await cluster.sleep(QUIET_MS / 2);
     const served = await shardsOf(cluster, 1, 3);
-    const why = 'of what has moved, only the shards of group 2, which is down, cannot have arrived';
+    const why = 'only the shards going to group 2 were held up, because that group was down';
     const open = await expectServed(cluster, served, { why });
     const keys = served.map((shard) => keyOf(shard));
     await cluster.run(client, 'looks and appends to what has arrived', readAndAppend(cluster, keys));
@@ -196,7 +196,7 @@ const deadNewOwner = defineTest<Cluster>({
     cluster.restart(...old);
     await cluster.run(client, 'looks and appends to what has arrived', readAndAppend(cluster, keys));
     cluster.restart(...dead);
-    await cluster.ended(open, 'group 2 has booted');
+    await cluster.ended(open, 'group 2 had booted');
     await cluster.run(client, 'a last look', readAll());
   },
 });
@@ -234,9 +234,9 @@ const noPause = defineTest<Cluster, number[]>({
       await cluster.sleep(QUIET_MS / 3);
     }
     watch.isOver = true;
-    await cluster.ended([watching], 'these shards have not moved');
+    await cluster.ended([watching], "these shards hadn't moved");
     await cluster.stop();
-    await cluster.ended(moving, 'the network is whole', SETTLE_MS);
+    await cluster.ended(moving, 'the network had healed', SETTLE_MS);
     cluster.world.bound('ms for an operation on a shard that does not move', Math.ceil(watch.longestMs), {
       atMost: PROMPT_MS,
     });

@@ -44,9 +44,9 @@ const concurrent = defineTest<Cluster, number[]>({
     }
     await cluster.sleep(1.5 * QUIET_MS);
     await cluster.stopAdministrators();
-    await cluster.ended(coming, 'the controller was there all the time');
+    await cluster.ended(coming, 'the controller was always up');
     await cluster.stop();
-    await cluster.ended(begun, 'all groups were there', BACKLOG_MS);
+    await cluster.ended(begun, 'all groups were up', BACKLOG_MS);
     await cluster.run(cluster.administrator(4), 'a look at all configurations', async (machine) => {
       await history(machine.makeAdministrator());
     });
@@ -96,7 +96,7 @@ const recovery = defineTest<Cluster>({
       cluster.network.connect(first);
       await cluster.sleep(QUIET_MS / 3);
       await cluster.stopAdministrators();
-      await cluster.ended([coming], 'it hears everybody again');
+      await cluster.ended([coming], 'the network had healed');
       await cluster.run(client, 'looks and appends', readAndAppend(cluster));
       await cluster.run(second, 'the second administrator cleans up', async (machine) => {
         const one = machine.makeAdministrator();
@@ -153,7 +153,7 @@ const late = defineTest<Cluster>({
       }
       cluster.network.heal();
       cluster.restart(mortal);
-      await cluster.ended([begun], 'it can hear again');
+      await cluster.ended([begun], 'replies could get through again');
       await cluster.run(other, 'a look at all configurations', (machine) =>
         history(machine.makeAdministrator()),
       );

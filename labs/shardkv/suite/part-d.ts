@@ -81,7 +81,7 @@ async function underFaults(
     );
   }
   await cluster.stop();
-  await cluster.ended(begun, 'nothing fails any more', 2 * SETTLE_MS);
+  await cluster.ended(begun, 'all faults had been healed', 2 * SETTLE_MS);
   await cluster.run(cluster.client(0), 'a last look', readAll());
 }
 

@@ -37,7 +37,7 @@ export const begunAlready = defineTest<Cluster, number[]>({
       const begun = await cluster.begin(client, 'transactions', transactions(cluster, pairs));
       await cluster.sleep(pause);
       const restore = await restartGroup(cluster, 1);
-      await cluster.ended([begun], 'all groups are up', TRANSACTIONS_MS);
+      await cluster.ended([begun], 'all groups were up', TRANSACTIONS_MS);
       await cluster.sleep(COPY_MS);
       restore();
       await cluster.run(witness, 'a look at what was written', async (machine) => {

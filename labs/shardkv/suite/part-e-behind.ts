@@ -52,7 +52,7 @@ export const behind = defineTest<Cluster, readonly Round[]>({
       cluster.cut(sides[0]?.majority ?? [], sides[1]?.majority ?? []);
       await cluster.sleep(QUIET_MS);
       cluster.network.heal();
-      await cluster.ended([begun], 'everybody hears everybody again');
+      await cluster.ended([begun], 'the network had healed');
       await cluster.run(cluster.client(1), 'a look at what it wrote', readAll(keys));
     }
   },

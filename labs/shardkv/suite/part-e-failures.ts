@@ -45,7 +45,7 @@ async function underFailures(
   const begun = await beginTransactions(cluster, seeds, { keys: FEW, restMs: 20 });
   for (const failure of failures) await suffer(failure);
   await cluster.stop();
-  await cluster.ended(begun, 'nothing fails any more', TRANSACTIONS_MS);
+  await cluster.ended(begun, 'all faults had been healed', TRANSACTIONS_MS);
   await cluster.run(cluster.client(0), 'a last look', readAll(FEW));
 }
 
@@ -221,7 +221,7 @@ const everything = defineTest<Cluster, FailurePlan>({
     }
     await cluster.sleep(QUIET_MS / 2);
     await cluster.stop();
-    await cluster.ended(begun, 'nothing fails any more', TRANSACTIONS_MS);
+    await cluster.ended(begun, 'all faults had been healed', TRANSACTIONS_MS);
     await cluster.run(cluster.client(0), 'an audit', audit, TRANSACTIONS_MS);
   },
 });

@@ -51,7 +51,7 @@ function promiseTest({
         const looking = await cluster.begin(witness, 'looks meanwhile', readAll(keys.slice(1)));
         await cluster.sleep(QUIET_MS / 3);
         cluster.restart(...servers);
-        await cluster.ended([writing, looking], 'all groups are back');
+        await cluster.ended([writing, looking], 'all groups were back');
         await cluster.run(witness, 'a look at all keys at once', async (machine) => {
           await machine.makeClerk().transact(keys, []);
         });

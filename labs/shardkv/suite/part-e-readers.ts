@@ -35,7 +35,7 @@ export const readers = defineTest<Cluster, number[]>({
     }
     await cluster.sleep(LOAD_MS);
     await cluster.stop();
-    await cluster.ended(begun, 'nobody ever failed', TRANSACTIONS_MS);
+    await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
     await cluster.run(cluster.client(0), 'a last look', readAll(keys));
   },
 });

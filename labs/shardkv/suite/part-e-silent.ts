@@ -41,7 +41,7 @@ export const silentGroup = defineTest<Cluster, number[]>({
       });
       await cluster.sleep(pause);
       cluster.network.heal();
-      await cluster.ended([begun], 'everybody hears everybody again', TRANSACTIONS_MS);
+      await cluster.ended([begun], 'the network had healed', TRANSACTIONS_MS);
       await cluster.run(reader, 'a look at both keys', readAll(keys));
     }
     await cluster.join(3);
@@ -77,7 +77,7 @@ async function tellTwoOfThree(cluster: Cluster, away: number): Promise<void> {
   for (const server of groups.flat()) world.useDisk(server, promptDisk());
   await cluster.sleep(TOLD_MS);
   cluster.network.heal();
-  await cluster.ended([begun], 'everybody hears everybody again', TRANSACTIONS_MS);
+  await cluster.ended([begun], 'the network had healed', TRANSACTIONS_MS);
   await cluster.run(reader, 'a look at all three keys', readAll(keys));
 }
 
@@ -120,7 +120,7 @@ export const emptyCoordinator = defineTest<Cluster>({
         await machine.makeClerk().put(keys[1], cluster.token());
       });
       cluster.network.heal();
-      await cluster.ended([begun], 'the client hears everybody again', TRANSACTIONS_MS);
+      await cluster.ended([begun], 'the client was connected again', TRANSACTIONS_MS);
       await cluster.run(other, 'a look at both keys', readAll(keys));
     }
   },

@@ -104,7 +104,7 @@ const copies = defineTest<Cluster, readonly Cut[]>({
       await cluster.sleep(AWAY_MS);
       cluster.network.heal();
       await cluster.stop();
-      await cluster.ended(begun, 'everybody hears everybody again', TRANSACTIONS_MS);
+      await cluster.ended(begun, 'the network had healed', TRANSACTIONS_MS);
       restore();
       await cluster.run(other, 'a look at what was written', readAll(keys));
     }
@@ -157,7 +157,7 @@ const late = defineTest<Cluster, number[]>({
         await cluster.sleep(30);
       }
       await cluster.stop();
-      await cluster.ended(begun, 'everybody hears everybody again', TRANSACTIONS_MS);
+      await cluster.ended(begun, 'the network had healed', TRANSACTIONS_MS);
     }
   },
 });

@@ -86,7 +86,7 @@ function loadTest({ keys, ...rest }: LoadTest): Test<Cluster> {
       const begun = await beginTransactions(cluster, seeds, { keys: some, restMs: 15 });
       await cluster.sleep(LOAD_MS);
       await cluster.stop();
-      await cluster.ended(begun, 'nobody ever failed', TRANSACTIONS_MS);
+      await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
       await cluster.run(cluster.client(0), 'a last look', readAll(some));
     },
   });
@@ -113,7 +113,7 @@ const bank = defineTest<Cluster, number[]>({
     }
     await cluster.sleep(1.5 * LOAD_MS);
     await cluster.stop();
-    await cluster.ended(begun, 'nobody ever failed', TRANSACTIONS_MS);
+    await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
     await cluster.run(cluster.client(0), 'an audit', audit);
   },
 });
@@ -152,7 +152,7 @@ const crowd = defineTest<Cluster>({
           }),
         );
       }
-      await cluster.ended(begun, 'nobody ever failed', TRANSACTIONS_MS);
+      await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
     }
     await cluster.run(cluster.client(0), 'an audit', audit);
   },
@@ -194,7 +194,7 @@ const deadParticipant = defineTest<Cluster>({
         await machine.makeClerk().transact(free, writes);
       });
       cluster.restart(...cluster.group(2).servers);
-      await cluster.ended([stuck], 'the group is back');
+      await cluster.ended([stuck], 'the group was back');
       await cluster.run(other, 'looks and appends', readAndAppend(cluster));
     }
   },

@@ -55,7 +55,7 @@ async function playRound(stage: Stage): Promise<void> {
   );
   await outage(stage, unanswered);
   cluster.world.resume(unanswered);
-  await cluster.ended([retrying], 'the controller is back', stage.limitMs({ operations: inFlight }));
+  await cluster.ended([retrying], 'the controller was back', stage.limitMs({ operations: inFlight }));
   await stage.run(busy, 'queries of old configurations', 50, (machine) =>
     lookBack(machine.makeAdministrator()),
   );
@@ -93,7 +93,7 @@ async function outage(stage: Stage, paused: NodeId): Promise<void> {
   const isLacking = round.minority !== 'back' && controllers.length > 2;
   cluster.restart(...controllers.slice(0, isLacking ? -1 : undefined));
   const baseMs = (isLacking ? 2 : 1) * N.SETTLE_MS;
-  await cluster.ended([waiting], 'the controller is back', stage.limitMs({ baseMs }));
+  await cluster.ended([waiting], 'the controller was back', stage.limitMs({ baseMs }));
   cluster.restart(...controllers);
 }
 

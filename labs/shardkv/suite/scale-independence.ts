@@ -56,5 +56,5 @@ export async function checkIndependence(stage: Stage, owners: Owners): Promise<v
   );
   cluster.network.heal();
   const withinMs = stage.limitMs({ operations: stepsOf(stage) * count, baseMs: stage.recoveryMs });
-  await cluster.ended([blocked], 'all groups are there', withinMs);
+  await cluster.ended([blocked], 'all groups were up', withinMs);
 }

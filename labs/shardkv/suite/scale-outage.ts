@@ -54,7 +54,7 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
     const clerk = machine.makeClerk();
     await forEach([...moved.map((shard) => keyOf(shard)), ...locked], (key) => clerk.get(key));
   });
-  await cluster.ended([...waiting, looking], 'the outage is over', withinMs);
+  await cluster.ended([...waiting, looking], 'the outage was over', withinMs);
   cluster.network.heal();
   cluster.restart(...cluster.servers);
   // A group that has seen no new configuration for a long time must still notice the next one.

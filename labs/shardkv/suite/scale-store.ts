@@ -75,7 +75,7 @@ async function playRound(stage: Stage, owners: Owners): Promise<number> {
   const calls = await outage(stage, owners);
   cluster.world.resume(unanswered);
   const baseMs = stage.recoveryMs;
-  await cluster.ended([retrying], 'all groups are there', stage.limitMs({ operations: inFlight, baseMs }));
+  await cluster.ended([retrying], 'all groups were up', stage.limitMs({ operations: inFlight, baseMs }));
   const keys = [...retried, ...written];
   await stage.run(client, 'a look at everything', keys.length, async (machine) => {
     const clerk = machine.makeClerk();

@@ -64,6 +64,6 @@ export async function whileWorking<Result>(
   const result = await body();
   load.isOver = true;
   const withinMs = stage.limitMs({ operations: 1 + stepsOf(stage), baseMs: stage.recoveryMs });
-  await cluster.ended([working], 'all groups are there', withinMs);
+  await cluster.ended([working], 'all groups were up', withinMs);
   return result;
 }

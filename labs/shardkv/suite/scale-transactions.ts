@@ -84,7 +84,7 @@ async function contend(stage: Stage, wanted: readonly string[], group: number): 
   await cluster.sleep(N.ELECTION_MS * 0.7);
   cluster.world.resume(leader);
   const withinMs = stage.limitMs({ operations: TRANSACTION_STEPS * contenders, baseMs: N.TRANSACTIONS_MS });
-  await cluster.ended([begun], 'all groups are there', withinMs);
+  await cluster.ended([begun], 'all groups were up', withinMs);
 }
 
 /** Transactions that were in progress at the start of an outage, and their keys. */

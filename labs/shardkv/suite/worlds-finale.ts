@@ -65,7 +65,7 @@ export async function playFinale(
   network.heal();
   network.use(reliable());
   for (const server of groups.flat()) world.bendClock(server, { rate: 1 });
-  await cluster.ended([writing, meddling], 'all servers hear each other again', N.TRANSACTIONS_MS);
+  await cluster.ended([writing, meddling], 'the network had healed', N.TRANSACTIONS_MS);
   await cluster.run(writer, 'a look at what was written', readAll(keys), N.TRANSACTIONS_MS);
 }
 

@@ -95,7 +95,7 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
   });
   await cluster.sleep(WATCHED_MS);
   watch.isOver = true;
-  await cluster.ended([watching], 'these shards have not moved');
+  await cluster.ended([watching], "these shards hadn't moved");
   cluster.world.bound('ms for an operation on a shard that does not move', Math.ceil(watch.longestMs), {
     atMost: N.PROMPT_MS,
   });
@@ -135,7 +135,7 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
   cluster.restart(...down);
   await cluster.ended(
     [waiting],
-    'all groups are there',
+    'all groups were up',
     load === 'transactions' ? N.TRANSACTIONS_MS : N.SETTLE_MS,
   );
 }

@@ -46,6 +46,10 @@ const ENGLISH = {
     '{sentence} That write was a transaction. Check that a commit reaches every key, and that reads wait for ',
     'locked keys.',
   ],
+  'shortfall of a write': [
+    'A write created version {version} of {key}, but {writes} had returned before it started, so an earlier write ',
+    'was lost. The write was {witness}. The write before it was {last}.',
+  ],
   shortfall: [
     'An operation saw {key} at version {version}, but {writes} had returned before it started. ',
     'The operation was {witness}. The last write was {last}.',

@@ -64,6 +64,12 @@ describe('fewer versions than there were writes', () => {
     );
     expect(explainShortfall(store, [...writes, get('b', 2, 5, 6)])).toBeUndefined();
   });
+
+  test('prove that a write was lost, if the next write repeats its version', () => {
+    const next = (output: number): Stored[] => [put('a', 0, 1), { ...put('b', 2, 3), output }];
+    expect(String(explainShortfall(store, next(1)))).toContain('A write created version 1 of k, but 1 write');
+    expect(explainShortfall(store, next(2))).toBeUndefined();
+  });
 });
 
 test('two writes that return the same version are named together', () => {

@@ -30,7 +30,14 @@ export function explainShortfall<State, Input, Output>(
   const names = new Names(model, options.msAt);
   const witness = names.brief(shortfall.witness);
   const writes = count === 1 ? say('one write', {}) : say('writes', { count });
-  const sentence = say('shortfall', { key, version, witness, writes, last: names.brief(shortfall.last) });
+  const isWrite = model.versions?.(shortfall.witness.input, shortfall.witness.output).made !== undefined;
+  const sentence = say(isWrite ? 'shortfall of a write' : 'shortfall', {
+    key,
+    version,
+    witness,
+    writes,
+    last: names.brief(shortfall.last),
+  });
   const last = model.versions?.(shortfall.last.input, shortfall.last.output);
   const keys = new Set([...(last?.writes ?? []), ...(last?.read?.keys() ?? [])]);
   return keys.size > 1 ? say('missed a transaction', { sentence }) : sentence;
@@ -52,9 +59,14 @@ export function firstShortfall<State, Input, Output>(
     for (let one = returned[next]; one !== undefined && (one.ret ?? 0) < witness.call; one = returned[++next])
       for (const key of versions(one.input, one.output).writes)
         writes.set(key, { count: (writes.get(key)?.count ?? 0) + 1, last: one });
-    for (const [key, version] of versions(witness.input, witness.output).seen) {
+    const { seen, made } = versions(witness.input, witness.output);
+    for (const [key, version] of seen) {
       const before = writes.get(key);
-      if (before !== undefined && version < before.count && !found.has(witness))
+      if (
+        before !== undefined &&
+        version < before.count + (made === undefined ? 0 : 1) &&
+        !found.has(witness)
+      )
         found.set(witness, { key, version, witness, ...before });
     }
   }

@@ -65,7 +65,7 @@ export function explainUnseen(records: Records, text: string, read: Occurrence):
     ...(listed.length === 0
       ? []
       : [say(related.length > 0 ? 'calls about it' : 'between write and read', { parts: listed })]),
-    ...describeAcknowledger(records, call, text, wasForwarded),
+    ...describeAcknowledger(records, call, text, wasForwarded ? related : []),
   ];
   return {
     sentence: say('sentences', { parts }),
@@ -166,18 +166,28 @@ function describeAcknowledger(
   { calls, disks, crashes }: Records,
   read: Exchange,
   value: string,
-  wasForwarded: boolean,
+  transaction: readonly Exchange[],
 ): Sentence[] {
   const write = acknowledgementOf(calls, read.scope, value);
   if (write?.reply === undefined || read.reply === undefined) return [];
   const [writeMs, readMs] = [write.reply.sentMs, read.reply.sentMs];
   const values = { other: write.to, at: formatMs(writeMs) };
-  const crash = crashes.find(({ node, atMs }) => node === write.to && atMs >= writeMs && atMs < readMs);
-  const isReplica = replicasOf(calls, read.to, read.scope).includes(write.to);
-  if (wasForwarded && !isReplica && crash !== undefined)
-    return [say('acknowledged, then crashed', { ...values, crashed: formatMs(crash.atMs) })];
-  const isUnapplied = isReplica && write.to !== read.to && disks.copyOn(read.to, readMs, value) !== undefined;
-  return isUnapplied && !wasForwarded ? [say('acknowledged by a replica', { ...values, node: read.to })] : [];
+  const group = replicasOf(calls, write.to, read.scope);
+  if (transaction.length > 0) {
+    const crashMs = crashes.find(({ node, atMs }) => node === write.to && atMs >= writeMs)?.atMs ?? Infinity;
+    // The crash matters only if the group was asked about the transaction afterward.
+    const wasAsked = transaction.some(
+      ({ to, sentMs, reply }) => group.includes(to) && sentMs > crashMs && reply !== undefined,
+    );
+    return wasAsked ? [say('acknowledged, then crashed', { ...values, crashed: formatMs(crashMs) })] : [];
+  }
+  const stores = disks.movesOf(value).filter(({ write: one }) => one.atMs <= writeMs);
+  const nodes = group.filter((node) => stores.some(({ write: one }) => one.node === node));
+  if (nodes.length > 0 && 2 * nodes.length <= group.length)
+    return [say('never committed', { ...values, nodes, value })];
+  const isUnapplied =
+    group.includes(read.to) && write.to !== read.to && disks.copyOn(read.to, readMs, value) !== undefined;
+  return isUnapplied ? [say('acknowledged by a replica', { ...values, node: read.to })] : [];
 }
 
 /** Returns the last call in which a client got a reply to its write of a value. */

@@ -37,15 +37,12 @@ export function describeStall(
   const { sinceMs, waiting = [], text, expectedTimerMs } = lead;
   const scopes = new Set(all.filter(({ from }) => waiting.includes(from)).map(({ scope }) => scope));
   const relevant = all.filter(({ scope }) => scopes.size === 0 || scopes.has(scope));
-  const during = forKey(
-    relevant.filter(({ sentMs }) => sentMs >= sinceMs),
-    lead,
-  );
+  const during = relevant.filter(({ sentMs }) => sentMs >= sinceMs);
   const span = { from: formatMs(sinceMs), to: formatMs(nowMs) };
   // A handler that a crash interrupted isn't stuck.
   const isInterrupted = ({ to, arrivalsMs: [arrivedMs = Infinity] }: Exchange): boolean =>
     crashes.some(({ node, atMs }) => node === to && atMs >= arrivedMs);
-  const settled = during.filter(
+  const settled = forKey(during, lead).filter(
     (one) => one.reply !== undefined || (one.sentMs <= nowMs - IN_FLIGHT_MS && !isInterrupted(one)),
   );
   const blocked = waiting.length === 0 ? [] : blockedAmong(settled, waiting);

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
-import { quote, type Exchange } from './call-history.ts';
+import type { Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import type { Role } from './leadership.ts';
 import { listNodes, type Records } from './records.ts';
@@ -84,16 +84,15 @@ function describeLeader(
   const asked = calls.filter(({ to }) => to === node);
   // A client that is waiting for one reply has no reason to ask another server.
   if (asked.length === 0) return calls.length > 1 ? [say('leader not asked', values)] : [];
-  const reply = asked.findLast((one) => one.reply !== undefined)?.reply;
-  return reply === undefined
-    ? [say('leader since', values)]
-    : [say('leader replied', { ...values, reply: quote(reply.text) }), ...ifRejected];
+  return [say('leader since', values), ...(asked.some(({ reply }) => reply !== undefined) ? ifRejected : [])];
 }
 
-/** Says where a value is, unless the group that the client asks has it. */
+/** Says where a value is, unless a majority of the group that the client asks has it. */
 function describeHolders({ calls, disks }: Records, value: string, group: readonly NodeId[]): Sentence[] {
   const servers = [...new Set(calls.exchanges.map(({ to }) => to))].sort();
   const nodes = servers.filter((node) => disks.copyOn(node, Infinity, value) !== undefined);
-  if (nodes.some((node) => group.includes(node)) || !disks.wasStored(value)) return [];
+  const own = nodes.filter((node) => group.includes(node));
+  if (2 * own.length > group.length || !disks.wasStored(value)) return [];
+  if (own.length > 0) return [say('held by a minority', { value, nodes: own, group })];
   return [nodes.length === 0 ? say('on no disk', { value }) : say('held elsewhere', { value, nodes, group })];
 }

@@ -431,11 +431,18 @@ export const EVIDENCE = sentences('evidence', {
   'leader since': '{node} has been the leader of term {term} since {at}.',
   'leader not asked':
     '{node} has been the leader of term {term} since {at}, but {client} keeps trying other servers instead.',
-  'leader replied':
-    '{node} has been the leader of term {term} since {at}, and its last reply to {client} was {reply}.',
   'held elsewhere': [
     '{value} is on disk on {nodes, }, but not on {group, }. Either the client is asking the wrong group, or the ',
-    "data hasn't moved. Check that a transfer resumes after every restart and election, and never waits for another.",
+    "data hasn't moved. The sender must resend it until it is committed, even after a restart or an election, and ",
+    'without waiting for other transfers.',
+  ],
+  'held by a minority': [
+    'Of {group, }, only {nodes, } stored {value}, which is not a majority. Check that a server acknowledges a ',
+    'transfer only after it is committed.',
+  ],
+  'never committed': [
+    '{other} acknowledged the write at {at}, when only {nodes, } had stored {value}, which is not a majority. Check ',
+    'that a server changes its state and answers only after an entry is committed.',
   ],
   'on no disk': [
     '{value} is no longer on any disk. Check that a group keeps data, in its snapshots too, until the new owner has ',

@@ -184,6 +184,14 @@ describe('a read that missed a write', () => {
     );
   });
 
+  it.each([
+    [[], 'when only n1 had stored <v7>, which is not a majority'],
+    [['n2', 'n3'], 'Its replica n1 had acknowledged the write'],
+  ])('checks that a majority had the write when it was acknowledged: %j', (followers, expected) => {
+    const run = followers.reduce((one, node) => one.write(node, 'log/1', V), led());
+    expect(explain(run.call('c1 n1 kv.put', V, { stores: 'log/1', reply: 1 }), 'n2')).toContain(expected);
+  });
+
   it('lists all calls between servers since the write if none of them shows the value', () => {
     const run = new Run()
       .call('c1 n2 kv.put', V, { stores: 'k' })
@@ -199,17 +207,18 @@ describe('a read that missed a write', () => {
     answer(1);
     run
       .crash('n2')
-      .call('n2 n1 kv.abort', { id: 4 }, { reply: 'ok' })
-      .call('n2 n1 kv.commit', { id: 5 }, { reply: 'ok' });
+      .call('n1 n2 kv.ask', { id: 4 }, { reply: 'no' })
+      .call('n2 n1 kv.commit', { id: 5 }, { reply: 'ok' })
+      .role('n1', 1, true);
     expect(explain(run, 'n1')).toBe(
-      'n1 answered that operation at 7.0 ms. It had written <v7> to "log/1" on its disk at 2.0 ms. Calls between ' +
-        'servers about that write: n2 sent kv.prepare {id: 4, writes: ["<v7>"]} to n1, and the reply was "yes"; n2 ' +
-        'sent kv.abort {id: 4} to n1, and the reply was "ok". n2 acknowledged the write at 3.0 ms and crashed at ' +
+      'n1 answered that operation at 8.0 ms. It had written <v7> to "log/1" on its disk at 2.0 ms. Calls between ' +
+        'servers about that write: n2 sent kv.prepare {id: 4, writes: ["<v7>"]} to n1, and the reply was "yes"; n1 ' +
+        'sent kv.ask {id: 4} to n2, and the reply was "no". n2 acknowledged the write at 3.0 ms and crashed at ' +
         '4.0 ms. Check that it remembers its decision after a restart.',
     );
     const lead = { kind: 'partial', texts: [V], call: { node: 'c1', atMs: 0 } } as const;
     expect(run.explain(lead)).toMatch(
-      /^Calls between servers .* kv.abort \{id: 4\} to n1, and the reply was "ok"\.$/,
+      /^Calls between servers .* kv.ask \{id: 4\} to n2, and the reply was "no"\.$/,
     );
   });
 

@@ -26,12 +26,19 @@ describe('a client that is stuck', () => {
     expect(keepAsking(led(), 'n1', { key: 'encoded' })).toContain('kv.get');
   });
 
+  it("isn't called silent because it uses other keys", () => {
+    const run = led().call('c2 n1 kv.get', { key: 'k2' }, { reply: '' });
+    const sinceMs = run.now + 1;
+    run.call('c2 n1 kv.get', { key: 'k2' }, { reply: '' });
+    expect(keepAsking(run, 'n1', { sinceMs, waiting: ['c1', 'c2'] })).not.toContain('no request');
+  });
+
   it('may be asking the wrong server', () => {
     const ifRejected = textOf('Advice.');
     expect(keepAsking(led().role('n2', 9, false), 'n2', { ifRejected })).toMatch(
       /but c1 keeps trying other servers instead\.$/,
     );
-    expect(keepAsking(led(), 'n1', { ifRejected })).toMatch(/its last reply to c1 was "wait"\. Advice\.$/);
+    expect(keepAsking(led(), 'n1', { ifRejected })).toMatch(/leader of term 1 since 1\.0 ms\. Advice\.$/);
   });
 
   it("isn't blamed for avoiding a leader that has crashed or been deposed", () => {
@@ -44,7 +51,8 @@ describe('a client that is stuck', () => {
     const stored = (): Run => led().call('c2 g1 kv.put', V, { stores: 'k', reply: 1 });
     expect(explain(stored())).toContain('<v7> is on disk on g1, but not on n1, n2.');
     expect(explain(stored().write('g1', 'k', undefined))).toContain('<v7> is no longer on any disk.');
-    expect(explain(stored().write('n2', 'k', V))).not.toContain('disk');
+    expect(explain(stored().write('n2', 'k', V))).toContain('Of n1, n2, only n2 stored <v7>');
+    expect(explain(stored().write('n2', 'k', V).write('n1', 'k', V))).not.toMatch(/disk|stored/);
   });
 });
 

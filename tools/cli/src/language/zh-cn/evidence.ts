@@ -301,9 +301,14 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '{from} 发给 {to} 的一系列 {method} 调用从头重来了 {count} 次，每轮约 {period}。字段 "{field}" 每次都回到 {first}，从未超过 {highest}。',
   'leader since': '{node} 从 {at} 起一直是任期 {term} 的领导者。',
   'leader not asked': '{node} 从 {at} 起一直是任期 {term} 的领导者，但 {client} 一直只尝试其他服务器。',
-  'leader replied': '{node} 从 {at} 起一直是任期 {term} 的领导者，它给 {client} 的最后一次回复是 {reply}。',
-  'held elsewhere':
-    '{value} 在 {nodes、} 的磁盘上，但不在 {group、} 上。要么客户端问错了组，要么数据还没有迁移。请检查迁移是否在每次重启和选举之后都会继续，并且不会等待别的迁移。',
+  'held elsewhere': [
+    '{value} 在 {nodes、} 的磁盘上，但不在 {group、} 上。要么客户端问错了组，要么数据还没有迁移。',
+    '发送方必须一直重发到数据被提交为止，重启或选举之后也要继续，而且不能等待其他迁移。',
+  ],
+  'held by a minority':
+    '在 {group、} 中，只有 {nodes、} 保存了 {value}，不足多数。请检查服务器是否在提交之后才确认迁移。',
+  'never committed':
+    '{other} 在 {at} 确认了这次写入，但当时只有 {nodes、} 保存了 {value}，不足多数。请检查服务器是否在条目提交之后才改变状态并回复。',
   'on no disk':
     '{value} 已经不在任何磁盘上。请检查在新的所有者提交数据之前，原来的组是否一直保留着数据（快照里也要保留）。',
   'dead link': '{from} 向 {to} 发送了 {count} 次 {method}，没有一次送达。',
