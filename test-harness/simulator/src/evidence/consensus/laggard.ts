@@ -11,7 +11,7 @@ import { describeStartingOver } from '../retries.ts';
 import { kindsOf } from '../stall.ts';
 import { describeTimers } from '../timers.ts';
 import { say } from '../words.ts';
-import { describeIgnoredTerm } from './leaderless.ts';
+import { explainIgnoredTerm } from './leaderless.ts';
 import { describeTimed, explainTrigger, findingOf, joined } from './messages.ts';
 import { describeOutage } from './outage.ts';
 import { Roles } from './roles.ts';
@@ -34,10 +34,8 @@ export function explainLaggard(records: Records, lead: Lag, nowMs: number): Find
   return joined([
     findingOf([describeOutage(exchanges, lead)]),
     explainDisk(records, lead),
-    findingOf([
-      describeIgnoredTerm(records, sinceMs),
-      describeStartingOver(received) ?? describeLoop(received),
-    ]),
+    explainIgnoredTerm(records, sinceMs),
+    findingOf([describeStartingOver(received) ?? describeLoop(received)]),
     explainLastCalls(records, lead, nowMs),
   ]);
 }

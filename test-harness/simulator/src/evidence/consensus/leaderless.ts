@@ -37,12 +37,12 @@ export function explainLeaderless(records: Records, sinceMs: number, nowMs: numb
   const all = contactsOf(records, roles, sinceMs);
   const halfwayMs = (sinceMs + nowMs) / 2;
   const late = all.filter(({ call }) => call.sentMs >= halfwayMs);
-  const ignored = describeIgnoredTerm(records, sinceMs);
+  const ignored = explainIgnoredTerm(records, sinceMs);
   const shortLived = explainShortLeaders(records, roles, sinceMs);
   if (ignored === undefined && shortLived !== undefined) return shortLived;
   // If a leader has followers, the test was waiting for something else.
   if (ignored !== undefined || late.some(({ isLeader, term, before }) => isLeader && term >= before))
-    return findingOf([ignored]);
+    return ignored;
   return findingOf([
     describeLateReplies(records, nowMs)?.sentence ??
       describeFormerLeader(records, roles, late) ??
@@ -56,7 +56,7 @@ export function explainLeaderless(records: Records, sinceMs: number, nowMs: numb
 }
 
 /** Describes a server that keeps its own term although it receives requests from a later one. */
-export function describeIgnoredTerm(records: Records, sinceMs: number): Sentence | undefined {
+export function explainIgnoredTerm(records: Records, sinceMs: number): Finding | undefined {
   const roles = new Roles(records.roles);
   const ignored = contactsOf(records, roles, sinceMs).filter(
     // A pre-vote or a probe doesn't carry the sender's current term, and must not change the receiver's.
@@ -70,12 +70,13 @@ export function describeIgnoredTerm(records: Records, sinceMs: number): Sentence
     return role?.isLeader === true && role.term === after && isUp(records, node);
   });
   const values = { node: call.to, own: after, from: call.from, term, at: formatMs(call.sentMs) };
-  return say('sentences', {
+  const sentence = say('sentences', {
     parts: [
       say('kept its term', { ...values, count: ignored.length, call: describeExchange(call) }),
       leader === undefined ? say('adopt the term', {}) : say('loyal followers', { leader, term: after }),
     ],
   });
+  return { sentence, events: [{ node: call.to, atMs: call.arrivalsMs[0] ?? 0 }] };
 }
 
 /** Reports that every leader soon stepped down again, and shows the message that deposed the last one. */

@@ -37,7 +37,7 @@ export function explainTrigger(
       : say('handled a request', { node, at, from, method, request: text }),
   ];
   if (atMs - sentMs > DELAYED_MS) parts.push(say('sent long before', { age: formatMs(atMs - sentMs) }));
-  return findingOf(parts);
+  return { sentence: say('sentences', { parts }), events: [{ node, atMs }] };
 }
 
 /** Joins sentences into a finding that adds no events to the timeline. */
