@@ -220,7 +220,7 @@ export const EVIDENCE = sentences('evidence', {
   senders: 'Who sent {method}: {parts; }.',
   'sent as leader': '{count} from {node}, the leader of term {term}',
   'sent as another': "{count} from {node}, which was in term {term} and wasn't the leader",
-  'largest call': 'The largest request had {bytes} bytes: {call}.',
+  'largest call': 'The largest request from {from} to {to} had {bytes} bytes: {call}.',
   'sent alike': '{from} sent that same request to {to} {count} times.',
   'reply before': 'Before that, the last reply from {to} had reached {from} at {at}: {call}.',
   'busiest link': '{from} sent {count} of them to {to}, most recently: {parts; }.',

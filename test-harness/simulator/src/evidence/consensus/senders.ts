@@ -51,12 +51,16 @@ export function explainSenders(
   ]);
 }
 
-/** Shows the largest request, and the reply that may have caused it. */
+/** Shows the largest request on the link with the most bytes, and the reply that may have caused it. */
 function describeLargest(all: readonly Exchange[], calls: readonly Exchange[]): Sentence[] {
-  const largest = calls.reduce((one, other) => ((other.bytes ?? 0) > (one.bytes ?? 0) ? other : one));
+  const total = (link: readonly Exchange[]): number => link.reduce((sum, { bytes = 0 }) => sum + bytes, 0);
+  const [link = calls] = groupBy(calls, ({ from, to }) => `${from} ${to}`).sort(
+    (a, b) => total(b) - total(a),
+  );
+  const largest = link.reduce((one, other) => ((other.bytes ?? 0) > (one.bytes ?? 0) ? other : one));
   const { from, to, sentMs, bytes = 0 } = largest;
-  const parts = [say('largest call', { bytes, call: describeTimed(largest) })];
-  const alike = calls.filter((one) => one.to === to && one.request === largest.request).length;
+  const parts = [say('largest call', { from, to, bytes, call: describeTimed(largest) })];
+  const alike = link.filter((one) => one.request === largest.request).length;
   if (alike > 1) parts.push(say('sent alike', { from, to, count: alike }));
   const [cause] = all
     .filter(({ returnedMs = Infinity, ...one }) => one.from === from && one.to === to && returnedMs <= sentMs)

@@ -134,7 +134,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   senders: '{method} 的发送方：{parts；}。',
   'sent as leader': '{node}（任期 {term} 的领导者）{count} 次',
   'sent as another': '{node}（任期 {term}，不是领导者）{count} 次',
-  'largest call': '最大的请求有 {bytes} 字节：{call}。',
+  'largest call': '{from} 发给 {to} 的最大请求有 {bytes} 字节：{call}。',
   'sent alike': '{from} 把同一个请求向 {to} 发送了 {count} 次。',
   'reply before': '在此之前，{from} 最后一次收到 {to} 的回复是在 {at}：{call}。',
   'busiest link': '其中 {count} 次是 {from} 发给 {to} 的，最近的是：{parts；}。',
