@@ -34,8 +34,9 @@ function withWrites(violation: Violation, history: readonly Entry[]): Violation 
   const writes = lastWrites(all, lock);
   if (writes.length === 0) return violation;
   const holders = [...(violation.events ?? []), last];
+  const what = violation.phrase ?? violation.message;
   const values = {
-    what: violation.phrase ?? violation.message,
+    what,
     parts: writes.map(describeWrite),
     unearned: all.every(({ input }) => input.key === lock)
       ? holders.flatMap((holder) => describeUnearned(all, holder))
