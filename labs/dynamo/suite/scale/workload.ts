@@ -3,7 +3,7 @@ import type { Conditions } from './conditions.ts';
 
 /** What the clients do in each phase of a round. `servers` are the ones that they may use. */
 export interface Workload {
-  /** Begins a round. There is no fault, and the replicas have converged. */
+  /** Begins a round. No faults are active, and the replicas have converged. */
   begin(conditions: Conditions): Promise<void>;
   /** Adds the round's data, during the first fault. */
   fill(conditions: Conditions, servers: readonly NodeId[]): Promise<void>;

@@ -96,7 +96,7 @@ export class Stage {
   }
 
   /**
-   * Runs any write. As with {@link append}, its outcome may be unknown only if the servers remember very few clerks.
+   * Runs any write. As with {@link append}, the outcome must be known unless the servers remember very few clerks.
    */
   write(machine: Client, operation: () => Promise<unknown>): Promise<void> {
     const { maxClerks = Infinity } = this.settings;

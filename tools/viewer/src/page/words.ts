@@ -8,7 +8,7 @@ export function setWords(given: Readonly<Record<string, string>>): void {
   words = given;
 }
 
-/** Translates a text, and replaces `{1}`, `{2}` and so on with the values. */
+/** Translates a string and replaces `{1}`, `{2}` and so on with the values. */
 export function say(text: string, ...values: readonly (string | number)[]): string {
   const own = Object.hasOwn(words, text) ? words[text] : undefined;
   if (values.length === 0) return own ?? text;
