@@ -1,5 +1,6 @@
 import type { Role } from '@lockstep/simulator/trace';
 import type { Axis } from './axis.ts';
+import { barsOf, type Bar } from './bars.ts';
 import { MARKER_RADIUS, spreadMarkers } from './markers.ts';
 import type { Message, Run, Span } from './run.ts';
 import { say } from './words.ts';
@@ -32,7 +33,9 @@ export interface Palette {
 export const TOP = 20;
 /** The space left of the lanes, for node names. */
 export const GUTTER = 52;
-const LANE = { least: 24, most: 46 };
+const LANE = { least: 24, most: 54 };
+/** The height of a row of operations, including the gap below it. */
+const ROW = 12;
 
 /** Returns the height of each lane. */
 export function laneHeight({ view: { nodes } }: Run): number {
@@ -58,6 +61,8 @@ export class Drawing {
   readonly #lane: number;
   readonly #fromUs: number;
   readonly #toUs: number;
+  /** The bars of the operations that are in view. */
+  readonly #bars: readonly Bar[];
 
   constructor(context: CanvasRenderingContext2D, run: Run, view: Viewport, palette: Palette) {
     this.#context = context;
@@ -67,6 +72,8 @@ export class Drawing {
     this.#lane = laneHeight(run);
     this.#fromUs = view.axis.timeAt(view.left);
     this.#toUs = view.axis.timeAt(view.left + (view.width - GUTTER) / view.scale);
+    const seen = run.operations.filter((operation) => this.#isSeen(operation));
+    this.#bars = barsOf(seen, Math.floor((this.#lane - 6) / ROW));
   }
 
   /** @param steps the indexes of the steps on the path to the failure. */
@@ -89,6 +96,7 @@ export class Drawing {
     this.#drawMessages(path);
     this.#drawMarks();
     this.#drawPathMessages(path);
+    this.#drawOperationLabels();
     this.#drawNumbers(steps);
     context.restore();
     this.#drawNames();
@@ -147,12 +155,20 @@ export class Drawing {
     return [x, this.#y(span.lane) + top, Math.max(1, end - x), height];
   }
 
-  /** Draws a label in a rectangle if enough of it fits. */
-  #label(text: string, x: number, y: number, width: number): void {
-    const room = Math.floor((width - 6) / 6);
+  /** Draws a label in a rectangle if enough of it fits. It leaves room for a numbered marker at the left edge. */
+  #label(text: string, x: number, y: number, width: number, hasOutline = false): void {
+    const room = Math.floor((width - MARKER_RADIUS - 4) / 6);
     if (room < 4) return;
+    const shown = text.length <= room ? text : `${text.slice(0, room - 1)}…`;
+    const place = [x + MARKER_RADIUS + 2, y, 6 * room] as const;
     this.#context.textAlign = 'left';
-    this.#context.fillText(text.length <= room ? text : `${text.slice(0, room - 1)}…`, x + 4, y);
+    if (hasOutline) this.#context.strokeText(shown, ...place);
+    this.#context.fillText(shown, ...place);
+  }
+
+  /** Reports whether operations overlap a span. Their labels then need the space. */
+  #hasOperations(span: Span): boolean {
+    return this.#bars.some((bar) => overlap(bar, span));
   }
 
   #drawRoles(): void {
@@ -165,7 +181,7 @@ export class Drawing {
       context.fillStyle = roleColour(role, this.#palette.isDark);
       context.fillRect(x, y, width, height);
       context.fillStyle = role.leads ? this.#palette.ink : this.#palette.soft;
-      if (!role.name.startsWith('follower') && role.name !== 'not leader')
+      if (!role.name.startsWith('follower') && role.name !== 'not leader' && !this.#hasOperations(span))
         this.#label(say(span.text), x, y + 6, width);
     }
   }
@@ -180,26 +196,38 @@ export class Drawing {
       context.fillStyle = isWhole ? this.#palette.down : this.#palette.some;
       context.fillRect(x, y, width, height);
       context.fillStyle = isWhole ? this.#palette.ink : this.#palette.some;
-      // The labels of operations need the same space.
-      if (!isWhole && this.#run.operations.some((operation) => overlap(operation, band))) continue;
+      if (this.#hasOperations(band)) continue;
       this.#label(say(band.text), x, isWhole ? this.#y(band.lane) : y - 6, width);
     }
   }
 
+  #barBox(bar: Bar): [x: number, y: number, width: number, height: number] {
+    return this.#box(bar, -this.#lane / 2 + 3 + bar.row * ROW, ROW - 1);
+  }
+
   #drawOperations(): void {
     const context = this.#context;
-    context.font = '9px system-ui, sans-serif';
-    for (const operation of this.#run.operations) {
-      if (!this.#isSeen(operation)) continue;
-      const rows = Math.max(1, Math.floor((this.#lane - 8) / 9));
-      const top = -this.#lane / 2 + 4 + (operation.row % rows) * 9;
-      const [x, y, width, height] = this.#box(operation, top, 7);
-      context.fillStyle = this.#palette.accent;
-      context.globalAlpha = 0.35;
+    context.fillStyle = this.#palette.accent;
+    for (const bar of this.#bars) {
+      const [x, y, width, height] = this.#barBox(bar);
+      context.globalAlpha = bar.count > 1 ? 0.4 : 0.25;
       context.fillRect(x, y, Math.max(1, width - 1), height);
-      context.globalAlpha = 1;
-      context.fillStyle = this.#palette.ink;
-      if (width > 60 && operation.row < rows) this.#label(operation.text, x, y + 4, width);
+    }
+    context.globalAlpha = 1;
+  }
+
+  /** These labels are drawn over the messages, with an outline that keeps them readable. */
+  #drawOperationLabels(): void {
+    const context = this.#context;
+    context.font = '10px system-ui, sans-serif';
+    context.fillStyle = this.#palette.ink;
+    context.strokeStyle = this.#palette.page;
+    context.lineWidth = 2;
+    context.lineJoin = 'round';
+    for (const bar of this.#bars) {
+      const [x, y, width, height] = this.#barBox(bar);
+      const text = bar.count > 1 ? say('{1} operations', bar.count) : bar.text;
+      if (width > 60) this.#label(text, x, y + height / 2 + 0.5, width, true);
     }
   }
 

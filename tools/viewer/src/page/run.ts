@@ -9,6 +9,7 @@ import {
 } from '@lockstep/simulator/trace';
 import { unpack, type PackedRun } from '../columns.ts';
 import type { RunView } from '../run-view.ts';
+import type { Operation } from './bars.ts';
 import { History } from './history.ts';
 import { say, sayMessage, setWords } from './words.ts';
 
@@ -47,7 +48,7 @@ export class Run {
   readonly roles: readonly Span[];
   /** Down, paused, cut off. */
   readonly bands: readonly (Span & { readonly kind: 'down' | 'paused' | 'cut' })[];
-  readonly operations: readonly (Span & { readonly row: number })[];
+  readonly operations: readonly Operation[];
   readonly endUs: number;
   readonly #lanes: ReadonlyMap<string, number>;
   readonly #stepOfEvent = new Map<number, number>();
