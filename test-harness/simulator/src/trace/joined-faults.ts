@@ -8,7 +8,7 @@ import { say } from './words.ts';
  */
 export function joinedFaults(faults: readonly (string | Sentence)[]): string | Sentence {
   const runs: (string | Sentence | Links)[] = [];
-  for (const fault of faults) {
+  for (const fault of withEffect(faults)) {
     const link = linkOf(fault);
     const last = runs.at(-1);
     if (link === undefined) runs.push(fault);
@@ -19,10 +19,38 @@ export function joinedFaults(faults: readonly (string | Sentence)[]): string | S
     run instanceof Links ? run.describe().map((values) => say(run.verb, values)) : [run],
   );
   // Tests often heal the network only to get a clean slate for the next faults.
-  const healed = parts.findIndex((part) => typeof part !== 'string' && part.id === 'trace/heal');
-  const rest = parts.slice(healed + 1);
-  if (healed < 0 || rest.length === 0) return listOf('at once', parts);
-  return listOf('at once', [...parts.slice(0, healed), say('heal first', { rest: listOf('at once', rest) })]);
+  const [first, ...rest] = parts;
+  if (first === undefined || !isOneOf(first, ['heal']) || rest.length === 0) return listOf('at once', parts);
+  return say('heal first', { rest: listOf('at once', rest) });
+}
+
+/** The faults that replace the network model. */
+const MODELS = ['network', 'network effects', 'reliable network'];
+
+/** The faults that open or close links. Healing the network undoes them all. */
+const LINKS = ['heal', 'connect', 'disconnect', 'cut', 'mend', 'partition', 'isolate all'];
+
+/** Drops the faults that change nothing, or that a later one undoes. The network model comes last. */
+function withEffect(faults: readonly (string | Sentence)[]): (string | Sentence)[] {
+  const healed = faults.findLastIndex((fault) => isOneOf(fault, ['heal']));
+  const kept: (string | Sentence)[] = [];
+  const isOpen = new Map<string, boolean>();
+  for (const [i, fault] of faults.entries()) {
+    if (isOneOf(fault, MODELS) || (i < healed && isOneOf(fault, LINKS))) continue;
+    if (typeof fault !== 'string' && isOneOf(fault, ['connect', 'disconnect', 'cut', 'mend'])) {
+      const { node, from, to } = fault.values;
+      const [target, opens] = [JSON.stringify([node, from, to]), isOneOf(fault, ['connect', 'mend'])];
+      // After a healing, every link is open. Otherwise we know only about the links that these faults name.
+      if ((isOpen.get(target) ?? (healed < 0 ? undefined : true)) === opens) continue;
+      isOpen.set(target, opens);
+    }
+    kept.push(fault);
+  }
+  return [...kept, ...faults.filter((fault) => isOneOf(fault, MODELS)).slice(-1)];
+}
+
+function isOneOf(fault: string | Sentence, ids: readonly string[]): boolean {
+  return typeof fault !== 'string' && ids.some((id) => fault.id === `trace/${id}`);
 }
 
 /** A fault that cuts or restores one direction of a link. */
@@ -94,5 +122,7 @@ function isSameSet(some: readonly string[], others: readonly string[]): boolean 
 }
 
 function nodes(ids: readonly string[]): string {
-  return ids.length === 1 ? ids.join('') : `{${ids.join(' ')}}`;
+  return ids.length === 1
+    ? ids.join('')
+    : `{${ids.toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1)).join(' ')}}`;
 }

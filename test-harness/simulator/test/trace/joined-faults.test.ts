@@ -44,7 +44,16 @@ describe('a set of simultaneous faults', () => {
   it('says that the faults after a healing come second', () => {
     const [heal, disconnect] = [say('heal', {}), say('disconnect', { node: 'n3' })];
     expect(String(join([heal, disconnect]))).toBe('heal the network, then disconnect n3');
-    expect(String(join([disconnect, heal]))).toBe('disconnect n3, heal the network');
+  });
+
+  it('leaves out faults that change nothing, or that are undone at once', () => {
+    const [heal, reliable] = [say('heal', {}), say('reliable network', {})];
+    const [connect, disconnect] = [say('connect', { node: 'n3' }), say('disconnect', { node: 'n3' })];
+    expect(String(join([disconnect, heal]))).toBe('heal the network');
+    expect(String(join([connect, connect]))).toBe('connect n3');
+    expect(String(join([reliable, heal, reliable, connect, disconnect]))).toBe(
+      'heal the network, then disconnect n3, make the network reliable',
+    );
   });
 
   it('names each connection once, whatever is cut', () => {

@@ -40,7 +40,7 @@ test('says that a server got a value only through a snapshot', () => {
       ['n2', 4, '<v77>'],
       ['n1', 6, 'snapshot'],
     ]),
-  ).toContain('restores a snapshot up to index 6 instead of applying <v77> (index 4)');
+  ).toContain('restores a snapshot up to index 6, which covers <v77> (index 4)');
 });
 
 test("says that a snapshot's last entry involves the failing key", () => {
@@ -62,5 +62,5 @@ test('shows a message from an earlier term, and both ends of a long series of ef
   trace.add('violation', 'n1', 'too early', last);
   const texts = whyPath(trace.events, [[elected, 500_000, 'n1', 'raft/term', '2']]).map(({ text }) => text);
   expect(texts).toContain('append reply: sent at 1.0 ms, before n1 changed its term');
-  expect(texts).toContain('append reply: applies 1: 3 more: applies 5');
+  expect(texts).toContain('append reply: applies 1; 3 more; applies 5');
 });

@@ -124,11 +124,11 @@ describe("the path from a failure's cause to the failure", () => {
 
   test('shows only the time that a bound has measured', () => {
     const trace = new TraceWriter();
-    trace.at(1).add('observe', 'n1', 'put(k0) is confirmed');
+    const parent = trace.at(1).add('observe', 'n1', 'put(k0) is confirmed');
     trace.at(50).message('n2', 'n1', 'exchange {}');
     trace.at(100).violation(undefined, 'too many bytes', {});
-    const contradicts = [{ atUs: 10_000 }, { atUs: 100_000 }];
-    const events = trace.events.map((one) => (one.kind === 'violation' ? { ...one, contradicts } : one));
+    const facts = { parent, contradicts: [{ node: 'n2', atUs: 5 }, { atUs: 10_000 }, { atUs: 100_000 }] };
+    const events = trace.events.map((one) => (one.kind === 'violation' ? { ...one, ...facts } : one));
     expect(whyPath(events, []).map(({ kind }) => kind)).toEqual(['deliver', 'violation']);
   });
 
@@ -161,6 +161,60 @@ describe("the path from a failure's cause to the failure", () => {
     const texts = whyPath(trace.events, []).map(({ text }) => text);
     expect(texts).toContain('fetch reply: warn: TypeError: no such key');
     expect(texts.join()).not.toContain('asks again');
+  });
+
+  test('shows a restart between two steps of a node', () => {
+    const trace = new TraceWriter();
+    trace.at(1).message('n2', 'n1', 'vote {}');
+    trace.at(2).add('crash', 'n1', 'crash');
+    trace.at(3).add('boot', 'n1', 'boot 2');
+    trace.at(4).message('n2', 'n1', 'append {}');
+    trace.at(900).violation(undefined, 'There is no leader.', {});
+    expect(whyPath(trace.events, []).map(({ text }) => text)).toContain('boot 2, down since 2.0 ms');
+  });
+
+  test('describes a lost request in words', () => {
+    const trace = new TraceWriter();
+    const parent = trace.at(1).add('timer', 'c1', 'timer');
+    trace.message('c1', 'n1', 'put {value: "<v77>"}', { lost: 'lost', parent });
+    trace.add('violation', 'c1', 'too early', parent);
+    const phrase = { id: 'test/it', values: { value: '<v77>' } };
+    const events = trace.events.map((one) => (one.kind === 'violation' ? { ...one, phrase } : one));
+    expect(whyPath(events, [])[0]?.text).toContain(
+      'sends put {value: "<v77>"} to n1, but the message is lost',
+    );
+  });
+
+  test('picks the failing operation from many that start at once, and ignores one that starts later', () => {
+    const trace = new TraceWriter();
+    const timer = trace.at(1).add('timer', 'c1', 'timer');
+    const states = ['k1', 'k2', 'k3', 'k4', 'k5'].map((key): StateChange => {
+      const sequence = trace.add('observe', 'c1', `calls get(${key})`, timer);
+      return [sequence, 1_000, 'c1', `operations/${key}`, `get(${key})`];
+    });
+    const reply = trace.at(2).message('n1', 'c1', 'get reply {}', { ms: 0 });
+    const seen = trace.add('observe', 'c1', 'get(k3) returns ""', reply);
+    const end = trace.add('violation', 'c1', 'k3 is stale', seen);
+    const facts = {
+      phrase: { id: 'test/it', values: { key: 'k3' } },
+      contradicts: [1_000, 2_000].map((atUs) => ({ node: 'c1', atUs })),
+    };
+    const events = trace.events.map((one) => {
+      if (one.text.startsWith('calls ')) return { ...one, phrase: { id: 'trace/calls', values: {} } };
+      return one.kind === 'violation' ? { ...one, ...facts } : one;
+    });
+    const texts = whyPath(events, [...states, [end, 2_000, 'c1', 'operations/6', 'put(k3)']]);
+    expect(texts.slice(0, 2).map(({ text }) => text)).toEqual([
+      'calls get(k3) (timer)',
+      'get reply: get(k3) returns ""',
+    ]);
+  });
+
+  test("doesn't say twice that a node crashed", () => {
+    const trace = new TraceWriter();
+    trace.add('violation', 'n1', 'crash: n1 crashed: TypeError');
+    const events = trace.events.map((one) => ({ ...one, property: 'crash' }));
+    expect(whyPath(events, []).at(-1)?.text).toBe('n1 crashed: TypeError');
   });
 
   test('is empty for a run that has not failed', () => {

@@ -1,10 +1,11 @@
-import { Phrases } from '../phrases.ts';
+import { worded } from '@lockstep/linearizability';
+import { Phrases, violationText } from '../phrases.ts';
 import type { TraceEvent } from '../event.ts';
 import type { TraceHints } from '../hints.ts';
 import type { StateChange } from '../states.ts';
 import { snapshots, unapplied } from './rules/applied.ts';
 import { causes, overlaps } from './rules/causes.ts';
-import { crashes, firstCrashes, lastRestart } from './rules/crashes.ts';
+import { crashes, firstCrashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { handover, outdated, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
 import { ownership, missingShards } from './rules/shards.ts';
@@ -83,15 +84,20 @@ export function whyPath(
   const story = storyOf(trace, states, explanation, phrases, hints);
   if (story === undefined) return [];
   const found = search(story);
-  const chosen = choose(story, found);
+  const best = choose(story, found);
+  const chosen = [...best, ...hiddenRestarts(story, best)].slice(0, MAX_STEPS - 1);
   const renderer = new Renderer(story, chosen.length);
   const steps = chosen
     .filter((work, i) => !chosen.slice(0, i).some((other) => areJoinedFaults(work, other)))
     .map((work) => renderer.stepOf(work, found.get(work)?.said ?? []));
-  return [
-    ...steps.sort((a, b) => a.sequence - b.sequence),
-    stepAt(story.violation, phrases.addViolation(story.violation)),
-  ];
+  return [...steps.sort((a, b) => a.sequence - b.sequence), lastStep(story)];
+}
+
+/** Describes the violation. The message of a crash already names the property. */
+function lastStep({ violation, phrases }: Story): WhyStep {
+  const { property, text, phrase } = violation;
+  if (property !== 'crash') return stepAt(violation, phrases.addViolation(violation));
+  return stepAt(violation, phrases.add(worded(text.slice(violationText(property, '').length), phrase)));
 }
 
 /** One step describes all of a node's simultaneous faults, so a second step would repeat it. */

@@ -5,9 +5,9 @@ import type { TraceEvent, TraceKind } from '../event.ts';
 import { joinedFaults } from '../joined-faults.ts';
 import { readMessage, sayBriefly, sayShape } from '../message-event.ts';
 import { listOf } from '../phrases.ts';
-import { sayLoss, type Rpc } from '../rpc.ts';
+import { sayLoss, sayRpc, type Rpc } from '../rpc.ts';
 import { say } from '../words.ts';
-import { newsOf, type Story } from './story.ts';
+import { idOf, newsOf, type Story } from './story.ts';
 import { insideOf, messageOf, textsOf, type Work } from './works.ts';
 
 /** One step on the path from a failure's cause to the failure. */
@@ -90,18 +90,35 @@ export class Renderer {
    */
   #textsOf(work: Work, said: readonly (string | Sentence)[]): string[] {
     const { phrases, tokens } = this.#story;
-    const news = newsOf(this.#story, work);
+    const news = newsOf(this.#story, work).map((text) => this.#readable(work, text));
     const all = [...textsOf(work, 'observe'), ...insideOf(work)];
     const extra = said.filter((one) => !isSaid(one, all)).map((one) => phrases.add(one));
-    const named = [...extra, ...news].filter((text) => tokens.areIn(text));
-    const ranked = [...new Set([...named, ...extra, ...news])];
+    const named = [
+      ...[...extra, ...news].filter((text) => tokens.areIn(text)),
+      ...news.filter((text) => said.some((one) => isSaid(one, [text]))),
+    ];
+    // A client may start many operations at once. Show only those that the violation is about.
+    const isCall = (text: string): boolean => idOf(phrases.of(text)) === 'trace/calls';
+    const others = named.some(isCall) ? news.filter((text) => !isCall(text)) : news;
+    const ranked = [...new Set([...named, ...extra, ...others])];
     // A long series, such as a batch of applied entries, is best described by its two ends.
     const isSeries = named.length + extra.length === 0 && ranked.length > MAX_TEXTS + 1;
     const more = (): string => phrases.add(say('more effects', { count: ranked.length - 2 }));
     const texts = isSeries
       ? [...ranked.slice(0, 1), more(), ...ranked.slice(-1)]
-      : ranked.slice(0, MAX_TEXTS);
+      : // A client starts its next operation only after the previous one has returned.
+        ranked.slice(0, MAX_TEXTS).sort((a, b) => Number(isCall(a)) - Number(isCall(b)));
     return texts.map((text) => this.#shorten(text, texts.length === 1 ? this.#room : MAX_TEXT));
+  }
+
+  /** Replaces the raw text of a message that was lost when the work item sent it. Other texts stay as they are. */
+  #readable({ events }: Work, text: string): string {
+    const event = events.find((one) => one.kind === 'lost' && one.text === text);
+    const lost = event === undefined ? undefined : readMessage(event);
+    if (lost === undefined) return text;
+    const { phrases, tokens } = this.#story;
+    const message = sayRpc({ ...lost, body: tokens.shorten(lost.body, MAX_TEXT / 2) });
+    return phrases.add(say('sent in vain', { message, to: lost.to }));
   }
 
   /** Describes a boot, with the time of the crash before it and the snapshot that the node had. */
@@ -147,7 +164,7 @@ export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string)
 function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], room: number): Sentence {
   if (effects.length === 0) return sayBriefly(message, room);
   const { isReply, body } = message;
-  const what = say('led to', { parts: [sayShape(message), ...effects] });
+  const what = say('led to', { parts: [sayShape(message), listOf('one by one', effects)] });
   const left = room - String(what).length;
   // The body of a reply rarely adds anything to its effects.
   const isWorthIt = !isReply && body !== '' && (body.length <= left || left > MAX_TEXT / 2);

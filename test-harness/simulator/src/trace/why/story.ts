@@ -107,6 +107,12 @@ export function newsOf({ works, tokens, open, violation, explanation }: Story, w
   return [...new Set(all)];
 }
 
+/** Returns the start of the measurement that failed, if any. Its violation gives two times without a node. */
+export function measuredSince({ violation }: Story): number | undefined {
+  const [start, end] = (violation.contradicts ?? []).filter(({ node }) => node === undefined);
+  return end === undefined ? undefined : start?.atUs;
+}
+
 /** Returns a key that is equal for work items with the same kind of trigger. */
 export function triggerOf(work: Work): string {
   const message = messageOf(work);

@@ -1,4 +1,5 @@
 import { newsOf, type Clue, type Found, type Story } from '../story.ts';
+import type { Work } from '../works.ts';
 
 /** Finds the crashes and reboots that may have made a node forget what it did. */
 export function* crashes(story: Story, found: Found): Iterable<Clue> {
@@ -40,4 +41,18 @@ export function* lastRestart({ violation: { node, property }, works }: Story): I
   if (property === 'crash') yield* [{ work: crash }, { work: boot }];
   else if (boot !== undefined && boot.opener.sequence > crash.opener.sequence)
     yield { work: boot, worth: 0.4 };
+}
+
+/**
+ * Finds the restarts that a path would hide, latest first. Without them, a node would seem to be up all the time
+ * between two of its steps, or to act while it's down.
+ */
+export function hiddenRestarts({ works }: Story, path: readonly Work[]): Work[] {
+  const steps = path.toSorted((a, b) => b.opener.sequence - a.opener.sequence);
+  return steps.flatMap(({ node, opener: { kind, sequence } }, i) => {
+    const before = steps.slice(i + 1).find((work) => work.node === node);
+    const boot = works.lastOf(node, 'boot', sequence);
+    if (before === undefined || boot === undefined || kind === 'boot' || kind === 'crash') return [];
+    return boot.opener.sequence > before.opener.sequence ? [boot] : [];
+  });
 }

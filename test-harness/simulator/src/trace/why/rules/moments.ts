@@ -1,6 +1,6 @@
 import type { Sentence } from '@lockstep/linearizability';
 import { say } from '../../words.ts';
-import type { Clue, Story } from '../story.ts';
+import { measuredSince, type Clue, type Story } from '../story.ts';
 import { messageOf, type Work } from '../works.ts';
 
 /**
@@ -9,7 +9,9 @@ import { messageOf, type Work } from '../works.ts';
 export function* moments(story: Story): Iterable<Clue> {
   const { violation, works } = story;
   const shown = works.of(violation.parent);
-  if (shown?.node !== undefined) yield { work: shown };
+  // The test's last call before a measurement has nothing to do with the result.
+  const isMeasured = violation.node === undefined && measuredSince(story) !== undefined;
+  if (shown?.node !== undefined && !isMeasured) yield { work: shown };
   const mentioned = (violation.contradicts ?? []).flatMap(({ node, atUs }) =>
     works.ofNode(node).filter(({ opener }) => opener.atUs === atUs && opener !== violation),
   );
@@ -21,7 +23,7 @@ export function* moments(story: Story): Iterable<Clue> {
  * Of the operations that start or return in these work items, finds the ones that best match the violation's values.
  */
 function* operationsAt(
-  { values, states, works, phrases }: Story,
+  { values, states, works, phrases, violation }: Story,
   mentioned: ReadonlySet<Work>,
 ): Iterable<Clue> {
   const open = new Map<string, string>();
@@ -33,6 +35,8 @@ function* operationsAt(
     const work = works.of(sequence);
     // A crash ends a node's operations, but they don't return.
     if (work === undefined || !mentioned.has(work) || work.opener.kind === 'crash') continue;
+    // An operation that starts after the violation can't have caused it.
+    if (value !== null && sequence >= violation.sequence) continue;
     const named = values.filter((one) => operation.includes(one) || one.includes(operation)).length;
     const says = say(value === null ? 'returns' : 'calls', { operation: phrases.of(operation) });
     if (named > 0) clues.set(work, [...(clues.get(work) ?? []), { named, says }]);

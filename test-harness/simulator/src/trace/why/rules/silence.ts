@@ -1,4 +1,4 @@
-import { firstOfEach, idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
+import { firstOfEach, idOf, measuredSince, newsOf, type Clue, type Found, type Story } from '../story.ts';
 import { isScalesNote } from '../../hints.ts';
 import { messageOf, type Work } from '../works.ts';
 
@@ -50,10 +50,7 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const isReplyToWaiter = (work: Work): boolean =>
     areSeveral && isDelivery(work) && groups.of(work.node) === undefined && named.has(work.node ?? '');
   const isNews = (work: Work): boolean => newsOf(story, work).length > 0;
-  // If the violation is about a measurement, it gives a start and an end time but no node. Ignore events before the
-  // start.
-  const [start, end] = violation.contradicts ?? [];
-  const sinceUs = end !== undefined && (start?.node ?? end.node) === undefined ? (start?.atUs ?? 0) : 0;
+  const sinceUs = measuredSince(story) ?? 0;
   const last = works.all
     .filter(({ node, opener }) => node !== undefined && opener.atUs >= sinceUs)
     .filter(isInRound)
