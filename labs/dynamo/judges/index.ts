@@ -74,7 +74,12 @@ function removal(history: History): Judge<DynamoSeen> {
       const missing = successor.isRemoval ? undefined : history.lost(key, values);
       const violation = successor.isRemoval
         ? broken('no resurrection/removed', { node, value, key })
-        : broken('no resurrection/replaced', { node, value, key, successor: successor.id });
+        : broken(`no resurrection/${missing === successor.id ? 'outdated' : 'replaced'}`, {
+            node,
+            value,
+            key,
+            successor: successor.id,
+          });
       return missing === undefined
         ? history.withStale(violation, key, value, successor.id)
         : history.withLost(violation, key, missing);

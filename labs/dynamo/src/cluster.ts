@@ -3,9 +3,10 @@ import type { DynamoData, DynamoUpdate, NodeId } from '@lockstep/api';
 import { promptDisk, labrpc } from '@lockstep/test-harness/faults';
 import { ClientTasks, cut } from '@lockstep/test-harness/services';
 import { Interrupted } from '@lockstep/test-harness/suite';
-import type { NetworkControl, ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
+import type { NetworkControl, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { Driver } from './boot.ts';
 import type { DynamoSettings, Look } from './boot.ts';
+import type { Change } from './changes.ts';
 import { withLength } from './values.ts';
 import { broken, say, withHints } from './words.ts';
 
@@ -18,9 +19,6 @@ export interface Patience {
 /** The contract's limit. */
 export const PROMPT: Patience = { withinMs: ANSWER_MS, everyMs: 2 };
 
-/** How many membership changes a report lists. */
-const LISTED_CHANGES = 3;
-
 /** Lets a test's script drive the servers and their clients. The judges check correctness; this class doesn't. */
 export class Cluster {
   servers: readonly NodeId[];
@@ -29,10 +27,11 @@ export class Cluster {
   readonly world: ScriptWorld<Driver>;
   /** The clients' tasks. Each runs on the server that its client talks to. */
   readonly tasks: ClientTasks<Driver, Driver>;
+  /** The calls to `setMembers` so far. */
+  readonly changes: Change[] = [];
   /** The servers that can reach a quorum, and since when. Other servers don't have to answer. */
   #inReach: { readonly servers: readonly NodeId[]; readonly since: number } | undefined;
   readonly #answers = new Map<NodeId, number>();
-  readonly #changes: Sentence[] = [];
   readonly #valueBytes: number;
   #writes = 0;
   #settled = 0;
@@ -99,14 +98,14 @@ export class Cluster {
 
   /** Tells one server the new list of members. */
   async setMembers(server: NodeId, members: readonly NodeId[], change: number): Promise<void> {
-    this.#changes.push(say('membership change', { node: server, change, members }));
+    const { world } = this;
+    const [atMs, before] = [world.now, world.counters(server).diskWrites];
+    const boot = world.driver(server);
     await this.#ask(server, 'setMembers', members.join(' '), (driver) => driver.setMembers(members, change));
-  }
-
-  /** Lists the latest membership changes for a report, if there were any. */
-  describeChanges(): Sentence[] {
-    const parts = this.#changes.slice(-LISTED_CHANGES);
-    return parts.length === 0 ? [] : [say('membership changes', { parts })];
+    // A call that a crash interrupted may not have reached its write.
+    const hasReturned = boot !== undefined && world.driver(server) === boot && this.#wasInReach(server, atMs);
+    const isUnwritten = hasReturned && world.counters(server).diskWrites === before;
+    this.changes.push({ node: server, atMs, members, change, isUnwritten });
   }
 
   /** Returns how many requests a server has answered. */

@@ -18,6 +18,8 @@ const ENGLISH = {
     '{node} returned {value} for {key}, although a client had read that value and removed it.',
   'no resurrection/replaced':
     '{node} returned {value} for {key}, although a client had read that value and replaced it with {successor}.',
+  'no resurrection/outdated':
+    "{node} still returns {value} for {key}. It's missing {successor}, the confirmed write that replaced that value.",
   'durability/lost': [
     '{node} is missing {value} for {key}. The write was confirmed, and no client that had seen it has ',
     'replaced it.',
@@ -49,27 +51,31 @@ const ENGLISH = {
     'The value is {length} characters long, so check for a limit on the size of messages or writes.',
   'long wait':
     "The request had been waiting for {seconds} s. Check that a request doesn't give up waiting for its quorum.",
+  'few members at first':
+    'The cluster started with fewer members ({count}) than a key needs copies, and has grown since.',
   'use stand-ins': [
     "If a key's own servers don't respond, a server must ask the others to stand in. It doesn't have time to wait ",
     'for their timeouts one after another.',
   ],
-  'membership changes': [
-    'The last membership changes were: {parts; }. Every server must learn of the change with the highest number, ',
-    'whatever the order of the calls, and place its keys accordingly.',
+  'membership changes': 'The last membership changes were: {parts; }.',
+  'change not stored': [
+    '{node} returned from {call} without writing anything to disk, although this was the newest change. Check how ',
+    'a server compares the numbers of two changes, and that it stores the change with the higher number.',
   ],
+  'membership call': 'setMembers([{members, }], {change})',
   'membership change': 'setMembers([{members, }], {change}) on {node}',
   'only one server':
     'This cluster has only one server, so check that the cleanup also runs when there are no peers.',
   'reads during cleanup':
-    "Clients kept reading the removed keys, so check that a read doesn't postpone the cleanup.",
+    'Common causes: a server never learns that all the others have the tombstone, or a read postpones the cleanup.',
   'unknown keys':
     'The keys with "unknown" in their names were never written, only removed. They must disappear too.',
   'spread the keys':
     'Check that each server has many positions on the ring, and that your hash spreads similar keys evenly.',
   sentences: '{parts }',
   'copies on disk': [
-    'The current values take {size} bytes, and each belongs on {copies} of the servers. Check that other servers ',
-    'delete their copies after handing them off, and that replaced versions are deleted.',
+    'The current values take {size} bytes, and each belongs on {copies} of the servers. Common causes: a server ',
+    'keeps its copy after handing it off, servers disagree about where a key belongs, or replaced versions stay.',
   ],
   'announced to one server': [
     'There are two usual causes. First, the test announced the change only to {node}. If {node} fails to pass it ',

@@ -1,6 +1,8 @@
 import { ANSWER_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/test-harness/suite';
+import type { DynamoSettings } from '../../src/boot.ts';
+import { describeChanges, explainWithChanges } from '../../src/changes.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { lengthOf } from '../../src/values.ts';
 import { broken, say, withHints } from '../../src/words.ts';
@@ -12,7 +14,7 @@ import type { Workload } from './workload.ts';
 
 /** The limits on metadata hold for up to this many servers, and grow in proportion beyond that. */
 const USUAL_SERVERS = 5;
-/** A report searches this many of the largest values for one that has too few copies. */
+/** A report searches this many of the largest values for one that has too few or too many copies. */
 const SEARCHED_VALUES = 8;
 /** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 2000;
@@ -45,7 +47,7 @@ export async function boundRest(cluster: Cluster): Promise<void> {
   world.bound('bytes sent by equal copies', world.counters().bytes - before, {
     atMost: restBytes(cluster, REST_MS),
     of: 'bytes',
-    ...because(cluster.describeChanges()),
+    ...explainWithChanges(cluster.changes, []),
   });
 }
 
@@ -175,20 +177,23 @@ export async function boundContents(conditions: Conditions, contents: readonly C
   const atLeast = conditions.isLocal ? 0 : copies * size;
   // Stand-ins may still be waiting for the acknowledgements that let them drop their copies.
   if (total() > atMost || total() < atLeast) await conditions.converge([]);
-  world.bound('bytes on all disks', total(), {
-    atMost,
-    of: 'disk',
-    ...because([say('copies on disk', { size, copies }), ...cluster.describeChanges()]),
-  });
-  if (total() >= atLeast) return;
   const values = contents
     .flatMap(([key, ids]) => ids.map((text) => ({ key, text })))
     .sort((a, b) => lengthOf(b.text) - lengthOf(a.text))
     .slice(0, SEARCHED_VALUES);
+  world.bound('bytes on all disks', total(), {
+    atMost,
+    of: 'disk',
+    replicated: { values, copies },
+    ...explainWithChanges(cluster.changes, [say('copies on disk', { size, copies })]),
+  });
+  if (total() >= atLeast) return;
   const held = Math.floor((10 * total()) / size) / 10;
   const facts = { kind: 'liveness', lead: { kind: 'scarce', values, copies } } as const;
   const violation = broken('replication/too few', { total: total(), size, copies, held }, facts);
-  world.fail(withHints(violation, cluster.describeChanges()));
+  const { members = world.servers }: DynamoSettings = world.settings;
+  const hints = members.length < copies ? [say('few members at first', { count: members.length })] : [];
+  world.fail(withHints(violation, describeChanges(cluster.changes, hints)));
 }
 
 /**
@@ -220,7 +225,6 @@ export function boundRemaining(
     ...(cluster.world.servers.length === 1 ? [say('only one server', {})] : []),
     ...(round.traffic === 'none' ? [] : [say('reads during cleanup', {})]),
     ...(fullest < markerBytes ? [say('unknown keys', {})] : []),
-    ...cluster.describeChanges(),
   ];
   boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining), hints);
 }
@@ -252,10 +256,6 @@ export function boundLeftovers(
     world.bound(name, world.diskBytes(server), {
       atMost: forCluster(cluster, bytes),
       of: 'disk',
-      ...because(hints),
+      ...explainWithChanges(cluster.changes, hints),
     });
-}
-
-function because(parts: readonly Sentence[]): { readonly why?: Sentence } {
-  return parts.length === 0 ? {} : { why: say('sentences', { parts }) };
 }

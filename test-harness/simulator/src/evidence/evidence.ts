@@ -7,13 +7,13 @@ import { explainConsensus } from './consensus/index.ts';
 import { joined } from './consensus/messages.ts';
 import { explainSenders } from './consensus/senders.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
-import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
+import { bytesOf, describeByNode, describeDisk, kindOfKey, largestKey, nameOfKeys } from './footprint.ts';
 import type { Role } from './leadership.ts';
 import { explainGap, explainOldReply, explainSuspicion } from './link.ts';
 import { explainPartial, explainUnseen } from './missed-write.ts';
 import { explainAnswers, explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import type { Records } from './records.ts';
-import { explainEntry, explainLostReplica } from './replicas.ts';
+import { explainEntry, explainLostReplica, explainSurplus } from './replicas.ts';
 import { explainLateCopy, explainMissing, explainRejected, explainRepeated } from './requests.ts';
 import { explainRivals } from './rivals.ts';
 import { describeLateReplies, describeRequestCalls } from './slow-calls.ts';
@@ -54,6 +54,8 @@ export class Evidence {
   readonly #roles: Role[] = [];
   readonly #timers = new Map<object, PendingTimer>();
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
+  /** When each key was last written, by node and key. */
+  readonly #writtenMs = new Map<string, number>();
   /** The disk sizes that the test has read most recently, and when. */
   #sizes = { atUs: -1, bytes: new Map<NodeId, number>() };
   /** What triggered the current simulation event. */
@@ -136,6 +138,7 @@ export class Evidence {
     for (const [key, value] of write.entries) {
       if (value === undefined) disk.delete(key);
       else disk.set(key, value);
+      this.#writtenMs.set(`${write.node} ${key}`, write.atMs);
     }
   }
 
@@ -253,8 +256,19 @@ export class Evidence {
     if (this.#trigger?.sequence !== sequence) this.#trigger = { sequence, sentence };
   }
 
-  #breakDown(records: Records, { unit, measured }: Lead & { readonly kind: 'amount' }): Finding | undefined {
-    if (unit === 'disk') return this.#describeDisks(measured);
+  #breakDown(
+    records: Records,
+    { unit, measured, replicated }: Lead & { readonly kind: 'amount' },
+  ): Finding | undefined {
+    if (unit === 'disk') {
+      const finding = joined([
+        replicated && explainSurplus(records, replicated),
+        this.#describeDisks(measured),
+      ]);
+      // The disks were measured at this instant, so the timeline doesn't need the latest calls.
+      const now = { atMs: this.#nowMs };
+      return finding && { ...finding, events: [now, now, ...finding.events] };
+    }
     const breakdown =
       measured === undefined
         ? this.#traffic.describeAll(unit, this.#nowMs)
@@ -284,7 +298,10 @@ export class Evidence {
     if (node === undefined) return undefined;
     const all =
       sizes.length > 1 && bytes !== measured ? say('disks', { parts: describeByNode(sizes) }) : undefined;
-    return joined([all, describeDisk(node, this.#disks.get(node) ?? new Map())].map(withoutEvents));
+    const contents = this.#disks.get(node) ?? new Map<string, unknown>();
+    const finding = joined([all, describeDisk(node, contents)].map(withoutEvents));
+    const atMs = this.#writtenMs.get(`${node} ${largestKey(contents) ?? ''}`);
+    return finding && { ...finding, events: atMs === undefined ? [] : [{ node, atMs }] };
   }
 }
 

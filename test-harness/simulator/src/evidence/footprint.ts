@@ -41,6 +41,11 @@ export function describeDisk(node: NodeId, contents: Contents): Sentence | undef
   return say('disk', { node, parts: rest === 0 ? parts : [...parts, say('rest', { amount: rest })] });
 }
 
+/** Returns the key that takes up the most space on a disk. */
+export function largestKey(contents: Contents): string | undefined {
+  return measure(contents).sort((a, b) => b.bytes - a.bytes)[0]?.key;
+}
+
 /** A key without its numbers: `log/#`. */
 export function kindOfKey(key: string): string {
   return cut(key.replace(/\d+/g, '#'), MAX_KEY);

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { Lead } from '../suite/verdict.ts';
+import type { Lead, Replicated } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
@@ -292,4 +292,16 @@ function dataOf(message: string, key: string): string {
     if (depth === 0 && name.endsWith(': ')) return rest.slice(0, index + 1);
   }
   return /[[{]/.test(rest) ? rest : '';
+}
+
+/** Names the value with the most surplus copies, and the disks that hold it. */
+export function explainSurplus({ disks }: Records, { values, copies }: Replicated): Finding | undefined {
+  const [most] = values
+    .map(({ key, text }) => ({ key, value: text, moves: disks.movesOf(text) }))
+    .map((one) => ({ ...one, nodes: holdersAfter(one.moves) }))
+    .sort((a, b) => b.nodes.length - a.nodes.length);
+  if (most === undefined || most.nodes.length <= copies) return undefined;
+  const { key, value, nodes, moves } = most;
+  const sentence = say('many copies', { key, value, nodes, count: nodes.length, copies });
+  return { sentence, events: moves.map(({ write: { node, atMs } }) => ({ node, atMs })) };
 }

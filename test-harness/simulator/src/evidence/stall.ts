@@ -105,9 +105,13 @@ function describeFutileCalls(
   const futile = exchanges.filter(({ to, sentMs }) => sentMs >= (downSince.get(to) ?? Infinity));
   // If the caller sends the same call to other nodes too, it isn't stuck on this one. Examples are heartbeats and a
   // clerk's search for the leader.
-  const delivered = new Set(exchanges.filter(({ to }) => !downSince.has(to)).map(contentOf));
+  const spread = new Set(
+    groupBy(exchanges, contentOf)
+      .filter((calls) => calls.some(({ to }) => to !== calls[0]?.to))
+      .flat(),
+  );
   const [loop = []] = groupBy(futile, ({ to, method }) => `${to} ${method}`)
-    .filter((calls) => persists(calls, halfwayMs) && !calls.some((one) => delivered.has(contentOf(one))))
+    .filter((calls) => persists(calls, halfwayMs) && !calls.some((one) => spread.has(one)))
     .sort((a, b) => b.length - a.length);
   const [first] = loop;
   if (first === undefined) return undefined;

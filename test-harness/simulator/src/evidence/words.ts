@@ -30,8 +30,8 @@ export const EVIDENCE = sentences('evidence', {
   replaced: 'at {at}{trigger}, it overwrote "{key}"',
   wrote: 'at {at}{trigger}, it wrote "{key}"',
   deleted: 'at {at}{trigger}, it deleted "{key}"',
-  'on a request': ', while handling {method} from {from}',
-  'on a reply': ', while handling the reply to {method} from {from}',
+  'on a request': ', while handling {method}() from {from}',
+  'on a reply': ", while handling {from}'s reply to {method}()",
   'on an operation': ', during {operation}',
   'has it': '{node} does have the value on its own disk, under "{key}".',
   'never sent on': '{others, } never received the value, so the only copies are on {holders, }.',
@@ -110,6 +110,8 @@ export const EVIDENCE = sentences('evidence', {
     '{nodes, } restarted after dropping the value. Check that a server loads its tombstones when it boots, and ',
     'still sends them to the others.',
   ],
+  'many copies':
+    'The value {value} of "{key}" belongs on {copies} of the servers, but {count} still store it: {nodes, }.',
   'few copies': 'For example, the value {value} of "{key}" is stored only on {nodes, }.',
   'no other copy': 'No other server ever stored it.',
   'copy dropped': '{node} dropped its copy: {write}.',
@@ -383,16 +385,16 @@ export const EVIDENCE = sentences('evidence', {
   ],
   // The calls that a server made for a client's request.
   'calls for a key': 'Since the request began, {node} has sent these calls about the key: {parts; }.',
-  'round lost': 'at {at}, {method} to {to, } (never arrived)',
-  'round unanswered': 'at {at}, {method} to {to, } (no reply)',
-  'round late': 'at {at}, {method} to {to, } (answered after the timeout)',
-  'round answered': 'at {at}, {method} to {to, } (answered)',
+  'round lost': 'at {at}, {method}() on {to, } (never arrived)',
+  'round unanswered': 'at {at}, {method}() on {to, } (no reply)',
+  'round late': 'at {at}, {method}() on {to, } (answered after the timeout)',
+  'round answered': 'at {at}, {method}() on {to, } (answered)',
   'more rounds': '{count} more attempts',
   'never asked': 'It sent none to {nodes, }.',
   // The calls during a wait that timed out.
   'late replies': [
-    "{from}'s {method} calls to {to} time out before their replies arrive. The timeout is {timeout}, but the last ",
-    'reply took {latency}. All of the last {count} replies came too late.',
+    "{from}'s calls to {method}() on {to} time out before their replies arrive. The timeout is {timeout}, but ",
+    'the last reply took {latency}. All of the last {count} replies came too late.',
   ],
   'no calls from': [
     '{nodes, } sent no request between {from} and {to}. If you expected one, look for a loop that ended or a ',

@@ -1,5 +1,5 @@
 import type { Phrase, Sentence, Value } from '@lockstep/linearizability';
-import type { Occurrence, Unit, Violation } from './verdict.ts';
+import type { Occurrence, Replicated, Unit, Violation } from './verdict.ts';
 import { broken, say } from './words.ts';
 
 /** The labels that reports show instead of a bound's name, for values that are too high or too low. */
@@ -28,6 +28,8 @@ export interface Bound {
   readonly why?: Sentence;
   /** The events that the timeline should show. */
   readonly events?: readonly Occurrence[];
+  /** For a bound on disk space: the report names one of these values that has too many copies. */
+  readonly replicated?: Replicated;
 }
 
 /** A lab's table of sentences; see `Lab.words`. */
@@ -41,7 +43,7 @@ export function missedBound(
   words: LabWords | undefined,
   name: string,
   value: number,
-  { atLeast, atMost, of: unit, why, events }: Bound,
+  { atLeast, atMost, of: unit, why, events, replicated }: Bound,
 ): Violation | undefined {
   const isLow = atLeast !== undefined && !(value >= atLeast);
   const isHigh = atMost !== undefined && !(value <= atMost);
@@ -66,7 +68,9 @@ export function missedBound(
     {
       kind: 'budget',
       property: name,
-      ...(unit === undefined || isLow ? {} : { lead: { kind: 'amount', unit, measured: value } }),
+      ...(unit === undefined || isLow
+        ? {}
+        : { lead: { kind: 'amount', unit, measured: value, ...(replicated && { replicated }) } }),
       ...(events === undefined ? {} : { events }),
     },
   );

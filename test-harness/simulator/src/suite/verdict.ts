@@ -215,7 +215,14 @@ export type Lead =
       readonly unit: Unit;
       /** The result of the test's latest measurement. Without it, the whole run counts. */
       readonly measured?: number;
+      readonly replicated?: Replicated | undefined;
     };
+
+/** Some stored values, and the number of disks on which each of them belongs. */
+export interface Replicated {
+  readonly values: readonly { readonly key: string; readonly text: string }[];
+  readonly copies: number;
+}
 
 /** A broken property, as reported by a judge or a script. `violations` creates them from a table of sentences. */
 export interface Violation {

@@ -403,7 +403,11 @@ function eachThen<T extends Readonly<Record<string, (...args: never[]) => void>>
 }
 
 function checkBound({ bounds, words }: ScriptOptions, name: string, value: number, bound: Bound): void {
-  const { of: _, why: __, events: ___, ...limits } = bound;
+  const { atLeast, atMost } = bound;
+  const limits = {
+    ...(atLeast === undefined ? {} : { atLeast }),
+    ...(atMost === undefined ? {} : { atMost }),
+  };
   // A ratio can be NaN or infinite, and a row can't store that.
   if (Number.isFinite(value)) bounds.push({ name, value, ...limits });
   const violation = missedBound(words, name, value, bound);

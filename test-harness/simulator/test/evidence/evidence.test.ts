@@ -104,7 +104,7 @@ describe('a lost value', () => {
     });
     expect(said).toEqual([
       'VIOLATION',
-      'n2 was the first to drop <v7>: at T, while handling store from n3, it overwrote "k" with ' +
+      'n2 was the first to drop <v7>: at T, while handling store() from n3, it overwrote "k" with ' +
         '{versions: ["<v8>"]}. n1 dropped the last copy: at T, it deleted "k".',
     ]);
   });
@@ -146,7 +146,7 @@ describe('a value that came back', () => {
       fail(world, { kind: 'stale', text: '<v7>' });
     });
     expect(said[1]).toBe(
-      'n2 never dropped <v7> from disk. n1 dropped <v7> at T, then stored it again: at T, while handling store ' +
+      'n2 never dropped <v7> from disk. n1 dropped <v7> at T, then stored it again: at T, while handling store() ' +
         'from n2, it wrote "k".',
     );
   });

@@ -60,6 +60,16 @@ describe('a node that is missing a value', () => {
   });
 });
 
+it('names a value with too many copies when the disks hold too much', () => {
+  const replicated = { values: ['<v1>', V].map((text) => ({ key: 'k', text })), copies: 1 };
+  const lead = { kind: 'amount', unit: 'disk', replicated } as const;
+  const run = new Run().write('n1', 'a', '<v1>').write('n1', 'b', V).write('n2', 'hint/b', V);
+  expect(run.explain(lead)).toContain(
+    '<v7> of "k" belongs on 1 of the servers, but 2 still store it: n1, n2.',
+  );
+  expect(run.write('n2', 'hint/b', undefined).explain(lead)).not.toContain('belongs on');
+});
+
 it('names a value with too few copies, and the disks that hold it', () => {
   const values = ['<v1>', V].map((text) => ({ key: 'k', text }));
   const lead = { kind: 'scarce', values, copies: 2 } as const;

@@ -56,7 +56,7 @@ describe('a write that took effect twice', () => {
       .call('c1 n1 kv.put', V, { stores: 'k' })
       .call('n1 n2 raft.append', V, { stores: 'k' });
     expect(run.call('c1 n2 kv.put', V, { stores: 'l' }).explain(REPEATED)).toMatch(
-      /"k". The server received that copy at 2.0 ms, while handling raft.append from n1. Check that every replica/,
+      /"k". The server received that copy at 2.0 ms, while handling raft.append\(\) from n1. Check that every replica/,
     );
   });
 

@@ -65,6 +65,13 @@ describe('a wait that timed out', () => {
     );
   });
 
+  it("doesn't single out one node if the same call goes to several that are down", () => {
+    const run = new Run().crash('n2').crash('n3');
+    for (let round = 0; round < 6; round++)
+      run.call('n1 n2 ask', 0, { isLost: true }).call('n1 n3 ask', 0, { isLost: true }).wait(600);
+    expect(run.explain({ kind: 'stall', sinceMs: 0 })).not.toContain('kept sending');
+  });
+
   it('quotes the calls in which servers wait for each other', () => {
     const run = new Run().call('n1 n2 kv.prepare', 'a').call('n2 n1 kv.prepare', 'b').wait(600);
     expect(run.explain(STALL)).toBe(

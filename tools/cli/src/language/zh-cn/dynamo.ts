@@ -32,11 +32,16 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'large value': '这个值长 {length} 个字符，请检查代码是否限制了消息或写入的大小。',
   'long wait': '这个请求已经等了 {seconds} s。请确保请求在达到法定人数之前不会放弃等待。',
   'use stand-ins': '键所属的服务器没有响应时，必须请其他服务器代存。逐个等它们超时是来不及的。',
-  'membership changes':
-    '最近几次成员变更是：{parts；}。无论调用顺序如何，每台服务器都必须得知编号最大的那次变更，并据此放置键。',
+  'membership changes': '最近几次成员变更是：{parts；}。',
+  'change not stored':
+    '{call} 是最新的一次变更，但 {node} 没有写磁盘就返回了。请检查服务器如何比较两次变更的编号，以及是否保存了编号较大的那次变更。',
+  'membership call': 'setMembers([{members, }], {change})',
+  'few members at first': '集群起初的成员数（{count}）少于副本数，后来才扩容。',
+  'no resurrection/outdated':
+    '{node} 读 {key} 仍然返回 {value}。已确认的写入 {successor} 取代了这个值，但 {node} 上没有这次写入。',
   'membership change': '{node} 上的 setMembers([{members, }], {change})',
   'only one server': '这个集群只有一台服务器，请检查没有其他服务器时是否也会执行清理。',
-  'reads during cleanup': '客户端一直在读已删除的键，请检查读取是否推迟了清理。',
+  'reads during cleanup': '常见原因：某台服务器始终不知道其他服务器都已收到墓碑，或者读取推迟了清理。',
   'unknown keys': '名字里带 "unknown" 的键从未写入过，只被删除过。它们同样不能留下痕迹。',
   'spread the keys': '请检查每台服务器在环上是否有很多个位置，以及哈希函数能否把相似的键均匀打散。',
   sentences: '{parts}',
@@ -64,7 +69,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'bound/too many disk writes/disk writes during an outage':
     '部分服务器失联期间，一台空闲的服务器写了 {value} 次盘。上限是 {limit}。',
   'copies on disk':
-    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。请检查其他服务器交还数据后是否删除了自己的副本。被取代的版本也必须删除。',
+    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。常见原因：服务器交还数据后仍保留副本，各服务器对键的归属看法不一，或者被取代的版本没有删除。',
   'quiet during an outage': [
     '总流量为 {all} 字节，其中只有 {servers} 之间的消息计入上限。这些服务器此时应当已经一致。',
     '请检查它们是否在反复互发本应交给失联服务器的代存键或墓碑。',
