@@ -118,7 +118,7 @@ const ENGLISH = {
   'duplicate of': 'a duplicate of the message that arrived at {at} ms',
   'a second time': 'arrives again, with {token}',
   acknowledged: '{from} acknowledges the event at {at} ms',
-  'not acknowledged': "{from} hasn't acknowledged the event at {at} ms",
+  'not acknowledged': "continues, although {from} hasn't acknowledged the event at {at} ms",
   'still under way': '{message} (still in flight)',
   'sent before': '{message} (sent {ms} ms earlier)',
   'a second copy': '{message} (duplicate)',

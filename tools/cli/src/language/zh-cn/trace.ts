@@ -113,7 +113,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'duplicate of': '重复消息，第一份已在 {at} ms 到达',
   'a second time': '再次到达，其中含有 {token}',
   acknowledged: '{from} 确认了 {at} ms 的事件',
-  'not acknowledged': '{from} 尚未确认 {at} ms 的事件',
+  'not acknowledged': '继续执行，但 {from} 尚未确认 {at} ms 的事件',
   'still under way': '{message}（仍在传输中）',
   'sent before': '{message}（{ms} ms 前发出）',
   'a second copy': '{message}（重复消息）',
