@@ -1,5 +1,5 @@
 import type { Judge } from '@lockstep/test-harness/suite';
-import { whyCountedLess, whyCountedTwice } from '../src/causes.ts';
+import { whyCountedLess, whyCountedTwice, whyTruncated } from '../src/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
 import { broken } from '../src/words.ts';
@@ -29,7 +29,9 @@ export function counters(watch: Watch, isWhole: boolean, isEveryJob = false): Ju
       for (const name of new Set([...Object.keys(job.counters), ...Object.keys(actual)])) {
         const [expected, count] = [countIn(job.counters, name), countIn(actual, name)];
         if (isFinal ? count === expected : count <= expected) continue;
-        const why = count > expected ? whyCountedTwice(watch) : whyCountedLess(watch, job.records);
+        const why =
+          whyTruncated(count, expected) ??
+          (count > expected ? whyCountedTwice(watch) : whyCountedLess(watch, job.records));
         return broken('counters/wrong', { count, name, expected, why }, { node });
       }
       return undefined;

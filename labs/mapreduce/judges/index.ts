@@ -6,6 +6,7 @@ import { completion } from './completion.ts';
 import { contract } from './contract.ts';
 import { counters } from './counters.ts';
 import { output } from './output.ts';
+import { reduceAttempts } from './reduce-attempts.ts';
 import { validity } from './validity.ts';
 
 /**
@@ -23,5 +24,6 @@ export function judges(watch: Watch, isWhole = false, isEveryJob = false): reado
     output(watch),
     completion(isWhole),
     counters(watch, isWhole, isEveryJob),
+    reduceAttempts(),
   ];
 }

@@ -1,6 +1,6 @@
 import { outputPath } from '@lockstep/api';
-import type { Judge, Value, Violation } from '@lockstep/test-harness/suite';
-import { quoted, whyMisplaced } from '../src/causes.ts';
+import type { Judge, Sentence, Value, Violation } from '@lockstep/test-harness/suite';
+import { quoted, wherePairsWent, whyMisplaced } from '../src/causes.ts';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
 import { broken, say } from '../src/words.ts';
@@ -161,9 +161,19 @@ function difference(
   const counts = { lines: lines.length - 1, expected: wanted.length - 1 };
   const key = watch.facts?.keyOf(other);
   const hasCombiner = watch.facts?.app.combine !== undefined;
-  const why = hasCombiner && key !== undefined ? say('check the combiner', { key: quoted(key) }) : '';
-  const id = actual !== '' && hasKeysInOrder(lines, wanted) ? 'output/other pairs' : 'output/differs';
-  return broken(id, { ...file, ...found, ...counts, why });
+  const combiner = hasCombiner && key !== undefined ? [say('check the combiner', { key: quoted(key) })] : [];
+  const isInOrder = actual !== '' && hasKeysInOrder(lines, wanted);
+  const lost = isInOrder ? [...missingKeys(actual, expected), ...wherePairsWent(watch, file.path)] : [];
+  const why = say('sentences', { parts: [...lost, ...combiner] });
+  return broken(isInOrder ? 'output/other pairs' : 'output/differs', { ...file, ...found, ...counts, why });
+}
+
+function missingKeys(actual: string, expected: string): Sentence[] {
+  const [present, all] = [countKeys(actual), [...countKeys(expected).keys()]];
+  const missing = all.filter((key) => !present.has(key));
+  return missing
+    .slice(0, 1)
+    .map((key) => say('keys missing', { count: missing.length, total: all.length, key: quoted(key) }));
 }
 
 /**

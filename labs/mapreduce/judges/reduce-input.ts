@@ -1,5 +1,5 @@
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import { whyCountedTwice, whyValuesLost } from '../src/causes.ts';
+import { missingMapOutput, whyCountedTwice, whyValuesLost } from '../src/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
 import { broken } from '../src/words.ts';
@@ -12,6 +12,8 @@ import { MappedRecords } from './mapped-records.ts';
 export class ReduceInput implements Judge<Seen> {
   readonly property = 'reduce input';
   readonly advisory = true;
+  /** True if reduce got too few values in this job, although every record was mapped and no map output was gone. */
+  hasLostValues = false;
   readonly #mapped = new MappedRecords();
   readonly #watch: Watch;
   #job: JobPosted | undefined;
@@ -31,7 +33,7 @@ export class ReduceInput implements Judge<Seen> {
     if (seen.kind === 'job-posted') {
       this.#job = seen;
       this.#mapped.clear();
-      this.#hasSkippedRecord = false;
+      this.#hasSkippedRecord = this.hasLostValues = false;
     }
     if (seen.kind === 'mapping') this.#mapped.add(seen);
     if (seen.kind !== 'reduce-input' || this.#hasSkippedRecord) return undefined;
@@ -42,6 +44,7 @@ export class ReduceInput implements Judge<Seen> {
     this.#hasSkippedRecord =
       this.#job !== undefined && this.#mapped.blame(this.#job, { path: '', by: node }) !== undefined;
     if (this.#hasSkippedRecord) return undefined;
+    this.hasLostValues ||= count < expected && missingMapOutput(this.#watch) === undefined;
     const where = count < expected ? whyValuesLost(this.#watch, key) : whyCountedTwice(this.#watch);
     return broken('reduce input/count', { node, key: key.slice(0, 60), count, expected, where }, { node });
   }

@@ -25,9 +25,19 @@ export function validity(): Judge<Seen> {
   };
 }
 
-/** If the text is part of a real line, says which end of the line is missing. */
+/** If the text is part of a real line, says which part of the line is missing. */
 function blameCut(piece: string, lines: readonly string[]): Value {
   if (piece === '') return say('cut to nothing', {});
   if (lines.some((line) => line.endsWith(piece))) return say('cut at the start', {});
-  return lines.some((line) => line.startsWith(piece)) ? say('cut at the end', {}) : '';
+  if (lines.some((line) => line.startsWith(piece))) return say('cut at the end', {});
+  const whole = lines.find((line) => lacksMiddle(piece, line));
+  return whole === undefined ? '' : say('cut in the middle', { length: whole.length, given: piece.length });
+}
+
+/** True if `piece` is `line` without one stretch of characters. */
+function lacksMiddle(piece: string, line: string): boolean {
+  if (piece.length >= line.length) return false;
+  let same = 0;
+  while (same < piece.length && piece[same] === line[same]) same++;
+  return line.endsWith(piece.slice(same));
 }

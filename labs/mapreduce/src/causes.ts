@@ -23,17 +23,35 @@ export function describeSources({ facts }: Watch, key: string): Sentence[] {
   return all.length === 0 ? [] : [say('sources', { parts })];
 }
 
+/** Says why the output of some map task isn't available, if that is so. */
+export function missingMapOutput({ progress, again, wiped }: Watch): Sentence | undefined {
+  const { done = 0, total = 0 } = progress?.map ?? {};
+  if (done < total) return say('maps not done', { done, total });
+  return wiped !== undefined && again === undefined ? say('output lost', { node: wiped, total }) : undefined;
+}
+
 /** Explains a reduce call that got too few values. */
 export function whyValuesLost(watch: Watch, key: string): Sentence[] {
-  const { progress, facts, again, wiped } = watch;
-  const { done = 0, total = 0 } = progress?.map ?? {};
-  if (done < total) return [say('maps not done', { done, total })];
-  if (wiped !== undefined && again === undefined) return [say('output lost', { node: wiped, total })];
+  const { facts } = watch;
+  const missing = missingMapOutput(watch);
+  if (missing !== undefined) return [missing];
   return [
     ...describeSources(watch, key),
-    say('values lost', {}),
     ...(facts?.app.compare === undefined ? [] : [say('own order', {})]),
   ];
+}
+
+/**
+ * Lists where pairs may have been lost on their way to the output `path`, whose keys are sorted and grouped correctly.
+ * It's empty unless reduce got too few values although all map output was available.
+ */
+export function wherePairsWent(watch: Watch, path: string): Sentence[] {
+  const { reduceInput, committed, facts } = watch;
+  if (!reduceInput.hasLostValues) return [];
+  const others = [...committed].filter((one) => one !== path).length;
+  // The pairs can only be in another partition if that partition's output hasn't been checked yet.
+  const isLast = others + 1 >= (facts?.job.reduceTasks ?? 1);
+  return [say('values lost', {}), ...(isLast ? [] : [say('other partition', {})])];
 }
 
 /** Explains values or counts that appear more often than in a sequential run. */
@@ -56,6 +74,12 @@ export function whyCountedLess(
     (path) => records[path]?.includes('') && !watch.mapped.has(`${path} `),
   );
   return file === undefined ? '' : say('empty lines skipped', { file });
+}
+
+/** Explains a counter that has wrapped around at 32 bits. */
+export function whyTruncated(count: number, expected: number): Sentence | undefined {
+  const isCut = Math.abs(count - expected) >= 1 && (count === (expected | 0) || count === expected >>> 0);
+  return isCut ? say('counter overflow', {}) : undefined;
 }
 
 /** Says which partition function should have placed a key. */

@@ -1,4 +1,4 @@
-import { MAX_TASK_FAILURES } from '@lockstep/api';
+import { DEFAULT_WORKER_TIMEOUT_MS, MAX_TASK_FAILURES } from '@lockstep/api';
 import type { JobProgress, NodeId } from '@lockstep/api';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Sentence } from '@lockstep/test-harness/suite';
@@ -74,7 +74,15 @@ function describeStuck({ watch, up, nowMs, slowestMs }: Overdue): Sentence | '' 
 /** Describes tasks that the coordinator counts as running, but that get nowhere. */
 function describeRunning(job: Overdue): Sentence | '' {
   const { map, reduce } = job.progress;
-  if (map.done < map.total && map.attempts > MANY_ATTEMPTS * map.total) return say('map repeats', {});
+  if (map.done < map.total && map.attempts > MANY_ATTEMPTS * map.total) return describeMapRepeats(job);
   if (map.running + reduce.running === 0 || !isQuiet(job)) return '';
   return say('running in name only', { at: formatMs(lastCallMs(job.watch)) });
+}
+
+/** Describes map tasks that keep starting over. The timeout is blamed only if workers keep being counted as failed. */
+function describeMapRepeats({ watch, progress }: Overdue): Sentence {
+  const { workerDrops: count, restarts, facts } = watch;
+  if (count <= progress.map.total || restarts.size > 0) return say('map repeats', {});
+  const timeoutMs = facts?.job.workerTimeoutMs ?? DEFAULT_WORKER_TIMEOUT_MS;
+  return say('workers keep dropping', { count, check: say('check the timeout', { timeoutMs }) });
 }

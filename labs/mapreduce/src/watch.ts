@@ -71,6 +71,8 @@ export class Watch implements Judge<Seen> {
   progress: JobProgress | undefined;
   #boot = 0;
   #drops: Drops = {};
+  /** How often the coordinator's count of live workers has dropped during the job. */
+  workerDrops = 0;
   /** How often each machine has restarted during the job. */
   readonly restarts = new Map<NodeId, number>();
   /** A copy of {@link restarts}, taken at the coordinator's latest restart. */
@@ -132,8 +134,10 @@ export class Watch implements Judge<Seen> {
   #progressed(progress: JobProgress, boot: number, atMs: number): undefined {
     // A coordinator that has restarted counts from zero.
     const before = (boot === this.#boot ? this.progress : undefined) ?? progress;
-    if (progress.workers < before.workers)
+    if (progress.workers < before.workers) {
       this.#drops.workersDrop = { atMs, from: before.workers, to: progress.workers };
+      this.workerDrops++;
+    }
     if (progress.map.done < before.map.done)
       this.#drops.mapsDrop = { atMs, from: before.map.done, to: progress.map.done };
     this.progress = progress;
@@ -199,7 +203,7 @@ export class Watch implements Judge<Seen> {
     this.mapping.clear();
     this.mappers.clear();
     this.reducing.clear();
-    this.mostMapping = this.mostReducing = 0;
+    this.mostMapping = this.mostReducing = this.workerDrops = 0;
     this.committed.clear();
     this.forgetRestarts();
     this.lastCalls.clear();

@@ -49,6 +49,10 @@ const ENGLISH = {
   ],
   'counters/wrong': 'the counter "{name}" is {count}, but a sequential run counts {expected}. {why}',
   'empty lines skipped': 'Map was never called for the empty lines of {file}. An empty line is a record too.',
+  'counter overflow': [
+    'That is the right value cut to a 32-bit integer. A counter can be any number, so avoid `| 0` and ',
+    'integer arrays.',
+  ],
   'output/foreign': "{path} isn't one of the job's outputs",
   'output/differs': [
     '{path} has {given} in line {line}, but a sequential run has {wanted} (lines: {lines}; expected: ',
@@ -56,9 +60,9 @@ const ENGLISH = {
   ],
   'output/other pairs': [
     '{path} has {given} in line {line}, but a sequential run has {wanted} (lines: {lines}; expected: ',
-    '{expected}). The keys are in the right file and in the right order, so reduce probably got the wrong ',
-    'pairs. {why}',
+    '{expected}). The keys that it has are in the right file and in the right order. {why}',
   ],
+  'keys missing': 'It lacks {count} of its {total} keys, such as {key}.',
   'check the combiner': [
     'This job has a combiner. Check that every value of the key {key} reaches either the combiner or reduce, ',
     'including the results of earlier combiner calls.',
@@ -87,11 +91,16 @@ const ENGLISH = {
     '{node} called reduce for "{key}" with values.length = {count}, but in a sequential run it is ',
     '{expected}. {where }',
   ],
-  'values lost': [
-    'Reduce needs all values of a key in one call. Check that all workers put the key in the same partition, ',
-    "that a map task sorts and reports every run that it writes, and that the merge keeps reading a key's ",
-    'values at the end of a block or a run.',
+  'reduce attempts/futile': [
+    'the coordinator has started {count} reduce attempts since {since}, and no worker has called map or ',
+    'reduce in that time. Check that each attempt gets exactly one location for each map task, and that ',
+    'this location is current. If that output is gone, the map task must run again (§3.3).',
   ],
+  'values lost': [
+    'Some pairs never reached reduce. Check that a map task reports every run that it writes, and that ',
+    "the merge keeps reading a key's values at the end of a block or a run.",
+  ],
+  'other partition': 'Also check that all workers put a key in the same partition.',
   sources: 'Values that map emitted for this key: {parts, }.',
   'values from': '{count} from {file}',
   'maps not done': [
@@ -158,6 +167,10 @@ const ENGLISH = {
     '. That text is the end of a line. If a split starts inside a line, that line belongs to the previous split.',
   'cut at the end':
     '. That text is the start of a line. Read past the end of the split or block until the line ends.',
+  'cut in the middle': [
+    ". That text has {given} characters. It's a line of {length} characters with a piece missing from ",
+    'the middle. Check how you join the blocks of a long line.',
+  ],
   // Failures that the tests report.
   'map calls beyond one for each record/again': [
     '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
@@ -232,8 +245,12 @@ const ENGLISH = {
   'must fail':
     'If the application throws in {limit} attempts at one task, the job must fail, however long that takes.',
   'map repeats': [
-    " Map tasks keep starting over. Check that the coordinator doesn't cancel an attempt whose worker is ",
-    'still sending heartbeats, either because it takes long or because an old request arrives late.',
+    ' Map tasks keep starting over. The coordinator may be cancelling attempts that take long, or acting ',
+    'on old requests. Or a worker may send too few heartbeats while it runs a task.',
+  ],
+  'workers keep dropping': [
+    " Map tasks keep starting over. The coordinator's count of live workers dropped {count} times, ",
+    'although no worker restarted. {check}',
   ],
   'running in name only': [
     ' No worker has called map or reduce since {at}, although the coordinator counts tasks as running. If a ',
@@ -306,7 +323,7 @@ const ENGLISH = {
   'bound/too slow/time with backup tasks, % of that without':
     'With backup tasks, the job took {value}% of the time that it took without them. The limit is {limit}%.',
   'bound/too much traffic/bytes with the combiner, % of those without':
-    'With the combiner, the job sent {value}% of the bytes that it sent without it. The limit is {limit}%.',
+    "The job's traffic with the combiner was {value}% of its traffic without one. The limit is {limit}%.",
   'bound/too many calls/calls': 'The coordinator and the workers made {value} calls. The limit is {limit}.',
   'bound/too many calls/calls in an idle second':
     'The nodes made {value} calls in a second in which no task started or ended. The limit is {limit}.',

@@ -1,12 +1,15 @@
 import type { Job, JobProgress } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { output } from '../judges/output.ts';
+import { reduceAttempts } from '../judges/reduce-attempts.ts';
 import { makeApp, type AppName } from '../src/apps.ts';
 import {
+  wherePairsWent,
   whyCountedLess,
   whyCountedTwice,
   whyMappedAgain,
   whyMisplaced,
+  whyTruncated,
   whyValuesLost,
 } from '../src/causes.ts';
 import { JobFacts } from '../src/job-facts.ts';
@@ -98,6 +101,26 @@ describe('a wrong output', () => {
     expect(new Run().commit('cat 2\ndog 1\n')).not.toContain('combiner');
   });
 
+  it('counts the keys that an output lacks', () => {
+    expect(new Run().commit('cat 2\n')).toContain('It lacks 1 of its 2 keys, such as "dog".');
+  });
+
+  it('suspects the partition function only while another output could hold the missing pairs', () => {
+    const { watch } = new Run('word-count', { reduceTasks: 2 }).report({});
+    const why = (): string => wherePairsWent(watch, 'out/part-00000').join(' ');
+    expect(why()).toBe('');
+    watch.reduceInput.expect(new Map([['cat', 3]]));
+    watch.reduceInput.observe({ kind: 'reduce-input', key: 'cat', count: 2 }, { node: 'n1' });
+    expect(why()).toMatch(/never reached reduce.*same partition/);
+    watch.committed.add('out/part-00001');
+    expect(why()).toMatch(/never reached reduce.*a run\.$/);
+  });
+
+  it('recognizes a counter that has wrapped around', () => {
+    expect(String(whyTruncated(705_032_704, 5_000_000_000))).toContain('32-bit');
+    expect(whyTruncated(3, 5_000_000_000)).toBeUndefined();
+  });
+
   it("doesn't nest quotes", () => {
     expect(new Run().commit('cat "2"\ndog 1\n')).toContain('has `cat "2"` in line 1');
   });
@@ -166,6 +189,26 @@ describe("a job that doesn't end", () => {
     expect(why(new Run().map('n1'), { map: running })).toContain('although the coordinator counts');
     expect(why(new Run().map('n1'), { map: { done: 1 } })).toContain('No task is running');
     expect(why(new Run().map('n1'), { map: { ...running, attempts: 9 } })).toContain('keep starting over');
+  });
+
+  it('blames the timeout only if workers keep counting as failed without restarting', () => {
+    const [run, map] = [new Run().map('n1'), { ...running, attempts: 9 }];
+    expect(why(run, { map })).not.toContain('workerTimeoutMs');
+    for (const workers of [2, 1, 2, 1, 2, 1]) run.report({ workers });
+    expect(why(run, { map })).toMatch(/dropped 3 times.*workerTimeoutMs/);
+    run.watch.restarted('n1');
+    expect(why(run, { map })).not.toContain('workerTimeoutMs');
+  });
+
+  it('reports reduce attempts only if hundreds start without any call of map or reduce', () => {
+    const judge = reduceAttempts();
+    const moment = { node: 'c', boot: 1, atMs: 4, sequence: 1 };
+    const after = (attempts: number): string | undefined =>
+      judge.observe({ kind: 'progressed', progress: progressOf({ reduce: { attempts } }) }, moment)?.message;
+    expect(after(150)).toBeUndefined();
+    judge.observe({ kind: 'reducing', key: 'cat' }, moment);
+    expect(after(300)).toBeUndefined();
+    expect(after(400)).toContain('250 reduce attempts since 4.0 ms');
   });
 
   it('says nothing while the workers are busy', () => {

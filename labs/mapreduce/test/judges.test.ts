@@ -191,8 +191,8 @@ describe('output', () => {
     expect(lacking?.message).toContain('has "a in/0 1" in line 1, but a sequential run has "a in/0 0"');
     const turned = verdict(postedDrawn, file('w1', 'rename', 0, 'b in/0 0 y\na in/0 0 y\na in/0 1 x\n'));
     expect(turned?.message).toContain('has "b in/0 0" in line 1');
-    expect(lacking?.message).toContain('reduce probably got the wrong pairs');
-    expect(turned?.message).not.toContain('wrong pairs');
+    expect(lacking?.message).toContain('in the right order');
+    expect(turned?.message).not.toContain('in the right order');
     const longer = verdict(postedDrawn, file('w1', 'rename', 0, 'a in/0 1 x\na in/0 0 y\nb in/0 0 y\nc'));
     expect(longer?.message).toContain('has "c" in line 4, but a sequential run has nothing');
   });
@@ -241,6 +241,11 @@ describe('whole records', () => {
   it('fires for half a line, and for a file that is no input', () => {
     expect(verdict('in/0', 'a')?.message).toContain('a line of in/0. That text is the start of a line');
     expect(verdict('in/1', 'a b')?.message).toContain("isn't an input of the job");
+  });
+
+  it('says that the middle of a line is missing only if the rest matches', () => {
+    expect(verdict('in/0', 'ab')?.message).toContain('a line of 3 characters with a piece missing');
+    expect(verdict('in/0', 'ax')?.message).toMatch(/a line of in\/0$/);
   });
 });
 
@@ -330,9 +335,7 @@ describe('the input of reduce', () => {
   });
 
   it('is reported if values were lost or repeated', () => {
-    expect(verdict('cat', 2)).toMatch(
-      /^n1 called reduce for "cat" with values.length = 2, .* is 3\. Reduce needs all/,
-    );
+    expect(verdict('cat', 2)).toMatch(/^n1 called reduce for "cat" with values.length = 2, .* is 3\./);
     expect(verdict('cat', 4)).toContain('No record was mapped twice');
   });
 });

@@ -34,15 +34,18 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '作业成功时只有 {total} 个 map 任务，但输入有 {expected} 个分片。取得所有输入的大小之前，不要分配任务。',
   'counters/wrong': '计数器 "{name}" 的值是 {count}，顺序执行得到的是 {expected}。{why}',
   'empty lines skipped': '{file} 中的空行从未传给 map。空行也是一条记录。',
+  'counter overflow':
+    '这正是正确值截成 32 位整数的结果。计数器可以是任意数值，所以不要使用 `| 0` 或整数数组。',
   'output/foreign': '{path} 不是这个作业的输出',
   'output/differs': [
     '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，',
     '应为 {expected} 行）。{why}',
   ],
   'output/other pairs': [
-    '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，',
-    '应为 {expected} 行）。键所在的文件和顺序都对，所以多半是 reduce 收到的键值对有误。{why}',
+    '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，应为 {expected} 行）。',
+    '已有的键所在的文件和顺序都对。{why}',
   ],
+  'keys missing': '它应有 {total} 个键，缺了 {count} 个，例如 {key}。',
   'check the combiner':
     '这个作业有 combiner。请检查键 {key} 的每个值（包括之前合并得到的结果）是否都交给了 combiner 或 reduce。',
   'output/repeated key': '{path} 里键 "{key}" 有 {count} 行，顺序执行只会写一行。{why}',
@@ -62,10 +65,16 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '{node} 对 "{key}" 调用 reduce 时传入了 {count} 个值，而顺序执行时是 {expected} 个。',
     '{where}',
   ],
-  'values lost': [
-    '一个键的所有值必须在一次调用中交给 reduce。请检查所有 worker 是否把这个键放进同一个分区，',
-    'map 任务是否对写出的每一段都排序并上报，以及归并读到数据块或一段的末尾时是否继续读取同一个键的值。',
+  'reduce attempts/futile': [
+    '从 {since} 起，协调者启动了 {count} 次 reduce 执行，其间却没有 worker 调用过 map 或 reduce。',
+    '请检查每次执行是否对每个 map 任务都恰好拿到一个位置，而且是最新的位置。如果那份输出已经丢失，',
+    '就必须重新运行该 map 任务（§3.3）。',
   ],
+  'values lost': [
+    '有些键值对没有交给 reduce。请检查 map 任务是否上报了写出的每一段，',
+    '以及归并读到数据块或一段的末尾时是否继续读取同一个键的值。',
+  ],
+  'other partition': '另请检查所有 worker 是否把同一个键放进同一个分区。',
   sources: 'map 为这个键产生的值：{parts，}。',
   'values from': '{file} {count} 个',
   'maps not done':
@@ -114,6 +123,10 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'cut to nothing': '。worker 可能是从换行符开始读的，或者把文件末尾当成了一行。',
   'cut at the start': '。这只是某一行的后半段：如果分片从行中间开始，这一行属于前一个分片。',
   'cut at the end': '。这只是某一行的前半段：应当越过分片或数据块的末尾，一直读到行尾。',
+  'cut in the middle': [
+    '。这段文本有 {given} 个字符，是一个 {length} 个字符的行缺了中间一段。',
+    '请检查长行的各个数据块是如何拼接的。',
+  ],
   'map calls beyond one for each record/again': [
     '{second} 在 {secondMs} ms 开始执行 {path} 的一个 map 任务，但 {first} 早在 {firstMs} ms 就开始执行该任务了。',
     '所有 worker 都没有故障，也没有变慢，却有 {count} 条记录被重复处理（§3.6）。',
@@ -174,8 +187,12 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '这个作业设置了 skipBadRecords，所以一条记录或一个键抛出两次异常后就应跳过，不论两次相隔多久（§4.6）。',
   'must fail':
     '如果应用程序在同一个任务的 {limit} 次执行中都抛出异常，作业就必须失败，不论这些执行相隔多久。',
-  'map repeats':
-    'map 任务不断重新开始。只要 worker 还在发送心跳，协调者就不应取消它的执行。请检查是否因为执行时间长或旧请求迟到而取消了任务。',
+  'map repeats': [
+    'map 任务不断重新开始。可能是协调者取消了耗时较长的执行，或处理了过期的请求；',
+    '也可能是 worker 执行任务时发送的心跳太少。',
+  ],
+  'workers keep dropping':
+    'map 任务不断重新开始。没有 worker 重启过，但协调者统计的存活 worker 数下降了 {count} 次。{check}',
   'running in name only': [
     '协调者认为有任务在运行，但从 {at} 起就没有 worker 调用过 map 或 reduce。如果分配任务的回复丢失了，',
     '协调者必须重新分配该任务。也请检查是否有 worker 一直在等待。',

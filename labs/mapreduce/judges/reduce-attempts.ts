@@ -1,0 +1,31 @@
+import { formatMs } from '@lockstep/test-harness/suite';
+import type { Judge } from '@lockstep/test-harness/suite';
+import type { Seen } from '../src/seen.ts';
+import { broken } from '../src/words.ts';
+
+/** Retries during an outage don't add up to this many attempts per reduce task. */
+const FUTILE_ATTEMPTS = 100;
+
+/**
+ * Creates an advisory judge that reports reduce tasks that keep starting over while no other work is done. Such a loop
+ * can use up a run's budget of events before the script's deadline explains it.
+ */
+export function reduceAttempts(): Judge<Seen> {
+  let attempts = 0;
+  let lastWork = { attempts, atMs: 0 };
+  return {
+    property: 'reduce attempts',
+    advisory: true,
+    observe(seen, { node = '', atMs }) {
+      if (seen.kind === 'mapping' || seen.kind === 'reducing') lastWork = { attempts, atMs };
+      if (seen.kind !== 'progressed') return undefined;
+      const { reduce } = seen.progress;
+      // The count starts from zero in a new job, and when the coordinator restarts.
+      if (reduce.attempts < attempts) lastWork = { attempts: 0, atMs };
+      attempts = reduce.attempts;
+      const count = attempts - lastWork.attempts;
+      if (count <= FUTILE_ATTEMPTS * reduce.total) return undefined;
+      return broken('reduce attempts/futile', { count, since: formatMs(lastWork.atMs) }, { node });
+    },
+  };
+}
