@@ -104,12 +104,19 @@ function repeated({ node, inputs }: MachineRecord, matches: (input: Recorded) =>
   return first < 0 ? '' : say('injected twice', { node, number: first + 1 });
 }
 
-/** Creates an advisory judge that names the input that a follower's machine needed when it rejected another kind. */
+/**
+ * Creates an advisory judge that explains a rejected input. Either the guest has halted, or a follower's machine needed
+ * another kind of input.
+ */
 export function rejectedInputs(follower: (node: string) => MachineRecord | undefined): Judge<Seen> {
   return {
     property: 'deterministic replay',
     advisory: true,
     observe(seen, { node = '' }) {
+      if (seen.kind === 'rejected' && seen.haltedAt !== undefined) {
+        const values = { node, input: seen.input, at: seen.haltedAt };
+        return broken('genuine inputs/halted', values, { node });
+      }
       const machine = seen.kind === 'rejected' ? follower(node) : undefined;
       const next = machine?.model?.inputs[machine.inputs.length];
       if (seen.kind !== 'rejected' || machine === undefined || next === undefined) return undefined;

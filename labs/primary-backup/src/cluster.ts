@@ -117,7 +117,8 @@ export class Cluster {
       const epoch = this.world.driver(server)?.primaryIn;
       if (epoch === undefined || this.storage.winnerOf(epoch) === server) continue;
       const mistaken = { ...values, server, epoch, claim: this.storage.describeClaim(server, epoch) };
-      return broken('availability/mistaken', mistaken, { kind: 'liveness' });
+      // The cause is known, so the servers' messages during the wait would only distract from it.
+      return { ...broken('availability/mistaken', mistaken, { kind: 'liveness' }), lead: undefined };
     }
     const rest = this.world.servers.filter((one) => one !== before);
     const others = describeSuccessors(rest.map((server) => [server, this.world.driver(server)?.role]));

@@ -29,8 +29,13 @@ export class MachineBoundary {
   readonly #host: Host;
   /** The factor by which the machine is slowed down. */
   slowness = 1;
-  /** The number of restored snapshots, and the size and time of the latest. */
-  readonly restored = { times: 0, bytes: 0, atMs: -1 };
+  /**
+   * The number of restored snapshots, and the size, time and state hash of the latest. `repeats` counts the snapshots
+   * that were the same as the one before.
+   */
+  readonly restored = { times: 0, repeats: 0, bytes: 0, atMs: -1, hash: '' };
+  /** The delays of all timers that the guest has had on this machine, in ms. */
+  readonly timersMs = new Set<number>();
   #finish: Finish | undefined;
   #isStopWanted = false;
   #outputs = 0;
@@ -186,6 +191,7 @@ export class MachineBoundary {
       case 'timer': {
         const { timer } = this.#core;
         if (timer !== undefined) observe({ kind: 'timer-armed', count, delayUs: timer.delayUs });
+        this.#noteTimer();
         return { kind: 'timer', count };
       }
       case 'wfi':
@@ -208,7 +214,9 @@ export class MachineBoundary {
       () => this.#core.inject(input),
       () => {
         const { kind, id } = (input as Partial<Record<'kind' | 'id', unknown>> | null) ?? {};
-        this.#context.peek?.({ kind: 'rejected', input: String(kind), id: typeof id === 'number' ? id : 0 });
+        const rejected = { input: String(kind), id: typeof id === 'number' ? id : 0 };
+        const hasEnded = ['halt', 'fault'].includes(this.#core.run(count).kind);
+        this.#context.peek?.({ kind: 'rejected', ...rejected, ...(hasEnded ? { haltedAt: count } : {}) });
       },
     );
     this.injected.inputs++;
@@ -243,7 +251,15 @@ export class MachineBoundary {
     this.restored.times++;
     this.restored.bytes = bytes.length;
     this.restored.atMs = this.#context.worldMs?.() ?? 0;
-    this.#showState('restored');
+    const hash = this.#showState('restored');
+    if (hash === this.restored.hash) this.restored.repeats++;
+    this.restored.hash = hash;
+    this.#noteTimer();
+  }
+
+  #noteTimer(): void {
+    const { timer } = this.#core;
+    if (timer !== undefined) this.timersMs.add(timer.delayUs / 1000);
   }
 
   #showDisk(): void {
@@ -251,10 +267,13 @@ export class MachineBoundary {
     this.#context.show?.('guest/waits for its disk', waiting === '' ? undefined : waiting);
   }
 
-  #showState(kind: StateSeen['kind']): void {
+  /** Reports the machine's state to the judges, and returns its hash. */
+  #showState(kind: StateSeen['kind']): string {
     const { count } = this;
     const text = kind === 'checkpoint' ? {} : { text: say(kind, { count }) };
-    this.#context.observe({ kind, ...text, count, outputs: this.#outputs, hash: this.#core.stateHash() });
+    const hash = this.#core.stateHash();
+    this.#context.observe({ kind, ...text, count, outputs: this.#outputs, hash });
+    return hash;
   }
 
   /** If the core rejects an input, that's the implementation's mistake, so it gets an ordinary error. */

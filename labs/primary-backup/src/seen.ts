@@ -21,8 +21,7 @@ export type MachineSeen =
   | RequestMade
   | { readonly kind: 'timer-armed'; readonly count: number; readonly delayUs: number }
   | { readonly kind: 'drawn'; readonly word: number }
-  /** The machine has rejected an input of this kind. `id` is a completion's request. Only advisory judges see this. */
-  | { readonly kind: 'rejected'; readonly input: string; readonly id: number }
+  | InputRejected
   | { readonly kind: 'ran'; readonly count: number }
   | StateSeen;
 
@@ -40,6 +39,17 @@ export interface InputSeen {
   readonly text?: string | Sentence;
   readonly count: number;
   readonly input: Input;
+}
+
+/** The machine has rejected an input. Only advisory judges see this. */
+export interface InputRejected {
+  readonly kind: 'rejected';
+  /** The input's kind. */
+  readonly input: string;
+  /** A completion's request. */
+  readonly id: number;
+  /** The instruction count at which the guest halted, if it has. */
+  readonly haltedAt?: number;
 }
 
 /** The guest has produced a packet. The packet is with the hypervisor, and hasn't been sent yet. */
@@ -167,8 +177,8 @@ export interface HeldUp extends OfServer {
 }
 
 /**
- * The script has slowed the hardware, which delays the next takeover by up to `ms`. The age limit for packets that
- * the new primary resends grows by the same amount.
+ * The script has slowed the hardware, which delays the next takeover by up to `ms`. The new primary may therefore
+ * resend packets that are up to `ms` older than usual.
  */
 export interface TakeoverDelayed {
   readonly kind: 'takeover-delayed';

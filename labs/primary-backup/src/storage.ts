@@ -133,6 +133,12 @@ export class Storage implements Device {
     return this.#claims.describe({ node, boot }, epoch, 'storage.testAndSet');
   }
 
+  /** True if the winner of the newest epoch has claimed it again since `sinceMs`. */
+  isStillClaiming(sinceMs: number): boolean {
+    const { count = 0, atMs = 0 } = this.#claims.attempts(this.#holder, this.epoch) ?? {};
+    return count > 1 && atMs > sinceMs;
+  }
+
   /** Reports to the judges that the live server has one of these servers as its backup. */
   hasBackup(backups: readonly NodeId[]): void {
     const { node: server, boot } = this.#holder;

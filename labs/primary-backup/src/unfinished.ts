@@ -66,10 +66,7 @@ export function describeSpares({ live, world }: Cluster, sinceMs: number): Sente
     return driver === undefined ? [] : [{ server, driver }];
   });
   const copied = up.find(({ driver }) => driver.machine.restored.atMs >= sinceMs);
-  if (copied !== undefined) {
-    const { times, atMs } = copied.driver.machine.restored;
-    return [say('copied in vain', { server: copied.server, times, at: formatMs(atMs) })];
-  }
+  if (copied !== undefined) return describeRestores(copied.server, copied.driver.machine.restored);
   const [longest] = up.toSorted((a, b) => a.driver.bootedMs - b.driver.bootedMs);
   if (longest === undefined) return [];
   const { server, driver } = longest;
@@ -80,4 +77,13 @@ export function describeSpares({ live, world }: Cluster, sinceMs: number): Sente
     say('waiting since', { server, role: say(role, {}), at: formatMs(driver.bootedMs) }),
     say('copy hints', { live }),
   ];
+}
+
+/** Describes a server that has restored a snapshot, but hasn't become the backup. */
+export function describeRestores(
+  server: string,
+  { times, repeats, atMs }: Pick<MachineBoundary['restored'], 'times' | 'repeats' | 'atMs'>,
+): Sentence[] {
+  const restores = say('copied in vain', { server, times, at: formatMs(atMs) });
+  return repeats === 0 ? [restores] : [restores, say('restored again', { repeats })];
 }

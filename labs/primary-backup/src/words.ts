@@ -42,6 +42,11 @@ const ENGLISH = {
     '{time}. A backup may run only as far as it has every log entry.',
   ],
   'genuine inputs/timer': "{node} fired the guest's timer {early} ms early",
+  'genuine inputs/halted': [
+    '{node} tried to inject an input ({input}), but its guest had halted at instruction {at}. A halted ',
+    'machine rejects every input, so a primary must stop logging and injecting inputs once its guest ',
+    'halts.',
+  ],
   'genuine inputs/entropy': "{node} gave its guest a random word that didn't come from its hardware. {why}",
   'genuine inputs/packet': '{node} gave its guest a packet that it never received. {why}',
   'skipped in the takeover': [
@@ -130,14 +135,17 @@ const ENGLISH = {
     'reached instruction {count}',
   ],
   'did not wait': [
-    "{from} didn't wait for {live}, which had a copy of the machine. If {live} was already the backup, it ",
-    "should have received the log up to that packet first (§2.2). If it wasn't the backup yet, it shouldn't ",
-    'have gone live (§3.1)',
+    '{live} went live from a copy of the machine, and {from} had sent the packet without an ',
+    "acknowledgement from {live}. Either {from} should have waited for one (§2.2), or {live} wasn't the ",
+    "backup yet and shouldn't have gone live (§3.1)",
   ],
   'left before it was known':
     '{from} sent the packet before {live} could know that the guest had run that far (the Output Rule, §2.2)',
-  'single-machine equivalence/write':
-    'the disk holds write {request} from a previous primary, but the live machine never makes that write (§4.1)',
+  'single-machine equivalence/write': [
+    'the disk holds write {request} from a previous primary, but the live machine never makes that ',
+    'write. Like a packet, a disk write must wait until the backup has acknowledged the log up to it ',
+    '(§4.1)',
+  ],
   'single-machine equivalence/replay': '{node}: {difference}',
   'no input for it':
     'after replaying the earlier inputs, a fresh machine rejects input {number} ({input} at {at}): {why}',
@@ -236,12 +244,16 @@ const ENGLISH = {
   'nothing restored': 'Other servers that are up: {servers, }. No snapshot was restored there in that time.',
   'waiting since': '{server} booted at {at}, and reports the role {role}.',
   'copy hints': [
-    'Check that {live} keeps asking every peer, that a spare agrees however long it has waited, and that a ',
-    'copy has no deadline.',
+    'Possible causes: {live} has stopped asking some peers, the spare rejects the copy, or the copy ',
+    'times out.',
   ],
   'copied in vain': [
-    "{server} restored a snapshot at {at} (restores since it booted: {times}), but didn't keep up with the ",
-    "primary afterward. Check that a copy runs once, and that a duplicate message can't start it over.",
+    "{server} restored a snapshot at {at} (restores since it booted: {times}), but didn't keep up with ",
+    'the primary afterward.',
+  ],
+  'restored again': [
+    'In {repeats} of those restores, the snapshot was the same as the one before. Check that a duplicate ',
+    "message can't roll the machine back to its snapshot.",
   ],
   'timers/late': 'a key that should expire after {ttl} ms still exists {waited} ms after it was due',
   // Why a server is stuck.

@@ -10,8 +10,8 @@ const justCopied = defineTest<Cluster>({
   about:
     'The spare receives a copy of the machine and then loses contact with the primary. The primary keeps ' +
     "serving clients for a while, and then crashes. The spare's state may now contradict what clients " +
-    'have seen. So the spare may go live only if the primary was already waiting for its ' +
-    'acknowledgements before sending outputs.',
+    'have seen. The spare may take over only if the primary held back its outputs until the spare had ' +
+    'acknowledged them.',
   points: 3,
   servers: 3,
   network: () => labrpc(),

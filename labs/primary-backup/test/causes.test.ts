@@ -5,6 +5,7 @@ import { GenuineInputs } from '../judges/genuine-inputs.ts';
 import { otherState, rejectedInputs, skippedInput, whyBehind, wrongInput } from '../judges/missing-input.ts';
 import { MachineRecord } from '../judges/record.ts';
 import { SharedDisk } from '../judges/shared-disk.ts';
+import { describeRestores } from '../src/unfinished.ts';
 
 const machineOn = (node: string): MachineRecord =>
   new MachineRecord(`${node}.1`, { kind: 'machine-on', guest: 'disk', maxLag: 1 });
@@ -56,6 +57,20 @@ describe('the report on a backup that lacks an input', () => {
     expect(judge.observe({ kind: 'rejected', input: 'clock', id: 0 }, moment)?.message).toContain(LACK);
     expect(judge.observe({ kind: 'rejected', input: 'disk', id: 3 }, moment)).toBeUndefined();
   });
+
+  it('says that the guest had halted before an input was rejected', () => {
+    const moment = { node: 'n2', boot: 1, atMs: 9, sequence: 1 };
+    const rejected = { kind: 'rejected', input: 'packet', id: 0, haltedAt: 7 } as const;
+    expect(rejectedInputs(() => undefined).observe(rejected, moment)?.message).toContain(
+      'halted at instruction 7',
+    );
+  });
+});
+
+it("blames a duplicate for a copy that doesn't keep up only if a snapshot was restored twice", () => {
+  const why = (repeats: number): string => describeRestores('n2', { times: 3, repeats, atMs: 5 }).join(' ');
+  expect(why(0)).toMatch(/^n2 restored a snapshot at 5.0 ms .* afterward\.$/);
+  expect(why(2)).toContain('In 2 of those restores, the snapshot was the same');
 });
 
 it.for<{ inputs: [number, Input][]; why: string }>([

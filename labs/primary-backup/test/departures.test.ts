@@ -26,7 +26,7 @@ test.for<Case>([
     isCopy: false,
     why: 'before n2 could know that the guest had run that far',
   },
-  { past: knownBy('n3'), liveSinceMs: 20, isCopy: true, why: "n1 didn't wait for n2, which had a copy" },
+  { past: knownBy('n3'), liveSinceMs: 20, isCopy: true, why: 'n2 went live from a copy of the machine' },
   {
     past: knownBy('n2'),
     liveSinceMs: 20,

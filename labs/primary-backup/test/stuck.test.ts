@@ -97,6 +97,7 @@ describe('the report on a stuck server', () => {
     storage.claimMs = 2_000;
     for (const atMs of [5, 1_005]) storage.handlers.testAndSet(2, callAt(atMs));
     expect(String(storage.describeClaim('n1', 2))).toContain('2 times, and an answer takes 2000 ms');
+    expect([storage.isStillClaiming(1_000), storage.isStillClaiming(1_005)]).toEqual([true, false]);
   });
 
   it('says that a claim was lost', () => {

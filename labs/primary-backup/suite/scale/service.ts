@@ -119,8 +119,11 @@ export class Service {
       if (progress !== last.progress) last = { progress, atMs: world.now };
       const waited = Math.round(world.now - last.atMs);
       if (waited > FAILOVER_MS + this.slackMs) {
-        const lead = this.stallSince(last.atMs);
-        world.fail(broken('availability/stalled', { waited, why }, { kind: 'liveness', lead }));
+        // A server that keeps claiming its epoch isn't waiting for a message or a timer.
+        const lead = this.cluster.storage.isStillClaiming(last.atMs)
+          ? {}
+          : { lead: this.stallSince(last.atMs) };
+        world.fail(broken('availability/stalled', { waited, why }, { kind: 'liveness', ...lead }));
       }
       await this.#pause(began);
     }
@@ -236,12 +239,12 @@ export class Service {
     return isServed ? unfinishedWork(this.cluster) : this.#noSuccessor();
   }
 
-  /** Asks the harness to describe the calls since `sinceMs`. The guest's own timer doesn't explain a stall. */
+  /** Asks the harness to describe the calls since `sinceMs`. The guest's own timers don't explain a stall. */
   stallSince(sinceMs: number): NonNullable<Violation['lead']> {
-    const timers = this.cluster.world.servers.map(
-      (server) => this.cluster.world.driver(server)?.machine.timerMs,
-    );
-    const expectedTimerMs = [this.machine?.timerMs, ...timers].find((ms) => Number.isFinite(ms)) ?? 0;
+    const { world } = this.cluster;
+    const expectedTimerMs = world.servers.flatMap((server) => [
+      ...(world.driver(server)?.machine.timersMs ?? []),
+    ]);
     return { kind: 'stall', sinceMs, expectedTimerMs };
   }
 

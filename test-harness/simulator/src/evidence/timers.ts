@@ -22,7 +22,7 @@ export interface PendingTimer {
 interface Wait {
   readonly sinceMs: number;
   readonly waiting: readonly NodeId[];
-  readonly expectedTimerMs?: number | undefined;
+  readonly expectedTimerMs?: number | readonly number[] | undefined;
 }
 
 /**
@@ -46,7 +46,8 @@ export function describeTimers(
     return own.some(({ sentMs, returnedMs }) => returnedMs === undefined && sentMs <= setMs);
   };
   // The code may have subtracted the time that had already passed.
-  const isExpected = (ms: number): boolean => ms <= expectedTimerMs + 1 && ms >= 0.9 * expectedTimerMs;
+  const isExpected = (ms: number): boolean =>
+    [expectedTimerMs].flat().some((delay) => ms <= delay + 1 && ms >= 0.9 * delay);
   // A timer that is overdue belongs to a paused node, which isn't waiting for it.
   const isSuspect = ({ setMs, ms }: PendingTimer): boolean =>
     setMs <= sinceMs && setMs + ms >= sinceMs && !isExpected(ms);

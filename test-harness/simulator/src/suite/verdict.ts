@@ -136,8 +136,8 @@ export type Lead =
       /** A wait has timed out. If a violation has no lead, `until` gives it this one. */
       readonly kind: 'stall';
       readonly sinceMs: number;
-      /** The delay of a timer that the nodes have a good reason to set, in ms. Such a timer isn't reported. */
-      readonly expectedTimerMs?: number;
+      /** The delays of timers that the nodes have a good reason to set, in ms. These timers aren't reported. */
+      readonly expectedTimerMs?: number | readonly number[];
       /** The nodes that the test was waiting for, if it knows them. */
       readonly waiting?: readonly NodeId[];
       /** A value that they need, such as the last one written to their key. */
@@ -236,7 +236,7 @@ export interface Violation {
   readonly node?: NodeId;
   /** Earlier events that contradict the current one. The failure's explanation also traces back from these events. */
   readonly events?: readonly Occurrence[];
-  readonly lead?: Lead;
+  readonly lead?: Lead | undefined;
 }
 
 /** The parts of a violation that determine its label. */

@@ -137,6 +137,7 @@ describe('a long timer during a wait that timed out', () => {
     const run = new Run().call('c1 n1 kv.put', V, { isLost: true });
     run.sleep('c1');
     expect(run.wait(900).explain({ ...STALL, expectedTimerMs: 60_090 })).not.toContain(TIMER);
+    expect(run.explain({ ...STALL, expectedTimerMs: [5, 60_090] })).not.toContain(TIMER);
     expect(run.wait(200_000).explain(STALL)).not.toContain(TIMER);
   });
 

@@ -32,6 +32,10 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '备节点只能运行到日志条目齐全的位置。',
   ],
   'genuine inputs/timer': '{node} 提前 {early} ms 触发了客户程序的定时器',
+  'genuine inputs/halted': [
+    '{node} 试图注入一个输入（{input}），但它的客户程序已在第 {at} 条指令处停机。',
+    '停机后的虚拟机会拒绝所有输入，所以客户程序一旦停机，主节点就不能再记录或注入输入。',
+  ],
   'genuine inputs/entropy': '{node} 交给客户程序的随机数不是来自硬件。{why}',
   'genuine inputs/packet': '{node} 把一个从未收到过的数据包交给了客户程序。{why}',
   'skipped in the takeover': [
@@ -98,12 +102,16 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'most waiting': '{live} 上积压的包在 {at} 达到这个数量。达到上限后，应把其余的包留在网卡上。',
   'guest traffic': '在这些请求期间，客户程序收到了 {inputs} 字节的输入，发出了 {outputs} 字节的包。',
   'outputs in the log': '{traffic}备节点的客户程序会产生同样的包，所以请检查日志里是否包含了这些包（§2.1）。',
-  'did not wait':
-    '{live} 已有虚拟机的副本，但 {from} 没有等它确认。如果 {live} 当时已是备节点，主节点就必须等它收到日志再发包（§2.2）。如果 {live} 还不是备节点，它就不应接管服务（§3.1）',
+  'did not wait': [
+    '{live} 凭虚拟机的副本接管了服务，而 {from} 发这个包时没有得到 {live} 的确认。',
+    '要么 {from} 本应等待确认（§2.2），要么 {live} 还不是备节点，不应接管服务（§3.1）',
+  ],
   'left before it was known':
     '{from} 发包时，{live} 还不可能知道客户程序已经运行到发包的位置（输出规则，§2.2）',
-  'single-machine equivalence/write':
-    '前任主节点已把写请求 {request} 落盘，但当前对外服务的虚拟机不会执行这次写入（§4.1）',
+  'single-machine equivalence/write': [
+    '前任主节点已把写请求 {request} 落盘，但当前对外服务的虚拟机不会执行这次写入。写磁盘和发包一样，',
+    '必须等备节点确认了此前的日志才能进行（§4.1）',
+  ],
   'single-machine equivalence/replay': '{node}：{difference}',
   'no input for it': '虚拟机重放完之前的输入后，拒绝了第 {number} 个输入（{at} 处的 {input}）：{why}',
   'other state': '在第 {at} 条指令处，虚拟机的状态与用相同输入重放得到的状态不一致',
@@ -181,12 +189,9 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'redundancy/none': '候补节点已经可用了至少 {waited} ms，{live} 却仍然没有备节点。{why}',
   'nothing restored': '其他正在运行的服务器：{servers、}。这段时间里，它们都没有恢复过快照。',
   'waiting since': '{server} 在 {at} 启动，自报的角色是{role}。',
-  'copy hints':
-    '请检查 {live} 是否持续询问每个对端，候补节点是否无论等了多久都会同意，以及复制是否没有时限。',
-  'copied in vain': [
-    '{server} 在 {at} 恢复了快照（启动以来共恢复 {times} 次），之后却没有跟上主节点。请检查复制是否只进行一次，',
-    '重复的消息是否会让它从头开始。',
-  ],
+  'copy hints': '可能的原因：{live} 不再询问某些服务器，候补节点拒绝了副本，或者复制超时。',
+  'copied in vain': '{server} 在 {at} 恢复了快照（启动以来共恢复 {times} 次），之后却没有跟上主节点。',
+  'restored again': '其中 {repeats} 次恢复的快照与前一次相同。请检查重复的消息是否会让虚拟机回退到快照。',
   'timers/late': '有个键本应在 {ttl} ms 后过期，但到期 {waited} ms 后仍然存在',
   'deterministic replay/skipped':
     '{node} 跳过了一个输入，在第 {at} 条指令处注入了后面的输入（{input}）。{why}',
