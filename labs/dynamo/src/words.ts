@@ -52,7 +52,7 @@ const ENGLISH = {
   'long wait':
     "The request had been waiting for {seconds} s. Check that a request doesn't give up waiting for its quorum.",
   'few members at first':
-    'The cluster started with fewer members ({count}) than a key needs copies, and has grown since.',
+    'At first, the cluster was too small for that many copies (members: {count}), but it has grown since.',
   'use stand-ins': [
     "If a key's own servers don't respond, a server must ask the others to stand in. It doesn't have time to wait ",
     'for their timeouts one after another.',
@@ -65,7 +65,7 @@ const ENGLISH = {
   'membership call': 'setMembers([{members, }], {change})',
   'membership change': 'setMembers([{members, }], {change}) on {node}',
   'only one server':
-    'This cluster has only one server, so check that the cleanup also runs when there are no peers.',
+    "This cluster has only one server. Check that the cleanup runs without peers, and that reads don't postpone it.",
   'reads during cleanup':
     'Common causes: a server never learns that all the others have the tombstone, or a read postpones the cleanup.',
   'unknown keys':

@@ -221,9 +221,10 @@ export function boundRemaining(
   markerBytes: number,
 ): void {
   const fullest = Math.max(...cluster.servers.map((server) => cluster.world.diskBytes(server)));
+  const isAlone = cluster.world.servers.length === 1;
   const hints = [
-    ...(cluster.world.servers.length === 1 ? [say('only one server', {})] : []),
-    ...(round.traffic === 'none' ? [] : [say('reads during cleanup', {})]),
+    ...(isAlone ? [say('only one server', {})] : []),
+    ...(isAlone || round.traffic === 'none' ? [] : [say('reads during cleanup', {})]),
     ...(fullest < markerBytes ? [say('unknown keys', {})] : []),
   ];
   boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining), hints);

@@ -40,7 +40,8 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'no resurrection/outdated':
     '{node} 读 {key} 仍然返回 {value}。已确认的写入 {successor} 取代了这个值，但 {node} 上没有这次写入。',
   'membership change': '{node} 上的 setMembers([{members, }], {change})',
-  'only one server': '这个集群只有一台服务器，请检查没有其他服务器时是否也会执行清理。',
+  'only one server':
+    '这个集群只有一台服务器，请检查没有其他服务器时是否也会执行清理，以及读取是否推迟了清理。',
   'reads during cleanup': '常见原因：某台服务器始终不知道其他服务器都已收到墓碑，或者读取推迟了清理。',
   'unknown keys': '名字里带 "unknown" 的键从未写入过，只被删除过。它们同样不能留下痕迹。',
   'spread the keys': '请检查每台服务器在环上是否有很多个位置，以及哈希函数能否把相似的键均匀打散。',
