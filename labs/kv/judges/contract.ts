@@ -6,8 +6,8 @@ import type { KvSeen } from '../src/seen.ts';
 export function contract(): Judge<KvSeen> {
   return {
     property: 'contract',
-    observe(seen, { node = '' }) {
-      return seen.kind === 'misused' ? misused(seen.what, node) : undefined;
+    observe(seen) {
+      return seen.kind === 'misused' ? misused(seen.what) : undefined;
     },
   };
 }

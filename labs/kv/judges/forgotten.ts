@@ -49,7 +49,10 @@ function describePrevious(
   });
   return [
     say('wrote before', { at, others }),
-    say(maxClerks === undefined ? 'forget nobody' : 'forget the same', {}),
+    say(
+      maxClerks === undefined ? 'forget nobody' : count === 0 ? 'forgotten for nothing' : 'forget the same',
+      {},
+    ),
   ];
 }
 

@@ -108,10 +108,12 @@ export class Client extends ClientMachine {
 /** Formats an operation, with its result if it has one. */
 export function describe(input: StoreInput, output?: StoreOutput): string | Sentence {
   const { op, key } = input;
-  const value = op === 'get' ? '' : `, ${brief(input.value)}`;
-  const asked = withKeys(
-    (name) => `${op}(${name(key)}${value}${op === 'put-if' ? `, version ${input.version}` : ''})`,
-  );
+  const value = op === 'get' ? '' : brief(input.value);
+  const condition = op === 'put-if' ? `, version ${input.version}` : '';
+  const asked =
+    typeof value === 'string'
+      ? withKeys((name) => `${op}(${name(key)}${value && `, ${value}`}${condition})`)
+      : say('padded write', { op, key: withKeys((name) => name(key)), value, condition });
   return output === undefined ? asked : TRACE.say('gives', { operation: asked, answer: show(output) });
 }
 
@@ -122,7 +124,9 @@ function show(output: StoreOutput): Sentence {
     : say('value', { value: brief(output.value), version: output.version });
 }
 
-/** Abbreviates a value to its end, where the latest append is. */
-function brief(value: string): string {
-  return value.length <= 40 ? `"${value}"` : `"…${value.slice(-38)}"`;
+/** Abbreviates a value to its end, where the latest append is. If the end is only padding, it shows the start. */
+function brief(value: string): string | Sentence {
+  if (value.length <= 40) return `"${value}"`;
+  const ends = { start: value.slice(0, 24), end: value.slice(-38) };
+  return value.startsWith('<') && !ends.end.includes('>') ? say('padded value', ends) : `"…${ends.end}"`;
 }

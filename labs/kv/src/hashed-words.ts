@@ -14,4 +14,6 @@ export const HASHED_WORDS = {
   value: '{value} at version {version}',
   acquired: '{holder} has acquired the lock {lock}',
   releasing: '{holder} releases the lock {lock}',
+  'padded value': '"…{end}"',
+  'padded write': '{op}({key}, {value}{condition})',
 } as const;

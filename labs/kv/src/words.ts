@@ -9,7 +9,14 @@ const ENGLISH = {
   'leader election/none': 'None of {servers, } became leader within {limit} s',
   'leader election/neither': 'Neither of {servers and } became leader within {limit} s',
   'progress/not saved': "{server} didn't finish saving its state",
-  'progress/stalled': '{clients, } made no progress for {limit} s ({what}), although the store was reachable',
+  'progress/stalled': [
+    '{clients, } made no progress for {limit} s, although the store was reachable. The test was at the step ',
+    '"{what}".{advice}',
+  ],
+  'lock stuck': [
+    ' No client got the lock in that time. If its key still names a holder, either a release gave up before its write ',
+    "took effect, or an acquire didn't notice that its own write had succeeded.",
+  ],
   'mutual exclusion/last writes': '{what}. The last writes to the lock: {parts; }.{unearned}',
   write: '{client} called {operation} at {at} ms, which made version {version}',
   'unanswered write': '{client} called {operation} at {at} ms and has no answer yet',
@@ -41,6 +48,10 @@ const ENGLISH = {
     "Every server must forget the clerk whose latest write is oldest in the log. Don't choose by a clerk's first ",
     'write, by a clock, or at random.',
   ],
+  'forgotten for nothing': [
+    "So the servers had no reason to forget it. Check that sessions don't expire with time, and that every server ",
+    'has the same sessions, even after it restores a snapshot.',
+  ],
   'forget nobody':
     'Without maxClerks, servers must not limit the number of clerks or how long they remember them.',
   'exactly once/evicted': [
@@ -63,6 +74,8 @@ const ENGLISH = {
   'another version': 'a version mismatch',
   version: 'version {version}',
   value: '{value} at version {version}',
+  'padded value': '"{start}…"',
+  'padded write': '{op}({key}, {value}{condition})',
   acquired: '{holder} acquires the lock {lock}',
   releasing: '{holder} releases the lock {lock}',
   // Missed bounds, as `bound/LABEL/NAME`.
@@ -98,6 +111,8 @@ const ENGLISH = {
     'The servers made {value} disk writes per read. The limit is {limit}.',
   'bound/too many disk writes/snapshots per server':
     'A server took {value} snapshots. The limit is {limit}. Take one only when the log has grown to maxLogBytes.',
+  'bound/too much stored data/bytes of the snapshot':
+    'The snapshot takes up {value} bytes. The limit is {limit}.',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
     'The snapshot grew by {value} bytes after 100 more puts. The limit is {limit}.',
   'bound/too much stored data/bytes of the snapshot for a past client':

@@ -187,7 +187,7 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
     about:
       'The seed picks sizes, counts, durations and options from the ranges in the handout. The run has ' +
       'several steps. Each step tests one of these values, usually while replies are lost or a server ' +
-      'crashes. The timeline names the steps. The history must be linearizable, every operation must ' +
+      'crashes. The history must be linearizable, every operation must ' +
       'complete, and the cost limits apply. If this test fails, look for a hard-coded limit, timeout or ' +
       'count in your code.',
     points,

@@ -211,9 +211,13 @@ describe('a violation', () => {
   it('says when a forgotten clerk had last written, and how many others had written since', () => {
     const history = [...done('b', put('y'), 1), first, returned('first', 2), ...done('c', put('y'), 3)];
     expect(messageOf(4, ...history, ...forbidden)).toMatch(
-      /^a: forgotten\. Clerk a called put\(k, "z"\) at 6.0 ms .* at 3.0 ms, and 1 other clerk had written since/,
+      /^forgotten\. Clerk a called put\(k, "z"\) at 6.0 ms .* at 3.0 ms, and 1 other clerk had written since/,
     );
     expect(messageOf(undefined, ...history, ...forbidden)).toContain('Without maxClerks');
+  });
+
+  it("doesn't blame the choice of clerk if no other clerk had written", () => {
+    expect(messageOf(4, first, returned('first', 1), ...forbidden)).toContain('had no reason to forget it');
   });
 
   it('says if the clerk was new, had been forgotten before, or had finished a later write', () => {

@@ -99,13 +99,28 @@ class History {
     const known = this.#known.get(number);
     this.#known.set(number, known ?? found);
     if (known === undefined) this.#returned.set(number, moment);
-    if (known !== undefined && !isSame(known, found)) {
-      const facts = this.#compare(number, number, moment);
-      return broken('configurations/two contents', { number, one: show(known), other: show(found) }, facts);
-    }
+    if (known !== undefined && !isSame(known, found)) return this.#disagreement(known, found, moment);
     if (number === 0 && !isSame(found, EMPTY))
       return broken('configurations/not empty', { content: show(found) });
     return this.#check(number) ?? this.#check(number + 1);
+  }
+
+  /** Describes the part in which two answers differ, and a later join that has leaked into the second one. */
+  #disagreement(known: ShardConfiguration, found: ShardConfiguration, moment: Moment): Violation {
+    const { number } = found;
+    const describe = String(known.shards) === String(found.shards) ? describeGroups : describeOwners;
+    const [leak] = [...this.#made].flatMap(([joined, { change, returned }]) =>
+      (change.op === 'join' && joined > number ? Object.keys(change.groups) : [])
+        .filter((group) => Object.hasOwn(found.groups, group) && !Object.hasOwn(known.groups, group))
+        .map((group) => ({ group, joined, returned })),
+    );
+    const later = leak === undefined ? '' : say('later groups', { group: leak.group, joined: leak.joined });
+    const events = [this.#returned.get(number), leak?.returned, moment].filter((one) => one !== undefined);
+    const values = { number, one: describe(known), other: describe(found), later };
+    return broken('configurations/two contents', values, {
+      events,
+      ...this.#compare(number, number, moment),
+    });
   }
 
   /**
@@ -182,8 +197,15 @@ function describeOwners({ shards, groups }: Contents): Sentence {
   return say('owners', { parts: count === 0 ? parts : [...parts, say('groups without shards', { count })] });
 }
 
+function describeGroups({ groups }: Contents): Sentence {
+  const parts = Object.entries(groups).map(([group, servers]) => say('member', { group, servers }));
+  return parts.length === 0 ? say('no groups', {}) : say('members', { parts });
+}
+
 function show({ shards, groups }: Contents): string {
-  const owners = shards.every((owner) => owner === shards[0]) ? `all ${shards[0]}` : shards.join(' ');
+  const [first] = shards;
+  const sole = first === NO_GROUP ? 'no shard assigned' : `all shards in group ${first}`;
+  const owners = shards.every((owner) => owner === first) ? sole : `shard owners ${shards.join(' ')}`;
   const listed = Object.entries(groups).map(([id, servers]) => `${id}: ${servers.join(' ')}`);
   return `(${owners}; ${listed.join(', ') || 'no groups'})`;
 }

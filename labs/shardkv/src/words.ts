@@ -21,8 +21,8 @@ const ENGLISH = {
     'transaction. Check that they release the locks both on an abort and when there are no writes.',
   ],
   'not arrived': [
-    'If the group is waiting for the shard, check that all groups apply every configuration in order. Also check that ',
-    'each transfer is resent until it is committed, and that an old transfer is never mistaken for a new one.',
+    'If the group is waiting for the shard, check that all groups apply every configuration in order. Each transfer ',
+    'must be resent until it is committed, must not wait for other transfers, and must not be mistaken for an old one.',
   ],
   'missed decision': ' A shard that is prepared but gets no decision must ask the coordinator for it.',
   'no time to vote': [
@@ -45,15 +45,23 @@ const ENGLISH = {
   'configurations/known before':
     'A {operation} returned configuration {number}, but configuration {before} already existed before the call',
   'configurations/made twice': 'Two operations both claim to have created configuration {number}',
-  'configurations/later than asked': 'query({asked}) returned configuration {number}',
+  'configurations/later than asked': [
+    'query({asked}) returned configuration {number} instead of configuration {asked}. The controller must keep every ',
+    'configuration, however old it is.',
+  ],
   'configurations/not the latest': [
     'query({asked}) returned configuration {number} as the latest, but configuration {before} already existed. A ',
     "server's own copy may be out of date, so it must answer through the log or confirm that it is the leader.",
   ],
-  'configurations/two contents': [
-    'Two queries disagree about configuration {number}: one got {one}, the other {other}. Every server must compute ',
-    'the same configurations, and a change must not modify objects that an older configuration uses.',
+  'configurations/two contents':
+    'Two queries disagree about configuration {number}. In the first answer, {one}. In the second, {other}.{later}',
+  'later groups': [
+    ' Group {group} joined only in configuration {joined}, so check that a change never modifies an object that an ',
+    'older configuration uses.',
   ],
+  'no groups': 'there are no groups',
+  members: 'the groups are {parts, }',
+  member: '{group} ({servers })',
   'configurations/not empty': 'Configuration 0 must be empty, but it is {content}',
   'configurations/wrong':
     'Configuration {number} {complaint}. Before {operation}: {before}. After it: {after}.',
@@ -94,6 +102,10 @@ const ENGLISH = {
   change: '{account} from {before} to {now}',
   nothing: 'nothing',
   // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much stored data/bytes of Raft state on disk': [
+    "Raft's log takes up {value} bytes on one server. The limit is {limit}. Both the groups and the controller must ",
+    'take a snapshot whenever the log reaches maxLogBytes.',
+  ],
   'bound/too much stored data/bytes kept of what is over': [
     'The data on disk grew by {value} bytes, although the requests had finished and should have left ',
     'nothing behind. The limit is {limit}.',
@@ -103,8 +115,8 @@ const ENGLISH = {
   'bound/too slow/ms for an operation on a shard that does not move':
     "An operation took {value} ms, although its shard wasn't moving. The limit is {limit} ms.",
   'bound/too many calls/calls a second of a server, while a group is down': [
-    "While a group was down, a server made {value} calls per second, not counting Raft's. ",
-    'The limit is {limit}.',
+    "While a group was down, a server made {value} calls per second, not counting Raft's. The limit is {limit}. Look ",
+    "for a loop that doesn't pause, or for many handovers or transactions that each retry on their own timer.",
   ],
   'bound/too many calls/calls a second of a server, with everything in place': [
     "With no shards left to move, a server made {value} calls per second, not counting Raft's. ",

@@ -183,6 +183,23 @@ describe('configurations', () => {
     );
   });
 
+  it('are blamed on a later join only if its group shows up in an old configuration', () => {
+    const asked = { op: 'query', number: 0 } as const;
+    const verdictWith = (groups: ShardConfiguration['groups']): string | undefined =>
+      verdictOf(
+        ['a', asked],
+        ['a', EMPTY],
+        ['b', join(1)],
+        ['b', 1],
+        ['c', asked],
+        ['c', { ...EMPTY, groups }],
+      );
+    expect(verdictWith({ 1: ['x'] })).toContain(
+      'there are no groups. In the second, the groups are 1 (x). Group 1 joined only in configuration 1',
+    );
+    expect(verdictWith({ 2: ['x'] })).not.toContain('joined');
+  });
+
   it('are refused when an old one is called the latest', () => {
     expect(verdictOf(['a', join(1)], ['a', 1], ['b', query], ['b', EMPTY])).toContain('as the latest');
     expect(verdictOf(['a', join(1)], ['b', query], ['a', 1], ['b', EMPTY])).toBeUndefined();

@@ -5,4 +5,5 @@
 export const HASHED_WORDS = {
   'with a version': '{operation} = {value} at version {version}',
   'made a version': '{operation} made version {version}',
+  'without reads': '{operation} = {outcome} ()',
 } as const;

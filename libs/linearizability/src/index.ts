@@ -11,6 +11,7 @@ export type { ExplainOptions } from './explain/broken.ts';
 export { showSpan, spanOf } from './explain/names.ts';
 export type { Clock } from './explain/names.ts';
 export { explainCondition } from './explain/condition.ts';
+export { explainTruncated } from './explain/truncated.ts';
 export { explainSameVersion } from './explain/same-version.ts';
 export { explainShortfall } from './explain/shortfall.ts';
 export { explainSkew, firstSkew } from './explain/skew.ts';

@@ -6,6 +6,7 @@ const ENGLISH = {
   text: '{text}',
   'with a version': '{operation} = {value} at version {version}',
   'made a version': '{operation} = version {version}',
+  'without reads': '{operation} = {outcome}',
   'by a client': '{operation} by client {client}',
   'by a client, in time': '{operation} by client {client} {span}',
   span: '({from} to {to} ms)',
@@ -43,8 +44,8 @@ const ENGLISH = {
   'changes under way': ' Concurrent writes: {operations, }.',
   // Fewer versions than writes.
   'missed a transaction': [
-    '{sentence} That write was a transaction. Check that a commit reaches every key, and that reads wait for ',
-    'locked keys.',
+    '{sentence} That write was a transaction, so either its commit never took effect on that key, or the operation ',
+    "didn't wait for the commit.",
   ],
   'shortfall of a write': [
     'A write created version {version} of {key}, but {writes} had returned before it started, so an earlier write ',
@@ -99,6 +100,11 @@ const ENGLISH = {
   'or a refused one': ', or a rejected write took effect anyway',
   'the writes': 'The writes were {writes}',
   'the last writes': 'The last {count} writes were {writes}',
+  // A value that was cut short.
+  truncated: [
+    'A read got version {version} of {key}, but the end of the value is missing: its length is {count} instead of ',
+    '{total}. The read was {witness}. The write was {write}.',
+  ],
   // One version from two writes.
   'same version': [
     'Two writes to {key} both returned version {version}, but each write must create a new version. The writes were ',

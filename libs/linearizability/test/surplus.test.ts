@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   explainCondition,
   explainSameVersion,
+  explainTruncated,
   explainShortfall,
   explainSkew,
   explainTornRead,
@@ -82,6 +83,20 @@ test('two writes that return the same version are named together', () => {
     /^Two writes to k both returned version 2, .* were put\(k, "b"\) .* and put\(k, "a"\)/,
   );
   expect(explainSameVersion(store, history(1))).toBeUndefined();
+});
+
+test('a read that got only the beginning of a value is shown with both lengths', () => {
+  const explain = (value: string): string | undefined =>
+    explainTruncated(store, [{ ...put('abcde', 0, 1), output: 1 }, get(value, 1, 2, 3)])?.toString();
+  expect(explain('abc')).toContain('the end of the value is missing: its length is 3 instead of 5');
+  for (const value of ['abcde', 'xy', 'abcdef']) expect(explain(value)).toBeUndefined();
+});
+
+test('a transaction without reads has no empty list, except in the text that is hashed', () => {
+  const input = { op: 'transact', reads: [], writes: [{ key: 'k', value: 'a' }] } as const;
+  const said = transactions.describe?.(input, { hasCommitted: true, entries: [] });
+  expect(String(said)).toBe('transact(reads nothing; k := "a") = committed');
+  expect(said).toHaveProperty('hashedText', 'transact(reads nothing; k := "a") = committed ()');
 });
 
 test('a long transaction is abbreviated if the sentence names the key that matters', () => {

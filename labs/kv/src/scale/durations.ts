@@ -87,7 +87,7 @@ export const outage: Step = async (stage, ms, { variation }) => {
     await cluster.sleep(ms);
   }
   stage.repair();
-  await stage.recover([unanswered, waiting], `an outage of ${ms} ms`);
+  await stage.recover([unanswered, waiting], `recovery after an outage of ${ms} ms`);
   await stage.look([key]);
 };
 
@@ -123,7 +123,7 @@ export const noMajority: Step = async (stage, ms, { variation }) => {
     await cluster.sleep(ms - STEP_DOWN_MS - N.ELECTION_MS);
   } else await cluster.sleep(ms);
   stage.repair();
-  await stage.recover([waiting], `${ms} ms without a majority`);
+  await stage.recover([waiting], `recovery after ${ms} ms without a majority`);
   await stage.look([key]);
   await boundLog(stage);
 };

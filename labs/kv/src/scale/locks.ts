@@ -5,6 +5,7 @@ import type { Client } from '../client.ts';
 import type { Locker } from '../locker.ts';
 import * as N from '../numbers.ts';
 import { STORE_SCOPE } from '../scopes.ts';
+import { say } from '../words.ts';
 import { inParallel, QUIET_MS } from './stage.ts';
 import type { Faults, Stage, Step } from './stage.ts';
 
@@ -26,7 +27,7 @@ async function takeTurns(
     begun.push(
       await stage.cluster.begin(client, what, (machine) => task(machine, place, () => void turns++)),
     );
-  await stage.finish(begun, what, N.SEQUENCE_MS, () => turns);
+  await stage.finish(begun, what, N.SEQUENCE_MS, () => turns, say('lock stuck', {}));
 }
 
 async function hold(machine: Client, lock: Locker, ms: number, acquired: () => void): Promise<void> {

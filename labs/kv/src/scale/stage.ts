@@ -1,4 +1,5 @@
 import { OutcomeUnknown } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
 import type { KvClerk, NodeId } from '@lockstep/api';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -129,12 +130,13 @@ export class Stage {
     await this.finish([await this.cluster.begin(client, what, task)], what);
   }
 
-  /** Waits for tasks to end, as long as `progress` changes at least every `withinMs`. */
+  /** Waits for tasks to end, as long as `progress` changes at least every `withinMs`. A failure ends with `advice`. */
   async finish(
     tasks: readonly Begun[],
     what: string,
     withinMs: number = N.SEQUENCE_MS,
     progress: () => number = () => this.cluster.answers,
+    advice: string | Sentence = '',
   ): Promise<void> {
     const { cluster } = this;
     const waiting = (): NodeId[] =>
@@ -151,7 +153,7 @@ export class Stage {
           const lead = { kind: 'stall', sinceMs, waiting: clients } as const;
           return broken(
             'progress/stalled',
-            { clients, limit: withinMs / 1000, what },
+            { clients, limit: withinMs / 1000, what, advice },
             { kind: 'liveness', lead },
           );
         },

@@ -13,6 +13,7 @@ import {
   type Versioned,
 } from './operations.ts';
 import { withKeys } from '../with-keys.ts';
+import { say } from '../words.ts';
 
 const NEVER_WRITTEN: Versioned = { value: '', version: 0 };
 
@@ -84,7 +85,13 @@ function describe(input: TransactionsInput, output: TransactionsOutput | undefin
   if (input.op !== 'transact') {
     return store.describe?.(input, isTransacted(output) ? undefined : output) ?? '';
   }
-  return withKeys((name) => describeTransaction(input, output, name));
+  if (!isTransacted(output) || output.entries.length > 0)
+    return withKeys((name) => describeTransaction(input, output, name));
+  return say('without reads', { operation: describe(input, undefined), outcome: outcomeOf(output) });
+}
+
+function outcomeOf({ hasCommitted }: Transacted): string {
+  return hasCommitted ? 'committed' : 'refused';
 }
 
 function describeTransaction(
@@ -99,7 +106,7 @@ function describeTransaction(
   const asked = `transact(reads ${input.reads.map(name).join(' ') || 'nothing'}; ${writes.join(', ') || 'no writes'})`;
   if (!isTransacted(output)) return asked;
   const seen = output.entries.map(({ value, version }) => `${show(value)} at version ${version}`);
-  return `${asked} = ${output.hasCommitted ? 'committed' : 'refused'} (${seen.join(', ')})`;
+  return `${asked} = ${outcomeOf(output)} (${seen.join(', ')})`;
 }
 
 /**

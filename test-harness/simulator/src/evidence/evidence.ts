@@ -1,7 +1,9 @@
 import type { NodeId } from '@lockstep/api';
-import { inVocabulary, type Sentence, type Vocabulary } from '@lockstep/linearizability';
+import { inVocabulary, Sentence, type Vocabulary } from '@lockstep/linearizability';
 import type { Observation } from '../suite/types.ts';
 import type { Lead } from '../suite/verdict.ts';
+import { detailOf } from '../trace/detail.ts';
+import type { AppliedEntry } from './applied-entries.ts';
 import { CallHistory, type CallHeader, type MessageText, type RecordedCall } from './call-history.ts';
 import { explainConsensus } from './consensus/index.ts';
 import { joined } from './consensus/messages.ts';
@@ -31,6 +33,12 @@ interface Position {
   readonly vocabulary?: Vocabulary | undefined;
 }
 
+/** The prefix of the state names under which a lab shows applied entries. */
+const APPLIED = 'applied/';
+
+/** How much of an applied command is kept for searching. */
+const COMMAND_CHARACTERS = 400;
+
 /** The leads whose violations can be caused by calls that time out too soon. */
 const AFFECTED_BY_TIMEOUTS: ReadonlySet<Lead['kind']> = new Set([
   'lost',
@@ -52,6 +60,7 @@ export class Evidence {
   readonly #boots: { readonly node: NodeId; readonly atMs: number }[] = [];
   readonly #crashes: { readonly node: NodeId; readonly atMs: number }[] = [];
   readonly #roles: Role[] = [];
+  readonly #applied: AppliedEntry[] = [];
   readonly #timers = new Map<object, PendingTimer>();
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
   /** When each key was last written, by node and key. */
@@ -119,6 +128,16 @@ export class Evidence {
       this.#roles.push({ node, atMs: this.#nowMs, term, isLeader });
   }
 
+  /** The lab shows a part of a node's state. Only applied log entries are kept. */
+  shown(node: NodeId, name: string, value: unknown): void {
+    if (value === undefined || !name.startsWith(APPLIED)) return;
+    const command =
+      typeof value === 'object' && value !== null && Sentence.isOne(value)
+        ? String(value)
+        : detailOf(value, COMMAND_CHARACTERS);
+    this.#applied.push({ node, atMs: this.#nowMs, index: Number(name.slice(APPLIED.length)), command });
+  }
+
   /** A node submits a batch. Pass the result to {@link kept} or {@link lost} later. */
   submitted(node: NodeId, scope: string, batch: Write['entries'], bytes: number): Write {
     const entries = batch.map(([name, value]) => [scope === '' ? name : `${scope}/${name}`, value] as const);
@@ -166,6 +185,7 @@ export class Evidence {
       disks: this.#history,
       timers: [...this.#timers.values()],
       roles: this.#roles,
+      applied: this.#applied,
       boots: this.#boots,
       crashes: this.#crashes,
     };

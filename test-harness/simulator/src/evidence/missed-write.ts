@@ -3,17 +3,15 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { Lead, Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { detailOf } from '../trace/detail.ts';
+import { describeApplied, ENTRY_CHARACTERS } from './applied-entries.ts';
 import type { CallHistory, Exchange } from './call-history.ts';
 import type { Finding, Write } from './disk-history.ts';
 import { kindOfKey, NAMED_PARTS } from './footprint.ts';
 import { describeLeadership } from './leadership.ts';
 import type { Records } from './records.ts';
 import { callsAbout, callsBetweenServers, replicasOf, replyAt } from './service-calls.ts';
-import { describeKinds } from './stall.ts';
+import { describeExchange, kindsOf } from './stall.ts';
 import { say } from './words.ts';
-
-/** How much of each log entry a list quotes. The beginning shows what kind of entry it is. */
-const ENTRY_CHARACTERS = 60;
 
 /** Explains which server answered a read that missed a value, and where the value was. */
 export function explainUnseen(records: Records, text: string, read: Occurrence): Finding | undefined {
@@ -81,6 +79,20 @@ export function explainPartial(
   const scope = calls.exchanges.find(({ from }) => from === call.node)?.scope ?? '';
   const parts = describeKinds(callsAbout(callsBetweenServers(calls, scope, call.atMs), texts));
   return parts.length === 0 ? undefined : { sentence: say('calls about it', { parts }), events: [] };
+}
+
+/** Describes the first call of each kind, and says for how long such calls went on. */
+function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
+  return kindsOf(exchanges)
+    .slice(-NAMED_PARTS)
+    .flatMap(([first, ...repeats]) => {
+      if (first === undefined) return [];
+      const what = say('at a time', { at: formatMs(first.sentMs), what: describeExchange(first) });
+      const last = repeats.at(-1);
+      return last === undefined
+        ? what
+        : say('and similar calls', { what, count: repeats.length + 1, at: formatMs(last.sentMs) });
+    });
 }
 
 /**
@@ -163,11 +175,12 @@ function explainOtherGroup(
 
 /** Says what has happened to the server that acknowledged a write, if that may be why the read missed it. */
 function describeAcknowledger(
-  { calls, disks, crashes }: Records,
+  records: Records,
   read: Exchange,
   value: string,
   transaction: readonly Exchange[],
 ): Sentence[] {
+  const { calls, disks, crashes } = records;
   const write = acknowledgementOf(calls, read.scope, value);
   if (write?.reply === undefined || read.reply === undefined) return [];
   const [writeMs, readMs] = [write.reply.sentMs, read.reply.sentMs];
@@ -187,7 +200,9 @@ function describeAcknowledger(
     return [say('never committed', { ...values, nodes, value })];
   const isUnapplied =
     group.includes(read.to) && write.to !== read.to && disks.copyOn(read.to, readMs, value) !== undefined;
-  return isUnapplied ? [say('acknowledged by a replica', { ...values, node: read.to })] : [];
+  if (!isUnapplied) return [];
+  const applied = describeApplied(records, value, write.to, { node: read.to, atMs: readMs });
+  return [say('acknowledged by a replica', values), ...applied];
 }
 
 /** Returns the last call in which a client got a reply to its write of a value. */

@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import type { AppliedEntry } from './applied-entries.ts';
 import type { CallHistory } from './call-history.ts';
 import type { DiskHistory } from './disk-history.ts';
 import type { Role } from './leadership.ts';
@@ -10,6 +11,7 @@ export interface Records {
   readonly disks: DiskHistory;
   readonly timers: readonly PendingTimer[];
   readonly roles: readonly Role[];
+  readonly applied: readonly AppliedEntry[];
   readonly boots: readonly { readonly node: NodeId; readonly atMs: number }[];
   readonly crashes: readonly { readonly node: NodeId; readonly atMs: number }[];
 }

@@ -181,9 +181,16 @@ export function explainRepeated(records: Records, texts: readonly string[]): Fin
       stored: arrivals.filter(({ to, atMs }) => records.disks.wroteAt(to, atMs, text)),
     };
   });
+  const resent = candidates.filter(({ arrivals }) => arrivals.length > 1);
+  // If the servers store nothing, we can still identify the write if no other one arrived twice.
+  const isOnlyResent =
+    resent.length === 1 &&
+    texts.length <= MAX_CANDIDATES &&
+    candidates.every(({ stored }) => stored.length === 0);
   const found =
     candidates.findLast(({ stored }) => stored.length > 1) ??
-    (texts.length === 1 ? candidates[0] : undefined);
+    (texts.length === 1 ? candidates[0] : undefined) ??
+    (isOnlyResent ? resent[0] : undefined);
   if (found === undefined) return explainLateForward(records, texts.slice(-MAX_CANDIDATES));
   const { text, arrivals, stored } = found;
   // A busy server batches its writes, so we can't always match a write with the request that caused it.
@@ -208,13 +215,41 @@ function explainLateForward({ calls, disks }: Records, texts: readonly string[])
       .filter(({ to, atMs }) => atMs > returnedMs && disks.wroteAt(to, atMs, value));
   });
   const late = candidates.sort((a, b) => a.atMs - b.atMs).at(-1);
-  if (late === undefined) return undefined;
+  if (late === undefined) return explainDuplicateForward({ calls, disks }, texts);
   const { from, to: node, method, value, atMs } = late;
   const times = { sent: formatMs(late.sentMs), at: formatMs(atMs), returned: formatMs(late.returnedMs) };
   return {
     sentence: say('forwarded late', { from, node, method, value, ...times }),
     events: [{ node, atMs }],
   };
+}
+
+/** Finds a request between servers that arrived twice, with another write to the key in between. */
+function explainDuplicateForward(
+  { calls, disks }: Pick<Records, 'calls' | 'disks'>,
+  texts: readonly string[],
+): Finding | undefined {
+  const writes = texts.flatMap((value) => arrivalsOf(calls, value).map((one) => ({ ...one, value })));
+  for (const { from: client, scope, value } of writes.toReversed()) {
+    const forwards = calls.exchanges.filter(
+      (one) => one.scope === scope && one.from !== client && one.request.includes(value),
+    );
+    for (const { from, to: node, method, arrivalsMs } of forwards) {
+      const [firstMs = 0, atMs = 0] = [arrivalsMs[0], arrivalsMs.at(-1)];
+      const other = writes.findLast((one) => one.value !== value && one.atMs > firstMs && one.atMs < atMs);
+      if (other === undefined || !disks.wroteAt(node, atMs, value)) continue;
+      const times = { firstAt: formatMs(firstMs), at: formatMs(atMs) };
+      const parts = [
+        say('delivered again', { from, node, method, value, ...times }),
+        say('stored the duplicate', { node, other: other.value }),
+      ];
+      return {
+        sentence: say('sentences', { parts }),
+        events: [firstMs, atMs].map((ms) => ({ node, atMs: ms })),
+      };
+    }
+  }
+  return undefined;
 }
 
 /**

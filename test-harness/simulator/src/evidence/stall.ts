@@ -170,14 +170,6 @@ function outcomeOf(exchange: Exchange): string {
   return quote(reply.text.replace(/\w*\d\w*/g, '#'));
 }
 
-/** Gives an example of each of the last few kinds of calls. Polls with an empty reply don't count. */
-export function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
-  return kindsOf(exchanges)
-    .slice(-NAMED_PARTS)
-    .flatMap((kind) => kind.slice(0, 1))
-    .map(describeExchange);
-}
-
 /** Groups calls by method and outcome, and leaves out polls with an empty reply. */
 export function kindsOf(exchanges: readonly Exchange[]): Exchange[][] {
   return groupBy(exchanges.filter(hasNews), (one) => `${one.method} ${outcomeOf(one)}`);

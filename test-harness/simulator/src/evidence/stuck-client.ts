@@ -36,7 +36,7 @@ export function explainStuckClient(
   lead: Lead & { readonly kind: 'stall' },
   nowMs: number,
 ): Finding | undefined {
-  const { sinceMs, waiting = [], text, ifRejected } = lead;
+  const { sinceMs, waiting = [], key, text, ifRejected } = lead;
   const { exchanges } = records.calls;
   const halfwayMs = (sinceMs + nowMs) / 2;
   const late = forKey(
@@ -46,6 +46,8 @@ export function explainStuckClient(
   const isClient = ({ from }: Exchange): boolean => !exchanges.some(({ to }) => to === from);
   const last = late.at(-1);
   if (last === undefined || !isClient(last)) return undefined;
+  if (key !== undefined && isHeldBack(exchanges, waiting, key, sinceMs))
+    return { sentence: say('key not sent', { nodes: listNodes(waiting), key }), events: [] };
   const own = late.filter(({ from }) => from === last.from);
   const groups = [...new Set(own.toReversed().map(({ to }) => to))].map((to) =>
     replicasOf(records.calls, to, last.scope),
@@ -61,6 +63,24 @@ export function explainStuckClient(
     ...(text === undefined ? [] : describeHolders(records, text, listNodes(groups.flat()))),
   ];
   return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events: [] };
+}
+
+/** True if the clients send requests for other keys, but no longer for this one, although they did earlier. */
+function isHeldBack(
+  exchanges: readonly Exchange[],
+  clients: readonly NodeId[],
+  key: string,
+  sinceMs: number,
+): boolean {
+  const own = exchanges.filter(({ from }) => clients.includes(from));
+  const last = own.findLast(({ request }) => request.includes(JSON.stringify(key)));
+  if (last === undefined || (last.returnedMs ?? Infinity) >= sinceMs) return false;
+  const recent = own.filter(({ sentMs }) => sentMs >= sinceMs);
+  // A truncated request may contain the key. A request without any string only asks where to go.
+  return (
+    recent.some(({ request }) => request.includes('"')) &&
+    !recent.some(({ request }) => request.includes('…'))
+  );
 }
 
 /** Returns the role of the running server that leads the highest term, if there is one. */

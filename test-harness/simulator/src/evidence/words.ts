@@ -1,4 +1,5 @@
 import { sentences } from '@lockstep/linearizability';
+import { WRITE_WORDS } from './write-words.ts';
 
 /** Sentences that explain the cause of a violation. */
 export const EVIDENCE = sentences('evidence', {
@@ -250,75 +251,8 @@ export const EVIDENCE = sentences('evidence', {
   'nobody answered both': 'No server answered both winners, so check how they count a majority: {parts; }.',
   'won with answers': '{node} had answers from {nodes, }',
   'won without answers': '{node} had no answers',
-  // A request that took effect twice.
-  'arrived again': [
-    '{from} sent {value} in two {method} requests. One reached {first} at {firstAt}, and the other reached ',
-    '{node} at {at}.',
-  ],
-  'delivered again':
-    'The network delivered the {method} request with {value} from {from} to {node} twice, at {firstAt} and {at}.',
-  'forwarded late': [
-    '{from} sent {value} to {node} in a {method} request at {sent}, and the client got its answer at {returned}. A ',
-    'copy of that request arrived at {at}, and {node} stored it. Check that servers ignore late requests for work ',
-    'that has finished.',
-  ],
-  'different groups':
-    '{first} and {node} are in different groups, so check that your duplicate-detection state moves with the data.',
-  'replicated between': [
-    'The server received that copy at {at}{trigger}. Check that every replica records a request when it applies it, ',
-    'not just the server that answers the client.',
-  ],
-  'arrived once':
-    'Only one request with {value} arrived (at {node}), so the servers must have duplicated it.',
-  'knew it': 'By then, {node} had the first copy on disk in "{key}".',
-  'restarted between':
-    '{node} had restarted at {at}, so check that it still remembers earlier requests after a restart.',
-  'saved record':
-    'When {node} restarted at {at}, "{key}" had this for {from} (id {id}): {record}. The retry was {request}.',
-  'same record':
-    'That record was the same before "{key}" contained {value}. Check that you update it along with the data.',
-  'check the record':
-    'Check that the saved record includes the request for {value}, and that the server restores it from "{key}".',
-  'retry differs':
-    'The retry has {after} where the first request had {before}, so it may look like a new write.',
-  'still pending':
-    "{node} hadn't answered the first request yet, so check for duplicates when you apply a write.",
-  'already answered': "{node} had already answered the first request and hadn't restarted since.",
-  'many between': [
-    'Between the two copies, the servers answered {count} other {method} requests. If your code limits how many ',
-    'clients or requests it remembers, it may have forgotten this one.',
-  ],
-  // A read that missed a value.
-  'read with it':
-    '{node} answered that operation at {at}. It had written {value} to "{key}" on its disk at {since}.',
-  'read without it': '{node} answered that operation at {at}, and did not have {value} on disk.',
-  'had it before': '{node} used to have {value}: {stored}. Then it dropped the value: {dropped}.',
-  'restarted in between': '{node} had restarted in between, at {at}.',
-  'elected in between': '{node} had become the leader in between, at {at}.',
-  'compacted into it':
-    'That write replaced these entries, so one of them probably removed the value: {parts; }.',
-  'restored state':
-    'Before that, {node} had restored its state from "{key}", so check that it restores every part of it.',
-  'compacted without it': [
-    'At that time it also wrote "{key}", without the value. Check that a snapshot includes the last entry that it ',
-    "replaces, and that the write wasn't mistaken for a duplicate of another client's request.",
-  ],
-  'key set to': '"{key}" = {content}',
-  'restarted with it': '{node} restarted after that, at {at}, so check that it restores all of its state.',
-  'in another group':
-    '{other} acknowledged the write at {at}, but the group of {node} ({group, }) never stored {value}.',
-  'two owners':
-    'Either {other} accepted the write after it had sent the data away, or {node} answered from an old copy.',
-  'acknowledged, then crashed': [
-    '{other} acknowledged the write at {at} and crashed at {crashed}. Check that it remembers its decision after a ',
-    'restart.',
-  ],
-  'acknowledged by a replica': [
-    'Its replica {other} had acknowledged the write at {at}. Check that {node} applies the whole log before it ',
-    'answers, and that servers change their state only by applying log entries.',
-  ],
-  'between write and read': 'Between the write and the read: {parts; }.',
-  'calls about it': 'Calls between servers about that write: {parts; }.',
+  ...WRITE_WORDS,
+  // The server that answered an operation.
   'last reply': 'The call that ended the operation: {call}.',
   'read alone': 'It answered the request without waiting for a reply from any other server.',
   'read alone since': [
@@ -430,6 +364,8 @@ export const EVIDENCE = sentences('evidence', {
     'The {method} calls from {from} to {to} started over {count} times, about every {period}. The field ',
     '"{field}" kept going back to {first} and never got past {highest}.',
   ],
+  'key not sent':
+    'In that time, {nodes, } sent other requests, but none for "{key}". So the client is holding that operation back.',
   'leader since': '{node} has been the leader of term {term} since {at}.',
   'leader not asked':
     '{node} has been the leader of term {term} since {at}, but {client} keeps trying other servers instead.',

@@ -8,6 +8,7 @@ import {
   explainSkew,
   explainSurplus,
   explainTornRead,
+  explainTruncated,
   findLongestPrefix,
   findSuspects,
   firstSkew,
@@ -97,9 +98,10 @@ function judge<State, Input, Output>(
     explainCondition(model, history, { msAt }) ??
     explainSameVersion(model, history, { msAt }) ??
     explainTornRead(model, history, { msAt }) ??
+    explainTruncated(model, history, { msAt }) ??
     inGeneral() ??
     say('linearizability/no order', {});
-  const values = { count: history.length, key: verdict.partition, why };
+  const values = { key: verdict.partition, why };
   const suspects = findSuspects(model, history);
   const lead =
     suspects === undefined
@@ -135,10 +137,11 @@ function leadOf<Input, Output>(
   suspects: Suspects<Input, Output>,
   moments: readonly Occurrence[],
 ): Lead | undefined {
-  const isToken = (value: string): boolean => /^<[^<>]+>$/.test(value);
-  const texts = suspects.values.filter(isToken);
+  // A test may pad a token to make a large value.
+  const tokenOf = (value: string): string[] => /^<[^<>]+>(?=[^<>]*$)/.exec(value) ?? [];
+  const texts = suspects.values.flatMap(tokenOf);
   const rejected = (suspects.rejected ?? []).flatMap(({ value, ret }) =>
-    isToken(value) ? [{ text: value, atMs: moments[ret - 1]?.atMs ?? 0 }] : [],
+    tokenOf(value).map((text) => ({ text, atMs: moments[ret - 1]?.atMs ?? 0 })),
   );
   if (suspects.kind === 'surplus') return { kind: 'repeated', texts, rejected };
   const [text] = texts;

@@ -64,7 +64,7 @@ const ENGLISH = {
   'contract/version': "{operation}() returned {given} instead of the key's new version (a positive integer)",
   'contract/entry': '{operation}() must return a value (a string) and a version (a non-negative integer)',
   // Judges.
-  'linearizability/broken': 'The {count} operations on "{key}" are not linearizable: {why}',
+  'linearizability/broken': 'The operations on "{key}" are not linearizable: {why}',
   'linearizability/no order': 'no order of the operations explains what they returned',
   'mutual exclusion/two holders': '{holder} has acquired the lock "{lock}" while {other} holds it',
   'exactly once/append': "{client}'s append of {what} {span}",

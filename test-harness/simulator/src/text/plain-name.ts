@@ -21,10 +21,10 @@ const PLAIN_NAMES: Readonly<Record<string, string>> = {
   'ms until it is up to date': 'ms to catch up after a restart',
   // The key/value store.
   'Raft’s calls for a get': 'Raft calls per get',
-  'Raft’s calls for a get, 64 at a time': 'Raft calls per get, 64 at a time',
-  'Raft’s calls for a put, 64 at a time': 'Raft calls per put, 64 at a time',
+  'Raft’s calls for a get, 64 at a time': 'Raft calls per concurrent get',
+  'Raft’s calls for a put, 64 at a time': 'Raft calls per concurrent put',
   'Raft’s calls for a read': 'Raft calls per read',
-  'Raft’s calls for a read, 64 at a time': 'Raft calls per read, 64 at a time',
+  'Raft’s calls for a read, 64 at a time': 'Raft calls per concurrent read',
   'Raft’s calls for a read, one at a time': 'Raft calls per sequential read',
   'bytes kept of a past client': 'bytes kept per finished client',
   'bytes of the snapshot': 'bytes in the snapshot',

@@ -454,7 +454,7 @@ function findTest(lab: Lab, id: string): Test<unknown> {
 
 /** Records a state without running any code of the implementation. */
 function showState(
-  { states, isProxy, vocabulary }: World,
+  { states, evidence, isProxy, vocabulary }: World,
   node: NodeId,
   name: string,
   value: unknown,
@@ -462,6 +462,7 @@ function showState(
 ): void {
   const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
   const shown = isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy);
+  evidence?.shown(node, name, shown);
   states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
 }
 

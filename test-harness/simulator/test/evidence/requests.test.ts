@@ -44,6 +44,26 @@ describe('a write that took effect twice', () => {
     expect(said?.includes(`answered ${count} other kv.put requests`)).toBe(count === 100);
   });
 
+  it('is identified on a server without a disk if only one write arrived twice', () => {
+    const run = new Run().call('c1 n1 kv.put', V).call('c1 n1 kv.put', '<v8>').call('c1 n1 kv.put', V);
+    const lead = { kind: 'repeated', texts: [V, '<v8>'] } as const;
+    expect(run.explain(lead)).toContain('c1 sent <v7> in two kv.put requests');
+    expect(run.call('c1 n1 kv.put', '<v8>').explain(lead)).toBeUndefined();
+  });
+
+  it('is traced to a request between servers that arrives again after another write', () => {
+    const explain = (between: readonly string[]): string | undefined => {
+      const run = new Run().call('c1 n1 kv.put', V);
+      const deliver = run.post('n1 n2 kv.prepare', V);
+      deliver('log/1');
+      for (const value of between) run.call('c2 n2 kv.put', value, { stores: 'log/2' });
+      deliver('log/3');
+      return run.explain({ kind: 'repeated', texts: [V, '<v8>'] });
+    };
+    expect(explain(['<v8>'])).toMatch(/from n1 to n2 twice, at 3.0 ms and 5.0 ms. The write of <v8> arrived/);
+    expect(explain([])).toBeUndefined();
+  });
+
   it('is traced to a move between groups', () => {
     const run = new Run().call('c1 n1 kv.put', V, { stores: 'k' }).call('n1 n2 kv.move', V, { stores: 'k' });
     expect(run.call('c1 n2 kv.put', V, { stores: 'l' }).explain(REPEATED)).toContain(
@@ -192,12 +212,35 @@ describe('a read that missed a write', () => {
     expect(explain(run.call('c1 n1 kv.put', V, { stores: 'log/1', reply: 1 }), 'n2')).toContain(expected);
   });
 
+  it.each<[string, (run: Run) => Run, RegExp]>([
+    ['not yet', (run) => run.apply('n2', 4, 'x'), /n2 hadn't applied that write \(index 5\)/],
+    ['before a restart', (run) => run.apply('n2', 5, V).boot('n2'), /n2 hadn't applied that write/],
+    ['in a snapshot', (run) => run.apply('n2', 9, 'snapshot'), /a snapshot that covers that write/],
+    [
+      'already',
+      (run) => run.apply('n2', 4, { op: 'x' }).apply('n2', 5, V),
+      /already delivered that write .* only these entries: index 4, \{op: "x"\}\.$/,
+    ],
+  ])('says whether the server had applied the write: %s', (_, apply, expected) => {
+    const run = ['n2', 'n3'].reduce((one, node) => one.write(node, 'log/5', V), led());
+    run.apply('n1', 5, V).call('c1 n1 kv.put', V, { stores: 'log/5', reply: 1 });
+    expect(explain(apply(run), 'n2')).toMatch(expected);
+  });
+
+  it('says for how long a call between servers was repeated', () => {
+    const run = new Run().call('c1 n2 kv.put', V, { stores: 'k' }).call('n2 n1 kv.move', V, { isLost: true });
+    run.wait(500).call('n2 n1 kv.move', V, { isLost: true });
+    expect(explain(run, 'n1')).toContain('never arrived (2 such calls, the last at 503.0 ms)');
+  });
+
   it('lists all calls between servers since the write if none of them shows the value', () => {
     const run = new Run()
       .call('c1 n2 kv.put', V, { stores: 'k' })
       .call('n2 n1 kv.move', 4, { reply: 'ok' })
       .call('n2 n1 kv.ask', 4, { reply: { leader: 'n2' } });
-    expect(explain(run, 'n1')).toMatch(/Between the write and the read: n2 sent kv.move 4 to n1, [^;]*$/);
+    expect(explain(run, 'n1')).toMatch(
+      /Between the write and the read: at 2.0 ms, n2 sent kv.move 4 to n1, [^;]*$/,
+    );
   });
 
   it('lists the calls between servers about the same transaction, and a crash of its coordinator', () => {
@@ -212,9 +255,9 @@ describe('a read that missed a write', () => {
       .role('n1', 1, true);
     expect(explain(run, 'n1')).toBe(
       'n1 answered that operation at 8.0 ms. It had written <v7> to "log/1" on its disk at 2.0 ms. Calls between ' +
-        'servers about that write: n2 sent kv.prepare {id: 4, writes: ["<v7>"]} to n1, and the reply was "yes"; n1 ' +
-        'sent kv.ask {id: 4} to n2, and the reply was "no". n2 acknowledged the write at 3.0 ms and crashed at ' +
-        '4.0 ms. Check that it remembers its decision after a restart.',
+        'servers about that write: at 2.0 ms, n2 sent kv.prepare {id: 4, writes: ["<v7>"]} to n1, and the reply ' +
+        'was "yes"; at 5.0 ms, n1 sent kv.ask {id: 4} to n2, and the reply was "no". n2 acknowledged the write ' +
+        'at 3.0 ms and crashed at 4.0 ms. Check that it remembers its decision after a restart.',
     );
     const lead = { kind: 'partial', texts: [V], call: { node: 'c1', atMs: 0 } } as const;
     expect(run.explain(lead)).toMatch(

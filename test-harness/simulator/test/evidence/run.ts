@@ -79,6 +79,11 @@ export class Run {
     return this;
   }
 
+  apply(node: string, index: number, command: unknown): this {
+    this.wait().#evidence.shown(node, `applied/${index}`, command);
+    return this;
+  }
+
   boot(node: string): this {
     this.wait().#evidence.booted(node);
     return this;

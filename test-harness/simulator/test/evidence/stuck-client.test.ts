@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Lead } from '../../src/suite/verdict.ts';
 import { textOf } from '../../src/suite/words.ts';
-import { Run, V } from './run.ts';
+import { Run, V, type Fate } from './run.ts';
 
 /** n1 leads the group of n1 and n2. */
 const led = (): Run => new Run().role('n1', 1, true).call('n1 n2 raft.append', [], { reply: true });
@@ -31,6 +31,13 @@ describe('a client that is stuck', () => {
     const sinceMs = run.now + 1;
     run.call('c2 n1 kv.get', { key: 'k2' }, { reply: '' });
     expect(keepAsking(run, 'n1', { sinceMs, waiting: ['c1', 'c2'] })).not.toContain('no request');
+  });
+
+  it('may be holding the operation back, unless its request is still unanswered', () => {
+    const explain = (fate: Fate): string | undefined =>
+      keepAsking(led().call('c1 n1 kv.get', { key: 'k3' }, fate).wait(), 'n1', { key: 'k3' });
+    expect(explain({ reply: '' })).toContain('c1 sent other requests, but none for "k3"');
+    expect(explain({})).not.toContain('none for');
   });
 
   it('may be asking the wrong server', () => {

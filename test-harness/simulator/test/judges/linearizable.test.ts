@@ -66,7 +66,7 @@ describe('the linearizability judge', () => {
       kind: 'safety',
       property: 'linearizability',
       message:
-        'The 5 operations on "x" are not linearizable: read(x) = 1 by client c3 (12.0 to 13.5 ms), but ' +
+        'The operations on "x" are not linearizable: read(x) = 1 by client c3 (12.0 to 13.5 ms), but ' +
         'write(x, 2) by client c1 (6.0 to 7.5 ms) had returned before it started, and write(x, 1) by client c1 ' +
         '(0.0 to 1.5 ms) had returned before write(x, 2) by client c1 started; ' +
         'no other operation can explain this. This all happened between 0.0 and 13.5 ms.',
@@ -76,7 +76,7 @@ describe('the linearizability judge', () => {
   test('reports where the longest linearizable prefix of a long history ends', () => {
     const history = [...writesAndReads(range(150)), ...staleRead(3), ...writesAndReads([500, 501])];
     expect(judged(history)?.message).toBe(
-      'The 305 operations on "x" are not linearizable: the first 300 operations to return ' +
+      'The operations on "x" are not linearizable: the first 300 operations to return ' +
         'are linearizable, but no valid ' +
         'order remains once read(x) = 3 by client c3 (900.0 to 901.5 ms) returns. The ' +
         'last write that returned before it started ' +

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { whyPath, type StateChange } from '../../src/trace/index.ts';
 import { Phrases } from '../../src/trace/phrases.ts';
+import { Groups } from '../../src/trace/why/groups.ts';
 import { say } from '../../src/trace/words.ts';
 import { TraceWriter } from './sample-trace.ts';
 
@@ -63,4 +64,9 @@ test('shows a message from an earlier term, and both ends of a long series of ef
   const texts = whyPath(trace.events, [[elected, 500_000, 'n1', 'raft/term', '2']]).map(({ text }) => text);
   expect(texts).toContain('append reply: sent at 1.0 ms, before n1 changed its term');
   expect(texts).toContain('append reply: applies 1; 3 more; applies 5');
+});
+
+test("doesn't expect a server without peers to apply another such server's entries", () => {
+  const groups = new Groups([], ['raft']);
+  expect([groups.shareLog('g1a', 'g1a'), groups.shareLog('g1a', 'g2a')]).toEqual([true, false]);
 });

@@ -190,6 +190,8 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '{from} 在 {sent} 通过 {method} 请求把 {value} 发给 {node}，客户端在 {returned} 得到了回复。',
     '这个请求的一个副本在 {at} 才到达，而 {node} 保存了它。请检查服务器是否会忽略针对已完成工作的迟到请求。',
   ],
+  'stored the duplicate':
+    '其间 {other} 的写入已经到达，随后 {node} 又保存了第二份请求。请检查服务器是否会忽略已完成工作的迟到请求，重启或迁移之后也不例外。',
   'different groups': '{first} 和 {node} 属于不同的组，请检查去重记录是否随数据一起迁移。',
   'replicated between':
     '该服务器是在 {at}{trigger} 得到这个值的。请检查是否每个副本都会在应用请求时记录它，而不只是回复客户端的那台服务器。',
@@ -272,8 +274,19 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'two owners': '要么 {other} 把数据送走之后仍然接受了写入，要么 {node} 用过时的副本作了回答。',
   'acknowledged, then crashed':
     '{other} 在 {at} 确认了这次写入，随后在 {crashed} 崩溃。请检查它重启后是否还记得自己的决定。',
-  'acknowledged by a replica':
-    '同组的 {other} 已在 {at} 确认了这次写入。请检查 {node} 是否在回答之前应用了整个日志，以及服务器是否只通过应用日志条目来改变状态。',
+  'acknowledged by a replica': '同组的 {other} 已在 {at} 确认了这次写入。',
+  'not applied yet':
+    '{node} 回复时还没有应用这次写入（索引 {index}）。请检查服务器是否先应用完所有已提交的条目再回复。',
+  'applied already': [
+    '日志在 {at} 就已把这次写入（索引 {index}）交给了 {node}。可见要么 {node} 还没处理完，要么 {node} 和 {other} ',
+    '从同一份日志得出了不同的结果。如果服务器绕过日志修改了状态，例如收到回复后直接修改，就会出现后一种情况。',
+  ],
+  'applied through a snapshot':
+    '{node} 在 {at} 收到了覆盖这次写入（索引 {index}）的快照。请检查快照是否包含这次写入，以及 {node} 是否先恢复快照再回复。',
+  'applied before': '在这次写入之前，{node} 只应用过这些条目：{earlier；}。',
+  'applied nothing before': '在这次写入之前，{node} 没有应用过任何命令。',
+  'applied entry': '索引 {index}，{command}',
+  'and similar calls': '{what}（同类调用共 {count} 次，最后一次在 {at}）',
   'between write and read': '从写入到读取期间：{parts；}。',
   'calls about it': '服务器之间与这次写入有关的调用：{parts；}。',
   'last reply': '结束这次操作的调用：{call}。',
@@ -301,6 +314,8 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'futile calls': '{to} 从 {at} 起一直停机，{from、} 却不断向它发送 {method}（共 {count} 次）。',
   'started over':
     '{from} 发给 {to} 的一系列 {method} 调用从头重来了 {count} 次，每轮约 {period}。字段 "{field}" 每次都回到 {first}，从未超过 {highest}。',
+  'key not sent':
+    '在此期间，{nodes、} 发出过其他请求，却没有一个涉及 "{key}"。可见客户端一直没有把这个操作发出去。',
   'leader since': '{node} 从 {at} 起一直是任期 {term} 的领导者。',
   'leader not asked': '{node} 从 {at} 起一直是任期 {term} 的领导者，但 {client} 一直只尝试其他服务器。',
   'held elsewhere': [

@@ -9,7 +9,10 @@ export const KV: Translation<typeof ENGLISH> = {
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
   'leader election/neither': '{limit} s 内，{servers 和 } 都没有成为领导者',
   'progress/not saved': '{server} 没有保存完状态',
-  'progress/stalled': '存储服务可以连上，但 {clients、} 在 {limit} s 内毫无进展（{what}）',
+  'progress/stalled':
+    '存储服务可以连上，但 {clients、} 在 {limit} s 内毫无进展。测试当时所在的步骤是“{what}”。{advice}',
+  'lock stuck':
+    '在此期间没有客户端拿到锁。如果锁的键里仍记着持有者，那么要么是释放锁的写入还没生效就放弃了，要么是获取锁时没有发现自己的写入已经成功。',
   'mutual exclusion/last writes': '{what}。对这把锁的最后几次写入：{parts；}。{unearned}',
   write: '{client} 在 {at} ms 调用 {operation}，产生了版本 {version}',
   'unanswered write': '{client} 在 {at} ms 调用 {operation}，尚未收到回复',
@@ -29,6 +32,8 @@ export const KV: Translation<typeof ENGLISH> = {
     '同一个 clerk 更晚发起的一次写入已经先返回了。请检查 clerk 或服务器是否因为后面的写入已完成，就认为前面的写入也已完成。',
   'forget the same':
     '每台服务器都必须按日志顺序，遗忘最久没有写入的 clerk。不要按首次写入的先后或时钟来选，也不要随机选。',
+  'forgotten for nothing':
+    '可见服务器没有理由忘记它。请检查会话是否会随时间过期，以及各服务器的会话是否一致，从快照恢复之后也不例外。',
   'forget nobody': '没有设置 maxClerks 时，服务器不能限制记住的 clerk 数量，也不能限制记住多久。',
   'exactly once/evicted': [
     '{what}这次追加等待回复期间，另有 {count} 个 clerk 写入。maxClerks = {maxClerks}，所以服务器可能已经遗忘了 {clerk}。',
@@ -46,6 +51,8 @@ export const KV: Translation<typeof ENGLISH> = {
   'another version': '版本不符',
   version: '版本 {version}',
   value: '版本 {version} 的 {value}',
+  'padded value': '"{start}…"',
+  'padded write': '{op}({key}, {value}{condition})',
   acquired: '{holder} 获得锁 {lock}',
   releasing: '{holder} 释放锁 {lock}',
   'bound/too many calls/Raft’s calls for a put, 64 at a time':
@@ -75,6 +82,7 @@ export const KV: Translation<typeof ENGLISH> = {
   'bound/too many disk writes/writes to disks for a read': '平均每次读取写盘 {value} 次。上限是 {limit}。',
   'bound/too many disk writes/snapshots per server':
     '有一台服务器生成了 {value} 次快照。上限是 {limit}。只应在日志增长到 maxLogBytes 时生成快照。',
+  'bound/too much stored data/bytes of the snapshot': '快照占用了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
     '再执行 100 次 put 后，快照增大了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes of the snapshot for a past client':

@@ -19,7 +19,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '事务即使中止或者只读，也必须释放锁。',
   ],
   'not arrived':
-    '如果这个组在等待分片，请检查所有组是否按顺序应用了每一个配置。还要检查每次迁移是否一直重发到提交为止，以及旧的迁移会不会被误认为新的。',
+    '如果该组正在等待分片，请检查各组是否按顺序应用了每一个配置。每次传输都必须重发到提交为止，不能等待其他传输，也不能被误认为旧的传输。',
   'missed decision': '分片如果已经准备好，却一直没有收到决定，就必须主动询问协调者。',
   'no time to vote': '如果这个事务反复中止又重试，请检查在慢速链路上，一次尝试是否有足够的时间收齐所有投票。',
   shard: '分片 {shard}',
@@ -32,11 +32,16 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '配置 {number} 已经存在，但总共只请求过 {changes} 次变更，可见有一次变更被执行了两次。即使更换了领导者或从快照重启，控制器也必须能识别重试。',
   'configurations/known before': '{operation} 返回了配置 {number}，但调用之前配置 {before} 已经存在',
   'configurations/made twice': '两个操作都声称创建了配置 {number}',
-  'configurations/later than asked': 'query({asked}) 返回了配置 {number}',
+  'configurations/later than asked':
+    'query({asked}) 返回了配置 {number}，而不是配置 {asked}。控制器必须保留所有配置，再旧的也不能丢。',
   'configurations/not the latest':
     'query({asked}) 把配置 {number} 当作最新配置返回，但配置 {before} 早已存在。服务器本地的副本可能已经过时，所以它必须通过日志来回答，或者先确认自己仍是领导者。',
   'configurations/two contents':
-    '两次查询得到的配置 {number} 不一致：一次是 {one}，另一次是 {other}。每台服务器必须算出相同的配置，而且变更不能修改旧配置正在使用的对象。',
+    '两次查询得到的配置 {number} 不一致。第一次：{one}。第二次：{other}。{later}',
+  'later groups': '组 {group} 直到配置 {joined} 才加入，请检查变更是否修改了旧配置正在使用的对象。',
+  'no groups': '没有任何组',
+  members: '包含的组是 {parts、}',
+  member: '{group}（{servers }）',
   'configurations/not empty': '配置 0 必须为空，实际是 {content}',
   'configurations/wrong': '配置 {number} {complaint}。{operation} 之前：{before}。之后：{after}。',
   owners: '{parts；}',
@@ -64,6 +69,8 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   nothing: '空',
   configuration: '配置 {number}',
   'configuration with its shards': '配置 {number}：{shards }',
+  'bound/too much stored data/bytes of Raft state on disk':
+    '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。日志一达到 maxLogBytes，各组和控制器都应当生成快照。',
   'bound/too much stored data/bytes kept of what is over':
     '请求已经结束，不应留下任何数据，但磁盘占用增加了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes on the disk of a server that has no shard':
@@ -71,7 +78,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'bound/too slow/ms for an operation on a shard that does not move':
     '分片并未迁移，对它的一次操作却耗时 {value} ms。上限是 {limit} ms。',
   'bound/too many calls/calls a second of a server, while a group is down':
-    '有组停机时，一台服务器每秒发起 {value} 次调用（不计 Raft 的调用）。上限是 {limit}。',
+    '有组停机时，一台服务器每秒发起 {value} 次调用（不计 Raft 的调用）。上限是 {limit}。请查找不停顿的循环，或者各自定时重试的大量移交或事务。',
   'bound/too many calls/calls a second of a server, with everything in place':
     '分片已全部就位，一台服务器仍每秒发起 {value} 次调用（不计 Raft 的调用）。上限是 {limit}。',
   'bound/too many calls/calls of a server in a second at rest':

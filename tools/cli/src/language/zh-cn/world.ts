@@ -48,7 +48,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'contract/no Raft below': '下层 Raft 的默认导出必须是创建服务器的函数',
   'contract/version': '{operation}() 应返回键的新版本号（正整数），实际返回了 {given}',
   'contract/entry': '{operation}() 必须返回值（字符串）和版本号（非负整数）',
-  'linearizability/broken': '对 "{key}" 的 {count} 个操作不满足线性一致性：{why}',
+  'linearizability/broken': '对 "{key}" 的操作不满足线性一致性：{why}',
   'linearizability/no order': '无论怎样排列这些操作，都得不到这样的返回值',
   'mutual exclusion/two holders': '{other} 还没有释放锁 "{lock}"，{holder} 就拿到了这把锁',
   'exactly once/append': '{client} 对{what}的追加（{span}）',

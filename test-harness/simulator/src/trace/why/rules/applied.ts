@@ -49,7 +49,7 @@ export function* snapshots(story: Story): Iterable<Clue> {
     if (work === undefined) continue;
     const boot = works.lastOf(node, 'boot', sequence + 1)?.opener.sequence ?? 0;
     const entries = applied.filter(
-      (one) => groups.of(one.node) === groups.of(node) && one.index <= index && tokens.areIn(one.text),
+      (one) => groups.shareLog(one.node, node) && one.index <= index && tokens.areIn(one.text),
     );
     const isOwn = (entry: Applied): boolean =>
       entries.some((one) => one.node === node && one.index === entry.index && one.sequence >= boot);
@@ -57,7 +57,7 @@ export function* snapshots(story: Story): Iterable<Clue> {
     const token = tokens.all.find((one) => entry?.text.includes(one) === true);
     // The last entry in a snapshot is the most likely to be lost or applied twice.
     const edge = applied.find(
-      (one) => groups.of(one.node) === groups.of(node) && one.index === index && !one.isSnapshot,
+      (one) => groups.shareLog(one.node, node) && one.index === index && !one.isSnapshot,
     );
     const key = story.values.find(
       (value) => /^[\w/.-]+$/.test(value) && edge?.text.includes(`"${value}"`) === true,
@@ -86,9 +86,7 @@ export function* unapplied(story: Story): Iterable<Clue> {
     for (const token of tokens.all) {
       const call = trace.find(({ kind, text }) => kind === 'observe' && text.includes(token));
       if (call === undefined || call.sequence > sent || works.of(call.sequence) === work) continue;
-      const entry = applied.find(
-        ({ node, text }) => groups.of(node) === groups.of(server) && text.includes(token),
-      );
+      const entry = applied.find(({ node, text }) => groups.shareLog(node, server) && text.includes(token));
       const isOwnWrite =
         call.node === work.node && textsOf(work, 'observe').some((text) => text.includes(token));
       if (entry === undefined && !isOwnWrite) continue;
