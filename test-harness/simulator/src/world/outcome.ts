@@ -32,14 +32,17 @@ export function toVerdict(
 
 /**
  * Fails a run at the point of a rejection that was never handled. Later events can't explain it, so they are dropped.
+ *
+ * @param advisory an advisory judge's finding. The result lacks it if the run has otherwise passed.
  */
 export function endedByRejection(
   result: RunResult,
   { failure, atUs, sequence, cause }: FatalRejection,
+  advisory: (Violation & { readonly atMs: number }) | undefined,
 ): RunResult {
   const { trace, states = [], verdict } = result;
   const atMs = atUs / 1000;
-  const explanation = verdict.status === 'fail' ? verdict.explanation : undefined;
+  const explanation = verdict.status === 'fail' ? verdict.explanation : advisory;
   const earlier = explanation === undefined || explanation.atMs > atMs ? {} : { explanation };
   const failed: RunResult = { ...result, verdict: { status: 'fail', ...failure, atMs, ...earlier } };
   if (trace === undefined) return failed;

@@ -168,7 +168,7 @@ class Simulation {
     const { crash } = this.#rejections;
     if (crash === undefined || this.#isVerdictFinal)
       return withException(result, this.#rejections.firstUncaught());
-    return endedByRejection(result, crash);
+    return endedByRejection(result, crash, this.#explanation);
   }
 
   #resultOf(world: World): RunResult {

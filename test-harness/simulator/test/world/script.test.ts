@@ -165,6 +165,16 @@ describe('judges', () => {
     return {};
   };
 
+  it('explain an unhandled rejection, even if nothing else fails', async () => {
+    const rejecting: ToyProgram = (host, servers, observe) => {
+      if (host.id === 'n1') void host.clock.sleep(100).then(() => Promise.reject(new Error('unhandled')));
+      return ticking(host, servers, observe);
+    };
+    const lab = { judges: () => [counting(5, true)] };
+    const { verdict } = await runSimulation(toyRun(rejecting, (world) => world.sleep(200), { lab }));
+    expect(verdict).toMatchObject({ kind: 'crash', explanation: { message: '6 ticks' } });
+  });
+
   it('end the run at the event that violated the property', async () => {
     const options = toyRun(ticking, (world) => world.sleep(1000), { lab: { judges: () => [counting(5)] } });
     expect((await runSimulation(options)).verdict).toMatchObject({
