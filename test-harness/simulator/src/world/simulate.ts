@@ -360,7 +360,11 @@ class Simulation {
     }
     if (incarnation !== undefined) world.evidence?.reported(incarnation.node.id, copy);
     const moment = momentAt(world, incarnation);
-    for (const judge of this.#judges) this.#applyJudgment(world, judge, judge.observe(copy, moment));
+    for (const judge of this.#judges) {
+      // Only the first violation counts. One event can apply thousands of wrong entries, and wording each is slow.
+      if (world.ending?.violation === undefined || judge.advisory === true)
+        this.#applyJudgment(world, judge, judge.observe(copy, moment));
+    }
   }
 
   /** Passes an observation to the advisory judges only. It must not affect the verdict or the trace hash. */

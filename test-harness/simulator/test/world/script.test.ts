@@ -184,6 +184,19 @@ describe('judges', () => {
     });
   });
 
+  it("don't see the rest of that event, unless they are advisory", async () => {
+    const burst: ToyProgram = (_host, _servers, observe) => {
+      for (let i = 0; i < 9; i++) observe({ kind: 'tick', text: 'tick' });
+      return {};
+    };
+    let seen = 0;
+    const last: Judge = { property: 'anything', observe: () => void seen++ };
+    const judges = (): Judge[] => [counting(2), counting(5, true), last];
+    const { verdict } = await runSimulation(toyRun(burst, (world) => world.sleep(10), { lab: { judges } }));
+    expect(verdict).toMatchObject({ message: '3 ticks', explanation: { message: '6 ticks' } });
+    expect(seen).toBe(2);
+  });
+
   it('run a final check when the script has finished', async () => {
     const incomplete: Judge = {
       property: 'completeness',
