@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/linearizability';
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
-import { CHANGED, show } from '../src/commands.ts';
+import { CHANGED } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import { FALSY_SNAPSHOT } from '../src/payloads.ts';
 import type { RaftSeen } from '../src/seen.ts';
@@ -121,9 +121,10 @@ function shifted(
   const home = terms.at(place);
   if (home === undefined) return undefined;
   const restart = say(boot > 1 ? 'read back' : 'stored out of place', { node });
-  const expected = say('expected command', { index, command: show(terms.at(index)?.command ?? '') });
-  const cause = place <= last ? say('behind a snapshot', { node, last }) : [expected, restart];
-  const name = show(command);
+  const expected = say('expected command', { index, command: terms.nameOf(terms.at(index)?.command ?? '') });
+  const covered = [say('behind a snapshot', { node, last }), boot > 1 ? say('old log', { node }) : ''];
+  const cause = place <= last ? covered : [expected, restart];
+  const name = terms.nameOf(command);
   const values = { node, command: name, index, place, other: home.node, since: rounded(home.atMs), cause };
   return broken('state machine safety/shifted', values, {
     events: [home],

@@ -139,12 +139,13 @@ function describePast(server: ServerProgress): Sentence[] {
 
 /** Points to the commands that a server needs, which start at index `first`. */
 function leadTo(
-  { node, appliedBefore }: ServerProgress,
+  { node, commands, appliedBefore }: ServerProgress,
   leader: ServerProgress | undefined,
   first: number,
   entries: readonly Command[],
   { sinceMs }: Wait,
 ): NonNullable<Violation['lead']> {
   const source = leader && { node: leader.node, snapshotIndex: leader.snapshotIndex ?? 0 };
-  return { kind: 'behind', node, sinceMs, first, entries, appliedBefore, leader: source };
+  const previous = commands[first - 2];
+  return { kind: 'behind', node, sinceMs, first, entries, previous, appliedBefore, leader: source };
 }

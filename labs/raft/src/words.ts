@@ -62,8 +62,7 @@ const ENGLISH = {
     '{last} in term {before}. The leader is missing committed entries.{cause}',
   ],
   'missing command': ' One of them is the command {command}.',
-  'short log':
-    " Before that command, the leader's log ended at index {end}, although index {last} was already committed.",
+  'short log': " The leader's log had ended at index {end}, although index {last} was already committed.",
   'leader append-only/back': [
     '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
     'leader may only append to its log.',
@@ -110,6 +109,8 @@ const ENGLISH = {
     " {node}'s snapshot ends at index {last}, so it already covered the entry. Skip such entries in a request, and ",
     'check how you convert an index to a position in the log.',
   ],
+  'old log':
+    " {node} has restarted, so also check that a crash can't leave a new snapshot on disk with the old log.",
   'read back':
     ' {node} has restarted, so check that it reads its log back from disk complete, unchanged and in order.',
   'stored out of place': [

@@ -134,6 +134,14 @@ describe('state machine safety (Raft, Figure 3)', () => {
     expect(verdict(...rows, restored('n2', 1, ['a#1']), applied('n2', 2, 'a#1'))?.message).toContain(
       "n2's snapshot ends at index 1, so it already covered the entry.",
     );
+    expect(
+      verdict(...rows, restored('n2', 1, ['a#1']), applied('n2', 2, 'a#1', { boot: 2 }))?.message,
+    ).toContain('a new snapshot on disk with the old log');
+  });
+
+  it('tells a shifted entry apart from the expected one if both have the same operation', () => {
+    const rows = [applied('n1', 1, 'a#1'), applied('n1', 2, 'a#2'), applied('n2', 2, 'a#1')];
+    expect(verdict(...rows)?.message).toMatch(/^n2 applied "a#1" at index 2, .* should be "a#2"/);
   });
 
   it('fires when two servers apply different commands at one index', () => {

@@ -21,7 +21,10 @@ describe('a wait for agreement that timed out', () => {
       'n2 is behind: it has been at index 1 since 500.0 ms, while n1 has applied up to index 4. ' +
         'n2 was reconnected at 700.0 ms.',
     );
-    expect(lag).toMatchObject({ node: 'n2', lead: { kind: 'behind', first: 2, entries: LOG.slice(1) } });
+    expect(lag).toMatchObject({
+      node: 'n2',
+      lead: { kind: 'behind', first: 2, previous: 'a#1', entries: LOG.slice(1) },
+    });
   });
 
   it('mentions a restart, and passes on how far the server had got before it', () => {

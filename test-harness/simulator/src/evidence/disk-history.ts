@@ -36,8 +36,6 @@ const QUOTED_CHARACTERS = 160;
 /** How much of an entry a sentence quotes to compare two disks. The difference may be anywhere in it. */
 const COMPARED_CHARACTERS = 320;
 
-/** A write with this many keys counts as large. */
-const MANY_KEYS = 100;
 /** After this many texts weren't found on a disk, only whole strings are compared. */
 const MAX_MISSES = 10;
 
@@ -135,14 +133,6 @@ export class DiskHistory {
   describeLastWrite(node: NodeId, untilMs = Infinity): Sentence | undefined {
     const write = this.#durable.findLast((one) => one.node === node && one.atMs <= untilMs);
     return write && say('last write', { node, at: formatMs(write.atMs), what: describeKeys(write) });
-  }
-
-  /** Describes a node's write with the most keys, if it has so many that a limit may have cut it short. */
-  describeLargestWrite(node: NodeId): Sentence | undefined {
-    const [write] = this.#durable
-      .filter((one) => one.node === node && one.entries.length >= MANY_KEYS)
-      .sort((a, b) => b.entries.length - a.entries.length);
-    return write && say('largest write', { node, at: formatMs(write.atMs), what: describeKeys(write) });
   }
 
   /** For each text, returns whether it is on a node's disk now. */
@@ -358,7 +348,8 @@ export function describeMove({ write, key, isDrop }: Move, quotes = true): Sente
     : say('replaced', values);
 }
 
-function describeKeys({ entries }: Write): Sentence {
+/** Names the keys of a write. */
+export function describeKeys({ entries }: Write): Sentence {
   const keys = entries.map(([key]) => cut(key, MAX_NAME));
   const ends = { first: keys[0] ?? '', last: keys.at(-1) ?? '' };
   return keys.length === 1 ? say('one key', ends) : say('several keys', { ...ends, count: keys.length });

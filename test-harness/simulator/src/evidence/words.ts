@@ -43,7 +43,7 @@ export const EVIDENCE = sentences('evidence', {
   ],
   'holds instead': 'On disk, "{key}" contains {content} on {node}, but {theirs} on {other}.',
   'holds nothing': '{node} has no "{key}" on disk. On {other}, that key contains {theirs}.',
-  'being dropped': '{node} has started a disk write that will remove the value: {write}.',
+  'being dropped': "{node} has dropped the value, in a disk write that hasn't finished yet: {write}.",
   'last calls to': 'The last calls that {node} answered: {parts; }.',
   'elected without': '{node} became leader at {at} without {value} on its disk.',
   'replies before': 'Before that, {node} had received replies to these calls: {parts; }.',
@@ -128,13 +128,18 @@ export const EVIDENCE = sentences('evidence', {
   ],
   // The servers of a replicated log.
   'last write': '{node} had last written to disk at {at}, and that write had {what}.',
-  'largest write': 'The largest disk write of {node}, at {at}, had {what}.',
-  discontinued: '{from} has stopped sending {method} to {to}. This was the last such call: {call}.',
+  'large write ended': [
+    'The write that stored the previous entry, at {at}, had {what}. Check that {node} stores all of a large ',
+    'batch.',
+  ],
+  discontinued: 'The last {method} call to {to}: {call}.',
   'handled a request': 'At {at}, {node} was handling this request from {from}: {method} {request}.',
   'handled a reply': 'At {at}, {node} was handling the reply to this call: {call}.',
   'sent long before': 'That message was late: the request had been sent {age} earlier.',
+  'slow reply': 'That reply arrived {age} after the request was sent.',
   'leader has it':
     '{node} is the leader, so check that it takes over its whole log before it accepts or applies commands.',
+  'stored in a term': '{node} was in term {term} when it stored {value}.',
   'answered without storing':
     '{node} answered a request that carried the value, but never stored the value: {call}.',
   'voter restarted': [
@@ -152,69 +157,81 @@ export const EVIDENCE = sentences('evidence', {
   'leader lacks the entry': "The leader, {node}, doesn't have the entry for index {index} on its own disk.",
   'dropped the entry': 'It had stored that entry, but dropped it: {write}.',
   'applied, never written':
-    '{node} had applied that entry before it crashed, but had never written it to disk.',
+    '{node} had applied index {index} before it crashed, but that entry never reached its disk.',
   'counting down': [
-    'In {count} {method} calls from {from} to {to}, "{field}" only went down from {start} to {end}. Check that ',
-    'a leader backs up in larger steps, and retries at once.',
+    'It took {count} {method} calls from {from} to {to} for "{field}" to go down from {start} to {end}. Check ',
+    'that a leader backs up in larger steps, and retries at once.',
   ],
   'same reply': 'Since {at}, {to} has given the same reply to all {count} {method} calls from {from}.',
+  'always empty': 'The list "{field}" was empty in all of those calls.',
   'kept its term': [
     '{node} stayed in term {own} after it received a request from {from}, which was in term {term}: at {at}, ',
-    '{call}. Servers ignored a higher term {count} times while the test waited.',
+    '{call}. Servers kept a lower term {count} times while the test waited.',
   ],
-  'adopt the term': 'A server must adopt a higher term even if it rejects the request.',
+  'adopt the term':
+    'A server must adopt a higher term even if it rejects the request, unless the request is only a probe.',
   'loyal followers': [
     '{leader} was still the leader of term {term}. If followers ignore other servers while they have a leader, ',
     "that leader must step down when it can't reach a majority.",
   ],
   'still sends': [
-    '{node} led term {term} and has stepped down since, but it still sends {method}: {call}. Check that a ',
-    "leader's timers and loops stop when it steps down.",
+    '{node} led term {term} and has stepped down since, but it still sends {method}: {call}. Either a timer or ',
+    'loop from that term is still running, or {node} is stuck trying to become leader again.',
   ],
   'short leaders': [
     '{count} elections succeeded, but each leader stepped down within {ms} ms. The last one was {node}, which ',
     'stepped down at {at}.',
   ],
-  'no message':
-    "It wasn't handling a message then, so look for a timer that is left over from an earlier term.",
+  'no message': [
+    "It wasn't handling a message then. Check its timers, including those from earlier terms, and the code that ",
+    'runs after a disk write or a failed call.',
+  ],
   'never takes over': [
     '{node} has been in term {term} since {at} and keeps getting replies, but it never becomes leader. Check ',
     'what it is waiting for. Its last call: {call}.',
   ],
   'never ran': [
-    '{nodes, } never started an election while {from}, {sender}, kept sending {method}. Check that a rejected ',
-    'request does not reset the election timer.',
+    '{nodes, } never started an election while {from}, {sender}, kept sending {method}. Check that the election ',
+    "timer is running, and that a rejected request doesn't reset it.",
   ],
   'an old leader': 'the leader of the older term {term}',
   'not a leader': 'which was not a leader',
-  'slow replies':
-    'Every reply took at least {ms} to arrive. Check that your calls and elections wait that long.',
+  'slow replies': [
+    'In the second half of the wait, every reply took at least {ms} to arrive. Check that your calls and ',
+    'elections wait that long.',
+  ],
   'split votes': [
     'In {count} of {terms} terms, several servers started their elections within {ms} ms of each other. Check ',
     'that election timeouts are random.',
   ],
   'free voters': [
     'These requests reached servers that were still in an earlier term, and so had not yet supported anyone in ',
-    'the new one: {parts; }. Check how a server decides, and that it clears its old choice in a new term.',
+    'the new one: {parts; }. If the replies are rejections, check how a server decides, and that it clears its ',
+    'old choice in a new term. Otherwise, check how the sender counts the replies.',
   ],
   'no new term': [
     'No server has moved to a new term since {at}. Check that servers keep starting elections, and that their ',
     "timeouts don't grow without limit.",
   ],
-  'applied as a follower': [
-    "{node} isn't the leader, so it may apply an entry only after the leader has said that the entry is ",
-    'committed.',
-  ],
+  'no new term despite calls':
+    'No server has moved to a new term since {at}, although the servers keep calling each other.',
+  'applied as a follower':
+    "{node} isn't the leader. Check how it learns that an entry is committed: having the entry isn't enough.",
   'reply from an old term': [
-    'At {at}, {node} received a reply from {other} to a request that it had sent in term {sentIn}, but it is now in ',
-    'term {term}. Check that it ignores such replies.',
+    'At {at}, {node} received a reply from {other} to a request that it had sent in term {sentIn}, but it is now ',
+    "in term {term}. Check that it doesn't count replies from an earlier term.",
   ],
   'not carried': [
-    "That request didn't carry the entry. Check that a reply counts only for the entries that its request ",
-    'covered, and that a follower confirms only entries that it has.',
+    "That request didn't carry the entry. Check which entries the leader counts that reply for, and that a ",
+    'follower confirms only the entries on its disk.',
   ],
-  'answered repeatedly': '{other} answered {count} times. Check that {node} counts servers, not replies.',
-  'size of a majority': "A majority is more than half of all servers, including those that don't reply.",
+  'answered repeatedly': '{other} answered {count} times, but must count as only one server.',
+  'count the votes': [
+    'Check how {node} decides that it has won: it needs more than half of all servers, including those that ',
+    "don't reply.",
+  ],
+  'count the copies':
+    'Check how {node} decides that an entry is committed: more than half of all servers must have that entry.',
   'old votes': 'Also check that {node} starts counting from scratch in each term.',
   'old progress': [
     "{node} also led term {term}, so check that it resets what it knows about its followers' logs when it wins ",
@@ -226,12 +243,17 @@ export const EVIDENCE = sentences('evidence', {
   'largest call': 'The largest request from {from} to {to} had {bytes} bytes: {call}.',
   'sent alike': '{from} sent that same request to {to} {count} times.',
   'reply before': 'Before that, the last reply from {to} had reached {from} at {at}: {call}.',
+  'first calls': 'The first calls from {from} to {to} in that period: {parts; }.',
   'busiest link': '{from} sent {count} of them to {to}, most recently: {parts; }.',
   'same request': '{from} sent the same request to {to} {count} times: {call}.',
-  'not leading':
-    "{from} isn't the leader, so check that it stops sending when its election or its leadership ends.",
-  'led often':
-    '{from} has become leader {count} times since it booted, so check that its earlier timers have stopped.',
+  'not leading': [
+    "{from} sent {method} while it wasn't the leader. Check how often it retries, and that its loops stop when ",
+    'an election or its leadership ends.',
+  ],
+  'led often': [
+    '{from} has become leader {count} times since it booted. Check how often it sends, and that its timers from ',
+    'earlier terms have stopped.',
+  ],
   // Two winners of one election.
   'answered both': '{node} answered both {first} and {second}: {parts; }.',
   'answered its rival': '{node} answered {other}, although it was a candidate itself: {call}.',

@@ -71,6 +71,8 @@ export type Lead =
       /** The entries that it needs on disk, starting at index `first`. Each is a text that occurs in every copy. */
       readonly entries: readonly string[];
       readonly first: number;
+      /** The entry just before index `first`, if that is known. */
+      readonly previous?: string | undefined;
       /** The last index that it applied before its latest crash. */
       readonly appliedBefore?: number | undefined;
       readonly leader?: { readonly node: NodeId; readonly snapshotIndex: number } | undefined;

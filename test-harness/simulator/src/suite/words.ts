@@ -85,8 +85,8 @@ const ENGLISH = {
     'other server in that term',
   ],
   'commitment needs a majority/few': [
-    '{node} {what}, but {few} could have stored it: no other server has sent any message that could be an ',
-    'acknowledgement',
+    "{node} {what}, but {few} could have stored it: no other server's acknowledgement of it can have reached ",
+    '{node} yet',
   ],
   'commitment needs a majority/too early': '{node} {what}, but {few} could have it on disk: {culprit}',
   'acknowledged early': '{node} acknowledged it before its own write had finished',

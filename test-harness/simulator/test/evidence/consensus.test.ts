@@ -21,8 +21,30 @@ describe('a server that stays behind', () => {
         .explain({ ...BEHIND, appliedBefore: 8 }),
     ).toBe(
       "n2 doesn't have the entry for index 7 on disk, although it has later ones, up to index 8. " +
-        'n2 had applied that entry before it crashed, but had never written it to disk.',
+        'n2 had applied index 7 before it crashed, but that entry never reached its disk.',
     );
+  });
+
+  it('is shown with a large write only if that write ended just before the lost entry', () => {
+    const run = leader()
+      .writeAll(
+        'n2',
+        times(128).map((i) => `<w${i}>`),
+      )
+      .write('n2', 'log/129', '<w129>');
+    const explain = (previous: string) => run.explain({ ...BEHIND, previous, appliedBefore: 8 });
+    expect(explain('<w128>')).toMatch(/^n2 had applied index 7 .* had 128 keys, .* all of a large batch\.$/);
+    expect(explain('<w129>')).not.toContain('128 keys');
+  });
+
+  it('is said to get no entries only if every repeated request was empty', () => {
+    const explain = (entries: string[]) => {
+      const run = leader();
+      for (const _ of times(12)) run.call('n1 n2 append', { entries }, { reply: true });
+      return run.explain(BEHIND);
+    };
+    expect(explain([])).toContain('The list "entries" was empty in all of those calls.');
+    expect(explain([V])).not.toContain('was empty');
   });
 
   it('is not said to lack entries that are inside a longer string, or in an unknown encoding', () => {
@@ -43,15 +65,23 @@ describe('a server that stays behind', () => {
     expect(explain(7)).not.toContain('dropped');
   });
 
+  it('is told that the leader never wrote an entry only if nothing is missing from its own disk', () => {
+    const run = new Run().write('n3', 'log/7', V);
+    const explain = () => run.explain({ ...BEHIND, entries: [V], leader: { node: 'n1', snapshotIndex: 0 } });
+    expect(explain()).not.toContain('The leader');
+    run.write('n2', 'log/7', V);
+    expect(explain()).toContain("The leader, n1, doesn't have the entry");
+  });
+
   it('is shown with a kind of call that its leader has stopped sending', () => {
     const run = leader().role('n1', 1, true).call('n1 n2 snapshot', 6, { isLost: true }).wait(2_000);
     run.call('n1 n2 append', 7, { reply: false }).wait(600);
     const explanation = run.explain({ ...BEHIND, leader: { node: 'n1', snapshotIndex: 8 } });
-    expect(explanation).toMatch(/n1 has stopped sending snapshot to n2\..* never arrived/);
+    expect(explanation).toMatch(/The last snapshot call to n2: .* never arrived/);
   });
 
   it.each([
-    [(i: number) => 100 - i, '"after" only went down from 99 to 88'],
+    [(i: number) => 100 - i, 'for "after" to go down from 99 to 88'],
     [() => 100, 'n2 has given the same reply to all 12 append calls from n1'],
   ])('is shown with the loop that its leader is in: %#', (after, sentence) => {
     const run = leader();
@@ -129,6 +159,13 @@ describe('a wait without a leader', () => {
   it('says since when no election has started', () => {
     expect(explain(cluster())).toContain('No server has moved to a new term since 2.0 ms.');
   });
+
+  it("doesn't blame the timers of servers that keep sending pre-votes", () => {
+    const run = cluster();
+    for (const _ of times(8))
+      run.call('n1 n2 probe', 2, { reply: 0 }).wait(20).call('n2 n1 probe', 2, { reply: 0 });
+    expect(explain(run)).toContain('since 2.0 ms, although the servers keep calling each other.');
+  });
 });
 
 describe('a majority that was counted wrongly', () => {
@@ -137,8 +174,8 @@ describe('a majority that was counted wrongly', () => {
 
   it('names a server that answered more than once', () => {
     const run = leader().call('n1 n2 append', V, { reply: true });
-    expect(run.explain(COMMIT)).toContain('A majority is more than half');
-    expect(run.call('n1 n2 append', V, { reply: true }).explain(COMMIT)).toContain('n2 answered 2 times.');
+    expect(run.explain(COMMIT)).toContain('Check how n1 decides that an entry is committed');
+    expect(run.call('n1 n2 append', V, { reply: true }).explain(COMMIT)).toContain('n2 answered 2 times,');
   });
 
   it('names a reply to a request from an earlier term', () => {
@@ -155,6 +192,15 @@ describe('a majority that was counted wrongly', () => {
         .explain({ ...COMMIT, isUnwritten: true });
     expect(explain([])).toContain("That request didn't carry the entry.");
     expect(explain([V])).toBeUndefined();
+  });
+
+  it('mentions that request too if the follower is still writing, but not if it has the entry', () => {
+    const run = leader().write('n1', 'log', V);
+    const explain = () =>
+      run.call('n1 n2 append', [], { reply: true }).explain({ ...COMMIT, isUnwritten: false });
+    expect(explain()).toContain("That request didn't carry the entry.");
+    run.write('n2', 'log', V);
+    expect(explain()).not.toContain("didn't carry");
   });
 
   it('mentions an earlier term as leader', () => {
@@ -176,6 +222,13 @@ describe('the calls that exceed a limit', () => {
   it('are not split if a client made them', () => {
     expect(run().call('c1 n1 get', 1).explain({ kind: 'amount', unit: 'calls' })).not.toContain('Who sent');
   });
+});
+
+it('says in which term a new leader had stored the entry that it dropped', () => {
+  const run = new Run().role('n2', 100, false).write('n2', 'log/7', V).role('n2', 101, true);
+  const lead = { kind: 'lost', text: V, isInOneLog: true, election: { node: 'n2', atMs: run.now } } as const;
+  run.submit('n2', 'log/7', '<other>');
+  expect(run.explain(lead, 'n3')).toContain('n2 was in term 100 when it stored <v7>.');
 });
 
 it('describes the message that caused a violation, and says if it was late', () => {

@@ -64,6 +64,13 @@ export class Run {
     return this;
   }
 
+  /** Writes each value under its own key, in one batch. */
+  writeAll(node: string, values: readonly unknown[]): this {
+    const batch = values.map((value, i) => [`log/${i + 1}`, value] as const);
+    this.wait().#evidence.kept(this.#evidence.submitted(node, '', batch, 1), 1);
+    return this;
+  }
+
   /** Writes a snapshot and deletes a log entry, in one batch. */
   compact(node: string, snapshot: unknown, deleted: string): this {
     const batch = [

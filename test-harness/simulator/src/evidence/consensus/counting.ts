@@ -1,4 +1,3 @@
-import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
@@ -31,14 +30,12 @@ export function explainMiscount(records: Records, lead: Miscount, nowMs: number)
   const term = lead.term ?? role.term;
   const own = exchanges.filter(({ from }) => from === node);
   const stale = describeStale(own, roles, term, text === undefined ? nowMs : role.atMs);
-  if (stale !== undefined && text === undefined) return joined([trigger, findingOf([stale])]);
   const first = own.findIndex(({ sentMs, request }) =>
     text === undefined ? roles.at(node, sentMs)?.term === term : request.includes(text),
   );
-  const repeats = first < 0 ? undefined : describeRepeats(own.slice(first), node);
-  // A follower also answers heartbeats, so repeated answers don't rule out the other causes of an early commit.
-  const usual = repeats !== undefined && text === undefined ? undefined : describeUsual(roles, term, lead);
-  return joined([trigger, findingOf([stale, repeats, usual])]);
+  const repeats = first < 0 ? undefined : describeRepeats(own.slice(first));
+  // A correct server also gets old and repeated replies, so neither rules out the other causes.
+  return joined([trigger, findingOf([stale, repeats, describeUsual(roles, term, lead)])]);
 }
 
 /** Describes the last reply since `sinceMs` to a request from an earlier term. */
@@ -64,14 +61,17 @@ function describeUnrelated(
 ): Sentence | undefined {
   // The value could be in an encoding of the server's own, in a truncated part of the request, or in binary data.
   const isVisible = text !== undefined && disks.wasStored(text) && !/…| bytes/.test(last.request);
-  return isUnwritten === true && isVisible ? say('not carried', {}) : undefined;
+  if (!isVisible) return undefined;
+  return isUnwritten === true || disks.copyOn(last.to, Infinity, text) === undefined
+    ? say('not carried', {})
+    : undefined;
 }
 
-function describeRepeats(calls: readonly Exchange[], node: NodeId): Sentence | undefined {
+function describeRepeats(calls: readonly Exchange[]): Sentence | undefined {
   const answered = calls.filter(({ returnedMs }) => returnedMs !== undefined);
   for (const link of groupBy(answered, ({ to, method }) => `${to} ${method}`)) {
     const count = link.reduce((sum, { arrivalsMs }) => sum + arrivalsMs.length, 0);
-    if (count > 1) return say('answered repeatedly', { node, other: link[0]?.to ?? '', count });
+    if (count > 1) return say('answered repeatedly', { other: link[0]?.to ?? '', count });
   }
   return undefined;
 }
@@ -80,7 +80,7 @@ function describeRepeats(calls: readonly Exchange[], node: NodeId): Sentence | u
 function describeUsual(roles: Roles, term: number, { node, text }: Miscount): Sentence | undefined {
   const earlier = roles.of(node).filter((role) => role.term < term && role.term > 0);
   const led = earlier.findLast(({ isLeader }) => isLeader);
-  const parts = [say('size of a majority', {})];
+  const parts = [say(text === undefined ? 'count the votes' : 'count the copies', { node })];
   if (text === undefined && earlier.length > 0) parts.push(say('old votes', { node }));
   if (text !== undefined && led !== undefined) parts.push(say('old progress', { node, term: led.term }));
   return say('sentences', { parts });

@@ -3,7 +3,7 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';
-import type { Finding } from '../disk-history.ts';
+import { describeKeys, type Finding } from '../disk-history.ts';
 import { groupBy, NAMED_PARTS } from '../footprint.ts';
 import type { Role } from '../leadership.ts';
 import type { Records } from '../records.ts';
@@ -13,13 +13,16 @@ import { describeTimers } from '../timers.ts';
 import { say } from '../words.ts';
 import { explainIgnoredTerm } from './leaderless.ts';
 import { describeTimed, explainTrigger, findingOf, joined } from './messages.ts';
-import { describeOutage } from './outage.ts';
+import { describeOutage, emptyFieldOf } from './outage.ts';
 import { Roles } from './roles.ts';
 
 type Lag = Lead & { readonly kind: 'behind' };
 
 /** How many calls it takes to tell a loop from chance. */
 const MIN_REPEATS = 10;
+
+/** A write with this many keys may have been cut short by a limit. */
+const MANY_KEYS = 100;
 
 /** A call that was sent less than this long ago may still be in flight. */
 const IN_FLIGHT_MS = 500;
@@ -31,13 +34,34 @@ export function explainLaggard(records: Records, lead: Lag, nowMs: number): Find
   const received = exchanges.filter(
     ({ to, sentMs, reply }) => to === node && sentMs >= sinceMs && reply !== undefined,
   );
+  const cutShort = describeCutShort(records, lead);
+  // The calls and the leader's disk would only show the consequences of that write.
+  if (cutShort !== undefined) return findingOf(cutShort);
+  const isLacking = records.disks.holds(node, lead.entries.slice(-1)).includes(false);
   return joined([
     findingOf([describeOutage(exchanges, lead)]),
     explainDisk(records, lead),
     explainIgnoredTerm(records, sinceMs),
-    findingOf([describeStartingOver(received) ?? describeLoop(received)]),
+    findingOf([describeStartingOver(received) ?? describeLoop(received, isLacking)]),
     explainLastCalls(records, lead, nowMs),
   ]);
+}
+
+/** Reports that a server lost an entry in a restart, because a large write ended just before that entry. */
+function describeCutShort({ disks }: Records, lead: Lag): Sentence[] | undefined {
+  const {
+    node,
+    first: index,
+    entries: [text],
+    previous,
+    appliedBefore = 0,
+  } = lead;
+  if (text === undefined || previous === undefined || index > appliedBefore) return undefined;
+  const { write } = disks.copyOn(node, Infinity, previous) ?? {};
+  if (write === undefined || write.entries.length < MANY_KEYS) return undefined;
+  if (disks.movesOf(text).some((move) => move.write.node === node)) return undefined;
+  const values = { node, index, at: formatMs(write.atMs), what: describeKeys(write) };
+  return [say('applied, never written', values), say('large write ended', values)];
 }
 
 /** Finds the first of the awaited entries that isn't on the server's disk, and what happened to it. */
@@ -49,7 +73,10 @@ function explainDisk({ calls, disks, crashes }: Records, lead: Lag): Finding | u
   if (text === undefined) {
     const index = first + entries.length - 1;
     const stored = entries.length === 0 ? undefined : say('has the entries', { node, index });
-    return joined([findingOf([stored]), explainLeaderDisk({ calls, disks }, lead, index, entries.at(-1))]);
+    return joined([
+      findingOf([stored]),
+      explainLeaderDisk({ calls, disks }, lead, index, entries.at(-1), true),
+    ]);
   }
   // If no disk has ever shown the entry, the implementation may use an encoding of its own.
   if (!disks.wasStored(text)) return undefined;
@@ -66,24 +93,28 @@ function explainDisk({ calls, disks, crashes }: Records, lead: Lag): Finding | u
     const interrupted = crash && findingOf([disks.describeCrash(node, crash.atMs)]);
     return joined([dropped, explainTrigger(calls.exchanges, node, drop.atMs), interrupted]);
   }
-  const unwritten =
-    index <= appliedBefore ? [say('applied, never written', { node }), disks.describeLargestWrite(node)] : [];
-  return joined([findingOf([lacks, ...unwritten]), explainLeaderDisk({ calls, disks }, lead, index, text)]);
+  const unwritten = index <= appliedBefore ? say('applied, never written', { node, index }) : undefined;
+  return joined([findingOf([lacks, unwritten]), explainLeaderDisk({ calls, disks }, lead, index, text)]);
 }
 
-/** Reports that the leader's own disk lacks an entry, unless a snapshot has replaced the entry. */
+/**
+ * Reports that the leader's own disk lacks an entry, unless a snapshot has replaced the entry. A leader may send an
+ * entry before it has written it, so a missing write counts only if the leader's disk is the only suspect.
+ */
 function explainLeaderDisk(
   { calls, disks }: Pick<Records, 'calls' | 'disks'>,
   { leader }: Lag,
   index: number,
   text: string | undefined,
+  isOnlySuspect = false,
 ): Finding | undefined {
   if (leader === undefined || text === undefined || index <= leader.snapshotIndex) return undefined;
   const { node } = leader;
   if (disks.copyOn(node, Infinity, text) !== undefined) return undefined;
   const lacks = say('leader lacks the entry', { node, index });
   const drop = disks.lastDrop(node, text);
-  if (drop === undefined) return findingOf([lacks, disks.describeLastWrite(node)]);
+  if (drop === undefined)
+    return isOnlySuspect ? findingOf([lacks, disks.describeLastWrite(node)]) : undefined;
   const dropped = findingOf([lacks, say('dropped the entry', { write: drop.description })]);
   return joined([dropped, explainTrigger(calls.exchanges, node, drop.atMs)]);
 }
@@ -132,11 +163,11 @@ function describeDiscontinued(
       from === leader?.node && to === node && sentMs > leader.atMs && !methods.has(method),
   );
   if (last === undefined || late.length === 0) return undefined;
-  return say('discontinued', { from: last.from, to: node, method: last.method, call: describeTimed(last) });
+  return say('discontinued', { to: node, method: last.method, call: describeTimed(last) });
 }
 
 /** Describes the most frequent call to a server, if it never changes or if one of its fields only counts down. */
-function describeLoop(received: readonly Exchange[]): Sentence | undefined {
+function describeLoop(received: readonly Exchange[], isLacking: boolean): Sentence | undefined {
   const links = groupBy(received, ({ from, method }) => `${from} ${method}`);
   const [calls = []] = links.sort((a, b) => b.length - a.length);
   const [first] = calls;
@@ -153,7 +184,8 @@ function describeLoop(received: readonly Exchange[]): Sentence | undefined {
   const last = calls.at(-1);
   const since = calls.findLastIndex(({ reply }) => reply?.text !== last?.reply?.text) + 1;
   const count = calls.length - since;
-  return count < MIN_REPEATS
-    ? undefined
-    : say('same reply', { ...values, count, at: formatMs(calls[since]?.sentMs ?? 0) });
+  if (count < MIN_REPEATS) return undefined;
+  const same = say('same reply', { ...values, count, at: formatMs(calls[since]?.sentMs ?? 0) });
+  const field = isLacking ? emptyFieldOf(calls.slice(since)) : undefined;
+  return field === undefined ? same : say('sentences', { parts: [same, say('always empty', { field })] });
 }

@@ -51,7 +51,7 @@ export function explainLeaderless(records: Records, sinceMs: number, nowMs: numb
       describeSlowReplies(late) ??
       describeSplitVotes(all) ??
       describeFreeVoters(late) ??
-      describeLastTerm(records, roles, sinceMs),
+      describeLastTerm(records, roles, late, sinceMs),
   ]);
 }
 
@@ -196,14 +196,22 @@ function describeFreeVoters(late: readonly Contact[]): Sentence | undefined {
 }
 
 /** Reports that no server has moved to a new term during the whole wait. */
-function describeLastTerm(records: Records, roles: Roles, sinceMs: number): Sentence | undefined {
+function describeLastTerm(
+  records: Records,
+  roles: Roles,
+  late: readonly Contact[],
+  sinceMs: number,
+): Sentence | undefined {
   const isBooting = records.boots.some(
     ({ node, atMs }) =>
       isUp(records, node) && !records.roles.some((one) => one.node === node && one.atMs >= atMs),
   );
   if (isBooting) return undefined;
   const [last] = roles.servers.flatMap((node) => roles.at(node) ?? []).sort((a, b) => b.atMs - a.atMs);
-  return last === undefined || last.atMs >= sinceMs || last.isLeader || roles.servers.length === 1
-    ? undefined
-    : say('no new term', { at: formatMs(last.atMs) });
+  if (last === undefined || last.atMs >= sinceMs || last.isLeader || roles.servers.length === 1)
+    return undefined;
+  // Servers that use pre-votes can keep trying without ever changing their term.
+  return say(late.length < MIN_REPEATS ? 'no new term' : 'no new term despite calls', {
+    at: formatMs(last.atMs),
+  });
 }

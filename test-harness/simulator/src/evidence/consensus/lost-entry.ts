@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { Lead } from '../../suite/verdict.ts';
+import type { Lead, Occurrence } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';
 import type { Finding } from '../disk-history.ts';
@@ -43,8 +43,10 @@ export function explainLostEntry(
       return joined([elected, whereabouts]);
     return joined([whereabouts, oldLeader ?? explainTrigger(calls.exchanges, drop.node, drop.atMs)]);
   }
-  if (node === undefined || whereabouts === undefined || whereabouts.events.length > 0)
-    return joined([explainMissing(records, lead, node, nowMs), oldLeader]);
+  if (node === undefined || whereabouts === undefined || whereabouts.events.length > 0) {
+    const own = describeLeadersCopy(records, lead, whereabouts?.events[0]);
+    return joined([explainMissing(records, lead, node, nowMs), oldLeader, findingOf([own])]);
+  }
   if (!disks.wasStored(text)) return whereabouts;
   const copy = disks.copyOn(node, Infinity, text);
   if (copy !== undefined) {
@@ -56,6 +58,19 @@ export function explainLostEntry(
     explainUnstored(records, text, node, nowMs) ?? explainTrigger(calls.exchanges, node, nowMs),
     findingOf([leftover]),
   ]);
+}
+
+/** If the new leader dropped its own copy of the entry, says in which term it had stored that copy. */
+function describeLeadersCopy(
+  { disks, roles }: Records,
+  { text, name: value = text, election }: Loss,
+  drop: Occurrence | undefined,
+): Sentence | undefined {
+  if (drop?.node === undefined || drop.node !== election?.node) return undefined;
+  const { node, atMs } = drop;
+  const copy = disks.copyOn(node, atMs, text);
+  const role = copy && new Roles(roles).at(node, copy.write.atMs);
+  return role && say('stored in a term', { node, value, term: role.term });
 }
 
 /** Reports that a node answered a request that carried the entry, and has never stored the entry. */

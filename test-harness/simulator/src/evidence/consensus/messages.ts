@@ -36,7 +36,10 @@ export function explainTrigger(
       ? say('handled a reply', { node, at, call: describeExchange(call) })
       : say('handled a request', { node, at, from, method, request: text }),
   ];
-  if (atMs - sentMs > DELAYED_MS) parts.push(say('sent long before', { age: formatMs(atMs - sentMs) }));
+  if (atMs - sentMs > DELAYED_MS)
+    parts.push(
+      say(request === undefined ? 'slow reply' : 'sent long before', { age: formatMs(atMs - sentMs) }),
+    );
   return { sentence: say('sentences', { parts }), events: [{ node, atMs }] };
 }
 

@@ -47,7 +47,7 @@ export function describeOutage(
 }
 
 /** If the requests carry no data apart from a list that is always empty, returns the name of that list. */
-function emptyFieldOf(calls: readonly Exchange[]): string | undefined {
+export function emptyFieldOf(calls: readonly Exchange[]): string | undefined {
   const [empty, field] = /(\w+): \[\]/.exec(calls[0]?.request ?? '') ?? [];
   if (empty === undefined || calls.length < MIN_CALLS) return undefined;
   return calls.every(({ request }) => request.includes(empty) && !PAYLOAD.test(request)) ? field : undefined;

@@ -47,7 +47,7 @@ export function explainSenders(
   return findingOf([
     say('senders', { method, parts: rest === 0 ? parts : [...parts, say('rest', { amount: rest })] }),
     ...(unit === 'bytes' ? describeLargest(exchanges, calls) : describeBusiest(records, roles, calls)),
-    unit === 'bytes' || other === undefined ? undefined : say('not leading', { from: other.node }),
+    unit === 'bytes' || other === undefined ? undefined : say('not leading', { from: other.node, method }),
   ]);
 }
 
@@ -60,17 +60,25 @@ function describeLargest(all: readonly Exchange[], calls: readonly Exchange[]): 
   const largest = link.reduce((one, other) => ((other.bytes ?? 0) > (one.bytes ?? 0) ? other : one));
   const { from, to, sentMs, bytes = 0 } = largest;
   const parts = [say('largest call', { from, to, bytes, call: describeTimed(largest) })];
-  const alike = link.filter((one) => one.request === largest.request).length;
+  const alike = link.filter((one) => isAlike(one, largest)).length;
   if (alike > 1) parts.push(say('sent alike', { from, to, count: alike }));
   const [cause] = all
     .filter(({ returnedMs = Infinity, ...one }) => one.from === from && one.to === to && returnedMs <= sentMs)
     .sort((a, b) => (b.returnedMs ?? 0) - (a.returnedMs ?? 0));
   if (cause?.returnedMs === undefined) return parts;
   const ageMs = cause.returnedMs - cause.sentMs;
+  // In the middle of a long transfer, the previous reply says nothing about why the transfer began.
+  if (alike === 1 && ageMs <= DELAYED_MS && link.indexOf(largest) >= NAMED_PARTS)
+    return [...parts, say('first calls', { from, to, parts: link.slice(0, NAMED_PARTS).map(describeTimed) })];
   parts.push(
     say('reply before', { from, to, at: formatMs(cause.returnedMs), call: describeExchange(cause) }),
   );
-  return ageMs > DELAYED_MS ? [...parts, say('sent long before', { age: formatMs(ageMs) })] : parts;
+  return ageMs > DELAYED_MS ? [...parts, say('slow reply', { age: formatMs(ageMs) })] : parts;
+}
+
+/** We keep only the beginning of a request, so this also compares the previews and the sizes. */
+function isAlike(one: Exchange, other: Exchange): boolean {
+  return one.request === other.request && one.preview === other.preview && one.bytes === other.bytes;
 }
 
 /** Shows the last calls on the busiest link. If they are all the same, timers from earlier terms may be running. */
@@ -80,13 +88,13 @@ function describeBusiest({ boots }: Records, roles: Roles, calls: readonly Excha
   if (last === undefined) return [];
   const { from, to } = last;
   const values = { from, to, count: link.length };
-  if (link.length < 2 || link.some(({ request }) => request !== last.request))
+  if (link.length < 2 || !link.every((one) => isAlike(one, last)))
     return [say('busiest link', { ...values, parts: link.slice(-2).map(describeTimed) })];
   const parts = [say('same request', { ...values, call: describeExchange(last) })];
   const bootMs = boots.findLast(({ node }) => node === from)?.atMs ?? 0;
   const count = roles.of(from).filter(({ isLeader, atMs }) => isLeader && atMs >= bootMs).length;
   if (calls.every((one) => roles.at(one.from, one.sentMs)?.isLeader !== true))
-    parts.push(say('not leading', { from }));
+    parts.push(say('not leading', { from, method: last.method }));
   else if (count > 1) parts.push(say('led often', { from, count }));
   return parts;
 }

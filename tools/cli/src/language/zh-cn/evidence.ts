@@ -75,17 +75,20 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '{nodes、} 保存这个值之后重启过。请检查服务器启动时是否加载了所有的键，包括需要移交的键。',
   'holds instead': '磁盘上的 "{key}" 在 {node} 上是 {content}，在 {other} 上是 {theirs}。',
   'holds nothing': '{node} 的磁盘上没有 "{key}"。在 {other} 上，它的内容是 {theirs}。',
-  'being dropped': '{node} 正在写盘，写完后这个值就会丢失：{write}。',
+  'being dropped': '{node} 已经丢弃了这个值，只是这次写盘还没有完成：{write}。',
   'last calls to': '{node} 最后回复的几次调用：{parts；}。',
   'elected without': '{node} 在 {at} 成为领导者，当时它的磁盘上没有 {value}。',
   'replies before': '此前，{node} 的这些调用收到了回复：{parts；}。',
   'last write': '在此之前，{node} 最后一次写磁盘是在 {at}，涉及{what}。',
-  'largest write': '{node} 最大的一次磁盘写入发生在 {at}，涉及{what}。',
-  discontinued: '{from} 不再向 {to} 发送 {method}。最后一次这样的调用是：{call}。',
+  'large write ended':
+    '存储前一个条目的那次写入发生在 {at}，涉及{what}。请检查 {node} 是否把大批量的条目全部写入了磁盘。',
+  discontinued: '最后一次发给 {to} 的 {method} 调用：{call}。',
   'handled a request': '在 {at}，{node} 正在处理来自 {from} 的这个请求：{method} {request}。',
   'handled a reply': '在 {at}，{node} 正在处理这次调用的回复：{call}。',
   'sent long before': '这条消息迟到了：请求是在 {age} 之前发出的。',
+  'slow reply': '请求发出 {age} 之后，这个回复才到达。',
   'leader has it': '{node} 是领导者，请检查它是否先接手了完整的日志，再接受或应用命令。',
+  'stored in a term': '{node} 存储 {value} 时处于任期 {term}。',
   'answered without storing': '{node} 回复了带有这个值的请求，却一直没有存储这个值：{call}。',
   'voter restarted':
     '{node} 在回复之前 {age} 重启过。如果比较没有问题，请检查它是否先加载日志再回复，以及已经删除的条目是否又从磁盘上读了回来。',
@@ -96,39 +99,44 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'has a hole': '{node} 的磁盘上没有索引 {index} 的条目，却有更靠后的条目，直到索引 {last}。',
   'leader lacks the entry': '领导者 {node} 自己的磁盘上没有索引 {index} 的条目。',
   'dropped the entry': '它存储过这个条目，后来又丢掉了：{write}。',
-  'applied, never written': '{node} 崩溃前应用过这个条目，却从未把它写入磁盘。',
+  'applied, never written': '{node} 崩溃前应用过索引 {index}，但这个条目从未写入它的磁盘。',
   'counting down':
-    '在 {from} 发给 {to} 的 {count} 次 {method} 调用中，"{field}" 只从 {start} 降到了 {end}。请检查领导者是否大步回退，并且立即重试。',
+    '{from} 向 {to} 发了 {count} 次 {method} 调用，"{field}" 才从 {start} 降到 {end}。请检查领导者是否大步回退，并且立即重试。',
   'same reply': '从 {at} 起，{to} 对 {from} 的 {count} 次 {method} 调用都给出了相同的回复。',
+  'always empty': '在这些调用中，列表 "{field}" 始终为空。',
   'kept its term':
-    '{node} 收到了 {from} 的请求，当时 {from} 的任期是 {term}，但 {node} 的任期仍是 {own}：在 {at}，{call}。测试等待期间，服务器共 {count} 次忽略了更大的任期。',
-  'adopt the term': '即使拒绝请求，服务器也必须采用更大的任期。',
+    '{node} 收到了 {from} 的请求，当时 {from} 的任期是 {term}，但 {node} 的任期仍是 {own}：在 {at}，{call}。测试等待期间，服务器共有 {count} 次保留了较小的任期。',
+  'adopt the term': '即使拒绝请求，服务器也必须采用更大的任期，除非该请求只是试探。',
   'loyal followers':
     '当时 {leader} 仍是任期 {term} 的领导者。如果跟随者在有领导者时忽略其他服务器，那么领导者联系不上多数派时就必须卸任。',
   'still sends':
-    '{node} 当过任期 {term} 的领导者，卸任后却仍在发送 {method}：{call}。请检查领导者卸任时，它的定时器和循环是否都会停止。',
+    '{node} 当过任期 {term} 的领导者，卸任后却仍在发送 {method}：{call}。可能是那个任期的定时器或循环仍在运行，也可能是 {node} 在再次竞选时卡住了。',
   'short leaders':
     '有 {count} 次选举成功了，但每个领导者都在 {ms} ms 之内卸任。最后一个是 {node}，它在 {at} 卸任。',
-  'no message': '当时它没有在处理消息，请查找较早的任期遗留下来的定时器。',
+  'no message':
+    '当时它没有在处理消息。请检查它的定时器（包括较早任期留下的），以及写盘完成或调用失败之后运行的代码。',
   'never takes over':
     '{node} 从 {at} 起任期一直是 {term}，也不断收到回复，却始终没有成为领导者。请检查它在等待什么。它的最后一次调用：{call}。',
   'never ran':
-    '{from}（{sender}）不断发送 {method}，而 {nodes、} 始终没有发起选举。请检查被拒绝的请求是否会重置选举定时器。',
+    '{from}（{sender}）不断发送 {method}，而 {nodes、} 始终没有发起选举。请检查选举定时器是否在运行，以及被拒绝的请求是否会重置它。',
   'an old leader': '较早的任期 {term} 的领导者',
   'not a leader': '不是领导者',
-  'slow replies': '每个回复都至少要 {ms} 才能到达。请检查调用和选举是否等得足够久。',
+  'slow replies': '在等待的后半段，每个回复都至少要 {ms} 才能到达。请检查调用和选举是否等得足够久。',
   'split votes':
     '{terms} 个任期中有 {count} 个，多台服务器在 {ms} ms 之内相继发起选举。请检查选举超时是否随机。',
   'free voters':
-    '这些请求到达时，对方的任期还比较小，因此在新任期里还没有支持过任何服务器：{parts；}。请检查服务器如何作出决定，以及任期更新时是否清除了原来的选择。',
+    '这些请求到达时，对方的任期还比较小，因此在新任期里还没有支持过任何服务器：{parts；}。如果回复是拒绝，请检查服务器如何作出决定，以及任期更新时是否清除了原来的选择；否则请检查发送方如何统计回复。',
   'no new term': '从 {at} 起，没有服务器进入新的任期。请检查服务器是否持续发起选举，以及超时是否会无限增长。',
-  'applied as a follower': '{node} 不是领导者，所以只有领导者告知某个条目已提交之后，它才能应用该条目。',
+  'no new term despite calls': '从 {at} 起，服务器之间一直有调用，却没有服务器进入新的任期。',
+  'applied as a follower': '{node} 不是领导者。请检查它如何得知条目已经提交：仅仅收到条目是不够的。',
   'reply from an old term':
-    '在 {at}，{node} 收到了 {other} 的回复。对应的请求是它在任期 {sentIn} 发出的，而现在任期已是 {term}。请检查它是否忽略了这类回复。',
+    '在 {at}，{node} 收到了 {other} 的回复。对应的请求是它在任期 {sentIn} 发出的，而现在任期已是 {term}。请检查它是否把较早任期的回复也算了进去。',
   'not carried':
-    '该请求并没有携带这个条目。请检查回复是否只对其请求覆盖的条目有效，以及跟随者是否只确认自己确实有的条目。',
-  'answered repeatedly': '{other} 回复了 {count} 次。请检查 {node} 统计的是服务器数，而不是回复数。',
-  'size of a majority': '多数派是指超过全部服务器的一半，没有回复的服务器也要算在总数里。',
+    '该请求并没有携带这个条目。请检查领导者把这个回复算到了哪些条目上，以及跟随者是否只确认已写入磁盘的条目。',
+  'answered repeatedly': '{other} 回复了 {count} 次，但只能算作一台服务器。',
+  'count the votes':
+    '请检查 {node} 如何判断自己已经当选：它需要全部服务器中超过一半的支持，没有回复的服务器也要算在总数里。',
+  'count the copies': '请检查 {node} 如何判断条目已经提交：必须有超过一半的服务器保存了该条目。',
   'old votes': '还要检查 {node} 是否在每个任期都重新计数。',
   'old progress': '{node} 还当过任期 {term} 的领导者，请检查它再次当选时是否重置了对跟随者日志的记录。',
   senders: '{method} 的发送方：{parts；}。',
@@ -137,10 +145,12 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'largest call': '{from} 发给 {to} 的最大请求有 {bytes} 字节：{call}。',
   'sent alike': '{from} 把同一个请求向 {to} 发送了 {count} 次。',
   'reply before': '在此之前，{from} 最后一次收到 {to} 的回复是在 {at}：{call}。',
+  'first calls': '这段时间里 {from} 最先发给 {to} 的调用：{parts；}。',
   'busiest link': '其中 {count} 次是 {from} 发给 {to} 的，最近的是：{parts；}。',
   'same request': '{from} 把同一个请求向 {to} 发送了 {count} 次：{call}。',
-  'not leading': '{from} 不是领导者，请检查它在选举结束或卸任之后是否停止发送。',
-  'led often': '{from} 启动以来当选过 {count} 次，请检查它以前的定时器是否都已停止。',
+  'not leading':
+    '{from} 发送 {method} 时并不是领导者。请检查它重试的频率，以及选举结束或卸任之后它的循环是否会停止。',
+  'led often': '{from} 启动以来当选过 {count} 次。请检查它发送的频率，以及较早任期的定时器是否都已停止。',
   'answered both': '{node} 既答复了 {first}，也答复了 {second}：{parts；}。',
   'answered its rival': '{node} 自己也参加了选举，却答复了 {other}：{call}。',
   'restart between answers':

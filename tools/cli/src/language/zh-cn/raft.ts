@@ -61,7 +61,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '其间，它在 {at} ms 生成了截至索引 {snapshot} 的快照。{cause}',
   ],
   'tail dropped': '新命令紧跟在这个快照之后，请检查生成快照时是否保留了后面的条目。',
-  'short log': '接受新命令之前，领导者的日志只到索引 {end}，而集群已经提交到了索引 {last}。',
+  'short log': '领导者的日志此前只到索引 {end}，而集群已经提交到了索引 {last}。',
   'leader append-only/back':
     '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
   'apply order/twice': '{node} 把索引 {index} 应用了两次；每个条目只能按日志顺序应用一次',
@@ -84,6 +84,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 在索引 {index} 应用了 {command}，但这个条目的索引应当是 {place}。{other} 在 {since} ms 就是按索引 {place} 应用它的。{cause}',
   'behind a snapshot':
     '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
+  'old log': '{node} 重启过，还请检查崩溃是否会让磁盘上同时留下新的快照和旧的日志。',
   'read back': '{node} 重启过，请检查它是否从磁盘完整、原样、按顺序地读回了日志。',
   'apply order/behind a snapshot':
     '{node} 恢复了到索引 {last} 为止的快照，之后却应用了索引 {index}。恢复快照后，应从快照之后的条目继续应用。',
