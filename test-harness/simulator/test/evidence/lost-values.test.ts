@@ -238,8 +238,8 @@ describe('a committed value that a new leader lacks', () => {
     const run = new Run().write('n1', 'log/2', V);
     run.submit('n1', 'log/2', 'other');
     expect(run.explain({ kind: 'lost', text: V }, 'n2')).toBe(
-      "<v7> is still on disk on n1. n1 has dropped the value, in a disk write that hasn't finished yet: at 2.0 ms, it " +
-        'overwrote "log/2" with "other".',
+      "<v7> is still on disk on n1. n1 has dropped the value, in a disk write that hasn't finished yet: " +
+        'at 2.0 ms, it overwrote "log/2" with "other".',
     );
   });
 
