@@ -34,7 +34,7 @@ describe('a server that stays behind', () => {
       .write('n2', 'log/129', '<w129>');
     const explain = (previous: string) => run.explain({ ...BEHIND, previous, appliedBefore: 8 });
     expect(explain('<w128>')).toMatch(/^n2 had applied index 7 .* had 128 keys, .* all of a large batch\.$/);
-    expect(explain('<w129>')).not.toContain('128 keys');
+    expect(explain('<w129>')).not.toContain('large batch');
   });
 
   it('is said to get no entries only if every repeated request was empty', () => {
