@@ -237,7 +237,10 @@ function explainDuplicateForward(
     for (const { from, to: node, method, arrivalsMs } of forwards) {
       const [firstMs = 0, atMs = 0] = [arrivalsMs[0], arrivalsMs.at(-1)];
       const other = writes.findLast((one) => one.value !== value && one.atMs > firstMs && one.atMs < atMs);
-      if (other === undefined || !disks.wroteAt(node, atMs, value)) continue;
+      if (other === undefined) continue;
+      // If the disk is busy, the server stores the request with its next batch.
+      const storedMs = disks.copyOn(node, atMs + WRITE_MS, value)?.write.atMs ?? -1;
+      if (storedMs < atMs && !disks.wroteAt(node, atMs, value)) continue;
       const times = { firstAt: formatMs(firstMs), at: formatMs(atMs) };
       const parts = [
         say('delivered again', { from, node, method, value, ...times }),
