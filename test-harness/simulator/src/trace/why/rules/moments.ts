@@ -35,8 +35,8 @@ function* operationsAt(
     const work = works.of(sequence);
     // A crash ends a node's operations, but they don't return.
     if (work === undefined || !mentioned.has(work) || work.opener.kind === 'crash') continue;
-    // An operation that starts after the violation can't have caused it.
-    if (value !== null && sequence >= violation.sequence) continue;
+    // After the result that fails the run, the client may still start its next operation.
+    if (value !== null && work === works.of(violation.parent)) continue;
     const named = values.filter((one) => operation.includes(one) || one.includes(operation)).length;
     const says = say(value === null ? 'returns' : 'calls', { operation: phrases.of(operation) });
     if (named > 0) clues.set(work, [...(clues.get(work) ?? []), { named, says }]);
