@@ -189,8 +189,15 @@ export class Evidence {
       boots: this.#boots,
       crashes: this.#crashes,
     };
-    const late = AFFECTED_BY_TIMEOUTS.has(lead.kind) ? describeLateReplies(records, this.#nowMs) : undefined;
-    return joined([late, this.#explain(records, lead, node)]);
+    try {
+      const late = AFFECTED_BY_TIMEOUTS.has(lead.kind)
+        ? describeLateReplies(records, this.#nowMs)
+        : undefined;
+      return joined([late, this.#explain(records, lead, node)]);
+    } catch (error) {
+      // This often runs inside a node's event, where an error would count as a crash of the code under test.
+      return withoutEvents(say('no explanation', { error: String(error) }));
+    }
   }
 
   #explain(records: Records, lead: Lead, node: NodeId | undefined): Finding | undefined {

@@ -6,6 +6,7 @@ export const EVIDENCE = sentences('evidence', {
   sentences: '{parts }',
   uncaught: '{node} threw {error}, and nothing caught it{place}',
   place: ' ({frame})',
+  'no explanation': "Lockstep couldn't look for the cause because of a bug in Lockstep or the suite: {error}",
   // A value on the disks.
   'never written': '{value} was never written to a disk.',
   'lost in a crash': '{value} never reached a disk: {node} crashed at {at} before its write had finished.',

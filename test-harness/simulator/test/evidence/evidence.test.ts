@@ -349,3 +349,22 @@ it('shows simultaneous faults in one step, even if the violation refers to sever
   });
   expect(whyPath(trace, []).filter(({ kind }) => kind === 'fault')).toHaveLength(1);
 });
+
+describe('an error while looking for the cause', () => {
+  it('is reported next to the violation, which stays the verdict', async () => {
+    const lead = {
+      kind: 'lost',
+      get text(): string {
+        throw new RangeError('no text');
+      },
+    } as const;
+    const { verdict } = await run(async (world) => fail(world, lead));
+    expect(verdict).toMatchObject({
+      property: 'durability',
+      message: 'gone',
+      explanation: {
+        message: expect.stringContaining('a bug in Lockstep or the suite: RangeError: no text'),
+      },
+    });
+  });
+});

@@ -6,6 +6,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   sentences: '{parts}',
   uncaught: '{node} 抛出了 {error}，没有代码捕获它{place}',
   place: '（{frame}）',
+  'no explanation': 'Lockstep 或测试套件本身有 bug，因此无法查找原因：{error}',
   'never written': '{value} 从未写入任何磁盘。',
   'lost in a crash': '{value} 没有落盘：{node} 在 {at} 崩溃，当时写入还没完成。',
   'first dropped': '{node} 最先丢掉了 {value}：{write}。',
