@@ -1,3 +1,6 @@
+/** A recorded slice may need this many times the CPU time, because it also traces and explains its events. */
+const RECORDING_FACTOR = 5;
+
 /** A slice that hit the wall-time limit. */
 interface TimedOutSlice {
   /** The CPU time that the process got during the slice, in ms. */
@@ -16,6 +19,6 @@ export function isLikely({ cpuMs, isFilling }: TimedOutSlice, sliceMs: number): 
  * true regardless of the machine's load. Using half of the limit proves nothing, because a slow but correct slice may
  * take that long.
  */
-export function isProven({ cpuMs, isFilling }: TimedOutSlice, sliceMs: number): boolean {
-  return isFilling !== true && cpuMs >= sliceMs;
+export function isProven({ cpuMs, isFilling }: TimedOutSlice, sliceMs: number, isRecorded = false): boolean {
+  return isFilling !== true && cpuMs >= sliceMs * (isRecorded ? RECORDING_FACTOR : 1);
 }

@@ -187,7 +187,7 @@ class JobDriver {
   async #judgeAlone(run: number, made?: Attempt): Promise<void> {
     let limitMs = this.#sliceMs * RETRY_FACTOR;
     let result = made ?? (await this.#attempt([run], limitMs));
-    if (result.hang !== undefined && !isProven(result.hang, this.#sliceMs)) {
+    if (result.hang !== undefined && !isProven(result.hang, this.#sliceMs, this.#job.record)) {
       limitMs *= result.hang.isFilling === true ? MEMORY_RETRY_FACTOR : RETRY_FACTOR;
       result = await this.#attempt([run], limitMs);
     }

@@ -16,6 +16,11 @@ describe('a slice that hit the wall-time limit', () => {
     expect(isProven({ cpuMs: SLICE_MS }, SLICE_MS)).toBe(true);
   });
 
+  test('needs five times the CPU time to prove a hang if the run is recorded', () => {
+    const proofs = [2499, 2500].map((cpuMs) => isProven({ cpuMs }, SLICE_MS, true));
+    expect(proofs).toEqual([false, true]);
+  });
+
   test('proves nothing while the heap is filling, since the code may be about to run out of memory', () => {
     const bitten = { cpuMs: 5000, isFilling: true };
     expect([isLikely(bitten, SLICE_MS), isProven(bitten, SLICE_MS)]).toEqual([false, false]);
