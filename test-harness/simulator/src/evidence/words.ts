@@ -267,8 +267,7 @@ export const EVIDENCE = sentences('evidence', {
   'key with content': '"{key}" contained {content}',
   'choice on disk':
     'That data mentions {first}. Make sure that {node} loads it at boot and checks it before replying.',
-  'no name on disk':
-    "That data doesn't mention {first}, so {node} may be unable to tell the two servers apart.",
+  'no name on disk': "That data doesn't mention {first}, so {node} may have forgotten its first choice.",
   'no restart between answers':
     "{node} didn't restart in between, so look for code that clears or ignores its first choice.",
   'nobody answered both': 'No server answered both winners, so check how they count a majority: {parts; }.',

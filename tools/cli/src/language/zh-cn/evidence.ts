@@ -159,7 +159,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'restart with a disk': '其间 {node} 在 {at} 重启过，但它写入的内容仍在磁盘上：{parts；}。{conclusion}',
   'key with content': '"{key}" 的内容是 {content}',
   'choice on disk': '这些数据里记有 {first}。请检查 {node} 启动时是否加载了它，回复之前是否核对了它。',
-  'no name on disk': '这些数据里没有记下 {first}，所以 {node} 可能无法区分这两台服务器。',
+  'no name on disk': '这些数据里没有记下 {first}，所以 {node} 可能忘了自己先前的选择。',
   'no restart between answers': '其间 {node} 没有重启。请检查是哪段代码清除或忽略了它第一次作出的选择。',
   'nobody answered both': '没有服务器同时答复过这两个当选者，请检查它们如何计算多数派：{parts；}。',
   'won with answers': '{node} 收到了 {nodes、} 的答复',
