@@ -24,10 +24,10 @@ export function boot(context: BootContext<RaftSeen>, entry = 'raft.ts'): Driver 
   const { host, servers } = context;
   const peers = servers.filter((id) => id !== host.id);
   const { omitsOnLeader = false, atBoot } = context.settings as ServiceSettings;
-  const clockDriftBound = atBoot?.clockDriftBound;
+  const drift = atBoot?.clockDriftBound;
   const made = factory(host.scope(RAFT_SCOPE), peers, (message) => service.apply(message), {
     ...(omitsOnLeader ? {} : { onLeader: (term: number) => service.lead(term) }),
-    ...(clockDriftBound === undefined ? {} : { clockDriftBound }),
+    ...(drift === undefined ? {} : { clockDriftBound: drift }),
   });
   return whenMade(made, (raft) => drive(raft, service, context, entry));
 }
