@@ -68,11 +68,12 @@ function explainCount(
   const servers = [...new Set(amounts.map(({ node }) => node))].sort();
   const subtotalOf = (nodes: readonly string[]): number =>
     amounts.reduce((sum, { node, amount }) => (nodes.includes(node) ? sum + amount : sum), 0);
+  const isLarge = amounts.some(({ amount }) => Math.abs(amount) > MAX_INT32);
+  if (isLarge && missing !== undefined && missing % 2 ** 32 === 0) return [say('off by 32 bits', {})];
   const nodes = [servers.filter((node) => !isUp(node)), ...servers.map((node) => [node])].find(
     (group) => subtotalOf(group) === missing,
   );
   if (nodes !== undefined) return [say('subtotals missing', { nodes })];
-  const isLarge = amounts.some(({ amount }) => Math.abs(amount) > MAX_INT32);
   return [...(isLarge ? [say('large amounts', {})] : []), say('counted twice or lost', {})];
 }
 

@@ -39,6 +39,8 @@ const ENGLISH = {
     'the subtotals of all servers, including those that are down or no longer members.',
   ],
   'large amounts': "Some increments don't fit in 32 bits, so check for bitwise operators and integer arrays.",
+  'off by 32 bits':
+    'The error is a multiple of 2³², so a subtotal may have overflowed. Look for 32-bit arithmetic.',
   'never inserted': 'No client ever inserted that member.',
   'erased after all inserts': 'A client erased that member on {node}, which had seen all of its inserts.',
   'other erases':

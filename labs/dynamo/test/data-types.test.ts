@@ -30,6 +30,10 @@ describe('a wrong counter', () => {
     expect(judge(adds(1, 10, 100), { count })).toContain(sentence);
   });
 
+  it('that is off by a multiple of 2³² is explained as an overflow', () => {
+    expect(judge(adds(2 ** 32 + 5, 0.5), { count: 5.5 })).toContain('a subtotal may have overflowed');
+  });
+
   it('may have overflowed if an increment needs more than 32 bits', () => {
     expect(judge(adds(1, 5_000_000_000), { count: 7 })).toContain("don't fit in 32 bits");
   });

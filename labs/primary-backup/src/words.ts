@@ -241,7 +241,8 @@ const ENGLISH = {
   'no request': "the guest on {live} isn't getting the clients' requests.",
   'redundancy/none':
     '{live} has no backup, although a spare has been available for at least {waited} ms. {why }',
-  'nothing restored': 'Other servers that are up: {servers, }. No snapshot was restored there in that time.',
+  'nothing restored':
+    'Other servers that are up: {servers, }. None of them restored a copy of the machine in that time.',
   'waiting since': '{server} booted at {at}, and reports the role {role}.',
   'copy hints': [
     'Possible causes: {live} has stopped asking some peers, the spare rejects the copy, or the copy ',

@@ -50,7 +50,7 @@ export const WRITE_WORDS = {
   'restarted in between': '{node} had restarted in between, at {at}.',
   'elected in between': '{node} had become the leader in between, at {at}.',
   'compacted into it':
-    'That write replaced these entries, so one of them probably removed the value: {parts; }.',
+    'The value was probably removed by a log entry that this disk write compacted: {parts; }.',
   'restored state':
     'Before that, {node} had restored its state from "{key}", so check that it restores every part of it.',
   'compacted without it': [

@@ -270,7 +270,7 @@ describe('a read that missed a write', () => {
     const said = explain(run.boot('n2').write('n2', 'log/8', 'configure').compact('n2', '', 'log/8'), 'n2');
     expect(said).toContain(
       'n2 used to have <v7>: at 3.0 ms, it wrote "snapshot". Then it dropped the value: at 6.0 ms, it overwrote ' +
-        '"snapshot". That write replaced these entries, so one of them probably removed the value: "log/8" = ' +
+        '"snapshot". The value was probably removed by a log entry that this disk write compacted: "log/8" = ' +
         '"configure". Before that, n2 had restored its state from "snapshot"',
     );
     expect(explain(new Run().write('n2', 'log/8', V).compact('n2', '', 'log/8'), 'n2')).toContain(

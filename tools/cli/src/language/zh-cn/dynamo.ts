@@ -23,6 +23,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'subtotals missing':
     '去掉在 {nodes、} 上做的增量，正好得到这个结果。请检查读取时是否累加了所有服务器的小计，包括已停机和已退出集群的服务器。',
   'large amounts': '有些增量超出了 32 位的范围，请检查代码是否用了位运算或整数数组。',
+  'off by 32 bits': '误差是 2³² 的整数倍，可能是某个小计溢出了。请检查代码是否用了位运算或整数数组。',
   'set/foreign': '{node} 上的集合 {key} 包含 "{member}"，但这个元素不应存在。',
   'never inserted': '从来没有客户端插入过这个元素。',
   'erased after all inserts': '客户端在 {node} 上删除了这个元素，而 {node} 当时已经知道它的每一次插入。',
