@@ -9,10 +9,10 @@ type Asked = Pick<Moment, 'node' | 'atMs'>;
 /** How many suspect writes a violation refers to. These writes may have replaced a version by mistake. */
 const SUSPECTS = 2;
 
-/** A report points out a lost value's length from this many characters on. */
+/** If a lost value has at least this many characters, the report mentions its length. */
 const LARGE_VALUE = 100_000;
 
-/** Returns the text by which a report finds a value on the disks. It omits the value's padding. */
+/** Returns the text to search the disks for: the value without its padding. */
 export function textOf(value: string): string {
   return value.replace(/\.+$/, '');
 }
@@ -102,7 +102,7 @@ export class History {
     return [...confirmed.keys()].findLast(({ bit }) => (accounted & bit) === 0n)?.write.id;
   }
 
-  /** Adds what a report needs to find out why a read is missing the value `id`. */
+  /** Adds details to a violation, so that the report can explain why a read is missing the value `id`. */
   withLost(violation: Violation, key: string, id: string, missingOn?: string): Violation {
     const entry = this.#entries.get(id);
     const atMs = entry && this.#of(key).confirmed.get(entry);
@@ -120,7 +120,10 @@ export class History {
     };
   }
 
-  /** Adds what a report needs to find out why a read returned the value `id`, although `successor` replaced it. */
+  /**
+   * Adds details to a violation, so that the report can explain why a read returned the value `id` after `successor`
+   * had replaced it.
+   */
   withStale(violation: Violation, key: string, id: string, successor: string): Violation {
     const replaced = this.#entries.get(successor)?.asked;
     const lead = { kind: 'stale', key, text: textOf(id) } as const;
@@ -128,8 +131,8 @@ export class History {
   }
 
   /**
-   * Adds what a report needs to find out why two reads differ. A read isn't at fault for leaving out a version that
-   * was replaced, so such a version counts as stale.
+   * Adds details to a violation, so that the report can explain why two reads differ. If only one read returned a
+   * version that had been replaced, we blame that read and treat the version as stale.
    */
   withDifference(violation: Violation, key: string, reads: readonly Answer[]): Violation {
     const differing = reads

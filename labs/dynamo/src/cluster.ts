@@ -102,7 +102,7 @@ export class Cluster {
     const [atMs, before] = [world.now, world.counters(server).diskWrites];
     const boot = world.driver(server);
     await this.#ask(server, 'setMembers', members.join(' '), (driver) => driver.setMembers(members, change));
-    // A call that a crash interrupted may not have reached its write.
+    // If a crash interrupted the call, the server may not have had time to write to disk.
     const hasReturned = boot !== undefined && world.driver(server) === boot && this.#wasInReach(server, atMs);
     const isUnwritten = hasReturned && world.counters(server).diskWrites === before;
     this.changes.push({ node: server, atMs, members, change, isUnwritten });

@@ -66,13 +66,13 @@ function hasVersion({ outcome }: Write): boolean {
   return typeof outcome === 'number';
 }
 
-/** The version that a write made, or would make if it took effect. */
+/** Returns the version that a write created, or would create if it took effect. */
 function versionOf({ input, outcome }: Write): number {
   if (typeof outcome === 'number') return outcome;
   return input.op === 'put-if' ? input.version + 1 : Infinity;
 }
 
-/** Describes a client that acquired a lock although it can't have made the lock's latest write. */
+/** Describes a client that acquired a lock although the latest write to the lock can't have been its own. */
 function describeUnearned(writes: readonly Write[], { node, atMs }: Occurrence): Sentence[] {
   const latest = writes
     .filter((one) => hasVersion(one) && (one.endMs ?? Infinity) <= atMs)

@@ -119,7 +119,7 @@ function repeatedKey(
   if (word === undefined || count === undefined) return undefined;
   const right = expected.split('\n').find((line) => line !== '' && keyOf(line) === word) ?? '';
   const key = watch.facts?.keyOf(right) ?? word;
-  // Some applications write several lines in one call. The values of that call must have been wrong.
+  // Some applications write several lines in one call. If reduce was called only once, it must have had wrong values.
   if (watch.reduced.get(key) === 1) return undefined;
   const isCopied = actual.split('\n').filter((line) => line === right).length > 1;
   const order = watch.facts?.app.compare === undefined ? [] : [say('own order', {})];

@@ -7,8 +7,8 @@ import { broken } from '../src/words.ts';
 const FUTILE_ATTEMPTS = 100;
 
 /**
- * Creates an advisory judge that reports reduce tasks that keep starting over while no other work is done. Such a loop
- * can use up a run's budget of events before the script's deadline explains it.
+ * Creates an advisory judge that reports when reduce tasks keep starting over and no other work gets done. Otherwise,
+ * such a loop could exhaust the run's event budget before the script times out and explains the failure.
  */
 export function reduceAttempts(): Judge<Seen> {
   let attempts = 0;

@@ -23,7 +23,7 @@ export function describeSources({ facts }: Watch, key: string): Sentence[] {
   return all.length === 0 ? [] : [say('sources', { parts })];
 }
 
-/** Says why the output of some map task isn't available, if that is so. */
+/** If the output of a map task isn't available, returns the reason. */
 export function missingMapOutput({ progress, again, wiped }: Watch): Sentence | undefined {
   const { done = 0, total = 0 } = progress?.map ?? {};
   if (done < total) return say('maps not done', { done, total });
@@ -65,7 +65,7 @@ export function whyCountedTwice({ again, interrupted }: Watch): Sentence {
   return say('discard failed attempts', { node, at: formatMs(atMs), record: quoted(item) });
 }
 
-/** Explains a counter that is too low, if map never got an empty line. */
+/** Names an input file whose empty lines were never passed to map. Skipping them would make a counter too low. */
 export function whyCountedLess(
   watch: Watch,
   records: Readonly<Record<string, readonly string[]>>,

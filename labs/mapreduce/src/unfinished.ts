@@ -18,7 +18,7 @@ export interface Overdue {
   /** The workers that are up. */
   readonly up: readonly NodeId[];
   readonly nowMs: number;
-  /** How long the job's slowest call of the application should take. */
+  /** How long the job's slowest map or reduce call should take. */
   readonly slowestMs: number;
 }
 
@@ -71,7 +71,7 @@ function describeStuck({ watch, up, nowMs, slowestMs }: Overdue): Sentence | '' 
   return say(hasCrashed ? 'stuck, down' : 'stuck', { node, phase, of, at: atMs.toFixed(1) });
 }
 
-/** Describes tasks that the coordinator counts as running, but that get nowhere. */
+/** Describes tasks that make no progress, although the coordinator counts them as running. */
 function describeRunning(job: Overdue): Sentence | '' {
   const { map, reduce } = job.progress;
   if (map.done < map.total && map.attempts > MANY_ATTEMPTS * map.total) return describeMapRepeats(job);

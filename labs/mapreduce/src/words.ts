@@ -50,7 +50,7 @@ const ENGLISH = {
   'counters/wrong': 'the counter "{name}" is {count}, but a sequential run counts {expected}. {why}',
   'empty lines skipped': 'Map was never called for the empty lines of {file}. An empty line is a record too.',
   'counter overflow': [
-    'That is the right value cut to a 32-bit integer. A counter can be any number, so avoid `| 0` and ',
+    'That is the correct value truncated to a 32-bit integer. A counter can be any number, so avoid `| 0` and ',
     'integer arrays.',
   ],
   'output/foreign': "{path} isn't one of the job's outputs",
@@ -60,7 +60,7 @@ const ENGLISH = {
   ],
   'output/other pairs': [
     '{path} has {given} in line {line}, but a sequential run has {wanted} (lines: {lines}; expected: ',
-    '{expected}). The keys that it has are in the right file and in the right order. {why}',
+    '{expected}). All of its keys belong in that file and are in the right order. {why}',
   ],
   'keys missing': 'It lacks {count} of its {total} keys, such as {key}.',
   'check the combiner': [
@@ -245,7 +245,7 @@ const ENGLISH = {
   'must fail':
     'If the application throws in {limit} attempts at one task, the job must fail, however long that takes.',
   'map repeats': [
-    ' Map tasks keep starting over. The coordinator may be cancelling attempts that take long, or acting ',
+    ' Map tasks keep starting over. The coordinator may be cancelling slow attempts, or acting ',
     'on old requests. Or a worker may send too few heartbeats while it runs a task.',
   ],
   'workers keep dropping': [

@@ -26,8 +26,8 @@ const THROWING = { callMs: { least: 0, usual: 0, most: 80_000 } } as const;
 const CROWD = { crowd: { least: 3, usual: 3, most: MOST_WORKERS } } as const;
 
 /**
- * A job whose application throws. With `scaled`, the job skips one bad record and one bad key. With the other
- * applications, it fails.
+ * A job whose application throws. With the `scaled` application, the job skips one bad record and one bad key. With
+ * any other application, the job fails.
  */
 interface FailingJob {
   readonly app: AppName;
@@ -69,7 +69,7 @@ const TASK_MS = 50;
 const FAILED_ATTEMPT_MS = 1_000;
 const KILOBYTE_MS = 20;
 
-/** A job counts as stuck in a loop once it has made this many times the expected number of attempts. */
+/** A job counts as stuck in a loop once its attempts exceed the expected number by this factor. */
 const MOST_REPEATS = 10;
 
 /** The extra time, beyond two worker timeouts, that a coordinator gets to notice a silent worker. */

@@ -7,7 +7,7 @@ import type { OutputMade } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';
 
-/** If a new primary stops replaying early after this many ms, the cause may be a timeout. */
+/** If a new primary replays for at least this many ms and then stops too soon, the cause may be a timeout. */
 const LONG_REPLAY_MS = 100;
 
 /** Records which machine sent a packet, and which servers could have acknowledged it by then. */
@@ -87,7 +87,7 @@ function stoppedEarly(live: MachineRecord, sent: number): Sentence {
   return say('replayed for', { why, live: live.node, ...times, count: announced.count });
 }
 
-/** Says what each server that had a packet did with it, and how the live server came by it. */
+/** Explains why a packet was never sent: whether each primary tried to send it, and how the live server got it. */
 export function whyNeverSent(
   number: number,
   live: MachineRecord,

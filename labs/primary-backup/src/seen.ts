@@ -52,7 +52,7 @@ export interface InputRejected {
   readonly haltedAt?: number;
 }
 
-/** The guest has produced a packet. The packet is with the hypervisor, and hasn't been sent yet. */
+/** The guest has produced a packet. The hypervisor has the packet, but hasn't sent it yet. */
 export interface OutputMade {
   readonly kind: 'output-made';
   readonly count: number;

@@ -422,7 +422,7 @@ export class Cluster {
    * Returns the violation for a wait that timed out. If the test waited for agreement, the message starts with the
    * servers that are behind.
    *
-   * @param needed the servers that all had to apply something, if the test knows them.
+   * @param needed the servers that the test was waiting for, if it needed all of them to apply a command.
    */
   liveness(
     property: string,

@@ -82,8 +82,8 @@ function describeLaggard(server: ServerProgress, front: ServerProgress): Sentenc
 }
 
 /**
- * Explains a stall in which no server is behind. The leader's last command shows whether replication, the disk write
- * or the commit is missing.
+ * Explains a stall in which no server is behind. We trace the leader's last command to see which step didn't happen:
+ * replication, the disk write or the commit.
  */
 function explainStandstill(servers: readonly ServerProgress[], front: ServerProgress, wait: Wait): Lag {
   const index = front.commands.length;

@@ -105,7 +105,7 @@ class History {
     return this.#check(number) ?? this.#check(number + 1);
   }
 
-  /** Describes the part in which two answers differ, and a later join that has leaked into the second one. */
+  /** Describes how two answers differ. If the second includes a group that joined only later, it says so. */
   #disagreement(known: ShardConfiguration, found: ShardConfiguration, moment: Moment): Violation {
     const { number } = found;
     const describe = String(known.shards) === String(found.shards) ? describeGroups : describeOwners;

@@ -143,8 +143,8 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
 }
 
 /**
- * Many transactions that retry through a long outage would dominate the run. So if a round has both, every round gets
- * the previous round's outage instead.
+ * A round with both a long outage and many waiting transactions would take up most of the run. If there is such a
+ * round, we shift all outages by one round.
  */
 function separated(rounds: readonly Round[]): readonly Round[] {
   if (!rounds.some(({ interrupted, outageMs }) => interrupted >= MANY_WAITING && outageMs > N.IDLE_MS))

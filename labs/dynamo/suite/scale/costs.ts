@@ -14,7 +14,7 @@ import type { Workload } from './workload.ts';
 
 /** The limits on metadata hold for up to this many servers, and grow in proportion beyond that. */
 const USUAL_SERVERS = 5;
-/** A report searches this many of the largest values for one that has too few or too many copies. */
+/** How many of the largest values a report checks for missing or extra copies. */
 const SEARCHED_VALUES = 8;
 /** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 2000;
@@ -213,7 +213,7 @@ export function boundBalance({ cluster: { world, servers }, copies }: Conditions
 
 /**
  * After the cleanup, a disk may hold the keys that still exist, and nothing about the removed ones.
- * @param markerBytes a disk that holds less than this has deleted the tombstones of keys that had been written.
+ * @param markerBytes if a disk holds fewer bytes than this, it has no tombstones left for keys that once had a value.
  */
 export function boundRemaining(
   { cluster, round }: Conditions,

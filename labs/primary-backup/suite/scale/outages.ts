@@ -12,7 +12,7 @@ import { FLOOD } from './lag.ts';
 import { SMALL } from './requests.ts';
 import type { Service } from './service.ts';
 
-/** The length of an outage, in ms. When the length is extreme, it exceeds five minutes half of the time. */
+/** The length of an outage, in ms. Half of the extreme outages last more than five minutes. */
 const OUTAGE_MS = { least: 0, usual: 300, most: 400_000 } as const;
 
 /** A server that retries at once gets about this many attempts during a long outage. */

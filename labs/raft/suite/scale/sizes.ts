@@ -83,8 +83,8 @@ const CHOICES = {
     'as voters',
   ],
   /**
-   * These apply if the minority rejoins under load. They set which server crashes, how soon after the rejoin, and
-   * whether messages are lost before the crash.
+   * These options apply if the minority rejoins under load. They determine which server crashes, how soon it crashes,
+   * and whether messages are lost before the crash.
    */
   victim: ['nobody', 'nobody', 'follower', 'leader'],
   afterMs: [10, 40, 110, 150, 300],
@@ -166,7 +166,7 @@ async function passFalsySnapshot(cluster: Cluster): Promise<void> {
  * whole log for each command, and a long log would then exceed the limits on real time and memory.
  */
 const ALLOWED_BYTES = 60_000_000;
-/** Each burst is twice as long as the previous one. Even at quadratic cost, it's at most four times as expensive. */
+/** Each burst is twice as long as the previous one, so even quadratic code takes at most four times as long. */
 const FIRST_BURST = 8;
 /** A command's size without its payload. */
 const COMMAND_BYTES = 40;

@@ -5,7 +5,7 @@ import { say } from '../words.ts';
 /** A sentence that names more operations than this also gives their overall time range. */
 const MAX_WITHOUT_RANGE = 2;
 
-/** The length from which {@link Names.brief} abbreviates an operation. */
+/** {@link Names.brief} abbreviates an operation that is longer than this. */
 const MAX_BRIEF = 160;
 
 /** Converts a time in the history to milliseconds. */

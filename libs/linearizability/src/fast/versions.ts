@@ -151,7 +151,10 @@ function retOf(operations: readonly VersionedOperation[], index: number): number
   return operation === undefined ? Number.POSITIVE_INFINITY : returnOf(operation);
 }
 
-/** Computes how early each version can exist. An operation that returned before that is a contradiction. */
+/**
+ * Computes the earliest time at which each version can exist. If an operation returned a version before that time,
+ * the history isn't linearizable.
+ */
 function timeForward(
   chain: readonly Level[],
   operations: readonly VersionedOperation[],

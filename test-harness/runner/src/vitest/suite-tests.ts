@@ -32,9 +32,9 @@ const FULL_SEEDS = 200;
 const SEED_TIMEOUT_MS = 60_000;
 
 /**
- * Defines a vitest test for each test in a lab's suite. The tests run in a run child, as they do everywhere else.
- * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets their number, and LOCKSTEP_FULL=1
- * uses 200.
+ * Defines a vitest test for each test in a lab's suite. The tests run in a child process, as they do everywhere else.
+ * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets the number of seeds, and
+ * LOCKSTEP_FULL=1 uses 200.
  *
  * @example await suiteTests('raft', { afterAll, describe, test });
  */

@@ -36,7 +36,7 @@ const QUOTED_CHARACTERS = 160;
 /** How much of an entry a sentence quotes to compare two disks. The difference may be anywhere in it. */
 const COMPARED_CHARACTERS = 320;
 
-/** After this many texts weren't found on a disk, only whole strings are compared. */
+/** After this many failed searches of a disk, we stop looking for substrings and compare only whole strings. */
 const MAX_MISSES = 10;
 
 /**
@@ -129,7 +129,7 @@ export class DiskHistory {
     return undefined;
   }
 
-  /** Describes the last write that a node submitted until a time, and finished. */
+  /** Describes the last completed write that a node submitted at or before `untilMs`. */
   describeLastWrite(node: NodeId, untilMs = Infinity): Sentence | undefined {
     const write = this.#durable.findLast((one) => one.node === node && one.atMs <= untilMs);
     return write && say('last write', { node, at: formatMs(write.atMs), what: describeKeys(write) });

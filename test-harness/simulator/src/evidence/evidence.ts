@@ -128,7 +128,7 @@ export class Evidence {
       this.#roles.push({ node, atMs: this.#nowMs, term, isLeader });
   }
 
-  /** The lab shows a part of a node's state. Only applied log entries are kept. */
+  /** Called when a lab reports part of a node's state. We record only applied log entries. */
   shown(node: NodeId, name: string, value: unknown): void {
     if (value === undefined || !name.startsWith(APPLIED)) return;
     const command =
@@ -178,7 +178,7 @@ export class Evidence {
     this.#sizes.bytes.set(node, Math.max(bytes, this.#sizes.bytes.get(node) ?? 0));
   }
 
-  /** Follows up a lead, and returns the explanation if there is one. `node` is where the violation was detected. */
+  /** Investigates a lead, and returns the explanation if there is one. `node` is where the violation was detected. */
   follow(lead: Lead, node?: NodeId): Finding | undefined {
     const records = {
       calls: this.#calls,

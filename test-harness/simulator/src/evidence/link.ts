@@ -14,7 +14,7 @@ const REACTION_MS = 0.25;
 /** A failure timeout is almost never shorter than this, in ms. */
 const SHORTEST_TIMEOUT_MS = 15;
 
-/** Describes the first request that could have carried some news, if it was lost or overtaken by a later one. */
+/** Describes the first request from `from` to `to` since `sinceMs`, if it was lost or a later request overtook it. */
 export function explainGap(
   exchanges: readonly Exchange[],
   { from, to, sinceMs }: Lead & { readonly kind: 'gap' },

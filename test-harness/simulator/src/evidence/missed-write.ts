@@ -39,7 +39,7 @@ export function explainUnseen(records: Records, text: string, read: Occurrence):
   const writtenMs = calls.exchanges.find(({ request }) => request.includes(text))?.sentMs ?? Infinity;
   const between = callsBetweenServers(calls, scope, writtenMs, sentMs);
   const related = callsAbout(between, [text]);
-  // A value that travels before its write is acknowledged is part of a transaction, not of a transfer.
+  // If servers pass a value on before its write is acknowledged, they are running a transaction, not a transfer.
   const acknowledgedMs = acknowledgementOf(calls, scope, text)?.reply?.sentMs ?? -1;
   const wasForwarded = related.some((one) => one.sentMs <= acknowledgedMs);
   // The value may be in a part of a long request that we can't search.

@@ -8,7 +8,7 @@ import { groupBy } from './footprint.ts';
 import { listNodes, type Records } from './records.ts';
 import { say } from './words.ts';
 
-/** Only the replies of this many ms before a failure can explain it. */
+/** How far back from a failure we look for late replies, in ms. */
 const RECENT_MS = 5_000;
 
 /** How many replies in a row must be late. A network that delays only some messages rarely delays this many. */

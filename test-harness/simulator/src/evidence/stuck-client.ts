@@ -76,7 +76,7 @@ function isHeldBack(
   const last = own.findLast(({ request }) => request.includes(JSON.stringify(key)));
   if (last === undefined || (last.returnedMs ?? Infinity) >= sinceMs) return false;
   const recent = own.filter(({ sentMs }) => sentMs >= sinceMs);
-  // A truncated request may contain the key. A request without any string only asks where to go.
+  // A truncated request may contain the key. We assume that a request with no strings only asks which server to use.
   return (
     recent.some(({ request }) => request.includes('"')) &&
     !recent.some(({ request }) => request.includes('…'))
@@ -107,7 +107,7 @@ function describeLeader(
   return [say('leader since', values), ...(asked.some(({ reply }) => reply !== undefined) ? ifRejected : [])];
 }
 
-/** Says where a value is, unless a majority of the group that the client asks has it. */
+/** Says which servers store a value. Returns nothing if a majority of `group` stores it. */
 function describeHolders({ calls, disks }: Records, value: string, group: readonly NodeId[]): Sentence[] {
   const servers = [...new Set(calls.exchanges.map(({ to }) => to))].sort();
   const nodes = servers.filter((node) => disks.copyOn(node, Infinity, value) !== undefined);

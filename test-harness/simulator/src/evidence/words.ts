@@ -72,7 +72,8 @@ export const EVIDENCE = sentences('evidence', {
     'a read merges all the replies from its quorum.',
   ],
   entry: 'On {node}, the disk entry "{key}" contains {content}.',
-  overwritten: '{node} was the first to replace {value} with other values: {write}.',
+  overwritten:
+    '{node} was the first to replace {value} with other values. It happened in this write: {write}.',
   'in that message': [
     'That message had this for {key}: {data}. Check whether its metadata claims writes that the writer never ',
     'saw, and whether the merge drops only the versions that the metadata covers.',
@@ -128,10 +129,10 @@ export const EVIDENCE = sentences('evidence', {
     'so. {node} stored the value at {at}.',
   ],
   // The servers of a replicated log.
-  'last write': '{node} had last written to disk at {at}, and that write had {what}.',
+  'last write': '{node} had last written to disk at {at}, and that write contained {what}.',
   'large write ended': [
-    'The write that stored the previous entry, at {at}, had {what}. Check that {node} stores all of a large ',
-    'batch.',
+    'The write that stored the previous entry, at {at}, contained {what}. Check that {node} stores every entry ',
+    'of a large batch.',
   ],
   discontinued: 'The last {method} call to {to}: {call}.',
   'handled a request': 'At {at}, {node} was handling this request from {from}: {method} {request}.',
@@ -139,13 +140,13 @@ export const EVIDENCE = sentences('evidence', {
   'sent long before': 'That message was late: the request had been sent {age} earlier.',
   'slow reply': 'That reply arrived {age} after the request was sent.',
   'leader has it':
-    '{node} is the leader, so check that it takes over its whole log before it accepts or applies commands.',
+    '{node} is the leader, so check that it recovers its whole log before it accepts or applies commands.',
   'stored in a term': '{node} was in term {term} when it stored {value}.',
   'answered without storing':
     '{node} answered a request that carried the value, but never stored the value: {call}.',
   'voter restarted': [
-    '{node} had restarted {age} before it replied. If the comparison is right, check that it loads its log before ',
-    "it answers, and that entries that it had removed don't come back from its disk.",
+    '{node} had restarted {age} before it replied. If it compares logs correctly, check that it loads its log ',
+    "before it answers, and that deleted entries don't reappear after a restart.",
   ],
   'request after stepping down': [
     '{from} had led term {term}, but was no longer the leader when it sent that {method} request at {at}. Check ',
@@ -167,7 +168,7 @@ export const EVIDENCE = sentences('evidence', {
   'always empty': 'The list "{field}" was empty in all of those calls.',
   'kept its term': [
     '{node} stayed in term {own} after it received a request from {from}, which was in term {term}: at {at}, ',
-    '{call}. Servers kept a lower term {count} times while the test waited.',
+    '{call}. While the test waited, servers ignored a higher term {count} times.',
   ],
   'adopt the term':
     'A server must adopt a higher term even if it rejects the request, unless the request is only a probe.',
@@ -223,8 +224,8 @@ export const EVIDENCE = sentences('evidence', {
     "in term {term}. Check that it doesn't count replies from an earlier term.",
   ],
   'not carried': [
-    "That request didn't carry the entry. Check which entries the leader counts that reply for, and that a ",
-    'follower confirms only the entries on its disk.',
+    "That request didn't carry the entry. Check which entries the leader treats as acknowledged by that reply, ",
+    'and that a follower confirms only the entries on its disk.',
   ],
   'answered repeatedly': '{other} answered {count} times, but must count as only one server.',
   'count the votes': [
@@ -360,7 +361,7 @@ export const EVIDENCE = sentences('evidence', {
   'pending timer': '{node} still has a {ms} ms timer pending, which it set at {at} in {frame}.',
   'crashed in a write': '{node} crashed at {at} and lost its unfinished write of {what}.',
   'crashed after a write':
-    '{node} crashed at {at}. Its last disk write before that, at {written}, had {what}.',
+    '{node} crashed at {at}. Its last disk write before that, at {written}, contained {what}.',
   'one key': 'the key "{first}"',
   'several keys': '{count} keys, from "{first}" to "{last}"',
   unreachable: '{node} was unreachable for {length}, from {from} to {to}.',

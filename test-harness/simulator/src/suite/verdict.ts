@@ -68,7 +68,10 @@ export type Lead =
       readonly kind: 'behind';
       readonly node: NodeId;
       readonly sinceMs: number;
-      /** The entries that it needs on disk, starting at index `first`. Each is a text that occurs in every copy. */
+      /**
+       * The entries that the server needs on disk, starting at index `first`. Each entry is identified by a string
+       * that appears in every copy of it.
+       */
       readonly entries: readonly string[];
       readonly first: number;
       /** The entry just before index `first`, if that is known. */
@@ -156,7 +159,7 @@ export type Lead =
       readonly atMs: number;
     }
   | {
-      /** `to` lacks some news that `from` has had since `sinceMs`. */
+      /** `from` learned something at `sinceMs`, and `to` still doesn't know it. */
       readonly kind: 'gap';
       readonly from: NodeId;
       readonly to: NodeId;
@@ -248,9 +251,9 @@ export interface Labeled {
 }
 
 /**
- * Returns the name that reports show for a violation. This is usually the property's name. But most bounds have a
- * plainer label, and a missing write isn't labelled "exactly once", which would suggest a duplicate. Stored results
- * and bug files keep the property.
+ * Returns the name that reports show for a violation. This is usually the property's name, with two exceptions. Most
+ * bounds have a simpler label. A missing write also has its own label, because "exactly once" would suggest a
+ * duplicate. Stored results and bug files always use the property's name.
  */
 export function labelOf({ property, phrase }: Labeled): string {
   if (phrase === undefined) return plainName(property);
@@ -259,7 +262,9 @@ export function labelOf({ property, phrase }: Labeled): string {
     : (labelOfBound(phrase) ?? plainName(property));
 }
 
-/** Truncates a violation's texts, which may quote the code under test, so that it fits into a row. */
+/**
+ * Shortens a violation to fit in a result row. Its strings can be long, because they may quote the code under test.
+ */
 export function boundedViolation<V extends Violation & { readonly stack?: string }>(
   seen: V,
 ): Omit<V, 'events' | 'lead'> {

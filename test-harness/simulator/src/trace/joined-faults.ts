@@ -40,7 +40,7 @@ function withEffect(faults: readonly (string | Sentence)[]): (string | Sentence)
     if (typeof fault !== 'string' && isOneOf(fault, ['connect', 'disconnect', 'cut', 'mend'])) {
       const { node, from, to } = fault.values;
       const [target, opens] = [JSON.stringify([node, from, to]), isOneOf(fault, ['connect', 'mend'])];
-      // After a healing, every link is open. Otherwise we know only about the links that these faults name.
+      // After the network heals, every link is open. Otherwise we know only about the links that these faults name.
       if ((isOpen.get(target) ?? (healed < 0 ? undefined : true)) === opens) continue;
       isOpen.set(target, opens);
     }

@@ -4,7 +4,7 @@ import type { TraceEvent } from './event.ts';
 import type { Rpc } from './rpc.ts';
 import { say } from './words.ts';
 
-/** A message that is shown in place of its repetitions. */
+/** The first of a series of repeated messages. The timeline shows only this one. */
 export interface Representative {
   readonly event: TraceEvent;
   /** How many repetitions followed. */

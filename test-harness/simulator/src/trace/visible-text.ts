@@ -106,7 +106,10 @@ const IDEOGRAPH = /[\u3040-\u30ff\u3400-\u9fff]/u;
 const PIECE =
   /[（《“‘]*(?:[\u3040-\u30ff\u3400-\u9fff]|[^\u3040-\u30ff\u3400-\u9fff（《“‘，。、；：！？）》”’…]+)?[，。、；：！？）》”’…]*/gu;
 
-/** Splits a word where a line may break. Chinese has no spaces and can break between any two characters. */
+/**
+ * Splits a word at the points where a line break is allowed. Chinese has no spaces, so a line can break between any
+ * two characters.
+ */
 function piecesOf(word: string): string[] {
   return IDEOGRAPH.test(word) ? (word.match(PIECE) ?? []).filter((piece) => piece !== '') : [word];
 }

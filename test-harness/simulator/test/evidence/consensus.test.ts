@@ -33,7 +33,9 @@ describe('a server that stays behind', () => {
       )
       .write('n2', 'log/129', '<w129>');
     const explain = (previous: string) => run.explain({ ...BEHIND, previous, appliedBefore: 8 });
-    expect(explain('<w128>')).toMatch(/^n2 had applied index 7 .* had 128 keys, .* all of a large batch\.$/);
+    expect(explain('<w128>')).toMatch(
+      /^n2 had applied index 7 .* contained 128 keys, .* every entry of a large batch\.$/,
+    );
     expect(explain('<w129>')).not.toContain('large batch');
   });
 

@@ -166,7 +166,7 @@ export class Drawing {
     this.#context.fillText(shown, ...place);
   }
 
-  /** Reports whether operations overlap a span. Their labels then need the space. */
+  /** Returns true if any operation overlaps the span. In that case, the operations' labels need the space. */
   #hasOperations(span: Span): boolean {
     return this.#bars.some((bar) => overlap(bar, span));
   }

@@ -11,7 +11,7 @@ import { Roles } from './roles.ts';
 
 type Miscount = Lead & { readonly kind: 'miscounted' };
 
-/** Shows the message that made a server believe in a majority, and says what may be wrong with its count. */
+/** Shows the message that convinced a server that it had a majority, and suggests how it may have miscounted. */
 export function explainMiscount(records: Records, lead: Miscount, nowMs: number): Finding | undefined {
   const { exchanges } = records.calls;
   const { node, text } = lead;
@@ -59,7 +59,7 @@ function describeUnrelated(
   last: Exchange,
   { text, isUnwritten }: Miscount,
 ): Sentence | undefined {
-  // The value could be in an encoding of the server's own, in a truncated part of the request, or in binary data.
+  // The value could be hidden in a custom encoding, in a truncated part of the request, or in binary data.
   const isVisible = text !== undefined && disks.wasStored(text) && !/…| bytes/.test(last.request);
   if (!isVisible) return undefined;
   return isUnwritten === true || disks.copyOn(last.to, Infinity, text) === undefined

@@ -10,7 +10,7 @@ import { explainLeaderless } from './leaderless.ts';
 import { explainLostEntry } from './lost-entry.ts';
 import { explainTrigger, findingOf, joined } from './messages.ts';
 
-/** Follows up a lead about the servers of one replicated log. Returns `undefined` for any other lead. */
+/** Investigates a lead that concerns the servers of one replicated log. Returns `undefined` for any other lead. */
 export function explainConsensus(
   records: Records,
   lead: Lead,

@@ -18,7 +18,7 @@ import { Roles } from './roles.ts';
 
 type Lag = Lead & { readonly kind: 'behind' };
 
-/** How many calls it takes to tell a loop from chance. */
+/** A call must repeat this many times before we treat it as a loop. */
 const MIN_REPEATS = 10;
 
 /** A write with this many keys may have been cut short by a limit. */

@@ -14,10 +14,10 @@ import { Roles } from './roles.ts';
 /** How many times something must happen to count as a pattern. */
 const MIN_REPEATS = 3;
 
-/** Elections that start within this many ms of each other start at the same time. */
+/** Elections count as simultaneous if they start within this many ms of each other. */
 const SAME_TIME_MS = 5;
 
-/** A leader that steps down within this many ms hasn't lasted until an election timeout. */
+/** A leader that steps down within this many ms has led for less than one election timeout. */
 const SHORT_LEADERSHIP_MS = 150;
 
 /** A request that was answered, with the roles that both servers had reported. */
@@ -117,7 +117,10 @@ function isUp({ boots, crashes }: Records, node: NodeId): boolean {
   return crashes.every((one) => one.node !== node) || count(boots) > count(crashes);
 }
 
-/** Describes a server that has stepped down, but keeps making calls of a kind that a leader was the first to make. */
+/**
+ * Describes a server that has stepped down, but keeps making a leader's calls. We assume that a method is meant for
+ * leaders if its first caller was a leader.
+ */
 function describeFormerLeader(
   { calls }: Records,
   roles: Roles,

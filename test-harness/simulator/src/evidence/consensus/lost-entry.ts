@@ -123,7 +123,7 @@ function explainElection(
   if (replies.length > 0) parts.push(say('replies before', { node, parts: replies.map(describeExchange) }));
   if (nodes.length > 0) parts.push(say('repliers had it', { value, nodes }));
   if (nodes.length > 0 && rule !== undefined) {
-    // A voter's restart matters only where its vote is all that protects its entries.
+    // A voter's restart matters only in single-phase elections, where only its vote protects its entries.
     parts.push(rule, ...(phases.length === 1 ? describeRestart(records, holders) : []));
   }
   const events = replies.map(({ to, arrivalsMs: [arrivedMs = 0] }) => ({ node: to, atMs: arrivedMs }));

@@ -7,10 +7,10 @@ import { say } from '../words.ts';
 /** A shorter gap between two requests doesn't count as an outage. */
 const MIN_OUTAGE_MS = 1_000;
 
-/** Tests cut servers off for a few seconds all the time, so only a longer outage is news by itself. */
+/** Tests often cut servers off for a few seconds, so only a longer outage is worth reporting on its own. */
 const LONG_OUTAGE_MS = 10_000;
 
-/** How many calls it takes to tell a pattern from chance. */
+/** We need at least this many calls before we report a pattern. */
 const MIN_CALLS = 3;
 
 /** Matches a list with items, binary data, or a truncated part that could hide either. */

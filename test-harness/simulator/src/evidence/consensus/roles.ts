@@ -25,7 +25,9 @@ export class Roles {
     return this.#changes.get(node) ?? [];
   }
 
-  /** Returns a server's role after its events at `atMs`. The result's own time is when the server took that role. */
+  /**
+   * Returns a server's role after its events at `atMs`. The result includes the time when the server took that role.
+   */
   at(node: NodeId, atMs = Infinity): Role | undefined {
     const own = this.of(node);
     let [low, high] = [0, own.length];

@@ -17,7 +17,10 @@ interface Period {
   readonly toMs: number;
 }
 
-/** Splits the calls of one method by sender and term, and shows typical ones. Only servers with a term count. */
+/**
+ * Groups the calls of one method by sender and term, and shows typical ones. Returns `undefined` unless every sender
+ * and receiver has reported a term.
+ */
 export function explainSenders(
   records: Records,
   unit: Unit,

@@ -72,7 +72,7 @@ const MAX_ALIKE = 2;
  * no violation.
  *
  * @param explanation the text of the note about the first internal invariant that broke.
- * @param phrases the phrases of the states. It receives those of the steps.
+ * @param phrases the phrases that describe the states. This function adds the steps' phrases to it.
  */
 export function whyPath(
   trace: readonly TraceEvent[],
@@ -93,7 +93,7 @@ export function whyPath(
   return [...steps.sort((a, b) => a.sequence - b.sequence), lastStep(story)];
 }
 
-/** Describes the violation. The message of a crash already names the property. */
+/** Describes the violation. For a crash, we leave out the property's name, because the message already says it. */
 function lastStep({ violation, phrases }: Story): WhyStep {
   const { property, text, phrase } = violation;
   if (property !== 'crash') return stepAt(violation, phrases.addViolation(violation));

@@ -111,7 +111,10 @@ export class Renderer {
     return texts.map((text) => this.#shorten(text, texts.length === 1 ? this.#room : MAX_TEXT));
   }
 
-  /** Replaces the raw text of a message that was lost when the work item sent it. Other texts stay as they are. */
+  /**
+   * If `text` is the raw form of a lost message from this work item, returns a readable form. Otherwise returns
+   * `text`.
+   */
   #readable({ events }: Work, text: string): string {
     const event = events.find((one) => one.kind === 'lost' && one.text === text);
     const lost = event === undefined ? undefined : readMessage(event);
