@@ -56,7 +56,7 @@ function counted(
   return withHints(violation, explainCount(adds, least === most ? least - data.count : undefined, isUp));
 }
 
-/** Names the likely causes of a wrong sum. `missing` is how much too small it is, if that is known. */
+/** Names the likely causes of a wrong sum. `missing` is the expected sum minus the actual sum, if that is known. */
 function explainCount(
   adds: readonly Change[],
   missing: number | undefined,

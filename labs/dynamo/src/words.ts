@@ -103,8 +103,8 @@ const ENGLISH = {
     "ran on a server that couldn't have seen the insert.",
   ],
   'quorum/write': [
-    '{node} confirmed a write to {key} too early. The quorum is {quorum}, but {node} could only have known of ',
-    '{count} with the write on disk.',
+    '{node} confirmed a write to {key} too early. The quorum is {quorum}, but as far as {node} could tell, ',
+    'at most {count} had the write on disk.',
   ],
   'quorum/replies': [
     '{node} answered a request for {key} too early. The quorum is {quorum}, but only {count} had responded, ',

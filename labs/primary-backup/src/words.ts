@@ -39,7 +39,7 @@ const ENGLISH = {
   ],
   'ran past': [
     '{node} ran its guest past instruction {at} without {what}, which {primary} had injected there at ',
-    '{time}. A backup may run only as far as it has every log entry.',
+    '{time}. A backup may run its guest up to an instruction only if it has every log entry up to that point.',
   ],
   'genuine inputs/timer': "{node} fired the guest's timer {early} ms early",
   'genuine inputs/halted': [
@@ -68,7 +68,7 @@ const ENGLISH = {
   'genuine inputs/clock back': "{node} set its guest's clock back by {back} µs. {why}",
   'clock from the log': [
     "The guest's previous clock value came from the log. The servers' clocks differ, so {node} must never ",
-    'give its guest less than the last value that it replayed.',
+    'give its guest an earlier time than the last one that it replayed.',
   ],
   'clock before the copy': [
     "The guest last read the clock on {other}, before the snapshot that {node} restored. The servers' clocks ",
