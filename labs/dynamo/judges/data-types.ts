@@ -69,7 +69,7 @@ function explainCount(
   const subtotalOf = (nodes: readonly string[]): number =>
     amounts.reduce((sum, { node, amount }) => (nodes.includes(node) ? sum + amount : sum), 0);
   const isLarge = amounts.some(({ amount }) => Math.abs(amount) > MAX_INT32);
-  if (isLarge && missing !== undefined && missing % 2 ** 32 === 0) return [say('off by 32 bits', {})];
+  if (isLarge && missing !== undefined && missing % 0x1_0000_0000 === 0) return [say('off by 32 bits', {})];
   const nodes = [servers.filter((node) => !isUp(node)), ...servers.map((node) => [node])].find(
     (group) => subtotalOf(group) === missing,
   );
