@@ -6,8 +6,10 @@ import type { KvSeen } from '../src/seen.ts';
 export function contract(): Judge<KvSeen> {
   return {
     property: 'contract',
-    observe(seen) {
-      return seen.kind === 'misused' ? misused(seen.what) : undefined;
+    observe(seen, { node }) {
+      if (seen.kind !== 'misused') return undefined;
+      // The report's heading names the node, so the message doesn't repeat it.
+      return { ...misused(seen.what), ...(node === undefined ? {} : { node }) };
     },
   };
 }
