@@ -41,7 +41,7 @@ describe('timing a suite', () => {
       const reference = join(folder, 'index.ts');
       writeFileSync(reference, 'export default { server() { throw new Error("broken"); } };');
       await expect(benchSuite([{ ...lab, reference, libraries: {} }], labs)).rejects.toThrow(
-        'no figures, for kv/B/',
+        'no figures, because kv/B/',
       );
       expect(printed).not.toContain('one seed of the whole suite');
     } finally {

@@ -27,6 +27,9 @@ async function load<Exports>(folder: string, file: string): Promise<Exports> {
   return (await import(pathToFileURL(join(ROOT, folder, file)).href)) as Exports;
 }
 
+/** These sentences hash a value that they don't show. labs/kv/test/client.test.ts checks that it's still passed. */
+const OTHER_VALUES = ['padded value'];
+
 // The types require a value for each English placeholder only, so dropping one would drop a hashed value.
 test.each(FOLDERS)('the sentences in %s keep every placeholder that is hashed', async (folder) => {
   const { HASHED_WORDS } = await load<{ HASHED_WORDS: Table }>(folder, 'hashed-words.ts');
@@ -34,6 +37,7 @@ test.each(FOLDERS)('the sentences in %s keep every placeholder that is hashed', 
   const english = Object.values(exported).find((one) => one.english !== undefined)?.english ?? {};
   for (const [id, words] of Object.entries(HASHED_WORDS)) {
     expect(Object.keys(english)).toContain(id);
+    if (OTHER_VALUES.includes(id)) continue;
     expect(placeholdersIn(english[id]), id).toEqual(expect.arrayContaining(placeholdersIn(words)));
   }
 });
