@@ -188,7 +188,7 @@ const ENGLISH = {
     'its backup. {claims}',
   ],
   'work and cause': '{work} {why}',
-  // The next two are no longer produced, but stored failures may contain them.
+  // Only stored failures use the next two sentences.
   'address of': "the service's address points to {server}",
   'address of one that is down': "the service's address points to {server}, which is down",
   'availability/packet': "the guest hasn't answered packet {number} after {waited} ms: {destination}",

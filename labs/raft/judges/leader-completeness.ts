@@ -6,7 +6,7 @@ import { broken, say } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
 import { Terms } from './terms.ts';
 
-/** Of the servers that applied an index, the one that was in the lowest term at the time. */
+/** The server that applied an index in the lowest term. */
 interface Witness extends Occurrence {
   readonly node: NodeId;
   readonly term: number;

@@ -115,7 +115,7 @@ function leaderAmong(servers: readonly ServerProgress[]): ServerProgress | undef
   return servers.filter(({ status }) => status.isLeader).toSorted((a, b) => b.status.term - a.status.term)[0];
 }
 
-/** Says so if the leader may no longer have the entries that a server needs next. */
+/** Reports that the leader may have compacted the entries that a server needs next. */
 function describeCompaction({ node, commands }: ServerProgress, leader?: ServerProgress): Sentence[] {
   const index = leader?.snapshotIndex ?? 0;
   if (leader === undefined || index <= commands.length) return [];

@@ -53,7 +53,7 @@ export function firstSkew<State, Input, Output>(
     for (const [key, version] of model.versions?.(write.input, write.output).seen ?? [])
       made.set(key, [...(made.get(key) ?? []), { version, write }]);
   }
-  /** Finds the first write to return among those that created a later version of this key. */
+  /** Finds a write that created a later version of this key. It picks the earliest to return. */
   const successor = ([key, version]: Seen): Operation<Input, Output> | undefined =>
     (made.get(key) ?? [])
       .filter((one) => one.version > version && one.write.ret !== undefined)

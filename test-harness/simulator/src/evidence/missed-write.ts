@@ -10,7 +10,7 @@ import { kindOfKey, NAMED_PARTS } from './footprint.ts';
 import { describeLeadership } from './leadership.ts';
 import type { Records } from './records.ts';
 import { callsAbout, callsBetweenServers, replicasOf, replyAt } from './service-calls.ts';
-import { describeExchange, kindsOf } from './stall.ts';
+import { describeTimed, kindsOf } from './stall.ts';
 import { say } from './words.ts';
 
 /** Explains which server answered a read that missed a value, and where the value was. */
@@ -87,7 +87,7 @@ function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
     .slice(-NAMED_PARTS)
     .flatMap(([first, ...repeats]) => {
       if (first === undefined) return [];
-      const what = say('at a time', { at: formatMs(first.sentMs), what: describeExchange(first) });
+      const what = describeTimed(first);
       const last = repeats.at(-1);
       return last === undefined
         ? what

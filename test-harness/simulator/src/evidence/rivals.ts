@@ -6,7 +6,7 @@ import { detailOf } from '../trace/detail.ts';
 import { quote, type Exchange } from './call-history.ts';
 import { contains, type Finding } from './disk-history.ts';
 import type { Records } from './records.ts';
-import { describeExchange } from './stall.ts';
+import { describeTimed } from './stall.ts';
 import { say } from './words.ts';
 
 /** A report names this many servers that answered both winners. */
@@ -45,7 +45,12 @@ export function explainRivals(
   const alike = both.filter(({ one, two }) => contentOf(one) === contentOf(two));
   const parts = (alike.length > 0 ? alike : both).slice(0, MOST_VOTERS).flatMap(({ node, one, two }) => {
     const answers = [one, two].toSorted((a, b) => a.atMs - b.atMs);
-    const values = { node, first: first.node, second: second.node, parts: answers.map(describeAnswer) };
+    const values = {
+      node,
+      first: first.node,
+      second: second.node,
+      parts: answers.map(({ exchange }) => describeTimed(exchange)),
+    };
     return [
       say('answered both', values),
       describeRestart(records, node, [
@@ -57,7 +62,7 @@ export function explainRivals(
   // A candidate supports itself without a message.
   const own = alike.length > 0 ? undefined : late.get(first.node);
   if (own !== undefined) {
-    const values = { node: first.node, other: second.node, call: describeAnswer(own) };
+    const values = { node: first.node, other: second.node, call: describeTimed(own.exchange) };
     parts.push(
       say('answered its rival', values),
       describeRestart(records, first.node, [
@@ -94,10 +99,6 @@ function answersTo(exchanges: readonly Exchange[], { node, sinceMs, atMs }: Camp
 
 function contentOf({ exchange: { request, reply } }: Answer): string {
   return reply === undefined || reply.text === 'undefined' ? request : reply.text;
-}
-
-function describeAnswer({ exchange }: Answer): Sentence {
-  return say('at a time', { at: formatMs(exchange.sentMs), what: describeExchange(exchange) });
 }
 
 /**

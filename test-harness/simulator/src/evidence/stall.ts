@@ -18,7 +18,7 @@ const IN_FLIGHT_MS = 500;
 /** How many times a call must end the same way to count as a loop. */
 const MIN_REPEATS = 3;
 
-/** How much of a repeated call's last request and reply a sentence quotes. Any field may be the one that matters. */
+/** How many characters of a repeated call to quote. It's generous, because any field may matter. */
 const LOOP_CHARACTERS = 320;
 
 /** Replies that carry no information, such as the reply to a poll when nothing has changed. */
@@ -178,6 +178,11 @@ export function kindsOf(exchanges: readonly Exchange[]): Exchange[][] {
 /** False for a poll that got an empty reply. */
 export function hasNews({ reply }: Exchange): boolean {
   return !EMPTY.has(reply?.text ?? '');
+}
+
+/** Describes a call, with the time at which it was sent. */
+export function describeTimed(exchange: Exchange): Sentence {
+  return say('at a time', { at: formatMs(exchange.sentMs), what: describeExchange(exchange) });
 }
 
 /** Describes a call and how it ended. */

@@ -8,11 +8,11 @@ import { groupBy, NAMED_PARTS } from '../footprint.ts';
 import type { Role } from '../leadership.ts';
 import type { Records } from '../records.ts';
 import { describeStartingOver } from '../retries.ts';
-import { kindsOf } from '../stall.ts';
+import { describeTimed, kindsOf } from '../stall.ts';
 import { describeTimers } from '../timers.ts';
 import { say } from '../words.ts';
 import { explainIgnoredTerm } from './leaderless.ts';
-import { describeTimed, explainTrigger, findingOf, joined } from './messages.ts';
+import { explainTrigger, findingOf, joined } from './messages.ts';
 import { describeOutage, emptyFieldOf } from './outage.ts';
 import { Roles } from './roles.ts';
 

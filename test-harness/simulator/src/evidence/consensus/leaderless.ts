@@ -1,4 +1,3 @@
-import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';
@@ -6,7 +5,7 @@ import type { Finding } from '../disk-history.ts';
 import { groupBy, NAMED_PARTS } from '../footprint.ts';
 import type { Records } from '../records.ts';
 import { describeLateReplies } from '../slow-calls.ts';
-import { describeExchange } from '../stall.ts';
+import { describeExchange, isUp } from '../stall.ts';
 import { say } from '../words.ts';
 import { DELAYED_MS, explainTrigger, findingOf, joined } from './messages.ts';
 import { Roles } from './roles.ts';
@@ -67,7 +66,7 @@ export function explainIgnoredTerm(records: Records, sinceMs: number): Finding |
   const { call, term, after } = last;
   const leader = roles.servers.find((node) => {
     const role = roles.at(node, call.sentMs);
-    return role?.isLeader === true && role.term === after && isUp(records, node);
+    return role?.isLeader === true && role.term === after && isUp(node, records.boots, records.crashes);
   });
   const values = { node: call.to, own: after, from: call.from, term, at: formatMs(call.sentMs) };
   const sentence = say('sentences', {
@@ -110,11 +109,6 @@ function contactsOf({ calls }: Records, roles: Roles, sinceMs: number): Contact[
     if (sender === undefined || before === undefined || after === undefined) return [];
     return [{ call, term: sender.term, isLeader: sender.isLeader, before: before.term, after: after.term }];
   });
-}
-
-function isUp({ boots, crashes }: Records, node: NodeId): boolean {
-  const count = (events: Records['boots']): number => events.filter((one) => one.node === node).length;
-  return crashes.every((one) => one.node !== node) || count(boots) > count(crashes);
 }
 
 /**
@@ -207,7 +201,8 @@ function describeLastTerm(
 ): Sentence | undefined {
   const isBooting = records.boots.some(
     ({ node, atMs }) =>
-      isUp(records, node) && !records.roles.some((one) => one.node === node && one.atMs >= atMs),
+      isUp(node, records.boots, records.crashes) &&
+      !records.roles.some((one) => one.node === node && one.atMs >= atMs),
   );
   if (isBooting) return undefined;
   const [last] = roles.servers.flatMap((node) => roles.at(node) ?? []).sort((a, b) => b.atMs - a.atMs);

@@ -13,11 +13,6 @@ export const DELAYED_MS = 100;
 /** How much of a request a sentence quotes if any of its fields may matter. */
 const FULL_CHARACTERS = 240;
 
-/** Describes a call, with the time at which it was sent. */
-export function describeTimed(exchange: Exchange): Sentence {
-  return say('at a time', { at: formatMs(exchange.sentMs), what: describeExchange(exchange) });
-}
-
 /** Describes the message that a node handled at `atMs`, and how long it had been on its way. */
 export function explainTrigger(
   exchanges: readonly Exchange[],

@@ -5,9 +5,9 @@ import type { Exchange } from '../call-history.ts';
 import type { Finding } from '../disk-history.ts';
 import { groupBy, NAMED_PARTS } from '../footprint.ts';
 import type { Records } from '../records.ts';
-import { describeExchange } from '../stall.ts';
+import { describeExchange, describeTimed } from '../stall.ts';
 import { say } from '../words.ts';
-import { DELAYED_MS, describeTimed, findingOf } from './messages.ts';
+import { DELAYED_MS, findingOf } from './messages.ts';
 import { Roles } from './roles.ts';
 
 /** The calls that make up most of a measured amount. */
