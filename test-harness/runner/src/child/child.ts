@@ -109,7 +109,7 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
   const isWatched = loops !== undefined || stop !== undefined;
   const loaded = new Map<string, Implementation>();
   const load = (code: CodeRequest, label: string, own?: CoverageRecorder): Implementation => {
-    const key = [label, request.isOneForAll, code.name, code.map, code.js].join('\n');
+    const key = [label, code.isOneForAll, code.name, code.map, code.js].join('\n');
     const implementation = (isWatched ? undefined : known.get(key)) ?? make(code, label, own);
     if (!isWatched) loaded.set(key, implementation);
     return implementation;
@@ -117,7 +117,7 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
   const make = (code: CodeRequest, label: string, own?: CoverageRecorder): Implementation => {
     const debug = stop === undefined ? {} : { debug: true, onLoaded: () => stop.codeLoaded() };
     // If the code is loaded once for all runs, leave its top-level statements out of the first run's coverage.
-    const forAll = own !== undefined && request.isOneForAll ? { onLoaded: () => void own.take() } : {};
+    const forAll = own !== undefined && code.isOneForAll ? { onLoaded: () => void own.take() } : {};
     const inserted = (describe: (error: unknown) => string): Record<string, (place: number) => unknown> => ({
       ...(loops === undefined ? {} : { [LOOP_NAME]: loops.caller(describe) }),
       ...(stop === undefined ? {} : { [STOP_NAME]: () => stop.isDue() }),
@@ -129,7 +129,7 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
       {
         api,
         label,
-        isOneForAll: request.isOneForAll,
+        isOneForAll: code.isOneForAll,
         ...debug,
         ...forAll,
         ...calls,

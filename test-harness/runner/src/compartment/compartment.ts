@@ -5,6 +5,7 @@ import { say } from '../run/words.ts';
 import { makeGlobals, type OwnGlobal, type SharedIntrinsics } from './globals/index.ts';
 import { AbortController, AbortSignal } from './globals/abort.ts';
 import { TextDecoder, TextEncoder } from './globals/text.ts';
+import { HARDEN_NAME } from './inserted-text.ts';
 import { missingName } from './missing-name.ts';
 import { StackReader } from './stack.ts';
 
@@ -47,7 +48,10 @@ const EVALUATION = { __rejectSomeDirectEvalExpressions__: false, __moduleShimLex
 export function makeImplementation(bundle: Bundle, options: LoadOptions): Implementation {
   const url = `lockstep:${options.label}.js`;
   const stacks = new StackReader(url, bundle.map, options.inserted === undefined ? '' : bundle.js);
-  const inserted = harden(options.inserted?.((error) => stacks.describe(error)) ?? {});
+  const inserted = harden({
+    ...options.inserted?.((error) => stacks.describe(error)),
+    ...(options.isOneForAll === true ? { [HARDEN_NAME]: harden } : {}),
+  });
   const intrinsics = sharedIntrinsics();
   const api = hardenApi(options.api, intrinsics.Error);
   const globals = makeGlobals(intrinsics, (error) => stacks.place(error));

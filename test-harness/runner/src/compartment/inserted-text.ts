@@ -17,6 +17,9 @@ export const STOP_NAME = '__lockstepStop';
 /** Code instrumented for coverage calls this function with the number of each place that it reaches. */
 export const PLACE_NAME = '__lockstepPlace';
 
+/** A shared reference calls this function with its top-level values, to freeze them. */
+export const HARDEN_NAME = '__lockstepHarden';
+
 /** Coverage tracks at most this many places and ignores the rest. */
 export const MAX_PLACES = 1 << 18;
 

@@ -14,6 +14,8 @@ export interface CodeRequest {
   readonly name: string;
   readonly js: string;
   readonly map: string;
+  /** True if the code is evaluated only once, and shared by all boots. */
+  readonly isOneForAll: boolean;
 }
 
 /** A request to execute runs. */
@@ -25,8 +27,6 @@ export interface RunRequest {
   readonly implementation: CodeRequest;
   readonly layers: Readonly<Record<string, CodeRequest>>;
   readonly references: Readonly<Record<string, CodeRequest>>;
-  /** True if all the code is reference code. Each module is then evaluated only once, and shared by all boots. */
-  readonly isOneForAll: boolean;
   /** Asks the child to send its compiled code first. */
   readonly sendsCompiled: boolean;
   readonly runs: readonly AskedRun[];

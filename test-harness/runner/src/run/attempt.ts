@@ -9,8 +9,8 @@ import { labProgram, labsProgram } from '../bundle/programs.ts';
 import type { RunPosition } from '@lockstep/simulator/suite';
 import type { StackEnd } from '../process/stack-end.ts';
 import { firstIssue, parseChildLine } from '../protocol/row-schema.ts';
-import type { ChildMessage, RunRequest, CodeRequest } from '../protocol/wire.ts';
-import type { Bundle } from '../bundle/build-request.ts';
+import type { ChildMessage, RunRequest } from '../protocol/wire.ts';
+import { codeOf, type JobCode } from './job-code.ts';
 
 /** The default wall-time limit for one slice, in ms. */
 export const DEFAULT_SLICE_MS = 500;
@@ -220,43 +220,4 @@ class MessageReader {
     const position = this.#close();
     if (position !== undefined) this.#defects.set(position, message);
   }
-}
-
-/** The code for a child to load. */
-type JobCode = Pick<RunRequest, 'implementation' | 'layers' | 'references' | 'isOneForAll'>;
-
-/** Prepares the job's code for its child. The parser is loaded only if the code needs instrumenting. */
-export async function codeOf(job: Job): Promise<JobCode> {
-  const isUninstrumented = job.tellLoops !== true && job.debug === undefined;
-  const hasCoverage = isUninstrumented && job.tellPlaces === true;
-  const request = async ({ name, js, map }: Bundle): Promise<CodeRequest> => {
-    if (isUninstrumented) return { name, js, map };
-    const { instrumentStops, instrumentLoops } = await import('../bundle/inserted-calls.ts');
-    return { name, js: job.tellLoops === true ? instrumentLoops(js) : instrumentStops(js), map };
-  };
-  const requests = async (
-    bundles: Readonly<Record<string, Bundle>> = {},
-  ): Promise<Record<string, CodeRequest>> => {
-    const entries = Object.entries(bundles).map(async ([id, bundle]) => [id, await request(bundle)] as const);
-    return Object.fromEntries(await Promise.all(entries));
-  };
-  const own = await request(job.implementation);
-  const { instrumentCoverage } = hasCoverage ? await import('../bundle/inserted-calls.ts') : {};
-  return {
-    implementation: instrumentCoverage === undefined ? own : { ...own, js: instrumentCoverage(own.js).js },
-    layers: await requests(job.layers),
-    references: await requests(job.references),
-    // Coverage of a module's top-level code needs a fresh instance for each boot. Searches don't need that coverage,
-    // so they can share one instance.
-    isOneForAll: isUninstrumented && (!hasCoverage || job.explore === true) && isAllReference(job),
-  };
-}
-
-/**
- * Reports whether servers may share one instance of the code. Untrusted code could modify shared objects, such as the
- * class of an argument. So if the job has any untrusted code, even the references are evaluated again for each boot.
- */
-function isAllReference({ implementation, layers, references = {} }: Job): boolean {
-  const all = [implementation, ...Object.values(layers), ...Object.values(references)];
-  return all.every(({ isReference }) => isReference === true);
 }

@@ -1,0 +1,49 @@
+import { parse, type Statement } from 'acorn';
+import { HARDEN_NAME } from '../compartment/inserted-text.ts';
+
+/** All submissions use the same few layers, so we parse each layer only once. */
+const hardened = new Map<string, string>();
+
+/**
+ * Makes a reference's bundle freeze everything that it declares at the top level, and everything those values refer
+ * to. Nodes then can't pass data through its classes, functions or constants. Source positions don't change.
+ *
+ * Freezing doesn't protect the contents of a `Map`, or a variable that the module itself assigns to. References have
+ * neither, which a test checks for every lab that can be a layer.
+ *
+ * @throws `Error` if the bundle doesn't have the form that our bundler produces.
+ */
+export function hardenModule(js: string): string {
+  let result = hardened.get(js);
+  if (result === undefined) {
+    const statements = topLevelOf(js);
+    const last = statements.at(-1);
+    if (last?.type !== 'ReturnStatement') throw new Error("the reference's bundle has no exports");
+    const names = statements.flatMap(declaredBy).join(', ');
+    result = `${js.slice(0, last.start)}${HARDEN_NAME}([${names}]); ${js.slice(last.start)}`;
+    hardened.set(js, result);
+  }
+  return result;
+}
+
+/** Returns the top-level statements of all bundled files. The bundler puts them into one arrow function. */
+export function topLevelOf(js: string): readonly Statement[] {
+  const [first] = parse(js, { ecmaVersion: 2025, sourceType: 'script' }).body;
+  const call = first?.type === 'VariableDeclaration' ? first.declarations[0]?.init : undefined;
+  const wrapper = call?.type === 'CallExpression' ? call.callee : undefined;
+  if (wrapper?.type !== 'ArrowFunctionExpression' || wrapper.body.type !== 'BlockStatement')
+    throw new Error("the reference's bundle isn't wrapped in a function");
+  return wrapper.body.body;
+}
+
+/** Returns the names that a statement declares. */
+export function declaredBy(statement: Statement): string[] {
+  if (statement.type === 'FunctionDeclaration' || statement.type === 'ClassDeclaration')
+    return [statement.id.name];
+  if (statement.type !== 'VariableDeclaration') return [];
+  return statement.declarations.map(({ id }) => {
+    if (id.type !== 'Identifier')
+      throw new Error("a reference that is used as a layer can't destructure at the top level");
+    return id.name;
+  });
+}
