@@ -47,7 +47,12 @@ const traceEventSchema = z.strictObject({
   contradicts: contradictsSchema.exactOptional(),
 });
 
-const traceSchema = z.array(traceEventSchema).transform((events) => events.map(withMessageText));
+/** Validates a list with hundreds of thousands of items. The schema is compiled for speed when it's first used. */
+function longListOf<Item extends z.ZodType>(item: Item): z.ZodLazy<z.ZodArray<Item>> {
+  return z.lazy(() => z.compile(z.array(item)));
+}
+
+const traceSchema = longListOf(traceEventSchema).transform((events) => events.map(withMessageText));
 const phrasesSchema = z.array(z.tuple([text, quickPhraseSchema]).readonly());
 
 const stateSchema = z.union([
@@ -92,7 +97,7 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
     })
     .exactOptional(),
   trace: traceSchema.exactOptional(),
-  states: z.array(stateSchema).exactOptional(),
+  states: longListOf(stateSchema).exactOptional(),
   phrases: phrasesSchema.exactOptional(),
   hints: z
     .strictObject({

@@ -40,6 +40,27 @@ describe('a line from a child', () => {
     ];
     for (const message of wrong) expect(parseChildLine(line(message), TOKEN)).toHaveProperty('issues');
   });
+
+  it('is refused if any event or state in its recording is invalid, and the error says which', () => {
+    const event = { sequence: 1, atUs: 0, kind: 'log', node: 'n1', text: 'hello' };
+    const state = [1, 0, 'n1', 'term', '1'];
+    const parse = (recording: object) =>
+      parseChildLine(line({ kind: 'row', run: 0, wallMs, result: { ...result, ...recording } }), TOKEN);
+    const valid = { trace: [event], states: [state] };
+    expect(parse(valid)).toMatchObject({ result: valid });
+    const changes = [
+      { extra: 1 },
+      { atUs: -1 },
+      { kind: 'odd' },
+      { node: null },
+      { phrase: { id: 'x' } },
+      { text: 'x'.repeat(10_000) },
+    ];
+    for (const change of changes)
+      expect(parse({ trace: [event, { ...event, ...change }] })).toHaveProperty('issues.0.path.2', 1);
+    for (const wrong of [state.slice(1), [...state, 7], [...state, 'news', 'more']])
+      expect(parse({ states: [state, wrong] })).toHaveProperty('issues.0.path', ['result', 'states', 1]);
+  });
 });
 
 /** Not even a zombie that hasn't been reaped yet. */
