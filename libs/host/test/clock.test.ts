@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProcessClock } from '../src/clock.ts';
 import { Life } from '../src/life.ts';
 import { TimerHeap } from '../src/timer-heap.ts';
@@ -52,9 +52,13 @@ describe('the clock of a process', () => {
   it('runs timers in order of their due times, even if it wakes up late', async () => {
     const order: number[] = [];
     const delays = [37, 12, 22, 2, 27, 7, 32];
+    // Set all timers at one instant. On a busy machine, more than 5 ms can pass between two of them.
+    const setAtMs = clock.now();
+    const now = vi.spyOn(clock, 'now').mockReturnValue(setAtMs);
     const all = delays.map(
       (ms) => new Promise<void>((resolve) => clock.after(ms, () => resolve(void order.push(ms)))),
     );
+    now.mockRestore();
     const start = performance.now();
     while (performance.now() - start < 45);
     await Promise.all(all);
