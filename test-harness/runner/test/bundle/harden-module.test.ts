@@ -1,5 +1,6 @@
 import * as api from '@lockstep/api';
-import { full } from 'acorn-walk';
+import type { AnyNode } from 'acorn';
+import { simple } from 'acorn-walk';
 import { compileFunction } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import { API_GLOBAL } from '../../src/bundle/build-request.ts';
@@ -10,10 +11,11 @@ import { buildReference, discoverLabs } from '../../src/index.ts';
 import { bundle } from '../run/echo.ts';
 
 /** Returns the types of the top-level values that stay writable inside when they are frozen, such as `Map`. */
-function containersIn(js) {
+function containersIn(js: string) {
   const reached = new Set<object>();
-  const visit = (value) => {
-    if (Object(value) !== value || reached.has(value) || Object.values(api).includes(value)) return;
+  const ofApi: unknown[] = Object.values(api);
+  const visit = (value: object) => {
+    if (Object(value) !== value || reached.has(value) || ofApi.includes(value)) return;
     reached.add(value);
     for (const key of Reflect.ownKeys(value)) visit(Object.getOwnPropertyDescriptor(value, key)?.value);
   };
@@ -24,16 +26,21 @@ function containersIn(js) {
   return types.filter((type) => !/^(Object|Array|\w*Function)$/.test(type));
 }
 
-/** Returns the variables that the module assigns to, and its static private members. Freezing reaches neither. */
-function variablesIn(js) {
+/** Returns the variables that the module assigns to, and its static private fields. Freezing reaches neither. */
+function variablesIn(js: string) {
   const statements = topLevelOf(js);
   const names = new Set(statements.flatMap(declaredBy));
   const found: string[] = [];
+  const assigned = (target: AnyNode) => {
+    if (target.type === 'Identifier' && names.has(target.name)) found.push(target.name);
+  };
   for (const statement of statements) {
-    full(statement, (node: any) => {
-      const target = { AssignmentExpression: node.left, UpdateExpression: node.argument }[node.type];
-      if (names.has(target?.name)) found.push(target.name);
-      if (node.static === true && node.key.type === 'PrivateIdentifier') found.push(`#${node.key.name}`);
+    simple(statement, {
+      AssignmentExpression: ({ left }) => assigned(left),
+      UpdateExpression: ({ argument }) => assigned(argument),
+      PropertyDefinition: ({ key, static: isStatic }) => {
+        if (isStatic && key.type === 'PrivateIdentifier') found.push(`#${key.name}`);
+      },
     });
   }
   return found;

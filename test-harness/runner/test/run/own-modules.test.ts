@@ -44,7 +44,8 @@ describe('a layer below untrusted code', () => {
     const { error, limits, helper } = layer('below').default();
     const prototype = Object.getPrototypeOf(error);
     const targets = { error, prototype, type: error.constructor, method: error.explain, sizes: limits.sizes, helper };
-    const marked = Object.entries(targets).filter(([, target]) => !('mark' in target) && Reflect.set(target, 'mark', 1));
+    const mark = (target: any) => !Object.hasOwn(target, 'mark') && Reflect.set(target, 'mark', 1);
+    const marked = Object.entries(targets).filter(([, target]) => mark(target));
     host.log.info(marked.map(([name]) => name).join(' '));
     return {};
   };`;
