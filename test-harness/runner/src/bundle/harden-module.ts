@@ -1,4 +1,4 @@
-import { parse, type Statement } from 'acorn';
+import { parse, type Pattern, type Statement } from 'acorn';
 import { HARDEN_NAME } from '../compartment/inserted-text.ts';
 
 /** All submissions use the same few layers, so we parse each layer only once. */
@@ -6,7 +6,7 @@ const hardened = new Map<string, string>();
 
 /**
  * Makes a reference's bundle freeze everything that it declares at the top level, and everything those values refer
- * to. Nodes then can't pass data through its classes, functions or constants. Source positions don't change.
+ * to. Nodes then can't pass data through its classes, functions or constants. Line numbers don't change.
  *
  * Freezing doesn't protect the contents of a `Map`, or a variable that the module itself assigns to. References have
  * neither, which a test checks for every lab that can be a layer.
@@ -41,9 +41,14 @@ export function declaredBy(statement: Statement): string[] {
   if (statement.type === 'FunctionDeclaration' || statement.type === 'ClassDeclaration')
     return [statement.id.name];
   if (statement.type !== 'VariableDeclaration') return [];
-  return statement.declarations.map(({ id }) => {
-    if (id.type !== 'Identifier')
-      throw new Error("a reference that is used as a layer can't destructure at the top level");
-    return id.name;
-  });
+  return statement.declarations.flatMap(({ id }) => namesIn(id));
+}
+
+function namesIn(pattern: Pattern | null): string[] {
+  if (pattern?.type === 'Identifier') return [pattern.name];
+  if (pattern?.type === 'AssignmentPattern') return namesIn(pattern.left);
+  if (pattern?.type === 'RestElement') return namesIn(pattern.argument);
+  if (pattern?.type === 'ArrayPattern') return pattern.elements.flatMap(namesIn);
+  if (pattern?.type !== 'ObjectPattern') return [];
+  return pattern.properties.flatMap((one) => namesIn(one.type === 'Property' ? one.value : one));
 }

@@ -71,7 +71,9 @@ describe('state that freezing would miss', async () => {
   });
 });
 
-it("hardening refuses a module with a declaration whose names it can't list", async () => {
-  const { js } = await bundle(`const [one] = [{}]; export default () => one;`);
-  expect(() => hardenModule(js)).toThrow("can't destructure at the top level");
+it('hardening reaches every name in a destructuring declaration', async () => {
+  const { js } = await bundle(`const [a, , { key: b, c = new Date(), ...d }, ...e] =
+      [new Map(), 0, { key: new Set(), more: new WeakMap() }, new WeakSet()];
+    export default () => [a, b, c, d, e];`);
+  expect(containersIn(js)).toEqual(['Map', 'Set', 'Date', 'WeakMap', 'WeakSet']);
 });

@@ -65,7 +65,7 @@ export function explainStuckClient(
   return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events: [] };
 }
 
-/** True if the clients send requests for other keys, but no longer for this one, although they did earlier. */
+/** True if the clients have stopped sending requests for this key, but still send requests for other keys. */
 function isHeldBack(
   exchanges: readonly Exchange[],
   clients: readonly NodeId[],

@@ -67,7 +67,7 @@ describe('a server that stays behind', () => {
     expect(explain(7)).not.toContain('dropped');
   });
 
-  it('is told that the leader never wrote an entry only if nothing is missing from its own disk', () => {
+  it('is blamed on an entry that the leader lacks only if the server itself has that entry', () => {
     const run = new Run().write('n3', 'log/7', V);
     const explain = () => run.explain({ ...BEHIND, entries: [V], leader: { node: 'n1', snapshotIndex: 0 } });
     expect(explain()).not.toContain('The leader');
