@@ -90,8 +90,9 @@ async function killWithSlowDisk(stage: Stage): Promise<void> {
 }
 
 /**
- * Kills a voter before its vote is on disk, and cuts off the leader that it voted for. If the voter forgets its vote,
- * it can elect a second leader in the same term. Clients see the damage when the first leader takes over again.
+ * Kills a voter before its vote is on disk, and cuts off the candidate that won. If the voter forgets the election, it
+ * helps another leader commit entries in an earlier term. The candidate's log then looks newer, so it overwrites those
+ * entries when it's elected again (Raft §5.4.1).
  */
 async function forgetVote(stage: Stage): Promise<void> {
   const first = stage.leader ?? stage.other();
@@ -99,6 +100,12 @@ async function forgetVote(stage: Stage): Promise<void> {
   const candidate = stage.other(first, voter);
   stage.disk(voter, 'slow');
   stage.pause(first);
+  // Otherwise the paused leader would find the new terms in its socket buffer when it resumes.
+  stage.part(first, candidate);
+  // The candidate fails a few elections, so that its term ends up above the one that the others will use.
+  stage.pause(voter);
+  await stage.wait(2 * SETTLE_MS);
+  stage.resume(voter);
   if (!(await stage.until(() => stage.leader === candidate, ELECTION_MS))) return;
   stage.kill(voter);
   stage.isolate(candidate, stage.frontEnds.at(-1) ?? '');
