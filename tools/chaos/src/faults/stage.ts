@@ -91,10 +91,10 @@ export class Stage {
     return this.#leaders.get(this.#group)?.id;
   }
 
-  /** Picks a random server other than these. */
+  /** Picks a random server other than these. If the group has no other, returns its first server. */
   other(...ids: readonly (NodeId | undefined)[]): NodeId {
     const rest = this.servers.filter((id) => !ids.includes(id));
-    return rest[this.random.integer(0, rest.length - 1)] ?? this.servers[0] ?? '';
+    return rest[this.random.integer(0, Math.max(0, rest.length - 1))] ?? this.servers[0] ?? '';
   }
 
   wait(ms: number): Promise<void> {
