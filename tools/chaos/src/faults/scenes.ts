@@ -100,9 +100,9 @@ async function forgetVote(stage: Stage): Promise<void> {
   const candidate = stage.other(first, voter);
   stage.disk(voter, 'slow');
   stage.pause(first);
-  // Otherwise the paused leader would find the new terms in its socket buffer when it resumes.
+  // Cut the link now, or the paused leader would find the new terms in its socket buffer when it resumes.
   stage.part(first, candidate);
-  // The candidate fails a few elections, so that its term ends up above the one that the others will use.
+  // Let the candidate time out a few times. Its term must be higher than that of the leader that replaces it.
   stage.pause(voter);
   await stage.wait(2 * SETTLE_MS);
   stage.resume(voter);
