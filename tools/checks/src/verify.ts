@@ -54,6 +54,8 @@ function runNx(targets: readonly string[], isFull: boolean): number {
   for (const path of ['.nx/cache/run.json', COUNTS_FOLDER])
     rmSync(join(ROOT, path), { recursive: true, force: true });
   const env = {
+    // esbuild, tsc and the linter are written in Go. They run faster if they collect garbage less often.
+    GOGC: '400',
     ...process.env,
     ...(isFull ? { LOCKSTEP_FULL: '1' } : {}),
     // If Node can't strip types, Nx falls back to ts-node for our plugin. It prints a warning each time unless we
