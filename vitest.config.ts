@@ -25,7 +25,12 @@ const LONGEST = [
   'tools/editions/test/node-versions',
   'tools/nx-plugin/test/lab',
   'labs/raft/test/suite',
+  'tools/site/test/site',
+  // These wait a lot. The static checks use that time, but only until they are done.
   'tools/grader/test/attacks',
+  'test-harness/runner/test/run/run-job',
+  'tools/chaos/test/chaos.test',
+  'tools/cluster/test/cluster.test',
 ];
 
 /** These tests use real processes and depend on timing, so a full run does them last, on an idle machine. */
