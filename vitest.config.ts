@@ -20,6 +20,10 @@ const excluded = [...configDefaults.exclude, ...(full ? [] : ['**/*.full.test.ts
 const LONGEST = [
   'tools/chaos/test/chaos.full',
   'labs/shardkv/test/suite',
+  // These need no lab. A second test that did would build all labs again, before the first has cached them.
+  'test-harness/simulator/test/explore/',
+  'test-harness/simulator/test/shrink/',
+  'libs/guest-machine/test/',
   'labs/kv/test/suite',
   'tools/editions/test/packages',
   'tools/editions/test/node-versions',
@@ -36,18 +40,22 @@ const LONGEST = [
 /** These tests use real processes and depend on timing, so a full run does them last, on an idle machine. */
 const ALONE = '**/losses.full.test.ts';
 
-/** Keeps the other files of a project together so that they can share a process. Large projects go first. */
+/** These reset the module cache, so any later file would have to load and optimize its imports again. */
+const LAST = ['libs/host/test/files/folders', 'test-harness/runner/test/run/believed-hang'];
+
+/** Sorts the other files by path, because neighbours share warm code and idle children. Large projects go first. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const counts = new Map<string, number>();
     for (const { project } of files) counts.set(project.name, (counts.get(project.name) ?? 0) + 1);
     const rank = ({ moduleId }: TestSpecification): number => {
-      const place = LONGEST.findIndex((start) => moduleId.startsWith(join(root, start)));
-      return place < 0 ? LONGEST.length : place;
+      const matches = (start: string): boolean => moduleId.startsWith(join(root, start));
+      if (LAST.some(matches)) return LONGEST.length + 1;
+      return LONGEST.some(matches) ? LONGEST.findIndex(matches) : LONGEST.length;
     };
     const size = ({ project }: TestSpecification): number => counts.get(project.name) ?? 0;
-    return (await super.sort(files)).sort(
-      (a, b) => rank(a) - rank(b) || size(b) - size(a) || a.project.name.localeCompare(b.project.name),
+    return files.toSorted(
+      (a, b) => rank(a) - rank(b) || size(b) - size(a) || a.moduleId.localeCompare(b.moduleId),
     );
   }
 }
