@@ -105,6 +105,7 @@ export default {
       path: '(^|/)(fixtures|dist|node_modules)/|^labs/[^/]+/bugs/|^examples/',
     },
     tsPreCompilationDeps: true,
+    skipAnalysisNotInRules: true,
     combinedDependencies: true,
     exoticRequireStrings: ['vi.mock', 'vi.doMock', 'vi.importActual', 'vi.importMock', 'require.resolve'],
     enhancedResolveOptions: {
