@@ -19,7 +19,8 @@ export const plain = fc.letrec((tie) => ({
     fc.maxSafeInteger(),
     fc.double(),
     fc.bigInt(),
-    fc.string({ unit: 'binary' }),
+    // The unit 'binary' does the same, but takes a second to set up.
+    fc.string({ unit: fc.integer({ min: 0, max: 0x10ffff }).map((point) => String.fromCodePoint(point)) }),
     fc.string({ unit: fc.integer({ min: 0, max: 0xffff }).map((unit) => String.fromCharCode(unit)) }),
     fc.uint8Array(),
     fc.array(tie('value')),

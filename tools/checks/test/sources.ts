@@ -18,6 +18,7 @@ const LABS_OF: Readonly<Record<string, readonly string[]>> = {
 /** The sources of this repository and their imports, including type imports. */
 export class Sources {
   readonly #imports = new Map<string, readonly string[]>();
+  readonly #listings = new Map<string, string[]>();
   readonly #packages: readonly string[];
 
   /** @param packages the folders of all packages. */
@@ -89,6 +90,12 @@ export class Sources {
   }
 
   #files(folder: string): string[] {
+    const files = this.#listings.get(folder) ?? this.#list(folder);
+    this.#listings.set(folder, files);
+    return files;
+  }
+
+  #list(folder: string): string[] {
     if (!existsSync(join(REPO_ROOT, folder))) return [];
     return readdirSync(join(REPO_ROOT, folder), { withFileTypes: true }).flatMap((entry) => {
       const path = join(folder, entry.name);

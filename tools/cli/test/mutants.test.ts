@@ -31,7 +31,7 @@ describe('lockstep mutants', () => {
   test('runs only the general tests, if the lab has any', async () => {
     const args = ['mutants', 'raft', '--general', '--file', 'rules.ts', '--sample', '1', '--seeds', '1'];
     const cwd = makeFolder();
-    await lockstep([...args, '--json', 'mutants.json'], { cwd });
+    await lockstep([...args, '--part', 'C', '--json', 'mutants.json'], { cwd });
     const { mutants } = mutantsSchema.parse(JSON.parse(readFileSync(join(cwd, 'mutants.json'), 'utf8')));
     expect(mutants[0]?.killer?.test).toMatch(/churn|swarm|worlds/);
     const { status, err } = await lockstep([...args, '--part', 'A'], { cwd });

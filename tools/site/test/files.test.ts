@@ -49,10 +49,13 @@ describe('work that is opened', () => {
 
 describe('a shared run', () => {
   const run: SharedRun = { version: 'lockstep-run/1', lab: 'raft', test: 'raft/A/re-election', seed: '3' };
+  const anyText = fc.string({
+    unit: fc.integer({ min: 0, max: 0x10ffff }).map((point) => String.fromCodePoint(point)),
+  });
 
   test('is unchanged after a round trip through a link', () =>
     fc.assert(
-      fc.property(fc.string({ unit: 'binary' }), fc.nat(), (text, ms) => {
+      fc.property(anyText, fc.nat(), (text, ms) => {
         const shared = { ...run, files: { 'raft.ts': text }, overrides: { 'crash:n1:5': ms } };
         const link = linkTo('https://example.org/course/?lang=en#/lab/raft', shared);
         expect(link).toMatch(/^https:\/\/example\.org\/course\/\?lang=en#\/run\/[\w-]+$/);

@@ -109,7 +109,7 @@ const isForgotten = (kept: unknown, told: unknown): boolean => told === true && 
 
 describe('exploring a scenario', () => {
   it('finds the delivery order that breaks a property, and says which message was late', async () => {
-    const { found } = await explored(versions(true), isStale);
+    const { found } = await explored(versions(true), isStale, 200);
     const sites = found.flatMap(({ schedule }) => Object.entries(schedule.overrides));
     expect(sites).toContainEqual(['message:1:1:9', 1]);
   });
@@ -125,7 +125,7 @@ describe('exploring a scenario', () => {
     expect(report).toMatchObject({ found: [], isCut: false });
     expect(report.crashPoints).toBeGreaterThan(5);
     expect(report.classes).toBeLessThanOrEqual(report.schedules);
-    const stale = await explored(versions(false), (_kept, _told, value) => value === 'old');
+    const stale = await explored(versions(false), isStale, 200);
     expect(stale.schedules).toBeGreaterThan(10);
   });
 

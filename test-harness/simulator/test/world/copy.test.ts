@@ -25,7 +25,8 @@ const scalar = fc.oneof(
   fc.double(),
   fc.bigInt(),
   fc.string({ unit: fc.integer({ min: 0, max: 0xffff }).map((unit) => String.fromCharCode(unit)) }),
-  fc.string({ unit: 'binary' }),
+  // The unit 'binary' does the same, but takes a second to set up.
+  fc.string({ unit: fc.integer({ min: 0, max: 0x10ffff }).map((point) => String.fromCodePoint(point)) }),
   fc.uint8Array(),
 );
 const key = fc.oneof(fc.string(), fc.constantFrom('__proto__', 'constructor', 'toString', 'hasOwnProperty'));
@@ -33,12 +34,15 @@ const plain = fc.letrec((tie) => ({
   value: fc.oneof({ maxDepth: 4 }, scalar, fc.array(tie('value')), fc.dictionary(key, tie('value'))),
 })).value;
 
+/** vitest compares texts much faster than byte arrays. */
+const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
+
 describe('a copied value', () => {
   it('has the same encoding as the original, and knows its size', () => {
     fc.assert(
       fc.property(plain, (value) => {
         const copied = copyValue(value, 'value');
-        expect(encode(copied.value)).toEqual(encode(value));
+        expect(hex(encode(copied.value))).toBe(hex(encode(value)));
         expect(copied.bytes).toBe(encode(value).length);
       }),
       { numRuns: 500 },
