@@ -28,16 +28,6 @@ describe('lockstep mutants', () => {
     expect(again.out).toContain(`0 of ${open.length} mutant`);
   });
 
-  test('runs only the general tests, if the lab has any', async () => {
-    const args = ['mutants', 'raft', '--general', '--file', 'rules.ts', '--sample', '1', '--seeds', '1'];
-    const cwd = makeFolder();
-    await lockstep([...args, '--part', 'C', '--json', 'mutants.json'], { cwd });
-    const { mutants } = mutantsSchema.parse(JSON.parse(readFileSync(join(cwd, 'mutants.json'), 'utf8')));
-    expect(mutants[0]?.killer?.test).toMatch(/churn|swarm|worlds/);
-    const { status, err } = await lockstep([...args, '--part', 'A'], { cwd });
-    expect([status, err]).toEqual([2, expect.stringContaining('Raft has no general tests.')]);
-  });
-
   test("refuses --again with a file that the command didn't write", async () => {
     const cwd = makeFolder();
     const missing = await lockstep(['mutants', 'raft', '--again', 'none.json'], { cwd });

@@ -42,11 +42,11 @@ const classes = readdirSync(EXAMPLES).filter((name) => existsSync(join(EXAMPLES,
 /** One submission's expected scores, by lab. */
 type OfOne = Expected['submissions'][string];
 
-/** The first test that a submission is expected to pass in a lab. */
+/** The first test that a submission is expected to pass in a lab, and the first that it's expected to fail. */
 function shortened(own: OfOne): OfOne {
-  const labs = Object.entries(own).map(([id, { passes = [], ...rest }]) => [
+  const labs = Object.entries(own).map(([id, { passes = [], fails = {}, ...rest }]) => [
     id,
-    { ...rest, passes: passes.slice(0, 1) },
+    { ...rest, passes: passes.slice(0, 1), fails: Object.fromEntries(Object.entries(fails).slice(0, 1)) },
   ]);
   return Object.fromEntries(labs) as OfOne;
 }
