@@ -40,3 +40,9 @@ it('accepts an entry file in another letter case, but prefers the exact name', (
   expect(locate('lab/RAFT.TS')).toEqual(['lab/RAFT.TS', { folder: 'lab', spelled: 'lab/RAFT.TS' }]);
   expect(locate('Raft.ts', 'raft.ts')).toEqual(['raft.ts', {}]);
 });
+
+it("doesn't report another spelling for an entry file that is too large to read", () => {
+  const unread = new Map([['raft.ts', 'is larger than 1 MiB']]);
+  const sources = { name: 'ann', root: '/ann', files: new Map(), unread };
+  expect(locateEntry(raft, sources)).toEqual({ sources });
+});

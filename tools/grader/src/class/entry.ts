@@ -32,7 +32,7 @@ export function locateEntry(lab: LabInfo, sources: Sources): Located {
     const plain = posix.join(posix.dirname(path), lab.entry);
     // Windows and macOS treat `Raft.ts` and `raft.ts` as the same file.
     const isSame = plain.toLowerCase() === path.toLowerCase() && !sources.files.has(plain);
-    if (isSame && !spelled.has(plain)) spelled.set(plain, path);
+    if (isSame && path !== plain && !spelled.has(plain)) spelled.set(plain, path);
   }
   const found = locate(lab, spelled.size === 0 ? sources : renamed(sources, spelled));
   const own = spelled.get(posix.join(found.folder ?? '', lab.entry));
