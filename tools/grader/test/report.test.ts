@@ -90,3 +90,10 @@ describe('text from a submission', () => {
     for (const text of comments) expect(text).toMatch(/^<.*>$/s);
   });
 });
+
+test('the report uses the singular for one submission and one seed', () => {
+  const one = { ...RESULTS, seeds: 1, hasSecretSeeds: true, submissions: RESULTS.submissions.slice(0, 1) };
+  const page = renderReport(one);
+  expect(page).toContain('1 submission, graded with 1 seed per test<');
+  expect(page).toContain('1 submission, graded with 1 secret seed per test on Node 20.');
+});

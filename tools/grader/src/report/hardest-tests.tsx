@@ -54,7 +54,11 @@ export function HardestTests({
           </li>
         ))}
       </ol>
-      {rest > 0 && <p class="soft">{say(`${rest} more tests have failures.`)}</p>}
+      {rest > 0 && (
+        <p class="soft">
+          {say(rest === 1 ? 'One more test has failures.' : `${rest} more tests have failures.`)}
+        </p>
+      )}
     </>
   );
 }

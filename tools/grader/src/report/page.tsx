@@ -6,7 +6,7 @@ import type { Results, SubmissionResult, Times } from '../results.ts';
 import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
-import { say, speaking, anchorOf, peopleOf, type PageSpeech } from './language.ts';
+import { count, say, speaking, anchorOf, peopleOf, type PageSpeech } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
 import { Matrix } from './matrix.tsx';
 import { SCRIPT } from './script.ts';
@@ -48,7 +48,11 @@ function Report({
   return (
     <main class={isLarge ? 'large' : undefined}>
       <h1>{titlesOf(results)}</h1>
-      <p class="soft">{say(`${results.submissions.length} submissions, ${results.seeds} seeds per test`)}</p>
+      <p class="soft">
+        {say(
+          `${count(results.submissions.length, 'submission')}, graded with ${count(results.seeds, 'seed')} per test`,
+        )}
+      </p>
       {all !== undefined && <SoFar done={results.submissions.length} all={all} />}
       {ungraded !== '' && (
         <div class="failure odd">
@@ -117,10 +121,10 @@ function explanationOf({
   credit,
   untilDecided,
 }: Results): string[] {
-  const secret = hasSecretSeeds ? ' secret' : '';
+  const used = count(seeds, hasSecretSeeds ? 'secret seed' : 'seed');
   const link = hasSecretSeeds ? '' : ' and links to a failing run';
   return [
-    `${submissions.length} submissions, graded with ${seeds}${secret} seeds per test on Node ${nodeMajor}.`,
+    `${count(submissions.length, 'submission')}, graded with ${used} per test on Node ${nodeMajor}.`,
     CREDIT[credit],
     `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +
       'missed the situation under test.',
