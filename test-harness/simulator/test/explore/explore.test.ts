@@ -125,7 +125,7 @@ describe('exploring a scenario', () => {
     expect(report).toMatchObject({ found: [], isCut: false });
     expect(report.crashPoints).toBeGreaterThan(5);
     expect(report.classes).toBeLessThanOrEqual(report.schedules);
-    const stale = await explored(versions(false), isStale, 200);
+    const stale = await explored(versions(false), isStale);
     expect(stale.schedules).toBeGreaterThan(10);
   });
 
