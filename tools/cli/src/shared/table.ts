@@ -54,7 +54,4 @@ export function outOf(io: Pick<Io, 'say'>, n: string | number, all: string | num
   return `${what === '' ? '' : said(io, `${what}: `)}${n}/${all}`;
 }
 
-/** Formats a count with its noun: `1 test`, `2 tests`. */
-export function count(n: number, what: string): string {
-  return `${n} ${what}${n === 1 ? '' : 's'}`;
-}
+export { count } from '@lockstep/grader/count';

@@ -37,11 +37,6 @@ export function outOf(all: string | number, n?: string | number): string {
   return n === undefined ? `of ${all}` : `${n} of ${all}`;
 }
 
-/** Formats a number with its noun, as in `1 seed` or `2 seeds`. */
-export function count(n: number, noun: string): string {
-  return `${n} ${noun}${n === 1 ? '' : 's'}`;
-}
-
 /** The HTML language tag of the page being rendered. */
 export function languageTag(): string {
   return speech?.tag ?? 'en';

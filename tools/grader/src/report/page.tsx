@@ -1,12 +1,13 @@
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { identicalWork } from '../class/plain-code.ts';
+import { count } from '../count.ts';
 import { hasWork } from '../output/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../results.ts';
 import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
-import { count, say, speaking, anchorOf, peopleOf, type PageSpeech } from './language.ts';
+import { say, speaking, anchorOf, peopleOf, type PageSpeech } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
 import { Matrix } from './matrix.tsx';
 import { SCRIPT } from './script.ts';
