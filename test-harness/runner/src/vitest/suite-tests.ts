@@ -7,6 +7,9 @@ import type { LabInfo, TestInfo } from '../lab-info.ts';
 import type { JobOutcome, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
+import { changedHash, everyTestOf, PINNED_SEED, readTraceHashes } from './trace-hashes.ts';
+
+export { everyTestOf, pinTraceHashes, readTraceHashes } from './trace-hashes.ts';
 
 /** The part of vitest that the adapter needs. A test file passes in its `describe` and `test`. */
 export interface Vitest {
@@ -28,6 +31,8 @@ export interface SuiteTestsOptions {
 }
 
 const FULL_SEEDS = 200;
+/** Replaced tests don't change, so a full run gives them only as many seeds as a grading usually does. */
+const REPLACED_SEEDS = 20;
 /** A generous timeout for one run on a busy machine. It doesn't affect verdicts. */
 const SEED_TIMEOUT_MS = 60_000;
 
@@ -35,6 +40,9 @@ const SEED_TIMEOUT_MS = 60_000;
  * Defines a vitest test for each test in a lab's suite. The tests run in a child process, as they do everywhere else.
  * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets the number of seeds, and
  * LOCKSTEP_FULL=1 uses 200.
+ *
+ * With the reference, each run of seed 1 must have the trace hash in the lab's `test/trace-hashes.tsv`. A full run
+ * adds the replaced tests, and compares the hashes of the tests that are never graded.
  *
  * @example await suiteTests('raft', { afterAll, describe, test });
  */
@@ -49,18 +57,30 @@ export async function suiteTests(
   const bundles = await bundlesOf(labs, lab, impl);
   const keeper = new ChildKeeper(afterAll === undefined ? 1 : undefined);
   afterAll?.(async () => keeper.close());
+  const pinned = impl === undefined ? readTraceHashes(lab) : undefined;
+  const define = (one: TestInfo, ownSeeds: readonly string[], name: string): void => {
+    const body = async (): Promise<void> => {
+      const runs = ownSeeds.map((seed) => ({ test: one.id, seed }));
+      const outcome = await runJob({ lab, ...bundles, runs }, () => undefined, { keeper });
+      // The reference must reach even the optional situations. Otherwise we wouldn't know that the test works.
+      const complaint =
+        judge(lab, one, outcome, impl === undefined ? [] : one.avoidable) ??
+        (pinned && changedHash(lab, pinned, outcome.rows));
+      if (complaint !== undefined) throw new SuiteFailure(complaint);
+    };
+    test(name, body, ownSeeds.length * SEED_TIMEOUT_MS);
+  };
   for (const part of lab.parts) {
     describe(`part ${part.id}: ${part.title}`, () => {
-      for (const one of part.tests) {
-        const name = one.id.slice(`${lab.id}/${part.id}/`.length);
-        test(
-          name,
-          async () => runOne(lab, one, seeds, bundles, keeper, impl === undefined),
-          seeds.length * SEED_TIMEOUT_MS,
-        );
-      }
+      for (const one of part.tests) define(one, seeds, one.id.slice(`${lab.id}/${part.id}/`.length));
     });
   }
+  if (pinned === undefined || process.env['LOCKSTEP_FULL'] !== '1') return;
+  const graded = new Set(lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
+  describe('the tests outside the parts', () => {
+    for (const one of everyTestOf(lab).filter(({ id }) => !graded.has(id)))
+      define(one, one.replacedBy === undefined ? [PINNED_SEED] : seeds.slice(0, REPLACED_SEEDS), one.id);
+  });
 }
 
 /** Returns the seeds that the environment asks for. */
@@ -81,21 +101,6 @@ interface Bundles {
 async function bundlesOf(labs: readonly LabInfo[], lab: LabInfo, impl: string | undefined): Promise<Bundles> {
   const own = await (impl === undefined ? buildReference(lab) : buildFolder(impl, lab));
   return { implementation: builtOrThrow(own), layers: await layerBundles(labs, lab) };
-}
-
-async function runOne(
-  lab: LabInfo,
-  test: TestInfo,
-  seeds: readonly string[],
-  bundles: Bundles,
-  keeper: ChildKeeper,
-  isReference: boolean,
-): Promise<void> {
-  const runs = seeds.map((seed) => ({ test: test.id, seed }));
-  const outcome = await runJob({ lab, ...bundles, runs }, () => undefined, { keeper });
-  // The reference must reach even the optional situations. Otherwise we wouldn't know that the test works.
-  const complaint = judge(lab, test, outcome, isReference ? [] : test.avoidable);
-  if (complaint !== undefined) throw new SuiteFailure(complaint);
 }
 
 /** A failed test of the suite. The message explains it, and the harness's stack trace would only add noise. */
