@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { filesIn } from './files.ts';
+import { checkLimits, readLimits } from './limits.ts';
 import { languageOf } from './translations/pages.ts';
 
 /** The words are split in two so that this check doesn't flag its own source. */
@@ -11,9 +12,11 @@ const UNFINISHED = new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA
  * Translations may lag behind, so `npm run translations` checks those.
  */
 export function checkDocuments(root: string): string[] {
-  return documentsIn(root)
-    .filter((path) => languageOf(path) === undefined)
-    .flatMap((path) => checkText(root, path));
+  return originalsIn(root).flatMap((path) => checkText(root, path));
+}
+
+function originalsIn(root: string): string[] {
+  return documentsIn(root).filter((path) => languageOf(path) === undefined);
 }
 
 /** Lists the problems of one document. */
@@ -77,7 +80,8 @@ function linkTargets(line: string): string[] {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const problems = checkDocuments(process.cwd());
+  const root = process.cwd();
+  const problems = [...checkDocuments(root), ...checkLimits(root, originalsIn(root), await readLimits(root))];
   for (const problem of problems) console.error(problem);
   process.exitCode = problems.length > 0 ? 1 : 0;
 }
