@@ -10,11 +10,12 @@ import { devices } from './src/lab-devices.ts';
 import type { Seen } from './src/seen.ts';
 import { Watch } from './src/watch.ts';
 import { MAPREDUCE } from './src/words.ts';
-import { costBounds } from './suite/cost-bounds.ts';
-import { partA } from './suite/part-a.ts';
-import { partB } from './suite/part-b.ts';
-import { partC } from './suite/part-c.ts';
-import { searched } from './suite/worlds.ts';
+import { partA } from './suite/a/index.ts';
+import { partB } from './suite/b/index.ts';
+import { partC } from './suite/c/index.ts';
+import { searchedScaleJobs, searchedScaleWorlds } from './suite/scale/tests.ts';
+import { costBounds } from './suite/shared/cost-bounds.ts';
+import { searchedWorlds } from './suite/worlds/tests.ts';
 
 /**
  * A correct implementation needs a few tens of thousands of events per run. This budget stops a runaway one early.
@@ -42,7 +43,7 @@ export default defineLab<Driver, Cluster, Seen>({
   parts: [partA, partB, partC],
   costs: costBounds,
   words: MAPREDUCE,
-  searched,
+  searched: [...searchedWorlds, searchedScaleWorlds, searchedScaleJobs],
   common: { budget, devices },
   extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],
   boot,

@@ -8,14 +8,15 @@ import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { Seen } from './src/seen.ts';
 import { PRIMARY_BACKUP } from './src/words.ts';
-import { costBounds } from './suite/cost-bounds.ts';
-import { partA } from './suite/part-a.ts';
-import { partB } from './suite/part-b.ts';
-import { partC } from './suite/part-c.ts';
-import { partD } from './suite/part-d.ts';
-import { devices } from './suite/devices.ts';
-import { scenarios } from './suite/scenarios.ts';
-import { searched } from './suite/worlds.ts';
+import { partA } from './suite/a/index.ts';
+import { partB } from './suite/b/index.ts';
+import { partC } from './suite/c/index.ts';
+import { partD } from './suite/d/index.ts';
+import { searchAtScale } from './suite/scale/tests.ts';
+import { costBounds } from './suite/shared/cost-bounds.ts';
+import { devices } from './suite/shared/devices.ts';
+import { scenarios } from './suite/worlds/scenarios.ts';
+import { searchedWorlds } from './suite/worlds/tests.ts';
 
 /** Part A doesn't require the Output Rule yet. */
 function withoutOutputRule(part: Part<Cluster>): Part<Cluster> {
@@ -37,7 +38,7 @@ export default defineLab<Driver, Cluster, Seen>({
   words: PRIMARY_BACKUP,
   common: { devices, settings: { guest: 'kv', holdsOutputs: true } },
   scenarios,
-  searched,
+  searched: [...searchedWorlds, searchAtScale],
   boot,
   sample: (driver) => driver.sample(),
   judges,

@@ -6,7 +6,7 @@ import { encodeKvRequest } from '@lockstep/guest-machine';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../../labs/primary-backup/src/cluster.ts';
-import { devices } from '../../../labs/primary-backup/suite/devices.ts';
+import { devices } from '../../../labs/primary-backup/suite/shared/devices.ts';
 
 /** Round trips on the channel, in ms. */
 const ROUND_TRIPS_MS = [0.1, 1, 10] as const;

@@ -1,0 +1,26 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { crash } from './crash.ts';
+import { earlyExit } from './early-exit.ts';
+import { emptyPartitions } from './empty-partitions.ts';
+import { jobCount } from './job-count.ts';
+import { mapParallelism, reduceParallelism } from './parallelism.ts';
+import { splitAtLineEnd, splits } from './splits.ts';
+import { indexer, wordCount } from './word-count-and-indexer.ts';
+
+export const partA = definePart<Cluster>({
+  id: 'A',
+  title: 'Running a job',
+  tests: [
+    wordCount,
+    indexer,
+    mapParallelism,
+    reduceParallelism,
+    jobCount,
+    earlyExit,
+    crash,
+    splits,
+    splitAtLineEnd,
+    emptyPartitions,
+  ],
+});

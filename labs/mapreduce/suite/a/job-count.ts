@@ -1,0 +1,54 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { SLACK_MS } from '../../src/numbers.ts';
+import type { Input } from '../../src/sequential.ts';
+import { say } from '../../src/words.ts';
+import { reliable } from '../shared/networks.ts';
+
+export const jobCount = defineTest<Cluster, Input[]>({
+  id: 'mapreduce/A/job-count',
+  title: 'Nothing is done twice',
+  about:
+    'Four workers run tasks that take 3 to 5 seconds. Nothing fails and nothing is unusually slow, so ' +
+    'every record must be mapped once and every key reduced once. Workers must not flood the coordinator ' +
+    'while they wait (paper §3.6: backup tasks are only for stragglers).',
+  points: 4,
+  servers: 4,
+  course: ['job count', 'TestJobCount'],
+  network: reliable,
+  situations: { 'every record was mapped': 'always' },
+  plan: (draw) =>
+    Array.from({ length: 8 }, (_, file): Input => {
+      const lines = Array.from({ length: draw.integer(30, 50) }, (__, line) => `${file}.${line} some words`);
+      return { path: `in/${file}`, text: `${lines.join('\n')}\n` };
+    }),
+  async run(cluster, inputs) {
+    const { records, mapMs } = cluster.post({
+      app: 'word-count',
+      inputs,
+      recordMs: 100,
+      job: { splitBytes: 100_000 },
+    });
+    const tookMs = await cluster.succeed(mapMs + SLACK_MS);
+    const { calls } = cluster.world.counters();
+    checkNotAgain(cluster, cluster.watch.mapCalls - records);
+    cluster.world.bound('reduce calls beyond one for each key', cluster.watch.reduceCalls - 2, { atMost: 0 });
+    // Allow for 12 tasks, 8 x 4 fetches, and ten heartbeats per second from each worker.
+    cluster.world.bound('calls', calls, { atMost: 100 + 4 * 10 * (tookMs / 1000), of: 'calls' });
+    cluster.reached('every record was mapped');
+  },
+});
+
+/** Fails with the first task that ran twice, if there is one. */
+function checkNotAgain({ world, watch: { again } }: Cluster, count: number): void {
+  if (again === undefined) return world.bound('map calls beyond one for each record', count, { atMost: 0 });
+  const { path, first, second } = again;
+  const times = { firstMs: Math.round(first.atMs), secondMs: Math.round(second.atMs) };
+  const values = { path, first: first.node, second: second.node, ...times, count };
+  const why = say('map calls beyond one for each record/again', values);
+  world.bound('map calls beyond one for each record', Math.max(1, count), {
+    atMost: 0,
+    why,
+    events: [first, second],
+  });
+}

@@ -1,0 +1,40 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { crashAnywhere, goneForGood, halfWritten, hung, oneLeft, swarm } from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { worlds } from '../worlds/tests.ts';
+import { allCrash, coordinatorRestart, slowStart } from './coordinator-restarts.ts';
+import { lostDisk } from './lost-disk.ts';
+import { oneExecution, redoneWhileRead } from './nondeterministic-maps.ts';
+import { hungToTheEnd, returning } from './returning-workers.ts';
+import { duplicates, everythingTwice, lossy, oldQuestions } from './unreliable-network.ts';
+import { shortBreak, workersApart } from './workers-apart.ts';
+
+export const partB = definePart<Cluster>({
+  id: 'B',
+  title: 'Machine failures',
+  tests: [
+    lostDisk,
+    oneLeft,
+    crashAnywhere,
+    halfWritten,
+    hung,
+    hungToTheEnd,
+    lossy,
+    duplicates,
+    everythingTwice,
+    returning,
+    workersApart,
+    coordinatorRestart,
+    swarm,
+    oneExecution,
+    goneForGood,
+    shortBreak,
+    allCrash,
+    slowStart,
+    redoneWhileRead,
+    oldQuestions,
+    worlds,
+    scaleWorlds,
+  ],
+});

@@ -1,0 +1,50 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
+import { drawInputs } from '../../src/text.ts';
+import { reliable } from '../shared/networks.ts';
+import type { Victim } from '../shared/plans.ts';
+
+export const lostDisk = defineTest<Cluster, Victim>({
+  id: 'mapreduce/B/lost-disk',
+  title: 'A machine is lost along with its disk',
+  about:
+    'During the reduce phase, a machine is lost for good or comes back with an empty disk. Only the map ' +
+    'tasks whose output was on that disk should run again. Committed outputs must stay (paper §3.3, ' +
+    'worker failure).',
+  points: 3,
+  servers: 4,
+  network: reliable,
+  situations: { 'map output was lost when it was still needed': 'always' },
+  avoidable: true,
+  plan: (draw) => ({
+    inputs: drawInputs(draw, { files: 6, lines: 24 }),
+    place: draw.integer(0, 3),
+    waitMs: draw.integer(0, 400),
+    restarts: draw.chance(0.5),
+  }),
+  async run(cluster, { inputs, place, waitMs, restarts }) {
+    const expected = cluster.post({
+      app: 'word-count',
+      inputs,
+      recordMs: 5,
+      keyMs: 60,
+      job: { reduceTasks: 6, backupTasks: false },
+    });
+    await cluster.mapsDone(expected.mapTasks);
+    await cluster.sleep(waitMs);
+    const victim = cluster.worker(place);
+    // Nothing has failed and there are no backup tasks, so the job still needs all of this worker's map output.
+    if (cluster.watch.mappers.has(victim) && cluster.watch.committed.size < 6)
+      cluster.reached('map output was lost when it was still needed');
+    cluster.crash(victim, 'lost');
+    if (restarts) cluster.restart(victim);
+    await cluster.succeed(expected.mapMs + expected.reduceMs + SLACK_MS + PER_FAILURE_MS);
+    cluster.boundMapCalls(expected.records, 1.8);
+    cluster.world.bound('reduce calls for each key', reduceCallsPerKey(cluster), { atMost: 3 });
+  },
+});
+
+function reduceCallsPerKey({ watch }: Cluster): number {
+  return watch.reduceCalls / Math.max(1, watch.reduced.size);
+}

@@ -1,0 +1,105 @@
+import { defineTest, formatMs } from '@lockstep/test-harness/suite';
+import type { Draw } from '@lockstep/test-harness/suite';
+import type { Cluster, Expected } from '../../src/cluster.ts';
+import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
+import type { Input } from '../../src/sequential.ts';
+import { drawInputs } from '../../src/text.ts';
+import { say } from '../../src/words.ts';
+import { reliable } from '../shared/networks.ts';
+
+interface Straggler {
+  readonly inputs: Input[];
+  readonly place: number;
+}
+
+const drawStraggler = (draw: Draw): Straggler => ({
+  inputs: drawInputs(draw, { files: 8, lines: 12 }),
+  place: draw.integer(0, 3),
+});
+
+/** Runs a job in which one machine is ten times slower, and returns how long it took. */
+async function withStraggler(
+  cluster: Cluster,
+  { inputs, place }: Straggler,
+  backupTasks: boolean,
+): Promise<{ tookMs: number; expected: Expected }> {
+  const expected = cluster.post({
+    app: 'combined-word-count',
+    inputs,
+    recordMs: 40,
+    keyMs: 20,
+    pace: { [cluster.worker(place)]: 10 },
+    job: { backupTasks, splitBytes: 100_000 },
+  });
+  const tookMs = await cluster.succeed(10 * (expected.mapMs + expected.reduceMs) + SLACK_MS);
+  return { tookMs, expected };
+}
+
+export const backups = defineTest<Cluster, Straggler>({
+  id: 'mapreduce/C/backup-tasks',
+  title: 'Backup tasks',
+  about:
+    'One of four machines is ten times slower than the others. The same job runs first without backup ' +
+    'tasks and then with them. The second run may take at most two thirds as long, and may repeat only a ' +
+    'few tasks (paper §3.6; in §5.4, a job takes 44% longer without backup tasks).',
+  points: 4,
+  servers: 4,
+  network: reliable,
+  situations: { 'a backup task was begun': 'always' },
+  plan: drawStraggler,
+  async run(cluster, straggler) {
+    const without = await withStraggler(cluster, straggler, false);
+    cluster.world.bound('backup tasks though none were asked for', backupsOf(cluster), { atMost: 0 });
+    const renewedMs = cluster.world.now;
+    cluster.renew();
+    const withThem = await withStraggler(cluster, straggler, true);
+    const percent = Math.round((100 * withThem.tookMs) / without.tookMs);
+    const { progress } = cluster;
+    const why = say('two jobs', {
+      without: formatMs(without.tookMs),
+      at: formatMs(renewedMs),
+      took: formatMs(withThem.tookMs),
+      slow: cluster.worker(straggler.place),
+      maps: progress?.map.backups ?? 0,
+      reduces: progress?.reduce.backups ?? 0,
+    });
+    cluster.world.bound('time with backup tasks, % of that without', percent, { atMost: 66, why });
+    const attempts = (progress?.map.attempts ?? 0) + (progress?.reduce.attempts ?? 0);
+    cluster.world.bound('attempts beyond one for each task', attempts - withThem.expected.mapTasks - 4, {
+      atMost: 5,
+    });
+    if (backupsOf(cluster) > 0) cluster.reached('a backup task was begun');
+  },
+});
+
+function backupsOf({ progress }: Cluster): number {
+  return (progress?.map.backups ?? 0) + (progress?.reduce.backups ?? 0);
+}
+
+export const stuckRecord = defineTest<Cluster, Straggler>({
+  id: 'mapreduce/C/stuck-record',
+  title: 'A task gets stuck on one machine',
+  about:
+    'During the reduce phase, the application gets stuck on one machine, which keeps sending heartbeats. ' +
+    'A backup task must finish the job, and the stuck worker must be told to give up its task (paper ' +
+    '§3.6).',
+  points: 2,
+  servers: 3,
+  network: reliable,
+  situations: { 'the job was done while a task was stuck': 'always' },
+  avoidable: true,
+  plan: drawStraggler,
+  async run(cluster, { inputs, place }) {
+    const { mapMs, reduceMs, mapTasks } = cluster.post({
+      app: 'word-count',
+      inputs,
+      recordMs: 5,
+      keyMs: 40,
+    });
+    await cluster.mapsDone(mapTasks);
+    const node = cluster.worker(place);
+    await cluster.setPace(node, 10_000);
+    await cluster.succeed(mapMs + 2 * reduceMs + SLACK_MS + 2 * PER_FAILURE_MS);
+    if (cluster.watch.reducing.has(node)) cluster.reached('the job was done while a task was stuck');
+  },
+});

@@ -1,0 +1,31 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { emptyValues, manyValues, smallMemory } from '../released/index.ts';
+import { scaleJobs } from '../scale/tests.ts';
+import { randomJobs } from '../worlds/tests.ts';
+import { backups, stuckRecord } from './backup-tasks.ts';
+import { badRecords, failedAttempts, failedJob } from './bad-records-and-failures.ts';
+import { combiner } from './combiner.ts';
+import { counters, progressReport } from './counters-and-progress.ts';
+import { partitionAndOrder } from './partition-and-order.ts';
+
+export const partC = definePart<Cluster>({
+  id: 'C',
+  title: "The paper's refinements",
+  tests: [
+    backups,
+    stuckRecord,
+    combiner,
+    smallMemory,
+    manyValues,
+    partitionAndOrder,
+    badRecords,
+    failedJob,
+    counters,
+    progressReport,
+    emptyValues,
+    failedAttempts,
+    randomJobs,
+    scaleJobs,
+  ],
+});

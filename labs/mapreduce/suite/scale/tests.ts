@@ -1,0 +1,71 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as N from '../../src/numbers.ts';
+import { reliable } from '../shared/networks.ts';
+import { drawJobsPlan, drawSearchedSteps, drawSteps, MOST_WORKERS } from './plan.ts';
+import type { JobsPlan, Step } from './plan.ts';
+import { playJobs, playStep } from './steps/index.ts';
+
+function scaleTest(id: string, plan: (draw: Draw) => Step[], points = 0): Test<Cluster> {
+  return defineTest<Cluster, Step[]>({
+    id,
+    title: 'Long jobs, slow machines and many workers',
+    about:
+      'The seed picks the worker timeout, the number of workers, and the speed of tasks, file systems and ' +
+      'links. A task must not run twice just because it is slow. In some jobs, machines are unreachable ' +
+      'for minutes, restart many times or get disk errors. Each job must finish soon after its last fault ' +
+      '(paper §3.3).',
+    points,
+    general: true,
+    settings: { countsEveryJob: true },
+    servers: MOST_WORKERS,
+    network: reliable,
+    budget: N.SCALE_BUDGET,
+    timeLimitMs: N.SCALE_TIME_LIMIT_MS,
+    situations: { 'all jobs were done': 'always' },
+    plan,
+    world: (steps: Step[]) => ({ servers: Math.max(1, ...steps.map(({ workers }) => workers)) }),
+    async run(cluster, steps) {
+      for (const step of steps) await playStep(cluster, step);
+      cluster.reached('all jobs were done');
+    },
+  });
+}
+
+/** Runs small jobs with extreme durations, delays, options and numbers of faults. */
+export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawSteps, 8);
+
+/** See `Lab.searched`. */
+export const searchedScaleWorlds = scaleTest('mapreduce/search/scale-worlds', drawSearchedSteps);
+
+function scaleJobsTest(id: string, plan: (draw: Draw) => JobsPlan, points = 0): Test<Cluster> {
+  return defineTest<Cluster, JobsPlan>({
+    id,
+    title: 'Large jobs',
+    about:
+      'The seed picks the block sizes, and makes each job unusually large in a few ways. A job may have ' +
+      'long lines, or many values, tasks, spills, counters or bad records. Every output must match a ' +
+      'sequential run, and progress reports must be exact. If every task takes minutes, there are no ' +
+      'stragglers, so no backup tasks should run (paper §3.6, §4).',
+    points,
+    general: true,
+    settings: { showsProgress: true },
+    servers: MOST_WORKERS,
+    network: reliable,
+    budget: N.SCALE_BUDGET,
+    timeLimitMs: N.SCALE_TIME_LIMIT_MS,
+    situations: { 'all jobs were done': 'always' },
+    plan,
+    world: ({ even, crowd }: JobsPlan) => ({ servers: Math.max(crowd, even.workers) }),
+    run: playJobs,
+  });
+}
+
+/** Runs jobs with extreme sizes. */
+export const scaleJobs = scaleJobsTest('mapreduce/C/scale-jobs', (draw) => drawJobsPlan(draw, 3, 4), 3);
+
+/** See `Lab.searched`. */
+export const searchedScaleJobs = scaleJobsTest('mapreduce/search/scale-jobs', (draw) =>
+  drawJobsPlan(draw, 1, 1),
+);

@@ -1,0 +1,73 @@
+import { labrpc } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { broken } from '../../src/words.ts';
+import { checkCaughtUp } from '../shared/caught-up.ts';
+
+export const replay = defineTest<Cluster>({
+  id: 'primary-backup/A/replay',
+  title: 'Deterministic replay',
+  about:
+    'A client uses the key/value guest, which reads the clock, generates random keys and sets timers. ' +
+    'The backup must give its machine the same inputs at the same instruction counts, and soon catch up ' +
+    'with the primary (§2.1).',
+  points: 5,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'kv', clocksOffMs: { n1: 400, n2: -300 } },
+  situations: { 'the backup had replayed everything': 'always' },
+  timeLimitMs: 30_000,
+  async run(cluster) {
+    const { kv } = cluster;
+    await kv.appendWords(1, 'a', 10);
+    await kv.request(1, { operation: 'create', key: '', value: 'random key', ttlMs: 100 });
+    await kv.request(1, { operation: 'put', key: 'b', value: 'soon gone', ttlMs: 50 });
+    await checkCaughtUp(cluster);
+  },
+});
+
+export const disk = defineTest<Cluster>({
+  id: 'primary-backup/A/disk',
+  title: 'Replay of disk completions',
+  about:
+    'The guest program in this test writes to its disk and reads from it. Disk requests complete at ' +
+    'unpredictable times, and the completions carry data. The backup must take these completions from ' +
+    'the log, without accessing the storage itself (§2.1, §4.1).',
+  points: 3,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'disk' },
+  situations: { 'the backup had replayed everything': 'always' },
+  timeLimitMs: 30_000,
+  async run(cluster) {
+    for (let pass = 1; pass <= 5; pass++) await cluster.disk.pass(1, pass);
+    await checkCaughtUp(cluster);
+  },
+});
+
+export const interrupts = defineTest<Cluster>({
+  id: 'primary-backup/A/interrupts',
+  title: 'Interrupts arrive at the same instruction',
+  about:
+    'Packets arrive while the guest is computing, and its answers depend on where it is interrupted. The ' +
+    'backup must deliver each interrupt at the same instruction as the primary did (§2.1).',
+  points: 3,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge' },
+  situations: { 'the backup had replayed everything': 'always' },
+  timeLimitMs: 30_000,
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    for (let number = 1; number <= 40; number++) {
+      gauge.send(number, world.draw.integer(1_000, 60_000));
+      await world.sleep(world.draw.integer(0, 2_000) / 1000);
+    }
+    await world.until(() => gauge.answers.size === 40, {
+      withinMs: 2_000,
+      violation: () =>
+        broken('availability/answered', { count: gauge.answers.size, total: 40 }, { kind: 'liveness' }),
+    });
+    await checkCaughtUp(cluster);
+  },
+});

@@ -1,0 +1,72 @@
+import { compose, labrpc, slowDirection, uniformDelay } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { describeGuestTraffic } from '../../src/guest-traffic.ts';
+
+/** The one-way latency between the servers, in ms. */
+const WIRE_MS = 1;
+
+export const delay = defineTest<Cluster>({
+  id: 'primary-backup/B/delay',
+  title: 'Output delay and channel traffic',
+  about:
+    'Messages between the two servers take one millisecond. An answer should be delayed by little more ' +
+    'than one round trip, so send entries and acknowledgements immediately (§2.2). The channel must ' +
+    "carry the log, not the machine's state.",
+  points: 3,
+  servers: 2,
+  network: () => compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)),
+  settings: { guest: 'kv' },
+  timeLimitMs: 30_000,
+  async run(cluster) {
+    const { world, kv } = cluster;
+    await kv.appendWords(1, 'a', 1);
+    const began = { atMs: world.now, bytes: cluster.channelBytes, ...cluster.recordedBy('n1') };
+    for (let i = 0; i < 50; i++)
+      await kv.request(1, { operation: 'put', key: `key ${i}`, value: world.nonce() });
+    const ended = { atMs: world.now, bytes: cluster.channelBytes, ...cluster.recordedBy('n1') };
+    const ms = (ended.atMs - began.atMs) / 50;
+    world.bound('ms to answer a client', round(ms), { atMost: 8 });
+    const events = ended.events - began.events;
+    const recorded = ended.eventBytes - began.eventBytes + 16 * events;
+    // Allow for heartbeats while the guest waits for the next request.
+    const heartbeats = ((ended.atMs - began.atMs) / 1000) * 20_000;
+    const ratio = (ended.bytes - began.bytes - heartbeats) / recorded;
+    world.bound('bytes on the channel for one of the log', round(ratio), {
+      atMost: 8,
+      of: 'bytes',
+      why: describeGuestTraffic(began, ended),
+    });
+  },
+});
+
+function round(value: number): number {
+  return Math.round(value * 100) / 100;
+}
+
+export const quiet = defineTest<Cluster>({
+  id: 'primary-backup/B/quiet',
+  title: 'An idle guest',
+  about:
+    'The guest gets no requests for five seconds. Heartbeats must keep the backup from going live, even ' +
+    'though replies are slow (§2.3). Each server may send at most a hundred messages a second.',
+  points: 3,
+  servers: 2,
+  network: () => compose(labrpc(), slowDirection('n2', 'n1', 10)),
+  settings: { guest: 'kv' },
+  situations: { 'nobody went live': 'always' },
+  timeLimitMs: 30_000,
+  async run(cluster) {
+    const { world, kv } = cluster;
+    await kv.appendWords(1, 'a', 2);
+    const before = world.counters().messages;
+    await world.sleep(5_000);
+    world.bound('messages of an idle second', (world.counters().messages - before) / 5, {
+      atMost: 200,
+      of: 'messages',
+    });
+    cluster.checkNobodyWentLive();
+    world.reached('nobody went live');
+    await kv.appendWords(1, 'a', 2);
+  },
+});

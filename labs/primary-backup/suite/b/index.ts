@@ -1,0 +1,13 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { burst } from './burst.ts';
+import { delay, quiet } from './delay-and-quiet.ts';
+import { lag } from './lag.ts';
+import { outputRule, ownEntry, slowAnswers, unheard, writes } from './output-rule.ts';
+import { slowDisk } from './slow-disk.ts';
+
+export const partB = definePart<Cluster>({
+  id: 'B',
+  title: 'The Output Rule',
+  tests: [outputRule, unheard, writes, slowDisk, ownEntry, delay, lag, quiet, slowAnswers, burst],
+});

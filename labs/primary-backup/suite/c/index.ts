@@ -1,0 +1,31 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { storm } from '../released/index.ts';
+import { failoverAtScale } from '../scale/tests.ts';
+import { clock, timer } from './clock-and-timer.ts';
+import { disk, readsPending } from './disk-requests.ts';
+import { failover, lagging } from './failover.ts';
+import { firstPacket, inDoubt } from './packets-in-doubt.ts';
+import { pause, split, unreachable } from './split-brain.ts';
+import { zeros } from './zeros.ts';
+
+export const partC = definePart<Cluster>({
+  id: 'C',
+  title: 'Failover',
+  tests: [
+    failover,
+    inDoubt,
+    lagging,
+    split,
+    unreachable,
+    storm,
+    disk,
+    clock,
+    timer,
+    pause,
+    readsPending,
+    zeros,
+    firstPacket,
+    failoverAtScale,
+  ],
+});

@@ -1,0 +1,69 @@
+import { labrpc } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { IN_DOUBT_MS } from '../../src/numbers.ts';
+import { broken } from '../../src/words.ts';
+
+export const inDoubt = defineTest<Cluster>({
+  id: 'primary-backup/C/in-doubt',
+  title: 'Packets in doubt',
+  about:
+    'The backup receives the inputs that led to an answer, but its acknowledgement is lost. The primary ' +
+    "crashes while it is holding back that answer. The backup can't know whether the primary sent the " +
+    'answer, so the backup must send it (§2.2, end). However, it must not resend packets that were sent ' +
+    'long ago.',
+  points: 4,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'kv' },
+  situations: { 'an answer was held when the primary died': 'always' },
+  avoidable: true,
+  timeLimitMs: 30_000,
+  async run(cluster) {
+    const { world, kv } = cluster;
+    await kv.appendWords(1, 'a', 3);
+    await world.sleep(IN_DOUBT_MS + 1_000);
+    cluster.storage.cut('n1');
+    world.network.block('n2', 'n1');
+    const before = cluster.outputsOf('n1');
+    const working = world.spawn(() => kv.appendWords(2, 'a', 2));
+    await world.sleep(world.draw.integer(5, 40));
+    if (cluster.outputsOf('n1') > before) world.reached('an answer was held when the primary died');
+    world.crash('n1');
+    cluster.heal();
+    await working;
+    await cluster.settle();
+  },
+});
+
+export const firstPacket = defineTest<Cluster>({
+  id: 'primary-backup/C/first-packet',
+  title: 'Failover before the first packet is sent',
+  about:
+    'The primary loses its connection to the clients right after the first request arrives. The guest ' +
+    "produces an answer, but the primary can't send it and then crashes. The backup must know that no " +
+    "packet has been sent yet, and start by sending the guest's first packet (§2.2).",
+  points: 0.5,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'kv' },
+  situations: { 'the first packet was not out when the primary died': 'always' },
+  avoidable: true,
+  timeLimitMs: 30_000,
+  async run(cluster) {
+    const { world, kv, network } = cluster;
+    const working = world.spawn(() => kv.appendWords(1, 'a', 1));
+    await world.until(() => network.takenBy('n1') > 0, {
+      withinMs: 1_000,
+      everyMs: 0.01,
+      violation: () => broken('availability/takes no packets', {}, { kind: 'liveness' }),
+    });
+    network.cut('n1');
+    await world.sleep(world.draw.integer(80, 150));
+    if (cluster.outputsOf('n1') > 0) world.reached('the first packet was not out when the primary died');
+    world.crash('n1');
+    await cluster.nextLive('n1');
+    await working;
+    await cluster.settle();
+  },
+});

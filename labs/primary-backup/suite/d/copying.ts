@@ -1,0 +1,133 @@
+import { compose, labrpc, limitedBandwidth } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { REDUNDANT_MS } from '../../src/numbers.ts';
+import { broken } from '../../src/words.ts';
+import { LINK_BYTES_PER_MS } from '../shared/networks.ts';
+import { CONFIRMED_MS, copiedTo, failOver, goOnAlone, REPAIR_MS } from '../shared/redundancy.ts';
+
+/** How long a client may wait while the machine is copied, in ms. */
+const MAX_GAP_MS = 250;
+
+export const serving = defineTest<Cluster>({
+  id: 'primary-backup/D/serving',
+  title: 'The guest keeps serving during a copy',
+  about:
+    "The channel between the servers is slow, and the guest's memory is full. The guest must keep " +
+    'serving while its machine is copied to the spare, and no client may wait long. Changes made during ' +
+    'the copy must not be lost (§3.1).',
+  points: 3,
+  servers: 3,
+  network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
+  settings: { guest: 'kv' },
+  situations: { 'the spare went live': 'always' },
+  timeLimitMs: 60_000,
+  async run(cluster) {
+    const { world, kv } = cluster;
+    for (let i = 0; i < 120; i++) {
+      await kv.request(1, { operation: 'put', key: `key ${i}`, value: world.nonce().repeat(30) });
+    }
+    world.crash('n2');
+    await goOnAlone(cluster);
+    const until = world.now + REDUNDANT_MS;
+    let longest = 0;
+    for (let i = 0; world.now < until; i++) {
+      const asked = world.now;
+      await kv.request(2, { operation: 'append', key: `log ${i % 5}`, value: `${i},` });
+      longest = Math.max(longest, world.now - asked);
+      await world.sleep(20);
+    }
+    world.bound('ms that a client waited during the copy', Math.round(longest), { atMost: MAX_GAP_MS });
+    if ((await failOver(cluster)) === 'n3') world.reached('the spare went live');
+    for (let i = 0; i < 5; i++) await kv.get(3, `log ${i}`);
+    await kv.appendWords(1, 'after', 2);
+    await cluster.settle();
+  },
+});
+
+export const wholeState = defineTest<Cluster>({
+  id: 'primary-backup/D/whole-state',
+  title: "A new backup needs more than the machine's snapshot",
+  about:
+    "A primary has no backup, and its clock is ahead. It also has a packet that it can't send, because " +
+    'the switch is unreachable. A spare boots, receives a copy and goes live. The spare must send the ' +
+    "pending packet, and the guest's time must not go backwards.",
+  points: 3,
+  servers: 3,
+  network: () => labrpc(),
+  settings: { guest: 'kv', clocksOffMs: { n1: 900, n2: 900, n3: -900 } },
+  situations: { 'a packet was held up during the copy': 'always' },
+  timeLimitMs: 60_000,
+  async run(cluster) {
+    const { world, kv } = cluster;
+    // After the partition, clients get no answers until the spare has become the backup and gone live.
+    kv.patienceMs = 2 * REPAIR_MS;
+    await kv.appendWords(1, 'a', world.draw.integer(1, 3));
+    world.crash('n3');
+    world.crash('n2');
+    await goOnAlone(cluster);
+    await kv.request(1, { operation: 'put', key: 'later gone', value: 'x', ttlMs: 60_000 });
+    await world.sleep(world.draw.integer(0, 50));
+    const before = cluster.outputsOf('n1');
+    const working = world.spawn(() => kv.appendWords(2, 'b', 1));
+    await world.until(() => cluster.outputsOf('n1') > before, {
+      withinMs: 1_000,
+      everyMs: 0.01,
+      violation: () => broken('availability/silent guest', {}, { kind: 'liveness' }),
+    });
+    cluster.network.cut('n1');
+    world.reached('a packet was held up during the copy');
+    world.restart('n3');
+    await copiedTo(cluster, 'n3');
+    await world.sleep(CONFIRMED_MS);
+    if (world.isUp('n1')) await failOver(cluster);
+    await working;
+    await kv.request(1, { operation: 'put', key: 'even later gone', value: 'x', ttlMs: 60_000 });
+    await cluster.settle();
+  },
+});
+
+export const sentWhileCopied = defineTest<Cluster>({
+  id: 'primary-backup/D/sent-while-copied',
+  title: 'The guest answers during a copy',
+  about:
+    "The guest answers a client while its machine is half copied, and the answer can't be sent. The " +
+    'snapshot and its metadata were taken before the guest answered, so the answer must come from ' +
+    'replaying the log. The new backup goes live and must send the answer once (§3.1).',
+  points: 1,
+  servers: 3,
+  network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
+  settings: { guest: 'kv' },
+  situations: { 'the guest answered during the copy': 'always' },
+  timeLimitMs: 60_000,
+  async run(cluster) {
+    const { world, kv } = cluster;
+    kv.patienceMs = 2 * REPAIR_MS;
+    // Make the machine large enough to be copied in several pieces.
+    for (let i = 0; i < 40; i++)
+      await kv.request(1, { operation: 'put', key: `key ${i}`, value: world.nonce().repeat(30) });
+    world.crash('n2');
+    await goOnAlone(cluster);
+    const copied = cluster.channelBytes;
+    await world.until(() => cluster.channelBytes - copied > 20_000 || cluster.countOf('n3') > 0, {
+      withinMs: REDUNDANT_MS,
+      everyMs: 1,
+      violation: () => broken('redundancy/no copy', {}, { kind: 'liveness' }),
+    });
+    const before = cluster.outputsOf('n1');
+    const working = world.spawn(() => kv.appendWords(2, 'b', 1));
+    await world.until(() => cluster.outputsOf('n1') > before, {
+      withinMs: 1_000,
+      everyMs: 0.01,
+      violation: () => broken('availability/silent guest', {}, { kind: 'liveness' }),
+    });
+    cluster.network.cut('n1');
+    world.reached('the guest answered during the copy');
+    await copiedTo(cluster, 'n3');
+    await world.sleep(1_000);
+    if (world.isUp('n1')) await failOver(cluster);
+    await working;
+    await kv.appendWords(1, 'a', 1);
+    await cluster.settle();
+  },
+});

@@ -1,0 +1,34 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { halfCopied, repeated, repeating } from '../released/index.ts';
+import { diskAtScale, redundancyAtScale } from '../scale/tests.ts';
+import { worlds } from '../worlds/tests.ts';
+import { sentWhileCopied, serving, wholeState } from './copying.ts';
+import { lateAnswers, oldLog } from './old-messages.ts';
+import { ghost, liveAgain } from './old-primaries.ts';
+import { replacement } from './replacement.ts';
+import { justCopied, last, unheard } from './who-may-take-over.ts';
+
+export const partD = definePart<Cluster>({
+  id: 'D',
+  title: 'Restoring redundancy',
+  tests: [
+    replacement,
+    serving,
+    repeated,
+    ghost,
+    halfCopied,
+    justCopied,
+    unheard,
+    wholeState,
+    oldLog,
+    last,
+    repeating,
+    lateAnswers,
+    liveAgain,
+    sentWhileCopied,
+    worlds,
+    redundancyAtScale,
+    diskAtScale,
+  ],
+});

@@ -1,0 +1,105 @@
+import { labrpc } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { firstBackup } from '../../src/settings.ts';
+import { devices } from '../shared/devices.ts';
+import { drawBusyPlan, drawFailoverPlan, drawRedundancyPlan, MAX_SERVERS, worldOf } from './plan.ts';
+import type { Plan } from './plan.ts';
+import { Stage } from './stage.ts';
+import { ServiceLost } from './steps/backups.ts';
+import { playWithoutSpares, playWithSpares } from './steps/index.ts';
+
+/** The settings that differ between these tests. */
+interface Variety extends Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points' | 'servers'> {
+  plan(draw: Draw): Plan;
+  play(stage: Stage, plan: Plan): Promise<void>;
+}
+
+function scaleTest({ play, ...test }: Variety): Test<Cluster> {
+  return defineTest<Cluster, Plan>({
+    ...test,
+    general: true,
+    network: () => labrpc(),
+    devices,
+    settings: { guest: 'kv' },
+    timeLimitMs: 3_600_000,
+    budget: { bytes: 4_000_000_000, timers: 50_000 },
+    world: worldOf,
+    async run(cluster, plan) {
+      const stage = new Stage(cluster, plan);
+      cluster.storage.tellsWrites = true;
+      // A pass of the disk guest writes and then reads. Slow writes are enough to test long waits, so cap the read
+      // time.
+      cluster.storage.longestReadMs = 12_000;
+      cluster.kv.takesTime = true;
+      cluster.kv.patienceMs = 60_000;
+      try {
+        if (plan.guest !== 'corners') await stage.serves();
+        if (firstBackup(cluster.world) !== undefined) stage.cluster.checkNobodyWentLive(1);
+        await play(stage, plan);
+        await cluster.settle();
+      } catch (error) {
+        if (!(error instanceof ServiceLost)) throw error;
+        cluster.network.observe({ kind: 'gave-up', text: 'no server is left that has the machine' });
+      }
+    },
+  });
+}
+
+/** The test in part C that draws sizes, counts and durations. */
+export const failoverAtScale = scaleTest({
+  id: 'primary-backup/C/scale-worlds',
+  title: 'A failover at any scale',
+  about:
+    'The seed picks the guest, the options and the number of servers. Clients send many requests or ' +
+    'large ones, while the channel, the machines or the switch are slow. Then one server fails, and the ' +
+    'other may be cut off from its devices for minutes. Every packet that the guest produces must be ' +
+    'sent (§2.2, §2.3).',
+  points: 3,
+  servers: 4,
+  plan: drawFailoverPlan,
+  play: playWithoutSpares,
+});
+
+const withSpares = { servers: MAX_SERVERS, play: playWithSpares } as const;
+
+/** The test in part D that draws sizes, counts and durations. */
+export const redundancyAtScale = scaleTest({
+  ...withSpares,
+  id: 'primary-backup/D/scale-worlds',
+  title: 'Redundancy at any scale',
+  about:
+    'The seed picks the options and up to twelve servers. The key/value guest runs under heavy loads, on ' +
+    'slow hardware and through outages of several minutes. After each of these periods, the service must ' +
+    'answer its clients and get a new backup (§3.1). Costs must stay within the limits in the handout.',
+  points: 3,
+  plan: (draw) => drawRedundancyPlan(draw, 'kv', false),
+});
+
+/** The same, for the guests that use the disk or compute. */
+export const diskAtScale = scaleTest({
+  ...withSpares,
+  id: 'primary-backup/D/disk-worlds',
+  title: 'The disk at any scale',
+  about:
+    'Like primary-backup/D/scale-worlds, but with the disk guest and up to 136 failovers in a row. A ' +
+    'disk request can take more than a minute, and the storage can be unreachable for several minutes. ' +
+    'Every request must complete in the end (§3.4). Some seeds use a different guest, which never stops ' +
+    'computing while its machine is copied. The primary must not get too far ahead of its new backup ' +
+    '(§2.2).',
+  points: 1,
+  plan: (draw) => (draw.chance(0.4) ? drawBusyPlan(draw) : drawRedundancyPlan(draw, 'disk', false)),
+});
+
+/** A short version for `Lab.searched`. */
+export const searchAtScale = scaleTest({
+  ...withSpares,
+  id: 'primary-backup/search/scale-worlds',
+  title: 'One stage at any scale',
+  about:
+    'The seed picks the guest, the options and one challenge: a heavy load, a long outage or many new ' +
+    'backups in a row. Afterward, the service must answer its clients and get a new backup (§3.1).',
+  points: 0,
+  plan: (draw) => drawRedundancyPlan(draw, draw.pick(['kv', 'kv', 'disk', 'echo', 'gauge'] as const), true),
+});

@@ -1,0 +1,17 @@
+import type { Cluster } from '../../src/cluster.ts';
+import { broken } from '../../src/words.ts';
+
+/** The time in which a backup must catch up with an idle primary, in ms. */
+const CATCH_UP_MS = 500;
+
+/** Fails unless the backup catches up with the primary without a failover. */
+export async function checkCaughtUp(cluster: Cluster): Promise<void> {
+  await cluster.world.sleep(CATCH_UP_MS);
+  const [primary, backup] = [cluster.countOf('n1'), cluster.countOf('n2')];
+  if (primary !== backup) {
+    const { why, ...facts } = cluster.causes.whyBehind('n2');
+    cluster.world.fail(broken('replay/behind', { primary, backup, why }, { kind: 'liveness', ...facts }));
+  }
+  cluster.checkNobodyWentLive();
+  cluster.world.reached('the backup had replayed everything');
+}

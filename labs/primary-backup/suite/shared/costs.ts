@@ -1,0 +1,67 @@
+import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
+import type { Sentence } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { describeGuestTraffic } from '../../src/guest-traffic.ts';
+
+const WIRE_MS = 1;
+
+/** The bytes per second allowed for heartbeats between the live server and each other server. */
+const HEARTBEAT_BYTES = 20_000;
+
+/** Lets a healthy cluster idle for `seconds`, and checks its traffic. `onIdle` runs before that check. */
+export async function checkIdleTraffic(
+  cluster: Cluster,
+  seconds: number,
+  onIdle?: (cluster: Cluster) => void,
+): Promise<void> {
+  const { world } = cluster;
+  const before = { messages: world.counters().messages, bytes: cluster.channelBytes };
+  await world.sleep(1_000 * seconds);
+  onIdle?.(cluster);
+  const messages = (world.counters().messages - before.messages) / seconds;
+  world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
+  const bytes = (cluster.channelBytes - before.bytes) / seconds;
+  world.bound('bytes of an idle second', bytes, {
+    atMost: HEARTBEAT_BYTES * (world.servers.length - 1),
+    of: 'bytes',
+  });
+}
+
+/** Checks the average time of a request that the guest answers at once. */
+export function checkAnswerTime({ world }: Cluster, ms: number): void {
+  world.bound('ms to answer a client', ms, { atMost: 8 });
+}
+
+/** Checks the bytes on the channel, as a multiple of the log's minimum size. */
+export function checkLogBytes({ world }: Cluster, ratio: number, why: Sentence): void {
+  world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, {
+    atMost: 8,
+    of: 'bytes',
+    why,
+  });
+}
+
+/** Makes `count` requests with the servers 1 ms apart. Returns their average time and the channel's overhead. */
+export async function measureRequests(
+  cluster: Cluster,
+  count: number,
+  request: () => Promise<void>,
+): Promise<{ readonly ms: number; readonly ratio: number; readonly traffic: Sentence }> {
+  const { world } = cluster;
+  world.network.use(compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)));
+  const logged = (): number => {
+    const { events, eventBytes } = cluster.recordedBy(cluster.live);
+    return eventBytes + 16 * events;
+  };
+  const before = { atMs: world.now, bytes: cluster.channelBytes, logged: logged() };
+  const recorded = cluster.recordedBy(cluster.live);
+  for (let i = 0; i < count; i++) await request();
+  const tookMs = world.now - before.atMs;
+  const heartbeats = (tookMs / 1_000) * HEARTBEAT_BYTES * (world.servers.length - 1);
+  const ratio = (cluster.channelBytes - before.bytes - heartbeats) / (logged() - before.logged);
+  return {
+    ms: tookMs / count,
+    ratio,
+    traffic: describeGuestTraffic(recorded, cluster.recordedBy(cluster.live)),
+  };
+}
