@@ -1,5 +1,5 @@
 import { violations } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS } from './hashed-words.ts';
+import { HASHED_WORDS } from './released/index.ts';
 
 const ENGLISH = {
   'atomic commit/append': '{node} wrote to {path} after {first} had committed it',
@@ -351,21 +351,12 @@ const ENGLISH = {
   'bound/too little parallelism/concurrent reduce workers':
     'No more than {value} of the {limit} workers ran reduce at the same time.',
   // No longer produced, but stored failures may contain these.
-  'values repeated': "A record was mapped twice, or a map task's output was read twice.",
   'output/nowhere': [
     '"{line}" is missing from {path} and from every other output. In all, {lacking} of the job\'s {lines} ',
     'lines are missing. {why}',
   ],
   'mapped from':
     "Map emitted this key for {files, }. A map task must store all its pairs before it reports that it's done.",
-  'mapped again': [
-    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
-    '{secondMs} ms. {first} is up now.',
-  ],
-  'mapped again, down': [
-    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
-    '{secondMs} ms. {first} is down now.',
-  ],
 } as const;
 
 /** This lab's sentences for violations and timelines. */

@@ -12,7 +12,11 @@ const FOLDERS = [
   'test-harness/simulator/src/suite',
   'test-harness/simulator/src/trace',
   ...readdirSync(join(ROOT, 'labs')).map((lab) => `labs/${lab}/src`),
-].filter((folder) => existsSync(join(ROOT, folder, 'hashed-words.ts')));
+].filter((folder) => hashedWordsIn(folder) !== undefined);
+
+function hashedWordsIn(folder: string): string | undefined {
+  return ['released/hashed-words.ts', 'hashed-words.ts'].find((file) => existsSync(join(ROOT, folder, file)));
+}
 
 function placeholdersIn(words: Table[string] = ''): string[] {
   return (
@@ -32,7 +36,7 @@ const OTHER_VALUES = ['padded value'];
 
 // The types require a value for each English placeholder only, so dropping one would drop a hashed value.
 test.each(FOLDERS)('the sentences in %s keep every placeholder that is hashed', async (folder) => {
-  const { HASHED_WORDS } = await load<{ HASHED_WORDS: Table }>(folder, 'hashed-words.ts');
+  const { HASHED_WORDS } = await load<{ HASHED_WORDS: Table }>(folder, hashedWordsIn(folder) ?? '');
   const exported = await load<Record<string, { english?: Table }>>(folder, 'words.ts');
   const english = Object.values(exported).find((one) => one.english !== undefined)?.english ?? {};
   for (const [id, words] of Object.entries(HASHED_WORDS)) {

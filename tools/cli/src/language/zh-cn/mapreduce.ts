@@ -94,7 +94,6 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '{node} 在 {at} 对 {record} 调用了 map，这次调用还没有正常返回，任务就重新执行了。',
     '失败或未被采用的执行所产生的键值对和计数都必须丢弃。',
   ],
-  'values repeated': '可能是对同一条记录调用了两次 map，也可能是重复读取了某个 map 任务的输出。',
   'last line': '最后一行',
   'some line': '第 {line} 行',
   'output/misplaced': '{path} 的第 {line} 行是 "{given}"，这一行应当在 {home} 里。{why}',
@@ -149,10 +148,6 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '协调者此前没有报告过丢失 worker 或任务。请检查重复的请求是否会再领到一个任务，备份任务是否只针对慢任务启动，',
     '以及 worker 是否有 {timeoutMs} ms 的时间发送消息。',
   ],
-  'mapped again':
-    '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前仍在运行。',
-  'mapped again, down':
-    '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前已停机。',
   held: [
     '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
     '缓冲区一达到 deps.memoryBytes（这里是 {memoryBytes}）就应该写盘。',
