@@ -10,15 +10,15 @@ import type { ShardSeen } from './src/seen.ts';
 import { topologyOf } from './src/settings.ts';
 import type { ShardSettings } from './src/settings.ts';
 import { SHARDKV } from './src/words.ts';
-import { costBounds } from './suite/cost-bounds.ts';
-import { partA } from './suite/part-a.ts';
-import { partB } from './suite/part-b.ts';
-import { partC } from './suite/part-c.ts';
-import { partD } from './suite/part-d.ts';
-import { partE } from './suite/part-e.ts';
-import { searchedScales } from './suite/scale-worlds.ts';
-import { scenarios } from './suite/scenarios.ts';
-import { searched } from './suite/worlds.ts';
+import { partA } from './suite/a/index.ts';
+import { partB } from './suite/b/index.ts';
+import { partC } from './suite/c/index.ts';
+import { partD } from './suite/d/index.ts';
+import { partE } from './suite/e/index.ts';
+import { searchedScales } from './suite/scale/tests.ts';
+import { costBounds } from './suite/shared/cost-bounds.ts';
+import { scenarios } from './suite/worlds/scenarios.ts';
+import { searched } from './suite/worlds/tests.ts';
 
 /** A correct implementation needs only a fraction of this budget. */
 const budget: Partial<Budget> = { events: 1_000_000, messages: 300_000, bytes: 100_000_000 };

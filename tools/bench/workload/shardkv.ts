@@ -3,7 +3,7 @@
  */
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../../labs/shardkv/src/cluster.ts';
-import { reliable } from '../../../labs/shardkv/suite/networks.ts';
+import { reliable } from '../../../labs/shardkv/suite/shared/networks.ts';
 
 /** A server takes 250 µs for each message and timer, and 0.4 µs for each byte. */
 const SLOWNESS = 50;

@@ -2,11 +2,11 @@ import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS } from '../../src/keys.ts';
 import * as N from '../../src/numbers.ts';
-import { reliable } from '../../suite/networks.ts';
-import { Owners } from '../../suite/scale-owners.ts';
-import { drawPlan } from '../../suite/scale-plan.ts';
-import { Stage } from '../../suite/scale-stage.ts';
-import { beginInterrupted } from '../../suite/scale-transactions.ts';
+import { reliable } from '../../suite/shared/networks.ts';
+import { Owners } from '../../suite/scale/owners.ts';
+import { drawPlan } from '../../suite/scale/plan.ts';
+import { Stage } from '../../suite/scale/stage.ts';
+import { beginInterrupted } from '../../suite/scale/steps/transactions.ts';
 
 const ONE = { least: 1, usual: 1, most: 1 };
 const CLUSTER = { controllers: ONE, groups: ONE, groupSize: ONE, logBytes: ONE };
@@ -31,10 +31,10 @@ export default definePart<Cluster>({
           rounds: 1,
           extremes: 0,
         }).rounds;
-        if (usual === undefined) throw new RangeError('the plan has no round');
+        if (usual === undefined) throw new RangeError('the plan has no step');
         const owners = await Owners.ofAllGroups(cluster);
-        const round = { ...usual, interrupted: 120, moment: 'answer', isSilent: false } as const;
-        const stage = new Stage(cluster, round, { hasTransactions: true });
+        const step = { ...usual, interrupted: 120, moment: 'answer', isSilent: false } as const;
+        const stage = new Stage(cluster, step, { hasTransactions: true });
         // With alternating shards, both groups coordinate transactions.
         await owners.move(
           stage,

@@ -1,0 +1,32 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { replaced } from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { changingWorlds } from '../worlds/tests.ts';
+import { basic } from './basic.ts';
+import { concurrent } from './concurrent.ts';
+import { historical } from './historical.ts';
+import { lookAhead } from './look-ahead.ts';
+import { minimalTransfers } from './minimal-transfers.ts';
+import { move } from './move.ts';
+import { noGroups } from './no-groups.ts';
+import { sameOnAllServers } from './same-on-all-servers.ts';
+
+/** Part A: the shard controller. */
+export const partA = definePart<Cluster>({
+  id: 'A',
+  title: 'The shard controller',
+  tests: [
+    basic,
+    historical,
+    move,
+    minimalTransfers,
+    concurrent,
+    noGroups,
+    sameOnAllServers,
+    lookAhead,
+    changingWorlds,
+    ...scaleWorlds.A,
+    ...replaced.A,
+  ],
+});

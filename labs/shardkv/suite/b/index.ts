@@ -1,0 +1,48 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { replaced } from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { movingWorlds } from '../worlds/tests.ts';
+import { deposedOwner } from './deposed-owner.ts';
+import { emptyValues } from './empty-values.ts';
+import { joinLeave } from './join-leave.ts';
+import { lateCopies } from './late-copies.ts';
+import { manyGroups } from './many-groups.ts';
+import { missedChanges } from './missed-changes.ts';
+import { oneClient } from './one-client.ts';
+import { powerFailures } from './power-failures.ts';
+import { quickReturn } from './quick-return.ts';
+import { rejection } from './rejection.ts';
+import { retries } from './retries.ts';
+import { retriesInBothGroups } from './retries-in-both-groups.ts';
+import { snapshots } from './snapshots.ts';
+import { staticShards } from './static.ts';
+import { thereAndBack } from './there-and-back.ts';
+import { unreliableStorm } from './unreliable.ts';
+
+/** Part B: moving shards. */
+export const partB = definePart<Cluster>({
+  id: 'B',
+  title: 'Moving shards',
+  tests: [
+    staticShards,
+    joinLeave,
+    snapshots,
+    missedChanges,
+    rejection,
+    manyGroups,
+    deposedOwner,
+    thereAndBack,
+    quickReturn,
+    lateCopies,
+    emptyValues,
+    retries,
+    retriesInBothGroups,
+    oneClient,
+    unreliableStorm,
+    powerFailures,
+    movingWorlds,
+    ...scaleWorlds.B,
+    ...replaced.B,
+  ],
+});

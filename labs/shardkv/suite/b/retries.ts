@@ -1,0 +1,56 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { keyOf } from '../../src/keys.ts';
+import { ELECTION_MS, LOG_BYTES } from '../../src/numbers.ts';
+import { shardsOf } from '../../src/served.ts';
+import { Kept, readAll, readAndAppend } from '../../src/tasks.ts';
+import { reliable } from '../shared/networks.ts';
+import { askUnheard } from './lost-replies.ts';
+
+/** Tests that sessions move with their shard. */
+export const retries = defineTest<Cluster>({
+  id: 'shardkv/B/retries',
+  title: 'Retries at the next owner',
+  about:
+    "A client's writes are applied, but the replies are lost. Before its retries get through, the shards " +
+    'move once or twice and all servers restart. The new owner must know which writes the old owner ' +
+    'applied.',
+  points: 2,
+  servers: 3,
+  network: reliable,
+  settings: { clients: 2, maxLogBytes: LOG_BYTES },
+  situations: { 'writes were waiting for their answers when the shards moved': 'always' },
+  async run(cluster) {
+    const [deaf, other] = [cluster.client(0), cluster.client(1)];
+    await cluster.join(1, 2, 3);
+    const shards = await shardsOf(cluster, 1);
+    for (const way of [[2], [3, 1]]) {
+      const kept = new Kept();
+      await cluster.run(deaf, 'a write that is heard', async (machine) => {
+        await Promise.all(shards.map((shard) => kept.of(machine).append(keyOf(shard), cluster.token())));
+      });
+      const begun = await askUnheard(cluster, cluster.servers, kept, shards);
+      if (!cluster.hasEnded(begun)) {
+        cluster.reached('writes were waiting for their answers when the shards moved');
+      }
+      for (const group of way) {
+        for (const shard of shards) await cluster.move(shard, group);
+        await cluster.run(
+          other,
+          'looks at the new owner',
+          readAndAppend(
+            cluster,
+            shards.map((shard) => keyOf(shard)),
+          ),
+        );
+      }
+      const all = cluster.groups.flatMap(({ servers }) => servers);
+      cluster.crash(...all);
+      cluster.restart(...all);
+      await cluster.sleep(ELECTION_MS);
+      cluster.network.heal();
+      await cluster.ended([begun], 'the client was connected again');
+    }
+    await cluster.run(other, 'a last look', readAll());
+  },
+});

@@ -1,0 +1,16 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { replaced } from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { deadHeir } from './dead-heir.ts';
+import { deletion } from './deletion.ts';
+import { noPause } from './no-pause.ts';
+import { partial } from './partial.ts';
+import { unaffected } from './unaffected.ts';
+
+/** Part C: the course's two challenge exercises. */
+export const partC = definePart<Cluster>({
+  id: 'C',
+  title: 'Deletion and availability during changes',
+  tests: [deletion, unaffected, partial, deadHeir, noPause, ...scaleWorlds.C, ...replaced.C],
+});

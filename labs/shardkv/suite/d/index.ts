@@ -1,0 +1,28 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { replaced } from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { longWorlds } from '../worlds/tests.ts';
+import { administratorCutOff } from './administrator-cut-off.ts';
+import { cutOffHeir } from './cut-off-heir.ts';
+import { lateAdministrators } from './late-administrators.ts';
+import { secondLeadership } from './leads-again.ts';
+import { lonelyLeader } from './lonely-leader.ts';
+import { noController } from './no-controller.ts';
+
+/** Part D: failures of the servers that drive a change. */
+export const partD = definePart<Cluster>({
+  id: 'D',
+  title: 'Failures during changes',
+  tests: [
+    cutOffHeir,
+    lonelyLeader,
+    secondLeadership,
+    noController,
+    administratorCutOff,
+    lateAdministrators,
+    longWorlds,
+    ...scaleWorlds.D,
+    ...replaced.D,
+  ],
+});

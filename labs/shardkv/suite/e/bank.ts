@@ -1,0 +1,34 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Begun, Cluster } from '../../src/cluster.ts';
+import { TRANSACTIONS_MS } from '../../src/numbers.ts';
+import { drawSeeds } from '../../src/tasks.ts';
+import { audit, bankLoad, openAccounts } from '../../src/transaction-load.ts';
+import { unreliable } from '../shared/networks.ts';
+import { LOAD_MS } from './mixed-load.ts';
+
+/** Tests that transfers between groups are atomic. */
+export const bank = defineTest<Cluster, number[]>({
+  id: 'shardkv/E/bank',
+  title: 'Bank transfers lose no money',
+  about:
+    'Five clients transfer money between twelve accounts in three groups. Each transfer reads two ' +
+    "accounts and writes them back if their versions haven't changed. A transaction that reads all " +
+    'accounts must always find the same total.',
+  points: 1,
+  servers: 3,
+  network: unreliable,
+  settings: { clients: 5 },
+  plan: (draw) => drawSeeds(draw, 5),
+  async run(cluster, seeds) {
+    await cluster.join(1, 2, 3);
+    await cluster.run(cluster.client(0), 'money comes in', openAccounts);
+    const begun: Begun[] = [];
+    for (const [place, client] of cluster.clients.entries()) {
+      begun.push(await cluster.begin(client, 'transfers', bankLoad(seeds[place] ?? place, 20)));
+    }
+    await cluster.sleep(1.5 * LOAD_MS);
+    await cluster.stop();
+    await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
+    await cluster.run(cluster.client(0), 'an audit', audit);
+  },
+});

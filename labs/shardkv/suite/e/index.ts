@@ -1,0 +1,46 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { replaced } from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { transactionWorlds } from '../worlds/tests.ts';
+import { bank } from './bank.ts';
+import { basic } from './basic.ts';
+import { begunAlready } from './begun-already.ts';
+import { behind } from './behind.ts';
+import { clientCrashes } from './client-crashes.ts';
+import { concurrent } from './concurrent.ts';
+import { copiedVotes } from './copied-votes.ts';
+import { deadGroup } from './dead-group.ts';
+import { duplicates } from './duplicates.ts';
+import { emptyCoordinator } from './empty-coordinator.ts';
+import { lateVotes } from './late-votes.ts';
+import { noDeadlock } from './no-deadlock.ts';
+import { readers } from './readers.ts';
+import { silentGroup } from './silent-group.ts';
+import { unreliableLoad } from './unreliable.ts';
+
+/** Part E: transactions. */
+export const partE = definePart<Cluster>({
+  id: 'E',
+  title: 'Transactions across groups',
+  tests: [
+    basic,
+    concurrent,
+    unreliableLoad,
+    duplicates,
+    bank,
+    noDeadlock,
+    deadGroup,
+    readers,
+    begunAlready,
+    behind,
+    copiedVotes,
+    lateVotes,
+    silentGroup,
+    emptyCoordinator,
+    clientCrashes,
+    transactionWorlds,
+    ...scaleWorlds.E,
+    ...replaced.E,
+  ],
+});

@@ -1,0 +1,36 @@
+import type { ShardClerk } from '@lockstep/api';
+import type { Cluster, Task } from '../../src/cluster.ts';
+import { DELETION_MS, QUIET_MS } from '../../src/numbers.ts';
+import { Kept } from '../../src/tasks.ts';
+
+/**
+ * How many warm-up requests precede the first measurement, and how many requests come between the two measurements by
+ * default.
+ */
+const FIRST = 20;
+const FURTHER = 100;
+/** How many bytes all disks together may grow because versions and indexes get longer. */
+const LONGER_NUMBERS = 600;
+
+/**
+ * Makes one clerk repeat a request many times. Apart from counters, the groups must store no more after many requests
+ * than after a few.
+ */
+export async function forgetting(
+  cluster: Cluster,
+  request: (clerk: ShardClerk, number: number) => Promise<unknown>,
+  further = FURTHER,
+): Promise<void> {
+  const kept = new Kept();
+  const after = async (requests: number): Promise<number> => {
+    const task: Task = async (machine) => {
+      for (let i = 0; i < requests; i++) await request(kept.of(machine), i);
+    };
+    await cluster.run(cluster.client(0), `${requests} requests`, task, requests * QUIET_MS);
+    await cluster.sleep(DELETION_MS);
+    return cluster.groupBytes();
+  };
+  const few = await after(FIRST);
+  const many = await after(further);
+  cluster.world.bound('bytes kept of what is over', many - few, { atMost: LONGER_NUMBERS, of: 'disk' });
+}

@@ -1,0 +1,60 @@
+import type { ShardClerk } from '@lockstep/api';
+import { ALL_SHARDS } from '../../../src/keys.ts';
+import { Kept } from '../../../src/tasks.ts';
+import type { Owners } from '../owners.ts';
+import { slownessOf } from '../plan.ts';
+import { forEach, upTo } from '../stage.ts';
+import type { Stage } from '../stage.ts';
+import { operationsOf, weightOf } from '../traffic.ts';
+
+/**
+ * Checks that a clerk's operations don't wait for each other. Operations of every kind wait for an unreachable group.
+ * Meanwhile the same clerk must finish one operation of every kind on other shards.
+ */
+export async function checkIndependence(stage: Stage, owners: Owners): Promise<void> {
+  const { cluster, step } = stage;
+  const [client, kept, operations] = [cluster.client(0), new Kept(), operationsOf(stage)];
+  const group = owners.of(step.shard);
+  // Give the waiting transactions their own reachable shard, because a design may lock whole shards.
+  const others = ALL_SHARDS.map((distance) => (step.shard + distance) % ALL_SHARDS.length)
+    .slice(1)
+    .toSorted((one, other) => Number(owners.of(one) === group) - Number(owners.of(other) === group))
+    .slice(0, 3);
+  const [shared = 0, ...free] = others;
+  await owners.move(
+    stage,
+    others.filter((shard) => owners.of(shard) === group).map((shard) => owners.onward(shard)),
+  );
+  await stage.run(client, 'a look', 1 + others.length, (machine) =>
+    forEach([step.shard, ...others], (shard) => kept.of(machine).get(stage.key(shard, 'free'))),
+  );
+
+  // The script can't tell when a handover has finished. So if any shard has moved, cut off only the link between the
+  // group and the client.
+  const { servers } = cluster.group(group);
+  const rest = cluster.world.nodes.filter((node) => !servers.includes(node));
+  cluster.cut(servers, owners.haveMoved ? [client] : rest);
+  if (step.losesController && !owners.haveMoved) cluster.cut([client], cluster.controllers);
+  const count = Math.max(operations.length, step.inFlight, stage.hasTransactions ? step.interrupted : 0);
+  const [near, far] = [stage.keys(step.shard, 'blocked', count), stage.keys(shared, 'blocked', count)];
+  const operate = (clerk: ShardClerk, i: number): Promise<unknown> | undefined =>
+    operations[i % operations.length]?.(clerk, near[i] ?? '', far[i] ?? '');
+  const blocked = await cluster.begin(client, `${count} operations on group ${group}`, async (machine) => {
+    await Promise.all(upTo(count).map(async (i) => operate(kept.of(machine), i)));
+  });
+  // By now some calls have failed, and the clerk may be asking the controller.
+  await cluster.sleep(step.effects * 10 + 2 * slownessOf(step));
+
+  const [one = '', other = ''] = free.map((shard) => stage.key(shard, 'free'));
+  const unblocked = await cluster.begin(client, 'operations on other groups', (machine) =>
+    forEach(operations, (operation) => operation(kept.of(machine), one, other), 1),
+  );
+  await cluster.ended(
+    [unblocked],
+    `only the clerk's other operations need the unreachable group ${group}`,
+    stage.limitMs({ operations: weightOf(stage) * operations.length }),
+  );
+  cluster.network.heal();
+  const withinMs = stage.limitMs({ operations: weightOf(stage) * count, baseMs: stage.recoveryMs });
+  await cluster.ended([blocked], 'all groups were up', withinMs);
+}

@@ -1,0 +1,100 @@
+import type { Begun, Cluster } from '../../src/cluster.ts';
+import { crowd } from '../../src/crowd.ts';
+import { drawnChanges } from '../../src/drawn-changes.ts';
+import type { Charge } from '../../src/drawn-changes.ts';
+import { beginDrawnTransactions } from '../../src/drawn-transactions.ts';
+import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
+import * as N from '../../src/numbers.ts';
+import { onPaper } from '../../src/on-paper.ts';
+import { beginLoads, Kept } from '../../src/tasks.ts';
+import { checkRepaired } from './after-repair.ts';
+import { repair, trouble } from './faults.ts';
+import { networkOf, restsOf } from './plan.ts';
+import type { Load, Plan, Round } from './plan.ts';
+
+/** The pause between changes. Every controller snapshot holds all configurations, so more changes make a run slower. */
+const PAPER_MS = 100;
+
+/** Group ids for tests without real groups. There are more of them than shards. */
+const ON_PAPER = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 20, 100, 1000];
+
+async function beginChanges(cluster: Cluster, { world, seeds }: Plan): Promise<Begun[]> {
+  const { administrators } = cluster.machines;
+  const isReal = cluster.groups.length > 0;
+  const groups = isReal ? cluster.groups.map(({ id }) => id) : ON_PAPER;
+  const restMs = isReal ? restsOf(world).changesMs : PAPER_MS * administrators.length;
+  const begun: Begun[] = [];
+  for (const [i, administrator] of administrators.entries()) {
+    const charge: Charge = {
+      groups: groups.filter((_, place) => place % administrators.length === i),
+      serversOf: (ids) => (isReal ? cluster.serversOf(ids) : onPaper(...ids)),
+      isLasting: isReal && i === 0 && world.isLasting,
+    };
+    const task = drawnChanges(charge, seeds[i] ?? i, restMs);
+    begun.push(await cluster.begin(administrator, 'changes', task));
+  }
+  return begun;
+}
+
+/** Keys that a plain object or a truthiness check mishandles. */
+const ODD_KEYS = ['', '__proto__', 'ключ/鍵'];
+
+function keysOf({ keys }: Plan['world']): string[] {
+  const plain = Array.from({ length: keys }, (_, i) =>
+    keyOf(i % ALL_SHARDS.length, Math.floor(i / ALL_SHARDS.length)),
+  );
+  return keys === ALL_SHARDS.length ? [...plain, ...ODD_KEYS] : plain;
+}
+
+async function beginLoad(cluster: Cluster, { world, seeds }: Plan, load: Load): Promise<Begun[]> {
+  if (load === 'changes') return [];
+  const { hasReaders, width, visits } = world;
+  const { restMs } = restsOf(world);
+  const keys = keysOf(world);
+  return load === 'operations'
+    ? beginLoads(cluster, seeds, { keys, restMs, width, hasReaders, visits })
+    : beginDrawnTransactions(cluster, seeds, { keys, restMs });
+}
+
+/** Has many clerks send requests at once. Their machine may crash before they get their answers. */
+async function beginCrowd(cluster: Cluster, round: Round, place: number, load: Load): Promise<Begun> {
+  // The first client always survives.
+  const isLeft = round.isLeft && cluster.clients.length > 1;
+  const client = cluster.client(isLeft ? cluster.clients.length - 1 : place);
+  const begun = await cluster.begin(client, 'many at once', crowd(cluster, place, load === 'transactions'));
+  if (isLeft) {
+    await cluster.sleep(round.afterMs);
+    cluster.crash(client);
+    cluster.restart(client);
+  }
+  return begun;
+}
+
+/** Runs the clients and administrators through the plan's faults, and then checks the repaired cluster. */
+export async function play(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
+  const { world, rounds } = plan;
+  const kept = new Kept();
+  const begun = [...(await beginChanges(cluster, plan)), ...(await beginLoad(cluster, plan, load))];
+  if (load !== 'changes')
+    begun.push(
+      await cluster.begin(cluster.client(0), 'an early look', async (machine) => {
+        await kept.of(machine).get(keyOf(0));
+      }),
+    );
+  for (const [place, round] of rounds.entries()) {
+    if (world.endsCalmly && place === rounds.length - 1) await cluster.stopAdministrators();
+    // Don't combine a crowd with a deposed leader. A clerk that can reach only one server retries constantly, and
+    // many such clerks would swamp the run.
+    const isCrowded = round.isCrowded && round.kind !== 'deposed leader' && load !== 'changes';
+    if (isCrowded) begun.push(await beginCrowd(cluster, round, place, load));
+    begun.push(...(await trouble(cluster, round, place, load)));
+    if (!round.heals) continue;
+    repair(cluster);
+    cluster.network.use(networkOf(world));
+  }
+  repair(cluster);
+  await cluster.stopAdministrators();
+  await cluster.stop();
+  await cluster.ended(begun, 'all faults had been healed', N.TRANSACTIONS_MS);
+  await checkRepaired(cluster, plan, load, kept);
+}

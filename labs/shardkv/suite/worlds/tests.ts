@@ -1,0 +1,101 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { reliable } from '../shared/networks.ts';
+import { OVERLAP } from './faults.ts';
+import { drawPlan, worldOf } from './plan.ts';
+import type { Length, Plan } from './plan.ts';
+import { play } from './script.ts';
+
+interface WorldsTest extends Length {
+  readonly id: string;
+  readonly title: string;
+  readonly points?: number;
+  readonly course?: readonly string[];
+}
+
+function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTest): Test<Cluster> {
+  const { load } = length;
+  const clients = {
+    changes: 'groups without real servers join and leave',
+    operations: 'clients work while shards move',
+    transactions: 'clients run transactions while shards move',
+  };
+  return defineTest<Cluster, Plan>({
+    id,
+    title,
+    about:
+      'The seed picks the number of groups, servers, clients and administrators, and the behavior of disks ' +
+      `and links. Throughout the run, ${clients[load]}. In each round, one group or the controller fails in the ` +
+      'middle of its work, for example by losing power or its leader. Nothing may be lost or applied twice, and ' +
+      'every operation must complete once the faults end.',
+    points,
+    course,
+    general: true,
+    servers: 3,
+    network: reliable,
+    situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
+    avoidable: true,
+    plan: (draw) => drawPlan(draw, length),
+    world: (plan: Plan) => worldOf(plan, load),
+    run: (cluster, plan) => play(cluster, plan, load),
+  });
+}
+
+/** Tests configuration changes under random faults. */
+export const changingWorlds = worldsTest({
+  id: 'shardkv/A/worlds',
+  title: 'Configuration changes under random faults',
+  rounds: 4,
+  load: 'changes',
+  points: 1,
+});
+
+const MOVED = 'Shards move under random faults';
+const AGREED = 'Transactions under random faults';
+
+/** Tests moving shards under random faults. */
+export const movingWorlds = worldsTest({
+  id: 'shardkv/B/worlds',
+  title: MOVED,
+  rounds: 1,
+  finales: 2,
+  load: 'operations',
+  points: 3,
+  course: ['TestConcurrent1', 'TestConcurrent2', 'TestManyConcurrentClerkReliable5A'],
+});
+
+/** Like {@link movingWorlds}, with more rounds. */
+export const longWorlds = worldsTest({
+  id: 'shardkv/D/worlds',
+  title: `${MOVED}, for longer`,
+  rounds: 2,
+  finales: 1,
+  load: 'operations',
+  skipped: 200,
+  points: 6,
+  course: ['TestConcurrentReliable5C', 'TestAcquireLockConcurrentUnreliable5C'],
+});
+
+/** Tests transactions under random faults. */
+export const transactionWorlds = worldsTest({
+  id: 'shardkv/E/worlds',
+  title: AGREED,
+  rounds: 2,
+  finales: 2,
+  load: 'transactions',
+  skipped: 400,
+  points: 3,
+});
+
+/** See `Lab.searched`. */
+export const searched = [
+  worldsTest({ id: 'shardkv/search/worlds', title: MOVED, rounds: 1, finales: 1, load: 'operations' }),
+  worldsTest({
+    id: 'shardkv/search/transactions',
+    title: AGREED,
+    rounds: 1,
+    finales: 1,
+    load: 'transactions',
+  }),
+];
