@@ -37,6 +37,16 @@ test('the first hidden test of each lab has all of its types', async () => {
 }, 120_000);
 
 describe('the type check of a submission', () => {
+  test('knows the API by the path that an editor adds, too', async () => {
+    const errors = await errorsOf({
+      'raft.ts':
+        "import { SHARDS } from './.lockstep-api';\nexport const n: number = SHARDS;\nexport * from './rpc/a';",
+      'rpc/a.ts':
+        "import { RpcError } from '../.lockstep-api/errors.js';\nexport const e: number = RpcError;",
+    });
+    expect(errors).toEqual([expect.stringMatching(/^rpc\/a\.ts:2:14: Type 'typeof RpcError'/)]);
+  });
+
   test('follows its imports, and knows the API', async () => {
     const files = {
       'raft.ts': `import type { Host } from '@lockstep/api';

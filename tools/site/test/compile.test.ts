@@ -29,6 +29,17 @@ test('only the files that the entry file imports values from are compiled', () =
   expect(Object.keys(compile('mine', files, 'raft.ts').modules)).toEqual(['raft.ts', 'log.ts', 'c.json']);
 });
 
+test("the editor's copy of the API is no file of the submission, and an import in another case names the file", () => {
+  const files = {
+    'raft.ts': "export * from './rpc/Vote';",
+    'rpc/Vote.ts': "export * from '../.lockstep-api/errors';",
+  };
+  expect(compile('mine', files, 'raft.ts').modules['rpc/Vote.ts']?.imports).toEqual({});
+  expect(() => compile('mine', { ...files, 'raft.ts': "import './rpc/vote';" }, 'raft.ts')).toThrow(
+    'the file is named "rpc/Vote.ts"',
+  );
+});
+
 test.each([
   ['\nconst x = ;', 'raft.ts:2: Expression expected.'],
   ["\n\nimport fs from 'node:fs'; fs();", 'raft.ts:3: imports "node:fs"'],

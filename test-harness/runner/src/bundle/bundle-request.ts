@@ -97,6 +97,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
     has: (path: string) => files.has(path),
     reason: (path: string) => reasonOf(path, unread),
     library: (name: string) => libraries.get(name),
+    paths: () => files.keys(),
   };
   return {
     name: 'memory',

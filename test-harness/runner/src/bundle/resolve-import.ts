@@ -14,6 +14,8 @@ export interface FileNames {
   reason(path: string): string | undefined;
   /** Returns the entry file of the library with this name, if there is one. */
   library(name: string): string | undefined;
+  /** Lists all paths, so that a refusal can name the file that was meant. */
+  paths?(): Iterable<string>;
 }
 
 const SUFFIXES = ['', '.ts', '.mts', '.json'];
@@ -21,6 +23,12 @@ const INDEXES = ['index.ts', 'index.mts'];
 
 /** Matches script files that students may try to import, but that Lockstep doesn't read. */
 const OTHER_SCRIPT = /\.(?:js|mjs|cjs|jsx|tsx|cts)$/;
+
+/**
+ * Matches a path into the copy of `@lockstep/api` that a work folder has for editors, and captures the file's name. The
+ * copy isn't submitted, but editors prefer its relative path when they add an import.
+ */
+const EDITORS_COPY = /(?:^|\/)\.lockstep-api(?:$|\/([^./]*))/;
 
 /**
  * Resolves `specifier` in the file `importer`. A submission can import only its own files and `@lockstep/api`. A
@@ -38,6 +46,8 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
     return refuse(`imports ${quoted}; a submission may import ${allowed}, and nothing else`);
   }
   const base = posix.join(posix.dirname(importer), specifier).replace(/\/$/, '').normalize('NFC');
+  const inCopy = EDITORS_COPY.exec(base);
+  if (inCopy !== null) return { to: inCopy[1] === 'globals' ? 'nothing' : 'api' };
   if (base === '..' || base.startsWith('../'))
     return refuse(`imports ${quoted}, which leaves the submission's folder`);
   const isFolder = /(?:^|\/)\.{0,2}$/.test(specifier);
@@ -57,8 +67,19 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
       };
     }
   }
+  const meant = inAnotherCase(candidates, files);
+  if (meant !== undefined)
+    return refuse(
+      `imports ${quoted}, but the file is named ${JSON.stringify(meant)}, and letter case matters`,
+    );
   const which = OTHER_SCRIPT.test(specifier) ? 'no such file in TypeScript (.ts, .mts)' : 'no such file';
   return refuse(`imports ${quoted}, but the submission has ${which}`);
+}
+
+/** Finds the file that a candidate would name on macOS or Windows. */
+function inAnotherCase(candidates: readonly string[], files: FileNames): string | undefined {
+  const wanted = new Set(candidates.map((path) => path.toLowerCase()));
+  return [...(files.paths?.() ?? [])].find((path) => wanted.has(path.toLowerCase()));
 }
 
 /** TypeScript allows importing `./log.ts` as `./log.js`. */

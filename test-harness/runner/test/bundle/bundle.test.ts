@@ -41,6 +41,41 @@ describe('bundling a submission', () => {
     expect(await build(files)).toMatchObject({ ok: true });
   });
 
+  it("treats every path to the editor's copy of the API as @lockstep/api", async () => {
+    const paths = ['', '/', '/index', '/index.js', '/errors', '/errors.ts'].map(
+      (end) => `.lockstep-api${end}`,
+    );
+    const files = paths.map((path, i) => [`rpc/${i}.ts`, `export { RpcError as E${i} } from '../${path}';`]);
+    const row = await runOne({
+      ...(Object.fromEntries(files) as Record<string, string>),
+      'rpc/index.ts': paths.map((_, i) => `export * from './${i}.ts';`).join('\n'),
+      'echo.ts': `
+        import './.lockstep-api/globals';
+        import { RpcError } from '@lockstep/api';
+        import { RpcError as Beside, type Host } from './.lockstep-api';
+        import { RpcError as Above } from '../.lockstep-api';
+        import * as below from './rpc';
+        export default (host: Host) => {
+          host.log.info(String([Beside, Above, ...Object.values(below)].filter((one) => one === RpcError).length));
+          return {};
+        };`,
+    });
+    expect(logsOf(row)).toEqual(['8', '8']);
+  });
+
+  it.each([
+    ['./Log', 'log.ts'],
+    ['./log.js', 'Log.ts'],
+    ['./RPC/vote.ts', 'rpc/vote.ts'],
+    ['./rpc', 'Rpc/Index.ts'],
+  ])('says that the import %s may mean %s', async (written, file) => {
+    expect(
+      await failure({ 'echo.ts': `export { default } from '${written}';`, [file]: 'export default 1;' }),
+    ).toBe(
+      `refused-import: echo.ts:1: imports "${written}", but the file is named "${file}", and letter case matters.`,
+    );
+  });
+
   it('accepts a script with a shebang line', async () => {
     expect(await build('#!/usr/bin/env node\nexport default () => ({});')).toMatchObject({ ok: true });
   });

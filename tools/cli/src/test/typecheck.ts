@@ -1,3 +1,4 @@
+import { API_FOLDER } from '@lockstep/site/formats';
 import { digestSources, hasOldDecorators } from '@lockstep/test-harness/load';
 import { bundleOf, keepNote, readNote, type Program } from '@lockstep/test-harness/programs';
 import {
@@ -52,9 +53,9 @@ export async function typeErrors(folder: string, lab: LabInfo, signal?: AbortSig
 }
 
 const API_SOURCES = join(REPO_ROOT, 'libs/api/src');
-/** The virtual folders in which the compiler sees the submission and the API. */
+/** The virtual folders in which the compiler sees the submission and the API, laid out as in a work folder. */
 const OWN = '/submission/';
-const API = '/api';
+const API = `${OWN}${API_FOLDER}`;
 
 function requestFor(compiler: string, files: ReadonlyMap<string, string>, entry: string): TypeCheckRequest {
   const decorators = hasOldDecorators(files) ? { experimentalDecorators: true } : {};

@@ -53,6 +53,7 @@ function compileModule(path: string, sources: ReadonlyMap<string, string>): Modu
     has: (file: string) => sources.has(file),
     reason: () => undefined,
     library: () => undefined,
+    paths: () => sources.keys(),
   };
   // Type-only imports have already been removed, so they aren't checked.
   const link = (specifier: string): void => {
