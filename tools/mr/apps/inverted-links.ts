@@ -4,11 +4,11 @@ const union = (lists: readonly (readonly string[])[]): readonly string[] => [...
 
 /**
  * The paper's reverse web-link graph (§2.3). An input line is a page followed by the pages that it links to,
- * separated by spaces. An output line is a page followed by the pages that link to it.
+ * separated by spaces or tabs. An output line is a page followed by the pages that link to it.
  */
 export const app: Application<readonly string[]> = {
   map(line, { emit }) {
-    const [source, ...targets] = line.split(' ').filter((page) => page !== '');
+    const [source, ...targets] = line.split(/\s+/).filter((page) => page !== '');
     if (source === undefined) return;
     const from = [source];
     for (const target of targets) emit(target, from);

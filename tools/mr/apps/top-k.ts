@@ -10,6 +10,16 @@ const DEFAULT_K = 10;
 const byScore = (a: Scored, b: Scored): number => b[0] - a[0] || (a[1] < b[1] ? -1 : a[1] > b[1] ? 1 : 0);
 
 /**
+ * Returns the last field of a line, without quotes. Fields end at white space, a semicolon or a comma. A comma counts
+ * only after text, because `1,234` and `1,5` may be single numbers.
+ */
+function lastField(line: string): string {
+  const word = line.trimEnd().split(/[\s;]/).at(-1) ?? '';
+  const isList = /\p{L}/u.test(word) && !/"[\d.]+,[\d.,]+"$/.test(word);
+  return (isList ? word.slice(word.lastIndexOf(',') + 1) : word).replace(/^"(.*)"$/, '$1');
+}
+
+/**
  * Outputs the k lines with the largest number in their last field (`--set k=10`). Run it on the output of word-count
  * to find the most frequent words. Lines that don't end in a number are skipped and counted.
  */
@@ -20,7 +30,7 @@ export const app: AppExport<readonly Scored[]> = ({ options }) => {
     lists.flat().sort(byScore).slice(0, k);
   return {
     map(line, { emit, count }) {
-      const last = line.slice(line.lastIndexOf(' ') + 1);
+      const last = lastField(line);
       const score = Number(last);
       if (last === '' || !Number.isFinite(score)) return count('lines without a number');
       emit('top', [[score, line]]);

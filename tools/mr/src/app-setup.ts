@@ -1,4 +1,5 @@
 import type { Application, Json } from '@lockstep/api';
+import { failingOnUnusedResults } from './unused-results.ts';
 
 /** What an application receives before the job starts. It is the same on every machine. */
 export interface AppSetup {
@@ -36,6 +37,7 @@ const YIELD_AFTER_MS = 100;
 
 /** Wraps the application to handle Windows text files, and to yield during long computations. */
 function forRealFiles(app: Application): Application {
+  const checked = failingOnUnusedResults(app);
   let since = performance.now();
   const yielding = (pending: void | Promise<void>): void | Promise<void> => {
     if (pending !== undefined || performance.now() - since < YIELD_AFTER_MS) return pending;
@@ -47,9 +49,9 @@ function forRealFiles(app: Application): Application {
     });
   };
   return {
-    map: (line, context) => yielding(placed(() => app.map(plainLine(line), context))),
-    reduce: (key, values, context) => yielding(placed(() => app.reduce(key, values, context))),
-    ...(app.combine === undefined ? {} : { combine: app.combine.bind(app) }),
+    ...checked,
+    map: (line, context) => yielding(placed(() => checked.map(plainLine(line), context))),
+    reduce: (key, values, context) => yielding(placed(() => checked.reduce(key, values, context))),
     ...(app.partition === undefined ? {} : { partition: app.partition.bind(app) }),
     ...(app.compare === undefined ? {} : { compare: app.compare.bind(app) }),
   };

@@ -63,6 +63,22 @@ describe('the shipped applications', () => {
     expect(await folder.runHere('top-k', [counts], { options: { k: '3' } })).toEqual(['b 12', 'd 4', 'a 3']);
   });
 
+  it.each([
+    ['tabs', 'fig\t7\nripe pear\t12\n', 'ripe pear\t12'],
+    ['white space at the end', 'fig 7\r\npear  12 \t\r\n', 'pear  12 \t'],
+    ['commas', 'fruit,count\nfig,7\npear,12\n', 'pear,12'],
+    ['semicolons and quotes', '"fig";"7"\n"pear";"12"\n', '"pear";"12"'],
+    ['commas in numbers, which are ambiguous', 'fig 7\npear 1,012\nplum;1,50\nlime,"1,012"\n', 'fig 7'],
+  ])('find the largest value in lines with %s', async (_, text, largest) => {
+    const counts = folder.write('counts.txt', text);
+    expect(await folder.runHere('top-k', [counts], { options: { k: '1' } })).toEqual([largest]);
+  });
+
+  it('invert links that are separated by tabs', async () => {
+    const pages = folder.write('pages.tsv', 'a\tb\tc\nb \tc\t\n');
+    expect((await folder.runHere('inverted-links', [pages])).sort()).toEqual(['b a', 'c a b']);
+  });
+
   it('are all tested here', () => {
     expect(Object.keys(SHIPPED_APPS)).toEqual([
       'word-count',

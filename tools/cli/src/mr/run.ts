@@ -1,5 +1,7 @@
+import { outputPath } from '@lockstep/api';
 import { describeEnding, JobRefused, runJob } from '@lockstep/mr';
 import type { JobOutcome } from '@lockstep/mr';
+import { statSync } from 'node:fs';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
@@ -75,6 +77,8 @@ export async function mrRun(
     );
     progress.end();
     report(io, outcome, options, performance.now() - began);
+    if (outcome.end === 'succeeded' && isEmpty(options))
+      progress.line(said(io, 'all outputs are empty: map emitted no pairs, or reduce wrote no lines'));
     return STATUS[outcome.end];
   } catch (error) {
     if (error instanceof JobRefused) throw new UsageError(error.message);
@@ -82,6 +86,11 @@ export async function mrRun(
   } finally {
     progress.end();
   }
+}
+
+function isEmpty({ out, reduce }: MrRunOptions): boolean {
+  const paths = Array.from({ length: reduce }, (_, task) => outputPath(out, task));
+  return paths.every((path) => statSync(path, { throwIfNoEntry: false })?.size === 0);
 }
 
 function parseSettings(texts: readonly string[]): Record<string, string> {
