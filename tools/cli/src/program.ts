@@ -19,7 +19,7 @@ import { addNew } from './new/command.ts';
 import { addReplay } from './replay/command.ts';
 import { addResults } from './results/command.ts';
 import { addRun } from './run/command.ts';
-import { exitHelp } from './shared/exit.ts';
+import { exitHelp } from './shared/exit-help.ts';
 import { said, type Io } from './shared/io.ts';
 import { addSite } from './site/command.ts';
 import { addSubmit } from './submit/command.ts';
@@ -73,14 +73,14 @@ export function makeProgram(io: Io, settle: Settle): Command {
     )
     .addOption(languageOption())
     .configureHelp(helpIn(say))
-    .addHelpText('after', exitHelp(say));
+    .addHelpText('afterAll', ({ command }) => exitHelp(command, say));
   for (const [heading, commands] of GROUPS) {
     program.commandsGroup(heading);
     for (const add of commands) add(program, io, settle);
   }
   program.commandsGroup('Help:').helpCommand('help [command]', 'Show the help for a command.');
   for (const command of program.commands.flatMap((command) => [command, ...command.commands]))
-    command.copyInheritedSettings(program).addHelpText('after', exitHelp(say));
+    command.copyInheritedSettings(program);
   return program;
 }
 

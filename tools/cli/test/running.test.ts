@@ -27,14 +27,23 @@ function hashOf({ tests }: SuiteReport, id: string): string | undefined {
 }
 
 describe('lockstep --help', () => {
-  test.each([[], ['labs'], ['test'], ['grade'], ['replay'], ['bugs'], ['mutants'], ['new']])(
-    'of %j shows the exit statuses',
-    async (...command) => {
-      const { status, out } = await lockstep([...command, '--help'], { cwd: makeFolder() });
-      expect(out).toContain('130  interrupted');
-      expect(status).toBe(0);
-    },
-  );
+  test.each([
+    ['', '0 1 2 3 4 130', 'see its own help'],
+    ['labs', '0 2 3', 'success'],
+    ['test', '0 1 2 3 130', 'a test failed'],
+    ['grade', '0 1 2 3 130', 'a score differs from --expect'],
+    ['check', '0 1 2 3 4', 'the history is not linearizable'],
+    ['mr run', '0 1 2 3 130', 'the job failed'],
+    ['guest run', '0 1 2 3 4', 'the program did not halt'],
+  ])('of "%s" shows its own exit statuses: %s', async (command, statuses, meaning) => {
+    const words = command.split(' ').filter((word) => word !== '');
+    const { status, out } = await lockstep([...words, '--help'], { cwd: makeFolder() });
+    const [, list = ''] = out.split('Exit status:');
+    expect(list.match(/(?<=^ {2})\d+/gm)?.join(' ')).toBe(statuses);
+    expect(list).toContain(meaning);
+    expect(list.includes('graded')).toBe(command === 'grade');
+    expect(status).toBe(0);
+  });
 });
 
 describe('lockstep labs', () => {

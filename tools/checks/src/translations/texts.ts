@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import { DEMOS } from '../../../cli/src/demo/demos.ts';
 import { withComments } from '../../../cli/src/new/comments.ts';
 import { makeProgram } from '../../../cli/src/program.ts';
+import { exitStatuses } from '../../../cli/src/shared/exit-help.ts';
 import { processIo } from '../../../cli/src/shared/io.ts';
 import { filesIn } from '../files.ts';
 import { literalsIn } from './literals.ts';
@@ -97,6 +98,7 @@ function commentTexts(root: string, folder: string): Text[] {
 
 function helpTexts(command: ReturnType<typeof makeProgram>): Text[] {
   const parameters = [...command.registeredArguments, ...command.options].map((one) => one.description);
-  const own = [command.description(), command.summary(), command.helpGroup(), ...parameters];
+  const statuses = exitStatuses(command).map(([, meaning]) => meaning);
+  const own = [command.description(), command.summary(), command.helpGroup(), ...parameters, ...statuses];
   return [...required(`${command.name()} --help`, own), ...command.commands.flatMap(helpTexts)];
 }

@@ -16,21 +16,6 @@ export const EXIT = {
   interrupted: 130,
 } as const;
 
-const MEANINGS: readonly (readonly [status: number, meaning: string])[] = [
-  [EXIT.ok, 'the tests passed, or the class was graded'],
-  [EXIT.failed, 'a test failed, or a score differs from --expect'],
-  [EXIT.usage, 'the command line or the submission is invalid'],
-  [EXIT.fault, "internal error, or a submission couldn't be graded"],
-  [EXIT.unknown, 'the outcome is unknown'],
-  [EXIT.interrupted, 'interrupted'],
-];
-
-/** Returns the list of exit statuses that ends every `--help`. */
-export function exitHelp(say: (text: string) => string): string {
-  const lines = MEANINGS.map(([status, meaning]) => `  ${String(status).padEnd(3)}  ${say(meaning)}`);
-  return ['', say('Exit status:'), ...lines].join('\n');
-}
-
 /**
  * An error that the user can fix; the command exits with 2. Control characters in the message are made visible,
  * because it may quote other people's code or files.
