@@ -31,10 +31,19 @@ async function main() {
   } catch {
     process.env.HOME = tmpdir();
   }
-  const first = existsSync(LOCKFILE) ? await madeFromSources() : PREBUILT.href;
+  const first = existsSync(LOCKFILE) ? await madeFromSources() : prebuilt();
   // If the folder isn't writable, Node just skips the cache.
   if (module.enableCompileCache !== undefined) module.enableCompileCache(await folderForCompiled(first));
   return import(first);
+}
+
+function prebuilt() {
+  if (existsSync(PREBUILT)) return PREBUILT.href;
+  throw new Error(
+    'This installation was never built. An installation from a git URL needs the "prepare" script, which ' +
+      '--ignore-scripts and ignore-scripts=true turn off. Install it again with --ignore-scripts=false, or install ' +
+      'the tarball, which needs no scripts: "npm run package" in a clone writes it into dist.',
+  );
 }
 
 async function madeFromSources() {

@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { COMPARED_MAJORS, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
@@ -12,26 +12,23 @@ const manifest = z
   .object({ bin: words, dependencies: words, scripts: words, packageManager: z.string() })
   .parse(JSON.parse(readFileSync(join(REPO_ROOT, 'package.json'), 'utf8')));
 
-test('the repository leaves the name lockstep to its workspace, where npx finds it quickly', () => {
-  expect(Object.keys(manifest.bin)).toEqual(['lockstep-cli']);
+test('the repository declares both commands, because npm 12 runs no script that could add one', () => {
+  expect(Object.keys(manifest.bin)).toEqual(['lockstep', 'lockstep-cli']);
+  expect(Object.keys(manifest.scripts).filter((name) => name.endsWith('install'))).toEqual([]);
 });
 
-test('a tarball has both commands, and runs no script when it is installed', () => {
+test('a tarball has the same commands, and runs no script when it is installed', () => {
   const packed = tarballManifest(manifest);
-  expect(Object.keys(packed.bin ?? {})).toEqual(['lockstep', 'lockstep-cli']);
+  expect(packed.bin).toEqual(manifest.bin);
   expect(packed).not.toHaveProperty('scripts');
 });
 
-test('an installation from a git URL gets the command lockstep beside lockstep-cli', () => {
-  const modules = join(emptyFolder(), 'node_modules');
-  const script = join(modules, 'lockstep/tools/cli/bin/link-command.mjs');
-  cpSync(join(REPO_ROOT, 'tools/cli/bin/link-command.mjs'), script);
-  mkdirSync(join(modules, '.bin'));
-  symlinkSync('../lockstep/tools/cli/bin/lockstep.mjs', join(modules, '.bin/lockstep-cli'));
-  writeFileSync(join(modules, '.bin/lockstep-cli.cmd'), 'for Windows');
-  execFileSync(process.execPath, [script], { env: {} });
-  expect(readlinkSync(join(modules, '.bin/lockstep'))).toBe('../lockstep/tools/cli/bin/lockstep.mjs');
-  expect(readFileSync(join(modules, '.bin/lockstep.cmd'), 'utf8')).toBe('for Windows');
+test('an installation from a git URL without scripts names the cause and points to the tarball', () => {
+  const launcher = join(emptyFolder(), 'node_modules/lockstep/tools/cli/bin/lockstep.mjs');
+  cpSync(join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), launcher);
+  const { status, stderr } = spawnSync(process.execPath, [launcher, 'labs'], { encoding: 'utf8' });
+  expect(stderr).toMatch(/^lockstep: .*--ignore-scripts.*tarball/);
+  expect(status).toBe(3);
 });
 
 test('the package needs exact versions', () => {
