@@ -1,6 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults } from '@lockstep/grader';
+import { CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
 import { expect, test } from 'vitest';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
@@ -26,6 +27,8 @@ function grades(folder: string): unknown {
   if (results === undefined) throw new Error(`${folder} has no readable results`);
   for (const { tests } of [...results.labs, ...results.submissions.flatMap(({ labs }) => labs)])
     tests.sort((a, b) => (a.id < b.id ? -1 : 1));
+  for (const one of results.submissions.flatMap(({ labs }) => labs).flatMap(({ tests }) => tests))
+    if (CORRECTED_TESTS.includes(one.id)) delete one.failure;
   return JSON.parse(
     JSON.stringify(results, (key, value: unknown) => (NOT_PART_OF_A_GRADE.has(key) ? undefined : value)),
   );
@@ -42,8 +45,9 @@ test.each([
   { release: 'de04aba', fixture: 'released-class', students: ['jdoe', 'okhan'] },
   { release: 'cd46579', fixture: 'released-class-cd46579', students: ['ali', 'jdoe', 'okhan'] },
   { release: 'eecf59b6', fixture: 'released-class-eecf59b6', students: ['ali', 'jdoe', 'okhan'] },
+  { release: '6d09c285', fixture: 'released-class-6d09c285', students: ['ali', 'jdoe', 'okhan'] },
 ])(
-  'a class graded by $release keeps its tests and points, and no run is repeated',
+  'a class graded by $release keeps its tests and points, and only corrected failures are run again',
   async ({ fixture, students }) => {
     const released = join(FIXTURES, fixture);
     const cwd = makeFolder();
@@ -55,7 +59,12 @@ test.each([
     });
     expect([status, err]).toEqual([0, expect.any(String)]);
     expect(grades(cwd)).toEqual(grades(released));
-    expect(storedRuns(cwd)).toEqual(storedRuns(released));
+    const before = storedRuns(released);
+    expect(storedRuns(cwd)).toMatchObject(before);
+    const repeated = Object.entries(storedRuns(cwd))
+      .flatMap(([name, lines]) => (name in before ? [] : lines.trim().split('\n')))
+      .map((line) => (JSON.parse(line) as { test: string }).test);
+    expect(repeated.filter((id) => !CORRECTED_TESTS.includes(id))).toEqual([]);
   },
 );
 

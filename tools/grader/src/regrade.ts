@@ -19,7 +19,7 @@ import {
 import type { ResultsFolder } from './output/results-folder.ts';
 import type { Results, SubmissionResult } from './results.ts';
 import type { Engine } from './runs/engine.ts';
-import { hasOtherSeeds } from './stored-runs/released-seeds.ts';
+import { hasOtherSeeds } from './released/index.ts';
 
 /**
  * Decides how a grading treats the results already in its folder. That depends on what the teacher named:

@@ -7,7 +7,7 @@ import type { Credit } from './points/credit.ts';
 import type { TestScore } from './points/score.ts';
 import type { Engine } from './runs/engine.ts';
 import type { Loaded, ReferenceShelf } from './runs/implementation.ts';
-import { CURRENT_RELEASE } from './stored-runs/releases.ts';
+import { CURRENT_RELEASE } from './released/index.ts';
 
 /** Options for {@link scoreLab}. */
 export interface ScoringOptions {

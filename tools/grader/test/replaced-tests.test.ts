@@ -1,9 +1,16 @@
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { planLab, type PlanInput } from '../src/config/plan.ts';
-import { compareWithExpected, EXPECTED_VERSION, testsOf, type Expected } from '../src/index.ts';
-import { RELEASES } from '../src/stored-runs/releases.ts';
-import { makeLab, makeTest, rowOf, ToyClass } from './helpers.ts';
+import {
+  compareWithExpected,
+  EXPECTED_VERSION,
+  testsOf,
+  withStoredRuns,
+  type Expected,
+} from '../src/index.ts';
+import { CORRECTED_TESTS } from '../src/released/corrected-verdicts.ts';
+import { RELEASED_TESTS, RELEASES } from '../src/released/releases.ts';
+import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass } from './helpers.ts';
 
 const GENERAL = 'raft/E/worlds';
 /** Graded by the first two releases. The third replaced it. */
@@ -22,14 +29,17 @@ function pointsOf(config: PlanInput['config'], release?: number, lab = raft): Re
 
 const TODAY = { 'raft/E/swarm': 4, [GENERAL]: 3 };
 const RESTORED = { 'raft/E/swarm': 4, [GENERAL]: 2, [OLD]: 1 };
+/** The releases gave each of these tests half a point. */
+const THEN = { 'raft/E/swarm': 0.5, [GENERAL]: 0.5 };
+const RESTORED_THEN = { 'raft/E/swarm': 0.5, [GENERAL]: 0, [OLD]: 0.5 };
 
 test('a new class is graded on the general test', () => {
   expect(pointsOf({})).toEqual(TODAY);
 });
 
-test('a class keeps the tests of the release that first graded it', () => {
-  expect(pointsOf({}, 2)).toEqual({ 'raft/E/swarm': 4, [OLD]: 1 });
-  expect(pointsOf({}, 3)).toEqual(TODAY);
+test('a class keeps the tests and points of the release that first graded it', () => {
+  expect(pointsOf({}, 2)).toEqual({ 'raft/E/swarm': 0.5, [OLD]: 0.5 });
+  expect(pointsOf({}, 3)).toEqual(THEN);
 });
 
 describe('a replaced test', () => {
@@ -40,12 +50,13 @@ describe('a replaced test', () => {
   test('takes its points back from its replacement if "seeds" or "points" names it', () => {
     expect(pointsOf({ seeds: { [OLD]: 50 } })).toEqual(RESTORED);
     expect(pointsOf({ points: { '*/duplicates': 5 } })).toEqual({ ...RESTORED, [OLD]: 5 });
-    expect(pointsOf({ seeds: { [OLD]: 50 } }, 3)).toEqual(RESTORED);
+    expect(pointsOf({ seeds: { [OLD]: 50 } }, 3)).toEqual(RESTORED_THEN);
   });
 
-  test('is matched by a pattern along with current tests, except in a class that was graded without it', () => {
-    expect(pointsOf({ seeds: { 'raft/E/*s': 50 } })).toEqual(RESTORED);
-    expect(pointsOf({ seeds: { 'raft/E/*s': 50 } }, 3)).toEqual(TODAY);
+  test('takes no points through a pattern that matches current tests too, unless 6d09c285 graded the class', () => {
+    expect(pointsOf({ seeds: { 'raft/E/*s': 50 } })).toEqual(TODAY);
+    expect(pointsOf({ seeds: { 'raft/E/*s': 50 } }, 4)).toEqual(RESTORED_THEN);
+    expect(pointsOf({ seeds: { 'raft/E/*s': 50 } }, 3)).toEqual(THEN);
   });
 
   test.each(['*', 'raft/*', 'raft/E/*'])('is left out by %s, which means the whole part', (pattern) => {
@@ -80,12 +91,13 @@ describe('a general test that has been replaced in turn', () => {
   };
 
   test('stays in a class that had it, and gives back the points of the test that it replaced', () => {
-    expect(pointsOf({}, 3, twice)).toEqual(TODAY);
-    expect(pointsOf({ seeds: { [OLD]: 50 } }, 3, twice)).toEqual(RESTORED);
+    expect(pointsOf({}, 4, twice)).toEqual(THEN);
+    expect(pointsOf({}, 3, twice)).toEqual(THEN);
+    expect(pointsOf({ seeds: { [OLD]: 50 } }, 3, twice)).toEqual(RESTORED_THEN);
   });
 
   test('stays out of an older class that only sets its seeds', () => {
-    expect(pointsOf({ seeds: { [GENERAL]: 50 } }, 2, twice)).toEqual({ 'raft/E/swarm': 4, [OLD]: 1 });
+    expect(pointsOf({ seeds: { [GENERAL]: 50 } }, 2, twice)).toEqual({ 'raft/E/swarm': 0.5, [OLD]: 0.5 });
   });
 
   test('passes the debt on to its own replacement in a new class', () => {
@@ -103,6 +115,7 @@ describe('a general test that has been replaced in turn', () => {
       const input = { lab: twice, whole: twice, suites: [], testsBySuite: new Map(), seeds: 10, release };
       return planLab({ ...input, config: { search: { runs: 10 } } }).lab.searched?.map(({ id }) => id);
     };
+    expect(searched(4)).toEqual(['raft/search/worlds']);
     expect(searched(3)).toEqual(['raft/search/worlds']);
     expect(searched()).toEqual(['raft/search/worlds', 'raft/search/newest']);
   });
@@ -117,9 +130,71 @@ test('every lab is worth 100 points, also for older classes and with replaced te
       expect(Object.keys(points)).toEqual(expect.arrayContaining(named));
       expect(total(points), named.join()).toBeCloseTo(100);
     }
-    const released = RELEASES[2]?.[lab.id]?.tests;
-    if (released === undefined) continue;
-    expect(Object.keys(pointsOf({}, 3, lab)).sort()).toEqual(released.toSorted());
-    for (const release of [2, 3]) expect(total(pointsOf({}, release, lab)), lab.id).toBeCloseTo(100);
+    for (const [i, labs] of RELEASES.entries()) {
+      const released = labs[lab.id]?.tests;
+      if (released === undefined || i === 0) continue;
+      expect(Object.keys(pointsOf({}, i + 1, lab)).sort()).toEqual(released.toSorted());
+      expect(total(pointsOf({}, i + 1, lab)), lab.id).toBeCloseTo(100);
+    }
   }
+});
+
+test.each([
+  ['kv', 'kv/D/*lease*'],
+  ['kv', 'kv/B/d*'],
+  ['raft', 'raft/E/*snapshot*'],
+  ['raft', 'raft/E/d*'],
+])('in a new class of %s, %s selects the same tests as in eecf59b6', async (id, pattern) => {
+  const lab = (await discoverLabs()).find((one) => one.id === id);
+  const points = pointsOf({ tests: [pattern] }, undefined, lab);
+  const then = Object.keys(pointsOf({ tests: [pattern] }, 3, lab));
+  expect(Object.keys(points)).toEqual(expect.arrayContaining(then));
+  expect(Object.keys(points).filter((one) => RELEASED_TESTS.has(one))).toHaveLength(then.length);
+  expect(Object.values(points)).not.toContain(0);
+});
+
+test("an older class's stored runs don't have to reach a situation that was added later", () => {
+  const situations = {
+    'a majority agreed while the others were away': 'always',
+    'a new one': 'always',
+  } as const;
+  const lab = {
+    ...raft,
+    parts: [{ id: 'E', title: 'Fifth', tests: [makeTest('raft/E/swarm', 4, situations)] }],
+  };
+  const plan = planLab({
+    lab,
+    whole: lab,
+    suites: [],
+    testsBySuite: new Map(),
+    config: {},
+    seeds: 1,
+    release: 4,
+  });
+  expect(Object.keys(testsOf(plan.lab)[0]?.situations ?? {})).toEqual([Object.keys(situations)[0]]);
+});
+
+test('the stored failures of a corrected test are run again, but not its passes', async () => {
+  const engine = new ScriptedEngine([TOY], ({ seed }) => (seed === '1' ? 'fail' : 'pass'));
+  const bundle = { name: 'ann', hash: 'a hash', js: '', map: '' };
+  const runs = ['toy/A/one', 'toy/A/two'].flatMap((id) => ['1', '2'].map((seed) => ({ test: id, seed })));
+  const job = { lab: TOY, implementation: bundle, layers: {}, runs };
+  const folder = new ToyClass().in('runs');
+  await withStoredRuns(engine, folder).runJob(job, () => undefined, {});
+  const release = { toy: { runs: { identity: engine.identity, reference: '' }, tests: [] } };
+  engine.identity = 'a later version';
+  const corrected = CORRECTED_TESTS as string[];
+  corrected.push('toy/A/two');
+  onTestFinished(() => void corrected.pop());
+  await withStoredRuns(engine, folder, { released: [{}, {}, {}, release] }).runJob(job, () => undefined, {});
+  expect(engine.runs.slice(runs.length)).toEqual([{ test: 'toy/A/two', seed: '1' }]);
+});
+
+test('every corrected test exists', async () => {
+  const all = (await discoverLabs()).flatMap((lab) => [
+    ...testsOf(lab),
+    ...(lab.replaced ?? []),
+    ...(lab.searched ?? []),
+  ]);
+  expect(all.map(({ id }) => id)).toEqual(expect.arrayContaining([...CORRECTED_TESTS]));
 });

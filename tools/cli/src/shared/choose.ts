@@ -1,4 +1,4 @@
-import { replacedTestsMatching, restoreTests } from '@lockstep/grader/config/replaced-tests';
+import { replacedTestsMatching, restoreTests } from '@lockstep/grader/released/index';
 import { testsOf } from '@lockstep/grader/runs/implementation';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from './exit.ts';

@@ -117,6 +117,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       ...notes,
       ...plans.flatMap(noteOnLater),
       ...plans.flatMap(noteOnRestored),
+      ...plans.flatMap(noteOnDisplaced),
       ...plans.flatMap(noteOnLeftOut),
       ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
       ...(earlier !== undefined && !namesSeeds(earlier)
@@ -160,6 +161,14 @@ function noteOnRestored({ lab, restoredTests = [] }: LabPlan): string[] {
   return [
     `${lab.title}: the whole class is also graded on these older tests, because your settings name them: ` +
       `${restoredTests.join(', ')}. The general tests that replaced them are worth that much less.`,
+  ];
+}
+
+function noteOnDisplaced({ lab, displacedTests = [] }: LabPlan): string[] {
+  if (displacedTests.length === 0) return [];
+  return [
+    `${lab.title}: your patterns also match older tests, which are graded in place of ${displacedTests.join(', ')}. ` +
+      `To grade the newer tests too, list their ids in grading.yaml under labs: ${lab.id}: tests.`,
   ];
 }
 

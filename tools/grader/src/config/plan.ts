@@ -1,8 +1,8 @@
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import { graderSeed, secretSeed } from '../runs/seeds.ts';
-import { CURRENT_RELEASE, RELEASED_SEARCHES, RELEASES } from '../stored-runs/releases.ts';
-import { reclaimPoints, replacedTestsMatching, restoreTests } from './replaced-tests.ts';
+import { classTests, CURRENT_RELEASE } from '../released/index.ts';
+import { fitsPattern, patternsOf } from './patterns.ts';
 import { testsOf } from '../runs/implementation.ts';
 import type { LabConfig } from './schema.ts';
 import { planSearch, searchPart, type SearchPlan } from './search-plan.ts';
@@ -32,6 +32,8 @@ export interface LabPlan {
    * the tests that replaced them.
    */
   readonly restoredTests?: readonly string[];
+  /** Tests that a pattern matches, but that aren't graded because it also matches a test that they replaced. */
+  readonly displacedTests?: readonly string[];
   /** The additional suite files that define a test. */
   suitesOf(test: string): readonly string[];
   /** The minimum number of seeds for a test. */
@@ -63,28 +65,16 @@ export interface PlanInput {
 export function planLab(input: PlanInput): LabPlan {
   const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE } = input;
   const patterns = config.tests ?? ['*'];
-  const knownThen = RELEASES[release - 1]?.[input.lab.id]?.tests;
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
-  // If the class was first graded with an older release, every test added since then counts as new, even if it was
-  // later replaced.
-  const since = knownThen === undefined ? [] : RELEASES.slice(release - 1);
-  const released = since.flatMap((labs) => labs[input.lab.id]?.tests ?? []);
-  const kept = (input.lab.replaced ?? []).filter(({ id }) => patterns.includes(id) || released.includes(id));
-  const restored = namedReplacedTests(input, release).filter(
-    (test) => !kept.includes(test) && isListed(test.id),
-  );
-  const isPayer = ({ id }: TestInfo): boolean => knownThen?.includes(id) !== false;
-  const withOldTests = (one: LabInfo): LabInfo =>
-    reclaimPoints(restoreTests(one, [...kept, ...restored]), restored, isPayer);
-  const [lab, whole] = [withOldTests(input.lab), withOldTests(input.whole)];
+  const own = classTests(input.lab, config, release, input.namedTests ?? []);
+  const [lab, whole] = [own.apply(input.lab), own.apply(input.whole)];
   const all = testsOf(whole);
   checkNames(whole, [...all, ...(whole.replaced ?? [])], config);
   const late = latePolicy(config.late);
   const { safetyCeiling = 100 } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
-  const restoredTests = restored.map(({ id }) => id);
-  const later = laterTests(known, patterns, knownThen).filter((id) => !restoredTests.includes(id));
-  const isGraded = ({ id }: TestInfo): boolean => !later.includes(id) && isListed(id);
+  const isGraded = ({ id }: TestInfo): boolean =>
+    ![...own.later, ...own.displaced].includes(id) && isListed(id);
   const graded = whole.parts
     .map((part) => planPart(part, isGraded, config))
     .filter(({ tests }) => tests.length > 0);
@@ -93,10 +83,8 @@ export function planLab(input: PlanInput): LabPlan {
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
   const weighted = parts.flatMap(({ tests }) => tests).find(({ id }) => id === search?.test.id);
-  const searched = whole.searched?.filter(({ id }) => RELEASED_SEARCHES.includes(id)) ?? [];
-  const searchedThen = knownThen === undefined || searched.length === 0 ? {} : { searched };
   return {
-    lab: { ...whole, parts, ...searchedThen },
+    lab: { ...whole, parts },
     suites,
     layers: config.layers ?? 'reference',
     ...(late === undefined ? {} : { late }),
@@ -104,53 +92,19 @@ export function planLab(input: PlanInput): LabPlan {
     ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
     edition: release,
-    laterTests: later,
-    restoredTests,
+    laterTests: own.later,
+    restoredTests: own.restored,
+    displacedTests: own.displaced,
     suitesOf: (test) => suites.filter((file) => testsBySuite.get(file)?.has(test) === true),
     seedsOf: (test) => (search?.test.id === test ? search.runs : (lastFitting(test, config.seeds) ?? seeds)),
     seedAt: (test, index) => (secret === undefined ? graderSeed(index) : secretSeed(secret, test, index)),
   };
 }
 
-/** Up to and including this release, a pattern matched replaced tests only if it matched no current test. */
-const LAST_RELEASE_WITH_NARROW_PATTERNS = 3;
-
-/** Lists the replaced tests that are mentioned in the configuration, the overrides or the expected scores. */
-function namedReplacedTests({ lab, config, namedTests = [] }: PlanInput, release: number): TestInfo[] {
-  const current =
-    RELEASES[LAST_RELEASE_WITH_NARROW_PATTERNS - 1]?.[lab.id]?.tests ?? testsOf(lab).map(({ id }) => id);
-  const matchesCurrent = (pattern: string): boolean => current.some((id) => fitsPattern(id, pattern));
-  const byPattern = patternsOf(config)
-    .filter((pattern) => release > LAST_RELEASE_WITH_NARROW_PATTERNS || !matchesCurrent(pattern))
-    .flatMap((pattern) => replacedTestsMatching(lab, (id) => fitsPattern(id, pattern)));
-  const ids = new Set(namedTests.map((id) => id.toLowerCase()));
-  return (lab.replaced ?? []).filter((test) => byPattern.includes(test) || ids.has(test.id.toLowerCase()));
-}
-
-function patternsOf({ tests = [], points = {}, seeds = {} }: LabConfig): string[] {
-  return [...tests, ...Object.keys(points), ...Object.keys(seeds)];
-}
-
 /** The valid targets of an override. */
 export function overrideTargets(plans: readonly LabPlan[]): string[] {
   const tests = plans.flatMap(({ lab }) => lab.parts.flatMap(({ tests: own }) => own.map(({ id }) => id)));
   return ['total', ...plans.map(({ lab }) => lab.id), ...tests];
-}
-
-/**
- * Lists the tests that match a pattern but were added after the class was first graded. If a pattern matches only
- * such tests, we don't list them, because the teacher must have meant them.
- */
-function laterTests(
-  all: ReadonlySet<string>,
-  patterns: readonly string[],
-  knownThen: readonly string[] = [...all],
-): string[] {
-  const isNew = (pattern: string): boolean => !knownThen.some((old) => fitsPattern(old, pattern));
-  return [...all].filter((id) => {
-    const fitting = patterns.filter((pattern) => fitsPattern(id, pattern));
-    return !knownThen.includes(id) && fitting.length > 0 && !fitting.some(isNew);
-  });
 }
 
 function planPart(part: PartInfo, isGraded: (test: TestInfo) => boolean, config: LabConfig): PartInfo {
@@ -182,12 +136,6 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
   const unknown = Object.keys(config.parts ?? {}).find((part) => !letters.includes(part));
   if (unknown !== undefined)
     throw new BadGrading(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
-}
-
-/** True if a test id matches a pattern, in which `*` matches anything. */
-function fitsPattern(id: string, pattern: string): boolean {
-  const escaped = pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replace(/\*/g, '.*');
-  return new RegExp(`^${escaped}$`).test(id);
 }
 
 /** The value of the last matching pattern. */

@@ -1,8 +1,7 @@
 import type { Job, Row, Searched } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
 import type { Engine, EngineOutcome } from '../runs/engine.ts';
-import { isCorrected } from './corrected-verdicts.ts';
-import { RELEASES, type Release } from './releases.ts';
+import { isCorrected, RELEASES, type Release } from '../released/index.ts';
 import { digest, Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
 
@@ -55,14 +54,35 @@ export function isOfRelease(row: Row): row is ReleasedRow {
   return 'isOfRelease' in row;
 }
 
-/** Returns a run stored by an earlier release, unless this version might give it a different verdict. */
-function stillValid(row: Row, job: Job): ReleasedRow | undefined {
-  return isCorrected(row, job) ? undefined : { ...row, isOfRelease: true };
+/** One test's stored runs: those of this version, and those of earlier releases, newest first. */
+interface Shelves {
+  readonly current: Shelf;
+  readonly released: readonly { readonly release: number; readonly shelf: Shelf }[];
 }
 
-function stillValidSearch(search: Searched, job: Job): Searched | undefined {
-  if (search.found === undefined) return search;
-  const row = stillValid(search.found.row, job);
+/** Returns a run stored by an earlier release, unless this version might give it a different verdict. */
+function releasedRun(
+  { released }: Shelves,
+  job: Job,
+  get: (shelf: Shelf) => Row | undefined,
+): ReleasedRow | undefined {
+  for (const { release, shelf } of released) {
+    const row = get(shelf);
+    if (row !== undefined) return isCorrected(row, job, release) ? undefined : { ...row, isOfRelease: true };
+  }
+  return undefined;
+}
+
+function releasedSearch(
+  shelves: Shelves,
+  job: Job,
+  request: NonNullable<Job['search']>,
+): Searched | undefined {
+  const search = shelves.released
+    .map(({ shelf }) => shelf.getSearch(request))
+    .find((one) => one !== undefined);
+  if (search?.found === undefined) return search;
+  const row = releasedRun(shelves, job, (shelf) => shelf.getSearch(request)?.found?.row);
   return row && { ...search, found: { ...search.found, row } };
 }
 
@@ -80,7 +100,7 @@ class StoredRuns {
   readonly #folder: string;
   readonly #builds: StoredBuilds;
   readonly #options: StoredRunsOptions;
-  readonly #open = new Map<string, Promise<readonly Shelf[]>>();
+  readonly #open = new Map<string, Promise<Shelves>>();
 
   constructor(engine: Engine, folder: string, builds: StoredBuilds, options: StoredRunsOptions) {
     this.#engine = engine;
@@ -101,10 +121,10 @@ class StoredRuns {
     const own = new Map<string, Shelf>();
     const shelvesOf = this.#shelvesFor(job);
     for (const run of job.runs) {
-      const [current, ...released] = await shelvesOf(run.test);
-      if (current !== undefined) own.set(run.test, current);
-      const kept = released.map((shelf) => shelf.get(run, valid)).find((one) => one !== undefined);
-      const row = current?.get(run, valid) ?? (kept && stillValid(kept, job));
+      const shelves = await shelvesOf(run.test);
+      own.set(run.test, shelves.current);
+      const row =
+        shelves.current.get(run, valid) ?? releasedRun(shelves, job, (shelf) => shelf.get(run, valid));
       if (row === undefined) missing.push(run);
       else known.push(row);
     }
@@ -132,9 +152,8 @@ class StoredRuns {
     how: RunOptions,
   ): Promise<EngineOutcome> {
     const { isReadOnly, onMade } = this.#options;
-    const [shelf, ...released] = await this.#shelvesFor(job)(searchOf(job.lab.id));
-    const kept = released.map((one) => one.getSearch(search)).find((one) => one !== undefined);
-    const known = shelf?.getSearch(search) ?? (kept && stillValidSearch(kept, job));
+    const shelves = await this.#shelvesFor(job)(searchOf(job.lab.id));
+    const known = shelves.current.getSearch(search) ?? releasedSearch(shelves, job, search);
     if (known !== undefined) return { rows: [], search: known };
     const take = (row: Row): void => {
       onMade?.();
@@ -143,16 +162,13 @@ class StoredRuns {
     const outcome = await this.#engine.runJob(await this.#builds.whole(job), take, how);
     const { search: made, defects } = outcome;
     const isWhole = made !== undefined && defects === undefined && made.found?.row.notRun !== true;
-    if (isWhole && isReadOnly !== true) shelf?.putSearch(search, made);
+    if (isWhole && isReadOnly !== true) shelves.current.putSearch(search, made);
     return outcome;
   }
 
-  /**
-   * Opens each test's stored runs, first those of this version and then those of earlier releases. They stay open
-   * during the job.
-   */
-  #shelvesFor(job: Job): (test: string) => Promise<readonly Shelf[]> {
-    const own = new Map<string, Promise<readonly Shelf[]>>();
+  /** Opens each test's stored runs. They stay open during the job. */
+  #shelvesFor(job: Job): (test: string) => Promise<Shelves> {
+    const own = new Map<string, Promise<Shelves>>();
     return (test) => {
       const suites = this.#options.suitesOf?.(job.lab.id, test) ?? job.suites ?? [];
       const key = JSON.stringify([job.lab.id, job.implementation.hash, belowOf(job), suites]);
@@ -162,7 +178,7 @@ class StoredRuns {
     };
   }
 
-  #of(key: string, job: Job, suites: readonly string[]): Promise<readonly Shelf[]> {
+  #of(key: string, job: Job, suites: readonly string[]): Promise<Shelves> {
     const shelves = this.#open.get(key) ?? this.#openFor(job, suites);
     // Reinsert the key to keep the map in least-recently-used order.
     this.#open.delete(key);
@@ -174,7 +190,7 @@ class StoredRuns {
     return shelves;
   }
 
-  async #openFor(job: Job, suites: readonly string[]): Promise<readonly Shelf[]> {
+  async #openFor(job: Job, suites: readonly string[]): Promise<Shelves> {
     const lab = job.lab.id;
     const implementation = job.implementation.hash;
     const identity = await this.#engine.runIdentity(job.lab, suites);
@@ -183,14 +199,15 @@ class StoredRuns {
     const isReference = await this.#isReference(job);
     // Try the newest release first. If several releases stored a run, the class's current points come from the
     // newest.
-    const earlier = released.toReversed().flatMap((labs) => {
+    const earlier = released.flatMap((labs, i) => {
       const own = suites.length === 0 ? labs[lab]?.runs : undefined;
       if (own === undefined) return [];
       const below = belowOf(job, (id) => labs[id]?.runs?.reference);
       const { identity, reference } = own;
-      return [{ lab, identity, implementation: isReference ? reference : implementation, below }];
+      const origin = { lab, identity, implementation: isReference ? reference : implementation, below };
+      return [{ release: i + 1, shelf: new Shelf(this.#folder, origin) }];
     });
-    return [current, ...earlier].map((origin) => new Shelf(this.#folder, origin));
+    return { current: new Shelf(this.#folder, current), released: earlier.reverse() };
   }
 
   /** Compares hashes, because a submission could be named "reference" too. */

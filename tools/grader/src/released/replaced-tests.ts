@@ -42,10 +42,6 @@ export function reclaimPoints(
   tests: readonly TestInfo[],
   isPayer: (test: TestInfo) => boolean,
 ): LabInfo {
-  const all = [...lab.parts.flatMap((part) => part.tests), ...(lab.replaced ?? [])];
-  /** Returns the chain of tests that successively replaced a test. */
-  const successors = ({ replacedBy }: TestInfo): TestInfo[] =>
-    all.filter(({ id }) => id === replacedBy).flatMap((next) => [next, ...successors(next)]);
   const parts = lab.parts.map((part) => {
     const points = new Map(part.tests.map((test) => [test.id, test.points]));
     // In Raft, the points of the replaced tests were spread over several general tests. If the direct replacement
@@ -53,7 +49,7 @@ export function reclaimPoints(
     const others = part.tests.filter((test) => test.general === true && !tests.includes(test)).reverse();
     for (const test of tests.filter((one) => isIn(lab, part, one))) {
       let owed = test.points;
-      for (const { id } of [...successors(test), ...others].filter(isPayer)) {
+      for (const { id } of [...successorsOf(lab, test), ...others].filter(isPayer)) {
         const left = points.get(id) ?? 0;
         points.set(id, Math.max(0, left - owed));
         owed = Math.max(0, owed - left);
@@ -62,6 +58,13 @@ export function reclaimPoints(
     return { ...part, tests: part.tests.map((test) => ({ ...test, points: points.get(test.id) ?? 0 })) };
   });
   return { ...lab, parts };
+}
+
+/** Returns the chain of tests that successively replaced a test. */
+export function successorsOf(lab: LabInfo, { replacedBy }: TestInfo): TestInfo[] {
+  return [...lab.parts.flatMap((part) => part.tests), ...(lab.replaced ?? [])]
+    .filter(({ id }) => id === replacedBy)
+    .flatMap((next) => [next, ...successorsOf(lab, next)]);
 }
 
 function isIn(lab: LabInfo, part: PartInfo, { id }: TestInfo): boolean {

@@ -1,6 +1,8 @@
+import TESTS_6D09C285 from './tests-6d09c285.json';
+
 /*
- * A class that was graded with an earlier release keeps that release's tests and stored runs. Add each release here
- * before you change the simulator, a suite or a reference. `--fresh` repeats all runs with the current version.
+ * A class that was graded with an earlier release keeps that release's tests, points and stored runs. Add each release
+ * here before you change the simulator, a suite or a reference. `--fresh` repeats all runs with the current version.
  */
 
 /** One lab in a released version. */
@@ -303,6 +305,100 @@ const CHANGES: readonly ReleaseChanges[] = [
       replaced: { E: 'duplicates swarm swarm-snapshots' },
     },
   },
+  // 6d09c285
+  {
+    dynamo: {
+      runs: {
+        identity: '3308182c0c0f343e 4f2e5194febd57e8',
+        reference: '52017d5155bd2392d6e448310f3a36fd4413dfa250239e6fef7cf8acb31ca7dd',
+      },
+      added: {
+        A: 'scale-worlds',
+        B: 'scale-worlds single-server',
+        C: 'quorum-worlds membership-worlds scale-worlds',
+        D: 'scale-worlds',
+      },
+      replaced: { A: 'many-clients', B: 'removed-while-away', C: 'whichever-servers handoff', D: 'register' },
+    },
+    kv: {
+      runs: {
+        identity: '6edac8d6fbc65f90 4f2e5194febd57e8',
+        reference: 'b201bca9f1ded1c98cb85cadda39544d5802cb1c736dd103ac3bb8b5bea6e5a9',
+      },
+      added: {
+        A: 'scale-worlds',
+        B: 'scale-worlds',
+        C: 'scale-worlds',
+        D: 'index-scale-worlds lease-scale-worlds',
+      },
+      replaced: {
+        A: 'refused-puts',
+        B: 'duplicates rolling-restarts client-crashes',
+        C: 'visitors',
+        D: 'vote-in-a-lease restart-in-a-lease slow-answers lease-minority',
+      },
+    },
+    mapreduce: {
+      runs: {
+        identity: '14a4f5b45b69e74e 4f2e5194febd57e8',
+        reference: 'af44924d16790f0edc8e396419778658143e9a6bb3badfd83ffd0b0fadfc1c43',
+      },
+      added: { B: 'scale-worlds', C: 'scale-jobs' },
+      replaced: { B: 'one-left half-written hung gone-for-good', C: 'small-memory many-values' },
+    },
+    paxos: {
+      runs: {
+        identity: '638f6bd2edfa2986 4f2e5194febd57e8',
+        reference: 'fffd52b726f86bedbfdb51ef20c67739a7416844dcdece488cc0c74303ff23eb',
+      },
+      added: { E: 'scale-worlds large-snapshot-worlds outage-worlds cluster-worlds small-cluster-worlds' },
+      replaced: { E: 'unreliable-agree unreliable-churn idle-costs write-costs catching-up' },
+    },
+    'primary-backup': {
+      runs: {
+        identity: 'e46af9cd5920e6ec 4f2e5194febd57e8',
+        reference: '374c3b5b1c585aa552a325c351a95f9890899581d5d2d72d85bf3b5da22ff05f',
+      },
+      added: { C: 'scale-worlds', D: 'scale-worlds disk-worlds' },
+      replaced: { C: 'storm', D: 'half-copied repeating' },
+    },
+    raft: {
+      runs: {
+        identity: '4663ec5509d58ed6 4f2e5194febd57e8',
+        reference: '5ba39335ec65a85ee007b9d62fafbeef917e73f2ba7a8d07c09ab0dd6e26c106',
+      },
+      added: { E: 'scale-worlds large-snapshot-worlds outage-worlds cluster-worlds small-cluster-worlds' },
+      replaced: { E: 'late-votes rival-candidates snapshot-and-leader idle-costs catching-up' },
+    },
+    shardkv: {
+      runs: {
+        identity: 'ed08f0c05d5dd5b8 4f2e5194febd57e8',
+        reference: '4faacbe2da447917f4b5e2727275a3fb28a57ad6f5c1bbeed67b25ec9f7e861f',
+      },
+      added: {
+        A: 'scale-worlds',
+        B: 'scale-worlds',
+        C: 'scale-worlds',
+        D: 'scale-worlds',
+        E: 'scale-worlds scale-costs',
+      },
+      replaced: {
+        A: 'partitioned',
+        B: 'missed-by-a-group uninformed-owner',
+        C: 'nothing-left forgotten-requests at-rest',
+        D: 'crashes',
+        E: 'paused-leaders moves promises promises-in-snapshots forgotten-transactions',
+      },
+    },
+    zab: {
+      runs: {
+        identity: '7576ae946655a14f 4f2e5194febd57e8',
+        reference: '59f70345b6e2f9aa9365dbbd1ff3973cb20a46fd9951ce956905caca0c178c37',
+      },
+      added: { E: 'scale-worlds large-snapshot-worlds outage-worlds cluster-worlds small-cluster-worlds' },
+      replaced: { E: 'unreliable-agree unreliable-churn idle-costs write-costs catching-up' },
+    },
+  },
 ];
 
 /** All released versions, oldest first. */
@@ -317,11 +413,8 @@ export const RELEASES: readonly Release[] = CHANGES.map((release, number) =>
   ),
 );
 
-/**
- * The tests that a search uses for a class that was first graded with one of these releases. Adding tests would
- * change every search, so the same code could get different points.
- */
-export const RELEASED_SEARCHES: readonly string[] = Object.entries({
+/** The search's tests in the first three releases. */
+const FIRST_SEARCHES = {
   dynamo: 'storm quorums',
   kv: 'worlds lease-worlds',
   mapreduce: 'worlds jobs events',
@@ -330,7 +423,49 @@ export const RELEASED_SEARCHES: readonly string[] = Object.entries({
   raft: LOG_SEARCHES,
   shardkv: 'worlds transactions',
   zab: LOG_SEARCHES,
-}).flatMap(([lab, search]) => idsOf(lab, { search }));
+};
+
+const LOG_SCALES = 'scale-worlds large-snapshot-worlds outage-worlds cluster-worlds small-cluster-worlds';
+
+/** The tests that 6d09c285 added to the search. */
+const SCALE_SEARCHES = {
+  dynamo: 'scale-counts scale-sizes scale-times',
+  kv: 'lone-scale-worlds scale-worlds index-scale-worlds lease-scale-worlds',
+  mapreduce: 'scale-worlds scale-jobs',
+  paxos: LOG_SCALES,
+  'primary-backup': 'scale-worlds',
+  raft: LOG_SCALES,
+  shardkv: 'scale-sizes scale-durations scale-transactions scale-controller scale-costs',
+  zab: LOG_SCALES,
+};
+
+/** The tests that a search uses for a class that was first graded with one of the first three releases. */
+export const RELEASED_SEARCHES: readonly string[] = searchIds(FIRST_SEARCHES);
+
+/**
+ * The tests that a search uses for a class that was first graded with this release. Adding tests would change every
+ * search, so the same code could get different points.
+ */
+export function searchesOf(release: number): readonly string[] {
+  return release <= 3 ? RELEASED_SEARCHES : [...RELEASED_SEARCHES, ...searchIds(SCALE_SEARCHES)];
+}
+
+/** How the releases scored one test. */
+interface ReleasedTest {
+  readonly points: number;
+  /** The names of the situations that its runs had to reach. */
+  readonly situations: readonly string[];
+  /** Its place in the order of all tests. */
+  readonly position: number;
+}
+
+/** Every released test, including replaced ones. No release so far has changed the points of a test. */
+export const RELEASED_TESTS: ReadonlyMap<string, ReleasedTest> = new Map(
+  Object.entries(TESTS_6D09C285).map(([id, [points, ...situations]], position) => [
+    id,
+    { points: Number(points), situations: situations.map(String), position },
+  ]),
+);
 
 /** The number that this version will have when it is released. */
 export const CURRENT_RELEASE = RELEASES.length + 1;
@@ -339,4 +474,8 @@ function idsOf(lab: string, parts: TestNames): string[] {
   return Object.entries(parts).flatMap(([part, names]) =>
     names.split(' ').map((name) => `${lab}/${part}/${name}`),
   );
+}
+
+function searchIds(byLab: Readonly<Record<string, string>>): string[] {
+  return Object.entries(byLab).flatMap(([lab, search]) => idsOf(lab, { search }));
 }

@@ -1,7 +1,13 @@
-import type { LabPlan } from '../config/plan.ts';
+import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { LabResult, Results } from '../results.ts';
 import { RELEASES } from './releases.ts';
-import { Shelf } from './shelf.ts';
+import { Shelf } from '../stored-runs/shelf.ts';
+
+/** The part of a lab's plan that determines its seeds. */
+interface LabSeeds {
+  readonly lab: LabInfo;
+  seedAt(test: string, index: number): string;
+}
 
 /** How many submissions to check. One is usually enough. */
 const SAMPLE = 5;
@@ -13,7 +19,7 @@ const SAMPLE = 5;
 export function hasOtherSeeds(
   runsFolder: string,
   { submissions }: Results,
-  plans: readonly LabPlan[],
+  plans: readonly LabSeeds[],
 ): boolean {
   const matches = plans.flatMap((plan) =>
     submissions
@@ -26,7 +32,7 @@ export function hasOtherSeeds(
 }
 
 /** For each test that has stored runs, reports whether one of those runs used the plan's first seed. */
-function firstSeedsFound(folder: string, { lab, hash = '', tests }: LabResult, plan: LabPlan): boolean[] {
+function firstSeedsFound(folder: string, { lab, hash = '', tests }: LabResult, plan: LabSeeds): boolean[] {
   return RELEASES.flatMap((release) => {
     const identity = release[lab]?.runs?.identity;
     if (identity === undefined) return [];
