@@ -7,13 +7,13 @@ import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { DynamoSeen } from './src/seen.ts';
 import { DYNAMO } from './src/words.ts';
-import { costBounds } from './suite/cost-bounds.ts';
-import { partA } from './suite/part-a.ts';
-import { partB } from './suite/part-b.ts';
-import { partC } from './suite/part-c.ts';
-import { partD } from './suite/part-d.ts';
-import { searchedScales } from './suite/scale/index.ts';
-import { searched } from './suite/storms.ts';
+import { costBounds } from './suite/shared/cost-bounds.ts';
+import { partA } from './suite/a/index.ts';
+import { partB } from './suite/b/index.ts';
+import { partC } from './suite/c/index.ts';
+import { partD } from './suite/d/index.ts';
+import { searchedScales } from './suite/scale/tests.ts';
+import { searched } from './suite/worlds/tests.ts';
 
 export default defineLab<Driver, Cluster, DynamoSeen>({
   id: 'dynamo',

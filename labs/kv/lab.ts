@@ -9,13 +9,13 @@ import { firstSteps } from './src/first-steps.ts';
 import type { KvSeen } from './src/seen.ts';
 import type { KvSettings } from './src/settings.ts';
 import { KV } from './src/words.ts';
-import { costBounds } from './suite/cost-bounds.ts';
-import { partA } from './suite/part-a.ts';
-import { partB } from './suite/part-b.ts';
-import { partC } from './suite/part-c.ts';
-import { partD } from './suite/part-d.ts';
-import { searchedScales } from './suite/scale-worlds.ts';
-import { searched } from './suite/worlds.ts';
+import { costBounds } from './suite/shared/cost-bounds.ts';
+import { partA } from './suite/a/index.ts';
+import { partB } from './suite/b/index.ts';
+import { partC } from './suite/c/index.ts';
+import { partD } from './suite/d/index.ts';
+import { searchedScales } from './suite/scale/tests.ts';
+import { searched } from './suite/worlds/tests.ts';
 
 /** A correct implementation needs only a fraction of this budget. */
 const budget: Partial<Budget> = { events: 1_500_000, messages: 400_000, bytes: 200_000_000 };

@@ -1,6 +1,6 @@
 import { violations } from '@lockstep/test-harness/suite';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS } from './hashed-words.ts';
+import { HASHED_WORDS } from './released/index.ts';
 import { shortKey } from './values.ts';
 
 const ENGLISH = {

@@ -6,8 +6,8 @@ import { describeChanges, explainWithChanges } from '../../src/changes.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { lengthOf } from '../../src/values.ts';
 import { broken, say, withHints } from '../../src/words.ts';
-import type { Conditions, Sides } from './conditions.ts';
-import { below } from './workload.ts';
+import type { Stage, Sides } from './stage.ts';
+import { below } from '../shared/steps.ts';
 import type { Workload } from './workload.ts';
 
 /* The handout's cost limits for clusters and stores of any size. */
@@ -52,11 +52,11 @@ export async function boundRest(cluster: Cluster): Promise<void> {
 }
 
 /** Reads from converged replicas must not write to disk. The limit leaves room for background work. */
-export async function boundReads(conditions: Conditions, workload: Workload): Promise<void> {
-  const { cluster, round } = conditions;
-  if (round.scale.reads === 0) return;
+export async function boundReads(stage: Stage, workload: Workload): Promise<void> {
+  const { cluster, step } = stage;
+  if (step.scale.reads === 0) return;
   await boundWrites(cluster, cluster.servers, 'disk writes during reads', () =>
-    conditions.each(below(round.scale.reads), (turn) => workload.read(cluster.at(round.busy), turn)),
+    stage.each(below(step.scale.reads), (turn) => workload.read(cluster.at(step.busy), turn)),
   );
 }
 
@@ -66,14 +66,14 @@ export async function boundReads(conditions: Conditions, workload: Workload): Pr
  * a correct server may keep resending its data to them. A server may also contact the reachable servers more often
  * than usual, so those servers share the whole cluster's budget.
  */
-export async function boundOutage(conditions: Conditions, { present, isLeaky }: Sides): Promise<void> {
-  const { cluster, round, extraMs } = conditions;
+export async function boundOutage(stage: Stage, { present, isLeaky }: Sides): Promise<void> {
+  const { cluster, step, extraMs } = stage;
   const { world } = cluster;
-  if (present.length === 0 || isLeaky === true || extraMs > 0 || round.scale.duplicateMs > 0) return;
+  if (present.length === 0 || isLeaky === true || extraMs > 0 || step.scale.duplicateMs > 0) return;
   await world.sleep(ANSWER_MS);
   await boundWrites(cluster, present, 'disk writes during an outage', async () => {
     const before = world.counters().bytes;
-    const bytes = await conditions.measureTraffic(present, OUTAGE_REST_MS);
+    const bytes = await stage.measureTraffic(present, OUTAGE_REST_MS);
     world.bound('bytes sent during an outage', bytes, {
       atMost: restBytes(cluster, OUTAGE_REST_MS),
       of: 'bytes',
@@ -136,15 +136,12 @@ export interface Difference {
  * Waits for the replicas to converge after a repair. An unchanged key may cause little more traffic than the size of
  * its name.
  */
-export async function boundDifference(
-  conditions: Conditions,
-  { keys, changed, bytes }: Difference,
-): Promise<void> {
-  const { cluster } = conditions;
+export async function boundDifference(stage: Stage, { keys, changed, bytes }: Difference): Promise<void> {
+  const { cluster } = stage;
   const { world } = cluster;
   const [from, before] = [world.now, world.counters().bytes];
   // Reads may cause messages too, so no client is active.
-  await conditions.converge([]);
+  await stage.converge([]);
   const perPair = 20_000 + 200 * keys + 4 * changed * (bytes + 250);
   world.bound('bytes sent to repair a difference', world.counters().bytes - before, {
     atMost: restBytes(cluster, world.now - from) + pairsOf(cluster) * perPair,
@@ -159,8 +156,8 @@ export type Contents = readonly [key: string, ids: readonly string[]];
  * The disks must hold each value `copies` times, and may add metadata. Any server may hold a key's name and a
  * tombstone.
  */
-export async function boundContents(conditions: Conditions, contents: readonly Contents[]): Promise<void> {
-  const { cluster, copies } = conditions;
+export async function boundContents(stage: Stage, contents: readonly Contents[]): Promise<void> {
+  const { cluster, copies } = stage;
   const { world, servers } = cluster;
   const metadata = forCluster(cluster, 300);
   let size = 0;
@@ -174,9 +171,9 @@ export async function boundContents(conditions: Conditions, contents: readonly C
   }
   const total = (): number => servers.reduce((sum, server) => sum + world.diskBytes(server), 0);
   // If every server holds every key, the script checks that by reading from isolated servers.
-  const atLeast = conditions.isLocal ? 0 : copies * size;
+  const atLeast = stage.isLocal ? 0 : copies * size;
   // Stand-ins may still be waiting for the acknowledgements that let them drop their copies.
-  if (total() > atMost || total() < atLeast) await conditions.converge([]);
+  if (total() > atMost || total() < atLeast) await stage.converge([]);
   const values = contents
     .flatMap(([key, ids]) => ids.map((text) => ({ key, text })))
     .sort((a, b) => lengthOf(b.text) - lengthOf(a.text))
@@ -200,7 +197,7 @@ export async function boundContents(conditions: Conditions, contents: readonly C
  * No server may store more than twice its share. We skip the check if there are few keys per server, because an
  * uneven split could then be chance.
  */
-export function boundBalance({ cluster: { world, servers }, copies }: Conditions, keys: number): void {
+export function boundBalance({ cluster: { world, servers }, copies }: Stage, keys: number): void {
   if (keys * copies < 100 * servers.length) return;
   const bytes = servers.map((server) => world.diskBytes(server));
   const share = (Math.max(...bytes) * bytes.length) / bytes.reduce((sum, one) => sum + one, 0);
@@ -216,7 +213,7 @@ export function boundBalance({ cluster: { world, servers }, copies }: Conditions
  * @param markerBytes if a disk holds fewer bytes than this, it has no tombstones left for keys that once had a value.
  */
 export function boundRemaining(
-  { cluster, round }: Conditions,
+  { cluster, step }: Stage,
   remaining: readonly Contents[],
   markerBytes: number,
 ): void {
@@ -224,7 +221,7 @@ export function boundRemaining(
   const isAlone = cluster.world.servers.length === 1;
   const hints = [
     ...(isAlone ? [say('only one server', {})] : []),
-    ...(isAlone || round.traffic === 'none' ? [] : [say('reads during cleanup', {})]),
+    ...(isAlone || step.traffic === 'none' ? [] : [say('reads during cleanup', {})]),
     ...(fullest < markerBytes ? [say('unknown keys', {})] : []),
   ];
   boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining), hints);

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
-import { among } from './conditions.ts';
-import type { Conditions } from './conditions.ts';
+import { among } from './stage.ts';
+import type { Stage } from './stage.ts';
 import type { Plan } from './plan.ts';
 import type { Workload } from './workload.ts';
 
@@ -34,11 +34,11 @@ export class Membership {
   }
 
   /**
-   * Adds servers during a fault, if the round asks for it. The members that are away must learn of it later.
+   * Adds servers during a fault, if the step asks for it. The members that are away must learn of it later.
    * @param areDown if true, the new members crash before the change is announced.
    */
-  async grow(conditions: Conditions, present: readonly NodeId[], areDown = false): Promise<void> {
-    const { change, moving, busy } = conditions.round;
+  async grow(stage: Stage, present: readonly NodeId[], areDown = false): Promise<void> {
+    const { change, moving, busy } = stage.step;
     if (this.#isFixed || change !== 'join' || this.#spare.length === 0) return;
     this.#joining = this.#spare.splice(0, moving);
     if (areDown) this.#cluster.crash(...this.#joining);
@@ -52,18 +52,18 @@ export class Membership {
   }
 
   /**
-   * Removes or replaces servers if the round asks for it, and shuts them down after the deadline for their handoff.
-   * Until that deadline, they must be able to reach all other servers. So this step has no faults, and its links and
+   * Removes or replaces servers if the step asks for it, and shuts them down after the deadline for their handoff.
+   * Until that deadline, they must be able to reach all other servers. So there are no faults meanwhile, and links and
    * disks are fast.
    */
-  async shrink(conditions: Conditions, workload: Workload): Promise<void> {
+  async shrink(stage: Stage, workload: Workload): Promise<void> {
     const cluster = this.#cluster;
-    const { change, moving, busy, faults, isQuiet } = conditions.round;
-    if (this.#isFixed || conditions.extraMs > 0 || change === 'none' || change === 'join') return;
+    const { change, moving, busy, faults, isQuiet } = stage.step;
+    if (this.#isFixed || stage.extraMs > 0 || change === 'none' || change === 'join') return;
     const before = cluster.servers;
     const joining = change === 'replace' ? this.#spare.splice(0, moving) : [];
-    // Keep enough members for later faults, unless the round moves as many servers as possible.
-    const least = moving < before.length ? Math.max(conditions.quorum + 1, 3) : conditions.quorum;
+    // Keep enough members for later faults, unless the step moves as many servers as possible.
+    const least = moving < before.length ? Math.max(stage.quorum + 1, 3) : stage.quorum;
     const count = Math.max(0, Math.min(moving, before.length, before.length + joining.length - least));
     const leaving = Array.from({ length: count }, (_, i) => among(before, faults[0].first + i));
     const staying = before.filter((server) => !leaving.includes(server));
@@ -73,12 +73,12 @@ export class Membership {
     // An older change arrives late at another server, and must be ignored.
     if (older > 0) await cluster.setMembers(among(before, busy + 1), listed, older);
     if (!isQuiet && staying.length > 0) await workload.request(among(staying, busy), 0);
-    await conditions.converge(staying);
+    await stage.converge(staying);
     for (const server of leaving) cluster.retire(server);
     cluster.servers = [...staying, ...joining];
     // The older change arrives again, at a server that already knows the newer one.
     if (older > 0) await cluster.setMembers(cluster.at(busy), listed, older);
-    await conditions.converge();
+    await stage.converge();
   }
 
   #announce(server: NodeId, members: readonly NodeId[]): Promise<void> {

@@ -4,7 +4,7 @@ import { drawEach, drawLogarithmic, drawScales } from '@lockstep/test-harness/se
 import type { Dimensions, Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 
-/** The sizes, counts and durations of a round. The handout lists the largest values. */
+/** The sizes, counts and durations of a step. The handout lists the largest values. */
 export const DIMENSIONS = {
   /** The delay of every message on the slow links. */
   linkMs: { least: 0, usual: 0, most: 70 },
@@ -12,9 +12,9 @@ export const DIMENSIONS = {
   diskMs: { least: 0, usual: 0, most: 50 },
   /** The duration of a single write on disks that stall. */
   stallMs: { least: 0, usual: 0, most: 3000 },
-  /** The time without clients or faults before the round. */
+  /** The time without clients or faults before the step. */
   idleMs: { least: 0, usual: 0, most: 420_000 },
-  /** How long the round's second fault lasts after the clients have finished. */
+  /** How long the step's second fault lasts after the clients have finished. */
   outageMs: { least: 0, usual: 500, most: 420_000 },
   /** Writes to one key, one after another. */
   writes: { least: 0, usual: 4, most: 1400 },
@@ -31,7 +31,7 @@ export const DIMENSIONS = {
   /** The length of the longest keys, set members and register values. */
   nameBytes: { least: 0, usual: 0, most: 1400 },
   /**
-   * The length of most keys in the round. If a server keeps listing its keys, long keys make that show up in the
+   * The length of most keys in the step. If a server keeps listing its keys, long keys make that show up in the
    * traffic.
    */
   keyBytes: { least: 0, usual: 0, most: 400 },
@@ -47,11 +47,11 @@ export const DIMENSIONS = {
 
 type Name = keyof typeof DIMENSIONS;
 
-/** The values of one round. */
+/** The values of one step. */
 export type Scale = Scaled<typeof DIMENSIONS>;
 
 /**
- * The dimensions that can take extreme values in one kind of round. We keep the kinds separate, because combining
+ * The dimensions that can take extreme values in one kind of step. We keep the kinds separate, because combining
  * them would be too slow to simulate or unfair to correct code.
  */
 export interface Stretch {
@@ -60,7 +60,7 @@ export interface Stretch {
    * twice is picked twice as often.
    */
   readonly oneOf: readonly (Name | 'none')[];
-  /** Each of these is extreme in half of the rounds. */
+  /** Each of these is extreme in half of the steps. */
   readonly anyOf: readonly Name[];
   /** If true, an extreme value is always in the top quarter of its range. */
   readonly isNearMost?: true;
@@ -92,7 +92,7 @@ const SHAPE = {
   isSilent: [true, true, false],
   /** If true, only one server's links or disk are slow. */
   isOneSlow: [false, false, true],
-  /** If true, no fault precedes the round's outage. */
+  /** If true, no fault precedes the step's outage. */
   startsCalm: [false, false, true],
   /** If true, clients also use the servers that are away. */
   usesAllSides: [false, true],
@@ -122,8 +122,8 @@ const TRAFFIC = {
   trafficGapMs: [200, 500, 500],
 } as const;
 
-/** One round of faults and work. */
-export interface Round extends Drawn<typeof SHAPE>, Drawn<typeof TRAFFIC> {
+/** One step of faults and work. */
+export interface Step extends Drawn<typeof SHAPE>, Drawn<typeof TRAFFIC> {
   readonly scale: Scale;
   /** Clients write during both faults. The second fault follows the first with no repair in between. */
   readonly faults: readonly [Fault, Fault];
@@ -154,12 +154,13 @@ export interface Plan extends Drawn<typeof WORLD> {
   readonly servers: number;
   readonly options: DynamoOptions;
   readonly changesMembers: boolean;
-  readonly rounds: readonly Round[];
+  /** The steps. Stored failures have them under this name. */
+  readonly rounds: readonly Step[];
 }
 
 /** What a test draws. */
 export interface Scope {
-  readonly rounds: readonly Stretch[];
+  readonly steps: readonly Stretch[];
   /**
    * The possible numbers of servers. If several are listed, the seed may also pick a cluster of more than six
    * servers. That is as likely as each listed size.
@@ -202,7 +203,7 @@ const LIMITS: readonly { readonly servers: number; readonly most: Partial<Scale>
   },
 ];
 
-/** Draws the cluster, its options and its rounds. */
+/** Draws the cluster, its options and its steps. */
 export function drawPlan(draw: Draw, scope: Scope): Plan {
   const drawn = draw.pick([...scope.servers, draw.pick([7, 8, 9, 10, 11, 11, 11, MOST_SERVERS])]);
   const servers =
@@ -212,7 +213,7 @@ export function drawPlan(draw: Draw, scope: Scope): Plan {
   const world = drawEach(draw, WORLD);
   const isCheap = scope.isMostlyDown === true && (options.quorum ?? 1) <= 5;
   const limitedAs = isCheap ? Math.min(servers, 6) : servers;
-  const rounds = scope.rounds.map((stretch) => ({
+  const steps = scope.steps.map((stretch) => ({
     ...drawEach(draw, { ...SHAPE, ...stretch.changes }),
     scale: fit(drawScale(draw, stretch), limitedAs),
     faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)] as const,
@@ -222,7 +223,7 @@ export function drawPlan(draw: Draw, scope: Scope): Plan {
     servers: hasNewcomer ? servers + 1 : servers,
     options: hasNewcomer ? { ...options, members: namesOf(servers) } : options,
     changesMembers: scope.changesMembers ?? hasNewcomer,
-    rounds: rounds.map((round) => ({ ...round, ...drawEach(draw, TRAFFIC) })),
+    rounds: steps.map((step) => ({ ...step, ...drawEach(draw, TRAFFIC) })),
   };
 }
 
@@ -283,7 +284,7 @@ function usualScale(): Scale {
   return Object.fromEntries(Object.entries(DIMENSIONS).map(([name, { usual }]) => [name, usual])) as Scale;
 }
 
-/** Keeps a round within the handout's limits, even if a search has set several dimensions. */
+/** Keeps a step within the handout's limits, even if a search has set several dimensions. */
 function fit(scale: Scale, servers: number): Scale {
   const fitted = { ...scale, diskMs: scale.linkMs > 0 ? 0 : scale.diskMs };
   for (const { most } of LIMITS.filter((limit) => servers >= limit.servers))

@@ -1,0 +1,74 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { CART } from '../shared/steps.ts';
+
+const BOTH = 'a client saw both versions';
+
+const merged = defineTest<Cluster>({
+  id: 'dynamo/A/merged-by-a-client',
+  title: 'A client merges concurrent versions',
+  about:
+    'This is Figure 3 of the paper: two servers share a version, are partitioned, and then each replace ' +
+    'that version. The store must keep both new versions and drop the old one. A client then reads both ' +
+    'versions and replaces them with a single one.',
+  points: 5,
+  servers: 3,
+  situations: { [BOTH]: 'always' },
+  async run(cluster) {
+    const [left, right, third] = [cluster.at(0), cluster.at(1), cluster.at(2)];
+    await cluster.ready();
+    await cluster.put(left, CART);
+    await cluster.settle([CART]);
+    cluster.split([left], [right, third]);
+    for (const server of [left, right]) await cluster.put(server, CART, await cluster.read(server, CART));
+    await cluster.settle([CART]);
+    const look = await cluster.read(third, CART);
+    if (look?.values.length === 2) cluster.world.reached(BOTH);
+    await cluster.put(third, CART, look);
+    await cluster.settle([CART]);
+  },
+});
+
+const unseen = defineTest<Cluster>({
+  id: 'dynamo/A/unseen-versions-stay',
+  title: 'A write replaces only what its client has seen',
+  about:
+    'Two clients read the same version and then write to the same server, one after the other. A third ' +
+    "writes without reading. None of the clients has seen the others' writes, so all three versions must " +
+    "survive. A single counter per server isn't enough to tell these versions apart (Preguiça et al., " +
+    '§3).',
+  points: 4,
+  servers: 2,
+  async run(cluster) {
+    const server = cluster.at(0);
+    await cluster.ready();
+    await cluster.put(server, CART);
+    const look = await cluster.read(server, CART);
+    for (const seen of [look, look, undefined]) await cluster.put(server, CART, seen);
+    await cluster.settle([CART]);
+    await cluster.remove(server, CART, look);
+    await cluster.settle([CART]);
+  },
+});
+
+const carried = defineTest<Cluster>({
+  id: 'dynamo/A/carried-context',
+  title: "A client has seen a version that its server hasn't",
+  about:
+    "A client reads from one server, then writes or removes the key on another server that doesn't have " +
+    'that version yet. After the partition heals, the version that the client read must be gone for good.',
+  points: 4,
+  servers: 2,
+  async run(cluster) {
+    const [first, second] = [cluster.at(0), cluster.at(1)];
+    await cluster.ready();
+    cluster.split([first], [second]);
+    for (const key of ['replaced', 'removed']) await cluster.put(first, key);
+    await cluster.put(second, 'replaced', await cluster.read(first, 'replaced'));
+    await cluster.remove(second, 'removed', await cluster.read(first, 'removed'));
+    await cluster.settle(['replaced', 'removed']);
+  },
+});
+
+/** Tests of which versions a write replaces. */
+export const concurrentVersions = [merged, unseen, carried];

@@ -1,0 +1,15 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as released from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { storms } from '../worlds/tests.ts';
+import { alone } from './alone.ts';
+import { concurrentVersions } from './concurrent-versions.ts';
+import { shownIsDurable } from './shown-is-durable.ts';
+
+/** Part A. */
+export const partA = definePart<Cluster>({
+  id: 'A',
+  title: 'Always writable',
+  tests: [alone, ...concurrentVersions, shownIsDurable, released.manyClients, storms.A, scaleWorlds.A],
+});

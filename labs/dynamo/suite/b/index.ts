@@ -1,0 +1,24 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as released from '../released/index.ts';
+import { scaleWorlds, singleServer } from '../scale/tests.ts';
+import { storms } from '../worlds/tests.ts';
+import { cleanup } from './cleanup.ts';
+import { costOfADifference } from './cost-of-a-difference.ts';
+import { removals } from './removals.ts';
+
+/** Part B. */
+export const partB = definePart<Cluster>({
+  id: 'B',
+  title: 'Replicas converge',
+  tests: [
+    costOfADifference,
+    released.removedWhileAway,
+    removals.twice,
+    ...cleanup,
+    removals.late,
+    storms.B,
+    scaleWorlds.B,
+    singleServer,
+  ],
+});

@@ -1,0 +1,26 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as released from '../released/index.ts';
+import { membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
+import { manyKeys, storms } from '../worlds/tests.ts';
+import { membersChange } from './members-change.ts';
+import { placementAndQuorums } from './placement-and-quorums.ts';
+import { removedMeanwhile } from './removed-meanwhile.ts';
+
+/** Part C. */
+export const partC = definePart<Cluster>({
+  id: 'C',
+  title: 'Key placement and quorums',
+  tests: [
+    ...placementAndQuorums,
+    released.whicheverServers,
+    released.handoff,
+    removedMeanwhile,
+    membersChange,
+    storms.C,
+    manyKeys,
+    quorumWorlds,
+    membershipWorlds,
+    scaleWorlds.C,
+  ],
+});

@@ -1,0 +1,68 @@
+import { uniformDelay } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { boundDisks, boundShares } from '../shared/costs.ts';
+import { fill, PLACED, THREE_COPIES } from '../shared/steps.ts';
+
+const placement = defineTest<Cluster>({
+  id: 'dynamo/C/placement',
+  title: 'Each key is stored on three of six servers',
+  about:
+    'Clients write 200 keys through different servers. Each key must end up on three servers, and no ' +
+    'server may hold much more than its share. Every server must be able to return every key (§4.2, ' +
+    '§4.3).',
+  points: 3,
+  servers: 6,
+  settings: { ...THREE_COPIES, valueBytes: PLACED.valueBytes },
+  async run(cluster) {
+    await cluster.ready();
+    await fill(cluster, PLACED.keys);
+    await cluster.settle(PLACED.keys.slice(0, 20));
+    boundDisks(cluster, PLACED);
+    boundShares(cluster);
+  },
+});
+
+const overlap = defineTest<Cluster>({
+  id: 'dynamo/C/quorums-overlap',
+  title: 'Read and write quorums overlap',
+  about:
+    'Nothing fails in this test. A write is confirmed once two of three replicas have it, and a read ' +
+    'queries two of the three. So the next read must return that write, whichever server the client asks ' +
+    '(§4.5).',
+  points: 3,
+  servers: 6,
+  settings: THREE_COPIES,
+  network: () => uniformDelay(0, 20),
+  async run(cluster) {
+    await cluster.ready();
+    for (let round = 0; round < 20; round++) {
+      const key = `k${round % 4}`;
+      const server = cluster.at(round);
+      await cluster.put(server, key, await cluster.read(server, key));
+      await cluster.look([key]);
+    }
+  },
+});
+
+const passing = defineTest<Cluster>({
+  id: 'dynamo/C/unseen-versions-stay',
+  title: "A server that isn't a replica writes twice",
+  about:
+    'Clients write one key twice through every server, without reading it first. Most of these servers ' +
+    "aren't replicas for the key. No write may replace another, even if both went through the same " +
+    'server.',
+  points: 3,
+  servers: 6,
+  settings: THREE_COPIES,
+  async run(cluster) {
+    await cluster.ready();
+    for (const _ of ['once', 'again']) {
+      for (const server of cluster.servers) await cluster.put(server, 'k');
+      await cluster.settle(['k']);
+    }
+  },
+});
+
+/** Tests of where keys are stored, without faults. */
+export const placementAndQuorums = [placement, overlap, passing];

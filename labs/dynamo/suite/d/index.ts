@@ -1,0 +1,14 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as released from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { storms } from '../worlds/tests.ts';
+import { counter } from './counter.ts';
+import { set } from './set.ts';
+
+/** Part D. */
+export const partD = definePart<Cluster>({
+  id: 'D',
+  title: 'Data that merges automatically',
+  tests: [counter, set, released.register, storms.D, scaleWorlds.D],
+});

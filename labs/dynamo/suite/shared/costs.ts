@@ -1,0 +1,174 @@
+import { FORGET_MS, SETTLE_MS } from '@lockstep/api';
+import type { DynamoUpdate, NodeId } from '@lockstep/api';
+import type { Cluster } from '../../src/cluster.ts';
+import { say } from '../../src/words.ts';
+
+/* The cost limits for a store with many keys. They assume the numbers of keys and servers that the tests use. */
+
+/** The data with which a test fills the store. */
+export interface Filling {
+  readonly keys: readonly string[];
+  readonly valueBytes: number;
+}
+
+/** Returns a sample of the keys, because reading all of them is slow. */
+function some({ keys }: Filling): readonly string[] {
+  return keys.slice(0, 20);
+}
+
+/** Returns the size of one copy of all values. */
+function bytesOf({ keys, valueBytes }: Filling): number {
+  return keys.length * valueBytes;
+}
+
+/**
+ * Changes a few keys on both sides of a partition. Reconciling them must cost only a fraction of sending all keys.
+ */
+export async function boundDifference(cluster: Cluster, filling: Filling): Promise<void> {
+  const { world } = cluster;
+  const [away, other] = [cluster.at(0), cluster.at(1)];
+  cluster.network.disconnect(away);
+  for (let i = 0; i < 5; i++) {
+    await cluster.put(away, `k${i}`, await cluster.read(away, `k${i}`));
+    await cluster.put(other, `k${i + 3}`, await cluster.read(other, `k${i + 3}`));
+  }
+  await world.sleep(SETTLE_MS);
+  const before = world.counters().bytes;
+  await cluster.settle(some(filling));
+  const after = world.counters().bytes;
+  world.bound('bytes sent to make ten keys equal', after - before, {
+    atMost: bytesOf(filling) / 2,
+    of: 'bytes',
+  });
+  await world.sleep(SETTLE_MS);
+  world.bound('bytes sent by equal copies', world.counters().bytes - after, {
+    atMost: bytesOf(filling) / 4,
+    of: 'bytes',
+  });
+}
+
+/** Each key must be on no more than three disks. Metadata may add half the size of the values. */
+export function boundDisks(cluster: Cluster, filling: Filling): void {
+  const total = disksOf(cluster).reduce((sum, bytes) => sum + bytes, 0);
+  cluster.world.bound('bytes on all disks, by those of the values', round(total / bytesOf(filling)), {
+    atMost: 4.5,
+    of: 'disk',
+    why: say('copies on disk', { size: bytesOf(filling), copies: 3 }),
+  });
+}
+
+/** No server may store much more than its share. */
+export function boundShares(cluster: Cluster): void {
+  const bytes = disksOf(cluster);
+  const share = Math.max(...bytes) / (bytes.reduce((sum, one) => sum + one, 0) / bytes.length);
+  cluster.world.bound('fullest disk, by the mean of all', round(share), {
+    atMost: 1.3,
+    of: 'disk',
+    why: say('spread the keys', {}),
+  });
+}
+
+/** The circumstances of a membership change. An administrator announces it to one server. */
+export interface Change {
+  /** Which servers crash after the first one has confirmed the change. The others must still learn of it. */
+  readonly crashes?: 'none' | 'the first' | 'all';
+  /** True if another server then gets a delayed, older change. The newer one must win. */
+  readonly isOvertaken?: boolean;
+  /** How many values clients write during the change. Their traffic counts too. */
+  readonly writes?: number;
+}
+
+async function change(
+  cluster: Cluster,
+  members: readonly NodeId[],
+  number: number,
+  { crashes = 'none', isOvertaken = false }: Change,
+): Promise<void> {
+  const before = cluster.servers;
+  const first = cluster.at(1);
+  await cluster.world.uncut(() => cluster.setMembers(first, members, number));
+  if (isOvertaken) await cluster.setMembers(cluster.at(2), before, number - 1);
+  if (crashes !== 'none') cluster.crash(...(crashes === 'all' ? before : [first]));
+  await cluster.settle([]);
+}
+
+/** Adds a server, which must take over its share of the keys and no more. */
+export async function boundJoin(cluster: Cluster, filling: Filling, how: Change = {}): Promise<void> {
+  const { world } = cluster;
+  const before = world.counters().bytes;
+  await change(cluster, cluster.servers, 1, how);
+  // After a crash, data that was in flight is sent again.
+  if ((how.crashes ?? 'none') === 'none')
+    world.bound('bytes sent when a sixth server joins', world.counters().bytes - before, {
+      atMost: 2 * (bytesOf(filling) + (how.writes ?? 0) * filling.valueBytes),
+      of: 'bytes',
+      why: say('announced to one server', { node: cluster.at(1) }),
+    });
+  await cluster.look(some(filling));
+  boundDisks(cluster, filling);
+}
+
+/** Removes a server. It must hand over its keys before it's shut down permanently. */
+export async function boundLeave(cluster: Cluster, filling: Filling, how: Change = {}): Promise<void> {
+  const first = cluster.at(0);
+  await change(cluster, cluster.servers.slice(1), 2, how);
+  cluster.retire(first);
+  await cluster.settle(some(filling));
+  boundDisks(cluster, filling);
+}
+
+/** Once all servers know that keys were removed, no trace of the keys may remain. */
+export async function boundRemains(cluster: Cluster, filling: Filling): Promise<void> {
+  const { world } = cluster;
+  await cluster.settle(some(filling));
+  await world.sleep(FORGET_MS);
+  boundNothing(cluster);
+  await cluster.settle(some(filling));
+}
+
+/** How long the traffic between converged replicas is measured, in ms. */
+const REST_MS = 1000;
+
+/**
+ * Checks the idle traffic of converged replicas. The limit is meant for 400 keys, and also applies to smaller stores.
+ */
+export async function boundRest({ world, servers }: Cluster): Promise<void> {
+  const before = world.counters().bytes;
+  await world.sleep(REST_MS);
+  const pairs = (servers.length * (servers.length - 1)) / 2;
+  const sent = world.counters().bytes - before;
+  world.bound('bytes sent by equal copies', sent, { atMost: 2000 * pairs, of: 'bytes' });
+}
+
+/** Checks that up to 200 removed keys have left nothing on disk. */
+export function boundNothing({ world, servers }: Cluster): void {
+  for (const server of servers)
+    world.bound('bytes on disk after 200 keys were removed', world.diskBytes(server), {
+      atMost: 1000,
+      of: 'disk',
+    });
+}
+
+/** The number of updates in {@link boundData}. As with ordinary keys, old updates must not take up disk space. */
+const CHANGES = 100;
+
+/** The size of a key that merges automatically may grow with its contents, but not with the number of updates. */
+export async function boundData(
+  cluster: Cluster,
+  key: string,
+  change: (i: number) => DynamoUpdate,
+): Promise<void> {
+  const before = disksOf(cluster);
+  for (let i = 0; i < CHANGES; i++) await cluster.update(cluster.at(i), key, change(i));
+  await cluster.settle([]);
+  for (const [i, bytes] of disksOf(cluster).entries())
+    cluster.world.bound('bytes on disk for one key', bytes - (before[i] ?? 0), { atMost: 2000, of: 'disk' });
+}
+
+function disksOf({ servers, world }: Cluster): number[] {
+  return servers.map((server) => world.diskBytes(server));
+}
+
+function round(number: number): number {
+  return Math.round(number * 100) / 100;
+}

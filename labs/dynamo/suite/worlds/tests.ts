@@ -1,0 +1,140 @@
+import { slowDisk } from '@lockstep/test-harness/faults';
+import { drawEach } from '@lockstep/test-harness/services';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Test } from '@lockstep/test-harness/suite';
+import type { DynamoSettings } from '../../src/boot.ts';
+import type { Cluster } from '../../src/cluster.ts';
+import * as many from './many-keys.ts';
+import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
+import type { Plan, Storm } from './storm.ts';
+
+/** Long partitions and forgetting keys take a lot of virtual time. */
+const TIME_LIMIT_MS = 600_000;
+
+/** Settings for four or more servers. The first is the usual one. */
+const QUORUMS: readonly DynamoSettings[] = [
+  { copies: 3, quorum: 2 },
+  { copies: 3, quorum: 2 },
+  { copies: 2, quorum: 2 },
+  { copies: 3, quorum: 3 },
+  { copies: 4, quorum: 2 },
+  { copies: 2, quorum: 1 },
+];
+
+/** Creates a test whose seed picks the servers, network, faults and workload. */
+function stormTest(storm: Storm): Test<Cluster> {
+  const { id, title, points, servers = SERVERS } = storm;
+  return defineTest<Cluster, Plan>({
+    id,
+    title,
+    about:
+      'The seed picks the servers, links and faults, and what clients read and write on each server. Every ' +
+      'request must be answered. After the faults end, the replicas must converge. No confirmed write may ' +
+      'be lost, and no removed or replaced version may come back.',
+    points,
+    general: true,
+    servers: Math.max(...servers),
+    disk: slowDisk,
+    situations: { [CONFLICT]: 'always' },
+    timeLimitMs: TIME_LIMIT_MS,
+    plan: (draw) => drawPlan(draw, storm),
+    world: (plan) => ({
+      servers: plan.world.servers,
+      settings: { ...plan.world.settings },
+      network: () => networkOf(plan),
+    }),
+    run: (cluster, plan) => play(cluster, plan, storm),
+  });
+}
+
+const A = stormTest({
+  id: 'dynamo/A/storm',
+  title: 'Partitions, crashes and power failures',
+  points: 6,
+  clients: 4,
+  steps: 10,
+  keys: 2,
+  faults: ['split', 'split', 'crash', 'crash at work', 'power failure'],
+  does: ['read', 'replace', 'replace', 'write blindly', 'remove'],
+});
+
+const B = stormTest({
+  id: 'dynamo/B/storm',
+  title: 'Removals under random faults',
+  points: 3,
+  clients: 4,
+  steps: 10,
+  keys: 3,
+  faults: ['split', 'crash', 'crash at work', 'power failure', 'long cut', 'long absence'],
+  does: ['read', 'replace', 'write blindly', 'remove', 'remove'],
+});
+
+const C = stormTest({
+  id: 'dynamo/C/storm',
+  title: 'Quorums under random faults',
+  points: 3,
+  clients: 4,
+  steps: 10,
+  keys: 3,
+  servers: [4, 5, 6],
+  settings: QUORUMS,
+  faults: ['split', 'split', 'crash', 'crash at work', 'power failure', 'long absence'],
+  does: ['read', 'replace', 'replace', 'write blindly', 'remove'],
+});
+
+const D = stormTest({
+  id: 'dynamo/D/storm',
+  title: 'Data types under random faults',
+  points: 6,
+  clients: 3,
+  steps: 10,
+  keys: 1,
+  faults: ['split', 'split', 'crash', 'crash at work', 'power failure'],
+  does: ['update'],
+});
+
+/** The tests with a few keys and many faults, by part. */
+export const storms = { A, B, C, D };
+
+/** Tests the cost of many keys under random faults. */
+export const manyKeys = defineTest<Cluster, many.World>({
+  id: 'dynamo/C/worlds',
+  title: 'Many keys under random faults',
+  about:
+    'The seed picks the number of servers and replicas, and the network. It also picks which servers are ' +
+    'unreachable while clients write or remove hundreds of keys. After the faults end, disks must hold ' +
+    'no extra copies, and identical replicas must exchange little data. Servers must be able to join and ' +
+    'leave, and removed keys must leave nothing behind.',
+  points: 0,
+  general: true,
+  servers: many.SERVERS.length,
+  plan: (draw) => drawEach(draw, many.WORLD),
+  world: many.worldOf,
+  run: many.play,
+});
+
+/** See `Lab.searched`. */
+export const searched = [
+  stormTest({
+    id: 'dynamo/search/storm',
+    title: 'A short burst of faults with only a few keys',
+    points: 0,
+    clients: 3,
+    steps: 8,
+    keys: 1,
+    faults: ['split', 'crash', 'crash at work', 'power failure', 'long cut'],
+    does: ['read', 'replace', 'write blindly', 'remove'],
+  }),
+  stormTest({
+    id: 'dynamo/search/quorums',
+    title: 'Quorums during a short burst of faults',
+    points: 0,
+    clients: 3,
+    steps: 8,
+    keys: 1,
+    servers: [4, 5, 6],
+    settings: QUORUMS,
+    faults: ['split', 'crash', 'crash at work', 'power failure'],
+    does: ['read', 'replace', 'write blindly', 'remove'],
+  }),
+];

@@ -1,0 +1,2 @@
+/** What exists only for earlier releases. */
+export { HASHED_WORDS } from './hashed-words.ts';

@@ -1,0 +1,26 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as released from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { loneWorlds } from '../worlds/tests.ts';
+import { exactlyOnce } from './exactly-once.ts';
+import { locks } from './locks.ts';
+import { savedState } from './saved-state.ts';
+
+/** Part A: a single server, and a lock built on top of it. */
+export const partA = definePart<Cluster>({
+  id: 'A',
+  title: 'One server, exactly once',
+  tests: [
+    exactlyOnce.basic,
+    released.oneServer.manyClients,
+    exactlyOnce.lossy,
+    exactlyOnce.oneKey,
+    exactlyOnce.duplicates,
+    released.oneServer.refusedPuts,
+    ...savedState,
+    ...locks,
+    loneWorlds,
+    scaleWorlds.A,
+  ],
+});

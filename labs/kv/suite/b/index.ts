@@ -1,0 +1,31 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as released from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { storeWorlds } from '../worlds/tests.ts';
+import { basic } from './basic.ts';
+import { leaderChanges } from './leader-changes.ts';
+import { partitions } from './partitions.ts';
+import { powerFailures } from './power-failures.ts';
+import { repeatedRequests } from './repeated-requests.ts';
+import { speedAndMessages } from './speed-and-messages.ts';
+
+/** Part B: the store on Raft. */
+export const partB = definePart<Cluster>({
+  id: 'B',
+  title: 'Replicated on Raft',
+  tests: [
+    basic.oneClient,
+    released.storms.concurrent,
+    basic.lossy,
+    ...partitions,
+    ...powerFailures,
+    released.storms.everything,
+    ...speedAndMessages,
+    ...leaderChanges,
+    ...repeatedRequests,
+    ...released.faults,
+    storeWorlds,
+    scaleWorlds.B,
+  ],
+});

@@ -1,0 +1,34 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import * as released from '../released/index.ts';
+import { scaleWorlds } from '../scale/tests.ts';
+import { compactedWorlds } from '../worlds/tests.ts';
+import { forgottenClients } from './forgotten-clients.ts';
+import { laggingServer } from './lagging-server.ts';
+import { lateCopies } from './late-copies.ts';
+import { recovery } from './recovery.ts';
+import { sessions } from './sessions.ts';
+import { sizeAndSpeed } from './size-and-speed.ts';
+import { snapshotValues } from './snapshot-values.ts';
+
+/** Part C: the store on Raft, with a bounded log. */
+export const partC = definePart<Cluster>({
+  id: 'C',
+  title: 'Snapshots',
+  tests: [
+    laggingServer,
+    ...sizeAndSpeed,
+    recovery.recover,
+    released.storms.recoverManyClients,
+    recovery.lossy,
+    recovery.lossyRecover,
+    recovery.everything,
+    sessions,
+    lateCopies,
+    ...forgottenClients,
+    released.visiting,
+    snapshotValues,
+    compactedWorlds,
+    scaleWorlds.C,
+  ],
+});

@@ -1,0 +1,95 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { ELECTION_MS } from '../../src/numbers.ts';
+import { reliable } from '../shared/networks.ts';
+
+const READS = 200;
+
+/** The counters that reads add to. */
+interface Spent {
+  readonly all: number;
+  readonly raft: number;
+  readonly writes: number;
+}
+
+function spent({ world }: Cluster): Spent {
+  const [all, raft] = [world.counters(), world.counters(undefined, 'raft')];
+  return { all: all.calls, raft: raft.calls, writes: all.diskWrites };
+}
+
+/** Measures the cost per read of `count` reads, `width` at a time. */
+async function costOfReads(cluster: Cluster, width: number, count: number): Promise<Spent> {
+  const before = spent(cluster);
+  await cluster.run(cluster.client(0), 'reads', async (client) => {
+    const clerk = client.makeClerk();
+    let left = count;
+    const threads = Array.from({ length: width }, async () => {
+      while (left-- > 0) await clerk.get('k1');
+    });
+    await Promise.all(threads);
+  });
+  const after = spent(cluster);
+  const each = (later: number, earlier: number): number =>
+    Math.round(((later - earlier) / count) * 100) / 100;
+  return {
+    all: each(after.all, before.all),
+    raft: each(after.raft, before.raft),
+    writes: each(after.writes, before.writes),
+  };
+}
+
+/** Writes a key, and lets the client find the leader. */
+async function prepare(cluster: Cluster): Promise<void> {
+  await cluster.waitForLeader();
+  await cluster.run(cluster.client(0), 'a put', async (client) => {
+    await client.makeClerk().put('k1', cluster.token());
+  });
+  await cluster.sleep(ELECTION_MS);
+  await costOfReads(cluster, 1, 10);
+}
+
+const index = defineTest<Cluster>({
+  id: 'kv/D/index-costs',
+  title: 'The cost of a read with readIndex',
+  about:
+    'A read must not write to any disk. Each read needs one round of messages between the servers, and ' +
+    '64 concurrent reads must share those rounds (Raft dissertation §6.4).',
+  points: 2,
+  servers: 3,
+  network: reliable,
+  settings: { reads: 'index' },
+  async run(cluster) {
+    await prepare(cluster);
+    const alone = await costOfReads(cluster, 1, READS);
+    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05, of: 'writes' });
+    cluster.world.bound('Raft’s calls for a read, one at a time', alone.raft, {
+      atLeast: 0.5,
+      atMost: 4.5,
+      of: 'calls',
+    });
+    const together = await costOfReads(cluster, 64, 10 * 64);
+    cluster.world.bound('Raft’s calls for a read, 64 at a time', together.raft, { atMost: 0.5, of: 'calls' });
+  },
+});
+
+const lease = defineTest<Cluster>({
+  id: 'kv/D/lease-costs',
+  title: 'The cost of a read under a lease',
+  about:
+    "While the leader holds a lease, a read costs only the client's call. It must not write to disk or " +
+    'add any messages to the usual heartbeats (Raft dissertation §6.4.1).',
+  points: 2,
+  servers: 3,
+  network: reliable,
+  settings: { reads: 'lease', clockDriftBound: 0.01 },
+  async run(cluster) {
+    await prepare(cluster);
+    const alone = await costOfReads(cluster, 1, READS);
+    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05, of: 'writes' });
+    cluster.world.bound('Raft’s calls for a read', alone.raft, { atMost: 0.1, of: 'calls' });
+    cluster.world.bound('calls of any kind for a read', alone.all, { atMost: 1.2, of: 'calls' });
+  },
+});
+
+/** Tests of what reads cost. */
+export const costs = [index, lease];

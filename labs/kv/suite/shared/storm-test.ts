@@ -1,0 +1,60 @@
+import { slowDisk } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { LOG_BYTES } from '../../src/numbers.ts';
+import type { KvSettings } from '../../src/settings.ts';
+import { drawStorm, storm } from './storm.ts';
+import type { StormOptions, StormPlan } from './storm.ts';
+import { reliable, unreliable } from './networks.ts';
+
+/** The definition of one storm test. */
+interface Row extends Partial<StormOptions> {
+  readonly id: string;
+  readonly title: string;
+  readonly points: number;
+  readonly course?: readonly string[];
+  readonly replacedBy?: string;
+  readonly isUnreliable?: boolean;
+  /** How gets are served, and how much clocks may drift. */
+  readonly reads?: Pick<KvSettings, 'reads' | 'clockDriftBound'>;
+}
+
+/** Creates a storm test. */
+export function stormTest({
+  id,
+  title,
+  points,
+  course,
+  replacedBy,
+  isUnreliable = false,
+  ...row
+}: Row): Test<Cluster> {
+  const { reads = {}, ...rest } = row;
+  const options = { clients: 5, servers: 5, keys: 3, restMs: 100, ...rest };
+  const { clients, servers, isPartitioned, isCrashing, isCompacted } = options;
+  const faults = [
+    ...(isUnreliable ? ['Messages are lost. '] : []),
+    ...(isPartitioned === true ? ['The servers are partitioned repeatedly. '] : []),
+    ...(isCrashing === true ? ['All servers lose power at a random moment. '] : []),
+    ...(isCompacted === true ? ['Snapshots keep the Raft log short. '] : []),
+  ];
+  return defineTest<Cluster, StormPlan>({
+    id,
+    title,
+    about:
+      `${clients === 1 ? 'One client uses' : `${clients} clients use`} ${options.keys} keys on ${servers} ` +
+      `servers. ${faults.join('')}The history must be linearizable, and each append must appear once. ` +
+      'After the faults end, every operation must complete.',
+    points,
+    servers,
+    ...(course === undefined ? {} : { course }),
+    ...(replacedBy === undefined ? {} : { replacedBy }),
+    network: isUnreliable ? unreliable : reliable,
+    ...(isCrashing === true ? { disk: slowDisk } : {}),
+    settings: { clients, ...reads, ...(isCompacted === true ? { maxLogBytes: LOG_BYTES } : {}) },
+    situations: { 'every client got answers': 'always' },
+    plan: (draw) => drawStorm(draw, options),
+    run: (cluster, plan) => storm(cluster, plan, options),
+  });
+}

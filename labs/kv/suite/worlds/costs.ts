@@ -1,0 +1,119 @@
+import type { KvClerk } from '@lockstep/api';
+import { RAFT_SCOPE } from '@lockstep/test-harness/services';
+import type { Cluster } from '../../src/cluster.ts';
+import * as N from '../../src/numbers.ts';
+import type { KvSettings } from '../../src/settings.ts';
+
+/** How many operations are measured in sequence, and how many at once. */
+const OPERATIONS = 10;
+const WIDTH = 64;
+const KEY = 'k1';
+/**
+ * How many bytes a server may store for the measured clerk. This includes results that the clerk has received but not
+ * yet acknowledged.
+ */
+export const MEASURED_BYTES = N.CLIENT_BYTES + WIDTH * N.RESULT_BYTES;
+/** How much a server's state may grow during a hundred puts by one clerk: less than two bytes per put. */
+const GROWTH_BYTES = 200;
+
+/** The cost of an operation: its duration, and the calls and disk writes of all machines. */
+interface Cost {
+  readonly ms: number;
+  readonly calls: number;
+  readonly raftCalls: number;
+  readonly diskWrites: number;
+}
+
+/** Measures the operations of one clerk. */
+class Meter {
+  readonly #cluster: Cluster;
+  #clerk: KvClerk | undefined;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  put(width: number, count: number): Promise<Cost> {
+    return this.#measure(width, count, (clerk) => clerk.put(KEY, this.#cluster.token()));
+  }
+
+  get(width: number, count: number): Promise<Cost> {
+    return this.#measure(width, count, (clerk) => clerk.get(KEY));
+  }
+
+  async #measure(width: number, count: number, operate: (clerk: KvClerk) => Promise<unknown>): Promise<Cost> {
+    let before = this.#spent();
+    await this.#cluster.run(
+      this.#cluster.client(0),
+      `${count} operations, ${width} at a time`,
+      async (machine) => {
+        const clerk = (this.#clerk ??= machine.makeClerk());
+        // Warm up: the clerk may have to find the leader.
+        await operate(clerk);
+        before = this.#spent();
+        let left = count;
+        const thread = async (): Promise<void> => {
+          while (left-- > 0) await operate(clerk);
+        };
+        await Promise.all(Array.from({ length: width }, thread));
+      },
+    );
+    const after = this.#spent();
+    const each = (name: keyof Cost): number => Math.round((100 * (after[name] - before[name])) / count) / 100;
+    return {
+      ms: each('ms'),
+      calls: each('calls'),
+      raftCalls: each('raftCalls'),
+      diskWrites: each('diskWrites'),
+    };
+  }
+
+  #spent(): Cost {
+    const { world } = this.#cluster;
+    const { calls, diskWrites } = world.counters();
+    return { ms: world.now, calls, raftCalls: world.counters(undefined, RAFT_SCOPE).calls, diskWrites };
+  }
+}
+
+/**
+ * Checks the cost of operations while nothing fails. It measures gets if reads bypass the log, and puts otherwise.
+ */
+export async function checkCosts(
+  cluster: Cluster,
+  { reads = 'log', maxLogBytes }: KvSettings,
+): Promise<void> {
+  const meter = new Meter(cluster);
+  if (reads !== 'log') await checkGets(cluster, meter, reads);
+  else await checkPuts(cluster, meter, maxLogBytes !== undefined);
+}
+
+async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): Promise<void> {
+  const { world } = cluster;
+  const peers = cluster.servers.length - 1;
+  const many = await meter.put(WIDTH, WIDTH);
+  world.bound('Raft’s calls for a put, 64 at a time', many.raftCalls, { atMost: peers / 2, of: 'calls' });
+  const puts = await meter.put(1, OPERATIONS);
+  world.bound('ms for a put', puts.ms, { atMost: N.PUT_MS });
+  world.bound('calls for a put', puts.calls, { atMost: 1 + 4 * peers, of: 'calls' });
+  if (!isCompacted) return;
+  const before = cluster.largestSnapshot;
+  await meter.put(WIDTH, 80);
+  // Force another snapshot. Both snapshots hold equally few unacknowledged results, so we can compare their sizes.
+  await meter.put(1, 20);
+  const growth = cluster.largestSnapshot - before;
+  world.bound('bytes of the snapshot for 100 more puts', growth, { atMost: GROWTH_BYTES, of: 'disk' });
+}
+
+async function checkGets(cluster: Cluster, meter: Meter, reads: 'index' | 'lease'): Promise<void> {
+  const { world } = cluster;
+  const peers = cluster.servers.length - 1;
+  const many = await meter.get(WIDTH, WIDTH);
+  world.bound('Raft’s calls for a get, 64 at a time', many.raftCalls, { atMost: peers / 4, of: 'calls' });
+  const gets = await meter.get(1, OPERATIONS);
+  world.bound('writes to disks for a get', gets.diskWrites, { atMost: 0.05, of: 'writes' });
+  world.bound('Raft’s calls for a get', gets.raftCalls, {
+    // Allow for heartbeats during the measurement.
+    atMost: reads === 'lease' ? 0.25 * peers : 2.25 * peers,
+    of: 'calls',
+  });
+}

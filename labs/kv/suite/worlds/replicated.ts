@@ -1,0 +1,163 @@
+import type { NodeId } from '@lockstep/api';
+import { promptDisk } from '@lockstep/test-harness/faults';
+import {
+  bareMajority,
+  drawEach,
+  drawMajorityRound,
+  drawnNetwork,
+  LINKS,
+} from '@lockstep/test-harness/services';
+import type { Drawn, MajorityRound } from '@lockstep/test-harness/services';
+import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
+import type { Begun, Cluster } from '../../src/cluster.ts';
+import { drawLoad } from '../../src/load.ts';
+import { LOG_BYTES, SETTLE_MS } from '../../src/numbers.ts';
+import type { KvSettings } from '../../src/settings.ts';
+import { reliable } from '../shared/networks.ts';
+import { CLIENTS, DrawnClients } from './drawn-clients.ts';
+import { checkRepaired } from './repaired.ts';
+import { drawTurn, prepare, takeTurn } from './turns.ts';
+import type { Turn } from './turns.ts';
+
+const WORLD = {
+  ...LINKS,
+  ...CLIENTS,
+  againMs: [0, 40, 1500, 1500],
+  servers: [3, 3, 3, 4, 5],
+  /** The largest error of any clock rate. */
+  drift: [0.01, 0.4, 0.4, 0.4],
+  /** The number of clerks that servers with snapshots must remember. 0 means all. */
+  remembered: [0, 2, 4],
+  /** How long all servers are down while clients keep retrying. */
+  outageMs: [0, 0, 0, 10_000],
+} as const;
+
+/** Makes clients read soon after each write, because a lease that lasts too long causes stale reads only briefly. */
+const QUICK_WORLD = { ...WORLD, keys: [2, 2, 3], hasReaders: [true] } as const;
+
+/** Longer than a client machine takes to boot. */
+const BOOT_MS = 5;
+
+/** The settings that depend on the part of the lab. */
+export interface Ask {
+  readonly isCompacted?: true;
+  readonly reads?: KvSettings['reads'];
+}
+
+/** A whole run. */
+export interface Plan {
+  readonly isCompacted: boolean;
+  readonly reads?: KvSettings['reads'];
+  readonly world: Drawn<typeof WORLD>;
+  readonly turns: readonly Turn[];
+  readonly rounds: readonly MajorityRound[];
+  readonly seeds: readonly number[];
+}
+
+/** Draws the cluster, its clients and its faults. */
+export function drawPlan(draw: Draw, { turns, rounds, isCompacted, reads }: Length & Ask): Plan {
+  return {
+    isCompacted: isCompacted === true || (reads !== undefined && draw.pick([false, true])),
+    ...(reads === undefined ? {} : { reads }),
+    world: drawEach(draw, reads === 'lease' ? QUICK_WORLD : WORLD),
+    turns: Array.from({ length: turns }, () => drawTurn(draw, reads)),
+    rounds: Array.from({ length: rounds }, () => drawMajorityRound(draw)),
+    seeds: drawLoad(draw, 5),
+  };
+}
+
+/** Returns the servers, network and settings that a plan chose. */
+export function worldOf({ world, isCompacted, reads = 'log' }: Plan): DrawnWorld {
+  const { servers, clients, remembered } = world;
+  return {
+    servers,
+    network: () => drawnNetwork(world),
+    settings: {
+      clients,
+      isDrawn: true,
+      reads,
+      ...(isCompacted ? { maxLogBytes: LOG_BYTES } : {}),
+      ...(isCompacted && remembered > 0 ? { maxClerks: remembered } : {}),
+      ...(reads === 'lease' ? { clockDriftBound: world.drift } : {}),
+    },
+  };
+}
+
+function repair(cluster: Cluster): void {
+  cluster.network.heal();
+  cluster.network.use(reliable());
+  for (const node of cluster.servers) {
+    cluster.world.useDisk(node, promptDisk());
+    cluster.world.resume(node);
+    cluster.world.bendClock(node, { rate: 1 });
+  }
+  cluster.restart(...cluster.servers);
+}
+
+async function beginLoads(
+  cluster: Cluster,
+  clients: DrawnClients,
+  seeds: readonly number[],
+  only?: number,
+): Promise<Begun[]> {
+  const begun: Begun[] = [];
+  for (const [i, client] of cluster.clients.entries())
+    if (only === undefined || i === only)
+      begun.push(await cluster.begin(client, 'a load', clients.load(seeds[i] ?? i, i)));
+  return begun;
+}
+
+async function end(cluster: Cluster, begun: readonly Begun[]): Promise<void> {
+  repair(cluster);
+  await cluster.stop();
+  await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
+}
+
+/** The situation that most runs reach. */
+export const OVERLAP = 'a server was disturbed in the middle of a step';
+
+/** Deposes leaders, runs on bare majorities, and then checks the repaired cluster. */
+export async function play(cluster: Cluster, plan: Plan): Promise<void> {
+  const { world, turns, rounds, seeds } = plan;
+  const clients = new DrawnClients(cluster, world);
+  let begun = await beginLoads(cluster, clients, seeds);
+  const led = new Set<NodeId>();
+  /** Each client crashes at most once, because unfinished writes slow down the linearizability check. */
+  const crashed = new Set<NodeId>();
+  for (const turn of turns) {
+    const roles = await prepare(cluster, turn, world, led);
+    const victim = cluster.clients[turn.victim];
+    if (victim !== undefined && !crashed.has(victim)) {
+      crashed.add(victim);
+      cluster.crash(victim);
+      cluster.restart(victim);
+      await cluster.sleep(BOOT_MS);
+      begun = [...begun, ...(await beginLoads(cluster, clients, seeds, turn.victim))];
+    }
+    begun = [...begun, ...(await takeTurn(cluster, clients, turn, roles))];
+  }
+  if (world.outageMs > 0) {
+    cluster.crash(...cluster.servers);
+    await cluster.sleep(world.outageMs);
+  }
+  await end(cluster, begun);
+  const replicas = { servers: cluster.servers, leader: () => cluster.leader() };
+  begun = [];
+  for (const round of rounds) {
+    cluster.network.use(drawnNetwork(world));
+    begun = [...begun, ...(await beginLoads(cluster, clients, seeds))];
+    const { isOverlap } = await bareMajority(cluster.world, replicas, round);
+    if (isOverlap) cluster.reached(OVERLAP);
+    if (round.heals) await end(cluster, begun);
+  }
+  await end(cluster, begun);
+  await checkRepaired(cluster, clients);
+}
+
+/** A test's length and points. */
+export interface Length {
+  readonly turns: number;
+  readonly rounds: number;
+  readonly points?: number;
+  readonly course?: readonly string[];
+}

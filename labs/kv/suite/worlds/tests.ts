@@ -1,0 +1,104 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { reliable } from '../shared/networks.ts';
+import * as oneServer from './one-server.ts';
+import { drawPlan, OVERLAP, play, worldOf } from './replicated.ts';
+import type { Ask, Length, Plan } from './replicated.ts';
+
+/** Tests a single server under random faults. */
+export const loneWorlds = defineTest<Cluster, oneServer.Plan>({
+  id: 'kv/A/worlds',
+  title: 'One server under random faults',
+  about:
+    'The seed picks the number of clients, their workload and the network. The server restarts several ' +
+    'times with its saved state, while clients retry requests that it has already applied. The history ' +
+    'must be linearizable, each append must appear once, and a lock must never have two holders. The ' +
+    'saved state must not grow with the number of finished requests.',
+  points: 1,
+  general: true,
+  course: ['TestPutConcurrentReliable', 'TestConcurrent2'],
+  servers: 1,
+  network: reliable,
+  settings: { isAlone: true },
+  situations: { [oneServer.RESTARTED]: { atLeast: 3, of: 5 } },
+  plan: oneServer.drawPlan,
+  world: oneServer.worldOf,
+  run: oneServer.play,
+});
+
+function worldsTest(id: string, title: string, options: Length & Ask): Test<Cluster> {
+  const { reads, points = 0, course = [] } = options;
+  return defineTest<Cluster, Plan>({
+    id,
+    title,
+    about:
+      'The seed picks the number of servers and clients, the workload, and the behavior of clocks, disks ' +
+      'and links. First, the leader and some clients are repeatedly cut off from the rest, and deposed ' +
+      'leaders are later re-elected. Then only a bare majority serves clients. One of these servers fails ' +
+      'in the middle of its work, and then forms a new majority with the servers that were unreachable. ' +
+      'The history must be linearizable, and each append must appear once. After the faults end, every ' +
+      'operation must complete within the usual cost limits.',
+    points,
+    course,
+    general: true,
+    servers: 5,
+    network: reliable,
+    settings: reads === undefined ? {} : { reads },
+    ...(reads === undefined ? {} : { asksOfLayers: { raft: ['readIndex', 'leaseReadIndex'] } }),
+    situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
+    avoidable: true,
+    plan: (draw) => drawPlan(draw, options),
+    world: worldOf,
+    run: play,
+  });
+}
+
+const LENGTH: Length = { turns: 2, rounds: 1 };
+/** More leader changes, because these reads depend on the leader. */
+const LEADERS: Length = { turns: 4, rounds: 1 };
+
+/** Tests the store under random faults. */
+export const storeWorlds = worldsTest('kv/B/worlds', 'Random faults', {
+  ...LENGTH,
+  points: 7,
+  course: [
+    'TestConcurrent4B',
+    'TestConcurrent3A',
+    'TestConcurrent4A',
+    'TestPersistPartitionUnreliableLinearizable4B',
+    'TestPersistPartitionUnreliableLinearizable3A',
+  ],
+});
+
+/** Like {@link storeWorlds}, with snapshots. */
+export const compactedWorlds = worldsTest('kv/C/worlds', 'Random faults, with snapshots', {
+  ...LENGTH,
+  points: 1,
+  course: ['TestSnapshotRecoverManyClients4C', 'TestSnapshotRecoverManyClients3B'],
+  isCompacted: true,
+});
+
+/** Like {@link storeWorlds}, with reads that bypass the log. */
+export const readWorlds = [
+  worldsTest('kv/D/index-worlds', 'Random faults, reads by readIndex', {
+    ...LEADERS,
+    points: 1,
+    reads: 'index',
+  }),
+  worldsTest('kv/D/lease-worlds', 'Random faults, reads under a lease', {
+    ...LEADERS,
+    points: 2,
+    reads: 'lease',
+  }),
+];
+
+/** See `Lab.searched`. */
+export const searched = [
+  worldsTest('kv/search/worlds', 'Random faults', { turns: 0, rounds: 2, isCompacted: true }),
+  worldsTest('kv/search/lease-worlds', 'Random faults, reads under a lease', {
+    turns: 1,
+    rounds: 1,
+    reads: 'lease',
+  }),
+];
