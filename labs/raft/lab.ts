@@ -8,15 +8,16 @@ import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { RaftSeen } from './src/seen.ts';
 import { RAFT } from './src/words.ts';
-import { costBounds } from './suite/cost-bounds.ts';
-import { partA } from './suite/part-a.ts';
-import { partB } from './suite/part-b.ts';
-import { partC } from './suite/part-c.ts';
-import { partD } from './suite/part-d.ts';
-import { partE } from './suite/part-e.ts';
-import { scenarios } from './suite/scenarios.ts';
+import { partA } from './suite/a/index.ts';
+import { partB } from './suite/b/index.ts';
+import { partC } from './suite/c/index.ts';
+import { partD } from './suite/d/index.ts';
+import { partE } from './suite/e/index.ts';
 import { searchedScales } from './suite/scale/tests.ts';
-import { searched } from './suite/worlds.ts';
+import { costBounds } from './suite/shared/cost-bounds.ts';
+import { events } from './suite/worlds/events.ts';
+import { scenarios } from './suite/worlds/scenarios.ts';
+import { searched } from './suite/worlds/tests.ts';
 
 /** A correct implementation needs about ten thousand events per run. This budget stops a runaway one early. */
 const budget: Partial<Budget> = { events: 600_000, messages: 200_000, bytes: 100_000_000 };
@@ -48,7 +49,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   words: RAFT,
   common: { budget },
   scenarios,
-  searched: [...searched, ...searchedScales],
+  searched: [...searched, events, ...searchedScales],
   boot: (context) => boot(context),
   sample: (driver) => driver.sample(),
   judges,

@@ -5,12 +5,12 @@ import type { Driver } from '@lockstep/lab-raft/driver';
 import type { RaftSeen } from '@lockstep/lab-raft/seen';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Lab, Vocabulary } from '@lockstep/test-harness/suite';
-import { agreement } from '../suite/agreement.ts';
-import { durability } from '../suite/durability.ts';
-import { firstSteps } from '../suite/first-steps.ts';
-import { leaders } from '../suite/leaders.ts';
-import { mixture } from '../suite/mixture.ts';
-import { snapshots } from '../suite/snapshots.ts';
+import { partA } from '../suite/a/index.ts';
+import { partB } from '../suite/b/index.ts';
+import { partC } from '../suite/c/index.ts';
+import { partD } from '../suite/d/index.ts';
+import { partE } from '../suite/e/index.ts';
+import { firstSteps } from './first-steps.ts';
 import { partOf } from './shared.ts';
 
 export type { Vocabulary };
@@ -37,7 +37,7 @@ export function replicatedLogLab({
   keepsLog = false,
   ...algorithm
 }: Algorithm): Lab<Driver, Cluster, RaftSeen> {
-  const parts = [leaders, agreement, durability, snapshots, mixture];
+  const parts = [partA, partB, partC, partD, partE];
   // Copy only these fields. The others, such as the lab's position in the course, apply only to Raft.
   const {
     contract,

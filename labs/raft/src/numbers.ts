@@ -1,15 +1,13 @@
 /** The course's time limits, in ms of virtual time. All tests share them. */
 
+export { AGREE_MS, ATTEMPT_MS, STATE_BYTES } from '../suite/shared/limits.ts';
+
 /** An election ends within this time if nothing fails. Tests wait for multiples of it. */
 export const ELECTION_MS = 1000;
 /** `checkOneLeader` polls this many times, every 450 to 549 ms, which allows about five seconds for an election. */
 export const LEADER_ROUNDS = 10;
 export const LEADER_ROUND_MIN_MS = 450;
 export const LEADER_ROUND_MAX_MS = 549;
-/** The time limit of `agree`. */
-export const AGREE_MS = 10_000;
-/** How long `agree` waits for one accepted command before it tries another. */
-export const ATTEMPT_MS = 2000;
 export const POLL_MS = 20;
 /** How long `agree` pauses when no server accepts a command. */
 export const NO_LEADER_PAUSE_MS = 50;
@@ -17,5 +15,3 @@ export const NO_LEADER_PAUSE_MS = 50;
 export const WAIT_POLLS = 30;
 export const WAIT_FIRST_MS = 10;
 export const WAIT_LAST_MS = 1000;
-/** The most bytes that Raft may keep on disk, excluding the snapshot, while the service takes snapshots. */
-export const STATE_BYTES = 2000;

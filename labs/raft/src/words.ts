@@ -1,5 +1,5 @@
 import { violations } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS } from './hashed-words.ts';
+import { HASHED_WORDS } from './released/index.ts';
 
 const ENGLISH = {
   // Violations that the judges report.

@@ -28,7 +28,7 @@ describe('the package for the students of a course', () => {
   ])('contains no solution, such as %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(false));
 
   test.each([
-    'labs/raft/suite/part-a.ts',
+    'labs/raft/suite/a/index.ts',
     'labs/raft/starter/raft.ts',
     'tools/cli/bin/lockstep.mjs',
     'dist/programs/run-kv-3a22f1b185108d3a.json',

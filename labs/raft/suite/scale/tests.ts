@@ -2,15 +2,17 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { BootSettings } from '../../src/service.ts';
-import { reliable } from '../networks.ts';
-import { drawConditions, playConditions } from './clusters.ts';
-import type { Conditions } from './clusters.ts';
-import { drawOutages, OUTAGES_MS, playOutages } from './outages.ts';
-import type { Outages } from './outages.ts';
-import { drawMixedRound, drawSizeRounds, playSizes } from './sizes.ts';
-import type { SizeRound } from './sizes.ts';
-import { begin, drawService } from './steps.ts';
-import type { ServicePlan } from './steps.ts';
+import { reliable } from '../shared/networks.ts';
+import {
+  drawClusterPlan,
+  drawOutagePlan,
+  drawService,
+  drawSizePlans,
+  drawSmallClusterPlan,
+  OUTAGES_MS,
+} from './plan.ts';
+import type { ClusterPlan, ServicePlan, SizePlan } from './plan.ts';
+import { begin, playCluster, playOutages, playSizes, playSmallCluster } from './steps/index.ts';
 
 /**
  * A general test that draws sizes, counts and durations. `Work` is the part of the plan that is specific to the test.
@@ -72,37 +74,15 @@ function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 's
   return { graded: version(false), searched: version(true) };
 }
 
-const CONDITIONS = {
-  draw: drawConditions,
-  clockDriftBound: ({ hasLeases, driftPercent }: Conditions): number | undefined =>
+const CLUSTERS = {
+  draw: drawClusterPlan,
+  clockDriftBound: ({ hasLeases, driftPercent }: ClusterPlan): number | undefined =>
     hasLeases ? driftPercent / 100 : undefined,
-  play: playConditions,
+  play: playCluster,
 };
 
-/**
- * This test also covers large sizes and long outages on clusters of one or two servers, because the other tests need
- * at least three.
- */
-interface SmallCluster {
-  readonly conditions: Conditions;
-  readonly more?: { readonly sizes: SizeRound; readonly outages: Outages };
-}
-
-function drawSmallCluster(draw: Draw, isSearched: boolean): SmallCluster {
-  const conditions = drawConditions(draw, isSearched);
-  if (isSearched) return { conditions };
-  return { conditions, more: { sizes: drawMixedRound(draw), outages: drawOutages(draw, false) } };
-}
-
-async function playSmallCluster(cluster: Cluster, { conditions, more }: SmallCluster): Promise<void> {
-  await playConditions(cluster, conditions);
-  if (more === undefined || cluster.size >= 3) return;
-  await playOutages(cluster, more.outages);
-  await playSizes(cluster, [more.sizes], conditions.snapshots);
-}
-
 const TESTS = [
-  scaledTest<SizeRound[]>({
+  scaledTest<SizePlan[]>({
     name: 'scale-worlds',
     title: 'Long logs and large commands',
     about:
@@ -113,10 +93,10 @@ const TESTS = [
       'command unchanged (Raft §5.3).',
     points: 0.5,
     servers: [3, 3, 3, 3, 3, 4, 5],
-    draw: (draw, isSearched, servers) => drawSizeRounds(draw, servers === 3, isSearched),
+    draw: (draw, isSearched, servers) => drawSizePlans(draw, servers === 3, isSearched),
     play: (cluster, rounds) => playSizes(cluster, rounds, false),
   }),
-  scaledTest<SizeRound[]>({
+  scaledTest<SizePlan[]>({
     name: 'large-snapshot-worlds',
     title: 'Large snapshots',
     about:
@@ -125,7 +105,7 @@ const TESTS = [
       'new ones. At the end, only the last snapshot may be left on disk (Raft §7).',
     points: 1,
     servers: [3, 3, 3, 3, 3, 4, 5],
-    draw: (draw, isSearched) => drawSizeRounds(draw, false, isSearched),
+    draw: (draw, isSearched) => drawSizePlans(draw, false, isSearched),
     play: (cluster, rounds) => playSizes(cluster, rounds, true),
   }),
   scaledTest({
@@ -138,7 +118,7 @@ const TESTS = [
       'must commit a command within ten seconds and stay within the usual cost limits (Raft §5.5, §5.6).',
     points: 0.5,
     servers: [3],
-    draw: drawOutages,
+    draw: drawOutagePlan,
     play: playOutages,
   }),
   scaledTest({
@@ -151,7 +131,7 @@ const TESTS = [
       '(Raft §5.6, §8).',
     points: 1,
     servers: [4, 4, 5, 5, 5, 6, 7, 11, 11, 12],
-    ...CONDITIONS,
+    ...CLUSTERS,
   }),
   scaledTest({
     name: 'small-cluster-worlds',
@@ -162,8 +142,8 @@ const TESTS = [
       'servers (Raft §5.2, §5.3).',
     points: 1,
     servers: [1, 1, 2, 2, 3, 3],
-    draw: drawSmallCluster,
-    clockDriftBound: ({ conditions }) => CONDITIONS.clockDriftBound(conditions),
+    draw: drawSmallClusterPlan,
+    clockDriftBound: ({ conditions }) => CLUSTERS.clockDriftBound(conditions),
     play: playSmallCluster,
   }),
 ];

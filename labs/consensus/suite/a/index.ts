@@ -1,0 +1,63 @@
+import type { SharedPart } from '../../src/shared.ts';
+import { rivals } from './rivals.ts';
+
+/** Tests that a connected majority has a leader, and that a term never has two. */
+export const partA: SharedPart = {
+  id: 'A',
+  title: 'One leader',
+  tests: [
+    {
+      from: 'raft/A/initial-election',
+      title: 'A first leader',
+      about:
+        'Three servers start, and one becomes the leader. It must call onLeader, and all servers must agree ' +
+        'on the ballot or epoch. Nothing fails, so the leader and its ballot or epoch must stay the same for ' +
+        'two seconds.',
+      points: 4,
+    },
+    {
+      from: 'raft/A/re-election',
+      title: 'A new leader takes over after a disconnect',
+      about:
+        'The leader is disconnected and another server takes over. When the old leader returns, it must step ' +
+        'down. While two of the three servers are disconnected, there must be no new leader. Once a majority ' +
+        'is connected again, one server must take over.',
+      points: 4,
+    },
+    {
+      from: 'raft/A/many-elections',
+      title: 'Many leaders',
+      about:
+        'In each of nine rounds, up to three of seven servers are disconnected and later reconnected. The ' +
+        'remaining servers are a majority and must have a leader every time.',
+      points: 3,
+    },
+    {
+      from: 'raft/E/later-term',
+      title: 'A leader learns from a reply that it was replaced',
+      about:
+        'The leader is disconnected and replaced. When it returns, it can reach the followers but not the ' +
+        'new leader. The followers reject its messages with a higher ballot or epoch, and that reply alone ' +
+        'must make it step down.',
+      points: 2,
+    },
+    {
+      from: 'raft/E/stale-leader',
+      title: 'A deposed leader keeps sending heartbeats',
+      about:
+        'The leader is disconnected and replaced. Then the old leader can send messages again, but still ' +
+        "can't receive any. Later the new leader crashes. The old leader's messages are outdated, " +
+        'so they must not stop the others from choosing another leader.',
+      points: 2,
+    },
+    {
+      from: 'raft/E/deaf-candidate',
+      title: "A server that can't receive",
+      about:
+        'One server can send but not receive, so it keeps trying to become the leader and never succeeds. It ' +
+        'must not stop the others from replacing a failed leader.',
+      points: 2,
+    },
+    rivals,
+  ],
+};

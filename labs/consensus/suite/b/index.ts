@@ -1,0 +1,100 @@
+import type { SharedPart } from '../../src/shared.ts';
+import { order } from './order.ts';
+import { overruled } from './overruled.ts';
+import { repeated } from './repeated.ts';
+
+/** Tests that every server has the same command at each index, and that a leader's commands keep their order. */
+export const partB: SharedPart = {
+  id: 'B',
+  title: 'Agreement',
+  tests: [
+    {
+      from: 'raft/B/basic-agree',
+      title: 'Three commands',
+      about:
+        'All three servers must apply three commands, in order, at indexes 1, 2 and 3. Only commands get an ' +
+        'index, even if the log also holds other entries.',
+      points: 2,
+    },
+    {
+      from: 'raft/B/follower-failure',
+      title: 'Followers are disconnected one by one',
+      about:
+        'The leader must still commit when one of its two followers is disconnected. When both followers are ' +
+        'disconnected, the leader accepts a command but must not commit it, because it has no majority.',
+      points: 2,
+    },
+    {
+      from: 'raft/B/leader-failure',
+      title: 'Leaders are disconnected one by one',
+      about:
+        'The leader is disconnected, and the other two servers continue. Then the second leader is ' +
+        'disconnected too. From then on, nothing may be committed, even if start() accepts a command.',
+      points: 2,
+    },
+    {
+      from: 'raft/B/fail-agree',
+      title: 'A follower returns',
+      about:
+        'One of three servers is disconnected while the other two keep committing commands. After it ' +
+        'reconnects, it must catch up and apply new commands like the others.',
+      points: 2,
+    },
+    {
+      from: 'raft/B/fail-no-agree',
+      title: 'No agreement without a majority',
+      about:
+        'Three of four followers are disconnected, so the leader must not commit the command that it ' +
+        'accepts. After the followers reconnect, the cluster may keep or discard that command, and must ' +
+        'commit the next one. All five servers must then agree again.',
+      points: 3,
+    },
+    {
+      from: 'raft/B/concurrent-starts',
+      title: 'Concurrent commands',
+      about:
+        'The leader receives five commands at the same time. Unless the leader changes, all three servers ' +
+        'must apply each command at the index that start() returned.',
+      points: 2,
+    },
+    {
+      from: 'raft/B/rejoin',
+      title: 'A leader returns',
+      about:
+        'A disconnected leader accepts three commands while the others choose a new leader and commit. When ' +
+        'the old leader returns, its commands must not replace committed ones.',
+      points: 2,
+    },
+    overruled,
+    repeated,
+    order,
+    {
+      from: 'raft/E/even-cluster',
+      title: 'Two out of four is not a majority',
+      about:
+        'Four servers are split into two halves. The half with the leader may accept commands but must not ' +
+        'commit them. The other half must not choose a leader. Then one server changes sides, and the group ' +
+        'of three must commit a command.',
+      points: 2,
+    },
+    {
+      from: 'raft/E/one-voter',
+      title: 'Repeated replies from one server count once',
+      about:
+        'In a cluster of five, a server that tries to lead reaches only one other. The replies are slow, so it ' +
+        'retries and receives the same reply several times. The duplicate replies must count as ' +
+        'only one server. Then a leader reaches only one follower, which acknowledges the same entry several ' +
+        "times. That isn't a majority either.",
+      points: 2,
+    },
+    {
+      from: 'raft/E/first-entry',
+      title: "A command on disk isn't necessarily committed",
+      about:
+        'A disconnected leader accepts the very first command and restarts, still disconnected. No other ' +
+        'server has the command on disk, so it must not be applied. The other servers commit a different ' +
+        'command at the same index.',
+      points: 2,
+    },
+  ],
+};

@@ -1,0 +1,71 @@
+import type { SharedPart } from '../../src/shared.ts';
+
+/** Tests that snapshots keep the log short without losing anything. */
+export const partD: SharedPart = {
+  id: 'D',
+  title: 'Snapshots',
+  tests: [
+    {
+      from: 'raft/D/snapshot-basic',
+      title: 'Snapshots keep the log short',
+      about:
+        'The service on each server takes a snapshot every ten commands. The server must discard the ' +
+        'commands that the snapshot covers. The cluster commits about 300 commands, and each server must use ' +
+        'less than 2000 bytes of disk space, not counting the snapshot.',
+      points: 2,
+    },
+    {
+      from: 'raft/D/snapshot-install',
+      title: 'Install snapshots after a disconnect',
+      about:
+        'In each round, a follower or the leader is disconnected while the others commit commands and ' +
+        'compact their logs. When that server returns, it must receive a snapshot, because the others have ' +
+        'discarded the commands that it missed. All three servers must then agree again.',
+      points: 3,
+    },
+    {
+      from: 'raft/D/snapshot-install-unreliable',
+      title: 'Install snapshots after a disconnect (unreliable network)',
+      about:
+        'Like D/snapshot-install, but the network drops 10% of requests and replies and delays the rest. ' +
+        'Snapshots may arrive late, twice, or after newer commands. A snapshot must never roll back a ' +
+        "server's state.",
+      points: 2,
+    },
+    {
+      from: 'raft/D/snapshot-install-crash',
+      title: 'Install snapshots after a crash',
+      about:
+        'Like D/snapshot-install, but servers crash. After a restart, a server must give its service the ' +
+        "stored snapshot and continue from there. If it is too far behind, it must install the leader's " +
+        'snapshot.',
+      points: 2,
+    },
+    {
+      from: 'raft/D/snapshot-all-crash',
+      title: 'Snapshots survive a crash of all servers',
+      about:
+        'In each of five rounds, the cluster commits 5 to 14 commands, and then all three servers crash and ' +
+        'restart. The snapshot and the log on disk must be consistent. The next command must come after ' +
+        'every committed one.',
+      points: 2,
+    },
+    {
+      from: 'raft/E/late-snapshots',
+      title: 'Duplicated and late snapshots',
+      about:
+        'Disconnected servers fall behind and receive snapshots. The network delivers half of all messages ' +
+        'again, up to three seconds later. An old snapshot must not roll the service back.',
+      points: 2,
+    },
+    {
+      from: 'raft/E/snapshot-in-pieces',
+      title: 'A snapshot replaces the log atomically',
+      about:
+        'A follower crashes while it takes a snapshot, and each round picks a different crash point. The ' +
+        'test then does the same while the follower installs a snapshot. After every crash, its disk must ' +
+        'hold either the old log or the new snapshot, not a mix of both.',
+      points: 1,
+    },
+  ],
+};

@@ -1,0 +1,57 @@
+import type { SharedPart } from '../../src/shared.ts';
+import {
+  catchingUp,
+  duplicates,
+  idleCosts,
+  swarm,
+  swarmSnapshots,
+  unreliableAgree,
+  unreliableChurn,
+  writeCosts,
+} from '../released/index.ts';
+import { scaledWorlds } from '../scale/tests.ts';
+import { drawnWorlds } from '../worlds/tests.ts';
+import { costs } from './costs.ts';
+
+/** Tests with mixed faults on bad networks, and tests of costs. */
+export const partE: SharedPart = {
+  id: 'E',
+  title: 'Faults and costs',
+  tests: [
+    unreliableAgree,
+    unreliableChurn,
+    duplicates,
+    swarm,
+    swarmSnapshots,
+    ...drawnWorlds,
+    ...scaledWorlds,
+    idleCosts,
+    {
+      from: 'raft/B/count',
+      title: 'The number of calls to choose a leader, to commit and while idle',
+      about:
+        'Three servers may make at most 30 calls to choose the first leader, 42 to commit twelve commands, ' +
+        'and 60 in an idle second. Send pending commands together.',
+      points: 1,
+    },
+    {
+      from: 'raft/B/rpc-bytes',
+      title: 'Each command is sent to each follower once',
+      about:
+        'The cluster commits ten commands of 5000 characters each. No messages are lost, so a leader that ' +
+        'sends a command to a follower more than once exceeds the byte limit.',
+      points: 1,
+    },
+    costs,
+    writeCosts,
+    catchingUp,
+    {
+      from: 'raft/E/busy-costs',
+      title: 'Concurrent commands are batched',
+      about:
+        'The test submits five bursts of 64 commands. Each burst takes a fraction of a millisecond. The ' +
+        'cluster may make at most one call per command.',
+      points: 1,
+    },
+  ],
+};

@@ -1,0 +1,29 @@
+import type { Shared } from '../../src/shared.ts';
+
+/** The Raft lab's tests whose seeds pick the cluster as well as the faults. */
+export const drawnWorlds: readonly Shared[] = [
+  {
+    from: 'raft/E/worlds',
+    title: 'Random faults',
+    about:
+      'The seed picks the number of servers and the behavior of disks and links. In each round, a bare ' +
+      'majority commits some commands. One of these servers then crashes, pauses or is disconnected in the ' +
+      'middle of its work. It later forms a majority with the servers that missed those commands, so it ' +
+      'must remember everything that was committed.',
+    points: 2,
+  },
+  {
+    from: 'raft/E/snapshot-worlds',
+    title: 'Random faults, with snapshots',
+    about: 'Like E/worlds, but each server takes a snapshot every ten commands.',
+    points: 1,
+  },
+  {
+    from: 'raft/E/disk-worlds',
+    title: 'Random faults on slow disks',
+    about:
+      'Like E/worlds, but a disk write takes longer than a round trip, and a crash loses all unconfirmed ' +
+      'writes.',
+    points: 2,
+  },
+];

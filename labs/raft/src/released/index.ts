@@ -1,0 +1,1 @@
+export { HASHED_WORDS } from './hashed-words.ts';

@@ -1,0 +1,31 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { backup } from './backup.ts';
+import { basicAgree } from './basic-agree.ts';
+import { concurrentStarts } from './concurrent-starts.ts';
+import { count } from './count.ts';
+import { failAgree } from './fail-agree.ts';
+import { failNoAgree } from './fail-no-agree.ts';
+import { followerFailure } from './follower-failure.ts';
+import { leaderFailure } from './leader-failure.ts';
+import { outdatedCandidate } from './outdated-candidate.ts';
+import { rejoin } from './rejoin.ts';
+import { rpcBytes } from './rpc-bytes.ts';
+
+export const partB = definePart<Cluster>({
+  id: 'B',
+  title: 'Log replication',
+  tests: [
+    basicAgree,
+    failAgree,
+    concurrentStarts,
+    backup,
+    followerFailure,
+    leaderFailure,
+    failNoAgree,
+    rejoin,
+    outdatedCandidate,
+    rpcBytes,
+    count,
+  ],
+});

@@ -1,0 +1,22 @@
+import { definePart } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { reliableChurn, unreliableChurn } from './churn.ts';
+import { figure8, figure8Unreliable } from './figure-8.ts';
+import { persist1, persist2, persist3, persistVote } from './persist.ts';
+import { unreliableAgree } from './unreliable-agree.ts';
+
+export const partC = definePart<Cluster>({
+  id: 'C',
+  title: 'Persistence',
+  tests: [
+    persist1,
+    persist2,
+    persist3,
+    persistVote,
+    unreliableAgree,
+    figure8,
+    figure8Unreliable,
+    reliableChurn,
+    unreliableChurn,
+  ],
+});

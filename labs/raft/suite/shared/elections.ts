@@ -1,0 +1,40 @@
+import type { NodeId } from '@lockstep/api';
+import type { Cluster } from '../../src/cluster.ts';
+import { ELECTION_MS } from '../../src/numbers.ts';
+import { say } from '../../src/words.ts';
+import { LEADER_MS } from './limits.ts';
+
+/** Blocks all messages to `node`. It can still send. */
+export function deafen(cluster: Cluster, node: NodeId): void {
+  for (const other of cluster.servers) if (other !== node) cluster.network.block(other, node);
+}
+
+/** Waits until one of `nodes` is the leader of a term higher than `term`. */
+export function waitForSuccessor(cluster: Cluster, nodes: readonly NodeId[], term: number): Promise<NodeId> {
+  const from = cluster.world.now;
+  return cluster.world.until(
+    () => cluster.claimants().find((node) => nodes.includes(node) && cluster.termOf(node) > term),
+    {
+      withinMs: LEADER_MS,
+      violation: () => cluster.liveness('leader election', say('one to lead', { nodes }), from),
+    },
+  );
+}
+
+/** Waits for a leader to step down from this term, and fails the run if it doesn't. */
+export function steppedDown(cluster: Cluster, old: NodeId, term: number): Promise<boolean> {
+  const from = cluster.world.now;
+  const awaited = say('to give up', { node: old, term });
+  return cluster.world.until(
+    () => cluster.world.driver(old)?.status.isLeader !== true || cluster.termOf(old) > term,
+    { withinMs: LEADER_MS, violation: () => cluster.liveness('leader election', awaited, from) },
+  );
+}
+
+/** The time that an isolated candidate gets to start a new term and receive replies. */
+export const VOTED_MS = 2 * ELECTION_MS;
+
+/** True if `node` has reached the term of `other`. */
+export function isInTermOf(cluster: Cluster, node: NodeId, other: NodeId): boolean {
+  return cluster.termOf(node) >= cluster.termOf(other);
+}

@@ -1,0 +1,41 @@
+import type { NodeId } from '@lockstep/api';
+import type { Cluster } from '../../src/cluster.ts';
+import { ELECTION_MS } from '../../src/numbers.ts';
+import { say } from '../../src/words.ts';
+import { echoing, reliable } from './networks.ts';
+
+/** More entries than a server can keep within the bound on Raft's state. */
+export const MISSED = 40;
+/** The size of each of these entries, in characters. */
+export const PADDING = 60;
+const INSTALLED_MS = 5 * ELECTION_MS;
+
+/**
+ * Makes a server fall behind and receive a snapshot, which is delivered again `echoMs` later. Returns the earliest
+ * time at which the snapshot could have been sent.
+ */
+export async function sendSnapshot(cluster: Cluster, behind: NodeId, echoMs: number): Promise<number> {
+  const { world, network } = cluster;
+  cluster.crash(behind);
+  await agreeOnMany(cluster, MISSED, cluster.size - 1);
+  network.use(echoing(behind, echoMs));
+  cluster.restart(behind);
+  const from = world.now;
+  await world.until(() => (world.driver(behind)?.service.installed ?? 0) > 0, {
+    withinMs: INSTALLED_MS,
+    violation: () =>
+      cluster.liveness('agreement', say('to be sent a snapshot', { node: behind }), from, [behind]),
+  });
+  network.use(reliable());
+  return from;
+}
+
+/** Starts a series of commands and waits until `expected` servers have applied them. */
+export async function agreeOnMany(cluster: Cluster, commands: number, expected: number): Promise<void> {
+  for (let i = 0; i < commands - 1; i++) {
+    const [leader = cluster.at(0)] = cluster.claimants();
+    await cluster.start(leader, 'x'.repeat(PADDING));
+    await cluster.sleep(1);
+  }
+  await cluster.agree('end', expected, { retry: true });
+}

@@ -1,0 +1,83 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { reliable, unreliable } from '../shared/networks.ts';
+import { drawPlan, worldOf } from './plan.ts';
+import type { Plan, WorldsTest } from './plan.ts';
+import { OVERLAP, play } from './steps.ts';
+import { swarmTest } from './swarm.ts';
+
+function aboutOf({ slowDisks, snapshots, successions }: WorldsTest): string {
+  const slow = slowDisks === true ? 'Disk writes are slower than heartbeats. ' : '';
+  const falls =
+    successions === true
+      ? 'Leaders fail one after another with entries that few followers have, and return later. '
+      : '';
+  return (
+    `The seed picks the number of servers and the behavior of disks and links. ${slow}${falls}In each round, a ` +
+    'bare majority commits some commands. One of these servers then crashes, pauses or is disconnected ' +
+    'in the middle of its work. It later forms a majority with the servers that missed those commands, ' +
+    'so it must have persisted its votes and entries. After the faults end, the usual cost limits apply ' +
+    `(Raft §5.4${snapshots === true ? ', §7' : ''}).`
+  );
+}
+
+function worldsTest(options: WorldsTest): Test<Cluster> {
+  const { id, title, points = 0 } = options;
+  return defineTest<Cluster, Plan>({
+    id,
+    title,
+    about: aboutOf(options),
+    points,
+    general: true,
+    servers: 5,
+    network: reliable,
+    settings: { isDurable: true },
+    situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
+    avoidable: true,
+    plan: (draw) => drawPlan(draw, options),
+    world: worldOf,
+    run: play,
+  });
+}
+
+const TITLES = ['Random faults', 'Random faults, with snapshots'] as const;
+const FALLS = 'Random faults, with one leader failing after another';
+const SLOW = 'Random faults on slow disks';
+
+/** Tests whose seeds pick the cluster as well as the faults. */
+export const drawnWorlds = [
+  worldsTest({ id: 'raft/E/worlds', title: TITLES[0], rounds: 6, points: 0.5 }),
+  worldsTest({ id: 'raft/E/snapshot-worlds', title: TITLES[1], rounds: 7, points: 0.5, snapshots: true }),
+  worldsTest({ id: 'raft/E/succession-worlds', title: FALLS, rounds: 4, points: 0.25, successions: true }),
+  worldsTest({ id: 'raft/E/disk-worlds', title: SLOW, rounds: 10, points: 0.25, slowDisks: true }),
+];
+
+/** See `Lab.searched`. */
+export const searched = [
+  worldsTest({ id: 'raft/search/worlds', title: TITLES[0], rounds: 2, isSearched: true }),
+  worldsTest({
+    id: 'raft/search/snapshot-worlds',
+    title: TITLES[1],
+    rounds: 2,
+    snapshots: true,
+    isSearched: true,
+  }),
+  worldsTest({
+    id: 'raft/search/succession-worlds',
+    title: FALLS,
+    rounds: 1,
+    successions: true,
+    isSearched: true,
+  }),
+  worldsTest({ id: 'raft/search/disk-worlds', title: SLOW, rounds: 2, slowDisks: true, isSearched: true }),
+];
+
+export const swarm = swarmTest({
+  name: 'swarm',
+  title: 'All faults at once, then a healthy majority',
+  twist: '',
+  points: 0.5,
+  network: unreliable,
+  settings: {},
+});
