@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { makeLab } from '../../grader/test/helpers.ts';
 import { isInEdition } from '../src/course/edition.ts';
-import { workflowText } from '../src/course/texts.ts';
+import { handoutText, workflowText } from '../src/course/texts.ts';
 import { demandJobs } from '../src/mr/demand-jobs.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
 
@@ -43,6 +43,16 @@ describe('the package for the students of a course', () => {
   ])('has %s once the MapReduce reference is included', (path) =>
     expect(isInEdition(path, { own, below: given })).toBe(true),
   );
+
+  test("keeps the limits of a lab that isn't in the course, and the links to them", () => {
+    const paths = ['labs/raft/limits.md', 'labs/raft/limits.zh-CN.md', 'labs/raft/README.md'];
+    const course = { own: [makeLab([], 'paxos')], below: [] };
+    expect(paths.filter((path) => isInEdition(path, course, ['raft']))).toEqual(paths.slice(0, 2));
+    const text = '[ranges](../raft/limits.md#ranges) and [Raft](../raft/README.md)';
+    expect(handoutText(text, makeLab([], 'paxos'), course.own)).toBe(
+      '[ranges](../raft/limits.md#ranges) and Raft',
+    );
+  });
 
   test('has only the compiled reference of a finished lab', () => {
     const paths = [

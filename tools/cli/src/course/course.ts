@@ -1,5 +1,6 @@
 import { toJson } from '@lockstep/grader';
 import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { importedLabs } from '../shared/imported-labs.ts';
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -10,7 +11,15 @@ import { said, type Io } from '../shared/io.ts';
 import { wordsOf } from '../shared/options.ts';
 import { refreshTypes, writeWork } from '../new/new.ts';
 import { isEditionFile, packEdition, place } from './edition.ts';
-import { GIT_IGNORE, handoutText, isOfHandout, manifestText, readmeText, workflowText } from './texts.ts';
+import {
+  GIT_IGNORE,
+  handoutText,
+  isLimitsPage,
+  isOfHandout,
+  manifestText,
+  readmeText,
+  workflowText,
+} from './texts.ts';
 
 /** The options of `lockstep course`. */
 export interface CourseOptions {
@@ -83,6 +92,12 @@ function writeOurs(
       const text = readFileSync(join(lab.folder, name), 'utf8');
       place(join(target, 'labs', lab.id, name), name.endsWith('.md') ? handoutText(text, lab, labs) : text);
     }
+  }
+  // Paxos and Zab have Raft's limits, even in a course without Raft.
+  for (const id of importedLabs(REPO_ROOT, labs)) {
+    const folder = join(REPO_ROOT, 'labs', id);
+    for (const name of readdirSync(folder).filter(isLimitsPage))
+      place(join(target, 'labs', id, name), readFileSync(join(folder, name)));
   }
 }
 

@@ -1,5 +1,6 @@
 import { toJson } from '@lockstep/grader';
 import type { LabInfo } from '@lockstep/test-harness/runner';
+import { basename } from 'node:path';
 
 /** Returns the course's package.json. */
 export function manifestText(tarball: string, engines: string): string {
@@ -75,6 +76,11 @@ export function isOfHandout(name: string): boolean {
   return /^README(\.[\w-]+)?\.md$|\.svg$/.test(name);
 }
 
+/** Reports whether a file in a lab's folder is the reference page with its limits, in any language. */
+export function isLimitsPage(name: string): boolean {
+  return /^limits(\.[\w-]+)?\.md$/.test(name);
+}
+
 /** The questions at the end of a handout need our references, which a course doesn't have. */
 const QUESTIONS = /^## (Questions|问题)\n[^]*/m;
 
@@ -83,7 +89,7 @@ export function handoutText(text: string, lab: LabInfo, labs: readonly LabInfo[]
   return text
     .replace(QUESTIONS, '')
     .replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
-      if (target.endsWith('.svg')) return whole;
+      if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
       const api = /^\.\.\/\.\.\/libs\/api\/src\/(.*)$/.exec(target);
       if (api !== null) return `[${label}](../../work/${lab.id}/.lockstep-api/${api[1] ?? ''})`;
       const other = /^\.\.\/([^/]+)\/README(\.[\w-]+)?\.md/.exec(target);

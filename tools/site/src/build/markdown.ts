@@ -1,7 +1,7 @@
 import { markup } from '@lockstep/simulator/text';
 import { Marked, Renderer, type RendererObject } from 'marked';
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import type { Action, Document } from '../formats.ts';
 
 /** The context that is needed to render a document for the site. */
@@ -13,6 +13,17 @@ export interface Setting {
   /** Returns the action for a command's button, if the site can run the command. */
   actionOf(command: string): Action | undefined;
   say(text: string): string;
+}
+
+/** Matches the page with a lab's limits in a link. Without the page's name, the link leads to that lab's handout. */
+const LIMITS_PAGE = /\blimits(\.[\w-]+)?\.md/;
+
+/** Reads a document. If it's a handout with a page of limits beside it, that page becomes its last section. */
+function withLimits(path: string): string {
+  const text = readFileSync(path, 'utf8');
+  const page = join(dirname(path), basename(path).replace(/^README/, 'limits'));
+  if (page === path || !existsSync(page)) return text;
+  return `${text}\n${readFileSync(page, 'utf8').replace(/^#/gm, '##')}`;
 }
 
 /** Renders a handout or the course page. Links to pages that aren't on the site become plain text. */
@@ -54,7 +65,7 @@ export function renderDocument(path: string, { route, routes, actionOf, say }: S
       const label = this.parser.parseInline(tokens);
       if (/^https?:/.test(href))
         return `<a href="${markup(href)}" target="_blank" rel="noreferrer">${label}</a>`;
-      const [file = '', anchor] = href.split('#');
+      const [file = '', anchor] = href.replace(LIMITS_PAGE, '').split('#');
       const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
       if (contract !== undefined && route.startsWith('#/lab/'))
         return `<button type="button" class="link" data-contract="${contract}">${label}</button>`;
@@ -65,5 +76,5 @@ export function renderDocument(path: string, { route, routes, actionOf, say }: S
         : `<a href="${markup(anchor === undefined ? target : `${target}/${anchor}`)}">${label}</a>`;
     },
   };
-  return { html: new Marked({ renderer }).parse(readFileSync(path, 'utf8'), { async: false }), actions };
+  return { html: new Marked({ renderer }).parse(withLimits(path), { async: false }), actions };
 }

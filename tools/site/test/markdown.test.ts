@@ -1,0 +1,21 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { renderDocument } from '../src/build/markdown.ts';
+
+test.each(['md', 'zh-CN.md'])('the page of limits ends README.%s, and links to it lead there', (ending) => {
+  const folder = mkdtempSync(join(tmpdir(), 'handout-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const links = `[own](limits.${ending}#calls) [other](../raft/limits.${ending}#ranges)`;
+  writeFileSync(join(folder, `README.${ending}`), `# Toy\n\n${links}\n`);
+  writeFileSync(join(folder, `limits.${ending}`), '# Limits\n\n## Calls\n\n6<!-- limit CALLS --> calls\n');
+  const { html } = renderDocument(join(folder, `README.${ending}`), {
+    route: '#/lab/toy',
+    routes: new Map([['raft', '#/lab/raft']]),
+    actionOf: () => undefined,
+    say: (text) => text,
+  });
+  expect(html).toContain('<a href="#/lab/toy/calls">own</a> <a href="#/lab/raft/ranges">other</a>');
+  expect(html).toContain('<h3 id="h-calls">Calls</h3><p>6 calls</p>');
+});
