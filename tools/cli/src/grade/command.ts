@@ -30,7 +30,7 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
     .option('--jobs <n>', 'how many submissions to grade at once (default: one per core)', parseCount)
     .option(
       '--queue <redis://…>',
-      'send the runs to "lockstep worker" processes on other machines (see docs/grading.md)',
+      'send the runs to "lockstep worker" processes on other machines (see docs/queue.md)',
     )
     .option(
       '--out <folder>',

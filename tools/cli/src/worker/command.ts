@@ -13,7 +13,7 @@ export function addWorker(program: Command, io: Io, settle: (status: number) => 
     )
     .requiredOption(
       '--queue <redis://…>',
-      'the same Redis address as in "lockstep grade --queue" (see docs/grading.md)',
+      'the same Redis address as in "lockstep grade --queue" (see docs/queue.md)',
     )
     .option('--jobs <n>', 'number of submissions to run in parallel (default: one per core)', parseCount)
     .action(async (options: WorkerOptions) => {
