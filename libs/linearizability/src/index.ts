@@ -26,21 +26,8 @@ export type { PictureOptions } from './picture/picture.ts';
 export { HistoryReader, MalformedLine } from './jsonl.ts';
 export type { Limit, LimitReached } from './limit.ts';
 export { describeOperation } from './model.ts';
-export { inVocabulary, reword } from './vocabulary.ts';
-export type { Replacements, Vocabulary } from './vocabulary.ts';
-export { fill, Sentence, sentences, worded } from './sentences.ts';
 export { withKeys } from './with-keys.ts';
 export { HISTORY } from './words.ts';
-export type {
-  HashedWords,
-  Phrase,
-  Say,
-  Sentences,
-  Translation,
-  Value,
-  ValuesFor,
-  Words,
-} from './sentences.ts';
 export type { Conflict, Decision, Model, Operation, SomeModel, TextModel, Versions } from './model.ts';
 export { formatNamed, formats, modelNames } from './models/index.ts';
 export type { SomeFormat } from './models/index.ts';
@@ -79,3 +66,4 @@ export type {
   VersionedInput,
   VersionedOutput,
 } from './models/operations.ts';
+export * from './released/sentences.ts';

@@ -1,4 +1,4 @@
-import type { Sentence } from './sentences.ts';
+import type { Sentence } from '@lockstep/sentences';
 
 /**
  * One operation of a history: a client's request, the response, and their times. The interval from `call` to `ret` is

@@ -1,4 +1,4 @@
-import { Sentence } from './sentences.ts';
+import { Sentence } from '@lockstep/sentences';
 
 /**
  * Formats an operation so that an empty key prints as `""`. Trace hashes still cover the text without the quotes.

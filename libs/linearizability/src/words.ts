@@ -1,5 +1,5 @@
-import { sentences } from './sentences.ts';
-import { HASHED_WORDS } from './hashed-words.ts';
+import { sentences } from '@lockstep/sentences';
+import { HASHED_WORDS } from './released/hashed-words.ts';
 
 const ENGLISH = {
   // Operations.

@@ -22,27 +22,28 @@ const SIMULATED = [
 
 /** For each package folder: the packages it may import, and the extra ones its tests may import. */
 const LAYERS = [
-  { from: 'libs/(?:api|linearizability)', to: ['libs/api'], inTests: [] },
+  { from: 'libs/(?:api|sentences)', to: [], inTests: [] },
+  { from: 'libs/linearizability', to: ['libs/api', 'libs/sentences'], inTests: [] },
   { from: 'libs/host', to: ['libs/api'], inTests: [HARNESS] },
   { from: 'libs/(?:kv|shardkv)', to: ['libs/api', 'libs/rsm'], inTests: [HARNESS] },
   { from: 'libs/(?:paxos|zab)', to: ['libs/api', 'libs/consensus'], inTests: [HARNESS] },
   { from: 'libs/consensus', to: ['libs/api', 'libs/raft'], inTests: [HARNESS] },
   {
-    from: 'libs/(?!(?:api|linearizability|host|kv|shardkv|consensus|paxos|zab)/)[^/]+',
+    from: 'libs/(?!(?:api|sentences|linearizability|host|kv|shardkv|consensus|paxos|zab)/)[^/]+',
     to: ['libs/api'],
     inTests: [HARNESS],
   },
-  { from: 'test-harness/simulator', to: ['libs/api', 'libs/linearizability'], inTests: [] },
+  { from: 'test-harness/simulator', to: ['libs/api', 'libs/sentences', 'libs/linearizability'], inTests: [] },
   { from: 'test-harness/runner', to: ['libs/api', 'test-harness/simulator'], inTests: [] },
   { from: HARNESS, to: ['test-harness/simulator', 'test-harness/runner'], inTests: [] },
   {
     from: 'labs/(?:consensus|paxos|zab)',
-    to: ['libs/api', HARNESS, 'labs/raft', 'labs/consensus'],
+    to: ['libs/api', 'libs/sentences', HARNESS, 'labs/raft', 'labs/consensus'],
     inTests: [],
   },
   {
     from: 'labs/(?!(?:consensus|paxos|zab)/)[^/]+',
-    to: ['libs/api', 'libs/linearizability', 'libs/guest-machine', HARNESS],
+    to: ['libs/api', 'libs/sentences', 'libs/linearizability', 'libs/guest-machine', HARNESS],
     inTests: [],
   },
 ];

@@ -7,16 +7,17 @@ type Table = Readonly<Record<string, string | readonly string[]>>;
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
-const FOLDERS = [
-  'libs/linearizability/src',
-  'test-harness/simulator/src/suite',
-  'test-harness/simulator/src/trace',
-  ...readdirSync(join(ROOT, 'labs')).map((lab) => `labs/${lab}/src`),
-].filter((folder) => hashedWordsIn(folder) !== undefined);
-
-function hashedWordsIn(folder: string): string | undefined {
-  return ['released/hashed-words.ts', 'hashed-words.ts'].find((file) => existsSync(join(ROOT, folder, file)));
-}
+/** Each table of sentences, and its frozen wording. */
+const TABLES = [
+  ['libs/linearizability/src', 'released/hashed-words.ts'],
+  ['test-harness/simulator/src/suite', '../released/hashed-suite-words.ts'],
+  ['test-harness/simulator/src/trace', '../released/hashed-trace-words.ts'],
+  ...readdirSync(join(ROOT, 'labs')).flatMap((lab) =>
+    ['released/hashed-words.ts', 'hashed-words.ts']
+      .filter((file) => existsSync(join(ROOT, 'labs', lab, 'src', file)))
+      .map((file) => [`labs/${lab}/src`, file]),
+  ),
+];
 
 function placeholdersIn(words: Table[string] = ''): string[] {
   return (
@@ -35,8 +36,8 @@ async function load<Exports>(folder: string, file: string): Promise<Exports> {
 const OTHER_VALUES = ['padded value'];
 
 // The types require a value for each English placeholder only, so dropping one would drop a hashed value.
-test.each(FOLDERS)('the sentences in %s keep every placeholder that is hashed', async (folder) => {
-  const { HASHED_WORDS } = await load<{ HASHED_WORDS: Table }>(folder, hashedWordsIn(folder) ?? '');
+test.each(TABLES)('the sentences in %s keep every placeholder that is hashed', async (folder, file) => {
+  const { HASHED_WORDS } = await load<{ HASHED_WORDS: Table }>(folder, file);
   const exported = await load<Record<string, { english?: Table }>>(folder, 'words.ts');
   const english = Object.values(exported).find((one) => one.english !== undefined)?.english ?? {};
   for (const [id, words] of Object.entries(HASHED_WORDS)) {

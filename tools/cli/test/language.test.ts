@@ -1,4 +1,4 @@
-import { worded, type Phrase } from '@lockstep/linearizability';
+import { worded, type Phrase } from '@lockstep/sentences';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-import { inVocabulary, reword } from '@lockstep/linearizability';
+import { inVocabulary, reword } from '@lockstep/sentences';
 import { describe, expect, it } from 'vitest';
 import { vocabulary as paxos } from '../../../labs/paxos/src/vocabulary.ts';
 import { RAFT } from '../../../labs/raft/src/words.ts';

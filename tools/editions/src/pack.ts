@@ -25,44 +25,53 @@ export async function packLockstep(root: string, target: string): Promise<string
 
 /** Writes the `@lockstep/linearizability` tarball, with JavaScript and types, into a folder. Returns its path. */
 export function packLinearizability(root: string, target: string): string {
-  const source = join(root, 'libs/linearizability');
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));
   try {
-    const settings = {
-      extends: join(root, 'tsconfig.base.json'),
-      compilerOptions: {
-        noEmit: false,
-        allowImportingTsExtensions: false,
-        rewriteRelativeImportExtensions: true,
-        declaration: true,
-        module: 'nodenext',
-        moduleResolution: 'nodenext',
-        types: [],
-        rootDir: join(source, 'src'),
-        outDir: join(stage, 'dist'),
-      },
-      files: [join(source, 'src/index.ts')],
-    };
-    writeFileSync(join(stage, 'tsconfig.json'), JSON.stringify(settings));
-    const compiler = join(root, 'node_modules/typescript/lib/tsc.js');
-    execFileSync(process.execPath, [compiler, '-p', stage], { stdio: ['ignore', 'inherit', 'inherit'] });
-    rmSync(join(stage, 'tsconfig.json'));
-    const { nx: _, private: __, devDependencies: ___, ...manifest } = readManifest(source);
-    const exports = { '.': { types: './dist/index.d.ts', default: './dist/index.js' } };
-    const own = {
-      ...manifest,
-      exports,
-      files: ['dist'],
-      sideEffects: false,
-      engines: readManifest(root)['engines'],
-    };
-    writeFileSync(join(stage, 'package.json'), `${JSON.stringify(own, undefined, 2)}\n`);
-    cpSync(join(source, 'README.md'), join(stage, 'README.md'));
-    cpSync(join(root, 'LICENSE'), join(stage, 'LICENSE'));
+    // The dependency isn't published, so the tarball carries it.
+    compileLibrary(root, 'sentences', join(stage, 'node_modules/@lockstep/sentences'));
+    compileLibrary(root, 'linearizability', stage, { bundleDependencies: ['@lockstep/sentences'] });
     return pack(stage, target);
   } finally {
     rmSync(stage, { recursive: true, force: true });
   }
+}
+
+/** Writes a library of `libs` into a folder, as a package with JavaScript and types. */
+function compileLibrary(root: string, name: string, stage: string, fields: object = {}): void {
+  const source = join(root, 'libs', name);
+  mkdirSync(stage, { recursive: true });
+  const settings = {
+    extends: join(root, 'tsconfig.base.json'),
+    compilerOptions: {
+      noEmit: false,
+      allowImportingTsExtensions: false,
+      rewriteRelativeImportExtensions: true,
+      declaration: true,
+      module: 'nodenext',
+      moduleResolution: 'nodenext',
+      types: [],
+      rootDir: join(source, 'src'),
+      outDir: join(stage, 'dist'),
+    },
+    files: [join(source, 'src/index.ts')],
+  };
+  writeFileSync(join(stage, 'tsconfig.json'), JSON.stringify(settings));
+  const compiler = join(root, 'node_modules/typescript/lib/tsc.js');
+  execFileSync(process.execPath, [compiler, '-p', stage], { stdio: ['ignore', 'inherit', 'inherit'] });
+  rmSync(join(stage, 'tsconfig.json'));
+  const { nx: _, private: __, devDependencies: ___, ...manifest } = readManifest(source);
+  const exports = { '.': { types: './dist/index.d.ts', default: './dist/index.js' } };
+  const own = {
+    ...manifest,
+    ...fields,
+    exports,
+    files: ['dist'],
+    sideEffects: false,
+    engines: readManifest(root)['engines'],
+  };
+  writeFileSync(join(stage, 'package.json'), `${JSON.stringify(own, undefined, 2)}\n`);
+  cpSync(join(source, 'README.md'), join(stage, 'README.md'));
+  cpSync(join(root, 'LICENSE'), join(stage, 'LICENSE'));
 }
 
 function readManifest(folder: string): Record<string, unknown> {

@@ -1,6 +1,6 @@
 import type { Partition } from '../history.ts';
 import type { Model, Operation } from '../model.ts';
-import type { Sentence } from '../sentences.ts';
+import type { Sentence } from '@lockstep/sentences';
 import { say } from '../words.ts';
 import { firstBroken, STEPS_PER_QUESTION, type Broken, type ExplainOptions } from './broken.ts';
 import { findCore, type Core } from './core.ts';

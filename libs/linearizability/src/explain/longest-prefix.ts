@@ -1,5 +1,5 @@
 import { returnOf, type Model, type Operation } from '../model.ts';
-import type { Sentence } from '../sentences.ts';
+import type { Sentence } from '@lockstep/sentences';
 import { firstBroken, type Broken, type ExplainOptions } from './broken.ts';
 import { prefixSentence } from './sentence.ts';
 

@@ -1,5 +1,5 @@
 import { nameOperation, type Model, type Operation } from '../model.ts';
-import type { Sentence, Value } from '../sentences.ts';
+import type { Sentence, Value } from '@lockstep/sentences';
 import { say } from '../words.ts';
 
 /** A sentence that names more operations than this also gives their overall time range. */

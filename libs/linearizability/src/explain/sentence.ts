@@ -1,5 +1,5 @@
 import { isObserver, returnOf, type Model, type Operation } from '../model.ts';
-import type { Sentence, Value } from '../sentences.ts';
+import type { Sentence, Value } from '@lockstep/sentences';
 import { say } from '../words.ts';
 import { listed, Names, type Clock } from './names.ts';
 import type { BreakingPoint } from './prefix.ts';

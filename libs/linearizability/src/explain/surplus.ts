@@ -1,6 +1,6 @@
 import type { Model, Operation } from '../model.ts';
 import type { ExplainOptions } from './broken.ts';
-import type { Sentence } from '../sentences.ts';
+import type { Sentence } from '@lockstep/sentences';
 import { say } from '../words.ts';
 import { listed, Names } from './names.ts';
 import { returnOrder } from './prefix.ts';

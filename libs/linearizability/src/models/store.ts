@@ -1,6 +1,6 @@
 import { decideStore } from '../fast/store.ts';
 import type { Model, Versions } from '../model.ts';
-import type { Sentence } from '../sentences.ts';
+import type { Sentence } from '@lockstep/sentences';
 import { withKeys } from '../with-keys.ts';
 import { say } from '../words.ts';
 import { show } from './format.ts';

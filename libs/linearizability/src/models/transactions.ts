@@ -1,5 +1,5 @@
 import { decideTransactions } from '../fast/transactions.ts';
-import type { Sentence } from '../sentences.ts';
+import type { Sentence } from '@lockstep/sentences';
 import type { Model, Versions } from '../model.ts';
 import { show } from './format.ts';
 import { store } from './store.ts';

@@ -8,7 +8,7 @@ import {
   type Format,
   type RecordedOperation,
 } from './format.ts';
-import type { Sentence } from '../sentences.ts';
+import type { Sentence } from '@lockstep/sentences';
 import { describeGet } from './store.ts';
 import type { Versioned, VersionedInput, VersionedOutput } from './operations.ts';
 

@@ -1,19 +1,10 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { cut } from '../trace/bounded.ts';
 import { NAMED_PARTS } from './footprint.ts';
 import type { Records } from './records.ts';
 import { say } from './words.ts';
-
-/** A command or a snapshot that a server's log delivered to its service. */
-export interface AppliedEntry {
-  readonly node: NodeId;
-  readonly atMs: number;
-  readonly index: number;
-  /** The beginning of the command, as text. The service may change the original. */
-  readonly command: string;
-}
 
 /** How much of each log entry a list quotes. The beginning shows what kind of entry it is. */
 export const ENTRY_CHARACTERS = 60;

@@ -1,10 +1,10 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead, Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
-import { listNodes } from './records.ts';
+import { listNodes } from './list-nodes.ts';
 import { say } from './words.ts';
 
 /** One batch that a node submitted to its disk. */

@@ -1,6 +1,6 @@
 import { sizeOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
 import { say } from './words.ts';
 

@@ -1,17 +1,9 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import type { Exchange } from './call-history.ts';
 import type { Records } from './records.ts';
 import { say } from './words.ts';
-
-/** The term and role that a server reported, and when. */
-export interface Role {
-  readonly node: NodeId;
-  readonly atMs: number;
-  readonly term: number;
-  readonly isLeader: boolean;
-}
 
 /** A request that a server received and answered. */
 export interface Answer {

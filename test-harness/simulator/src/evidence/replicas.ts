@@ -1,11 +1,12 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead, Replicated } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
 import { describeMove, findingOf, holdersAfter, type Finding, type Move } from './disk-history.ts';
-import { listNodes, type Records } from './records.ts';
+import { listNodes } from './list-nodes.ts';
+import type { Records } from './records.ts';
 import { neverReached } from './requests.ts';
 import { describeLateReplies } from './slow-calls.ts';
 import { isUp } from './stall.ts';

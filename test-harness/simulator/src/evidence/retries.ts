@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { quote, type Exchange } from './call-history.ts';
 import { groupBy } from './footprint.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Campaign, Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { detailOf } from '../trace/detail.ts';

@@ -1,11 +1,12 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import type { Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import { groupBy } from './footprint.ts';
-import { listNodes, type Records } from './records.ts';
+import { listNodes } from './list-nodes.ts';
+import type { Records } from './records.ts';
 import { say } from './words.ts';
 
 /** How far back from a failure we look for late replies, in ms. */

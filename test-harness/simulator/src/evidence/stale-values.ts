@@ -1,9 +1,10 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { detailOf } from '../trace/detail.ts';
 import { describeMove, findingOf, holdersAfter, type Finding, type Move } from './disk-history.ts';
-import { listNodes, type Records } from './records.ts';
+import { listNodes } from './list-nodes.ts';
+import type { Records } from './records.ts';
 import { say } from './words.ts';
 
 /** How much of a disk entry a sentence quotes. */

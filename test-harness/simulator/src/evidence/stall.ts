@@ -1,12 +1,13 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut } from '../trace/bounded.ts';
 import { quote, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
-import { listNodes, type Records } from './records.ts';
+import { listNodes } from './list-nodes.ts';
+import type { Records } from './records.ts';
 import { describeEarlyRetries, describeStartingOver, isDead } from './retries.ts';
 import { forKey } from './service-calls.ts';
 import { describeTimers } from './timers.ts';

@@ -1,11 +1,11 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import type { Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
-import type { Role } from './leadership.ts';
-import { listNodes, type Records } from './records.ts';
+import { listNodes } from './list-nodes.ts';
+import type { Records, Role } from './records.ts';
 import { forKey, replicasOf, replyAt } from './service-calls.ts';
 import { describeExchange } from './stall.ts';
 import { say } from './words.ts';

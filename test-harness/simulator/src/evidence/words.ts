@@ -1,4 +1,4 @@
-import { sentences } from '@lockstep/linearizability';
+import { sentences } from '@lockstep/sentences';
 import { WRITE_WORDS } from './write-words.ts';
 
 /** Sentences that explain the cause of a violation. */

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { TRACE_KINDS } from '../trace/event.ts';
 import { circumstancesOf } from './circumstances.ts';
 import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
-import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from './upgrade.ts';
+import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from '../released/upgrade-failure.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
 import { labelOf, type Labeled } from '../suite/verdict.ts';

@@ -19,8 +19,8 @@ export {
   firstBroken,
   handlersThrew,
   threwSentence,
-  toldBy,
-} from './told.ts';
+} from './describe.ts';
+export { toldBy } from './told.ts';
 export type { Told } from './told.ts';
 export { labelOf } from '../suite/verdict.ts';
 export { SHARED_DEVICE_SITES } from '../world/chooser.ts';

@@ -1,4 +1,4 @@
-import type { Phrase } from '@lockstep/linearizability';
+import type { Phrase } from '@lockstep/sentences';
 import * as z from 'zod';
 import { isPhrase, MAX_DEPTH, MAX_NAME, MAX_TEXT } from '../trace/bounded.ts';
 

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 
 /**
  * Decides how a node's disk behaves. A model is pure and takes all randomness from `draw`. A draw of 0 is always the

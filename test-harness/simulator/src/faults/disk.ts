@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { say } from '../trace/words.ts';
 import type { DiskModel } from './disk-model.ts';
 

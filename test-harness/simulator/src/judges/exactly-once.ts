@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { spanOf } from '@lockstep/linearizability';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Observation } from '../suite/types.ts';
 import type { Occurrence, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';

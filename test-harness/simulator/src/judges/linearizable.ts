@@ -13,7 +13,8 @@ import {
   findSuspects,
   firstSkew,
 } from '@lockstep/linearizability';
-import type { Clock, Model, Operation, Sentence, Suspects } from '@lockstep/linearizability';
+import type { Clock, Model, Operation, Suspects } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Observation } from '../suite/types.ts';
 import type { Lead, Occurrence, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Causality, Judge, Mark, Observation, WorldView } from '../suite/types.ts';
 import type { Lead, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';

@@ -1,24 +1,7 @@
-import type { Phrase, Sentence, Value } from '@lockstep/linearizability';
+import type { Sentence, Value } from '@lockstep/sentences';
+import { LABELS } from './bound-labels.ts';
 import type { Occurrence, Replicated, Unit, Violation } from './verdict.ts';
 import { broken, say } from './words.ts';
-
-/** The labels that reports show instead of a bound's name, for values that are too high or too low. */
-const LABELS = {
-  high: [
-    'too slow',
-    'too many calls',
-    'too much traffic',
-    'too many disk writes',
-    'too much stored data',
-    'too much buffered data',
-    'too many timers',
-    'repeated work',
-    'uneven load',
-    'wrong count',
-    'wrong result',
-  ],
-  low: ['too little parallelism', 'wrong count'],
-} as const;
 
 /** The limits of a measured value, and what to report if it misses them; see `ScriptWorld.bound`. */
 export interface Bound {
@@ -74,12 +57,4 @@ export function missedBound(
       ...(events === undefined ? {} : { events }),
     },
   );
-}
-
-/** Returns the label of a missed bound, if that bound has its own sentence. */
-export function labelOfBound({ id, values }: Pick<Phrase, 'id'> & Partial<Phrase>): string | undefined {
-  const parts = id === 'world/bound/missed' ? values?.['parts'] : undefined;
-  const [first] = typeof parts === 'object' && !('id' in parts) ? parts : [];
-  const own = typeof first === 'object' && 'id' in first ? first.id : '';
-  return [...LABELS.high, ...LABELS.low].find((label) => own.includes(`/bound/${label}/`));
 }

@@ -3,7 +3,7 @@ export { avoidableSituations, defineLab, definePart, defineTest } from './define
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
 export { withKeys } from '@lockstep/linearizability';
-export type { Sentence, Value, Vocabulary } from '@lockstep/linearizability';
+export type { Sentence, Value, Vocabulary } from '@lockstep/sentences';
 export { misused, textOf } from './words.ts';
 export { formatMs } from '../text/index.ts';
 export type { Broken, Violations } from './violations.ts';

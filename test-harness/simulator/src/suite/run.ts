@@ -1,5 +1,5 @@
 import type { Host, NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Counters } from './counters.ts';
 import type { Lab } from './types.ts';
 import type { Verdict } from './verdict.ts';

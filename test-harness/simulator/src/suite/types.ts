@@ -1,5 +1,5 @@
 import type { Host, NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { TraceHints } from '../trace/hints.ts';

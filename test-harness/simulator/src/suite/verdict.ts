@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/api';
-import { Sentence, type Phrase } from '@lockstep/linearizability';
+import { Sentence, type Phrase } from '@lockstep/sentences';
 import { cut, cutPhrase, MAX_NAME } from '../trace/bounded.ts';
-import { plainName } from '../text/plain-name.ts';
-import { labelOfBound } from './bounds.ts';
+import { plainName } from '../released/plain-name.ts';
+import { labelOfBound } from './bound-labels.ts';
 
 /**
  * How a run can fail.

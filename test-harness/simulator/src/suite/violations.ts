@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
-import { sentences } from '@lockstep/linearizability';
-import type { HashedWords, Sentences, Value, ValuesFor, Words } from '@lockstep/linearizability';
+import { sentences } from '@lockstep/sentences';
+import type { HashedWords, Sentences, Value, ValuesFor, Words } from '@lockstep/sentences';
 import type { Violation } from './verdict.ts';
 
 /**

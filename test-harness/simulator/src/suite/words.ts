@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Violation } from './verdict.ts';
 import { violations } from './violations.ts';
-import { HASHED_WORDS } from './hashed-words.ts';
+import { HASHED_WORDS } from '../released/hashed-suite-words.ts';
 
 const ENGLISH = {
   text: '{text}',

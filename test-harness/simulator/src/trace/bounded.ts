@@ -1,4 +1,4 @@
-import { Sentence, type Phrase, type Value } from '@lockstep/linearizability';
+import { Sentence, type Phrase, type Value } from '@lockstep/sentences';
 
 /*
  * The runner rejects rows that exceed its limits (see `row-schema.ts`), and so does the reader of failure files. Code

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { say } from '../suite/words.ts';
 import type { TraceEvent } from './event.ts';
 import { readMessage } from './message-event.ts';

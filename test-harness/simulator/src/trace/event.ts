@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Phrase } from '@lockstep/linearizability';
+import type { Phrase } from '@lockstep/sentences';
 
 /** The kinds of trace events. */
 export const TRACE_KINDS = [

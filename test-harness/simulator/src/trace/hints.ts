@@ -1,4 +1,4 @@
-import type { Phrase, Value, Vocabulary } from '@lockstep/linearizability';
+import type { Phrase, Value, Vocabulary } from '@lockstep/sentences';
 import { isPhrase } from './bounded.ts';
 
 /** What a lab declares about its system, so that the simulator can explain failures. Verdicts don't depend on it. */

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { listOf } from './phrases.ts';
 import { say } from './words.ts';
 

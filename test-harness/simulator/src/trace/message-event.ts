@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/api';
-import type { Phrase, Sentence } from '@lockstep/linearizability';
+import type { Phrase, Sentence } from '@lockstep/sentences';
 import { cut } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
-import { upgradeEvent } from './legacy.ts';
+import { upgradeEvent } from '../released/upgrade-event.ts';
 import { endsOf, rpcOf, sayLoss, sayRpc, type Rpc } from './rpc.ts';
 import { say } from './words.ts';
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Value } from '@lockstep/linearizability';
+import type { Value } from '@lockstep/sentences';
 import type { TraceEvent, TraceKind } from './event.ts';
 import { readMessage, shapeKey } from './message-event.ts';
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { worded, type Phrase, type Sentence } from '@lockstep/linearizability';
+import { worded, type Phrase, type Sentence } from '@lockstep/sentences';
 import { textOf } from '../suite/words.ts';
 import { cutPhrase, isPhrase } from './bounded.ts';
 import type { TraceEvent } from './event.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { cut, cutPhrase } from './bounded.ts';
 import { ContentTexts } from './content-texts.ts';
 import type { TraceEvent } from './event.ts';

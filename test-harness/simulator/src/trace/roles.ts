@@ -1,4 +1,4 @@
-import type { Phrase } from '@lockstep/linearizability';
+import type { Phrase } from '@lockstep/sentences';
 import { isPhrase } from './bounded.ts';
 
 /** The value of a state whose name ends in `/role`. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Phrase, Sentence } from '@lockstep/linearizability';
+import type { Phrase, Sentence } from '@lockstep/sentences';
 import { say } from './words.ts';
 
 /** The reasons why a message doesn't arrive. Each is also the id of a sentence. */

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { readMessage } from './message-event.ts';
 import type { TraceEvent } from './event.ts';
 import type { Rpc } from './rpc.ts';

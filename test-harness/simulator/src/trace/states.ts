@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { Sentence } from '@lockstep/linearizability';
+import { Sentence } from '@lockstep/sentences';
 import { cut, withEnd } from './bounded.ts';
 import type { ContentText } from './content-texts.ts';
 import { detailOf, MAX_DETAIL } from './detail.ts';

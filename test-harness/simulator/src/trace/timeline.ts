@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Phrase } from '@lockstep/linearizability';
+import type { Phrase } from '@lockstep/sentences';
 import type { TraceEvent, TraceKind } from './event.ts';
 import { nodesOf } from './news.ts';
 import { Phrases } from './phrases.ts';

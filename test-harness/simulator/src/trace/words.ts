@@ -1,5 +1,5 @@
-import { sentences } from '@lockstep/linearizability';
-import { HASHED_WORDS } from './hashed-words.ts';
+import { sentences } from '@lockstep/sentences';
+import { HASHED_WORDS } from '../released/hashed-trace-words.ts';
 
 const ENGLISH = {
   // Servers.

@@ -1,5 +1,5 @@
 import { encode, MAX_VALUE_DEPTH, NotPlainData } from '@lockstep/api';
-import { Sentence } from '@lockstep/linearizability';
+import { Sentence } from '@lockstep/sentences';
 
 /**
  * A copy of a value that passes between nodes, devices and the script. Every message needs one, so a single pass

@@ -1,5 +1,5 @@
 import { DiskError } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { SITE } from './chooser.ts';
 import type { Write } from '../evidence/disk-history.ts';
 import { preview } from '../trace/preview.ts';

@@ -1,5 +1,5 @@
 import type { CallContext, NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Implementation } from '../suite/run.ts';
 import type { BootContext, Lab } from '../suite/types.ts';
 import { ViolationError } from '../suite/verdict.ts';

@@ -1,5 +1,5 @@
-import { inVocabulary, Sentence } from '@lockstep/linearizability';
-import type { Vocabulary } from '@lockstep/linearizability';
+import { inVocabulary, Sentence } from '@lockstep/sentences';
+import type { Vocabulary } from '@lockstep/sentences';
 import type { Violation } from '../suite/verdict.ts';
 
 /** Puts a sentence into the lab's own words; see `TraceHints.vocabulary`. Any other value is returned unchanged. */

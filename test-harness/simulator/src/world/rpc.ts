@@ -2,7 +2,7 @@ import { RpcError, type RpcErrorCode } from '@lockstep/api';
 import type { Exchange } from '../evidence/call-history.ts';
 import { broken } from '../suite/words.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { describeMessage } from '../trace/message-event.ts';
 import type { ContentText } from '../trace/content-texts.ts';
 import type { Recorder } from '../trace/recorder.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { Sentence } from '@lockstep/linearizability';
+import { Sentence } from '@lockstep/sentences';
 import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
 import { missedBound, type Bound, type LabWords } from '../suite/bounds.ts';

@@ -1,6 +1,6 @@
 import { copyOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
-import { Sentence, worded } from '@lockstep/linearizability';
+import { Sentence, worded } from '@lockstep/sentences';
 import type { BootContext, Judge, Lab, Moment, NodeSpec, Observation, Test } from '../suite/types.ts';
 import { firstStepsOf } from '../suite/define.ts';
 import { boundedViolation, ViolationError } from '../suite/verdict.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence, Vocabulary } from '@lockstep/linearizability';
+import type { Sentence, Vocabulary } from '@lockstep/sentences';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { sentences, type Phrase } from '@lockstep/linearizability';
+import { sentences, type Phrase } from '@lockstep/sentences';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -10,7 +10,7 @@ import {
   type Failure,
 } from '../../src/failure/index.ts';
 import { cutPhrase, readMessage, withMessageText, withoutMessageText } from '../../src/trace/index.ts';
-import { upgradeEvent } from '../../src/trace/legacy.ts';
+import { upgradeEvent } from '../../src/released/upgrade-event.ts';
 import { describeMessage } from '../../src/trace/message-event.ts';
 import type { Rpc } from '../../src/trace/rpc.ts';
 

@@ -1,5 +1,5 @@
 import type { TraceEvent, TraceKind } from '../../src/trace/event.ts';
-import { upgradeEvent } from '../../src/trace/legacy.ts';
+import { upgradeEvent } from '../../src/released/upgrade-event.ts';
 
 /** Builds traces from short texts, in the released wording. */
 export class TraceWriter {

@@ -1,6 +1,7 @@
-import { sentences, store, withKeys } from '@lockstep/linearizability';
+import { store, withKeys } from '@lockstep/linearizability';
+import { sentences } from '@lockstep/sentences';
 import { describe, expect, test } from 'vitest';
-import { refused } from '../../src/services/refused.ts';
+import { refused } from '../../src/boot/refused.ts';
 import { copyValue } from '../../src/world/copy.ts';
 
 const hashOf = (value: unknown): number => copyValue(value, 'the value').hash;

@@ -24,7 +24,7 @@ const FOR_OTHER_SUITES = /^labs\/[^/]+\/(lab\.ts|package\.json|limits\.|(judges|
 /** Paths that students don't need, or that give away a solution. */
 const NOT_FOR_STUDENTS = [
   /^docs\//,
-  /^libs\/(?!(api|linearizability|guest-machine)\/)/,
+  /^libs\/(?!(api|sentences|linearizability|guest-machine)\/)/,
   /^labs\/[^/]+\/(bugs|mutants\.json|starter\/\.)/,
   /^dist\/programs\/(reference|log)-/,
 ];

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { TRACE } from '@lockstep/test-harness/services';
 import { displayWidth, fit, type StateChange, type TraceEvent } from '@lockstep/test-harness/trace';
 

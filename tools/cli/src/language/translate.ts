@@ -1,5 +1,5 @@
-import { fill, type Phrase, type Sentence, type Words } from '@lockstep/linearizability/sentences';
-import { reword } from '@lockstep/linearizability/vocabulary';
+import { fill, type Phrase, type Sentence, type Words } from '@lockstep/sentences';
+import { reword } from '@lockstep/sentences';
 import type { Speech } from '../shared/io.ts';
 import type { Language } from './language.ts';
 import type { Pattern, Translations } from './translations.ts';

@@ -1,4 +1,4 @@
-import type { Replacements, Words } from '@lockstep/linearizability';
+import type { Replacements, Words } from '@lockstep/sentences';
 
 /**
  * A sentence with placeholders such as `{1}`, whose values are translated separately. `{=1}` marks a value that must

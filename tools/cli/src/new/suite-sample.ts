@@ -35,6 +35,7 @@ export function suiteSettings(lab: LabInfo, folder: string, root: string): strin
   >;
   const paths = {
     '@lockstep/api': [`${base}/libs/api/src/index.ts`],
+    '@lockstep/sentences': [`${base}/libs/sentences/src/index.ts`],
     '@lockstep/linearizability': [`${base}/libs/linearizability/src/index.ts`],
     '@lockstep/guest-machine': [`${base}/libs/guest-machine/src/index.ts`],
     '@lockstep/test-harness/*': [`${base}/test-harness/src/*.ts`],

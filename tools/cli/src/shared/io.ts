@@ -1,4 +1,4 @@
-import { worded, type Sentence } from '@lockstep/linearizability/sentences';
+import { worded, type Sentence } from '@lockstep/sentences';
 import type { Told } from '@lockstep/test-harness/trace';
 import type { PageLanguage } from '@lockstep/viewer';
 import { createColors } from 'picocolors';

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';

@@ -1,12 +1,11 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';
 import { describeKeys, type Finding } from '../disk-history.ts';
 import { groupBy, NAMED_PARTS } from '../footprint.ts';
-import type { Role } from '../leadership.ts';
-import type { Records } from '../records.ts';
+import type { Records, Role } from '../records.ts';
 import { describeStartingOver } from '../retries.ts';
 import { describeTimed, kindsOf } from '../stall.ts';
 import { describeTimers } from '../timers.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Lead, Occurrence } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Exchange } from '../call-history.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Role } from '../leadership.ts';
+import type { Role } from '../records.ts';
 
 /** Looks up the term and role that a server had reported by a given time. */
 export class Roles {

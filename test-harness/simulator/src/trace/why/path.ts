@@ -1,4 +1,4 @@
-import { worded } from '@lockstep/linearizability';
+import { worded } from '@lockstep/sentences';
 import { Phrases, violationText } from '../phrases.ts';
 import type { TraceEvent } from '../event.ts';
 import type { TraceHints } from '../hints.ts';

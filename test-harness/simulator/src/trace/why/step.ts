@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { worded, type Sentence } from '@lockstep/linearizability';
+import { worded, type Sentence } from '@lockstep/sentences';
 import { cut, cutPhrase, withEnd } from '../bounded.ts';
 import type { TraceEvent, TraceKind } from '../event.ts';
 import { joinedFaults } from '../joined-faults.ts';

@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { DYNAMO as ENGLISH } from '../../../../../labs/dynamo/src/words.ts';
 
 /** The dynamo lab's sentences about a run. */

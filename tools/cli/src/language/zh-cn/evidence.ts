@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { EVIDENCE as ENGLISH } from '../../../../../test-harness/simulator/src/evidence/words.ts';
 
 /** Sentences that point from a violation to its cause. */

@@ -1,4 +1,5 @@
-import type { HISTORY as ENGLISH, Translation } from '@lockstep/linearizability';
+import type { HISTORY as ENGLISH } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 
 /** The sentences about operations and their order. */
 export const HISTORY: Translation<typeof ENGLISH> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { KV as ENGLISH } from '../../../../../labs/kv/src/words.ts';
 
 /** The kv lab's sentences about a run. */

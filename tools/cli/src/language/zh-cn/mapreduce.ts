@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { MAPREDUCE as ENGLISH } from '../../../../../labs/mapreduce/src/words.ts';
 
 /** The mapreduce lab's sentences about a run. */

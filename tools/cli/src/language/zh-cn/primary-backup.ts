@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { PRIMARY_BACKUP as ENGLISH } from '../../../../../labs/primary-backup/src/words.ts';
 
 /** The primary-backup lab's sentences about a run. */

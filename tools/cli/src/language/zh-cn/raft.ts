@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { RAFT as ENGLISH } from '../../../../../labs/raft/src/words.ts';
 
 /** The Raft lab's sentences about a run. */

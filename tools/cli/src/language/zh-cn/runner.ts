@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { RUNNER as ENGLISH } from '../../../../../test-harness/runner/src/run/words.ts';
 
 /** The sentences for runs that hung, or whose process died before it could report. */

@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { SHARDKV as ENGLISH } from '../../../../../labs/shardkv/src/words.ts';
 
 /** The shardkv lab's sentences about a run. */

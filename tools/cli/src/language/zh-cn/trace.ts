@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { TRACE as ENGLISH } from '../../../../../test-harness/simulator/src/trace/words.ts';
 
 /** The sentences for trace events and timeline rows. */

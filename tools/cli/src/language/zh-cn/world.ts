@@ -1,4 +1,4 @@
-import type { Translation } from '@lockstep/linearizability';
+import type { Translation } from '@lockstep/sentences';
 import type { WORLD as ENGLISH } from '../../../../../test-harness/simulator/src/suite/words.ts';
 
 /** The harness's sentences about a run, shared by all labs. */

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { say } from '../../words.ts';
 import { measuredSince, type Clue, type Story } from '../story.ts';
 import { messageOf, type Work } from '../works.ts';

@@ -1,4 +1,4 @@
-import type { Value } from '@lockstep/linearizability';
+import type { Value } from '@lockstep/sentences';
 import { isPhrase } from '../../bounded.ts';
 import { valuesNamed } from '../../hints.ts';
 import { textsIn } from '../../news.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { crashAtWork, type CrashWorld } from '../../src/services/crash-at-work.ts';
+import { crashAtWork, type CrashWorld } from '../../src/nemesis/crash-at-work.ts';
 
 /** A world with one node that has an effect every `everyMs` ms. */
 function working(everyMs: number): CrashWorld & { readonly downAt: number | undefined } {

@@ -1,5 +1,5 @@
 import type { Raft, RaftInspection } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '../suite/types.ts';
 import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { AwaitedEvent, Draw, MetEvent, ScriptWorld } from '../suite/types.ts';
-import { drawEach } from './drawn.ts';
-import type { Drawn } from './drawn.ts';
+import { drawEach } from '../draws/drawn.ts';
+import type { Drawn } from '../draws/drawn.ts';
 
 /**
  * A strike is a fault that is injected at one specific event. We select the event by counting rather than by time, so

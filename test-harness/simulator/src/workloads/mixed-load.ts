@@ -1,6 +1,6 @@
 import type { KvClerk } from '@lockstep/api';
-import type { ClientMachine } from './client-machine.ts';
-import { Lcg } from './lcg.ts';
+import type { ClientMachine } from '../clients/client-machine.ts';
+import { Lcg } from '../draws/lcg.ts';
 
 /** A client workload that runs until it is stopped. */
 export interface MixedLoad {

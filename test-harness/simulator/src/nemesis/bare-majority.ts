@@ -5,8 +5,8 @@ import { labrpc } from '../faults/labrpc.ts';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 import { cut } from './cuts.ts';
-import { drawEach } from './drawn.ts';
-import type { Drawn } from './drawn.ts';
+import { drawEach } from '../draws/drawn.ts';
+import type { Drawn } from '../draws/drawn.ts';
 
 /** The network properties that a seed can pick. */
 export const LINKS = {

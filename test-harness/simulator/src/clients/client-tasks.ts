@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { ScriptWorld } from '../suite/types.ts';
 import { Interrupted, type Lead } from '../suite/verdict.ts';
 import { broken, textOf } from '../suite/words.ts';

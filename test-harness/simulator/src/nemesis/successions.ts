@@ -3,8 +3,8 @@ import { disk, promptDisk } from '../faults/disk.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 import type { Replicas } from './bare-majority.ts';
 import { cut, mend } from './cuts.ts';
-import { drawEach } from './drawn.ts';
-import type { Drawn } from './drawn.ts';
+import { drawEach } from '../draws/drawn.ts';
+import type { Drawn } from '../draws/drawn.ts';
 
 /**
  * Leaders fail one after another, each with entries that few or no followers have. Each time a leader fails, an

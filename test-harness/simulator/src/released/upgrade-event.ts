@@ -1,6 +1,6 @@
-import type { Phrase } from '@lockstep/linearizability';
-import type { TraceEvent } from './event.ts';
-import { endsOf, sayRpc, type Loss } from './rpc.ts';
+import type { Phrase } from '@lockstep/sentences';
+import type { TraceEvent } from '../trace/event.ts';
+import { endsOf, sayRpc, type Loss } from '../trace/rpc.ts';
 
 /*
  * The first three releases stored most events as English text only. This file recovers their data, and is the only

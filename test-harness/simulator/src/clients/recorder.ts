@@ -1,4 +1,4 @@
-import { Sentence } from '@lockstep/linearizability';
+import { Sentence } from '@lockstep/sentences';
 import type { HistoryEvent } from '../judges/history.ts';
 import type { BootContext, Observation } from '../suite/types.ts';
 import { say } from '../trace/words.ts';

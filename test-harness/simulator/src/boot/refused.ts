@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { ViolationError } from '../suite/verdict.ts';
 import { say } from '../suite/words.ts';
 

@@ -1,6 +1,6 @@
 import type { Raft } from '@lockstep/api';
 import { describe, expect, test } from 'vitest';
-import { RaftStates } from '../../src/services/raft-states.ts';
+import { RaftStates } from '../../src/boot/raft-states.ts';
 
 interface Entry {
   readonly term: number;

@@ -1,9 +1,9 @@
 import { compose, farApart } from '../faults/network.ts';
 import { labrpc } from '../faults/labrpc.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
-import type { ClientMachine } from './client-machine.ts';
-import type { ClientTasks } from './client-tasks.ts';
-import { cut } from './cuts.ts';
+import type { ClientMachine } from '../clients/client-machine.ts';
+import type { ClientTasks } from '../clients/client-tasks.ts';
+import { cut } from '../nemesis/cuts.ts';
 
 /** The sites. Each has one server and one client. */
 const PLACES = [1, 2, 3];

@@ -1,7 +1,7 @@
-import type { Phrase, Value } from '@lockstep/linearizability';
+import type { Phrase, Value } from '@lockstep/sentences';
 import { cutPhrase, isPhrase } from '../trace/bounded.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { upgradeEvent } from '../trace/legacy.ts';
+import { upgradeEvent } from './upgrade-event.ts';
 import type { PhraseOfText } from '../trace/phrases.ts';
 import { SHARED_DEVICE_SITES } from '../world/chooser.ts';
 

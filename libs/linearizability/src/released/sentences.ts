@@ -1,0 +1,2 @@
+/** Earlier releases exported these from this package, and from its paths `/sentences` and `/vocabulary`. */
+export * from '@lockstep/sentences';

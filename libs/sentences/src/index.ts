@@ -1,0 +1,18 @@
+/**
+ * Messages as data. A sentence is an id and the values for its placeholders, and becomes text only when it's shown.
+ *
+ * @packageDocumentation
+ */
+export { fill, Sentence, sentences, worded } from './sentences.ts';
+export type {
+  HashedWords,
+  Phrase,
+  Say,
+  Sentences,
+  Translation,
+  Value,
+  ValuesFor,
+  Words,
+} from './sentences.ts';
+export { inVocabulary, reword } from './vocabulary.ts';
+export type { Replacements, Vocabulary } from './vocabulary.ts';

@@ -1,0 +1,8 @@
+/** Client machines, and clerks that record the history of their operations. */
+export { ClientMachine } from './client-machine.ts';
+export type { Task } from './client-machine.ts';
+export { ClientTasks } from './client-tasks.ts';
+export type { Begun, Needs } from './client-tasks.ts';
+export { readEntry, RecordedClerk } from './recorded-clerk.ts';
+export { historyEventOf, Recorder } from './recorder.ts';
+export type { Called, Returned } from './recorder.ts';

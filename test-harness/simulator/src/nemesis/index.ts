@@ -1,0 +1,9 @@
+/** Faults that a test's script injects: cuts, crashes at chosen events, and successions of leaders. */
+export { crashAtWork } from './crash-at-work.ts';
+export { bareMajority, drawMajorityRound, drawnNetwork, LINKS } from './bare-majority.ts';
+export type { MajorityRound, MajorityRounds, Replicas } from './bare-majority.ts';
+export { cut, mend } from './cuts.ts';
+export { drawStrikes, strikeEvents } from './strikes.ts';
+export type { Strike } from './strikes.ts';
+export { drawSuccessions, succeed } from './successions.ts';
+export type { Successions } from './successions.ts';
