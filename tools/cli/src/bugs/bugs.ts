@@ -48,7 +48,7 @@ export async function bugs(io: Io, labId: string, options: BugsOptions): Promise
     tryAll(io, { labs, lab, layers }, catalogue, options, signal, reports),
   );
   if (options.json === true) io.out(JSON.stringify(asJson(lab, reports, options), null, 2));
-  else showBugs(io, reports, options.general);
+  else showBugs(io, reports);
   if (isInterrupted) return EXIT.interrupted;
   const isFine = (report: BugReport): boolean =>
     options.general === true ? report.seedsCaught > 0 : isGood(report, options);

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { labelOf } from '@lockstep/test-harness/trace';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
@@ -13,7 +12,7 @@ export const WANTED_CHANCE = 0.95;
 const MIN_SEEDS_FOR_INTERVAL = 50;
 
 /** Prints which tests catch which bug, and a summary. */
-export function showBugs(io: Io, reports: readonly BugReport[], general?: true): void {
+export function showBugs(io: Io, reports: readonly BugReport[]): void {
   const rows = reports.flatMap((report) => [headOf(io, report), ...testsOf(io, report)]);
   const columns = [
     { title: said(io, 'bug') },
@@ -24,22 +23,6 @@ export function showBugs(io: Io, reports: readonly BugReport[], general?: true):
   io.out(renderTable(io, columns, rows));
   io.out('');
   for (const line of summaryOf(reports)) io.out(io.colors.bold(said(io, line)));
-  if (general !== true) return;
-  const unseen = reports.filter(({ id }) => isHeldOut(id));
-  const found = unseen.filter(({ seedsCaught }) => seedsCaught > 0).length;
-  io.out(
-    io.colors.bold(
-      said(io, `Of the ${unseen.length} bugs that the general tests weren't tuned on, ${found} were caught.`),
-    ),
-  );
-}
-
-/**
- * Reports whether a bug is held out. A hash of the id holds out half of all bugs. We tune the general tests only on
- * the other half.
- */
-export function isHeldOut(id: string): boolean {
-  return Number.parseInt(createHash('sha256').update(id).digest('hex').slice(0, 2), 16) % 2 === 1;
 }
 
 function headOf(io: Io, { id, seeds, seedsCaught, chanceAtLeast, changesNoRun }: BugReport): string[] {
