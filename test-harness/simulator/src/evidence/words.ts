@@ -372,9 +372,6 @@ export const EVIDENCE = sentences('evidence', {
   'last calls during': 'The last calls to {node} while the test waited ({from} to {to}): {parts; }.',
   blocked: 'These calls between servers arrived, but their handlers never replied: {parts; }.',
   'request at': 'at {at}, {from} sent {method} {request} to {to}',
-  // No longer produced, but stored failures may contain this sentence.
-  'no calls':
-    'No request was sent between {from} and {to}, so look for a loop that ended or a promise that never settled.',
   'repeated calls': 'While the test waited ({from} to {to}): {parts; }.',
   'calls answered': '{from, } sent {count} × {method} to {to, }, and the reply was always {reply}',
   'calls answered alike': '{from, } sent {count} × {method} to {to, }, and the last reply was {reply}',

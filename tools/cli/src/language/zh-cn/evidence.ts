@@ -314,8 +314,6 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'with the reply': '，回复是 {reply}',
   'without a reply': '，处理函数一直没有返回',
   'but lost': '，但这个请求没有送达',
-  'no calls':
-    '从 {from} 到 {to} 这段时间没有发出任何调用，请检查是否有循环提前退出，或有 promise 一直没有完成。',
   'repeated calls': '测试等待期间（{from} 到 {to}）：{parts；}。',
   'calls answered': '{from、} 向 {to、} 发了 {count} 次 {method}，回复始终是 {reply}',
   'calls answered at length':
