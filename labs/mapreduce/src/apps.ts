@@ -3,6 +3,8 @@ import { failing, failingAtFirst, failWithText, odd, oddWithAll } from './odd-ap
 import type { Machine } from './odd-apps.ts';
 import { scaled, scaledWithAll } from './scaled-apps.ts';
 
+export type { Machine } from './odd-apps.ts';
+
 /*
  * The applications that this lab's tests run. Each record starts with a unique number. Word counts skip it, because
  * words contain only letters.
