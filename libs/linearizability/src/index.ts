@@ -28,7 +28,16 @@ export type { Limit, LimitReached } from './limit.ts';
 export { describeOperation } from './model.ts';
 export { withKeys } from './with-keys.ts';
 export { HISTORY } from './words.ts';
-export type { Conflict, Decision, Model, Operation, SomeModel, TextModel, Versions } from './model.ts';
+export type {
+  Conflict,
+  Decision,
+  Model,
+  Operation,
+  SomeModel,
+  TextModel,
+  Unwritten,
+  Versions,
+} from './model.ts';
 export { formatNamed, formats, modelNames } from './models/index.ts';
 export type { SomeFormat } from './models/index.ts';
 export type { Decoded, Format, RecordedOperation, Scalar } from './models/format.ts';
@@ -37,7 +46,7 @@ export { kv } from './models/kv.ts';
 export { lease, mutex } from './models/locks.ts';
 export type { Lease } from './models/locks.ts';
 export { queue } from './models/queue.ts';
-export { casRegister, register } from './models/register.ts';
+export { casRegister, register, startingAt } from './models/register.ts';
 export { set } from './models/set.ts';
 export { versionedKv } from './models/versioned.ts';
 export { store } from './models/store.ts';

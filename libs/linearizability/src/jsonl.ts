@@ -45,6 +45,29 @@ function notJson(line: string): string {
   return why === undefined ? 'not a JSON object' : `not a JSON object: ${why}`;
 }
 
+/** Python and Go print an infinite time as a bare word, which JSON doesn't have. */
+function parseLine(line: string): unknown {
+  try {
+    return parseExactly(line);
+  } catch {
+    return parseExactly(line.replace(/("ret"\s*:\s*)\+?inf(?:inity)?\b/i, '$1null'));
+  }
+}
+
+/** Just below the largest 64-bit integer. As nanoseconds since 1970, this is the year 2261. */
+const END_OF_TIME = 9.2e18;
+
+/** An operation that returns at infinity, or at the largest number of its type, never returned. */
+function withoutInfinity(record: Line): Line {
+  const timeOf = (value: unknown): number =>
+    Number(digitsOf(value) ?? (typeof value === 'number' ? value : NaN));
+  const { call, ret } = record;
+  const isWord = typeof ret === 'string' && /^\+?(?:inf|infinity|∞)$/i.test(ret);
+  const isLargest =
+    ret === Number.MAX_SAFE_INTEGER || (timeOf(ret) >= END_OF_TIME && timeOf(call) < END_OF_TIME);
+  return isWord || isLargest ? { ...record, ret: null } : record;
+}
+
 /** Returns the value, but rejects numbers that would be rounded, since they might then compare equal. */
 function plainValue(value: unknown, complain: (digits: string) => Error): unknown {
   const digits = digitsOf(value);
@@ -135,13 +158,13 @@ export class HistoryReader {
     if (line.trim() === '') return;
     let value: unknown;
     try {
-      value = parseExactly(line);
+      value = parseLine(line);
     } catch {
       throw this.#complaint(notJson(line));
     }
     if (Array.isArray(value)) throw this.#complaint(WANTS_LINES);
     if (typeof value !== 'object' || value === null) throw this.#complaint('not a JSON object');
-    const operation = this.#operationOf(value as Line);
+    const operation = this.#operationOf(withoutInfinity(value as Line));
     if (operation === undefined) this.#failed.push(this.#operations.length + this.#failed.length);
     else this.#operations.push(operation);
   }

@@ -74,6 +74,15 @@ export interface Model<State, Input, Output> {
     operations: readonly Operation<Input, Output>[],
     failing: Operation<Input, Output>,
   ) => Conflict<Input, Output> | undefined;
+  /**
+   * If `reader` saw a value that isn't the initial one and that none of the operations wrote, returns that value. This
+   * is used only in explanations.
+   */
+  readonly unwritten?: (
+    operations: readonly Operation<Input, Output>[],
+    reader: Operation<Input, Output>,
+    initial: State,
+  ) => Unwritten | undefined;
   /** Formats an operation, as in `get(x) = "a"`. By default, input and output are shown as JSON. */
   readonly describe?: (input: Input, output: Output | undefined) => string | Sentence;
 }
@@ -95,6 +104,13 @@ export interface Conflict<Input, Output> {
     | 'dequeued twice'
     | 'value skipped';
   readonly other: Operation<Input, Output>;
+}
+
+/** A value that came from nowhere. */
+export interface Unwritten {
+  readonly value: unknown;
+  /** The value before the first write. A collection has none. */
+  readonly initial?: unknown;
 }
 
 /** The versions that an operation touches, in a store where each write creates the next version. */

@@ -1,6 +1,11 @@
 import { sentences } from '@lockstep/sentences';
 import { HASHED_WORDS } from './released/hashed-words.ts';
 
+/** For a long text that was released as a string, and so can't become a list. The type keeps its placeholders. */
+function joined<Start extends string, End extends string>(start: Start, end: End): `${Start}${End}` {
+  return `${start}${end}`;
+}
+
 const ENGLISH = {
   // Operations.
   text: '{text}',
@@ -18,6 +23,8 @@ const ENGLISH = {
   // A contradiction.
   'no culprit': 'No single operation is at fault.',
   alone: '{operation}: no ordering of the operations in this history can produce this result.',
+  'never written': '{operation}, but no operation wrote {value}, and the initial value is {initial}.',
+  'never added': '{operation}, but no operation added {value}.',
   contradiction: '{operation}, but {facts}; no other operation can explain this.',
   'returned before it': '{operation} had returned before it started',
   'returned before another': '{operation} had returned before {other} started',
@@ -35,10 +42,10 @@ const ENGLISH = {
   'dequeued twice': '{operation} and {other} took the same value.',
   'value skipped': '{operation} skipped the value of {other}, which was still in the queue.',
   // The longest prefix.
-  'first without order': [
+  'first without order': joined(
     'the first {count} operations to return are linearizable, but no valid order remains ',
     'once {operation} returns.{changes}',
-  ],
+  ),
   'without order': 'no valid order remains by the time {operation} returns.{changes}',
   'last change': ' The last write that returned before it started was {operation}.',
   'changes under way': ' Concurrent writes: {operations, }.',
@@ -81,10 +88,10 @@ const ENGLISH = {
     'aborted attempt.',
   ],
   // More versions than writes.
-  surplus: [
+  surplus: joined(
     'An operation saw {key} at version {version}, but only {writes} had started by then. The operation was ',
     '{witness}. So {excess}',
-  ],
+  ),
   'surplus, or refused': [
     'An operation saw {key} at version {version}, but only {writes} had started by then, not counting rejected ',
     'writes. The operation was {witness}. So {excess}',

@@ -151,7 +151,7 @@ describe('in words', () => {
   });
   test('a value that was never written', () => {
     expect(explain(kv, [put(2, 'a', 0, 1), get(3, 'c', 5, 6)])?.sentence).toBe(
-      'get(x) = "c" by client 3: no ordering of the operations in this history can produce this result.',
+      'get(x) = "c" by client 3, but no operation wrote "c", and the initial value is "".',
     );
   });
   test('a value that other writes would have produced if they had started in time', () => {

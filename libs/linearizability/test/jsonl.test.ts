@@ -52,6 +52,26 @@ describe('times with more digits than a number can hold', () => {
   });
 });
 
+const LARGEST = ['9223372036854775807', '18446744073709551615', '9.223372036854776e18', '9007199254740991'];
+const INFINITE = [
+  '1.7976931348623157e308',
+  '1e999',
+  'Infinity',
+  '+Inf',
+  'inf',
+  '"Infinity"',
+  '"+Inf"',
+  '"∞"',
+];
+
+test.each([...LARGEST, ...INFINITE])('an operation that returns at %s never returned', (ret) => {
+  for (const call of ['3', '1766246400123456701']) {
+    const reader = new HistoryReader(formatOf('kv'));
+    reader.push(`{"client":1,"op":"get","call":${call},"ret": ${ret}}`);
+    expect(reader.end().map((operation) => operation.ret)).toEqual([undefined]);
+  }
+});
+
 describe('an unknown field', () => {
   const put = '{"client":1,"key":"k","op":"put","arg":"a","call":0,"ret":1,"note":"slow","time":1766246400}';
   test('is skipped and reported once', () => {
@@ -190,7 +210,7 @@ describe('a malformed line is reported with the reason', () => {
       'not a JSON object: it looks like a comment or a marker, but a history may contain only operations',
     ],
     ["{'client':1}", 'not a JSON object: names and strings need double quotes'],
-    ...['Infinity', 'NaN', 'None'].map((word): [string, string] => [
+    ...['-Infinity', 'NaN', 'None'].map((word): [string, string] => [
       good.replace('"ret":1', `"ret": ${word}`),
       'not a JSON object: JSON has null, true and false, but not None, NaN or Infinity; ' +
         'use null for a missing `ret`',

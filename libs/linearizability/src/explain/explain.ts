@@ -1,6 +1,7 @@
 import type { Partition } from '../history.ts';
 import type { Model, Operation } from '../model.ts';
 import type { Sentence } from '@lockstep/sentences';
+import { show } from '../models/format.ts';
 import { say } from '../words.ts';
 import { firstBroken, STEPS_PER_QUESTION, type Broken, type ExplainOptions } from './broken.ts';
 import { findCore, type Core } from './core.ts';
@@ -23,8 +24,8 @@ export interface Explanation extends LongestPrefix {
   /** True if the model found two operations that conflict, such as two holders of a lock. */
   readonly hasConflict: boolean;
   /**
-   * The operations that the sentence describes. These are the two conflicting operations if there are any, and
-   * otherwise the core.
+   * The operations that the sentence describes. These are two conflicting operations, or a read of a value that
+   * nothing wrote, or else the core.
    */
   readonly culprits: readonly number[];
   /** The explanation in English. */
@@ -51,9 +52,10 @@ export function explain<State, Input, Output>(
   // Compute the core lazily. It can take seconds, and most callers don't need it if we found a conflict.
   let found: Core | undefined;
   const core = (): Core => (found ??= coreOf(model, broken, options.stepsPerQuestion ?? STEPS_PER_QUESTION));
-  const culprits = conflict?.pair ?? core().indexes;
+  const unwritten = conflict === undefined ? explainUnwritten(model, broken, options.msAt) : undefined;
+  const culprits = conflict?.pair ?? (unwritten === undefined ? core().indexes : [broken.failing]);
   const operations = culprits.flatMap((index) => partition.operations[index] ?? []);
-  const phrase = conflict?.phrase ?? sentenceFor(model, operations, options.msAt);
+  const phrase = conflict?.phrase ?? unwritten ?? sentenceFor(model, operations, options.msAt);
   const inHistory = (index: number): number => partition.indexes[index] ?? 0;
   return {
     ...longestPrefix(broken, history),
@@ -115,6 +117,21 @@ function explainConflict<State, Input, Output>(
     pair: pair.toSorted((a, b) => callOf(partition, a) - callOf(partition, b)),
     phrase: say(conflict.kind, { operation: names.of(operation), other: names.of(conflict.other) }),
   };
+}
+
+/** Describes the failing operation if it saw a value that nothing wrote. */
+function explainUnwritten<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  { partition: { operations }, failing }: Broken<Input, Output>,
+  msAt: Clock | undefined,
+): Sentence | undefined {
+  const reader = operations[failing];
+  const found = reader && model.unwritten?.(operations, reader, model.initial);
+  if (reader === undefined || found === undefined) return undefined;
+  const [operation, value] = [new Names(model, msAt).of(reader), show(found.value)];
+  return found.initial === undefined
+    ? say('never added', { operation, value })
+    : say('never written', { operation, value, initial: show(found.initial) });
 }
 
 function callOf(partition: Partition<unknown, unknown>, index: number): number {

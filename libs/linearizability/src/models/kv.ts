@@ -9,6 +9,7 @@ import {
   type RecordedOperation,
 } from './format.ts';
 import type { KvInput, KvOutput } from './operations.ts';
+import { unwrittenInKv } from './unwritten.ts';
 
 function step(state: string, input: KvInput, output: KvOutput | undefined): string | undefined {
   switch (input.op) {
@@ -77,6 +78,7 @@ export const kv: TextModel<string, KvInput, KvOutput> = {
   observes: (input, output) =>
     input.op === 'get' || (input.op === 'cas' && (output === false || input.from === input.to)),
   decide: decideKv,
+  unwritten: unwrittenInKv,
   describe,
 };
 

@@ -11,6 +11,7 @@ import {
   type Scalar,
 } from './format.ts';
 import type { QueueInput, QueueOutput } from './operations.ts';
+import { unwrittenInQueue } from './unwritten.ts';
 
 function step(
   state: readonly Scalar[],
@@ -31,6 +32,7 @@ export const queue: TextModel<readonly Scalar[], QueueInput, QueueOutput> = {
   partition: (input) => input.key,
   observes: (input, output) => input.op === 'dequeue' && output === 'empty',
   decide: decideQueue,
+  unwritten: unwrittenInQueue,
   conflict: queueConflict,
   describe(input, output) {
     const name = input.key === '' ? '' : `${input.key}, `;

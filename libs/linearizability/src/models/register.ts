@@ -11,6 +11,7 @@ import {
   type Scalar,
 } from './format.ts';
 import type { RegisterInput, RegisterOutput } from './operations.ts';
+import { unwrittenInRegister } from './unwritten.ts';
 
 function step(state: Scalar, input: RegisterInput, output: RegisterOutput | undefined): Scalar | undefined {
   switch (input.op) {
@@ -47,6 +48,7 @@ export const register: TextModel<Scalar, RegisterInput, RegisterOutput> = {
   observes: (input, output) =>
     input.op === 'read' || (input.op === 'cas' && (output === false || input.from === input.to)),
   decide: decideRegister,
+  unwritten: unwrittenInRegister,
   describe,
 };
 
@@ -55,6 +57,28 @@ export const casRegister: TextModel<Scalar, RegisterInput, RegisterOutput> = {
   ...register,
   name: 'cas-register',
 };
+
+/** Returns a register model whose registers start with another value than null. */
+export function startingAt(model: typeof register, initial: Scalar): typeof register {
+  // The fast procedure assumes null. Exchanging two values everywhere doesn't change a verdict.
+  const swap = (value: Scalar): Scalar => (value === initial ? null : (value ?? initial));
+  const swapInput = (input: RegisterInput): RegisterInput => {
+    if (input.op === 'cas') return { ...input, from: swap(input.from), to: swap(input.to) };
+    return input.op === 'write' ? { ...input, value: swap(input.value) } : input;
+  };
+  return {
+    ...model,
+    initial,
+    decide: (operations) =>
+      decideRegister(
+        operations.map(({ input, output, ...times }) => ({
+          ...times,
+          input: swapInput(input),
+          output: typeof output === 'object' ? { value: swap(output.value) } : output,
+        })),
+      ),
+  };
+}
 
 function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<RegisterInput, RegisterOutput> {
   switch (op) {

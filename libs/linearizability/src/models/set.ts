@@ -9,6 +9,7 @@ import {
   type RecordedOperation,
 } from './format.ts';
 import type { SetInput } from './operations.ts';
+import { unwrittenInSet } from './unwritten.ts';
 
 function step(isIn: boolean, { op }: SetInput, output: boolean | undefined): boolean | undefined {
   if (op !== 'contains') return op === 'add';
@@ -23,6 +24,7 @@ export const set: TextModel<boolean, SetInput, boolean> = {
   partition: ({ key, element }) => JSON.stringify([key, element]),
   observes: (input) => input.op === 'contains',
   decide: decideSet,
+  unwritten: unwrittenInSet,
   describe: ({ op, key, element }, output) =>
     `${op}(${key === '' ? '' : `${key}, `}${show(element)})${
       op === 'contains' && output !== undefined ? ` = ${output}` : ''

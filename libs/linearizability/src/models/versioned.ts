@@ -11,6 +11,7 @@ import {
 import type { Sentence } from '@lockstep/sentences';
 import { describeGet } from './store.ts';
 import type { Versioned, VersionedInput, VersionedOutput } from './operations.ts';
+import { unwrittenInVersioned } from './unwritten.ts';
 
 function step(
   state: Versioned,
@@ -45,6 +46,7 @@ export const versionedKv: Model<Versioned, VersionedInput, VersionedOutput> = {
   key: ({ value, version }) => `${version}:${value}`,
   observes: (input, output) => input.op === 'get' || output === false,
   decide: decideVersioned,
+  unwritten: unwrittenInVersioned,
   describe,
 };
 

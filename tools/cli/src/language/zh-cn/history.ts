@@ -17,6 +17,8 @@ export const HISTORY: Translation<typeof ENGLISH> = {
   'all of that': '{sentence}以上都发生在 {from} 到 {to} ms。',
   'no culprit': '问题不是由某一个操作单独造成的。',
   alone: '{operation}：无论怎样排列各个操作，都得不到这个结果。',
+  'never written': '{operation}，但没有任何操作写入过 {value}，而初始值是 {initial}。',
+  'never added': '{operation}，但没有任何操作加入过 {value}。',
   contradiction: '{operation}，但 {facts}；其他操作都无法解释这一点。',
   'returned before it': '{operation}在它开始之前已经返回',
   'returned before another': '{operation}在 {other}开始之前已经返回',
