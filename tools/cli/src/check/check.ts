@@ -2,30 +2,30 @@ import {
   check,
   describeOperation,
   explain,
-  formatNamed,
-  HistoryReader,
-  MalformedLine,
-  modelNames,
+  register,
   renderPicture,
+  startingAt,
   type Explanation,
   type Operation,
-  type SomeFormat,
+  type Scalar,
   type SomeModel,
   type Verdict,
 } from '@lockstep/linearizability';
 import { visibleText } from '@lockstep/test-harness/text';
-import { createReadStream, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
-import { textPieces } from './text-pieces.ts';
+import { readHistory, type Recorded } from './read-history.ts';
 
 /** The format version of `lockstep check --json`. */
 export const CHECK_VERSION = 'lockstep-check/1';
 
 /** The options of `lockstep check`. */
 export interface CheckOptions {
-  readonly model: string;
+  readonly model?: string;
+  readonly initial?: string;
   readonly limitMs?: number;
   readonly html?: string;
   /** Skip the picture if the history is linearizable. */
@@ -35,8 +35,6 @@ export interface CheckOptions {
 
 type History = readonly Operation<unknown, unknown>[];
 
-/** How much of a file is read at once. */
-const PIECE_BYTES = 1 << 20;
 /** Limits the search to about a gigabyte of memory per key. Every version of Node allows that much. */
 const MAX_CONFIGURATIONS = 10_000_000;
 /** An unknown outcome is never a pass. */
@@ -44,10 +42,9 @@ const STATUS = { linearizable: EXIT.ok, violated: EXIT.failed, unknown: EXIT.unk
 
 /** Checks a recorded history and prints the result. */
 export async function checkHistory(io: Io, file: string, options: CheckOptions): Promise<number> {
-  const format = formatNamed(options.model);
-  if (format === undefined)
-    throw new UsageError(`There is no model ${options.model}: choose from ${modelNames.join(', ')}.`);
-  const { reader, history } = await readHistory(file, format);
+  const recorded = await readHistory(file, options.model);
+  const { reader, history } = recorded;
+  const model = withInitial(recorded.model, options.initial);
   const skipped = reader.skippedFields.map((name) => JSON.stringify(name)).join(', ');
   if (skipped !== '') io.err(visibleText(said(io, `${file}: skipped unknown fields: ${skipped}`)));
   if (history.length === 0) {
@@ -58,16 +55,15 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
   const began = performance.now();
   const time =
     options.limitMs === undefined ? {} : { now: () => performance.now(), deadline: began + options.limitMs };
-  const verdict = check(format.model, history, { limit: { configurations: MAX_CONFIGURATIONS, ...time } });
+  const verdict = check(model, history, { limit: { configurations: MAX_CONFIGURATIONS, ...time } });
   const milliseconds = performance.now() - began;
-  const explanation =
-    verdict.verdict === 'violated' ? explain(format.model, history, { verdict }) : undefined;
+  const explanation = verdict.verdict === 'violated' ? explain(model, history, { verdict }) : undefined;
   const picture = pictureFor(options, verdict);
   if (picture !== undefined) {
     const drawn = history.map((operation) => withShownTimes(reader, operation));
-    draw(picture, file, format.model, drawn, verdict, explanation);
+    draw(picture, file, model, drawn, verdict, explanation);
   }
-  const found: Found = { file, model: format.model, reader, history, verdict, explanation, milliseconds };
+  const found: Found = { ...recorded, file, model, verdict, explanation, milliseconds };
   if (options.json === true) io.out(JSON.stringify(describe(found), null, 2));
   else show(io, found, options);
   return STATUS[verdict.verdict];
@@ -78,26 +74,28 @@ function pictureFor({ html, drawsViolationsOnly }: CheckOptions, { verdict }: Ve
   return verdict === 'violated' || drawsViolationsOnly !== true ? html : undefined;
 }
 
-async function readHistory(
-  file: string,
-  format: SomeFormat,
-): Promise<{ readonly reader: HistoryReader; readonly history: History }> {
-  const reader = new HistoryReader(format);
-  const source: AsyncIterable<Buffer> =
-    file === '-' ? process.stdin : createReadStream(file, { highWaterMark: PIECE_BYTES });
+function withInitial(model: SomeModel, initial: string | undefined): SomeModel {
+  if (initial === undefined) return model;
+  if (!isRegister(model)) throw new UsageError(`--initial is for registers, but the model is ${model.name}.`);
+  return startingAt(model, parseScalar(initial)) as SomeModel;
+}
+
+/** Reads a JSON scalar or nil. Anything else is a string. */
+function parseScalar(text: string): Scalar {
   try {
-    for await (const text of textPieces(source)) reader.push(text);
-    return { reader, history: reader.end() };
-  } catch (error) {
-    if (error instanceof MalformedLine) throw new UsageError(`${file}, line ${error.line}: ${error.reason}.`);
-    if (error instanceof Error && 'code' in error)
-      throw new UsageError(`${file} cannot be read: ${error.message}.`);
-    throw error;
+    const value = JSON.parse(text) as unknown;
+    return typeof value === 'object' && value !== null ? text : (value as Scalar);
+  } catch {
+    return text === 'nil' ? null : text;
   }
 }
 
+function isRegister(model: SomeModel): model is SomeModel & typeof register {
+  return model.step === register.step;
+}
+
 /** The picture shows the file's original times, rounded to numbers. */
-function withShownTimes(reader: HistoryReader, operation: History[number]): History[number] {
+function withShownTimes(reader: Recorded['reader'], operation: History[number]): History[number] {
   const { call, ret } = operation;
   return {
     ...operation,
@@ -124,11 +122,8 @@ function draw(
   }
 }
 
-interface Found {
+interface Found extends Recorded {
   readonly file: string;
-  readonly model: SomeModel;
-  readonly reader: HistoryReader;
-  readonly history: History;
   readonly verdict: Verdict;
   readonly explanation: Explanation | undefined;
   readonly milliseconds: number;
@@ -207,9 +202,25 @@ function show(io: Io, found: Found, options: CheckOptions): void {
     }
     if (!isMinimal(explanation))
       io.out(dim(said(io, 'The search hit a limit, so some of these operations may be unnecessary.')));
+    for (const hint of hintsFor(found, explanation, options)) io.out(dim(said(io, hint)));
     const { prefixLength } = explanation;
     io.out(said(io, `The longest linearizable prefix has ${prefixLength} of ${history.length} operations.`));
   }
   const picture = pictureFor(options, verdict);
   if (picture !== undefined) io.out(said(io, `Picture: ${picture}`));
+}
+
+/** Two conventions can make a correct register look broken. */
+function hintsFor(
+  { model, history, isFromJepsen }: Found,
+  { phrase, failing }: Explanation,
+  options: CheckOptions,
+): string[] {
+  if (!isRegister(model)) return [];
+  if (phrase.id === 'history/never written' && options.initial === undefined)
+    return ['If your registers start with another value, pass it with --initial.'];
+  const isNil = isDeepStrictEqual(history[failing]?.output, { value: null });
+  return isFromJepsen && isNil
+    ? ['A read of nil means that the register is empty. Knossos accepts it in any state.']
+    : [];
 }

@@ -1,4 +1,4 @@
-import { Option, type Command } from 'commander';
+import type { Command } from 'commander';
 import type { Io } from '../shared/io.ts';
 import { parseCount } from '../shared/options.ts';
 import type { CheckOptions } from './check.ts';
@@ -8,16 +8,12 @@ export function addCheck(program: Command, io: Io, settle: (status: number) => v
   program
     .command('check')
     .description('Check whether a recorded history is linearizable.')
-    .argument(
-      '<history.jsonl>',
-      'a file with one JSON object per line (see docs/histories.md), or - for standard input',
+    .argument('<history>', 'JSON lines or a Jepsen history (see docs/histories.md), or - for standard input')
+    .option(
+      '--model <name>',
+      'the data type to check the history against (default: kv, or the one that fits a Jepsen history)',
     )
-    .addOption(
-      new Option(
-        '--model <name>',
-        'the data type to check the history against; see docs/histories.md',
-      ).default('kv'),
-    )
+    .option('--initial <value>', 'the value that each register starts with (default: null)')
     .option('--limit-ms <n>', 'give up after this many milliseconds and report "unknown"', parseCount)
     .option('--html <file>', 'draw the history in a self-contained HTML file')
     .option('--json', 'print JSON (lockstep-check/1, see docs/histories.md)')

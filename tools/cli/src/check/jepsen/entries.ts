@@ -1,0 +1,118 @@
+// The package's index has only the parser for whole strings, which reports neither lines nor unclosed brackets.
+import { EDNListParser } from 'edn-data/dist/parse.js';
+
+/** One map of a Jepsen history: an invocation, a completion or an action of the nemesis. */
+export interface Entry {
+  /** Where it is in the file, such as `line 4`. */
+  readonly place: string;
+  readonly fields: ReadonlyMap<unknown, unknown>;
+}
+
+/** Something in a Jepsen history that we can't read or judge. */
+export class UnusableEntry extends Error {
+  override readonly name = 'UnusableEntry';
+  readonly place: string;
+
+  constructor(place: string, reason: string) {
+    super(reason);
+    this.place = place;
+  }
+}
+
+/** The ways in which Jepsen's histories are written. `log` is the table in `history.txt` and `jepsen.log`. */
+export type Syntax = 'edn' | 'json' | 'log';
+
+/** Recognizes a Jepsen history by its beginning. Every line of our own format has a `call`. */
+export function jepsenSyntax(head: string): Syntax | undefined {
+  if (/"call"\s*:/.test(head)) return undefined;
+  if (/"type"\s*:\s*":?(?:invoke|ok|fail|info)"/i.test(head)) return 'json';
+  if (/\d\s+:invoke\s+:(?!f\b|process\b|value\b|time\b|index\b)\w/.test(head)) return 'log';
+  return /:type[\s,]+:\w/.test(head) ? 'edn' : undefined;
+}
+
+/** Parses a history, which is a series of maps or one collection of them. Keywords become strings. */
+export function entriesOf(text: string, syntax: Syntax): Entry[] {
+  if (syntax === 'log')
+    throw new UnusableEntry('line 1', "this is Jepsen's log; check the history.edn in the same folder");
+  const lines = text.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
+  if (syntax === 'edn') return ednEntries(withoutBrackets(lines));
+  const isArray =
+    lines
+      .find((line) => line.trim() !== '')
+      ?.trimStart()
+      .startsWith('[') === true;
+  return isArray
+    ? arrayEntries(lines.join('\n'))
+    : lines.flatMap((line, i) => lineEntry(line, `line ${i + 1}`));
+}
+
+function lineEntry(line: string, place: string): Entry[] {
+  return line.trim() === '' ? [] : [entryOf(parseJson(line, place), place)];
+}
+
+function arrayEntries(text: string): Entry[] {
+  const items = parseJson(text, 'the array') as readonly unknown[];
+  return items.map((item, i) => entryOf(item, `entry ${i + 1}`));
+}
+
+function parseJson(text: string, place: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw new UnusableEntry(place, `not valid JSON (${(error as Error).message})`);
+  }
+}
+
+/** Removes the vector or list around the maps, so that the parser returns each map on the line where it ends. */
+function withoutBrackets(lines: readonly string[]): readonly string[] {
+  const hasData = (line: string): boolean => /^[\s,]*[^\s,;]/.test(line);
+  const [first, last] = [lines.findIndex(hasData), lines.findLastIndex(hasData)];
+  const opening = /^\s*[[(]/;
+  const closing = /[\])]\s*(?:;[^"]*)?$/;
+  if (!opening.test(lines[first] ?? '')) return lines;
+  if (!closing.test(lines[last] ?? ''))
+    throw new UnusableEntry(`line ${last + 1}`, 'the file ends before its first bracket is closed');
+  const opened = lines.with(first, lines[first]?.replace(opening, '') ?? '');
+  return opened.with(last, opened[last]?.replace(closing, '') ?? '');
+}
+
+function ednEntries(lines: readonly string[]): Entry[] {
+  const parser = new EDNListParser({
+    mapAs: 'map',
+    keywordAs: 'string',
+    listAs: 'array',
+    setAs: 'set',
+    // Newer versions of Jepsen print an operation as a record.
+    tagHandlers: { 'jepsen.history.Op': (map) => map },
+  });
+  const parse = (text: string, place: string): unknown[] => {
+    try {
+      return parser.next(text) as unknown[];
+    } catch {
+      throw new UnusableEntry(place, 'not valid EDN');
+    }
+  };
+  const entries: Entry[] = [];
+  let unfinished = 1;
+  parser.next('(');
+  for (const [i, line] of lines.entries()) {
+    const place = `line ${i + 1}`;
+    for (const value of parse(`${line}\n`, place)) {
+      entries.push(entryOf(value, place));
+      unfinished = i + 2;
+    }
+    if (parser.isDone()) throw new UnusableEntry(place, 'not valid EDN');
+  }
+  parse(')', `line ${unfinished}`);
+  if (!parser.isDone())
+    throw new UnusableEntry(`line ${unfinished}`, 'a bracket or a string is never closed');
+  return entries;
+}
+
+function entryOf(value: unknown, place: string): Entry {
+  const isObject = typeof value === 'object' && value !== null;
+  const fields: Entry['fields'] =
+    value instanceof Map ? value : new Map(isObject ? Object.entries(value) : []);
+  if (['type', 'process', 'f'].every((name) => fields.has(name))) return { place, fields };
+  throw new UnusableEntry(place, 'expected a map with `type`, `process` and `f`, as Jepsen writes it');
+}
