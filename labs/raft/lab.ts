@@ -22,12 +22,19 @@ import { searched } from './suite/worlds/tests.ts';
 /** A correct implementation needs about ten thousand events per run. This budget stops a runaway one early. */
 const budget: Partial<Budget> = { events: 600_000, messages: 200_000, bytes: 100_000_000 };
 
+/**
+ * The virtual time for a whole test. Every wait has its own deadline, so this only stops a script that would never end.
+ * It leaves room for the longest heartbeat interval and election timeout.
+ */
+const TIME_LIMIT_MS = 600_000;
+
 /** Persistence is required from part C on. */
 function complete(part: Part<Cluster>): Part<Cluster> {
   const isDurable = part.id >= 'C';
   return {
     ...part,
     tests: part.tests.map((test) => ({
+      timeLimitMs: TIME_LIMIT_MS,
       ...test,
       settings: { ...test.settings, isDurable },
     })),

@@ -15,6 +15,7 @@ export const leaderFailure = defineTest<Cluster>({
   course: ['TestLeaderFailure2B', 'TestLeaderFailure3B'],
   network: reliable,
   situations: { 'cut off leaders were given a command': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('101', cluster.size, { retry: false });
     const first = await cluster.checkOneLeader();
@@ -24,8 +25,8 @@ export const leaderFailure = defineTest<Cluster>({
     const last = await cluster.agree('103', cluster.size - 1, { retry: false });
 
     cluster.disconnect(await cluster.checkOneLeader());
-    await cluster.startEverywhere('104');
-    cluster.reached('cut off leaders were given a command');
+    const accepted = await cluster.startEverywhere('104');
+    if (accepted !== undefined) cluster.reached('cut off leaders were given a command');
     await cluster.sleep(2 * ELECTION_MS);
     cluster.checkNotCommitted(last + 1);
   },

@@ -19,6 +19,7 @@ export const outdatedCandidate = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { 'leaders were elected while an outdated server asked for votes': 'always' },
+  avoidable: true,
   async run(cluster) {
     const { world, network } = cluster;
     await cluster.agree('101', cluster.size, { retry: true });
@@ -28,11 +29,13 @@ export const outdatedCandidate = defineTest<Cluster>({
     await cluster.agree('102', cluster.size - 1, { retry: true });
     for (const other of cluster.servers) if (other !== outdated) network.block(other, outdated);
     cluster.connect(outdated);
+    const callsBefore = world.counters(outdated).calls;
     for (let look = 0; look < LOOKS; look++) {
       await cluster.sleep(ELECTION_MS);
       await cluster.waitForLeader();
     }
-    cluster.reached('leaders were elected while an outdated server asked for votes');
+    if (world.counters(outdated).calls > callsBefore)
+      cluster.reached('leaders were elected while an outdated server asked for votes');
     world.bendClock(outdated, { rate: 1 });
     network.heal();
     await cluster.agree('103', cluster.size, { retry: true });

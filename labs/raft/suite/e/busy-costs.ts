@@ -1,7 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
-import { ELECTION_MS } from '../../src/numbers.ts';
-import { BURST_CALLS } from '../shared/limits.ts';
+import { ATTEMPT_MS, BURST_CALLS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 const TOGETHER = 64;
@@ -19,17 +18,20 @@ export const busyCosts = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'many commands were under way at once': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('first', cluster.size, { retry: true });
     const leader = await cluster.checkOneLeader();
     const before = cluster.calls;
+    let applied = 0;
     for (let wave = 0; wave < WAVES; wave++) {
       let last: Start | undefined;
       for (let i = 0; i < TOGETHER; i++) last = (await cluster.start(leader, `${wave}.${i}`)) ?? last;
-      if (last !== undefined)
-        await cluster.untilApplied(leader, last.index, { withinMs: 2 * ELECTION_MS, everyMs: 0.2 });
+      if (last === undefined) continue;
+      await cluster.untilApplied(leader, last.index, { withinMs: ATTEMPT_MS, everyMs: 0.2 });
+      applied++;
     }
-    cluster.reached('many commands were under way at once');
+    if (applied > 0) cluster.reached('many commands were under way at once');
     const each = (cluster.calls - before) / (TOGETHER * WAVES);
     cluster.world.bound('calls for each of many commands', Math.round(each * 100) / 100, {
       atMost: BURST_CALLS * (cluster.size - 1),

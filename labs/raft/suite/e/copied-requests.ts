@@ -8,6 +8,8 @@ import { reliable } from '../shared/networks.ts';
 
 const COPY_MS = 60;
 const COPY_ROUNDS = 5;
+/** An election that starts at boot, or at the first tick of a timer, has started by this time on the server's clock. */
+const BOOT_MS = 100;
 /** Clock rates of the candidate and the voter. */
 const [HASTY, PATIENT] = [1.6, 0.2];
 
@@ -18,7 +20,7 @@ export const copiedRequests = defineTest<Cluster>({
     'One of three servers is down. One of the remaining servers asks the other for its vote. The reply ' +
     'is lost, and then a duplicate of the request arrives. The voter must vote for the same candidate ' +
     'again (Raft §5.2, Figure 2: votedFor is null or candidateId). The test passes if this works in at ' +
-    'least one of five rounds.',
+    'least one of several rounds.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -26,9 +28,10 @@ export const copiedRequests = defineTest<Cluster>({
   async run(cluster) {
     const from = cluster.world.now;
     let won = 0;
-    for (let round = 0; round < COPY_ROUNDS; round++) {
+    // If the servers start elections as they boot, the first rounds can't succeed. More rounds let those pass first.
+    for (let round = 0; round < (won === 0 ? 2 : 1) * COPY_ROUNDS; round++) {
       await cluster.agree(`before ${round}`, cluster.size, { retry: true });
-      if (await wonByItsCopy(cluster, cluster.at(round), cluster.at(round + 1))) won++;
+      if (await wonByItsCopy(cluster, cluster.at(round), cluster.at(round + 1), round >= COPY_ROUNDS)) won++;
       for (const node of cluster.servers) cluster.world.bendClock(node, { rate: 1 });
       cluster.network.heal();
       cluster.network.use(reliable());
@@ -42,14 +45,27 @@ export const copiedRequests = defineTest<Cluster>({
 });
 
 /** Returns true if the candidate wins the same term in which the voter's first reply was lost. */
-async function wonByItsCopy(cluster: Cluster, candidate: NodeId, voter: NodeId): Promise<boolean> {
-  const before = cluster.termOf(candidate);
+async function wonByItsCopy(
+  cluster: Cluster,
+  candidate: NodeId,
+  voter: NodeId,
+  waitsForBoot: boolean,
+): Promise<boolean> {
+  let before = cluster.termOf(candidate);
   cluster.crash(...cluster.servers);
   cluster.network.use(compose(reliable(), duplication(1, COPY_MS)));
   cluster.network.block(voter, candidate);
   cluster.world.bendClock(candidate, { rate: HASTY });
   cluster.world.bendClock(voter, { rate: PATIENT });
-  cluster.restart(candidate, voter);
+  if (waitsForBoot) {
+    cluster.restart(voter);
+    await cluster.sleep(BOOT_MS / PATIENT);
+    cluster.network.block(candidate, voter);
+    cluster.restart(candidate);
+    await cluster.sleep(BOOT_MS / HASTY);
+    before = Math.max(cluster.termOf(candidate), cluster.termOf(voter));
+    cluster.network.unblock(candidate, voter);
+  } else cluster.restart(candidate, voter);
   const hasBegun = (): boolean => cluster.termOf(candidate) > before;
   await waitShortly(cluster, () => hasBegun() && isInTermOf(cluster, voter, candidate), VOTED_MS);
   // Give the first reply time to be dropped.

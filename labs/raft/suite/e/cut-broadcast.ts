@@ -14,18 +14,21 @@ export const cutBroadcast = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { 'a leader died after each number of effects': 'always' },
+  avoidable: true,
   async run(cluster) {
+    let interruptions = 0;
     for (let effects = 1; effects <= 6; effects++) {
       await cluster.agree(`before ${effects}`, cluster.size, { retry: true });
       const leader = await cluster.checkOneLeader();
       cluster.world.crashAfterEffects(leader, effects);
       await cluster.start(leader, `cut after ${effects}`);
       await cluster.sleep(REPLICATED_MS);
+      if (!cluster.world.isUp(leader)) interruptions++;
       cluster.crash(leader);
       await cluster.agree(`after ${effects}`, cluster.size - 1, { retry: true });
       cluster.restart(leader);
     }
-    cluster.reached('a leader died after each number of effects');
+    if (interruptions > 1) cluster.reached('a leader died after each number of effects');
     await cluster.agree('last', cluster.size, { retry: true });
   },
 });

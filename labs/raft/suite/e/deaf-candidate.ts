@@ -15,6 +15,7 @@ export const deafCandidate = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { 'an outdated server campaigned while the others elected a leader': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('first', cluster.size, { retry: true });
     const deaf = cluster.after(await cluster.checkOneLeader(), 1);
@@ -24,13 +25,15 @@ export const deafCandidate = defineTest<Cluster>({
     cluster.crash(...cluster.servers);
     deafen(cluster, deaf);
     cluster.restart(...cluster.servers);
+    const callsBefore = cluster.world.counters(deaf).calls;
     for (let round = 0; round < 3; round++) {
       const leader = await electedAmong(cluster, deaf);
       cluster.crash(leader);
       await electedAmong(cluster, deaf);
       cluster.restart(leader);
     }
-    cluster.reached('an outdated server campaigned while the others elected a leader');
+    if (cluster.world.counters(deaf).calls > callsBefore)
+      cluster.reached('an outdated server campaigned while the others elected a leader');
     await cluster.agree('disturbed', cluster.size - 1, { retry: true });
     cluster.network.heal();
     await cluster.agree('last', cluster.size, { retry: true });

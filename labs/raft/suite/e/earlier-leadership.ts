@@ -1,9 +1,10 @@
 import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { ELECTION_MS } from '../../src/numbers.ts';
 import { awaitLead, HASTY, PATIENT, reboot, recover } from '../shared/faults.ts';
+import { CATCH_UP_MS } from '../shared/limits.ts';
 import { lateReplies, reliable } from '../shared/networks.ts';
+import { appliedUnlessElection } from '../shared/steps.ts';
 import { STORED_MS } from '../shared/timing.ts';
 
 /** The number of commands that one follower stores and that are later overwritten. */
@@ -73,7 +74,8 @@ async function leadAgain(cluster: Cluster, delayMs: number): Promise<void> {
   const replacing = await cluster.start(successor, 'replaces them');
   world.bendClock(leader, { rate: HASTY });
   network.heal();
-  if (replacing !== undefined) await cluster.untilApplied(leader, replacing.index, { withinMs: ELECTION_MS });
+  if (replacing !== undefined)
+    await appliedUnlessElection(cluster, [leader], replacing, { withinMs: CATCH_UP_MS });
   reboot(cluster, PATIENT, ...others);
   if (!(await awaitLead(cluster, leader))) return;
   cluster.reached(SITUATION);

@@ -15,6 +15,7 @@ export const firstEntry = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'a server restarted with an entry that no other server had': 'always' },
+  avoidable: true,
   async run(cluster) {
     const leader = await cluster.checkOneLeader();
     cluster.disconnect(leader);
@@ -24,7 +25,7 @@ export const firstEntry = defineTest<Cluster>({
     cluster.world.restart(leader);
     await cluster.sleep(ELECTION_MS);
     if (started !== undefined) cluster.checkNotCommitted(started.index);
-    cluster.reached('a server restarted with an entry that no other server had');
+    if (started !== undefined) cluster.reached('a server restarted with an entry that no other server had');
     await cluster.agree('the others', 2, { retry: true });
     cluster.connect(leader);
     await cluster.agree('last', cluster.size, { retry: true });

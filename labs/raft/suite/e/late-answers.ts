@@ -23,12 +23,13 @@ export const lateAnswers = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'late answers came after the follower was up to date': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('first', cluster.size, { retry: true });
     const follower = cluster.after(await cluster.checkOneLeader(), 1);
     await overtakenRefusals(cluster, follower);
-    await overtakenAcknowledgements(cluster);
-    cluster.reached('late answers came after the follower was up to date');
+    const isOvertaken = await overtakenAcknowledgements(cluster);
+    if (isOvertaken) cluster.reached('late answers came after the follower was up to date');
     await cluster.agree('last', cluster.size, { retry: true });
   },
 });
@@ -46,14 +47,18 @@ async function overtakenRefusals(cluster: Cluster, follower: NodeId): Promise<vo
   await listen(cluster, 'bytes after a follower has caught up, while late refusals come in');
 }
 
-async function overtakenAcknowledgements(cluster: Cluster): Promise<void> {
+/** Returns true if the follower had applied all commands before its first late reply arrived. */
+async function overtakenAcknowledgements(cluster: Cluster): Promise<boolean> {
   const leader = await cluster.checkOneLeader();
+  const from = cluster.world.now;
   cluster.network.use(lateReplies(LATE_MS, { by: cluster.after(leader, 1) }));
   await cluster.start(leader, 'acknowledged late');
   await cluster.sleep(HEARD_MS);
   cluster.network.use(reliable());
   await agreeOnLarge(cluster, cluster.size);
+  const isOvertaken = cluster.world.now - from < LATE_MS;
   await listen(cluster, 'bytes after thirty commands were acknowledged, while late acknowledgements come in');
+  return isOvertaken;
 }
 
 /** Commits thirty large commands. */

@@ -14,6 +14,7 @@ export const laterTerm = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'a deposed leader could reach nobody but followers of its successor': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('first', cluster.size, { retry: true });
     for (let round = 0; round < 3; round++) {
@@ -26,8 +27,9 @@ export const laterTerm = defineTest<Cluster>({
       cluster.network.block(old, successor);
       cluster.network.block(successor, old);
       cluster.connect(old);
+      const isLeading = cluster.claimants().includes(old);
       await steppedDown(cluster, old, term);
-      cluster.reached('a deposed leader could reach nobody but followers of its successor');
+      if (isLeading) cluster.reached('a deposed leader could reach nobody but followers of its successor');
       cluster.network.heal();
       await cluster.agree(`after ${round}`, cluster.size, { retry: true });
     }

@@ -5,7 +5,9 @@ import { ELECTION_MS } from '../../src/numbers.ts';
 import { waitShortly } from '../../src/wait-shortly.ts';
 import { retentiveDisk } from '../shared/disks.ts';
 import { awaitLead, HASTY, PATIENT, reboot, recover } from '../shared/faults.ts';
+import { CATCH_UP_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { appliedUnlessElection } from '../shared/steps.ts';
 import { HEARD_MS, STORED_MS } from '../shared/timing.ts';
 
 /** A follower needs at most this many sends and writes to replace its entries and reply. */
@@ -24,6 +26,7 @@ export const logInPieces = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { 'a server crashed again and again while the end of its log was replaced': 'always' },
+  avoidable: true,
   async run(cluster) {
     const { world, network } = cluster;
     await cluster.agree('first', cluster.size, { retry: true });
@@ -48,16 +51,18 @@ export const logInPieces = defineTest<Cluster>({
     cluster.disconnect(idle);
     world.bendClock(old, { rate: PATIENT });
     world.useDisk(old, retentiveDisk());
+    let interruptions = 0;
     for (const effects of REPLACING_EFFECTS) {
       cluster.restart(old);
       world.crashAfterEffects(old, effects);
-      await waitShortly(cluster, () => !world.isUp(old), HEARD_MS);
+      if (await waitShortly(cluster, () => !world.isUp(old), HEARD_MS)) interruptions++;
       cluster.crash(old);
     }
-    cluster.reached('a server crashed again and again while the end of its log was replaced');
+    if (replacing !== undefined && interruptions > 1)
+      cluster.reached('a server crashed again and again while the end of its log was replaced');
     cluster.restart(old);
     if (replacing !== undefined)
-      await cluster.untilApplied(old, replacing.index, { withinMs: 2 * ELECTION_MS });
+      await appliedUnlessElection(cluster, [old], replacing, { withinMs: CATCH_UP_MS });
 
     // The partner times out first. Its log ends with the commands x, y and z.
     cluster.crash(old, successor, other);

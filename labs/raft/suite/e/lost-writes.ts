@@ -30,6 +30,7 @@ export const lostWrites = defineTest<Cluster, Outage[]>({
   disk: disorderly,
   settings: { snapshots: true },
   situations: { 'servers lost power while commands were under way': 'always' },
+  avoidable: true,
   plan: (draw) =>
     Array.from({ length: OUTAGES }, () => ({
       pausesMs: Array.from({ length: draw.integer(3, 9) }, () => draw.integer(0, 6)),
@@ -42,8 +43,10 @@ export const lostWrites = defineTest<Cluster, Outage[]>({
         await cluster.startEverywhere(`under way ${round}`);
         await cluster.sleep(pauseMs);
       }
-      cluster.crash(...places.map((place) => cluster.at(place)));
-      cluster.reached('servers lost power while commands were under way');
+      const victims = places.map((place) => cluster.at(place));
+      const isWriting = victims.some((node) => cluster.world.isWriting?.(node) === true);
+      cluster.crash(...victims);
+      if (isWriting) cluster.reached('servers lost power while commands were under way');
       cluster.restart(...cluster.servers);
     }
     await cluster.agree('last', cluster.size, { retry: true });

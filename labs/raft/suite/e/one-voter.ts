@@ -30,15 +30,14 @@ export const oneVoter = defineTest<Cluster>({
     'a candidate had one voter, which answered late': 'always',
     'a leader had one follower, which answered late': 'always',
   },
+  avoidable: true,
   async run(cluster) {
     for (const [round, delayMs] of ANSWERS_MS.entries()) {
       await cluster.agree(`before ${round}`, cluster.size, { retry: true });
       await campaignWithOne(cluster, round, delayMs);
-      cluster.reached('a candidate had one voter, which answered late');
       recover(cluster);
       await cluster.agree(`between ${round}`, cluster.size, { retry: true });
       await commandWithOne(cluster, delayMs);
-      cluster.reached('a leader had one follower, which answered late');
       recover(cluster);
     }
     await cluster.agree('last', cluster.size, { retry: true });
@@ -59,10 +58,13 @@ async function campaignWithOne(cluster: Cluster, round: number, delayMs: number)
   cluster.network.use(lateReplies(delayMs, { by: voter }));
   for (const patient of [voter, later]) cluster.world.bendClock(patient, { rate: PATIENT });
   cluster.restart(candidate, voter);
+  const callsBefore = cluster.world.counters(candidate).calls;
   await cluster.sleep(CAMPAIGN_MS);
+  const hasAsked = cluster.world.counters(candidate).calls > callsBefore;
   cluster.crash(voter);
   cluster.restart(later);
   await cluster.sleep(ELECTION_MS);
+  if (hasAsked) cluster.reached('a candidate had one voter, which answered late');
 }
 
 async function commandWithOne(cluster: Cluster, delayMs: number): Promise<void> {
@@ -72,5 +74,7 @@ async function commandWithOne(cluster: Cluster, delayMs: number): Promise<void> 
   cluster.disconnect(...cluster.servers.filter((node) => node !== leader && node !== follower));
   const started = await cluster.start(leader, 'stored by two');
   await cluster.sleep(ELECTION_MS);
-  if (started !== undefined) cluster.checkNotCommitted(started.index);
+  if (started === undefined) return;
+  cluster.checkNotCommitted(started.index);
+  cluster.reached('a leader had one follower, which answered late');
 }

@@ -37,12 +37,15 @@ export const pausedLeader = defineTest<Cluster>({
 /** Commits a command on the running servers, without calling the paused one. */
 async function agreeAmong(cluster: Cluster, asleep: NodeId, round: number): Promise<void> {
   const from = cluster.world.now;
+  const indexes: number[] = [];
   while (cluster.world.now - from < AGREE_MS) {
     const successor = cluster.claimants().find((node) => node !== asleep);
     const started =
       successor === undefined ? undefined : await cluster.start(successor, `meanwhile ${round}`);
+    if (started !== undefined) indexes.push(started.index);
     await cluster.sleep(REPLICATED_MS);
-    if (started === undefined || cluster.appliedBy(started.index).length < cluster.size - 1) continue;
+    // Followers may learn of a commit only with the next message, so earlier commands count too.
+    if (indexes.every((index) => cluster.appliedBy(index).length < cluster.size - 1)) continue;
     cluster.reached('a leader woke up in the term of its successor');
     return;
   }

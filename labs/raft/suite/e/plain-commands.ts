@@ -1,3 +1,4 @@
+import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
@@ -20,6 +21,7 @@ export const plainCommands = defineTest<Cluster>({
   network: reliable,
   settings: { snapshots: true },
   situations: { 'all servers restarted with a log that was empty behind the snapshot': 'always' },
+  avoidable: true,
   async run(cluster) {
     let last = await cluster.agree('first', cluster.size, { retry: true });
     const leader = await cluster.checkOneLeader();
@@ -30,8 +32,9 @@ export const plainCommands = defineTest<Cluster>({
       last = await cluster.agree('more', cluster.size, { retry: true });
     await cluster.sleep(ELECTION_MS / 2);
     for (let i = 0; i < RESTARTS; i++) {
+      const isEmpty = cluster.servers.every((node) => isCompacted(cluster, node));
       rebootAll(cluster);
-      cluster.reached('all servers restarted with a log that was empty behind the snapshot');
+      if (isEmpty) cluster.reached('all servers restarted with a log that was empty behind the snapshot');
       await cluster.agree(`after restart ${i}`, cluster.size, { retry: true });
     }
   },
@@ -39,6 +42,12 @@ export const plainCommands = defineTest<Cluster>({
 
 async function untilAllApplied(cluster: Cluster, index: number): Promise<void> {
   for (const node of cluster.servers) await cluster.untilApplied(node, index, { withinMs: 2 * ELECTION_MS });
+}
+
+/** True if the service's latest snapshot covers every command that it has applied. */
+function isCompacted({ world }: Cluster, node: NodeId): boolean {
+  const service = world.driver(node)?.service;
+  return service !== undefined && service.snapshotIndex === service.lastApplied;
 }
 
 function rebootAll(cluster: Cluster): void {

@@ -59,7 +59,8 @@ export const sentAgain = defineTest<Cluster>({
       await cluster.agree(`before ${absence.missed}`, cluster.size, { retry: true });
       await missAndTry(cluster, absence);
       cluster.network.use(reliable());
-      await cluster.agree(`after ${absence.missed}`, cluster.size, { retry: false });
+      // With rare heartbeats, losing the large requests may have caused an election.
+      await cluster.agree(`after ${absence.missed}`, cluster.size, { retry: true });
     }
     await succeedWhileWriting(cluster);
     recover(cluster);
@@ -80,11 +81,12 @@ async function missAndTry(cluster: Cluster, { missed, bytes, meanwhile }: Absenc
   await cluster.sleep(AWAY_MS);
   cluster.network.use(losingLarge(follower, bytes));
   cluster.connect(follower);
+  let hasGrown = false;
   for (let i = 0; i < meanwhile; i++) {
     await cluster.sleep(TRYING_MS / meanwhile);
-    await startPadded(cluster, leader);
+    if ((await startPadded(cluster, leader)) !== undefined) hasGrown = true;
   }
-  cluster.reached('the log had grown when a lost message was sent again');
+  if (hasGrown) cluster.reached('the log had grown when a lost message was sent again');
 }
 
 /** In the end only two servers are left, so the leader needs the follower that was behind. */
@@ -122,10 +124,13 @@ async function succeedWhileWriting(cluster: Cluster): Promise<void> {
   await awaitLead(cluster, successor);
   await cluster.agree('of the successor', 2, { retry: true });
   world.useDisk(old, disk({ writeMs: [WRITE_MS, WRITE_MS] }));
-  await cluster.start(old, 'written slowly');
+  const from = world.now;
+  const started = await cluster.start(old, 'written slowly');
   cluster.connect(old);
-  cluster.reached('a server that had led heard of a later term while its disk was writing');
   await cluster.sleep(ELECTION_MS / 2);
+  const deposed = started === undefined ? undefined : world.driver(old)?.leftTerm(started.term);
+  if (deposed !== undefined && deposed.atMs < from + WRITE_MS)
+    cluster.reached('a server that had led heard of a later term while its disk was writing');
 }
 
 function startPadded(cluster: Cluster, leader: NodeId): Promise<unknown> {

@@ -40,8 +40,8 @@ export const slowBoot = defineTest<Cluster, number[]>({
     cluster.crash(near);
     cluster.world.useDisk(near, unhurried());
     cluster.restart(near);
-    await committedAt(cluster, leader);
-    cluster.reached('a follower was sent an entry while it read its disk');
+    const index = await committedAt(cluster, leader);
+    if (index !== undefined) cluster.reached('a follower was sent an entry while it read its disk');
     await cluster.sleep(ELECTION_MS);
     // The third server lacks the entry. It requests a vote while the restarted follower is still reading its disk.
     cluster.crash(leader, near);

@@ -31,21 +31,24 @@ export const snapshotInPieces = defineTest<Cluster>({
     'a server crashed at each step of taking a snapshot': 'always',
     'a server crashed at each step of being sent a snapshot': 'always',
   },
+  avoidable: true,
   async run(cluster) {
     const { world } = cluster;
     await cluster.agree('first', cluster.size, { retry: true });
     const victim = cluster.after(await cluster.checkOneLeader(), 1);
+    // These count the crashes that interrupted the victim's work.
+    let [taking, installing] = [0, 0];
     for (const effects of SNAPSHOT_EFFECTS) {
       await commitUpToSnapshot(cluster, victim);
       world.useDisk(victim, retentiveDisk());
       world.crashAfterEffects(victim, effects);
       await cluster.agree('behind it', 2, { retry: true });
-      await waitShortly(cluster, () => !world.isUp(victim), HEARD_MS);
+      if (await waitShortly(cluster, () => !world.isUp(victim), HEARD_MS)) taking++;
       cluster.crash(victim);
       cluster.restart(victim);
       await cluster.agree(`after ${effects}`, cluster.size, { retry: true });
     }
-    cluster.reached('a server crashed at each step of taking a snapshot');
+    if (taking > 0) cluster.reached('a server crashed at each step of taking a snapshot');
 
     cluster.crash(victim);
     const leader = await cluster.checkOneLeader();
@@ -54,10 +57,10 @@ export const snapshotInPieces = defineTest<Cluster>({
     for (const effects of SNAPSHOT_EFFECTS) {
       cluster.restart(victim);
       world.crashAfterEffects(victim, effects);
-      await waitShortly(cluster, () => !world.isUp(victim), HEARD_MS);
+      if (await waitShortly(cluster, () => !world.isUp(victim), HEARD_MS)) installing++;
       cluster.crash(victim);
     }
-    cluster.reached('a server crashed at each step of being sent a snapshot');
+    if (installing > 0) cluster.reached('a server crashed at each step of being sent a snapshot');
     cluster.restart(victim);
     await cluster.agree('last', cluster.size, { retry: true });
   },

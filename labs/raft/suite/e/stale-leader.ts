@@ -14,6 +14,7 @@ export const staleLeader = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { 'a leader was elected while a deposed one could be heard': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('first', cluster.size, { retry: true });
     for (let round = 0; round < 3; round++) {
@@ -25,10 +26,11 @@ export const staleLeader = defineTest<Cluster>({
       const term = cluster.termOf(successor);
       deafen(cluster, old);
       cluster.connect(old);
+      const isLeading = cluster.claimants().includes(old);
       cluster.crash(successor);
       const rest = others.filter((node) => node !== successor);
       await waitForSuccessor(cluster, rest, term);
-      cluster.reached('a leader was elected while a deposed one could be heard');
+      if (isLeading) cluster.reached('a leader was elected while a deposed one could be heard');
       cluster.network.heal();
       cluster.restart(successor);
       await cluster.agree(`after ${round}`, cluster.size, { retry: true });

@@ -32,7 +32,8 @@ async function truncationRound(cluster: Cluster, round: number): Promise<void> {
   const partner = cluster.after(old, 1);
   const others = [2, 3, 4].map((steps) => cluster.after(old, steps));
   cluster.network.partition([old, partner], others);
-  for (const operation of ['x', 'y', 'z']) await cluster.start(old, `${operation} ${round}`);
+  const lost = [];
+  for (const operation of ['x', 'y', 'z']) lost.push(await cluster.start(old, `${operation} ${round}`));
   await cluster.sleep(150);
   // The partner keeps the old entries and stays down until the end.
   cluster.crash(partner);
@@ -44,12 +45,13 @@ async function truncationRound(cluster: Cluster, round: number): Promise<void> {
   // Commit one entry on the new leader, one of its followers and the old leader.
   cluster.network.heal();
   cluster.disconnect(idle);
-  await cluster.agree(`replaces x ${round}`, 3, { retry: true });
+  const index = await cluster.agree(`replaces x ${round}`, 3, { retry: true });
   const rest = others.filter((node) => node !== idle);
   cluster.crash(old, ...rest);
   cluster.restart(old, partner);
   cluster.connect(idle);
-  cluster.reached('an overwritten server and the one that shares its old entries were left to elect');
+  if (lost.some((start) => start?.index === index))
+    cluster.reached('an overwritten server and the one that shares its old entries were left to elect');
   await cluster.agree(`goes on ${round}`, 3, { retry: true });
   healAll(cluster);
 }

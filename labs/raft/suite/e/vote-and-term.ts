@@ -32,6 +32,7 @@ export const voteAndTerm = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { 'two voters crashed when they left their term, and were asked again': 'always' },
+  avoidable: true,
   async run(cluster) {
     for (const [round, departure] of DEPARTURES.entries()) {
       await cluster.agree(`before ${round}`, cluster.size, { retry: true });
@@ -93,13 +94,17 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
     world.crashAfterEffects(voter, effects);
     if (by === 'message') network.unblock(outdated, voter);
   }
-  await waitShortly(cluster, () => voters.every((voter) => !world.isUp(voter)), ELECTION_MS);
+  const haveCrashed = await waitShortly(
+    cluster,
+    () => voters.every((voter) => !world.isUp(voter)),
+    ELECTION_MS,
+  );
   cluster.crash(outdated, ...voters);
   for (const voter of voters) {
     world.useDisk(voter, promptDisk());
     world.bendClock(voter, { rate: PATIENT });
   }
   cluster.restart(...voters);
-  cluster.reached('two voters crashed when they left their term, and were asked again');
+  if (haveCrashed) cluster.reached('two voters crashed when they left their term, and were asked again');
   await cluster.sleep(from + LATE_MS + ELECTION_MS - world.now);
 }

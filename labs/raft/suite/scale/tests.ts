@@ -68,7 +68,9 @@ function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 's
       async run(cluster, { work }) {
         await begin(cluster);
         await test.play(cluster, work);
-        cluster.reached(SURVIVED);
+        // Each step ends with a commit. A short run may have skipped all the steps that have a fault.
+        if (cluster.servers.some((node) => (cluster.world.driver(node)?.service.boot.number ?? 0) > 1))
+          cluster.reached(SURVIVED);
       },
     });
   return { graded: version(false), searched: version(true) };

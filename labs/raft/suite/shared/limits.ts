@@ -3,6 +3,17 @@
  * number, and `npm run check` compares them with this file.
  */
 
+// Timers. No test checks these, but the tests may fail code outside them. The sweeps in `test/` try their ends.
+
+/** The shortest and the longest interval between heartbeats. */
+export const MIN_HEARTBEAT_MS = 100;
+export const MAX_HEARTBEAT_MS = 500;
+/** The shortest and the longest election timeout. */
+export const MIN_TIMEOUT_MS = 250;
+export const MAX_TIMEOUT_MS = 2000;
+/** A shorter timeout for calls loses every reply of a slow follower. */
+export const MIN_CALL_TIMEOUT_MS = 1000;
+
 // Deadlines.
 
 /** A connected majority elects a leader within this time. */

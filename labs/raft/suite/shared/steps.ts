@@ -1,11 +1,44 @@
 import type { NodeId } from '@lockstep/api';
 import { promptDisk } from '@lockstep/test-harness/faults';
-import type { Cluster } from '../../src/cluster.ts';
+import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { say } from '../../src/words.ts';
 import { ATTEMPT_MS } from './limits.ts';
 
 /** Commands that careless code mistakes for a missing command. */
 export const PLAIN: readonly unknown[] = ['', 0, false, null, [], {}];
+
+/** True if any server has entered a term after the one in which this command was accepted. */
+export function isSuperseded(cluster: Cluster, { term }: Start): boolean {
+  return cluster.servers.some((node) => cluster.termOf(node) > term);
+}
+
+/**
+ * Waits until one of `nodes` has applied a command's index. If the time runs out after an election, this returns false
+ * and the run goes on. A new leader needn't commit that entry until it gets a new command (Raft §5.4.2).
+ */
+export async function appliedUnlessElection(
+  cluster: Cluster,
+  nodes: readonly NodeId[],
+  started: Start,
+  { withinMs, everyMs = 10 }: { readonly withinMs: number; readonly everyMs?: number },
+): Promise<boolean> {
+  const { world } = cluster;
+  const { index } = started;
+  const from = world.now;
+  const isApplied = (): boolean => cluster.appliedBy(index).some((node) => nodes.includes(node));
+  const isExcused = (): boolean => world.now - from > withinMs - everyMs && isSuperseded(cluster, started);
+  const [node, other] = nodes;
+  await world.until(() => isApplied() || isExcused(), {
+    withinMs,
+    everyMs,
+    violation: () =>
+      node === undefined || other !== undefined
+        ? cluster.liveness('agreement', 'a leader and one follower to commit a command', from)
+        : cluster.liveness('agreement', say('to apply', { node, index }), from, nodes),
+  });
+  return isApplied();
+}
 
 /** The polling interval, which is much shorter than a write. */
 const WATCH_MS = 0.2;
@@ -28,18 +61,15 @@ export async function leaderWithOneFollower(cluster: Cluster): Promise<Pair> {
 
 /**
  * Starts a command on the leader and waits until some server applies it. Returns `undefined` if the leader has
- * stepped down.
+ * been replaced.
  */
 export async function committedAt(cluster: Cluster, leader: NodeId): Promise<number | undefined> {
   const started = await cluster.start(leader, 'precious');
   if (started === undefined) return undefined;
-  const from = cluster.world.now;
-  await cluster.world.until(() => cluster.appliedBy(started.index).length > 0, {
-    withinMs: ATTEMPT_MS,
-    everyMs: WATCH_MS,
-    violation: () => cluster.liveness('agreement', 'a leader and one follower to commit a command', from),
-  });
-  return started.index;
+  const patience = { withinMs: ATTEMPT_MS, everyMs: WATCH_MS };
+  return (await appliedUnlessElection(cluster, cluster.servers, started, patience))
+    ? started.index
+    : undefined;
 }
 
 /** The two remaining servers elect a leader and commit a command. Then the third rejoins. */

@@ -67,7 +67,9 @@ export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> 
   boundCatchingUp(cluster, burst, leader, spentOnCatchingUp());
   // After a restart the service applies every entry again.
   const { applyMs = 0 } = world.settings as ServiceSettings;
-  if (world.now - from > CATCH_UP_MS + applyMs * index)
+  // The wait above polls less and less often, so it may have ended long after the last command was applied.
+  const appliedAtMs = world.driver(follower)?.appliedAtMs ?? world.now;
+  if (appliedAtMs - from > CATCH_UP_MS + applyMs * index)
     cluster.notLive('agreement', say('to apply', { node: follower, index }), from, [follower]);
 }
 

@@ -17,10 +17,50 @@ export const CORRECTED_TESTS: readonly string[] = [
   // mapreduce
 
   // paxos and zab
+  ...[
+    'C/paused-leader',
+    'C/follower-ack',
+    'C/own-entry',
+    'D/snapshot-install',
+    'D/snapshot-install-unreliable',
+    'D/snapshot-install-crash',
+    'E/worlds',
+    'E/snapshot-worlds',
+    'E/disk-worlds',
+    'E/outage-worlds',
+    'search/worlds',
+    'search/snapshot-worlds',
+    'search/succession-worlds',
+    'search/disk-worlds',
+    'search/outage-worlds',
+  ].flatMap((name) => [`paxos/${name}`, `zab/${name}`]),
 
   // primary-backup
 
   // raft
+  'raft/D/snapshot-install',
+  'raft/D/snapshot-install-unreliable',
+  'raft/D/snapshot-install-crash',
+  'raft/D/snapshot-install-unreliable-crash',
+  'raft/E/sent-again',
+  'raft/E/paused-leader',
+  'raft/E/copied-requests',
+  'raft/E/follower-ack',
+  'raft/E/own-entry',
+  'raft/E/slow-boot',
+  'raft/E/replaced-end',
+  'raft/E/log-in-pieces',
+  'raft/E/earlier-leadership',
+  'raft/E/worlds',
+  'raft/E/snapshot-worlds',
+  'raft/E/succession-worlds',
+  'raft/E/disk-worlds',
+  'raft/E/outage-worlds',
+  'raft/search/worlds',
+  'raft/search/snapshot-worlds',
+  'raft/search/succession-worlds',
+  'raft/search/disk-worlds',
+  'raft/search/outage-worlds',
 
   // shardkv
 ];

@@ -14,19 +14,10 @@ import {
   PATIENCE_MS,
 } from '../../shared/limits.ts';
 import { losingLarge, reliable, repeating } from '../../shared/networks.ts';
+import { isSuperseded } from '../../shared/steps.ts';
 import { OUTAGE_CHOICES, SECOND } from '../plan.ts';
 import type { OutagePlan, OutageStep } from '../plan.ts';
-import {
-  commit,
-  expectWithin,
-  hurry,
-  leads,
-  othersThan,
-  poll,
-  powerCycle,
-  restartStalled,
-  split,
-} from './common.ts';
+import { commit, hurry, leads, othersThan, poll, powerCycle, restartStalled, split } from './common.ts';
 import {
   boundCatchingUp,
   boundIdle,
@@ -349,11 +340,16 @@ async function restarts(cluster: Cluster, plan: OutagePlan): Promise<void> {
     const operation = i % interval === 0 ? snapshotting(0) : `restart ${i}`;
     last = await commit(cluster, operation, { among: othersThan(cluster, follower), by: 1 });
     const { index } = last;
-    const spent = meter(cluster);
+    const [from, spent] = [cluster.world.now, meter(cluster)];
     cluster.restart(follower);
-    await expectWithin(cluster, 5 * ELECTION_MS, say('to apply', { node: follower, index }), [follower], () =>
-      cluster.appliedBy(index).includes(follower),
-    );
+    const isApplied = (): boolean => cluster.appliedBy(index).includes(follower);
+    if (!(await poll(cluster, 5 * ELECTION_MS, isApplied))) {
+      if (!isSuperseded(cluster, last))
+        cluster.notLive('agreement', say('to apply', { node: follower, index }), from, [follower]);
+      // The follower started an election as it booted. The new leader needs a new command to commit the old one.
+      last = await commit(cluster, 'after an election');
+      continue;
+    }
     const missed = { followers: 1, commands: 1, bytes: COMMAND_BYTES * index };
     if (leads(cluster, last)) boundCatchingUp(cluster, missed, spent());
   }

@@ -1,0 +1,51 @@
+import {
+  MAX_HEARTBEAT_MS,
+  MAX_TIMEOUT_MS,
+  MIN_CALL_TIMEOUT_MS,
+  MIN_TIMEOUT_MS,
+} from '@lockstep/lab-raft/limits';
+import { sweepTests } from '@lockstep/test-harness/vitest-sweep';
+import { afterAll, describe, test } from 'vitest';
+
+/** A server that grants leases must not start an election as it boots. */
+const AT_BOOT = {
+  file: '@lockstep/consensus/server.ts',
+  find: 'boot(): void {',
+  replace: `boot(): void {
+    if (this.#parts.options.clockDriftBound === undefined)
+      this.#parts.host.clock.after(0, () => this.#role.kind === 'follower' && this.#stand());`,
+};
+
+for (const lab of ['paxos', 'zab']) {
+  await sweepTests(lab, { afterAll, describe, test }, [
+    {
+      name: `the slowest timers, and small messages sent one at a time (${lab})`,
+      constants: {
+        HEARTBEAT_MS: MAX_HEARTBEAT_MS,
+        ELECTION_TIMEOUT_MIN_MS: MAX_TIMEOUT_MS / 1.5,
+        ELECTION_TIMEOUT_MAX_MS: MAX_TIMEOUT_MS,
+        COMMIT_NOTICE_MS: MAX_HEARTBEAT_MS,
+        SEND_TIMEOUT_MS: 3000,
+        REPAIR_TIMEOUT_MS: 5000,
+        MAX_BATCH_BYTES: 4096,
+        MAX_IN_FLIGHT: 1,
+      },
+    },
+    {
+      name: `the quickest timers, and large messages (${lab})`,
+      constants: {
+        ELECTION_TIMEOUT_MIN_MS: MIN_TIMEOUT_MS,
+        ELECTION_TIMEOUT_MAX_MS: 2 * MIN_TIMEOUT_MS,
+        COMMIT_NOTICE_MS: 1,
+        REPAIR_TIMEOUT_MS: MIN_CALL_TIMEOUT_MS,
+        MAX_BATCH_BYTES: 8_000_000,
+        MAX_IN_FLIGHT: 8,
+      },
+    },
+    {
+      name: `an election at every boot (${lab})`,
+      constants: { HEARTBEAT_MS: 300, ELECTION_TIMEOUT_MIN_MS: 700, ELECTION_TIMEOUT_MAX_MS: 1200 },
+      changes: [AT_BOOT],
+    },
+  ]);
+}
