@@ -2,14 +2,12 @@ import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness
 import type { DynamoSettings } from '../src/boot.ts';
 import type { DynamoSeen, Read } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
+import { CONTEXT_BYTES } from '../suite/shared/limits.ts';
 import { convergence } from './convergence.ts';
 import { dataTypes } from './data-types.ts';
 import { History, textOf } from './history.ts';
 import { quorums } from './quorums.ts';
 import { unseenInserts } from './unseen-inserts.ts';
-
-/** The allowed size of a context, per server. */
-const CONTEXT_BYTES = 100;
 
 /** Creates the judges for one run. */
 export function judges(world: WorldView): readonly Judge<DynamoSeen>[] {

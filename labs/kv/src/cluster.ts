@@ -4,11 +4,11 @@ import type { Draw, NetworkControl, ScriptWorld } from '@lockstep/test-harness/s
 import { tokenOf } from '@lockstep/test-harness/judges';
 import { ClientTasks, cut, RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { Begun as BegunOn, RaftBelow } from '@lockstep/test-harness/services';
+import { LEADER_MS, SETTLE_MS } from '../suite/shared/limits.ts';
 import { SAVED, Server } from './boot.ts';
 import type { Driver } from './boot.ts';
 import { Client } from './client.ts';
 import type { Task } from './client.ts';
-import * as N from './numbers.ts';
 import { broken, say } from './words.ts';
 
 /** A task that has started on a client machine. */
@@ -89,7 +89,7 @@ export class Cluster {
   }
 
   /** Runs one task, with the time limit of an ordinary operation. */
-  async run(client: NodeId, what: string, task: Task, withinMs: number = N.SETTLE_MS): Promise<void> {
+  async run(client: NodeId, what: string, task: Task, withinMs: number = SETTLE_MS): Promise<void> {
     const begun = await this.begin(client, what, task);
     await this.ended([begun], withinMs, say('a majority in reach', {}));
   }
@@ -141,9 +141,9 @@ export class Cluster {
   /** Waits for a leader. */
   async waitForLeader(among: readonly NodeId[] = this.servers): Promise<NodeId> {
     return this.world.until(() => this.leader(among), {
-      withinMs: N.LEADER_MS,
+      withinMs: LEADER_MS,
       violation: () =>
-        broken('leader election/none', { servers: among, limit: N.LEADER_MS / 1000 }, { kind: 'liveness' }),
+        broken('leader election/none', { servers: among, limit: LEADER_MS / 1000 }, { kind: 'liveness' }),
     });
   }
 
@@ -190,7 +190,7 @@ export class Cluster {
         return driver instanceof Server && driver.isSaved;
       },
       {
-        withinMs: N.SETTLE_MS,
+        withinMs: SETTLE_MS,
         everyMs: 1,
         violation: () => broken('progress/not saved', { server: node }, { kind: 'liveness' }),
       },

@@ -4,8 +4,9 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { CART_TEST, fillCarts } from '@lockstep/test-harness/services';
 import type { CartPlan } from '@lockstep/test-harness/services';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
+import { ELECTION_MS } from '../suite/shared/choices.ts';
+import { SETTLE_MS } from '../suite/shared/limits.ts';
 import type { Begun, Cluster } from './cluster.ts';
-import { ELECTION_MS, SETTLE_MS } from './numbers.ts';
 
 /*
  * The runs for `lockstep demo`. Each uses as few clients and operations as it needs to show one thing. They aren't

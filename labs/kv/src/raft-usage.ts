@@ -2,12 +2,11 @@ import { sizeOf } from '@lockstep/api';
 import type { Apply, KvOptions, RaftOptions, StartRaft } from '@lockstep/api';
 import { refused } from '@lockstep/test-harness/services';
 import type { RaftBelow } from '@lockstep/test-harness/services';
+import { SNAPSHOTS_PER_LOG } from '../suite/shared/limits.ts';
 import { say } from './words.ts';
 
 /** The largest overhead per entry that a server may reasonably add to the size of a command. */
 const ENTRY_BYTES = 100;
-/** How many snapshots a server may take while its log grows by `maxLogBytes`. */
-const SNAPSHOTS_PER_LOG = 5;
 
 /** Watches how one boot of a server uses its Raft. */
 export class RaftUsage {

@@ -1,7 +1,7 @@
-import { FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundRemains } from '../shared/costs.ts';
+import { FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
 import { keyNames } from '../shared/steps.ts';
 
 const forgotten = defineTest<Cluster>({

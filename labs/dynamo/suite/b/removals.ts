@@ -1,7 +1,7 @@
-import { FORGET_MS } from '@lockstep/api';
 import { compose, labrpc, repetition } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { FORGET_MS } from '../shared/limits.ts';
 import { keyNames } from '../shared/steps.ts';
 
 const twice = defineTest<Cluster>({

@@ -1,6 +1,6 @@
-import { FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
 import { keyNames, THREE_COPIES } from '../shared/steps.ts';
 
 /** Tests that tombstones wait for stand-ins too. */

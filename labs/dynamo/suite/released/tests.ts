@@ -1,7 +1,7 @@
-import { FORGET_MS } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundDisks } from '../shared/costs.ts';
+import { FORGET_MS, KEY_BYTES } from '../shared/limits.ts';
 import { CART, cutApart, fill, keyNames, PLACED, THREE_COPIES } from '../shared/steps.ts';
 
 /** Part A: the size of metadata. */
@@ -25,7 +25,7 @@ export const manyClients = defineTest<Cluster>({
     await cluster.settle([CART]);
     for (const server of cluster.servers) {
       cluster.world.bound('bytes on disk for one key', cluster.world.diskBytes(server), {
-        atMost: 2000,
+        atMost: KEY_BYTES,
         of: 'disk',
       });
     }

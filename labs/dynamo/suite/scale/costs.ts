@@ -1,4 +1,3 @@
-import { ANSWER_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { DynamoSettings } from '../../src/boot.ts';
@@ -6,20 +5,34 @@ import { describeChanges, explainWithChanges } from '../../src/changes.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { lengthOf } from '../../src/values.ts';
 import { broken, say, withHints } from '../../src/words.ts';
+import {
+  ANSWER_MS,
+  EMPTY_BYTES,
+  FULLEST_SHARE_AT_SCALE,
+  IDLE_BYTES,
+  IDLE_WRITES,
+  IDLE_WRITES_PER_SECOND,
+  METADATA_BYTES,
+  NAME_COPIES,
+  OVERHEAD,
+  REPAIR_BYTES,
+  REPAIR_COPIES,
+  REPAIR_KEY_BYTES,
+  REPAIR_VALUE_BYTES,
+  RETRIES_PER_SECOND,
+  SERVER_BYTES,
+  USUAL_SERVERS,
+} from '../shared/limits.ts';
 import type { Stage, Sides } from './stage.ts';
 import { below } from '../shared/steps.ts';
 import type { Workload } from './workload.ts';
 
 /* The handout's cost limits for clusters and stores of any size. */
 
-/** The limits on metadata hold for up to this many servers, and grow in proportion beyond that. */
-const USUAL_SERVERS = 5;
 /** How many of the largest values a report checks for missing or extra copies. */
 const SEARCHED_VALUES = 8;
 /** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 2000;
-/** During an outage, the servers that reach each other must be quiet this long after the last write or fault. */
-export const QUIET_MS = 20_000;
 /** How long the costs during an outage are measured, in ms. */
 const OUTAGE_REST_MS = 4000;
 
@@ -34,7 +47,7 @@ function pairsOf({ world: { servers } }: Cluster): number {
 
 /** Returns the traffic that converged replicas may cause in a given time. */
 function restBytes(cluster: Cluster, ms: number): number {
-  return Math.ceil((pairsOf(cluster) * forCluster(cluster, 2000) * ms) / 1000);
+  return Math.ceil((pairsOf(cluster) * forCluster(cluster, IDLE_BYTES) * ms) / 1000);
 }
 
 /** Converged replicas must be almost silent, however many keys they hold and whatever happened before. */
@@ -95,7 +108,7 @@ async function boundWrites(
   const before = servers.map((server) => world.counters(server).diskWrites);
   const from = world.now;
   await work();
-  const atMost = 50 + Math.ceil((20 * (world.now - from)) / 1000);
+  const atMost = IDLE_WRITES + Math.ceil((IDLE_WRITES_PER_SECOND * (world.now - from)) / 1000);
   for (const [i, server] of servers.entries())
     world.bound(name, world.counters(server).diskWrites - (before[i] ?? 0), {
       atMost,
@@ -119,7 +132,7 @@ export async function boundWaiting(
   const calls = world.counters(server).calls - before;
   const rate = (calls * 1000) / ms / (requests + 1) / world.servers.length;
   world.bound('calls per second to each server while a request waits', Math.round(rate), {
-    atMost: 200,
+    atMost: RETRIES_PER_SECOND,
     of: 'calls',
   });
 }
@@ -142,7 +155,8 @@ export async function boundDifference(stage: Stage, { keys, changed, bytes }: Di
   const [from, before] = [world.now, world.counters().bytes];
   // Reads may cause messages too, so no client is active.
   await stage.converge([]);
-  const perPair = 20_000 + 200 * keys + 4 * changed * (bytes + 250);
+  const perPair =
+    REPAIR_BYTES + keys * REPAIR_KEY_BYTES + changed * (REPAIR_VALUE_BYTES + REPAIR_COPIES * bytes);
   world.bound('bytes sent to repair a difference', world.counters().bytes - before, {
     atMost: restBytes(cluster, world.now - from) + pairsOf(cluster) * perPair,
     of: 'bytes',
@@ -159,14 +173,14 @@ export type Contents = readonly [key: string, ids: readonly string[]];
 export async function boundContents(stage: Stage, contents: readonly Contents[]): Promise<void> {
   const { cluster, copies } = stage;
   const { world, servers } = cluster;
-  const metadata = forCluster(cluster, 300);
+  const metadata = forCluster(cluster, METADATA_BYTES);
   let size = 0;
-  let atMost = servers.length * forCluster(cluster, 2000);
+  let atMost = servers.length * forCluster(cluster, SERVER_BYTES);
   for (const [key, ids] of contents) {
-    atMost += servers.length * (2 * key.length + (ids.length === 0 ? metadata : 0));
+    atMost += servers.length * (NAME_COPIES * key.length + (ids.length === 0 ? metadata : 0));
     for (const length of ids.map(lengthOf)) {
       size += length;
-      atMost += copies * (length + Math.max(length >> 1, metadata));
+      atMost += copies * (length + Math.max(Math.floor(OVERHEAD * length), metadata));
     }
   }
   const total = (): number => servers.reduce((sum, server) => sum + world.diskBytes(server), 0);
@@ -194,7 +208,7 @@ export async function boundContents(stage: Stage, contents: readonly Contents[])
 }
 
 /**
- * No server may store more than twice its share. We skip the check if there are few keys per server, because an
+ * No server may store much more than its share. We skip the check if there are few keys per server, because an
  * uneven split could then be chance.
  */
 export function boundBalance({ cluster: { world, servers }, copies }: Stage, keys: number): void {
@@ -202,7 +216,7 @@ export function boundBalance({ cluster: { world, servers }, copies }: Stage, key
   const bytes = servers.map((server) => world.diskBytes(server));
   const share = (Math.max(...bytes) * bytes.length) / bytes.reduce((sum, one) => sum + one, 0);
   world.bound('fullest disk, by the mean of all', Math.round(share * 100) / 100, {
-    atMost: 2,
+    atMost: FULLEST_SHARE_AT_SCALE,
     of: 'disk',
     why: say('spread the keys', {}),
   });
@@ -234,10 +248,11 @@ export function holdsOnly(cluster: Cluster, keys: readonly string[]): boolean {
 }
 
 function remainingBytes(remaining: readonly Contents[]): number {
-  let bytes = remaining.length === 0 ? 1000 : 2000;
+  let bytes = remaining.length === 0 ? EMPTY_BYTES : SERVER_BYTES;
   for (const [key, ids] of remaining) {
-    bytes += 2 * key.length;
-    for (const length of ids.map(lengthOf)) bytes += length + Math.max(length >> 1, 300);
+    bytes += NAME_COPIES * key.length;
+    for (const length of ids.map(lengthOf))
+      bytes += length + Math.max(Math.floor(OVERHEAD * length), METADATA_BYTES);
   }
   return bytes;
 }

@@ -1,5 +1,6 @@
 import type { DynamoUpdate, NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
+import { KEY_BYTES, MEMBER_BYTES, MEMBER_COPIES } from '../shared/limits.ts';
 import { among } from './stage.ts';
 import type { Stage } from './stage.ts';
 import { boundLeftovers } from './costs.ts';
@@ -11,10 +12,6 @@ import type { Workload } from './workload.ts';
 const ODD_MEMBERS = ['', '__proto__', 'a', 'A', 'a ', 'a/b,c', '-a', '1', '01', 'é\n"\u{1d11e}'];
 /** Each counter update adds one of these factors times a power of two, so that all sums are exact. */
 const FACTORS = [1, -1, 1, 0, -1.5, 0.75, 1, -2];
-/** The disk space for one key without members, in bytes. */
-const KEY_BYTES = 2000;
-/** The disk space allowed for each member of a set, in addition to the member's text. */
-const MEMBER_BYTES = 400;
 /** Clients erase at most this many members after a step. */
 const ERASED = 40;
 /**
@@ -145,7 +142,10 @@ export class DataWorkload implements Workload {
     await this.#update(server, { kind: 'assign', value: this.#value() });
     await stage.cleanUp();
     await this.look(stage, cluster.servers);
-    const members = this.#members.reduce((sum, member) => sum + MEMBER_BYTES + 3 * member.length, 0);
+    const members = this.#members.reduce(
+      (sum, member) => sum + MEMBER_BYTES + MEMBER_COPIES * member.length,
+      0,
+    );
     boundLeftovers(cluster, 'bytes on disk for a counter, a register and a set', 3 * KEY_BYTES + members);
   }
 

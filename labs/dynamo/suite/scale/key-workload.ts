@@ -3,6 +3,7 @@ import { uniformDelay } from '@lockstep/test-harness/faults';
 import type { Look } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { QUIET_MS } from '../shared/limits.ts';
 import { among, LENIENT } from './stage.ts';
 import type { Stage } from './stage.ts';
 import {
@@ -13,7 +14,6 @@ import {
   boundRemaining,
   boundRest,
   holdsOnly,
-  QUIET_MS,
 } from './costs.ts';
 import type { Contents } from './costs.ts';
 import type { Plan } from './plan.ts';

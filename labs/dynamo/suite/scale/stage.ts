@@ -1,10 +1,10 @@
-import { ANSWER_MS, FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { compose, disk, duplication, labrpc, promptDisk, slowLinks } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { cut, noteScales } from '@lockstep/test-harness/services';
 import { PROMPT } from '../../src/cluster.ts';
 import type { Cluster, Patience } from '../../src/cluster.ts';
+import { ANSWER_MS, FORGET_MS, SETTLE_MS, SLOW_OPERATIONS } from '../shared/limits.ts';
 import { DIMENSIONS } from './plan.ts';
 import type { Fault, Plan, Step } from './plan.ts';
 import type { Workload } from './workload.ts';
@@ -25,8 +25,6 @@ export interface Sides {
 const STEADY: Patience = { withinMs: ANSWER_MS, everyMs: 25 };
 /** A longer time limit, for cases in which most correct designs can't answer within half a second. */
 export const LENIENT: Patience = { withinMs: SETTLE_MS, everyMs: 25 };
-/** Slow links or disks extend the replicas' deadline by the time of this many round trips or writes. */
-const SLOW_OPERATIONS = 100;
 /** The maximum number of background requests during one long wait. */
 const MOST_TRAFFIC = 75;
 /** The time between the writes of a step's traffic. */

@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { QUIET_MS } from './costs.ts';
+import { QUIET_MS } from '../shared/limits.ts';
 import { DataWorkload } from './data-workload.ts';
 import { KeyWorkload } from './key-workload.ts';
 import { drawPlan, MOST_SERVERS } from './plan.ts';

@@ -1,7 +1,18 @@
-import { FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import type { DynamoUpdate, NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { say } from '../../src/words.ts';
+import {
+  DIFFERENCE_SHARE,
+  EMPTY_BYTES,
+  FORGET_MS,
+  FULLEST_SHARE,
+  IDLE_BYTES,
+  IDLE_SHARE,
+  JOIN_SHARE,
+  KEY_BYTES,
+  OVERHEAD,
+  SETTLE_MS,
+} from './limits.ts';
 
 /* The cost limits for a store with many keys. They assume the numbers of keys and servers that the tests use. */
 
@@ -37,21 +48,21 @@ export async function boundDifference(cluster: Cluster, filling: Filling): Promi
   await cluster.settle(some(filling));
   const after = world.counters().bytes;
   world.bound('bytes sent to make ten keys equal', after - before, {
-    atMost: bytesOf(filling) / 2,
+    atMost: DIFFERENCE_SHARE * bytesOf(filling),
     of: 'bytes',
   });
   await world.sleep(SETTLE_MS);
   world.bound('bytes sent by equal copies', world.counters().bytes - after, {
-    atMost: bytesOf(filling) / 4,
+    atMost: IDLE_SHARE * bytesOf(filling),
     of: 'bytes',
   });
 }
 
-/** Each key must be on no more than three disks. Metadata may add half the size of the values. */
+/** Each key must be on no more than three disks. Metadata may add to that. */
 export function boundDisks(cluster: Cluster, filling: Filling): void {
   const total = disksOf(cluster).reduce((sum, bytes) => sum + bytes, 0);
   cluster.world.bound('bytes on all disks, by those of the values', round(total / bytesOf(filling)), {
-    atMost: 4.5,
+    atMost: 3 * (1 + OVERHEAD),
     of: 'disk',
     why: say('copies on disk', { size: bytesOf(filling), copies: 3 }),
   });
@@ -62,7 +73,7 @@ export function boundShares(cluster: Cluster): void {
   const bytes = disksOf(cluster);
   const share = Math.max(...bytes) / (bytes.reduce((sum, one) => sum + one, 0) / bytes.length);
   cluster.world.bound('fullest disk, by the mean of all', round(share), {
-    atMost: 1.3,
+    atMost: FULLEST_SHARE,
     of: 'disk',
     why: say('spread the keys', {}),
   });
@@ -100,7 +111,7 @@ export async function boundJoin(cluster: Cluster, filling: Filling, how: Change 
   // After a crash, data that was in flight is sent again.
   if ((how.crashes ?? 'none') === 'none')
     world.bound('bytes sent when a sixth server joins', world.counters().bytes - before, {
-      atMost: 2 * (bytesOf(filling) + (how.writes ?? 0) * filling.valueBytes),
+      atMost: JOIN_SHARE * (bytesOf(filling) + (how.writes ?? 0) * filling.valueBytes),
       of: 'bytes',
       why: say('announced to one server', { node: cluster.at(1) }),
     });
@@ -137,14 +148,14 @@ export async function boundRest({ world, servers }: Cluster): Promise<void> {
   await world.sleep(REST_MS);
   const pairs = (servers.length * (servers.length - 1)) / 2;
   const sent = world.counters().bytes - before;
-  world.bound('bytes sent by equal copies', sent, { atMost: 2000 * pairs, of: 'bytes' });
+  world.bound('bytes sent by equal copies', sent, { atMost: IDLE_BYTES * pairs, of: 'bytes' });
 }
 
 /** Checks that up to 200 removed keys have left nothing on disk. */
 export function boundNothing({ world, servers }: Cluster): void {
   for (const server of servers)
     world.bound('bytes on disk after 200 keys were removed', world.diskBytes(server), {
-      atMost: 1000,
+      atMost: EMPTY_BYTES,
       of: 'disk',
     });
 }
@@ -162,7 +173,10 @@ export async function boundData(
   for (let i = 0; i < CHANGES; i++) await cluster.update(cluster.at(i), key, change(i));
   await cluster.settle([]);
   for (const [i, bytes] of disksOf(cluster).entries())
-    cluster.world.bound('bytes on disk for one key', bytes - (before[i] ?? 0), { atMost: 2000, of: 'disk' });
+    cluster.world.bound('bytes on disk for one key', bytes - (before[i] ?? 0), {
+      atMost: KEY_BYTES,
+      of: 'disk',
+    });
 }
 
 function disksOf({ servers, world }: Cluster): number[] {

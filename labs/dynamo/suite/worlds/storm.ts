@@ -1,4 +1,4 @@
-import { FORGET_MS, MESSAGE_LIFETIME_MS, SETTLE_MS } from '@lockstep/api';
+import { MESSAGE_LIFETIME_MS } from '@lockstep/api';
 import type { DynamoUpdate, NodeId } from '@lockstep/api';
 import { compose, disk, duplication, labrpc } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -7,6 +7,7 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { DynamoSettings, Look } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundData, boundNothing, boundRest } from '../shared/costs.ts';
+import { FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
 import { below } from '../shared/steps.ts';
 
 /** The definition of one storm test: its size, faults and operations. */

@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { drawLoad, readAll } from '../../src/load.ts';
-import { SEQUENCE_MS } from '../../src/numbers.ts';
+import { SEQUENCE_MS } from '../shared/limits.ts';
 import { duplicating, reliable, unreliable } from '../shared/networks.ts';
 import { ALWAYS_UP, runLoad } from '../shared/steps.ts';
 

@@ -2,7 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
-import { SETTLE_MS } from '../../src/numbers.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 import { HOLD_MS, LONG_HOLD_MS, takeTurns } from '../shared/locks.ts';
 import type { Turns } from '../shared/locks.ts';
 import { reliable, unreliable } from '../shared/networks.ts';

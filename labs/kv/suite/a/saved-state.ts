@@ -2,8 +2,8 @@ import { compose, labrpc, repetition } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { drawLoad, readAll } from '../../src/load.ts';
-import { CLIENT_BYTES, SETTLE_MS } from '../../src/numbers.ts';
 import { readEdgeValues, REFUSED, writeEdgeValues } from '../shared/edge-values.ts';
+import { CLIENT_BYTES, SETTLE_MS } from '../shared/limits.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
 import { ALWAYS_UP } from '../shared/steps.ts';
 

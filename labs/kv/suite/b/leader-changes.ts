@@ -1,9 +1,10 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { ELECTION_MS, SETTLE_MS } from '../../src/numbers.ts';
 import { say } from '../../src/words.ts';
+import { ELECTION_MS } from '../shared/choices.ts';
 import { bringToLead } from '../shared/leaders.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
 import { appendOnce, askMinority, crowd, CROWD } from '../shared/steps.ts';
 

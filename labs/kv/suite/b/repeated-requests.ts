@@ -4,10 +4,11 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { ELECTION_MS, LEADER_MS, SETTLE_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { ELECTION_MS } from '../shared/choices.ts';
 import { delayApply, nextRaftMessage, succession } from '../shared/leaders.ts';
 import type { Succession } from '../shared/leaders.ts';
+import { LEADER_MS, SETTLE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** A duplicate arrives within this time, which is shorter than a disk write. */

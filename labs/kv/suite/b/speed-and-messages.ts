@@ -1,11 +1,13 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { BATCHED_PUT_CALLS, PUT_CALLS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { speedTest } from '../shared/speed-test.ts';
 
 /** The number of operations in flight. */
 const WIDTH = 64;
 const BATCHED = 640;
+const FOLLOWERS = 2;
 
 const messages = defineTest<Cluster>({
   id: 'kv/B/messages',
@@ -14,7 +16,7 @@ const messages = defineTest<Cluster>({
     'Sequential puts may take only a few messages each. When 64 puts are in flight at once, Raft must ' +
     'batch them, so that each costs much less than a full round of replication.',
   points: 2,
-  servers: 3,
+  servers: 1 + FOLLOWERS,
   network: reliable,
   async run(cluster) {
     const { world } = cluster;
@@ -23,13 +25,16 @@ const messages = defineTest<Cluster>({
     const before = world.counters().calls;
     await puts(cluster, 1, 100);
     const alone = (world.counters().calls - before) / 100;
-    world.bound('calls for a put, one at a time', Math.round(alone * 100) / 100, { atMost: 9, of: 'calls' });
+    world.bound('calls for a put, one at a time', Math.round(alone * 100) / 100, {
+      atMost: 1 + FOLLOWERS * PUT_CALLS,
+      of: 'calls',
+    });
 
     const raftBefore = raftCalls(cluster);
     await puts(cluster, WIDTH, BATCHED);
     const batched = (raftCalls(cluster) - raftBefore) / BATCHED;
     world.bound('Raft’s calls for a put, 64 at a time', Math.round(batched * 100) / 100, {
-      atMost: 1,
+      atMost: FOLLOWERS * BATCHED_PUT_CALLS,
       of: 'calls',
     });
   },

@@ -5,8 +5,8 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { LOG_BYTES } from '../../src/numbers.ts';
 import { say } from '../../src/words.ts';
+import { LOG_BYTES } from '../shared/choices.ts';
 import { reliable } from '../shared/networks.ts';
 import { kept, unheard } from '../shared/sessions.ts';
 

@@ -2,7 +2,8 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { ELECTION_MS, LOG_BYTES, SEQUENCE_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES } from '../shared/choices.ts';
+import { SEQUENCE_MS, SETTLE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { boundLog } from '../shared/storm.ts';
 

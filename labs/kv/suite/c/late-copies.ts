@@ -2,7 +2,7 @@ import { compose, duplication, labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { LOG_BYTES } from '../../src/numbers.ts';
+import { LOG_BYTES } from '../shared/choices.ts';
 import { leadsAgain } from '../shared/leaders.ts';
 import { fill } from '../shared/sessions.ts';
 

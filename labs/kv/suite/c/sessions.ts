@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { ELECTION_MS, LOG_BYTES } from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES } from '../shared/choices.ts';
 import { reliable } from '../shared/networks.ts';
 import { fill, unheard } from '../shared/sessions.ts';
 

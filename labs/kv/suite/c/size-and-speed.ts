@@ -1,6 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { CLIENT_BYTES, ELECTION_MS, LOG_BYTES, SNAPSHOT_BYTES } from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES } from '../shared/choices.ts';
+import { CLIENT_BYTES, SEQUENCE_MS, SNAPSHOT_BYTES } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { speedTest } from '../shared/speed-test.ts';
 import { boundLog } from '../shared/storm.ts';
@@ -57,7 +58,7 @@ const pastClients = defineTest<Cluster>({
       async (machine) => {
         for (let i = 0; i < PAST_CLIENTS; i++) await machine.makeClerk().put('k1', `${i}`);
       },
-      20_000,
+      SEQUENCE_MS,
     );
     const largest = Math.max(...cluster.servers.map((server) => cluster.snapshotBytes(server)));
     const perClient = Math.round(largest / PAST_CLIENTS);

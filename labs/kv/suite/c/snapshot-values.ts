@@ -3,8 +3,9 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { ELECTION_MS, LOG_BYTES, SETTLE_MS } from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES } from '../shared/choices.ts';
 import { readEdgeValues, writeEdgeValues } from '../shared/edge-values.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Reuses clerks, so that no session is opened between two snapshots. */

@@ -1,9 +1,17 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { ELECTION_MS } from '../../src/numbers.ts';
+import { ELECTION_MS } from '../shared/choices.ts';
+import {
+  BATCHED_GET_CALLS,
+  GET_CALLS,
+  GET_WRITES,
+  LEASED_GET_ALL_CALLS,
+  LEASED_GET_CALLS,
+} from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 const READS = 200;
+const FOLLOWERS = 2;
 
 /** The counters that reads add to. */
 interface Spent {
@@ -55,20 +63,23 @@ const index = defineTest<Cluster>({
     'A read must not write to any disk. Each read needs one round of messages between the servers, and ' +
     '64 concurrent reads must share those rounds (Raft dissertation §6.4).',
   points: 2,
-  servers: 3,
+  servers: 1 + FOLLOWERS,
   network: reliable,
   settings: { reads: 'index' },
   async run(cluster) {
     await prepare(cluster);
     const alone = await costOfReads(cluster, 1, READS);
-    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05, of: 'writes' });
+    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: GET_WRITES, of: 'writes' });
     cluster.world.bound('Raft’s calls for a read, one at a time', alone.raft, {
       atLeast: 0.5,
-      atMost: 4.5,
+      atMost: FOLLOWERS * GET_CALLS,
       of: 'calls',
     });
     const together = await costOfReads(cluster, 64, 10 * 64);
-    cluster.world.bound('Raft’s calls for a read, 64 at a time', together.raft, { atMost: 0.5, of: 'calls' });
+    cluster.world.bound('Raft’s calls for a read, 64 at a time', together.raft, {
+      atMost: FOLLOWERS * BATCHED_GET_CALLS,
+      of: 'calls',
+    });
   },
 });
 
@@ -79,15 +90,21 @@ const lease = defineTest<Cluster>({
     "While the leader holds a lease, a read costs only the client's call. It must not write to disk or " +
     'add any messages to the usual heartbeats (Raft dissertation §6.4.1).',
   points: 2,
-  servers: 3,
+  servers: 1 + FOLLOWERS,
   network: reliable,
   settings: { reads: 'lease', clockDriftBound: 0.01 },
   async run(cluster) {
     await prepare(cluster);
     const alone = await costOfReads(cluster, 1, READS);
-    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05, of: 'writes' });
-    cluster.world.bound('Raft’s calls for a read', alone.raft, { atMost: 0.1, of: 'calls' });
-    cluster.world.bound('calls of any kind for a read', alone.all, { atMost: 1.2, of: 'calls' });
+    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: GET_WRITES, of: 'writes' });
+    cluster.world.bound('Raft’s calls for a read', alone.raft, {
+      atMost: FOLLOWERS * LEASED_GET_CALLS,
+      of: 'calls',
+    });
+    cluster.world.bound('calls of any kind for a read', alone.all, {
+      atMost: LEASED_GET_ALL_CALLS,
+      of: 'calls',
+    });
   },
 });
 

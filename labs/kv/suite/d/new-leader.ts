@@ -5,9 +5,10 @@ import type { Test } from '@lockstep/test-harness/suite';
 import type { Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { again, readAll } from '../../src/load.ts';
-import { ELECTION_MS, SETTLE_MS } from '../../src/numbers.ts';
 import type { KvSettings } from '../../src/settings.ts';
+import { ELECTION_MS } from '../shared/choices.ts';
 import { bringToLead, nextRaftMessage, succession } from '../shared/leaders.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { FaithfulReader, KEY } from '../shared/reads.ts';
 

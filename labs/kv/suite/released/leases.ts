@@ -3,7 +3,7 @@ import { compose, slowDirection } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { ELECTION_MS } from '../../src/numbers.ts';
+import { ELECTION_MS } from '../shared/choices.ts';
 import {
   beginScene,
   DRIFT_BOUND,

@@ -1,7 +1,8 @@
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { drawLoad, readAll } from '../../src/load.ts';
-import { ELECTION_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { ELECTION_MS } from '../shared/choices.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 import { beginLoad } from '../shared/storm.ts';
 
 /** The load of each client. */

@@ -5,7 +5,8 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { drawLoad, forgiving, readAll } from '../../src/load.ts';
-import { ELECTION_MS, LOG_BYTES, SETTLE_MS } from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES } from '../shared/choices.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 
 const CLIENTS = 5;
 const REMEMBERED = 4;

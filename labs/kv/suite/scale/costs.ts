@@ -2,8 +2,19 @@ import type { KvClerk } from '@lockstep/api';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { forgiving } from '../../src/load.ts';
-import * as N from '../../src/numbers.ts';
 import { STORE_SCOPE } from '../../src/scopes.ts';
+import { ELECTION_MS, HEARTBEAT_CALLS } from '../shared/choices.ts';
+import {
+  GET_CALLS,
+  GET_WRITES,
+  IDLE_TIMERS_PER_SECOND,
+  LEASED_GET_CALLS,
+  LOG_BASE_BYTES,
+  LOG_FACTOR,
+  OPERATION_BYTES,
+  PUT_CALLS,
+  PUT_MS,
+} from '../shared/limits.ts';
 import { QUIET_MS, WORKING_DRIFT } from './stage.ts';
 import type { Stage } from './stage.ts';
 
@@ -25,7 +36,7 @@ async function boundLowest(stage: Stage, measure: () => Promise<readonly Measure
   let measured = await measure();
   const isExceeded = ([, value, { atMost = Infinity }]: Measured): boolean => value > atMost;
   for (let attempt = 1; attempt < ATTEMPTS && measured.some(isExceeded); attempt++) {
-    await stage.cluster.sleep(2 * N.ELECTION_MS);
+    await stage.cluster.sleep(2 * ELECTION_MS);
     measured = await measure();
   }
   for (const one of measured) stage.cluster.world.bound(...one);
@@ -76,18 +87,20 @@ export function boundOperation(
   return boundLowest(stage, async () => {
     const cost = await costOf(stage, operate);
     const heartbeats = peers * (2 / OPERATIONS + (HEARTBEATS * cost.ms) / 1000);
-    const calls = rounded(1 + 4 * Math.max(2, peers) + heartbeats);
+    const calls = rounded(1 + PUT_CALLS * Math.max(2, peers) + heartbeats);
     const common: Measured[] = [
-      ['ms for an operation', cost.ms, { atMost: N.PUT_MS }],
+      ['ms for an operation', cost.ms, { atMost: PUT_MS }],
       ['calls per operation', cost.calls, { atMost: calls, of: 'calls' }],
-      ['non-Raft bytes per operation', cost.bytes, { atMost: servers * N.OPERATION_BYTES }],
+      ['non-Raft bytes per operation', cost.bytes, { atMost: servers * OPERATION_BYTES }],
     ];
     if (!isRead || reads === 'log' || stage.isAlone) return common;
     const isLeased = reads === 'lease' && clockDriftBound <= WORKING_DRIFT;
-    const raftCalls = rounded((isLeased ? 0.25 : 2.25) * peers + heartbeats);
+    const raftCalls = rounded(
+      (isLeased ? LEASED_GET_CALLS + HEARTBEAT_CALLS : GET_CALLS) * peers + heartbeats,
+    );
     return [
       ...common,
-      ['writes to disks for a get', cost.diskWrites, { atMost: 0.05, of: 'writes' }],
+      ['writes to disks for a get', cost.diskWrites, { atMost: GET_WRITES, of: 'writes' }],
       ['Raft’s calls for a get', cost.raftCalls, { atMost: raftCalls, of: 'calls' }],
     ];
   });
@@ -102,7 +115,7 @@ export function boundIdleTimers(stage: Stage): Promise<void> {
     await world.sleep(QUIET_MS);
     const most = Math.max(...started().map((timers, i) => timers - (before[i] ?? 0)));
     return [
-      ['timers per second on an idle server', (most * 1000) / QUIET_MS, { atMost: N.IDLE_TIMERS_PER_SECOND }],
+      ['timers per second on an idle server', (most * 1000) / QUIET_MS, { atMost: IDLE_TIMERS_PER_SECOND }],
     ];
   });
 }
@@ -113,7 +126,7 @@ export async function boundLog(stage: Stage): Promise<void> {
   const { maxLogBytes, reads = 'log' } = stage.settings;
   if (maxLogBytes === undefined || stage.isAlone || (reads !== 'log' && cluster.largestSnapshot === 0))
     return;
-  const atMost = N.LOG_FACTOR * maxLogBytes + N.LOG_BASE_BYTES;
+  const atMost = LOG_FACTOR * maxLogBytes + LOG_BASE_BYTES;
   await boundLowest(stage, () => {
     const largest = Math.max(...cluster.servers.map((server) => cluster.logBytes(server)));
     return Promise.resolve([['bytes of Raft state on disk', largest, { atMost, of: 'disk' }]]);
@@ -154,7 +167,7 @@ export async function boundGrowth(stage: Stage, bytes: number, work: () => Promi
   const after = await stateBytes(stage);
   if (before === undefined || after === undefined) return;
   stage.cluster.world.bound('bytes added to the saved state', after - before, {
-    atMost: bytes + 2 * N.CLIENT_BYTES,
+    atMost: bytes,
     of: 'disk',
   });
 }

@@ -1,8 +1,8 @@
 import { drawEach, drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
 import type { Dimension } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import { LOG_BYTES } from '../../src/numbers.ts';
 import type { KvSettings } from '../../src/settings.ts';
+import { LOG_BYTES } from '../shared/choices.ts';
 import { FAULTS } from './stage.ts';
 import type { Faults, Step } from './stage.ts';
 import { clerks, counts, durations, leases, locks, sizes } from './steps/index.ts';

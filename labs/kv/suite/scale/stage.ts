@@ -8,9 +8,9 @@ import { Server } from '../../src/boot.ts';
 import type { Client, Task } from '../../src/client.ts';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { forgiving } from '../../src/load.ts';
-import * as N from '../../src/numbers.ts';
 import type { KvSettings } from '../../src/settings.ts';
 import { broken, say } from '../../src/words.ts';
+import { SEQUENCE_MS, SETTLE_MS } from '../shared/limits.ts';
 
 /** The faults that accompany one step of a run. */
 export const FAULTS = {
@@ -125,7 +125,7 @@ export class Stage {
     }
   }
 
-  /** Runs a task of any length. At least one operation must return every {@link N.SEQUENCE_MS}. */
+  /** Runs a task of any length. At least one operation must return every {@link SEQUENCE_MS}. */
   async run(client: NodeId, what: string, task: Task): Promise<void> {
     await this.finish([await this.cluster.begin(client, what, task)], what);
   }
@@ -134,7 +134,7 @@ export class Stage {
   async finish(
     tasks: readonly Begun[],
     what: string,
-    withinMs: number = N.SEQUENCE_MS,
+    withinMs: number = SEQUENCE_MS,
     progress: () => number = () => this.cluster.answers,
     advice: string | Sentence = '',
   ): Promise<void> {
@@ -163,7 +163,7 @@ export class Stage {
 
   /** Waits for the few operations that were pending when the faults ended. */
   recover(tasks: readonly Begun[], what: string): Promise<void> {
-    return this.finish(tasks, what, N.SETTLE_MS, () => 0);
+    return this.finish(tasks, what, SETTLE_MS, () => 0);
   }
 
   /** Reads keys, so that the judges can check their values against the history. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
-import { ELECTION_MS, LEADER_MS } from '../../src/numbers.ts';
+import { ELECTION_MS } from './choices.ts';
+import { LEADER_MS } from './limits.ts';
 
 /** Clock rates that scale election timeouts. Heartbeats still arrive in time. */
 const FAST = 1.6;

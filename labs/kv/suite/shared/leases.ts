@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Task } from '../../src/client.ts';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { again, readAll } from '../../src/load.ts';
-import { LEADER_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { LEADER_MS, SETTLE_MS } from './limits.ts';
 
 /** Each round uses its own key. */
 const keyOf = (round: number): string => `k${round}`;

@@ -1,7 +1,8 @@
 import type { Task } from '../../src/client.ts';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { forgiving } from '../../src/load.ts';
-import { ELECTION_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { ELECTION_MS } from './choices.ts';
+import { SETTLE_MS } from './limits.ts';
 
 /**
  * Makes a client append while its replies are blocked, runs `meanwhile`, and then lets the client's retries through.

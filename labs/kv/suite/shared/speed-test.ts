@@ -1,7 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { LOG_BYTES, PUT_MS } from '../../src/numbers.ts';
+import { LOG_BYTES } from './choices.ts';
+import { PUT_MS } from './limits.ts';
 import { reliable } from './networks.ts';
 import { boundLog } from './storm.ts';
 

@@ -2,8 +2,9 @@ import type { NodeId } from '@lockstep/api';
 import type { Task } from '../../src/client.ts';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { mixedLoad, readAll } from '../../src/load.ts';
-import { ELECTION_MS, SETTLE_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { ELECTION_MS } from './choices.ts';
+import { SETTLE_MS } from './limits.ts';
 
 const LOAD_MS = 1000;
 /** Why an operation on a single server must finish. */

@@ -3,7 +3,8 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { drawLoad, mixedLoad, readAll } from '../../src/load.ts';
 import type { LoadOptions } from '../../src/load.ts';
-import * as N from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES } from './choices.ts';
+import { LOG_FACTOR, SETTLE_MS } from './limits.ts';
 
 /** The faults to cause while clients work; see {@link storm}. */
 export interface StormOptions extends LoadOptions {
@@ -64,7 +65,7 @@ export async function storm(
     else await cluster.sleep(ROUND_MS);
     if (options.isCrashing === true) await powerFailure(cluster, round);
     await cluster.stop();
-    await cluster.ended(begun, N.SETTLE_MS, 'all faults had been healed');
+    await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
     if (options.isCompacted === true) boundLog(cluster);
   }
   await cluster.run(cluster.client(0), 'a last look', readAll(options.keys));
@@ -101,9 +102,9 @@ async function partitions(cluster: Cluster, { partitions: all }: Round): Promise
 async function powerFailure(cluster: Cluster, { effects }: Round): Promise<void> {
   const { world } = cluster;
   const first = cluster.leader() ?? cluster.at(effects);
-  await crashAtWork(world, first, effects, N.ELECTION_MS);
+  await crashAtWork(world, first, effects, ELECTION_MS);
   cluster.crash(...cluster.servers);
-  await cluster.sleep(N.ELECTION_MS);
+  await cluster.sleep(ELECTION_MS);
   cluster.restart(...cluster.servers);
 }
 
@@ -111,7 +112,7 @@ async function powerFailure(cluster: Cluster, { effects }: Round): Promise<void>
 export function boundLog(cluster: Cluster): void {
   const largest = Math.max(...cluster.servers.map((server) => cluster.logBytes(server)));
   cluster.world.bound('bytes of Raft state on disk', largest, {
-    atMost: N.LOG_FACTOR * N.LOG_BYTES,
+    atMost: LOG_FACTOR * LOG_BYTES,
     of: 'disk',
   });
 }

@@ -1,8 +1,20 @@
 import type { KvClerk } from '@lockstep/api';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { Cluster } from '../../src/cluster.ts';
-import * as N from '../../src/numbers.ts';
 import type { KvSettings } from '../../src/settings.ts';
+import { HEARTBEAT_CALLS } from '../shared/choices.ts';
+import {
+  BATCHED_GET_CALLS,
+  BATCHED_PUT_CALLS,
+  CLIENT_BYTES,
+  GET_CALLS,
+  GET_WRITES,
+  LEASED_GET_CALLS,
+  PUT_CALLS,
+  PUT_GROWTH_BYTES,
+  PUT_MS,
+  RESULT_BYTES,
+} from '../shared/limits.ts';
 
 /** How many operations are measured in sequence, and how many at once. */
 const OPERATIONS = 10;
@@ -12,9 +24,7 @@ const KEY = 'k1';
  * How many bytes a server may store for the measured clerk. This includes results that the clerk has received but not
  * yet acknowledged.
  */
-export const MEASURED_BYTES = N.CLIENT_BYTES + WIDTH * N.RESULT_BYTES;
-/** How much a server's state may grow during a hundred puts by one clerk: less than two bytes per put. */
-const GROWTH_BYTES = 200;
+export const MEASURED_BYTES = CLIENT_BYTES + WIDTH * RESULT_BYTES;
 
 /** The cost of an operation: its duration, and the calls and disk writes of all machines. */
 interface Cost {
@@ -91,29 +101,37 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   const { world } = cluster;
   const peers = cluster.servers.length - 1;
   const many = await meter.put(WIDTH, WIDTH);
-  world.bound('Raft’s calls for a put, 64 at a time', many.raftCalls, { atMost: peers / 2, of: 'calls' });
+  world.bound('Raft’s calls for a put, 64 at a time', many.raftCalls, {
+    atMost: peers * BATCHED_PUT_CALLS,
+    of: 'calls',
+  });
   const puts = await meter.put(1, OPERATIONS);
-  world.bound('ms for a put', puts.ms, { atMost: N.PUT_MS });
-  world.bound('calls for a put', puts.calls, { atMost: 1 + 4 * peers, of: 'calls' });
+  world.bound('ms for a put', puts.ms, { atMost: PUT_MS });
+  world.bound('calls for a put', puts.calls, { atMost: 1 + peers * PUT_CALLS, of: 'calls' });
   if (!isCompacted) return;
   const before = cluster.largestSnapshot;
   await meter.put(WIDTH, 80);
   // Force another snapshot. Both snapshots hold equally few unacknowledged results, so we can compare their sizes.
   await meter.put(1, 20);
   const growth = cluster.largestSnapshot - before;
-  world.bound('bytes of the snapshot for 100 more puts', growth, { atMost: GROWTH_BYTES, of: 'disk' });
+  world.bound('bytes of the snapshot for 100 more puts', growth, {
+    atMost: 100 * PUT_GROWTH_BYTES,
+    of: 'disk',
+  });
 }
 
 async function checkGets(cluster: Cluster, meter: Meter, reads: 'index' | 'lease'): Promise<void> {
   const { world } = cluster;
   const peers = cluster.servers.length - 1;
   const many = await meter.get(WIDTH, WIDTH);
-  world.bound('Raft’s calls for a get, 64 at a time', many.raftCalls, { atMost: peers / 4, of: 'calls' });
+  world.bound('Raft’s calls for a get, 64 at a time', many.raftCalls, {
+    atMost: peers * BATCHED_GET_CALLS,
+    of: 'calls',
+  });
   const gets = await meter.get(1, OPERATIONS);
-  world.bound('writes to disks for a get', gets.diskWrites, { atMost: 0.05, of: 'writes' });
+  world.bound('writes to disks for a get', gets.diskWrites, { atMost: GET_WRITES, of: 'writes' });
   world.bound('Raft’s calls for a get', gets.raftCalls, {
-    // Allow for heartbeats during the measurement.
-    atMost: reads === 'lease' ? 0.25 * peers : 2.25 * peers,
+    atMost: peers * (reads === 'lease' ? LEASED_GET_CALLS + HEARTBEAT_CALLS : GET_CALLS),
     of: 'calls',
   });
 }

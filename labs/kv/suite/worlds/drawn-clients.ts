@@ -5,7 +5,7 @@ import type { Drawn } from '@lockstep/test-harness/services';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { forgiving } from '../../src/load.ts';
-import { CLIENT_BYTES, RESULT_BYTES } from '../../src/numbers.ts';
+import { CLIENT_BYTES, KEY_BYTES, RESULT_BYTES } from '../shared/limits.ts';
 
 /** The choices for the clients of a randomized test. */
 export const CLIENTS = {
@@ -46,8 +46,7 @@ const ODD_KEYS = [
 const TURNS = 'turns';
 const ODD_VALUE = '"\\\n, |:é ';
 
-/** How many bytes a server may use besides the values: for a key's name and version, and for each token. */
-const KEY_BYTES = 60;
+/** The size of the longest token. */
 const TOKEN_BYTES = 40;
 
 /** The clients of a run. A long-lived clerk keeps its session across all loads. */

@@ -4,7 +4,7 @@ import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
-import { SETTLE_MS } from '../../src/numbers.ts';
+import { PUT_GROWTH_BYTES, SETTLE_MS } from '../shared/limits.ts';
 import { HOLD_MS, LONG_HOLD_MS, takeTurns } from '../shared/locks.ts';
 import { reliable } from '../shared/networks.ts';
 import { CLIENTS, DrawnClients } from './drawn-clients.ts';
@@ -70,9 +70,8 @@ async function begin(
   return begun;
 }
 
-/** How many puts are measured, and how much they may add to the saved state. */
+/** How many puts are measured. */
 const PUTS = 50;
-const GROWTH_BYTES = 100;
 /** The number of one-time clerks. After all of them have written, the server must still remember an earlier clerk. */
 const VISITORS = 70;
 
@@ -92,7 +91,7 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
   };
   const before = await puts();
   cluster.world.bound(`bytes added to the restart state by ${PUTS} puts`, (await puts()) - before, {
-    atMost: GROWTH_BYTES,
+    atMost: PUTS * PUT_GROWTH_BYTES,
     of: 'disk',
   });
   await cluster.run(one, `${VISITORS} clients that write once`, async (machine) => {
@@ -143,7 +142,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
     }
     if (event.endsWith('restart')) {
       await cluster.plannedRestart(server);
-      cluster.reached(RESTARTED);
+      if (cluster.answers > 0 && !begun.every((task) => cluster.hasEnded(task))) cluster.reached(RESTARTED);
     }
     for (const client of cluster.clients) network.unblock(server, client);
   }

@@ -3,10 +3,10 @@ import type { KvClerk, NodeId } from '@lockstep/api';
 import { compose, labrpc, repetition, slowDirection } from '@lockstep/test-harness/faults';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
+import { ELECTION_MS } from '../shared/choices.ts';
 import { checkCosts, MEASURED_BYTES } from './costs.ts';
 import type { DrawnClients } from './drawn-clients.ts';
 import { forgiving } from '../../src/load.ts';
-import * as N from '../../src/numbers.ts';
 import type { KvSettings } from '../../src/settings.ts';
 import { boundLog } from '../shared/storm.ts';
 import { say } from '../../src/words.ts';
@@ -89,7 +89,7 @@ export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Pr
   const one = cluster.client(0);
   await cluster.run(one, 'a look', clients.look);
   // Wait for the last duplicate to arrive.
-  await cluster.sleep(3 * N.ELECTION_MS);
+  await cluster.sleep(3 * ELECTION_MS);
   await checkCosts(cluster, settings);
   boundState(cluster, clients);
   if (settings.reads === 'lease') await lookWithoutLease(cluster, clients);
@@ -139,7 +139,7 @@ async function succeed(
   const leader = await cluster.waitForLeader();
   for (const server of servers)
     world.bendClock(server, { rate: server === favourite ? 1 + drift : 1 - drift });
-  await cluster.sleep(N.ELECTION_MS / 5);
+  await cluster.sleep(ELECTION_MS / 5);
   if (fault === 'pause') world.pause(leader);
   else cluster.crash(leader);
   await cluster.waitForLeader(servers.filter((server) => server !== leader));

@@ -1,11 +1,11 @@
-import { SETTLE_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { disk } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../../src/cluster.ts';
 import { broken } from '../../../src/words.ts';
+import { QUIET_MS, SETTLE_MS } from '../../shared/limits.ts';
 import { among, Stage, LENIENT } from '../stage.ts';
 import type { Sides } from '../stage.ts';
-import { boundOutage, boundReads, boundWaiting, QUIET_MS } from '../costs.ts';
+import { boundOutage, boundReads, boundWaiting } from '../costs.ts';
 import { Membership } from '../membership.ts';
 import type { Plan } from '../plan.ts';
 import { below } from '../../shared/steps.ts';

@@ -1,7 +1,7 @@
-import { SETTLE_MS } from '@lockstep/api';
 import type { Cluster } from '../../../src/cluster.ts';
+import { QUIET_MS, SETTLE_MS } from '../../shared/limits.ts';
 import { among, Stage } from '../stage.ts';
-import { boundOutage, boundRest, QUIET_MS } from '../costs.ts';
+import { boundOutage, boundRest } from '../costs.ts';
 import { KeyWorkload } from '../key-workload.ts';
 import { Membership } from '../membership.ts';
 import type { Plan } from '../plan.ts';

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../../src/cluster.ts';
+import { QUIET_MS } from '../../shared/limits.ts';
 import { Stage, LENIENT } from '../stage.ts';
-import { boundOutage, boundRest, QUIET_MS } from '../costs.ts';
+import { boundOutage, boundRest } from '../costs.ts';
 import { KeyWorkload } from '../key-workload.ts';
 import { Membership } from '../membership.ts';
 import { MOST_SERVERS } from '../plan.ts';

@@ -1,7 +1,7 @@
 import type { KvClerk } from '@lockstep/api';
 import type { Client } from '../../../src/client.ts';
 import { forgiving } from '../../../src/load.ts';
-import { ELECTION_MS } from '../../../src/numbers.ts';
+import { ELECTION_MS } from '../../shared/choices.ts';
 import { boundLog, fillSnapshot, NO_VERSION } from '../costs.ts';
 import { lateCopies } from '../networks.ts';
 import { EXECUTED_MS, inParallel, PER_KEY, QUIET_MS } from '../stage.ts';

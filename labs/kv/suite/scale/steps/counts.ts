@@ -1,7 +1,12 @@
 import type { KvClerk } from '@lockstep/api';
 import { compose, labrpc, slowLinks } from '@lockstep/test-harness/faults';
 import type { Client } from '../../../src/client.ts';
-import * as N from '../../../src/numbers.ts';
+import {
+  READS_GROWTH_BYTES,
+  RESTARTS_GROWTH_BYTES,
+  ROUND_TRIPS,
+  WRITES_GROWTH_BYTES,
+} from '../../shared/limits.ts';
 import { boundGrowth, boundLog, boundOperation } from '../costs.ts';
 import { dropsLarge, lateCopies } from '../networks.ts';
 import { EXECUTED_MS, inParallel, PER_KEY, QUIET_MS } from '../stage.ts';
@@ -9,8 +14,6 @@ import type { Stage, Step } from '../stage.ts';
 
 /** How many operations are in flight in a long series. */
 const WIDTH = 12;
-/** How many bytes of results a server may keep after such a series. */
-const SERIES_BYTES = WIDTH * N.RESULT_BYTES;
 
 /** Writes many keys, and reads them after a crash. */
 export const manyKeys: Step = async (stage, count, faults) => {
@@ -63,8 +66,6 @@ export const manyInFlight: Step = async (stage, count, faults) => {
 };
 
 const ROUND_TRIP_MS = 200;
-/** The number of round trips that an operation may take. It may have to wait for an earlier batch before it's sent. */
-const ROUND_TRIPS = 4;
 
 /** Checks that a clerk's operations don't wait for each other. */
 export const manyOnSlowLink: Step = async (stage, count) => {
@@ -116,7 +117,7 @@ export const manyWrites: Step = async (stage, count, faults) => {
     stage.write(machine, () =>
       stage.clerk(machine).put(large, cluster.token() + '.'.repeat(STRAGGLER_BYTES)),
     );
-  await boundGrowth(stage, SERIES_BYTES + 3 * N.CLIENT_BYTES, async () => {
+  await boundGrowth(stage, WRITES_GROWTH_BYTES, async () => {
     const copyAt = world.now + COPY_MS;
     network.use(lateCopies(one, COPY_MS));
     await stage.run(one, 'an append', (machine) => stage.append(machine, early));
@@ -157,7 +158,7 @@ export const RETURNS = 200;
 export const rareRequests: Step = async (stage, ms) => {
   const { world } = stage.cluster;
   const key = stage.freshKey();
-  await boundGrowth(stage, SERIES_BYTES + 3 * N.CLIENT_BYTES, async () => {
+  await boundGrowth(stage, WRITES_GROWTH_BYTES, async () => {
     for (let i = 0; i < RETURNS; i++) {
       await stage.pauseAll(ms);
       // Overdue timers fire before the requests start.
@@ -175,7 +176,7 @@ export const manyReads: Step = async (stage, count, { variation }) => {
   const missing = stage.freshKey();
   // Keep only a few gets in flight if they go through the log, because the servers may store a result for each.
   const width = stage.settings.reads !== undefined && variation > 1 ? count : WIDTH;
-  await boundGrowth(stage, SERIES_BYTES, () =>
+  await boundGrowth(stage, READS_GROWTH_BYTES, () =>
     stage.run(stage.one, `${count} gets`, (machine) =>
       inParallel(count, width, (i) => stage.clerk(machine).get(i % 2 === 0 ? 'warm' : `${missing}.${i}`)),
     ),
@@ -193,7 +194,7 @@ export const manyRejections: Step = async (stage, count) => {
     i % 2 === 0
       ? clerk.putIf('warm', '', 0)
       : clerk.putIf(`${missing}.${i}`, '', versions[(i >> 1) % 4] ?? 1);
-  await boundGrowth(stage, SERIES_BYTES, () =>
+  await boundGrowth(stage, READS_GROWTH_BYTES, () =>
     stage.run(stage.one, `${count} rejected puts`, (machine) =>
       inParallel(count, WIDTH, (i) => stage.write(machine, () => reject(stage.clerk(machine), i))),
     ),
@@ -206,7 +207,7 @@ export const manyRestarts: Step = async (stage, count, faults) => {
   const { cluster, one } = stage;
   const key = stage.freshKey();
   const put = (clerk: KvClerk): Promise<number> => clerk.put(key, cluster.token());
-  await boundGrowth(stage, N.CLIENT_BYTES, async () => {
+  await boundGrowth(stage, RESTARTS_GROWTH_BYTES, async () => {
     for (let i = 0; i < count; i++) {
       const begun = await stage.beginUnanswered(one, 'a put without a reply', (machine) =>
         stage.write(machine, () => put(stage.clerk(machine))),

@@ -1,8 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import { compose, disk, promptDisk, slowDirection, slowLinks } from '@lockstep/test-harness/faults';
 import type { Begun } from '../../../src/cluster.ts';
-import * as N from '../../../src/numbers.ts';
 import { STORE_SCOPE } from '../../../src/scopes.ts';
+import { ELECTION_MS } from '../../shared/choices.ts';
+import { RETRIES_PER_SECOND } from '../../shared/limits.ts';
 import { boundIdleTimers, boundLog, boundOperation } from '../costs.ts';
 import { lateCopies } from '../networks.ts';
 import { EXECUTED_MS, QUIET_MS } from '../stage.ts';
@@ -41,8 +42,8 @@ function visit(stage: Stage, key: string): Promise<void> {
 export const idleTime: Step = async (stage, ms) => {
   const { cluster, one } = stage;
   const key = stage.freshKey();
-  const copyAt = cluster.world.now + ms + N.ELECTION_MS;
-  cluster.network.use(lateCopies(one, ms + N.ELECTION_MS));
+  const copyAt = cluster.world.now + ms + ELECTION_MS;
+  cluster.network.use(lateCopies(one, ms + ELECTION_MS));
   await stage.run(one, 'an append and a rejected put', async (machine) => {
     await stage.append(machine, key);
     // The key will have this version when the duplicate arrives.
@@ -108,19 +109,19 @@ export const noMajority: Step = async (stage, ms, { variation }) => {
   cluster.network.use(stage.network({ hangs: true }));
   for (const [i, server] of servers.entries()) cluster.cut([server], servers.slice(i + 1));
   const waiting = await beginWaiting(stage, key);
-  if (ms > STEP_DOWN_MS + N.ELECTION_MS) {
+  if (ms > STEP_DOWN_MS + ELECTION_MS) {
     await cluster.sleep(STEP_DOWN_MS);
     const before = world.counters(one, STORE_SCOPE).calls;
-    await cluster.sleep(N.ELECTION_MS);
+    await cluster.sleep(ELECTION_MS);
     const calls = (world.counters(one, STORE_SCOPE).calls - before) / WAITING;
     world.bound('calls per second while an operation waits', calls, {
-      atMost: servers.length * N.RETRIES_PER_SECOND,
+      atMost: servers.length * RETRIES_PER_SECOND,
       of: 'calls',
     });
     const survivor = variation % 2 === 0 ? leader : cluster.at(servers.indexOf(leader) + 1);
     stage.boundSnapshots();
     cluster.crash(...servers.filter((server) => server !== survivor));
-    await cluster.sleep(ms - STEP_DOWN_MS - N.ELECTION_MS);
+    await cluster.sleep(ms - STEP_DOWN_MS - ELECTION_MS);
   } else await cluster.sleep(ms);
   stage.repair();
   await stage.recover([waiting], `recovery after ${ms} ms without a majority`);

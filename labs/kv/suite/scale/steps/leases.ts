@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { compose, labrpc, slowDirection } from '@lockstep/test-harness/faults';
-import { ELECTION_MS, LEADER_MS } from '../../../src/numbers.ts';
+import { ELECTION_MS } from '../../shared/choices.ts';
+import { LEADER_MS } from '../../shared/limits.ts';
 import { inParallel, QUIET_MS, WORKING_DRIFT } from '../stage.ts';
 import type { Stage, Step } from '../stage.ts';
 

@@ -3,9 +3,9 @@ import type { KvClerk } from '@lockstep/api';
 import { compose, labrpc, slowLinks } from '@lockstep/test-harness/faults';
 import type { Client } from '../../../src/client.ts';
 import type { Locker } from '../../../src/locker.ts';
-import * as N from '../../../src/numbers.ts';
 import { STORE_SCOPE } from '../../../src/scopes.ts';
 import { say } from '../../../src/words.ts';
+import { POLLS_PER_SECOND, SEQUENCE_MS } from '../../shared/limits.ts';
 import { inParallel, QUIET_MS } from '../stage.ts';
 import type { Faults, Stage, Step } from '../stage.ts';
 
@@ -27,7 +27,7 @@ async function takeTurns(
     begun.push(
       await stage.cluster.begin(client, what, (machine) => task(machine, place, () => void turns++)),
     );
-  await stage.finish(begun, what, N.SEQUENCE_MS, () => turns, say('lock stuck', {}));
+  await stage.finish(begun, what, SEQUENCE_MS, () => turns, say('lock stuck', {}));
 }
 
 async function hold(machine: Client, lock: Locker, ms: number, acquired: () => void): Promise<void> {
@@ -59,7 +59,7 @@ export const longHold: Step = async (stage, ms, faults) => {
   await cluster.sleep(QUIET_MS);
   const calls = ((cluster.world.counters(two, STORE_SCOPE).calls - before) * 1000) / QUIET_MS;
   cluster.world.bound('calls per second while waiting for a lock', calls, {
-    atMost: N.POLLS_PER_SECOND,
+    atMost: POLLS_PER_SECOND,
     of: 'calls',
   });
   cluster.network.use(compose(labrpc(), slowLinks([two], SLOW_LINK_MS)));

@@ -1,5 +1,5 @@
 import type { KvClerk } from '@lockstep/api';
-import { LOG_FACTOR } from '../../../src/numbers.ts';
+import { LOG_FACTOR } from '../../shared/limits.ts';
 import { boundLog, NO_VERSION } from '../costs.ts';
 import { inParallel } from '../stage.ts';
 import type { Stage, Step } from '../stage.ts';
