@@ -10,6 +10,8 @@ export interface Charge {
   readonly serversOf: (groups: readonly GroupId[]) => Record<string, readonly NodeId[]>;
   /** True if the first group must never leave. */
   readonly isLasting: boolean;
+  /** Receives the highest configuration number that the administrator has seen, after each operation. */
+  readonly onLatest?: (number: number) => void;
 }
 
 /**
@@ -105,5 +107,6 @@ class Changes {
 
   #told(...numbers: readonly number[]): void {
     this.#latest = Math.max(this.#latest, ...numbers);
+    this.#charge.onLatest?.(this.#latest);
   }
 }

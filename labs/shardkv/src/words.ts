@@ -9,6 +9,27 @@ const ENGLISH = {
     '{leader} answered while it was cut off from the other controller servers',
   'all in reach': 'all the necessary servers were reachable',
   'knows its groups': 'only the controller was unreachable, and the clerk had already used every shard',
+  'knows these shards': [
+    'only the controller and one server of each group were unavailable, and the clerk had already used these ',
+    'shards',
+  ],
+  'one server isolated': 'only one server of each group and of the controller was cut off from its peers',
+  'behind a stalled handover': [
+    'only group 3 was down, and this shard was moving between groups 1 and 2. Earlier configurations assigned other ',
+    "shards to group 3. A group must apply later configurations, even if it can't hand those shards over yet",
+  ],
+  'behind other operations': [
+    "only group {group} was unreachable, and these operations don't need it. The same clerk had {count} other ",
+    "operations waiting for that group. A clerk's operations must not wait for each other",
+  ],
+  'transactions know their groups': [
+    'only the controller was down, and the clerk had already used every shard. A server that coordinates a ',
+    "transaction must find the other groups in its own group's configuration",
+  ],
+  'progress/needs the controller': [
+    '{client} finished operations on other groups only once it could reach the controller again. It already knew ',
+    'where those shards were. An operation that waits for the controller must not hold up the others.',
+  ],
   unanswered: '{why}. One of the pending operations is {operation} on {shards, }{before}',
   'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
   'lock holder': [

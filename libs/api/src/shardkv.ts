@@ -139,6 +139,7 @@ export interface ShardPlace {
  *   how many servers crash and restart.
  * - Shards that don't move are served throughout a change. An incoming shard is served as soon as it arrives, without
  *   waiting for other shards.
+ * - Before it applies the next configuration, a group may wait for incoming shards, but not for outgoing ones.
  * - Some time after the new owner has stored a shard durably, the old owner must delete it. The old owner may keep a
  *   constant number of bytes, whatever the shard contained. The data may remain in Raft's last snapshot until the
  *   next snapshot is due.
@@ -170,8 +171,9 @@ export type ShardClerkFactory = (host: Host, controllers: readonly NodeId[]) => 
  * because the servers never forget a clerk.
  *
  * Once faults have stopped and the groups that an operation needs are up, it must finish within five seconds.
- * Conflicting transactions get twenty seconds, and so do operations that wait for a group to catch up on many
- * configurations. A clerk that already knows a shard's group must be able to use it while the controller is down.
+ * Conflicting transactions get twenty seconds, and so do operations that wait for a group to catch up on more than
+ * three configurations. Operations on different shards don't wait for each other. A clerk that already knows a shard's
+ * group must be able to use it while the controller is down, also in transactions.
  */
 export interface ShardClerk extends KvClerk {
   /**

@@ -2,8 +2,12 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { history, onPaper } from '../../src/on-paper.ts';
 import type { RecordedAdministrator } from '../../src/recorded-administrator.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
+
+/** The number of operations that each administrator makes in a row. */
+const OPERATIONS = 4;
 
 /** Tests that a retried change is applied once. */
 export const concurrent = defineTest<Cluster>({
@@ -12,7 +16,7 @@ export const concurrent = defineTest<Cluster>({
   about:
     'Ten administrators add and remove groups at the same time, while messages are lost. Each change ' +
     'must create exactly one configuration, however often it is retried.',
-  points: 2,
+  points: 1,
   servers: 3,
   course: ['TestBasic', 'TestMulti'],
   network: unreliable,
@@ -28,7 +32,7 @@ export const concurrent = defineTest<Cluster>({
       };
       begun.push(await cluster.begin(machine, 'changes', (client) => task(client.makeAdministrator())));
     }
-    await cluster.ended(begun, 'the controller was always up', 20_000);
+    await cluster.ended(begun, 'the controller was always up', OPERATIONS * SETTLE_MS);
     await cluster.administer('a last look', history);
   },
 });

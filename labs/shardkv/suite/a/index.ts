@@ -10,6 +10,7 @@ import { lookAhead } from './look-ahead.ts';
 import { minimalTransfers } from './minimal-transfers.ts';
 import { move } from './move.ts';
 import { noGroups } from './no-groups.ts';
+import { overlappingChanges } from './overlapping-changes.ts';
 import { sameOnAllServers } from './same-on-all-servers.ts';
 
 /** Part A: the shard controller. */
@@ -22,6 +23,7 @@ export const partA = definePart<Cluster>({
     move,
     minimalTransfers,
     concurrent,
+    overlappingChanges,
     noGroups,
     sameOnAllServers,
     lookAhead,

@@ -5,6 +5,7 @@ import { scaleWorlds } from '../scale/tests.ts';
 import { movingWorlds } from '../worlds/tests.ts';
 import { deposedOwner } from './deposed-owner.ts';
 import { emptyValues } from './empty-values.ts';
+import { independentOperations } from './independent-operations.ts';
 import { joinLeave } from './join-leave.ts';
 import { lateCopies } from './late-copies.ts';
 import { manyGroups } from './many-groups.ts';
@@ -18,6 +19,7 @@ import { retriesInBothGroups } from './retries-in-both-groups.ts';
 import { snapshots } from './snapshots.ts';
 import { staticShards } from './static.ts';
 import { thereAndBack } from './there-and-back.ts';
+import { unassigned } from './unassigned.ts';
 import { unreliableStorm } from './unreliable.ts';
 
 /** Part B: moving shards. */
@@ -30,7 +32,9 @@ export const partB = definePart<Cluster>({
     snapshots,
     missedChanges,
     rejection,
+    independentOperations,
     manyGroups,
+    unassigned,
     deposedOwner,
     thereAndBack,
     quickReturn,

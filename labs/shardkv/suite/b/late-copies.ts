@@ -6,6 +6,7 @@ import { ELECTION_MS, LOG_BYTES } from '../../src/numbers.ts';
 import { restartGroup } from '../../src/restart.ts';
 import { shardsOf } from '../../src/served.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 
 /** Duplicates arrive within this time, some before the shards are back and some after. */
 const COPY_MS = 3000;
@@ -35,7 +36,7 @@ export const lateCopies = defineTest<Cluster>({
     const goAndReturn = async (): Promise<void> => {
       for (const group of [2, 1]) {
         for (const shard of shards) await cluster.move(shard, group);
-        await cluster.run(other, 'looks', readAll(keys));
+        await cluster.run(other, 'looks', readAll(keys), BACKLOG_MS);
       }
     };
     const restart = async (): Promise<void> => {
@@ -59,7 +60,7 @@ export const lateCopies = defineTest<Cluster>({
       const begun = await cluster.begin(other, 'looks at what cannot come', readAll(keys));
       await cluster.sleep(COPY_MS);
       cluster.restart(...cluster.group(1).servers);
-      await cluster.ended([begun], 'the old owner was back');
+      await cluster.ended([begun], 'the old owner was back', BACKLOG_MS);
     };
     for (const [round, meanwhile] of [goAndReturn, restart, goAgain].entries()) {
       const refused = shards.map((shard) => keyOf(shard, 2 + round));

@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ONE_OF_EACH } from '../../src/keys.ts';
-import { SETTLE_MS } from '../../src/numbers.ts';
 import { appendToAll, readAndAppend } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 /** Tests that a shard keeps its data through a chain of owners. */
@@ -23,11 +23,11 @@ export const manyGroups = defineTest<Cluster>({
     await cluster.join(1);
     await cluster.run(client, 'an append to each shard', appendToAll(cluster));
     for (const id of ids.slice(1)) await cluster.join(id);
-    await cluster.run(client, 'looks and appends', readAndAppend(cluster), 2 * SETTLE_MS);
+    await cluster.run(client, 'looks and appends', readAndAppend(cluster), BACKLOG_MS);
     for (const id of ids.slice(0, -1)) await cluster.leave(id);
-    await cluster.run(client, 'looks and appends', readAndAppend(cluster), 2 * SETTLE_MS);
+    await cluster.run(client, 'looks and appends', readAndAppend(cluster), BACKLOG_MS);
     await cluster.leave(ids.length);
     await cluster.join(1);
-    await cluster.run(client, 'a last look', readAndAppend(cluster, ONE_OF_EACH), 2 * SETTLE_MS);
+    await cluster.run(client, 'a last look', readAndAppend(cluster, ONE_OF_EACH), BACKLOG_MS);
   },
 });

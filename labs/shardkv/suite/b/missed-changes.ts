@@ -1,7 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { LOG_BYTES, SETTLE_MS } from '../../src/numbers.ts';
+import { LOG_BYTES } from '../../src/numbers.ts';
 import { appendToAll, readAll, readAndAppend } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that a server catches up on the configurations that it missed. */
@@ -35,7 +36,7 @@ export const missedChanges = defineTest<Cluster>({
       await (place === 0 ? cluster.leave(1) : cluster.join(2, 3));
       cluster.crash(...serversAt(2));
       cluster.restart(...serversAt(place));
-      await cluster.run(client, 'looks and appends', readAndAppend(cluster), 2 * SETTLE_MS);
+      await cluster.run(client, 'looks and appends', readAndAppend(cluster), BACKLOG_MS);
       cluster.restart(...serversAt(2));
     }
     await cluster.run(client, 'a last look', readAll());

@@ -4,6 +4,7 @@ import { keyOf } from '../../src/keys.ts';
 import { LOG_BYTES } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests a shard that is reassigned before its handover has begun. */
@@ -13,7 +14,7 @@ export const quickReturn = defineTest<Cluster, number[]>({
   about:
     'Shards are moved to another group and back so quickly that the groups learn of both changes at ' +
     'once. Clients keep appending, while individual servers crash and restart.',
-  points: 2,
+  points: 1,
   servers: 3,
   network: reliable,
   settings: { groups: 2, clients: 2, maxLogBytes: LOG_BYTES },
@@ -34,7 +35,7 @@ export const quickReturn = defineTest<Cluster, number[]>({
       if (round % 3 > 0) await cluster.move(shard, 1);
     }
     await cluster.stop();
-    await cluster.ended(begun, 'a majority of every group was always up');
-    await cluster.run(cluster.client(0), 'a last look', readAll());
+    await cluster.ended(begun, 'a majority of every group was always up', BACKLOG_MS);
+    await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);
   },
 });

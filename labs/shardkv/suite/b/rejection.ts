@@ -12,7 +12,7 @@ export const rejection = defineTest<Cluster>({
     'A second controller assigns all shards to group 1, and some clients use that controller. Each group ' +
     'must obey only its own controller. Group 1 must serve the shards that it owns and reject requests ' +
     'for the rest.',
-  points: 2,
+  points: 1,
   servers: 3,
   course: ['TestRejection5A'],
   network: reliable,

@@ -3,6 +3,7 @@ import type { Begun, Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll, readAndAppend } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { askUnheard } from './lost-replies.ts';
 
@@ -42,11 +43,12 @@ export const retriesInBothGroups = defineTest<Cluster>({
           cluster,
           [a, b, c].map((shard) => keyOf(shard)),
         ),
+        BACKLOG_MS,
       );
       cluster.network.heal();
-      await cluster.ended(open, 'the client was connected again');
+      await cluster.ended(open, 'the client was connected again', BACKLOG_MS);
       for (const shard of [a, b]) await cluster.move(shard, 3 - target);
     }
-    await cluster.run(other, 'a last look', readAll());
+    await cluster.run(other, 'a last look', readAll(), BACKLOG_MS);
   },
 });

@@ -4,6 +4,7 @@ import { keyOf } from '../../src/keys.ts';
 import { ELECTION_MS, LOG_BYTES } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll, readAndAppend } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { askUnheard } from './lost-replies.ts';
 
@@ -26,9 +27,14 @@ export const retries = defineTest<Cluster>({
     const shards = await shardsOf(cluster, 1);
     for (const way of [[2], [3, 1]]) {
       const kept = new Kept();
-      await cluster.run(deaf, 'a write that is heard', async (machine) => {
-        await Promise.all(shards.map((shard) => kept.of(machine).append(keyOf(shard), cluster.token())));
-      });
+      await cluster.run(
+        deaf,
+        'a write that is heard',
+        async (machine) => {
+          await Promise.all(shards.map((shard) => kept.of(machine).append(keyOf(shard), cluster.token())));
+        },
+        BACKLOG_MS,
+      );
       const begun = await askUnheard(cluster, cluster.servers, kept, shards);
       if (!cluster.hasEnded(begun)) {
         cluster.reached('writes were waiting for their answers when the shards moved');
@@ -42,6 +48,7 @@ export const retries = defineTest<Cluster>({
             cluster,
             shards.map((shard) => keyOf(shard)),
           ),
+          BACKLOG_MS,
         );
       }
       const all = cluster.groups.flatMap(({ servers }) => servers);
@@ -49,7 +56,7 @@ export const retries = defineTest<Cluster>({
       cluster.restart(...all);
       await cluster.sleep(ELECTION_MS);
       cluster.network.heal();
-      await cluster.ended([begun], 'the client was connected again');
+      await cluster.ended([begun], 'the client was connected again', BACKLOG_MS);
     }
     await cluster.run(other, 'a last look', readAll());
   },

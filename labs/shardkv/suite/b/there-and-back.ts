@@ -4,6 +4,7 @@ import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { duplicating } from '../shared/networks.ts';
 
 const ROUNDS = 6;
@@ -32,7 +33,7 @@ export const thereAndBack = defineTest<Cluster, number[]>({
     }
     await cluster.sleep(QUIET_MS);
     await cluster.stop();
-    await cluster.ended(begun, 'every group was always up');
-    await cluster.run(cluster.client(0), 'a last look', readAll());
+    await cluster.ended(begun, 'every group was always up', BACKLOG_MS);
+    await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);
   },
 });

@@ -1,12 +1,13 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { AT_ONCE, DELETION_MS } from '../../src/numbers.ts';
+import { AT_ONCE } from '../../src/numbers.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
+import { DELETION_MS, OVERHEAD_BYTES } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { LARGE, LARGE_KEYS } from '../shared/settings.ts';
 
 /** The disk space that nine servers may use on top of the data, for Raft's state, sessions and configurations. */
-const BESIDE_DATA = 9 * 1500;
+const BESIDE_DATA = 9 * OVERHEAD_BYTES;
 
 /** Tests that only a shard's owner keeps it on disk. */
 export const deletion = defineTest<Cluster>({

@@ -4,7 +4,10 @@ import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { deadHeir } from './dead-heir.ts';
 import { deletion } from './deletion.ts';
+import { idleCalls } from './idle-calls.ts';
+import { laterMoves } from './later-moves.ts';
 import { noPause } from './no-pause.ts';
+import { oldResults } from './old-results.ts';
 import { partial } from './partial.ts';
 import { unaffected } from './unaffected.ts';
 
@@ -12,5 +15,16 @@ import { unaffected } from './unaffected.ts';
 export const partC = definePart<Cluster>({
   id: 'C',
   title: 'Deletion and availability during changes',
-  tests: [deletion, unaffected, partial, deadHeir, noPause, ...scaleWorlds.C, ...replaced.C],
+  tests: [
+    deletion,
+    oldResults,
+    unaffected,
+    partial,
+    deadHeir,
+    noPause,
+    laterMoves,
+    idleCalls,
+    ...scaleWorlds.C,
+    ...replaced.C,
+  ],
 });

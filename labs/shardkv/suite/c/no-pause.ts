@@ -1,9 +1,10 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
-import { PROMPT_MS, QUIET_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { QUIET_MS } from '../../src/numbers.ts';
 import { appendToAll, beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
 import { Watch } from '../../src/watch.ts';
+import { BACKLOG_MS, PROMPT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests the latency of shards that stay while others move. */
@@ -42,10 +43,10 @@ export const noPause = defineTest<Cluster, number[]>({
     watch.isOver = true;
     await cluster.ended([watching], "these shards hadn't moved");
     await cluster.stop();
-    await cluster.ended(moving, 'the network had healed', SETTLE_MS);
+    await cluster.ended(moving, 'the network had healed', BACKLOG_MS);
     cluster.world.bound('ms for an operation on a shard that does not move', Math.ceil(watch.longestMs), {
       atMost: PROMPT_MS,
     });
-    await cluster.run(cluster.client(0), 'a last look', readAll());
+    await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);
   },
 });

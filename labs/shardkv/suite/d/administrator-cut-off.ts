@@ -4,7 +4,9 @@ import { QUIET_MS } from '../../src/numbers.ts';
 import { history } from '../../src/on-paper.ts';
 import { appendToAll, readAll, readAndAppend } from '../../src/tasks.ts';
 import { comeAndGo } from '../shared/come-and-go.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { PATIENT_MS } from '../shared/settings.ts';
 
 /** Tests that changes take effect without the administrator that made them. */
 export const administratorCutOff = defineTest<Cluster>({
@@ -27,6 +29,7 @@ export const administratorCutOff = defineTest<Cluster>({
   ],
   network: reliable,
   settings: { administrators: 2 },
+  timeLimitMs: PATIENT_MS,
   async run(cluster) {
     const [client, first, second] = [cluster.client(0), cluster.administrator(0), cluster.administrator(1)];
     const { servers } = cluster.group(1);
@@ -45,18 +48,18 @@ export const administratorCutOff = defineTest<Cluster>({
         await one.query();
         await one.join(cluster.serversOf([2]));
       });
-      await cluster.run(client, 'looks and appends', readAndAppend(cluster));
+      await cluster.run(client, 'looks and appends', readAndAppend(cluster), BACKLOG_MS);
       cluster.network.connect(first);
       await cluster.sleep(QUIET_MS / 3);
       await cluster.stopAdministrators();
       await cluster.ended([coming], 'the network had healed');
-      await cluster.run(client, 'looks and appends', readAndAppend(cluster));
+      await cluster.run(client, 'looks and appends', readAndAppend(cluster), BACKLOG_MS);
       await cluster.run(second, 'the second administrator cleans up', async (machine) => {
         const one = machine.makeAdministrator();
         await one.leave([2, 3]);
         await history(one);
       });
     }
-    await cluster.run(client, 'a last look', readAll());
+    await cluster.run(client, 'a last look', readAll(), BACKLOG_MS);
   },
 });

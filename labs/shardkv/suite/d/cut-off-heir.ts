@@ -1,9 +1,10 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { QUIET_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { appendToAll, readAll, readAndAppend } from '../../src/tasks.ts';
+import { DEGRADED_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that a new owner acknowledges a shard only after committing it. */
@@ -37,7 +38,7 @@ export const cutOffHeir = defineTest<Cluster>({
       cluster.crash(leader);
       cluster.network.heal();
       const look = readAndAppend(cluster, keys);
-      await cluster.run(cluster.client(0), 'looks and appends without that leader', look, 2 * SETTLE_MS);
+      await cluster.run(cluster.client(0), 'looks and appends without that leader', look, DEGRADED_MS);
       cluster.restart(leader);
     }
     await cluster.run(cluster.client(0), 'a last look', readAll());

@@ -1,9 +1,10 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { QUIET_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll } from '../../src/tasks.ts';
+import { DEGRADED_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests a leader that has lost its followers. */
@@ -27,7 +28,7 @@ export const lonelyLeader = defineTest<Cluster>({
         async (machine) => {
           await Promise.all(keys.map((key) => clerk.of(machine).append(key, cluster.token())));
         },
-        2 * SETTLE_MS,
+        DEGRADED_MS,
       );
     await cluster.join(1, 2);
     for (const target of [1, 2]) {

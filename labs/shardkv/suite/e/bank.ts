@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { drawSeeds } from '../../src/tasks.ts';
 import { audit, bankLoad, openAccounts } from '../../src/transaction-load.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 import { LOAD_MS } from './mixed-load.ts';
 

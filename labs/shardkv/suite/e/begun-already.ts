@@ -2,9 +2,9 @@ import { compose, duplication, labrpc, slowDisk } from '@lockstep/test-harness/f
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { restartGroup } from '../../src/restart.ts';
 import { shardsOf } from '../../src/served.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 
 const ROUNDS = 4;
 /** Duplicates arrive within this time, while a restarted leader is still resuming the transactions in its log. */

@@ -1,9 +1,10 @@
 import { compose, labrpc, repetition, slowDisk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster, Task } from '../../src/cluster.ts';
-import { LOG_BYTES, TRANSACTIONS_MS } from '../../src/numbers.ts';
+import { LOG_BYTES } from '../../src/numbers.ts';
 import { restartGroup } from '../../src/restart.ts';
 import { readAll } from '../../src/tasks.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { all, keysOf } from './across-groups.ts';
 
 const GROUPS = [1, 2, 3];

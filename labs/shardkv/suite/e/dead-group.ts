@@ -14,7 +14,7 @@ export const deadGroup = defineTest<Cluster>({
     'Some transactions involve a group that is down. Meanwhile the other groups must keep serving their ' +
     'unaffected shards, for both single operations and transactions. Once the group is back, the waiting ' +
     'transactions must complete.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   settings: { clients: 2 },

@@ -9,7 +9,7 @@ export const duplicates = loadTest({
     'Four clients read and write the same five keys, with single operations and with transactions. ' +
     'Duplicate messages arrive up to two seconds later, when the transaction has already finished or ' +
     'restarted. The history must be strictly serializable.',
-  points: 1,
+  points: 0.5,
   network: duplicating,
   keys: 5,
 });

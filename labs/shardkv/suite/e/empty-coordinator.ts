@@ -1,9 +1,9 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll } from '../../src/tasks.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** By this time the transaction has committed, but the client hasn't received the reply. */

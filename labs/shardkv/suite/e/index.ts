@@ -13,7 +13,9 @@ import { copiedVotes } from './copied-votes.ts';
 import { deadGroup } from './dead-group.ts';
 import { duplicates } from './duplicates.ts';
 import { emptyCoordinator } from './empty-coordinator.ts';
+import { independentTransactions } from './independent-transactions.ts';
 import { lateVotes } from './late-votes.ts';
+import { noController } from './no-controller.ts';
 import { noDeadlock } from './no-deadlock.ts';
 import { readers } from './readers.ts';
 import { silentGroup } from './silent-group.ts';
@@ -31,6 +33,8 @@ export const partE = definePart<Cluster>({
     bank,
     noDeadlock,
     deadGroup,
+    independentTransactions,
+    noController,
     readers,
     begunAlready,
     behind,

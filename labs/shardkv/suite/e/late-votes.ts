@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { readAll } from '../../src/tasks.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { all, keysOf } from './across-groups.ts';
 

@@ -3,9 +3,9 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { drawSeeds, readAll } from '../../src/tasks.ts';
 import { beginTransactions } from '../../src/transaction-load.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 
 /** How long the clients keep working. */
 export const LOAD_MS = 350;

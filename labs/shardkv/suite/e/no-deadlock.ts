@@ -2,8 +2,8 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import { ACCOUNTS } from '../../src/accounts.ts';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS } from '../../src/keys.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { audit, openAccounts } from '../../src/transaction-load.ts';
+import { BACKLOG_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 const CROWD = 6;
@@ -24,7 +24,7 @@ export const noDeadlock = defineTest<Cluster>({
     await cluster.join(1, 2, 3);
     // Interleave the shards, so that the groups alternate in shard order.
     for (const shard of ALL_SHARDS) await cluster.move(shard, 1 + (shard % 3));
-    await cluster.run(cluster.client(0), 'money comes in', openAccounts);
+    await cluster.run(cluster.client(0), 'money comes in', openAccounts, BACKLOG_MS);
     for (let round = 0; round < 4; round++) {
       const begun: Begun[] = [];
       for (const [place, client] of cluster.clients.entries()) {

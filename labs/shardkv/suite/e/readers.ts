@@ -3,8 +3,8 @@ import { Lcg } from '@lockstep/test-harness/services';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { drawSeeds, readAll } from '../../src/tasks.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 
 const CLIENTS = 5;
 const LOAD_MS = 1500;

@@ -2,9 +2,9 @@ import { disk, promptDisk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { TRANSACTIONS_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll } from '../../src/tasks.ts';
+import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 const ROUNDS = 4;

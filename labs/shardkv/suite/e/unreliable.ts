@@ -9,7 +9,7 @@ export const unreliableLoad = loadTest({
     'Four clients read and write the same three keys, with single operations and with transactions, ' +
     'while messages are lost. A retried request must take effect once, and the history must be strictly ' +
     'serializable.',
-  points: 1,
+  points: 0.5,
   network: unreliable,
   keys: 3,
 });

@@ -1,9 +1,10 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
-import { BACKLOG_MS, QUIET_MS } from '../../src/numbers.ts';
+import { QUIET_MS } from '../../src/numbers.ts';
 import { history } from '../../src/on-paper.ts';
 import { beginLoads, drawSeeds, readAndAppend } from '../../src/tasks.ts';
 import { comeAndGo } from '../shared/come-and-go.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 /** Tests shards that are reassigned faster than they can move. */

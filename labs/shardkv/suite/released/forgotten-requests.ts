@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { forgetting } from './forgetting.ts';
-import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
 import { AT_ONCE } from '../../src/numbers.ts';
+import { forgetting } from '../shared/forgetting.ts';
+import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Keys in both groups. */
@@ -11,7 +11,7 @@ const KEYS = ALL_SHARDS.slice(0, 6).map((shard) => keyOf(shard));
 /** Tests that groups forget finished requests. */
 export const forgottenRequests = defineTest<Cluster>({
   id: 'shardkv/C/forgotten-requests',
-  replacedBy: 'shardkv/C/scale-worlds',
+  replacedBy: 'shardkv/C/old-results',
   title: 'Finished requests are forgotten',
   about:
     'One clerk keeps overwriting the same keys with values of the same length, and no shards move. The ' +

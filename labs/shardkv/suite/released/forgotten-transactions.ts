@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { forgetting } from './forgetting.ts';
-import { keyOf } from '../../src/keys.ts';
 import { AT_ONCE } from '../../src/numbers.ts';
+import { forgetting } from '../shared/forgetting.ts';
+import { keyOf } from '../../src/keys.ts';
 import { shardsOf } from '../../src/served.ts';
 import { reliable } from '../shared/networks.ts';
 

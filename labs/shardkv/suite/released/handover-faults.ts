@@ -4,9 +4,10 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { ELECTION_MS, LOG_BYTES, QUIET_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES, QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { appendToAll, beginLoads, drawSeeds, readAll, readAndAppend } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
 
 /** The group whose leader fails in the middle of a handover. */
@@ -68,16 +69,11 @@ async function underFaults(
     await suffer(leader, fault, servers, async () => {
       for (const shard of moving) await cluster.move(shard, target);
     });
-    await cluster.run(
-      cluster.administrator(),
-      'looks and appends',
-      readAndAppend(cluster, keys),
-      2 * SETTLE_MS,
-    );
+    await cluster.run(cluster.administrator(), 'looks and appends', readAndAppend(cluster, keys), BACKLOG_MS);
   }
   await cluster.stop();
-  await cluster.ended(begun, 'all faults had been healed', 2 * SETTLE_MS);
-  await cluster.run(cluster.client(0), 'a last look', readAll());
+  await cluster.ended(begun, 'all faults had been healed', BACKLOG_MS);
+  await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);
 }
 
 /** Tests that a new leader finishes an interrupted handover. */
@@ -102,7 +98,7 @@ export const handoverCrashes = defineTest<Cluster, DriverPlan>({
       await change();
       await cluster.sleep(ELECTION_MS / 2);
       cluster.crash(leader);
-      await cluster.run(cluster.administrator(), 'a look without it', readAll(), 2 * SETTLE_MS);
+      await cluster.run(cluster.administrator(), 'a look without it', readAll(), BACKLOG_MS);
       cluster.restart(leader);
     }),
 });
@@ -157,7 +153,7 @@ export const deposedDrivers = defineTest<Cluster, DriverPlan>({
         cluster.administrator(),
         'looks and appends meanwhile',
         readAndAppend(cluster),
-        2 * SETTLE_MS,
+        BACKLOG_MS,
       );
       cluster.world.resume(leader);
       await cluster.sleep(QUIET_MS / 2);
@@ -189,7 +185,7 @@ export const cutOffDrivers = defineTest<Cluster, DriverPlan>({
         cluster.administrator(),
         'looks and appends meanwhile',
         readAndAppend(cluster),
-        2 * SETTLE_MS,
+        BACKLOG_MS,
       );
       cluster.network.heal();
       await cluster.sleep(QUIET_MS / 3);

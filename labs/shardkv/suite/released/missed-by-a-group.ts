@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { appendToAll, readAll, readAndAppend } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests a shard that passes through a group while that group is down. */
@@ -34,10 +35,10 @@ export const missedByAGroup = defineTest<Cluster>({
       await cluster.move(three, 1);
       await cluster.sleep(QUIET_MS / 2);
       cluster.restart(...away.servers);
-      await cluster.run(client, 'looks and appends', readAndAppend(cluster));
+      await cluster.run(client, 'looks and appends', readAndAppend(cluster), BACKLOG_MS);
       await cluster.move(one, 1);
       await cluster.move(three, 3);
     }
-    await cluster.run(client, 'a last look', readAll());
+    await cluster.run(client, 'a last look', readAll(), BACKLOG_MS);
   },
 });

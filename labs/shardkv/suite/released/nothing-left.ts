@@ -1,13 +1,11 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
-import { AT_ONCE, DELETION_MS, ELECTION_MS } from '../../src/numbers.ts';
+import { AT_ONCE, ELECTION_MS } from '../../src/numbers.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
+import { DELETION_MS, EMPTY_BYTES } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 import { LARGE, LARGE_KEYS } from '../shared/settings.ts';
-
-/** The disk limit for a server that once had twelve shards with 7,200 bytes, and now has none. */
-const OF_THE_PAST = 3000;
 
 /** Tests that a group without shards has a nearly empty disk. */
 export const nothingLeft = defineTest<Cluster>({
@@ -47,7 +45,7 @@ export const nothingLeft = defineTest<Cluster>({
       await cluster.sleep(DELETION_MS);
       const largest = Math.max(...old.map((server) => cluster.world.diskBytes(server)));
       cluster.world.bound('bytes on the disk of a server that has no shard', largest, {
-        atMost: OF_THE_PAST,
+        atMost: EMPTY_BYTES,
         of: 'disk',
       });
     }

@@ -3,9 +3,10 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS } from '../../src/keys.ts';
-import { ELECTION_MS, LOG_BYTES, QUIET_MS, TRANSACTIONS_MS } from '../../src/numbers.ts';
+import { ELECTION_MS, LOG_BYTES, QUIET_MS } from '../../src/numbers.ts';
 import { drawSeeds, readAll } from '../../src/tasks.ts';
 import { audit, bankLoad, beginTransactions, openAccounts } from '../../src/transaction-load.ts';
+import { BACKLOG_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { duplicating, reliable, unreliable } from '../shared/networks.ts';
 import { FEW } from '../shared/settings.ts';
 
@@ -43,7 +44,7 @@ async function underFailures(
   for (const failure of failures) await suffer(failure);
   await cluster.stop();
   await cluster.ended(begun, 'all faults had been healed', TRANSACTIONS_MS);
-  await cluster.run(cluster.client(0), 'a last look', readAll(FEW));
+  await cluster.run(cluster.client(0), 'a last look', readAll(FEW), BACKLOG_MS);
 }
 
 /** Tests that a new leader finishes its predecessor's transactions. */

@@ -4,6 +4,7 @@ import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { appendToAll, beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
+import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that a new owner waits for an old owner that hasn't seen the change. */
@@ -28,7 +29,7 @@ export const uninformedOwner = defineTest<Cluster, number[]>({
       const mine = await shardsOf(cluster, 1);
       const moving = mine.slice(0, 4);
       const keys = mine.map((shard) => keyOf(shard));
-      await cluster.run(cluster.client(0), 'appends', appendToAll(cluster, keys));
+      await cluster.run(cluster.client(0), 'appends', appendToAll(cluster, keys), BACKLOG_MS);
       cluster.cut(servers, cluster.controllers);
       const begun = await beginLoads(cluster, seeds, { keys, restMs: 40 });
       await cluster.sleep(20);
@@ -39,10 +40,10 @@ export const uninformedOwner = defineTest<Cluster, number[]>({
       cluster.mend(servers, cluster.controllers);
       await cluster.sleep(QUIET_MS / 4);
       await cluster.stop();
-      await cluster.ended(begun, 'the network had healed');
+      await cluster.ended(begun, 'the network had healed', BACKLOG_MS);
       for (const shard of moving) await cluster.move(shard, 1);
     }
-    await cluster.run(cluster.client(0), 'a last look', readAll());
+    await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);
   },
 });
 

@@ -2,7 +2,8 @@ import { drawEach, drawScaledRounds, drawScales } from '@lockstep/test-harness/s
 import type { Dimension, Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import { ALL_SHARDS } from '../../src/keys.ts';
-import * as N from '../../src/numbers.ts';
+import { IDLE_MS, SLOWEST_LINK_MS, SLOWEST_MS } from '../../src/numbers.ts';
+import { LONGEST_PAUSE_MS, MOST_IN_FLIGHT, MOST_WAITING_TRANSACTIONS } from '../shared/limits.ts';
 
 /** This is large enough to often exceed 1,024, a popular size for batches and caches. */
 const MANY = 1400;
@@ -16,7 +17,7 @@ export const SCALES = {
   /** The number of clerks or administrators that each make one request. */
   clients: { least: 0, usual: 2, most: MANY },
   /** The number of operations that one client has in flight when its replies are lost. */
-  inFlight: { least: 1, usual: 2, most: 350 },
+  inFlight: { least: 1, usual: 2, most: MOST_IN_FLIGHT },
   /** How often one shard changes its owner. */
   handovers: { least: 0, usual: 1, most: 140 },
   /** The number of configurations that are created while a server or a group is away. */
@@ -36,14 +37,14 @@ export const SCALES = {
    * How long all machines are paused during the outage. A pause costs no events, so it can be much longer than the
    * outage.
    */
-  pausedMs: { least: 0, usual: 0, most: 7_200_000 },
+  pausedMs: { least: 0, usual: 0, most: LONGEST_PAUSE_MS },
   /**
    * The one-way delay between groups or to clients, the one-way delay within a group, and the duration of a disk
    * write.
    */
-  linkMs: { least: 0, usual: 0, most: N.SLOWEST_LINK_MS },
-  peerMs: { least: 0, usual: 0, most: N.SLOWEST_MS },
-  diskMs: { least: 0, usual: 0, most: N.SLOWEST_MS },
+  linkMs: { least: 0, usual: 0, most: SLOWEST_LINK_MS },
+  peerMs: { least: 0, usual: 0, most: SLOWEST_MS },
+  diskMs: { least: 0, usual: 0, most: SLOWEST_MS },
   transactionKeys: { least: 0, usual: 3, most: MANY },
   transactionBytes: { least: 0, usual: 20, most: 192 * 1024 },
   /** The number of transactions that one clerk runs on the same shards. */
@@ -51,7 +52,7 @@ export const SCALES = {
   /** The number of transactions that want the same keys at the same time. */
   contenders: { least: 1, usual: 2, most: 16 },
   /** The number of transactions that are in progress when the outage starts. */
-  interrupted: { least: 1, usual: 10, most: 140 },
+  interrupted: { least: 1, usual: 10, most: MOST_WAITING_TRANSACTIONS },
 } as const satisfies Record<string, Dimension>;
 
 /** The name of a dimension. */
@@ -149,7 +150,7 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
  * step, we shift all outages by one step.
  */
 function separated(steps: readonly Step[]): readonly Step[] {
-  if (!steps.some(({ interrupted, outageMs }) => interrupted >= MANY_WAITING && outageMs > N.IDLE_MS))
+  if (!steps.some(({ interrupted, outageMs }) => interrupted >= MANY_WAITING && outageMs > IDLE_MS))
     return steps;
   return steps.map((step, place) => ({ ...step, outageMs: (steps.at(place - 1) ?? step).outageMs }));
 }
@@ -186,7 +187,7 @@ const MANY_WAITING = 30;
 
 /** Adjusts the dimensions that depend on each other. The delays must add up to no more than the handout's limits. */
 function withinLimits(step: Step): Step {
-  const leftMs = Math.min(N.SLOWEST_MS, N.SLOWEST_LINK_MS - step.linkMs);
+  const leftMs = Math.min(SLOWEST_MS, SLOWEST_LINK_MS - step.linkMs);
   const reduced = (ms: number): number =>
     Math.floor((ms * leftMs) / Math.max(1, step.peerMs + step.diskMs, leftMs));
   const slowness = Math.max(1, slownessOf(step));
@@ -194,7 +195,7 @@ function withinLimits(step: Step): Step {
     ...step,
     // A group has to be down to miss configurations, so crash one if the step creates a backlog.
     down: step.down === 'none' && step.configurations > USUAL.configurations ? 'new owner' : step.down,
-    outageMs: Math.max(step.outageMs, step.interrupted < MANY_WAITING ? 0 : N.IDLE_MS),
+    outageMs: Math.max(step.outageMs, step.interrupted < MANY_WAITING ? 0 : IDLE_MS),
     peerMs: reduced(step.peerMs),
     diskMs: reduced(step.diskMs),
     transactionKeys: Math.min(step.transactionKeys, Math.floor(MOST_LOCKING_MS / slowness)),

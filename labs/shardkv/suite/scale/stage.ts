@@ -4,9 +4,20 @@ import { compose, disk, limitedBandwidth, promptDisk } from '@lockstep/test-harn
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { noteScales } from '@lockstep/test-harness/services';
 import type { Begun, Cluster, Task } from '../../src/cluster.ts';
-import * as N from '../../src/numbers.ts';
-import { STORE_SCOPE } from '../../src/scopes.ts';
+import { ELECTION_MS, IDLE_MS, SLOWEST_CONTROLLER_MS, WINDOW_MS } from '../../src/numbers.ts';
+import {
+  BACKLOG_MS,
+  CALLS_AT_REST,
+  DELETION_MS,
+  LOG_FACTOR,
+  PER_CONFIGURATION_MS,
+  PER_OPERATION_MS,
+  SETTLE_MS,
+  TRANSACTIONS_MS,
+} from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import type { PartId } from '../shared/rules.ts';
+import { callRates, endsWithin, pauseAll } from '../shared/steps.ts';
 import { SCALES, slownessOf } from './plan.ts';
 import type { Step } from './plan.ts';
 
@@ -27,28 +38,33 @@ const GLIMPSE_MS = 500;
 
 interface StageOptions {
   readonly previous?: Stage | undefined;
-  readonly hasTransactions?: boolean;
+  readonly part: PartId;
 }
 
 /** The context of one step. It sets the speed of links and disks, and derives time limits from them. */
 export class Stage {
   readonly cluster: Cluster;
   readonly step: Step;
+  /** The part whose rules the test demands. */
+  readonly part: PartId;
   /** True if the test is in the part that asks for transactions. */
   readonly hasTransactions: boolean;
   readonly #number: number;
+  readonly #pollMs: number;
   /** Until this time, a group may still be working through a backlog of configurations. */
   #caughtUpAtMs: number;
 
-  constructor(cluster: Cluster, step: Step, { previous, hasTransactions = false }: StageOptions = {}) {
+  constructor(cluster: Cluster, step: Step, { previous, part }: StageOptions) {
     this.cluster = cluster;
     this.step = step;
-    this.hasTransactions = hasTransactions;
+    this.part = part;
+    this.hasTransactions = part === 'E';
+    this.#pollMs = POLL_MS + slownessOf(step) / 4;
     this.#number = previous === undefined ? 0 : previous.#number + 1;
     this.#caughtUpAtMs = previous === undefined ? 0 : previous.#caughtUpAtMs;
     const scales = Object.entries(step).filter(([name]) => name in SCALES);
     noteScales(cluster.world, Object.fromEntries(scales), SCALES);
-    cluster.pollEvery(POLL_MS + slownessOf(step) / 4);
+    cluster.pollEvery(this.#pollMs);
     const { diskMs } = step;
     for (const server of cluster.servers)
       cluster.world.useDisk(server, diskMs === 0 ? promptDisk() : disk({ writeMs: [diskMs * 0.8, diskMs] }));
@@ -67,20 +83,20 @@ export class Stage {
    * former owner may keep answering until then.
    */
   allowBacklog(configurations: number): void {
-    const ms = configurations * (N.PER_CONFIGURATION_MS + SLOW_HOPS * slownessOf(this.step));
+    const ms = configurations * (PER_CONFIGURATION_MS + SLOW_HOPS * slownessOf(this.step));
     this.#caughtUpAtMs = Math.max(this.#caughtUpAtMs, this.cluster.world.now) + ms;
   }
 
   /** The time limit for operations that were pending during a fault, if links and disks are fast. */
   get recoveryMs(): number {
-    return this.hasTransactions ? N.TRANSACTIONS_MS : N.SETTLE_MS;
+    return this.hasTransactions ? TRANSACTIONS_MS : SETTLE_MS;
   }
 
   /** The time limit for a series of operations. */
-  limitMs({ operations = 0, baseMs = N.SETTLE_MS }: { operations?: number; baseMs?: number }): number {
+  limitMs({ operations = 0, baseMs = SETTLE_MS }: { operations?: number; baseMs?: number }): number {
     const slowMs = SLOW_HOPS * slownessOf(this.step) * (1 + operations);
     const backlogMs = Math.max(0, this.#caughtUpAtMs - this.cluster.world.now);
-    return baseMs + operations * N.PER_OPERATION_MS + slowMs + backlogMs;
+    return baseMs + operations * PER_OPERATION_MS + slowMs + backlogMs;
   }
 
   /** Returns keys that belong to one shard and are unique to this step and purpose. */
@@ -115,6 +131,11 @@ export class Stage {
     return this.cluster.run(machine, what, task, this.limitMs({ operations }));
   }
 
+  /** Waits for tasks that a design may block. Returns false if the time runs out. */
+  endsWithin(tasks: readonly Begun[], withinMs: number): Promise<boolean> {
+    return endsWithin(this.cluster, tasks, withinMs, this.#pollMs);
+  }
+
   /** Starts a task whose replies are lost, and pauses its machine. The task retries when the machine resumes. */
   async beginUnanswered(machine: NodeId, what: string, task: Task): Promise<Begun> {
     const { cluster } = this;
@@ -129,17 +150,8 @@ export class Stage {
   /** Pauses the machines for the step's time, and lets them act on their expired timers before the outage ends. */
   async pauseInOutage(...paused: readonly NodeId[]): Promise<void> {
     if (this.step.pausedMs === 0) return;
-    await this.pauseAll(this.step.pausedMs, ...paused);
-    await this.cluster.sleep(N.ELECTION_MS);
-  }
-
-  /** Pauses every machine that is up for `ms`, except the machines that are already paused. */
-  async pauseAll(ms: number, ...paused: readonly NodeId[]): Promise<void> {
-    const { world } = this.cluster;
-    const nodes = world.nodes.filter((node) => world.isUp(node) && !paused.includes(node));
-    for (const node of nodes) world.pause(node);
-    await world.sleep(ms);
-    for (const node of nodes) world.resume(node);
+    await pauseAll(this.cluster, this.step.pausedMs, ...paused);
+    await this.cluster.sleep(ELECTION_MS);
   }
 
   /**
@@ -149,11 +161,11 @@ export class Stage {
   async idle(ms: number): Promise<number> {
     const { cluster } = this;
     const roles = cluster.servers.map((server) => cluster.roleOf(server));
-    const windows = Math.max(0, Math.floor((ms - N.SETTLE_MS) / N.WINDOW_MS));
-    await cluster.sleep(ms - windows * N.WINDOW_MS);
+    const windows = Math.max(0, Math.floor((ms - SETTLE_MS) / WINDOW_MS));
+    await cluster.sleep(ms - windows * WINDOW_MS);
     let most = 0;
     for (let i = 0; i < windows; i++) {
-      const rates = await this.#callRates(N.WINDOW_MS);
+      const rates = await this.#callRates(WINDOW_MS);
       const isSteady = cluster.servers.map((server, place) => cluster.roleOf(server) === roles[place]);
       most = Math.max(most, ...rates.filter((_, place) => isSteady[place]));
     }
@@ -166,27 +178,22 @@ export class Stage {
    */
   async restingCalls(): Promise<number | undefined> {
     const glimpse = Math.max(...(await this.#callRates(GLIMPSE_MS)));
-    if (glimpse <= N.CALLS_AT_REST) return glimpse;
+    if (glimpse <= CALLS_AT_REST) return glimpse;
     const settledMs = this.limitMs({ baseMs: this.recoveryMs });
-    if (settledMs > 2 * N.BACKLOG_MS) return undefined;
+    if (settledMs > 2 * BACKLOG_MS) return undefined;
     await this.cluster.sleep(settledMs);
-    return this.idle(N.IDLE_MS);
+    return this.idle(IDLE_MS);
   }
 
-  /** Lets time pass, and returns each server's calls per second. */
   async #callRates(ms: number): Promise<number[]> {
-    const { world, servers } = this.cluster;
-    const calls = (): number[] => servers.map((server) => world.counters(server, STORE_SCOPE).calls);
-    const before = calls();
-    await world.sleep(ms);
-    return calls().map((count, place) => Math.round(((count - (before[place] ?? 0)) * 1000) / ms));
+    return (await callRates(this.cluster, ms)).map(Math.round);
   }
 }
 
 /** Checks that every server has compacted its log, if the test asks for snapshots. */
 export async function checkLogs(cluster: Cluster, maxLogBytes = 0): Promise<void> {
   if (maxLogBytes < SMALLEST_JUDGED_LOG) return;
-  if (cluster.largestLog > N.LOG_FACTOR * maxLogBytes) await cluster.sleep(N.DELETION_MS);
+  if (cluster.largestLog > LOG_FACTOR * maxLogBytes) await cluster.sleep(DELETION_MS);
   cluster.boundLogs(maxLogBytes);
 }
 
@@ -222,7 +229,7 @@ function links(
   ]);
   const delayMs = (from: number | undefined, to: number | undefined): number => {
     if (from === to) return peerMs;
-    if (from === CONTROLLER || to === CONTROLLER) return Math.min(linkMs, N.SLOWEST_CONTROLLER_MS);
+    if (from === CONTROLLER || to === CONTROLLER) return Math.min(linkMs, SLOWEST_CONTROLLER_MS);
     return from === undefined || to === undefined ? linkMs : Math.max(linkMs, groupsApartMs);
   };
   const refine: NetworkModel['request'] = (fate, draw) => {

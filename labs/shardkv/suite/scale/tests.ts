@@ -2,7 +2,8 @@ import type { Dimension } from '@lockstep/test-harness/services';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as N from '../../src/numbers.ts';
+import { AT_ONCE } from '../../src/numbers.ts';
+import { CALLS_AT_REST } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Plan, Ranges } from './plan.ts';
@@ -98,22 +99,22 @@ const SIZES: ScaleTest = {
     rounds: 2,
     extremes: 3,
   },
-  play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: false }),
+  play: (cluster, plan) => playStore(cluster, plan, 'B'),
 };
 
 const COSTS: ScaleTest = {
   title: 'Costs stay low at any scale',
   about:
     'The seed picks the number of reads, writes, rejected writes, handovers and restarts. Disk usage ' +
-    'must not grow. Then up to ten shards wait for a group that is down. Other shards must still move, ' +
-    `and no server may make more than ${N.CALLS_AT_REST} calls a second. Finally a group leaves and must ` +
+    'must not grow. Then up to ten shards wait for a group that is down. Other shards must still be served, ' +
+    `and no server may make more than ${CALLS_AT_REST} calls a second. Finally a group leaves and must ` +
     'delete its shards.',
   ranges: {
     cluster: {
       ...CLUSTER,
       groups: fixed(3),
       groupSize: { least: 1, usual: 1, most: 4 },
-      logBytes: fixed(N.AT_ONCE),
+      logBytes: fixed(AT_ONCE),
     },
     scales: [
       'reads',
@@ -145,7 +146,7 @@ const DURATIONS: ScaleTest = {
     rounds: 2,
     extremes: 4,
   },
-  play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: true }),
+  play: (cluster, plan) => playStore(cluster, plan, 'D'),
 };
 
 const TRANSACTIONS: ScaleTest = {
@@ -172,7 +173,7 @@ const TRANSACTIONS: ScaleTest = {
     rounds: 2,
     extremes: 5,
   },
-  play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: true, limitsCalls: true }),
+  play: (cluster, plan) => playStore(cluster, plan, 'E'),
 };
 
 const TRANSACTION_COSTS: ScaleTest = {
@@ -194,7 +195,7 @@ const TRANSACTION_COSTS: ScaleTest = {
 export const scaleWorlds = {
   A: [scaleTest('shardkv/A/scale-worlds', 2, CONTROLLER)],
   B: [scaleTest('shardkv/B/scale-worlds', 4, SIZES)],
-  C: [scaleTest('shardkv/C/scale-worlds', 4, COSTS)],
+  C: [scaleTest('shardkv/C/scale-worlds', 2, COSTS)],
   D: [scaleTest('shardkv/D/scale-worlds', 1, DURATIONS)],
   E: [
     scaleTest('shardkv/E/scale-worlds', 4, TRANSACTIONS),

@@ -10,3 +10,6 @@ export const LARGE = 600;
 
 /** A few keys for transactions, which belong to different groups. */
 export const FEW: readonly string[] = [0, 1, 2, 3].map((shard) => keyOf(shard));
+
+/** The time limit of a script with many long waits. It exceeds their sum, so only the waits' own limits matter. */
+export const PATIENT_MS = 900_000;

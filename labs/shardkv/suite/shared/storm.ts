@@ -4,8 +4,9 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ONE_OF_EACH } from '../../src/keys.ts';
-import { LOG_BYTES, SETTLE_MS } from '../../src/numbers.ts';
+import { LOG_BYTES } from '../../src/numbers.ts';
 import { beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
+import { BACKLOG_MS } from './limits.ts';
 
 /** The groups that are members at each stage. The first stage is set up before the clients start. */
 const STAGES: readonly (readonly number[])[] = [[1], [1, 2, 3], [2, 3], [1, 2], [3]];
@@ -75,8 +76,8 @@ export function stormTest({
         else await cluster.sleep(pauses[stage] ?? 0);
       }
       await cluster.stop();
-      await cluster.ended(begun, 'all groups were up', 2 * SETTLE_MS);
-      await cluster.run(cluster.client(0), 'a last look', readAll(ONE_OF_EACH), 2 * SETTLE_MS);
+      await cluster.ended(begun, 'all groups were up', BACKLOG_MS);
+      await cluster.run(cluster.client(0), 'a last look', readAll(ONE_OF_EACH), BACKLOG_MS);
       if (isCompacted) cluster.boundLogs();
     },
   });

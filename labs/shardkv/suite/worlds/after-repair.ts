@@ -1,32 +1,56 @@
 import type { NodeId, ShardClerk } from '@lockstep/api';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf, ONE_OF_EACH } from '../../src/keys.ts';
-import * as N from '../../src/numbers.ts';
+import { QUIET_MS } from '../../src/numbers.ts';
 import { history } from '../../src/on-paper.ts';
-import { STORE_SCOPE } from '../../src/scopes.ts';
 import { expectServed } from '../../src/served.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
 import type { Kept } from '../../src/tasks.ts';
 import { crowdKeys } from '../../src/crowd.ts';
 import { Watch } from '../../src/watch.ts';
+import { say } from '../../src/words.ts';
+import {
+  BACKLOG_MS,
+  CALLS_AT_REST,
+  DEGRADED_MS,
+  DELETION_MS,
+  EMPTY_BYTES,
+  GROWTH_BYTES,
+  PROMPT_MS,
+  SETTLE_MS,
+  TRANSACTIONS_MS,
+} from '../shared/limits.ts';
+import { demands } from '../shared/rules.ts';
+import type { PartId } from '../shared/rules.ts';
+import { callRates, endsWithin } from '../shared/steps.ts';
 import { maxLogBytesOf } from './plan.ts';
 import type { Load, Plan } from './plan.ts';
 import { playFinale } from './finale.ts';
 
+/** What the checks need to know about the run so far. */
+export interface Run {
+  readonly load: Load;
+  readonly part: PartId;
+  /** A clerk that has existed since the start of the run. */
+  readonly kept: Kept;
+  /** The time limit for catching up on all of the run's configurations. */
+  readonly backlogMs: number;
+}
+
 /**
  * Checks what the handout promises when everything is healthy, or only one group is down. Each change is applied
- * once, and servers send little, store little, and wait only for what they need.
- *
- * @param kept a clerk that has existed since the start of the run.
+ * once, and servers send little and store little.
  */
-export async function checkRepaired(cluster: Cluster, plan: Plan, load: Load, kept: Kept): Promise<void> {
+export async function checkRepaired(cluster: Cluster, plan: Plan, run: Run): Promise<void> {
   const { world, rounds } = plan;
+  const { load, kept, backlogMs } = run;
   const [client] = cluster.clients;
   if (load === 'changes' || client === undefined) return checkController(cluster, plan);
-  const repaired: Repaired = { cluster, client, kept, load };
+  const repaired: Repaired = { ...run, cluster, client, load };
   const keys = [...ONE_OF_EACH, ...rounds.flatMap((_, round) => crowdKeys(round))];
-  await cluster.run(client, 'a look at everything', readAll(keys), N.TRANSACTIONS_MS);
-  await cluster.run(client, 'a look by an old clerk', look(kept, ONE_OF_EACH));
+  await cluster.run(client, 'a look at everything', readAll(keys), backlogMs);
+  // The answers may have come from former owners, so the groups may still be catching up.
+  await cluster.run(client, 'a look by an old clerk', look(kept, ONE_OF_EACH), backlogMs);
   for (const [place, one] of plan.finales.entries())
     await playFinale(cluster, one, place, load === 'transactions');
   if (world.losesGroup && cluster.groups.length > 2) await checkWithoutOne(repaired);
@@ -37,11 +61,15 @@ export async function checkRepaired(cluster: Cluster, plan: Plan, load: Load, ke
   if (world.snapshots === 'at times') cluster.boundLogs(maxLogBytesOf(world, load));
 }
 
-interface Repaired {
+interface Repaired extends Run {
   readonly cluster: Cluster;
   readonly client: NodeId;
-  readonly kept: Kept;
   readonly load: Exclude<Load, 'changes'>;
+}
+
+/** The time limit for operations that were pending during a fault. */
+function recoveryMsOf(load: Load): number {
+  return load === 'transactions' ? TRANSACTIONS_MS : SETTLE_MS;
 }
 
 /** Reads keys with an existing clerk. */
@@ -71,17 +99,18 @@ async function checkController(cluster: Cluster, { world }: Plan): Promise<void>
 }
 
 /**
- * Checks that a group that is down blocks only its own shards, and that the pending handovers finish once it is back.
+ * Moves shards from and to a group that is down, while clients use these and other shards. Everything must finish once
+ * the group is back. The named tests of part C check what has to work before that.
  */
-async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promise<void> {
+async function checkWithoutOne({ cluster, client, kept, load, part }: Repaired): Promise<void> {
   const [away, back, other, ...staying] = [0, 1, 2, 3, 4] as const;
   await cluster.administer('five shards find their places', (one) =>
     Promise.all([one.move(back, 3), ...[away, other, ...staying].map((shard) => one.move(shard, 1))]),
   );
   const keys = [away, back, other, ...staying].map((shard) => keyOf(shard));
-  await cluster.run(client, 'a look at them', look(kept, keys));
+  await cluster.run(client, 'a look at them', look(kept, keys), BACKLOG_MS);
   // The answer may have come from the former owner.
-  await cluster.sleep(N.DELETION_MS / 2);
+  await cluster.sleep(DELETION_MS / 2);
   await checkRest(cluster);
   const watch = new Watch();
   const stayingKeys = staying.map((shard) => keyOf(shard));
@@ -90,16 +119,17 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
   cluster.crash(...down);
   await cluster.administer('shards move, some from or to group 3, which is down', async (one) => {
     await Promise.all([one.move(away, 3), one.move(other, 2)]);
-    // Do this last, because a group may have to receive all shards of one configuration before it starts on the next.
     await one.move(back, 1);
   });
   await cluster.sleep(WATCHED_MS);
   watch.isOver = true;
-  await cluster.ended([watching], "these shards hadn't moved");
-  cluster.world.bound('ms for an operation on a shard that does not move', Math.ceil(watch.longestMs), {
-    atMost: N.PROMPT_MS,
-  });
-  await checkRest(cluster);
+  await endsWithin(cluster, [watching], SETTLE_MS);
+  if (demands(part, 'serves unmoved shards promptly'))
+    cluster.world.bound('ms for an operation on a shard that does not move', Math.ceil(watch.longestMs), {
+      atMost: PROMPT_MS,
+    });
+  if (demands(part, 'stays quiet while a group is down')) await checkRest(cluster);
+  else await restingCalls(cluster);
   const waiting = await cluster.begin(client, 'operations that wait for group 3', async (machine) => {
     const clerk = kept.of(machine);
     const [one, two, three, four] = [keyOf(away), keyOf(back), keyOf(other), keyOf(staying[0])];
@@ -117,27 +147,22 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
     ]);
   });
   const others = cluster.servers.filter((server) => !down.includes(server));
-  for (const what of ['before', 'after']) {
-    await cluster.run(
-      client,
-      `a look and an append ${what} a power failure, with nothing to do with group 3, which is down`,
-      async (machine) => {
-        const clerk = kept.of(machine);
-        await Promise.all([keyOf(other), ...stayingKeys].map((key) => clerk.append(key, cluster.token())));
-        await clerk.get(keyOf(other));
-      },
-      load === 'transactions' ? N.TRANSACTIONS_MS : N.SETTLE_MS,
-    );
-    if (what === 'after') break;
+  const pending = [watching, waiting];
+  const beside: Task = async (machine) => {
+    const clerk = kept.of(machine);
+    await Promise.all([keyOf(other), ...stayingKeys].map((key) => clerk.append(key, cluster.token())));
+    await clerk.get(keyOf(other));
+  };
+  for (const when of ['before', 'after']) {
+    const what = `a look and an append ${when} a power failure, with nothing to do with group 3, which is down`;
+    pending.push(await cluster.begin(client, what, beside));
+    await endsWithin(cluster, pending.slice(-1), recoveryMsOf(load));
+    if (when === 'after') break;
     cluster.crash(...others);
     cluster.restart(...others);
   }
   cluster.restart(...down);
-  await cluster.ended(
-    [waiting],
-    'all groups were up',
-    load === 'transactions' ? N.TRANSACTIONS_MS : N.SETTLE_MS,
-  );
+  await cluster.ended(pending, 'all groups were up', BACKLOG_MS);
 }
 
 /** The pause between operations on shards that don't move, and how long we watch those shards. */
@@ -148,14 +173,14 @@ const WATCHED_MS = 500;
  * Checks that once a clerk has found a shard, it can do without the controller and the server that last answered it.
  */
 async function checkWithoutController(
-  { cluster, client, kept, load }: Repaired,
+  { cluster, client, kept, load, part }: Repaired,
   world: Plan['world'],
 ): Promise<void> {
   const keys = [keyOf(0), keyOf(6)];
-  await cluster.run(client, 'a look', look(kept, keys));
+  await cluster.run(client, 'a look', look(kept, keys), BACKLOG_MS);
   cluster.crash(...cluster.controllers);
   isolate(cluster, world.isSilent);
-  await cluster.run(
+  const working = await cluster.begin(
     client,
     'work of the same clerk without a controller',
     async (machine) => {
@@ -167,10 +192,13 @@ async function checkWithoutController(
           keys.map((key) => ({ key, value: cluster.token() })),
         );
     },
-    2 * N.SETTLE_MS,
   );
+  if (demands(part, 'serves without the controller'))
+    await cluster.ended([working], say('knows these shards', {}), DEGRADED_MS);
+  else await endsWithin(cluster, [working], DEGRADED_MS);
   cluster.network.heal();
   cluster.restart(...cluster.controllers);
+  await cluster.ended([working], 'the controller was back', recoveryMsOf(load));
 }
 
 /**
@@ -191,11 +219,9 @@ function isolate(cluster: Cluster, isSilent: boolean): void {
 /** The number of requests before the first measurement of the disks, and before the second. */
 const FIRST = 12;
 const FURTHER = { operations: 42, transactions: 24 };
-/** The total growth allowed on all disks, because versions and indexes get longer. */
-const LONGER_NUMBERS = 600;
 
 /** Checks that the state doesn't grow with finished requests, whatever their outcome, or with configurations. */
-async function checkForgotten({ cluster, client, kept, load }: Repaired): Promise<void> {
+async function checkForgotten({ cluster, client, kept, load, part }: Repaired): Promise<void> {
   const after = async (requests: number): Promise<number> => {
     const task: Task = async (machine) => {
       const [clerk, one] = [kept.of(machine), machine.makeAdministrator()];
@@ -204,13 +230,19 @@ async function checkForgotten({ cluster, client, kept, load }: Repaired): Promis
         if (i % 6 === 2) await one.move(0, i % 12 === 2 ? 2 : 1);
       }
     };
-    await cluster.run(client, `${requests} requests`, task, requests * N.QUIET_MS);
-    await cluster.sleep(N.DELETION_MS);
+    await cluster.run(client, `${requests} requests`, task, requests * QUIET_MS);
+    await cluster.sleep(DELETION_MS);
     return cluster.groupBytes();
   };
   const few = await after(FIRST);
   const many = await after(FURTHER[load]);
-  cluster.world.bound('bytes kept of what is over', many - few, { atMost: LONGER_NUMBERS, of: 'disk' });
+  if (!demands(part, 'deletes old data')) return;
+  // The moves came in quick succession, so a shard may still be on its way.
+  if (many - few > GROWTH_BYTES) await cluster.sleep(BACKLOG_MS);
+  cluster.world.bound('bytes kept of what is over', cluster.groupBytes() - few, {
+    atMost: GROWTH_BYTES,
+    of: 'disk',
+  });
 }
 
 function anyRequest(cluster: Cluster, clerk: ShardClerk, number: number): Promise<unknown> {
@@ -227,23 +259,29 @@ function anyTransaction(cluster: Cluster, clerk: ShardClerk, number: number): Pr
 
 /** A value large enough to stand out on an otherwise empty disk. */
 const LARGE = 3000;
-/** The disk limit for a server that once had all shards and now has none. */
-const EMPTY_BYTES = 3000;
 
 /** Makes all groups but one leave, and then cuts the power everywhere. The last group may leave for a while too. */
-async function checkLastGroup({ cluster, client, kept }: Repaired, world: Plan['world']): Promise<void> {
+async function checkLastGroup(
+  { cluster, client, kept, part }: Repaired,
+  world: Plan['world'],
+): Promise<void> {
   const [last = 1, ...others] = cluster.groups.map(({ id }) => id);
   const gone = cluster.groups.slice(1).flatMap((group) => group.servers);
   const hasBytes = world.snapshots === 'at once';
   if (hasBytes) await cluster.run(client, 'large values', appendToAll(cluster, ONE_OF_EACH, LARGE));
   isolate(cluster, !world.isSilent);
-  await cluster.leave(...others);
-  await cluster.run(client, 'looks at the last group', lookAnew, 2 * N.SETTLE_MS);
+  const leave: Task = async (machine) => void (await machine.makeAdministrator().leave(others));
+  await cluster.run(cluster.administrator(), `groups ${others.join(', ')} leave`, leave, DEGRADED_MS);
+  const looking = await cluster.begin(client, 'looks at the last group', lookAnew);
+  if (demands(part, 'avoids isolated servers'))
+    await cluster.ended([looking], say('one server isolated', {}), DEGRADED_MS);
+  else await endsWithin(cluster, [looking], DEGRADED_MS);
   cluster.network.heal();
+  await cluster.ended([looking], 'the network had healed');
   // The answers may have come from the former owners.
-  await cluster.sleep(N.DELETION_MS);
+  await cluster.sleep(DELETION_MS);
   await cluster.run(client, 'another look at the last group', readAll());
-  if (hasBytes) {
+  if (hasBytes && demands(part, 'deletes old data')) {
     const bytes = Math.max(...gone.map((server) => cluster.world.diskBytes(server)));
     cluster.world.bound('bytes on the disk of a server that has no shard', bytes, {
       atMost: EMPTY_BYTES,
@@ -262,28 +300,26 @@ async function checkLastGroup({ cluster, client, kept }: Repaired, world: Plan['
   if (!world.losesAll) return;
   await cluster.leave(last);
   // Groups have to poll for the change.
-  await cluster.sleep(N.QUIET_MS);
+  await cluster.sleep(QUIET_MS);
   const open = await expectServed(cluster, [], { why: 'no group is there', client });
   await cluster.join(...others);
   await cluster.ended(open, 'groups have joined');
   await cluster.administer('a look at all configurations', history);
 }
 
-/** Bounds the calls of idle servers, excluding Raft's, once they have worked through their backlog. */
+/** Bounds the calls of idle servers. */
 async function checkRest(cluster: Cluster): Promise<void> {
-  const latest = cluster.world.now + N.BACKLOG_MS;
-  let most = await callsOfASecond(cluster);
-  while (most > N.CALLS_AT_REST && cluster.world.now < latest) most = await callsOfASecond(cluster);
-  cluster.world.bound('calls of a server in a second at rest', most, {
-    atMost: N.CALLS_AT_REST,
+  cluster.world.bound('calls of a server in a second at rest', await restingCalls(cluster), {
+    atMost: CALLS_AT_REST,
     of: 'calls',
   });
 }
 
-async function callsOfASecond(cluster: Cluster): Promise<number> {
-  const calls = (): number[] =>
-    cluster.servers.map((server) => cluster.world.counters(server, STORE_SCOPE).calls);
-  const before = calls();
-  await cluster.sleep(1000);
-  return Math.max(...calls().map((count, i) => count - (before[i] ?? 0)));
+/** Lets the servers work through their backlog, and returns the busiest one's calls in one second. */
+async function restingCalls(cluster: Cluster): Promise<number> {
+  const latest = cluster.world.now + BACKLOG_MS;
+  for (;;) {
+    const most = Math.max(...(await callRates(cluster, 1000)));
+    if (most <= CALLS_AT_REST || cluster.world.now >= latest) return most;
+  }
 }

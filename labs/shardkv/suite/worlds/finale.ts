@@ -3,8 +3,8 @@ import type { NodeId, ShardWrite } from '@lockstep/api';
 import { compose, disk, duplication, promptDisk } from '@lockstep/test-harness/faults';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { crowdKeys } from '../../src/crowd.ts';
-import * as N from '../../src/numbers.ts';
 import { readAll } from '../../src/tasks.ts';
+import { BACKLOG_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import type { Finale } from './plan.ts';
 import { OVERLAP } from './faults.ts';
@@ -36,7 +36,7 @@ export async function playFinale(
   if (againMs > 0) network.use(compose(reliable(), duplication(0.5, againMs)));
   for (const step of returns ? [1, -1] : []) {
     await move(cluster, keys, step);
-    await cluster.run(writer, 'appends', appendTwice(cluster, keys), N.TRANSACTIONS_MS);
+    await cluster.run(writer, 'appends', appendTwice(cluster, keys), BACKLOG_MS);
   }
   const able = groups.map((servers) => servers.filter((one) => one !== lonelyOf(cluster, servers, behind)));
   for (const [i, servers] of groups.entries()) cluster.cut(without(servers, able[i]), able[i] ?? []);
@@ -65,8 +65,8 @@ export async function playFinale(
   network.heal();
   network.use(reliable());
   for (const server of groups.flat()) world.bendClock(server, { rate: 1 });
-  await cluster.ended([writing, meddling], 'the network had healed', N.TRANSACTIONS_MS);
-  await cluster.run(writer, 'a look at what was written', readAll(keys), N.TRANSACTIONS_MS);
+  await cluster.ended([writing, meddling], 'the network had healed', TRANSACTIONS_MS);
+  await cluster.run(writer, 'a look at what was written', readAll(keys), TRANSACTIONS_MS);
 }
 
 /** Picks the server to partition from the rest of its group. */

@@ -3,9 +3,10 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { drawEach, drawMajorityRound, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Drawn, MajorityRound } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
-import * as N from '../../src/numbers.ts';
+import { AT_ONCE, LOG_BYTES } from '../../src/numbers.ts';
 import { drawSeeds } from '../../src/tasks.ts';
 import { reliable } from '../shared/networks.ts';
+import type { PartId } from '../shared/rules.ts';
 
 const WORLD = {
   ...LINKS,
@@ -187,8 +188,10 @@ export interface Plan {
 /** The workload of a test, which depends on the part of the lab. */
 export type Load = 'changes' | 'operations' | 'transactions';
 
-/** The length and workload of a test. */
+/** The length, workload and part of a test. */
 export interface Length {
+  /** The part whose rules the test demands. */
+  readonly part: PartId;
   readonly load: Load;
   readonly rounds: number;
   readonly finales?: number;
@@ -213,8 +216,8 @@ export function drawPlan(draw: Draw, { rounds, finales = 0, load, skipped = 0 }:
 /** The log limit for snapshots. It is lower for a controller on its own, whose state is small. */
 export function maxLogBytesOf({ snapshots }: Plan['world'], load: Load): number | undefined {
   if (snapshots === 'never') return undefined;
-  if (snapshots === 'at once') return N.AT_ONCE;
-  return load === 'changes' ? N.LOG_BYTES / 4 : N.LOG_BYTES;
+  if (snapshots === 'at once') return AT_ONCE;
+  return load === 'changes' ? LOG_BYTES / 4 : LOG_BYTES;
 }
 
 /** The network during the faults. */

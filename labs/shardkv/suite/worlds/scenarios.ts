@@ -6,7 +6,8 @@ import { defineTest, Interrupted } from '@lockstep/test-harness/suite';
 import type { NodeId } from '@lockstep/api';
 import type { Begun, Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { ELECTION_MS, SETTLE_MS } from '../../src/numbers.ts';
+import { ELECTION_MS } from '../../src/numbers.ts';
+import { DEGRADED_MS, SETTLE_MS } from '../shared/limits.ts';
 
 /*
  * Tiny tests for exploration: one shard is handed over, or one transaction spans two groups. Each message may be
@@ -62,7 +63,7 @@ async function explored(cluster: Cluster, plan: ScenarioPlan, body: () => Promis
   // Let the last messages of crashed machines arrive.
   await cluster.sleep(ELECTION_MS);
   await cluster.run(cluster.administrator(1), 'groups join at the latest now', arrange(cluster));
-  await cluster.run(cluster.client(1), 'a last look', lookAndAppend(cluster), 2 * SETTLE_MS);
+  await cluster.run(cluster.client(1), 'a last look', lookAndAppend(cluster), DEGRADED_MS);
 }
 
 function appends(cluster: Cluster): Task {

@@ -4,13 +4,13 @@ import { drawnChanges } from '../../src/drawn-changes.ts';
 import type { Charge } from '../../src/drawn-changes.ts';
 import { beginDrawnTransactions } from '../../src/drawn-transactions.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
-import * as N from '../../src/numbers.ts';
 import { onPaper } from '../../src/on-paper.ts';
 import { beginLoads, Kept } from '../../src/tasks.ts';
+import { BACKLOG_MS, PER_CONFIGURATION_MS } from '../shared/limits.ts';
 import { checkRepaired } from './after-repair.ts';
 import { repair, trouble } from './faults.ts';
 import { networkOf, restsOf } from './plan.ts';
-import type { Load, Plan, Round } from './plan.ts';
+import type { Length, Load, Plan, Round } from './plan.ts';
 
 /** The pause between changes. Every controller snapshot holds all configurations, so more changes make a run slower. */
 const PAPER_MS = 100;
@@ -18,7 +18,11 @@ const PAPER_MS = 100;
 /** Group ids for tests without real groups. There are more of them than shards. */
 const ON_PAPER = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 20, 100, 1000];
 
-async function beginChanges(cluster: Cluster, { world, seeds }: Plan): Promise<Begun[]> {
+async function beginChanges(
+  cluster: Cluster,
+  { world, seeds }: Plan,
+  onLatest: (number: number) => void,
+): Promise<Begun[]> {
   const { administrators } = cluster.machines;
   const isReal = cluster.groups.length > 0;
   const groups = isReal ? cluster.groups.map(({ id }) => id) : ON_PAPER;
@@ -29,6 +33,7 @@ async function beginChanges(cluster: Cluster, { world, seeds }: Plan): Promise<B
       groups: groups.filter((_, place) => place % administrators.length === i),
       serversOf: (ids) => (isReal ? cluster.serversOf(ids) : onPaper(...ids)),
       isLasting: isReal && i === 0 && world.isLasting,
+      onLatest,
     };
     const task = drawnChanges(charge, seeds[i] ?? i, restMs);
     begun.push(await cluster.begin(administrator, 'changes', task));
@@ -71,10 +76,16 @@ async function beginCrowd(cluster: Cluster, round: Round, place: number, load: L
 }
 
 /** Runs the clients and administrators through the plan's faults, and then checks the repaired cluster. */
-export async function play(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
+export async function play(cluster: Cluster, plan: Plan, { load, part }: Length): Promise<void> {
   const { world, rounds } = plan;
   const kept = new Kept();
-  const begun = [...(await beginChanges(cluster, plan)), ...(await beginLoad(cluster, plan, load))];
+  let configurations = 0;
+  const changing = await beginChanges(
+    cluster,
+    plan,
+    (number) => (configurations = Math.max(configurations, number)),
+  );
+  const begun = [...changing, ...(await beginLoad(cluster, plan, load))];
   if (load !== 'changes')
     begun.push(
       await cluster.begin(cluster.client(0), 'an early look', async (machine) => {
@@ -95,6 +106,8 @@ export async function play(cluster: Cluster, plan: Plan, load: Load): Promise<vo
   repair(cluster);
   await cluster.stopAdministrators();
   await cluster.stop();
-  await cluster.ended(begun, 'all faults had been healed', N.TRANSACTIONS_MS);
-  await checkRepaired(cluster, plan, load, kept);
+  // A group that has waited for another one since the start may have missed every configuration.
+  const backlogMs = BACKLOG_MS + (load === 'changes' ? 0 : configurations * PER_CONFIGURATION_MS);
+  await cluster.ended(begun, 'all faults had been healed', backlogMs);
+  await checkRepaired(cluster, plan, { load, part, kept, backlogMs });
 }

@@ -2,6 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
+import { PATIENT_MS } from '../shared/settings.ts';
 import { OVERLAP } from './faults.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Length, Plan } from './plan.ts';
@@ -36,9 +37,10 @@ function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTes
     network: reliable,
     situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
     avoidable: true,
+    timeLimitMs: PATIENT_MS,
     plan: (draw) => drawPlan(draw, length),
     world: (plan: Plan) => worldOf(plan, load),
-    run: (cluster, plan) => play(cluster, plan, load),
+    run: (cluster, plan) => play(cluster, plan, length),
   });
 }
 
@@ -46,6 +48,7 @@ function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTes
 export const changingWorlds = worldsTest({
   id: 'shardkv/A/worlds',
   title: 'Configuration changes under random faults',
+  part: 'A',
   rounds: 4,
   load: 'changes',
   points: 1,
@@ -58,6 +61,7 @@ const AGREED = 'Transactions under random faults';
 export const movingWorlds = worldsTest({
   id: 'shardkv/B/worlds',
   title: MOVED,
+  part: 'B',
   rounds: 1,
   finales: 2,
   load: 'operations',
@@ -69,6 +73,7 @@ export const movingWorlds = worldsTest({
 export const longWorlds = worldsTest({
   id: 'shardkv/D/worlds',
   title: `${MOVED}, for longer`,
+  part: 'D',
   rounds: 2,
   finales: 1,
   load: 'operations',
@@ -81,6 +86,7 @@ export const longWorlds = worldsTest({
 export const transactionWorlds = worldsTest({
   id: 'shardkv/E/worlds',
   title: AGREED,
+  part: 'E',
   rounds: 2,
   finales: 2,
   load: 'transactions',
@@ -90,10 +96,18 @@ export const transactionWorlds = worldsTest({
 
 /** See `Lab.searched`. */
 export const searched = [
-  worldsTest({ id: 'shardkv/search/worlds', title: MOVED, rounds: 1, finales: 1, load: 'operations' }),
+  worldsTest({
+    id: 'shardkv/search/worlds',
+    title: MOVED,
+    part: 'D',
+    rounds: 1,
+    finales: 1,
+    load: 'operations',
+  }),
   worldsTest({
     id: 'shardkv/search/transactions',
     title: AGREED,
+    part: 'E',
     rounds: 1,
     finales: 1,
     load: 'transactions',

@@ -34,7 +34,7 @@ export default definePart<Cluster>({
         if (usual === undefined) throw new RangeError('the plan has no step');
         const owners = await Owners.ofAllGroups(cluster);
         const step = { ...usual, interrupted: 120, moment: 'answer', isSilent: false } as const;
-        const stage = new Stage(cluster, step, { hasTransactions: true });
+        const stage = new Stage(cluster, step, { part: 'E' });
         // With alternating shards, both groups coordinate transactions.
         await owners.move(
           stage,

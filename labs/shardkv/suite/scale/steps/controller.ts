@@ -1,9 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../../src/cluster.ts';
 import { ALL_SHARDS } from '../../../src/keys.ts';
-import * as N from '../../../src/numbers.ts';
 import { onPaper } from '../../../src/on-paper.ts';
 import type { RecordedAdministrator } from '../../../src/recorded-administrator.ts';
+import { DEGRADED_MS, SETTLE_MS } from '../../shared/limits.ts';
 import type { Plan, Step } from '../plan.ts';
 import { checkLogs, forEach, Stage, upTo } from '../stage.ts';
 
@@ -12,7 +12,7 @@ export async function playController(cluster: Cluster, { rounds: steps, maxLogBy
   await cluster.administer('two groups join', (one) => one.join(onPaper(1, 2)));
   let stage: Stage | undefined;
   for (const step of steps) {
-    stage = new Stage(cluster, step, { previous: stage });
+    stage = new Stage(cluster, step, { previous: stage, part: 'A' });
     await playStep(stage);
   }
   await checkLogs(cluster, maxLogBytes);
@@ -92,7 +92,7 @@ async function outage(stage: Stage, paused: NodeId): Promise<void> {
   await stage.pauseInOutage(paused);
   const isLacking = step.minority !== 'back' && controllers.length > 2;
   cluster.restart(...controllers.slice(0, isLacking ? -1 : undefined));
-  const baseMs = (isLacking ? 2 : 1) * N.SETTLE_MS;
+  const baseMs = isLacking ? DEGRADED_MS : SETTLE_MS;
   await cluster.ended([waiting], 'the controller was back', stage.limitMs({ baseMs }));
   cluster.restart(...controllers);
 }

@@ -1,30 +1,39 @@
 import { SHARDS } from '@lockstep/api';
 import type { ShardClerk } from '@lockstep/api';
-import type { Cluster, Task } from '../../../src/cluster.ts';
+import type { Begun, Cluster, Task } from '../../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../../src/keys.ts';
-import * as N from '../../../src/numbers.ts';
+import { IDLE_MS, QUIET_MS } from '../../../src/numbers.ts';
 import { Kept, readAll } from '../../../src/tasks.ts';
+import {
+  BACKLOG_MS,
+  CALLS_AT_REST,
+  DELETION_MS,
+  EMPTY_BYTES,
+  GROWTH_BYTES,
+  PER_CONFIGURATION_MS,
+  TRANSACTIONS_MS,
+} from '../../shared/limits.ts';
+import { operationsOf, weightOf } from '../../shared/operations.ts';
+import type { PartId } from '../../shared/rules.ts';
+import { pauseAll } from '../../shared/steps.ts';
 import { reboot } from './outage.ts';
 import { Owners } from '../owners.ts';
 import type { Move } from '../owners.ts';
 import type { Plan, Step } from '../plan.ts';
 import { forEach, Stage, upTo } from '../stage.ts';
 import { fill } from './store.ts';
-import { operationsOf, weightOf, whileWorking } from '../traffic.ts';
+import { whileWorking } from '../traffic.ts';
 import type { Traffic } from '../traffic.ts';
 
 /** The roles of the three groups. */
 const [HOME, OTHER, DEAD] = [1, 2, 3];
-/** The limits for the growth of all disks, and for the disk of a server without shards. */
-const LONGER_NUMBERS = 600;
-const EMPTY_BYTES = 3000;
 /** Followers apply the last entry of a log within this time. */
 const APPLIED_MS = 500;
 
 /** Measures what requests, restarts and waiting shards cost. Servers take a snapshot after every entry. */
 export async function playCosts(cluster: Cluster, plan: Plan): Promise<void> {
   const owners = await Owners.ofAllGroups(cluster);
-  const stage = stageOf(cluster, plan, false);
+  const stage = stageOf(cluster, plan, 'C');
   await checkGrowth(stage, owners, requests);
   await checkWaiting(stage, owners);
   await checkDeletion(stage);
@@ -33,7 +42,7 @@ export async function playCosts(cluster: Cluster, plan: Plan): Promise<void> {
 /** Measures what transactions leave on the disks. Servers take a snapshot after every entry. */
 export async function playTransactionCosts(cluster: Cluster, plan: Plan): Promise<void> {
   const owners = await Owners.ofAllGroups(cluster);
-  const stage = stageOf(cluster, plan, true);
+  const stage = stageOf(cluster, plan, 'E');
   await checkGrowth(stage, owners, transactions);
   await checkDeletion(stage);
 }
@@ -42,7 +51,7 @@ export async function playTransactionCosts(cluster: Cluster, plan: Plan): Promis
  * Sets up the test's single step. Every write triggers a snapshot of the whole state, so we divide the drawn sizes
  * by four.
  */
-function stageOf(cluster: Cluster, { rounds: [step] }: Plan, hasTransactions: boolean): Stage {
+function stageOf(cluster: Cluster, { rounds: [step] }: Plan, part: PartId): Stage {
   if (step === undefined) throw new RangeError('the plan has no step');
   const { keys, clients, valueBytes, handovers } = step;
   const smaller = {
@@ -51,7 +60,7 @@ function stageOf(cluster: Cluster, { rounds: [step] }: Plan, hasTransactions: bo
     valueBytes: valueBytes >> 2,
     handovers: handovers >> 2,
   };
-  return new Stage(cluster, { ...step, ...smaller, isSilent: false, isLossy: false }, { hasTransactions });
+  return new Stage(cluster, { ...step, ...smaller, isSilent: false, isLossy: false }, { part });
 }
 
 type Amounts = Pick<Step, 'reads' | 'writes' | 'refusals' | 'handovers' | 'restarts'>;
@@ -135,14 +144,14 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
   const bytesAfter = async (amounts: Amounts, phase: string, gaps: number): Promise<number> => {
     for (let i = 0; i < amounts.handovers + (amounts.handovers % 2); i++) {
       await owners.move(stage, [[step.shard, i % 2 === 0 ? away : home]]);
-      await cluster.sleep(N.PER_CONFIGURATION_MS);
+      await cluster.sleep(PER_CONFIGURATION_MS);
       await stage.run(client, 'a write after a move', 1, async (machine) => {
         await kept.of(machine).put(keyOf(step.shard), cluster.token());
       });
     }
     await reboot(cluster, amounts.restarts);
     for (let i = 0; i < gaps; i++) {
-      await stage.pauseAll(GAP_MS);
+      await pauseAll(cluster, GAP_MS);
       // Overdue timers fire before the request starts.
       await cluster.sleep(1);
       await stage.run(client, 'a write after a long pause', 2 * weightOf(stage), (machine) =>
@@ -151,20 +160,20 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
     }
     const all = [...work(stage, amounts, phase), ...last];
     const task: Task = (machine) => forEach(all, (request) => request(kept.of(machine)), 1);
-    await cluster.run(client, `${all.length} requests`, task, N.TRANSACTIONS_MS + all.length * N.QUIET_MS);
-    await whileWorking(stage, reader, () => cluster.sleep(N.DELETION_MS - APPLIED_MS));
+    await cluster.run(client, `${all.length} requests`, task, TRANSACTIONS_MS + all.length * QUIET_MS);
+    await whileWorking(stage, reader, () => cluster.sleep(DELETION_MS - APPLIED_MS));
     await cluster.sleep(APPLIED_MS);
     return cluster.groupBytes();
   };
   const before = await bytesAfter(WARM_UP, 'first', 0);
   const gaps = Math.ceil(GAPS / cluster.group(HOME).servers.length);
   const growth = (await bytesAfter(step, 'later', gaps)) - before;
-  cluster.world.bound('bytes kept of what is over', growth, { atMost: LONGER_NUMBERS, of: 'disk' });
+  cluster.world.bound('bytes kept of what is over', growth, { atMost: GROWTH_BYTES, of: 'disk' });
 }
 
 /**
  * Checks that any number of shards can wait for a group that is down. They must cause few calls and must not block
- * other shards.
+ * the shards that stay.
  */
 async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, step } = stage;
@@ -175,30 +184,33 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
   const to = (group: number, shards: readonly number[]): Move[] => shards.map((shard) => [shard, group]);
   const places = [...to(isIncoming ? DEAD : HOME, waiting), ...to(HOME, [passing, staying])];
   const look = (what: string, shards: readonly number[]): Promise<void> =>
-    cluster.run(client, what, readAll(shards.map((shard) => keyOf(shard))), N.BACKLOG_MS);
+    cluster.run(client, what, readAll(shards.map((shard) => keyOf(shard))), BACKLOG_MS);
   await owners.move(
     stage,
     places.filter(([shard, group]) => owners.of(shard) !== group),
   );
   await look('a look at all shards', ALL_SHARDS);
   // The answers may have come from the former owners.
-  await cluster.sleep(N.DELETION_MS / 2);
+  await cluster.sleep(DELETION_MS / 2);
   const { servers } = cluster.group(DEAD);
   cluster.crash(...servers.slice(step.minority === 'alone' ? servers.length >> 1 : 0));
   if (isIncoming) await cluster.leave(DEAD);
   else await owners.move(stage, to(DEAD, waiting));
-  const calls = await stage.idle(N.IDLE_MS);
+  const calls = await stage.idle(IDLE_MS);
   cluster.world.bound('calls a second of a server, while a group is down', calls, {
-    atMost: N.CALLS_AT_REST,
+    atMost: CALLS_AT_REST,
     of: 'calls',
   });
-  // Skip this if shards are moving to the group that is down. Some designs finish one configuration before they start
-  // the next.
+  const pending: Begun[] = [];
   if (!isIncoming) {
     await owners.move(stage, to(OTHER, [passing]));
-    await look(`a look at two shards that have nothing to do with group ${DEAD}`, [passing, staying]);
+    const what = `a look at two shards that have nothing to do with group ${DEAD}`;
+    pending.push(await cluster.begin(client, what, readAll([keyOf(passing), keyOf(staying)])));
+    // Only `C/later-moves` demands that a shard gets past the waiting ones.
+    if (!(await stage.endsWithin(pending, BACKLOG_MS))) await look('a look at a shard that stays', [staying]);
   }
   cluster.restart(...servers);
+  await cluster.ended(pending, 'all groups were up', BACKLOG_MS);
   await look('a look at all shards', ALL_SHARDS);
 }
 
@@ -222,12 +234,12 @@ async function checkDeletion(stage: Stage): Promise<void> {
   };
   const bytes = await whileWorking(stage, traffic, async () => {
     await cluster.leave(HOME);
-    await cluster.run(client, 'a look at all shards', readAll(), N.BACKLOG_MS);
+    await cluster.run(client, 'a look at all shards', readAll(), BACKLOG_MS);
     // The answers may have come from the former owner.
-    await cluster.sleep(N.PER_CONFIGURATION_MS);
+    await cluster.sleep(PER_CONFIGURATION_MS);
     await cluster.run(client, 'another look at all shards', readAll());
     cluster.restart(...absent);
-    await cluster.sleep(N.DELETION_MS);
+    await cluster.sleep(DELETION_MS);
     return Math.max(...servers.map((server) => cluster.world.diskBytes(server)));
   });
   await cluster.run(client, 'a look at the last writes', readAll(written.slice(-3)));

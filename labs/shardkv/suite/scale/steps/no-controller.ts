@@ -2,11 +2,14 @@ import { SHARDS } from '@lockstep/api';
 import { ALL_SHARDS } from '../../../src/keys.ts';
 import { Kept } from '../../../src/tasks.ts';
 import { say } from '../../../src/words.ts';
+import { LONGEST_PAUSE_MS } from '../../shared/limits.ts';
+import { operationsOf, weightOf } from '../../shared/operations.ts';
+import { demands } from '../../shared/rules.ts';
+import { pauseAll } from '../../shared/steps.ts';
 import type { Owners } from '../owners.ts';
-import { SCALES, slownessOf } from '../plan.ts';
+import { slownessOf } from '../plan.ts';
 import { forEach, upTo } from '../stage.ts';
 import type { Stage } from '../stage.ts';
-import { operationsOf, weightOf } from '../traffic.ts';
 
 /** Long enough for overdue timers to fire, and for a call to the controller to fail. */
 const NOTICED_MS = 150;
@@ -17,7 +20,7 @@ const NOTICED_MS = 150;
 const TURNS = 9;
 
 /**
- * Checks that a clerk can use every shard that it knows, however long the controller has been unreachable. Run this
+ * Has a clerk use every shard that it knows, after the controller has been unreachable for hours. Run this
  * before any shard moves. Only then can the script be sure that the clerk and the groups are up to date.
  */
 export async function checkWithoutController(stage: Stage, owners: Owners): Promise<void> {
@@ -29,7 +32,7 @@ export async function checkWithoutController(stage: Stage, owners: Owners): Prom
 
   const others = world.nodes.filter((node) => !controllers.includes(node));
   cluster.cut(controllers, others);
-  await stage.pauseAll(SCALES.pausedMs.most);
+  await pauseAll(cluster, LONGEST_PAUSE_MS);
   if (step.reboots) {
     const { servers } = cluster.group(owners.of(step.shard));
     cluster.crash(...servers);
@@ -49,6 +52,9 @@ export async function checkWithoutController(stage: Stage, owners: Owners): Prom
     },
   );
   const withinMs = stage.limitMs({ operations: weightOf(stage) * operations.length + turns * SHARDS });
-  await cluster.ended([begun], say('knows its groups', {}), withinMs);
+  if (demands(stage.part, 'serves without the controller'))
+    await cluster.ended([begun], say('knows its groups', {}), withinMs);
+  else await stage.endsWithin([begun], withinMs);
   cluster.network.heal();
+  await cluster.ended([begun], 'the network had healed', stage.recoveryMs + withinMs);
 }

@@ -2,12 +2,13 @@ import { SHARDS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Begun, Cluster } from '../../../src/cluster.ts';
 import { keyOf } from '../../../src/keys.ts';
-import * as N from '../../../src/numbers.ts';
+import { IDLE_MS } from '../../../src/numbers.ts';
+import { operationsOf, weightOf } from '../../shared/operations.ts';
+import { demands } from '../../shared/rules.ts';
 import type { Owners } from '../owners.ts';
 import { isHeavy, slownessOf } from '../plan.ts';
 import { forEach, upTo } from '../stage.ts';
 import type { Stage } from '../stage.ts';
-import { operationsOf, weightOf } from '../traffic.ts';
 import { beginInterrupted } from './transactions.ts';
 
 /** Usually long enough for a group to learn of a configuration, and for a restarted group to elect a leader. */
@@ -54,6 +55,8 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
     const clerk = machine.makeClerk();
     await forEach([...moved.map((shard) => keyOf(shard)), ...locked], (key) => clerk.get(key));
   });
+  const mayStall = step.minority === 'alone' && !demands(stage.part, 'avoids isolated servers');
+  if (mayStall && !(await stage.endsWithin([...waiting, looking], withinMs))) cluster.network.heal();
   await cluster.ended([...waiting, looking], 'the outage was over', withinMs);
   cluster.network.heal();
   cluster.restart(...cluster.servers);
@@ -71,7 +74,7 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
  */
 async function wait(stage: Stage): Promise<number> {
   const { cluster, step } = stage;
-  const firstMs = step.outageMs < N.IDLE_MS ? 0 : N.IDLE_MS;
+  const firstMs = step.outageMs < IDLE_MS ? 0 : IDLE_MS;
   stage.useNetwork({ isSilent: false });
   const open = firstMs === 0 ? [] : oneWayLinks(stage);
   for (const [from, to] of open) cluster.network.block(from, to);

@@ -1,22 +1,19 @@
 import { SHARDS } from '@lockstep/api';
 import type { Begun, Cluster } from '../../../src/cluster.ts';
-import * as N from '../../../src/numbers.ts';
 import { Kept } from '../../../src/tasks.ts';
-import { checkIndependence } from './independence.ts';
+import { CALLS_AT_REST } from '../../shared/limits.ts';
+import { operationsOf } from '../../shared/operations.ts';
+import { demands } from '../../shared/rules.ts';
+import type { PartId } from '../../shared/rules.ts';
 import { checkWithoutController } from './no-controller.ts';
 import { outage } from './outage.ts';
+import { overlapOperations } from './overlap.ts';
 import { Owners } from '../owners.ts';
 import type { Plan } from '../plan.ts';
 import { checkLogs, forEach, Stage } from '../stage.ts';
-import { operationsOf, REST_MS, whileWorking } from '../traffic.ts';
+import { REST_MS, whileWorking } from '../traffic.ts';
 import type { Traffic } from '../traffic.ts';
 import { runTransactions } from './transactions.ts';
-
-/** The features that the lab requires up to this test's part. */
-export interface Asked {
-  readonly hasTransactions: boolean;
-  readonly limitsCalls: boolean;
-}
 
 /**
  * Runs the steps on a cluster with real groups. Costs are checked last, so that a cost failure can't hide a wrong
@@ -25,24 +22,24 @@ export interface Asked {
 export async function playStore(
   cluster: Cluster,
   { rounds: steps, maxLogBytes }: Plan,
-  asked: Asked,
+  part: PartId,
 ): Promise<void> {
   const owners = await Owners.ofAllGroups(cluster);
   let calls = 0;
   let stage: Stage | undefined;
   for (const step of steps) {
-    stage = new Stage(cluster, step, { previous: stage, hasTransactions: asked.hasTransactions });
+    stage = new Stage(cluster, step, { previous: stage, part });
     if (!owners.haveMoved) await checkWithoutController(stage, owners);
     calls = Math.max(calls, await playStep(stage, owners));
   }
-  if (asked.limitsCalls)
+  if (demands(part, 'stays quiet while a group is down'))
     cluster.world.bound('calls a second of a server, while a group is down', calls, {
-      atMost: N.CALLS_AT_REST,
+      atMost: CALLS_AT_REST,
     });
   const resting = await stage?.restingCalls();
   if (resting !== undefined)
     cluster.world.bound('calls a second of a server, with everything in place', resting, {
-      atMost: N.CALLS_AT_REST,
+      atMost: CALLS_AT_REST,
       of: 'calls',
     });
   await checkLogs(cluster, maxLogBytes);
@@ -58,7 +55,7 @@ async function playStep(stage: Stage, owners: Owners): Promise<number> {
     operations: operationsOf(stage),
     keys: [stage.key(shard, 'load'), stage.key((shard + SHARDS / 2) % SHARDS, 'load')],
   };
-  await checkIndependence(stage, owners);
+  await overlapOperations(stage, owners);
   const retried = stage.keys(shard, 'retried', inFlight);
   const retrying = await beginRetried(stage, retried);
   await whileWorking(stage, traffic, async () => {

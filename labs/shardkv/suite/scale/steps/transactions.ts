@@ -1,13 +1,14 @@
 import type { ShardWrite } from '@lockstep/api';
 import type { Begun } from '../../../src/cluster.ts';
 import { ALL_SHARDS } from '../../../src/keys.ts';
-import * as N from '../../../src/numbers.ts';
+import { ELECTION_MS } from '../../../src/numbers.ts';
 import { Kept } from '../../../src/tasks.ts';
+import { TRANSACTIONS_MS } from '../../shared/limits.ts';
+import { TRANSACTION_WEIGHT } from '../../shared/operations.ts';
 import type { Owners } from '../owners.ts';
 import { slownessOf } from '../plan.ts';
 import { forEach, upTo } from '../stage.ts';
 import type { Stage } from '../stage.ts';
-import { TRANSACTION_WEIGHT } from '../traffic.ts';
 
 /** With this delay between groups, a client can get its answer before a participant receives the decision. */
 const APART_MS = 6;
@@ -81,9 +82,9 @@ async function contend(stage: Stage, wanted: readonly string[], group: number): 
   await cluster.sleep((effects / 4) * (0.5 + slownessOf(step)));
   const leader = await cluster.waitForLeader(cluster.group(group).servers);
   cluster.world.pause(leader);
-  await cluster.sleep(N.ELECTION_MS * 0.7);
+  await cluster.sleep(ELECTION_MS * 0.7);
   cluster.world.resume(leader);
-  const withinMs = stage.limitMs({ operations: TRANSACTION_WEIGHT * contenders, baseMs: N.TRANSACTIONS_MS });
+  const withinMs = stage.limitMs({ operations: TRANSACTION_WEIGHT * contenders, baseMs: TRANSACTIONS_MS });
   await cluster.ended([begun], 'all groups were up', withinMs);
 }
 

@@ -8,6 +8,16 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'answers need a majority/cut off': '{leader} 与控制器的其他服务器都已断开，却仍然作了回复',
   'all in reach': '所需的服务器都能连上',
   'knows its groups': '只有控制器连不上，而这个 clerk 之前已经访问过所有分片',
+  'knows these shards': '只有控制器和每组的一台服务器不可用，而这个 clerk 之前已经访问过这些分片',
+  'one server isolated': '每个组和控制器中都只有一台服务器与同组断开',
+  'behind a stalled handover':
+    '只有组 3 停机，而这个分片是在组 1 和组 2 之间迁移。更早的配置把另一些分片分给了组 3。即使那些分片暂时迁不出去，组也必须应用后续的配置',
+  'behind other operations':
+    '只有组 {group} 连不上，而这些操作用不到它。同一个 clerk 另有 {count} 个操作在等待该组。clerk 的各个操作不能互相等待',
+  'transactions know their groups':
+    '只有控制器停机，而这个 clerk 之前已经访问过所有分片。协调事务的服务器必须从本组的配置中查找其他组',
+  'progress/needs the controller':
+    '{client} 直到重新连上控制器，才完成了其他组上的操作，而它早就知道那些分片在哪里。等待控制器的操作不能拖住其他操作。',
   unanswered: '{why}。其中一个是 {shards、} 上的 {operation}{before}',
   'last answer': '。上一次有关这些键的回复是在 {at} ms 发给 {client} 的：{answer}',
   'reading lock holder': [

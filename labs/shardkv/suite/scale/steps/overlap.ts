@@ -1,17 +1,19 @@
 import type { ShardClerk } from '@lockstep/api';
 import { ALL_SHARDS } from '../../../src/keys.ts';
 import { Kept } from '../../../src/tasks.ts';
+import { broken } from '../../../src/words.ts';
+import { operationsOf, weightOf } from '../../shared/operations.ts';
+import { demands } from '../../shared/rules.ts';
 import type { Owners } from '../owners.ts';
 import { slownessOf } from '../plan.ts';
 import { forEach, upTo } from '../stage.ts';
 import type { Stage } from '../stage.ts';
-import { operationsOf, weightOf } from '../traffic.ts';
 
 /**
- * Checks that a clerk's operations don't wait for each other. Operations of every kind wait for an unreachable group.
- * Meanwhile the same clerk must finish one operation of every kind on other shards.
+ * Makes operations of every kind wait for an unreachable group, while the same clerk starts one operation of every
+ * kind on other shards. All of them must finish once the group is reachable.
  */
-export async function checkIndependence(stage: Stage, owners: Owners): Promise<void> {
+export async function overlapOperations(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, step } = stage;
   const [client, kept, operations] = [cluster.client(0), new Kept(), operationsOf(stage)];
   const group = owners.of(step.shard);
@@ -34,7 +36,8 @@ export async function checkIndependence(stage: Stage, owners: Owners): Promise<v
   const { servers } = cluster.group(group);
   const rest = cluster.world.nodes.filter((node) => !servers.includes(node));
   cluster.cut(servers, owners.haveMoved ? [client] : rest);
-  if (step.losesController && !owners.haveMoved) cluster.cut([client], cluster.controllers);
+  const losesController = step.losesController && !owners.haveMoved;
+  if (losesController) cluster.cut([client], cluster.controllers);
   const count = Math.max(operations.length, step.inFlight, stage.hasTransactions ? step.interrupted : 0);
   const [near, far] = [stage.keys(step.shard, 'blocked', count), stage.keys(shared, 'blocked', count)];
   const operate = (clerk: ShardClerk, i: number): Promise<unknown> | undefined =>
@@ -49,12 +52,16 @@ export async function checkIndependence(stage: Stage, owners: Owners): Promise<v
   const unblocked = await cluster.begin(client, 'operations on other groups', (machine) =>
     forEach(operations, (operation) => operation(kept.of(machine), one, other), 1),
   );
-  await cluster.ended(
-    [unblocked],
-    `only the clerk's other operations need the unreachable group ${group}`,
-    stage.limitMs({ operations: weightOf(stage) * operations.length }),
-  );
+  const unblockedMs = stage.limitMs({ operations: weightOf(stage) * operations.length });
+  const isStalled = !(await stage.endsWithin([unblocked], unblockedMs));
+  if (isStalled && losesController && demands(stage.part, 'serves without the controller')) {
+    // Find out whether they are waiting for the controller, or for the blocked operations.
+    cluster.mend([client], cluster.controllers);
+    if (await stage.endsWithin([unblocked], unblockedMs))
+      cluster.world.fail(broken('progress/needs the controller', { client }, { kind: 'liveness' }));
+  }
   cluster.network.heal();
   const withinMs = stage.limitMs({ operations: weightOf(stage) * count, baseMs: stage.recoveryMs });
   await cluster.ended([blocked], 'all groups were up', withinMs);
+  await cluster.ended([unblocked], 'all groups were up', unblockedMs);
 }

@@ -1,7 +1,8 @@
 import type { ShardClerk } from '@lockstep/api';
 import type { Cluster, Task } from '../../src/cluster.ts';
-import { DELETION_MS, QUIET_MS } from '../../src/numbers.ts';
+import { QUIET_MS } from '../../src/numbers.ts';
 import { Kept } from '../../src/tasks.ts';
+import { DELETION_MS, GROWTH_BYTES } from './limits.ts';
 
 /**
  * How many warm-up requests precede the first measurement, and how many requests come between the two measurements by
@@ -9,8 +10,6 @@ import { Kept } from '../../src/tasks.ts';
  */
 const FIRST = 20;
 const FURTHER = 100;
-/** How many bytes all disks together may grow because versions and indexes get longer. */
-const LONGER_NUMBERS = 600;
 
 /**
  * Makes one clerk repeat a request many times. Apart from counters, the groups must store no more after many requests
@@ -32,5 +31,5 @@ export async function forgetting(
   };
   const few = await after(FIRST);
   const many = await after(further);
-  cluster.world.bound('bytes kept of what is over', many - few, { atMost: LONGER_NUMBERS, of: 'disk' });
+  cluster.world.bound('bytes kept of what is over', many - few, { atMost: GROWTH_BYTES, of: 'disk' });
 }

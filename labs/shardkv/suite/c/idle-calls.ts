@@ -1,0 +1,32 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { appendToAll, readAll } from '../../src/tasks.ts';
+import { CALLS_AT_REST } from '../shared/limits.ts';
+import { reliable } from '../shared/networks.ts';
+import { boundIdleCalls } from '../shared/steps.ts';
+
+/** Tests that stalled handovers share one budget of calls. */
+export const idleCalls = defineTest<Cluster>({
+  id: 'shardkv/C/idle-calls',
+  title: 'Stalled handovers make few calls',
+  about:
+    "Eight shards can't move because two groups are down: first their new owners, and later their old " +
+    `owners. No clients are active. No server may make more than ${CALLS_AT_REST} calls a second, not ` +
+    "counting Raft's. Limit the total rate of a leader's retries.",
+  points: 1,
+  servers: 1,
+  network: reliable,
+  async run(cluster) {
+    const client = cluster.client(0);
+    const others = [2, 3].flatMap((group) => cluster.group(group).servers);
+    await cluster.join(1);
+    await cluster.run(client, 'an append to each shard', appendToAll(cluster));
+    for (const change of [() => cluster.join(2, 3), () => cluster.leave(2, 3)]) {
+      cluster.crash(...others);
+      await change();
+      await boundIdleCalls(cluster, 'calls a second of a server, while a group is down');
+      cluster.restart(...others);
+      await cluster.run(client, 'a look at all shards', readAll());
+    }
+  },
+});
