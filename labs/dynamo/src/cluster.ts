@@ -1,9 +1,9 @@
 import { ANSWER_MS, SETTLE_MS } from '@lockstep/api';
 import type { DynamoData, DynamoUpdate, NodeId } from '@lockstep/api';
 import { promptDisk, labrpc } from '@lockstep/test-harness/faults';
-import { ClientTasks, cut } from '@lockstep/test-harness/services';
+import { ClientTasks, cut, ServerCluster } from '@lockstep/test-harness/services';
 import { Interrupted } from '@lockstep/test-harness/suite';
-import type { NetworkControl, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { Driver } from './boot.ts';
 import type { DynamoSettings, Look } from './boot.ts';
 import type { Change } from './changes.ts';
@@ -20,11 +20,10 @@ export interface Patience {
 export const PROMPT: Patience = { withinMs: ANSWER_MS, everyMs: 2 };
 
 /** Lets a test's script drive the servers and their clients. The judges check correctness; this class doesn't. */
-export class Cluster {
+export class Cluster extends ServerCluster<Driver> {
   servers: readonly NodeId[];
   /** The limit applies to requests that start from now on. */
   patience = PROMPT;
-  readonly world: ScriptWorld<Driver>;
   /** The clients' tasks. Each runs on the server that its client talks to. */
   readonly tasks: ClientTasks<Driver, Driver>;
   /** The calls to `setMembers` so far. */
@@ -37,22 +36,11 @@ export class Cluster {
   #settled = 0;
 
   constructor(world: ScriptWorld<Driver>) {
-    this.world = world;
+    super(world);
     this.tasks = new ClientTasks(world, (driver): driver is Driver => driver instanceof Driver);
     this.servers = world.servers;
     const { valueBytes = 0 }: DynamoSettings = world.settings;
     this.#valueBytes = valueBytes;
-  }
-
-  get network(): NetworkControl {
-    return this.world.network;
-  }
-
-  /** Returns the server at a position, wrapping around. */
-  at(position: number): NodeId {
-    const node = this.servers[position % this.servers.length];
-    if (node === undefined) throw new RangeError(`there is no server ${position}`);
-    return node;
   }
 
   /** Reads a key. Returns `undefined` if the server is down, or crashes before it answers. */
@@ -142,14 +130,6 @@ export class Cluster {
         violation: () => broken('boot/late', { waited: SETTLE_MS }, { kind: 'liveness' }),
       },
     );
-  }
-
-  restart(server: NodeId): void {
-    if (!this.world.isUp(server)) this.world.restart(server);
-  }
-
-  crash(...servers: readonly NodeId[]): void {
-    for (const server of servers) if (this.world.isUp(server)) this.world.crash(server);
   }
 
   /** Shuts a server down permanently. */

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { describe } from '../src/client.ts';
 import { broken, say } from '../src/words.ts';

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { mutualExclusion } from '@lockstep/test-harness/judges';
 import type { LockEvent } from '@lockstep/test-harness/judges';
 import type { Judge, Occurrence, Violation } from '@lockstep/test-harness/suite';

@@ -1,6 +1,7 @@
 import { OutcomeUnknown } from '@lockstep/api';
 import type { Host, KvClerk, KvImplementation } from '@lockstep/api';
-import type { Sentence, StoreInput, StoreOutput } from '@lockstep/linearizability';
+import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { withKeys } from '@lockstep/test-harness/suite';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { ClientMachine, RecordedClerk, Recorder, TRACE } from '@lockstep/test-harness/services';

@@ -1,4 +1,5 @@
-import type { Sentence, StoreInput, StoreOutput } from '@lockstep/linearizability';
+import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
 
 /** What this lab's judges observe: clients' requests and answers, but no internal state. */

@@ -1,7 +1,7 @@
 import { DEFAULT_WORKER_TIMEOUT_MS, outputPath } from '@lockstep/api';
 import type { Job, JobProgress, NodeId } from '@lockstep/api';
-import { noteScales } from '@lockstep/test-harness/services';
-import type { Draw, NetworkControl, Occurrence, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
+import { BaseCluster, nodeAt, noteScales } from '@lockstep/test-harness/services';
+import type { NetworkControl, Occurrence, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
 import { textOf } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
@@ -50,11 +50,10 @@ function outputFolder(job: number): string {
  * Lets a test's script drive a coordinator and the workers `n1`, `n2`, … A helper that times out ends the run with a
  * liveness violation. This class doesn't check safety.
  */
-export class Cluster {
+export class Cluster extends BaseCluster<Driver> {
   readonly workers: readonly NodeId[];
   readonly devices: LabDevices;
   readonly watch: Watch;
-  readonly #world: ScriptWorld<Driver>;
   #jobs = 0;
   /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
@@ -62,38 +61,19 @@ export class Cluster {
   #slowestMs = 0;
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
-    this.#world = world;
+    super(world);
     this.workers = world.servers;
     this.devices = asLabDevices(world.devices);
     this.watch = watch;
   }
 
-  /** The simulated world, for anything that has no helper here. */
-  get world(): ScriptWorld<Driver> {
-    return this.#world;
-  }
-
-  get draw(): Draw {
-    return this.#world.draw;
-  }
-
   get network(): NetworkControl {
-    return this.#world.network;
+    return this.world.network;
   }
 
   /** Returns the worker at a position, wrapping around. */
   worker(position: number): NodeId {
-    const node = this.workers[position % this.workers.length];
-    if (node === undefined) throw new RangeError(`there is no worker ${position}`);
-    return node;
-  }
-
-  sleep(ms: number): Promise<void> {
-    return this.#world.sleep(ms);
-  }
-
-  reached(situation: string): void {
-    this.#world.reached(situation);
+    return nodeAt(this.workers, position, 'worker');
   }
 
   /** Posts a job: creates its inputs and announces it to the machines. */
@@ -162,7 +142,7 @@ export class Cluster {
     // These files belong to another job, whose folder has a similar name.
     for (const name of ['tmp-1', 'part-00000']) this.devices.shared.put(`${output}-old/${name}`, '');
     const unusual = Object.entries(drawn).filter(([, value]) => value > 0);
-    noteScales(this.#world, { ...Object.fromEntries(unusual), workers: workers.length });
+    noteScales(this.world, { ...Object.fromEntries(unusual), workers: workers.length });
     const expected = this.post({ usesDefaults: true, ...options, job: { id, output, ...options.job } });
     for (const node of [COORDINATOR, ...workers]) this.restart(node);
     // A job's first boots don't count as restarts.
@@ -182,7 +162,7 @@ export class Cluster {
 
   /** The coordinator's progress, or `undefined` while it's down or booting. */
   get progress(): JobProgress | undefined {
-    const driver = this.#world.driver(COORDINATOR);
+    const driver = this.world.driver(COORDINATOR);
     return driver?.role === 'coordinator' ? driver.progress : undefined;
   }
 
@@ -194,7 +174,7 @@ export class Cluster {
   /** Checks that no worker has buffered more than four times its memory limit. */
   boundMemory(memoryBytes: number): void {
     const held = this.#fullestWorker();
-    this.#world.bound('bytes of intermediate data in memory between two writes', this.mostHeldBytes(), {
+    this.world.bound('bytes of intermediate data in memory between two writes', this.mostHeldBytes(), {
       atMost: 4 * memoryBytes,
       ...(held === undefined ? {} : { why: say('held', { ...held, memoryBytes }) }),
     });
@@ -202,7 +182,7 @@ export class Cluster {
 
   /** Checks how often the average record was mapped. A failure names the first task that ran again. */
   boundMapCalls(records: number, atMost: number): void {
-    this.#world.bound('map calls for each record', this.watch.mapCalls / records, {
+    this.world.bound('map calls for each record', this.watch.mapCalls / records, {
       atMost,
       ...this.#whyMappedAgain(),
     });
@@ -211,7 +191,7 @@ export class Cluster {
   /** Checks that no record was mapped twice. */
   boundExtraMapCalls(records: number): void {
     const extra = this.watch.mapCalls - records;
-    this.#world.bound('map calls beyond one for each record', extra, {
+    this.world.bound('map calls beyond one for each record', extra, {
       atMost: 0,
       ...this.#whyMappedAgain(),
     });
@@ -222,7 +202,7 @@ export class Cluster {
     if (watch.again === undefined) return {};
     const hasCrashed = (node: NodeId): boolean =>
       watch.restartsOf(node) > 0 ||
-      (!this.#world.isUp(node) && (node === COORDINATOR || watch.lastCalls.has(node)));
+      (!this.world.isUp(node) && (node === COORDINATOR || watch.lastCalls.has(node)));
     const crashed = [COORDINATOR, ...this.workers].filter(hasCrashed);
     const timeoutMs = watch.facts?.job.workerTimeoutMs ?? DEFAULT_WORKER_TIMEOUT_MS;
     const { second, workersDrop, mapsDrop } = watch.again;
@@ -235,7 +215,7 @@ export class Cluster {
 
   #fullestWorker(): (Held & { readonly node: NodeId }) | undefined {
     const peaks = this.workers.flatMap((node) => {
-      const driver = this.#world.driver(node);
+      const driver = this.world.driver(node);
       return driver?.role === 'worker' ? [{ ...driver.mostHeld, node }] : [];
     });
     return peaks.sort((a, b) => b.bytes - a.bytes)[0];
@@ -253,13 +233,13 @@ export class Cluster {
 
   /** Waits until the job is over, and returns how long that took. */
   async finish(withinMs: number, everyMs?: number): Promise<number> {
-    const from = this.#world.now;
-    await this.#world.until(() => this.isOver, {
+    const from = this.world.now;
+    await this.world.until(() => this.isOver, {
       withinMs,
       ...(everyMs === undefined ? {} : { everyMs }),
       violation: () => this.#late(withinMs),
     });
-    return this.#world.now - from;
+    return this.world.now - from;
   }
 
   /** Waits until the job has succeeded and all running workers have finished. */
@@ -278,11 +258,11 @@ export class Cluster {
    */
   async succeedEventually(
     withinMs: number,
-    { sinceMs = this.#world.now, mostAttempts = Infinity } = {},
+    { sinceMs = this.world.now, mostAttempts = Infinity } = {},
   ): Promise<void> {
-    await this.poll(() => this.attempts > mostAttempts, sinceMs + withinMs - this.#world.now);
+    await this.poll(() => this.attempts > mostAttempts, sinceMs + withinMs - this.world.now);
     const lead = { kind: 'stall', sinceMs } as const;
-    if (!this.isOver) this.#world.fail({ lead, ...this.#late(this.#world.now - sinceMs) });
+    if (!this.isOver) this.world.fail({ lead, ...this.#late(this.world.now - sinceMs) });
     this.#rejectFailure();
   }
 
@@ -301,14 +281,13 @@ export class Cluster {
   #rejectFailure(): void {
     if (this.progress?.state !== 'failed') return;
     const failure = this.progress.failure ?? 'undefined';
-    this.#world.fail(broken('job completion/failed', { failure }, { kind: 'liveness', node: COORDINATOR }));
+    this.world.fail(broken('job completion/failed', { failure }, { kind: 'liveness', node: COORDINATOR }));
   }
 
   /** Waits until all running workers have finished. */
   async exit(workers: readonly NodeId[] = this.workers, withinMs = N.EXIT_MS): Promise<void> {
-    const working = (): NodeId[] =>
-      workers.filter((node) => this.#world.isUp(node) && !this.isFinished(node));
-    await this.#world.until(() => working().length === 0, {
+    const working = (): NodeId[] => workers.filter((node) => this.world.isUp(node) && !this.isFinished(node));
+    await this.world.until(() => working().length === 0, {
       withinMs,
       everyMs: (10 * withinMs) / N.EXIT_MS,
       violation: () =>
@@ -318,13 +297,13 @@ export class Cluster {
 
   /** True if a worker is up and reports that it's finished. */
   isFinished(node: NodeId): boolean {
-    const driver = this.#world.driver(node);
+    const driver = this.world.driver(node);
     return driver?.role === 'worker' && driver.isFinished;
   }
 
   /** Waits until `condition` holds or the job is over. */
   when(what: string | Sentence, condition: () => boolean, everyMs = 1, withinMs = 60_000): Promise<boolean> {
-    return this.#world.until(() => condition() || this.isOver, {
+    return this.world.until(() => condition() || this.isOver, {
       withinMs,
       everyMs,
       violation: () => {
@@ -361,7 +340,7 @@ export class Cluster {
 
   /** Crashes a machine. With `disk: 'lost'`, its local disk is wiped too. */
   crash(node: NodeId, disk: 'kept' | 'lost' = 'kept'): void {
-    if (this.#world.isUp(node)) this.#world.crash(node);
+    if (this.world.isUp(node)) this.world.crash(node);
     this.watch.mapping.delete(node);
     this.watch.reducing.delete(node);
     if (disk === 'kept') return;
@@ -370,14 +349,14 @@ export class Cluster {
   }
 
   restart(node: NodeId): void {
-    if (this.#world.isUp(node)) return;
+    if (this.world.isUp(node)) return;
     this.watch.restarted(node);
-    this.#world.restart(node);
+    this.world.restart(node);
   }
 
   /** Slows the application down on one machine. */
   async setPace(node: NodeId, pace: number): Promise<void> {
-    await this.#world.invoke(node, `pace ${pace}`, (driver) => {
+    await this.world.invoke(node, `pace ${pace}`, (driver) => {
       if (driver.role === 'worker') driver.setPace(pace);
     });
   }
@@ -405,8 +384,8 @@ export class Cluster {
       const { total, done, running, attempts } = progress[phase];
       return say('phase', { done, total, phase, running, attempts });
     });
-    const up = this.workers.filter((node) => this.#world.isUp(node));
-    const job = { watch: this.watch, progress, up, nowMs: this.#world.now, slowestMs: this.#slowestMs };
+    const up = this.workers.filter((node) => this.world.isUp(node));
+    const job = { watch: this.watch, progress, up, nowMs: this.world.now, slowestMs: this.#slowestMs };
     return say('progress', { phases, workers: progress.workers, stuck: whyUnfinished(job) });
   }
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Causality, Mark, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Cause, DeviceCauses } from '../src/causes.ts';

@@ -1,6 +1,6 @@
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import type { Machine } from '@lockstep/guest-machine';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { toHex } from '../src/hex.ts';
 import { say } from '../src/words.ts';
 import { requestKey } from './record.ts';

@@ -1,5 +1,5 @@
 import type { Input } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import type { Cause } from '../src/causes.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { crashAtWork } from '@lockstep/test-harness/services';
+import { BaseCluster, crashAtWork } from '@lockstep/test-harness/services';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
 import type { DeviceCauses, MachineCauses } from './causes.ts';
@@ -18,8 +18,7 @@ import { broken, say } from './words.ts';
 export type Lifeline = 'peers' | 'clients' | 'storage';
 
 /** Lets a test's script drive the servers and clients. It doesn't check safety. */
-export class Cluster {
-  readonly world: ScriptWorld<Driver>;
+export class Cluster extends BaseCluster<Driver> {
   readonly network: Switch;
   readonly storage: Storage;
   /** Clients of the key/value guest. */
@@ -33,8 +32,8 @@ export class Cluster {
   readonly causes: MachineCauses;
 
   constructor(world: ScriptWorld<Driver>, causes: MachineCauses) {
+    super(world);
     this.causes = causes;
-    this.world = world;
     this.network = world.devices['switch'] as Switch;
     this.storage = world.devices['storage'] as Storage;
     this.kv = new KvClients(world, this.network, (sinceMs) => whyNoAnswer(this, sinceMs));

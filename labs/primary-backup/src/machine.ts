@@ -2,7 +2,7 @@ import { sizeOf } from '@lockstep/api';
 import type { DiskRequest, Exit, Host, Input, VirtualMachine } from '@lockstep/api';
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import type { Machine, Exit as CoreExit } from '@lockstep/guest-machine';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { CHECKPOINT, INSTRUCTIONS_PER_MS, SLICE, START_US } from './numbers.ts';
 import { shortHex, toHex } from './hex.ts';

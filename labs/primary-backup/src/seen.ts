@@ -1,6 +1,6 @@
 import type { GuestName } from '@lockstep/guest-machine';
 import type { DiskCompletion, DiskRequest, Input, NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 
 /**
  * What this lab's judges observe. Some observations come from the wrapper around each virtual machine, and the rest

@@ -1,6 +1,6 @@
 import type { DiskCompletion, DiskRequest, NodeId, TestAndSetAnswer } from '@lockstep/api';
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
 import { CallLog } from './call-log.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Value } from '@lockstep/linearizability';
+import type { Value } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Value } from '@lockstep/linearizability';
+import type { Value } from '@lockstep/sentences';
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { CHANGED } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';

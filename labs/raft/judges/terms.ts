@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence, Value } from '@lockstep/linearizability';
+import type { Sentence, Value } from '@lockstep/sentences';
 import type { Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { showAmong } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';

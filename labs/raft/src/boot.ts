@@ -1,6 +1,6 @@
 import { RAFT_CONTRACT } from '@lockstep/api';
 import type { Raft, RaftFactory } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { forAnother, notAFunction, refused, whenMade } from '@lockstep/test-harness/services';
 import { Driver } from './driver.ts';

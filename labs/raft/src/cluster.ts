@@ -1,8 +1,9 @@
 import type { NodeId, StartResult } from '@lockstep/api';
 import { sizeOf } from '@lockstep/api';
-import type { Sentence, Value } from '@lockstep/linearizability';
+import type { Sentence, Value } from '@lockstep/sentences';
+import { ServerCluster } from '@lockstep/test-harness/services';
 import { Interrupted, textOf } from '@lockstep/test-harness/suite';
-import type { Draw, NetworkControl, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { RAFT_SCOPE } from './boot.ts';
 import { asCommand, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
@@ -24,11 +25,10 @@ export interface Start extends StartResult {
  * Lets a test's script drive the servers, with the course's helpers and time limits. A helper that times out ends the
  * run with a liveness violation. The judges check safety; this class doesn't.
  */
-export class Cluster {
+export class Cluster extends ServerCluster<Driver> {
   readonly servers: readonly NodeId[];
   /** How often the script has called `readIndex` on a leader. The cost limits allow for these calls. */
   leaderReads = 0;
-  readonly #world: ScriptWorld<Driver>;
   /** The size of the latest snapshot on each server that has crashed. */
   readonly #snapshotBytes = new Map<NodeId, number>();
   /** For each server's latest scripted crash: the boot number, and the last index applied before the crash. */
@@ -36,22 +36,9 @@ export class Cluster {
   readonly #reconnectedMs = new Map<NodeId, number>();
 
   constructor(world: ScriptWorld<Driver>) {
-    this.#world = world;
+    super(world);
     // The world's array is frozen, which makes `filter` slow.
     this.servers = [...world.servers];
-  }
-
-  /** The simulated world, for anything that has no helper here. */
-  get world(): ScriptWorld<Driver> {
-    return this.#world;
-  }
-
-  get draw(): Draw {
-    return this.#world.draw;
-  }
-
-  get network(): NetworkControl {
-    return this.#world.network;
   }
 
   get size(): number {
@@ -63,33 +50,18 @@ export class Cluster {
     return this.at(this.servers.indexOf(node) + steps);
   }
 
-  /** Returns the server at a position, wrapping around. */
-  at(position: number): NodeId {
-    const node = this.servers[position % this.size];
-    if (node === undefined) throw new RangeError(`there is no server ${position}`);
-    return node;
-  }
-
   /** The servers that are up and connected. */
   get connected(): NodeId[] {
     return this.servers.filter((node) => this.isConnected(node));
   }
 
   isConnected(node: NodeId): boolean {
-    return this.#world.isUp(node) && this.network.isConnected(node);
-  }
-
-  sleep(ms: number): Promise<void> {
-    return this.#world.sleep(ms);
+    return this.world.isUp(node) && this.network.isConnected(node);
   }
 
   /** Runs threads of the script concurrently, and waits for all of them. */
   async together(bodies: readonly (() => Promise<void>)[]): Promise<void> {
-    await Promise.all(bodies.map((body) => this.#world.spawn(body)));
-  }
-
-  reached(situation: string): void {
-    this.#world.reached(situation);
+    await Promise.all(bodies.map((body) => this.world.spawn(body)));
   }
 
   // Faults.
@@ -100,26 +72,26 @@ export class Cluster {
 
   connect(...nodes: NodeId[]): void {
     for (const node of nodes) {
-      if (!this.network.isConnected(node)) this.#reconnectedMs.set(node, this.#world.now);
+      if (!this.network.isConnected(node)) this.#reconnectedMs.set(node, this.world.now);
       this.network.connect(node);
     }
   }
 
   /** Crashes servers at the same instant. */
-  crash(...nodes: NodeId[]): void {
+  override crash(...nodes: readonly NodeId[]): void {
     for (const node of nodes) {
       this.#snapshotBytes.set(node, this.#snapshotBytesOf(node));
-      const service = this.#world.driver(node)?.service;
+      const service = this.world.driver(node)?.service;
       if (service !== undefined)
         this.#crashes.set(node, { boot: service.boot.number, applied: service.lastApplied });
-      if (this.#world.isUp(node)) this.#world.crash(node);
+      super.crash(node);
     }
   }
 
   /** Restarts servers that are down, and reconnects them. */
-  restart(...nodes: NodeId[]): void {
+  override restart(...nodes: readonly NodeId[]): void {
     for (const node of nodes) {
-      if (!this.#world.isUp(node)) this.#world.restart(node);
+      super.restart(node);
       this.connect(node);
     }
   }
@@ -128,12 +100,12 @@ export class Cluster {
 
   /** Returns the latest term that a server has reported in this boot, or 0. */
   termOf(node: NodeId): number {
-    return this.#world.driver(node)?.status.term ?? 0;
+    return this.world.driver(node)?.status.term ?? 0;
   }
 
   /** Returns the connected servers that claim to be leader, highest term first. */
   claimants(): NodeId[] {
-    const leading = this.connected.filter((node) => this.#world.driver(node)?.status.isLeader === true);
+    const leading = this.connected.filter((node) => this.world.driver(node)?.status.isLeader === true);
     return leading.sort((a, b) => this.termOf(b) - this.termOf(a));
   }
 
@@ -155,21 +127,21 @@ export class Cluster {
   checkTermLasts(term: number, why: Sentence = say('nothing failed', {})): void {
     if (this.servers.every((node) => this.termOf(node) <= term)) return;
     const values = { term, why, culprit: this.whyTermEnded(term) };
-    this.#world.fail(
+    this.world.fail(
       broken('leader stability/ended', values, { kind: 'liveness', ...this.leadToEndOf(term) }),
     );
   }
 
   #changesAfter(term: number): ServerChange[] {
     return this.servers.flatMap((node) => {
-      const change = this.#world.driver(node)?.leftTerm(term);
+      const change = this.world.driver(node)?.leftTerm(term);
       return change === undefined ? [] : [{ node, ...change }];
     });
   }
 
   /** Waits up to about five seconds for a connected leader, and returns the one with the highest term. */
   async checkOneLeader(): Promise<NodeId> {
-    const from = this.#world.now;
+    const from = this.world.now;
     for (let round = 0; round < N.LEADER_ROUNDS; round++) {
       await this.sleep(this.draw.integer(N.LEADER_ROUND_MIN_MS, N.LEADER_ROUND_MAX_MS));
       const [leader] = this.claimants();
@@ -184,9 +156,9 @@ export class Cluster {
 
   /** Waits up to about five seconds, and returns as soon as a connected server claims to be leader. */
   waitForLeader(): Promise<NodeId> {
-    const from = this.#world.now;
+    const from = this.world.now;
     const withinMs = N.LEADER_ROUNDS * N.LEADER_ROUND_MAX_MS;
-    return this.#world.until(() => this.claimants()[0], {
+    return this.world.until(() => this.claimants()[0], {
       withinMs,
       everyMs: 1,
       violation: () => this.liveness('leader election', 'a leader', from),
@@ -195,8 +167,8 @@ export class Cluster {
 
   /** Waits up to one election time for all connected servers to be in the same term, and returns that term. */
   checkTerms(): Promise<number> {
-    const from = this.#world.now;
-    return this.#world.until(
+    const from = this.world.now;
+    return this.world.until(
       () => {
         const terms = new Set(this.connected.map((node) => this.termOf(node)));
         const [term] = terms;
@@ -212,10 +184,10 @@ export class Cluster {
 
   /** Fails if a leader hasn't called `onLeader`. */
   checkOnLeaderCalled(leader: NodeId): void {
-    const driver = this.#world.driver(leader);
+    const driver = this.world.driver(leader);
     if (driver === undefined || !driver.status.isLeader || driver.service.ledTerm === driver.status.term)
       return;
-    this.#world.fail(broken('contract/no onLeader', { node: leader, term: driver.status.term }));
+    this.world.fail(broken('contract/no onLeader', { node: leader, term: driver.status.term }));
   }
 
   /** Fails if a connected server claims to be leader. Call it when no majority is connected. */
@@ -224,7 +196,7 @@ export class Cluster {
     if (leader === undefined) return;
     const servers = { size: this.size, count: this.connected.length, servers: this.reports() };
     const values = { node: leader, term: this.termOf(leader), ...servers };
-    this.#world.fail(broken('election needs a majority/claims', values));
+    this.world.fail(broken('election needs a majority/claims', values));
   }
 
   // Agreement.
@@ -232,14 +204,14 @@ export class Cluster {
   /** Fails unless a command got one of these indexes. A leader must append right after its last entry. */
   checkNextIndex({ node, command, index }: Start, ...expected: readonly number[]): void {
     if (expected.includes(index)) return;
-    this.#world.fail(broken('log indexes/elsewhere', { node, command: show(command), index, expected }));
+    this.world.fail(broken('log indexes/elsewhere', { node, command: show(command), index, expected }));
   }
 
   /**
    * Calls `start` on one server with a new command. Returns `undefined` if the server is down or isn't the leader.
    */
   start(node: NodeId, operation: string): Promise<Start | undefined> {
-    return this.#propose(node, makeCommand(operation, this.#world.nonce()));
+    return this.#propose(node, makeCommand(operation, this.world.nonce()));
   }
 
   /** Calls `start` on one server with an arbitrary value. Use each value only once per run. */
@@ -250,7 +222,7 @@ export class Cluster {
   async #propose(node: NodeId, command: Command, value: unknown = command): Promise<Start | undefined> {
     try {
       const name = `start(${show(command)})`;
-      const result = await this.#world.invoke(node, name, (driver) => driver.propose(command, value));
+      const result = await this.world.invoke(node, name, (driver) => driver.propose(command, value));
       return result === undefined ? undefined : { index: result.index, term: result.term, node, command };
     } catch (error) {
       if (error instanceof Interrupted) return undefined;
@@ -264,11 +236,11 @@ export class Cluster {
    */
   async startEverywhere(operation: string): Promise<Start | undefined> {
     // Append the server's name to a single nonce, so that each call gets a unique command.
-    const nonce = this.#world.nonce();
+    const nonce = this.world.nonce();
     let connected: Start | undefined;
     let cutOff: Start | undefined;
     for (const node of this.servers) {
-      if (!this.#world.isUp(node)) continue;
+      if (!this.world.isUp(node)) continue;
       const accepted = await this.#propose(node, makeCommand(operation, `${nonce}.${node}`));
       if (accepted === undefined) continue;
       if (this.isConnected(node)) connected = accepted;
@@ -279,7 +251,7 @@ export class Cluster {
 
   /** Waits for a leader and submits a command to it. Retries a few times if an election interferes. */
   async startAtLeader(operation: string): Promise<Start> {
-    const from = this.#world.now;
+    const from = this.world.now;
     for (let attempt = 0; attempt < 5; attempt++) {
       const accepted = await this.start(await this.checkOneLeader(), operation);
       if (accepted !== undefined) return accepted;
@@ -289,7 +261,7 @@ export class Cluster {
 
   /** Returns the servers that have applied `index` in their current boot. */
   appliedBy(index: number): NodeId[] {
-    return this.servers.filter((node) => this.#world.driver(node)?.appliedAt(index) !== undefined);
+    return this.servers.filter((node) => this.world.driver(node)?.appliedAt(index) !== undefined);
   }
 
   /** Waits, with a time limit, until one server has applied `index`. */
@@ -298,8 +270,8 @@ export class Cluster {
     index: number,
     options: { readonly withinMs: number; readonly everyMs?: number },
   ): Promise<boolean> {
-    const from = this.#world.now;
-    return this.#world.until(() => this.#world.driver(node)?.appliedAt(index) !== undefined, {
+    const from = this.world.now;
+    return this.world.until(() => this.world.driver(node)?.appliedAt(index) !== undefined, {
       ...options,
       violation: () => this.liveness('agreement', say('to apply', { node, index }), from, [node]),
     });
@@ -309,7 +281,7 @@ export class Cluster {
   checkNotCommitted(index: number): void {
     const [node] = this.appliedBy(index);
     if (node === undefined) return;
-    this.#world.fail(broken('commitment needs a majority/applied', { node, index, servers: this.reports() }));
+    this.world.fail(broken('commitment needs a majority/applied', { node, index, servers: this.reports() }));
   }
 
   /**
@@ -321,9 +293,9 @@ export class Cluster {
     expected: number,
     { retry, withinMs = N.AGREE_MS }: { readonly retry: boolean; readonly withinMs?: number },
   ): Promise<number> {
-    const from = this.#world.now;
+    const from = this.world.now;
     let next = 0;
-    while (this.#world.now - from < withinMs) {
+    while (this.world.now - from < withinMs) {
       let accepted: Start | undefined;
       for (let tries = 0; tries < this.size && accepted === undefined; tries++) {
         const node = this.at(next++);
@@ -337,10 +309,10 @@ export class Cluster {
   }
 
   async #isAppliedInTime({ index, command }: Start, expected: number): Promise<boolean> {
-    const from = this.#world.now;
-    while (this.#world.now - from < N.ATTEMPT_MS) {
+    const from = this.world.now;
+    while (this.world.now - from < N.ATTEMPT_MS) {
       const applied = this.appliedBy(index);
-      const isOurs = applied.every((node) => this.#world.driver(node)?.appliedAt(index) === command);
+      const isOurs = applied.every((node) => this.world.driver(node)?.appliedAt(index) === command);
       if (!isOurs) return false;
       if (applied.length >= expected) return true;
       await this.sleep(N.POLL_MS);
@@ -353,13 +325,13 @@ export class Cluster {
    * `term` is set, returns `undefined` as soon as a server moves to a later term.
    */
   async waitFor(index: number, expected: number, term?: number): Promise<Command | undefined> {
-    const from = this.#world.now;
+    const from = this.world.now;
     let pauseMs = N.WAIT_FIRST_MS;
     for (let poll = 0; poll < N.WAIT_POLLS; poll++) {
       const applied = this.appliedBy(index);
       const [first] = applied;
       if (first !== undefined && applied.length >= expected)
-        return this.#world.driver(first)?.appliedAt(index);
+        return this.world.driver(first)?.appliedAt(index);
       if (term !== undefined && this.servers.some((node) => this.termOf(node) > term)) return undefined;
       await this.sleep(pauseMs);
       if (pauseMs < N.WAIT_LAST_MS) pauseMs *= 2;
@@ -381,12 +353,12 @@ export class Cluster {
 
   /** The total number of calls that all servers have made. */
   get calls(): number {
-    return this.#world.counters().calls;
+    return this.world.counters().calls;
   }
 
   /** Returns Raft's bytes on a server's disk, excluding the latest snapshot that its service has seen. */
   stateBytes(node: NodeId): number {
-    return this.#world.diskBytes(node, RAFT_SCOPE) - this.#snapshotBytesOf(node);
+    return this.world.diskBytes(node, RAFT_SCOPE) - this.#snapshotBytesOf(node);
   }
 
   /**
@@ -394,11 +366,11 @@ export class Cluster {
    */
   shareOfSnapshotKept(node: NodeId): number {
     const bytes = this.#snapshotBytesOf(node);
-    return bytes === 0 ? 1 : this.#world.diskBytes(node, RAFT_SCOPE) / bytes;
+    return bytes === 0 ? 1 : this.world.diskBytes(node, RAFT_SCOPE) / bytes;
   }
 
   #snapshotBytesOf(node: NodeId): number {
-    return this.#world.driver(node)?.service.snapshotBytes ?? this.#snapshotBytes.get(node) ?? 0;
+    return this.world.driver(node)?.service.snapshotBytes ?? this.#snapshotBytes.get(node) ?? 0;
   }
 
   // Failures.
@@ -415,7 +387,7 @@ export class Cluster {
 
   /** Fails the run, because the event that the test has been waiting for since `from` didn't happen. */
   notLive(property: string, awaited: string | Sentence, from: number, needed?: readonly NodeId[]): never {
-    return this.#world.fail(this.liveness(property, awaited, from, needed));
+    return this.world.fail(this.liveness(property, awaited, from, needed));
   }
 
   /**
@@ -431,7 +403,7 @@ export class Cluster {
     needed?: readonly NodeId[],
   ): Violation {
     const values = {
-      waited: Math.round(this.#world.now - from),
+      waited: Math.round(this.world.now - from),
       awaited: textOf(awaited),
       servers: this.reports(),
     };
@@ -445,7 +417,7 @@ export class Cluster {
 
   #progress(): ServerProgress[] {
     return this.connected.flatMap((node) => {
-      const driver = this.#world.driver(node);
+      const driver = this.world.driver(node);
       if (driver === undefined) return [];
       const { status, accepted, appliedAtMs, lastTermChange, service } = driver;
       const crash = this.#crashes.get(node);
@@ -462,9 +434,9 @@ export class Cluster {
   }
 
   #report(id: NodeId): ServerReport {
-    const driver = this.#world.driver(id);
+    const driver = this.world.driver(id);
     const isConnected = this.network.isConnected(id);
-    if (driver === undefined) return { id, state: this.#world.isUp(id) ? 'booting' : 'down', isConnected };
+    if (driver === undefined) return { id, state: this.world.isUp(id) ? 'booting' : 'down', isConnected };
     return { id, state: 'up', isConnected, status: driver.status, applied: driver.service.lastApplied };
   }
 }

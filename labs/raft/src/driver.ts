@@ -1,5 +1,5 @@
 import type { Raft, RaftStatus, StartResult } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { asCommand, change, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';

@@ -1,5 +1,5 @@
 import type { NodeId, RaftStatus } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { describeRole, type TermChange } from './driver.ts';
 import { say } from './words.ts';

@@ -1,6 +1,6 @@
 import { sizeOf } from '@lockstep/api';
 import type { ApplyMessage, NodeId, Raft } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { RaftStates } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { asCommand, change, makeCommand, show } from './commands.ts';

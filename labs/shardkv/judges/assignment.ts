@@ -1,6 +1,6 @@
 import { NO_GROUP, SHARDS } from '@lockstep/api';
 import type { GroupId, NodeId, ShardConfiguration } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Administration } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 

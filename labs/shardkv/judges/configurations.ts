@@ -1,6 +1,6 @@
 import { NO_GROUP } from '@lockstep/api';
 import type { NodeId, ShardConfiguration } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { Administration, Asked, ShardSeen, Told } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { spanOf } from '@lockstep/linearizability';
-import type { Sentence, TransactionsInput, Versioned } from '@lockstep/linearizability';
+import type { TransactionsInput, Versioned } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { ACCOUNTS, amountOf, OPENING, TOTAL } from '../src/accounts.ts';
 import type { ShardSeen } from '../src/seen.ts';

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { spanOf } from '@lockstep/linearizability';
-import type { Sentence, Transact, TransactionsOutput, Versioned } from '@lockstep/linearizability';
+import type { Transact, TransactionsOutput, Versioned } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Called } from '@lockstep/test-harness/services';
 import type { Moment, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { say } from '../src/words.ts';

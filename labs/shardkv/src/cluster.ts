@@ -1,10 +1,9 @@
 import type { NodeId, ShardConfiguration } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
-import { tokenOf } from '@lockstep/test-harness/judges';
-import { ClientTasks, crashAtWork, cut, mend, RAFT_SCOPE } from '@lockstep/test-harness/services';
-import type { Begun as BegunOn, Task as TaskOf } from '@lockstep/test-harness/services';
+import type { Sentence } from '@lockstep/sentences';
+import { crashAtWork, mend, nodeAt, StoreCluster } from '@lockstep/test-harness/services';
+import type { Begun as BegunOn, RaftBelow, Task as TaskOf } from '@lockstep/test-harness/services';
 import { textOf } from '@lockstep/test-harness/suite';
-import type { Draw, NetworkControl, ScriptWorld } from '@lockstep/test-harness/suite';
+import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { Server } from './boot.ts';
 import type { Driver } from './boot.ts';
 import { Client } from './client.ts';
@@ -26,22 +25,11 @@ export type Begun = BegunOn<Client>;
  * Lets a test's script drive the controller, groups, clients and administrators. The judges check safety; this class
  * doesn't.
  */
-export class Cluster {
-  readonly world: ScriptWorld<Driver>;
-  readonly #tasks: ClientTasks<Driver, Client>;
+export class Cluster extends StoreCluster<Driver, Client> {
   #topology: Topology | undefined;
 
   constructor(world: ScriptWorld<Driver>) {
-    this.world = world;
-    this.#tasks = new ClientTasks(world, (driver) => driver instanceof Client);
-  }
-
-  get draw(): Draw {
-    return this.world.draw;
-  }
-
-  get network(): NetworkControl {
-    return this.world.network;
+    super(world, (driver) => driver instanceof Client);
   }
 
   /** The machines by role, derived from their names. */
@@ -69,57 +57,29 @@ export class Cluster {
     return group;
   }
 
-  client(position: number): NodeId {
-    return at(this.clients, position);
-  }
-
   administrator(position = 0): NodeId {
-    return at(this.machines.administrators, position);
-  }
-
-  sleep(ms: number): Promise<void> {
-    return this.world.sleep(ms);
-  }
-
-  reached(situation: string): void {
-    this.world.reached(situation);
-  }
-
-  /** Returns a unique token that can't be guessed, padded to `length`. */
-  token(length = 0): string {
-    return tokenOf(this.world.nonce().padEnd(length, '.'));
+    return nodeAt(this.machines.administrators, position, 'administrator');
   }
 
   // Tasks of clients and administrators.
 
-  /** The number of operations that have returned, over all clients. */
-  get answers(): number {
-    return this.clients.reduce((sum, client) => {
-      const driver = this.world.driver(client);
-      return sum + (driver instanceof Client ? driver.returned : 0);
-    }, 0);
-  }
-
-  begin(client: NodeId, what: string, task: Task): Promise<Begun> {
-    return this.#tasks.begin(client, what, task);
+  returnedOf(client: NodeId): number | undefined {
+    const driver = this.world.driver(client);
+    return driver instanceof Client ? driver.returned : undefined;
   }
 
   /** Sets how often {@link ended} checks its tasks. */
   pollEvery(ms: number): void {
-    this.#tasks.pollMs = ms;
-  }
-
-  hasEnded({ driver, number }: Begun): boolean {
-    return driver.hasEnded(number);
+    this.tasks.pollMs = ms;
   }
 
   /** True if a task has ended, or its machine has crashed. */
   isOver(task: Begun): boolean {
-    return this.#tasks.isOver(task);
+    return this.tasks.isOver(task);
   }
 
   ended(tasks: readonly Begun[], why: string | Sentence, withinMs: number = N.SETTLE_MS): Promise<void> {
-    return this.#tasks.ended(
+    return this.tasks.ended(
       tasks,
       withinMs,
       (machines) =>
@@ -149,13 +109,8 @@ export class Cluster {
     await this.ended([begun], say('all in reach', {}), withinMs);
   }
 
-  /** Stops the endless tasks of all clients. */
-  stop(): Promise<void> {
-    return this.#tasks.stop(this.clients);
-  }
-
   stopAdministrators(): Promise<void> {
-    return this.#tasks.stop(this.machines.administrators);
+    return this.tasks.stop(this.machines.administrators);
   }
 
   /** Runs a task on an administrator. */
@@ -195,21 +150,9 @@ export class Cluster {
 
   // Faults.
 
-  crash(...nodes: readonly NodeId[]): void {
-    for (const node of nodes) if (this.world.isUp(node)) this.world.crash(node);
-  }
-
   /** Crashes a server after `effects` more effects, or after `withinMs` if it's too idle. */
   async crashAtWork(server: NodeId, effects: number, withinMs: number = N.SETTLE_MS): Promise<void> {
     await crashAtWork(this.world, server, effects, withinMs);
-  }
-
-  restart(...nodes: readonly NodeId[]): void {
-    for (const node of nodes) if (!this.world.isUp(node)) this.world.restart(node);
-  }
-
-  cut(some: readonly NodeId[], others: readonly NodeId[]): void {
-    cut(this.network, some, others);
   }
 
   mend(some: readonly NodeId[], others: readonly NodeId[]): void {
@@ -224,16 +167,9 @@ export class Cluster {
 
   // Leaders.
 
-  /** Of these servers, returns the one that claims to be leader with the highest term. */
-  leader(among: readonly NodeId[]): NodeId | undefined {
-    let best: { node: NodeId; term: number } | undefined;
-    for (const node of among) {
-      const driver = this.world.driver(node);
-      if (!(driver instanceof Server) || !driver.below.status.isLeader) continue;
-      const { term } = driver.below.status;
-      if (best === undefined || term > best.term) best = { node, term };
-    }
-    return best?.node;
+  below(node: NodeId): RaftBelow | undefined {
+    const driver = this.world.driver(node);
+    return driver instanceof Server ? driver.below : undefined;
   }
 
   /** Returns a text that changes whenever a server's term or role does. */
@@ -254,13 +190,6 @@ export class Cluster {
 
   // Measurements.
 
-  /** The bytes that Raft has on a server's disk, excluding the snapshot. */
-  logBytes(node: NodeId): number {
-    const driver = this.world.driver(node);
-    const snapshot = driver instanceof Server ? driver.below.snapshotBytes : 0;
-    return this.world.diskBytes(node, RAFT_SCOPE) - snapshot;
-  }
-
   /** The largest {@link logBytes} of any server in the controller or in a group. */
   get largestLog(): number {
     const nodes = [...this.controllers, ...this.groups.flatMap(({ servers }) => servers)];
@@ -269,8 +198,7 @@ export class Cluster {
 
   /** How many snapshots a server has taken since it booted. */
   snapshots(node: NodeId): number {
-    const driver = this.world.driver(node);
-    return driver instanceof Server ? driver.below.taken : 0;
+    return this.below(node)?.taken ?? 0;
   }
 
   /** The total bytes on the disks of all groups. */
@@ -288,12 +216,6 @@ export class Cluster {
       of: 'disk',
     });
   }
-}
-
-function at(nodes: readonly NodeId[], position: number): NodeId {
-  const node = nodes[position % nodes.length];
-  if (node === undefined) throw new RangeError('the test has no such machine');
-  return node;
 }
 
 /** Reconstructs the topology from the machines' names. */

@@ -1,6 +1,6 @@
 import { SHARDS } from '@lockstep/api';
 import type { GroupId, NodeId, ShardAdministrator, ShardConfiguration } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { refused, TRACE } from '@lockstep/test-harness/services';
 import type { Administered, Administration, Asked, Told } from './seen.ts';
 import { say } from './words.ts';

@@ -1,5 +1,6 @@
 import type { GroupId, NodeId, ShardConfiguration } from '@lockstep/api';
-import type { Sentence, TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
+import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
 
 /** What this lab's judges observe: the requests and answers of clients and administrators, but no internal state. */

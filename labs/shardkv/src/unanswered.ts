@@ -1,6 +1,7 @@
 import { shardOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
-import type { Sentence, TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
+import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Needs } from '@lockstep/test-harness/services';
 import { say } from './words.ts';
 

@@ -1,4 +1,4 @@
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { QUIET_MS } from '../shared/limits.ts';
@@ -41,12 +41,11 @@ interface ScaleTest extends Scope, Pick<Test<Cluster>, 'id' | 'title' | 'about' 
 
 function scaleTest(test: ScaleTest): Test<Cluster> {
   const { id, title, about, points, run } = test;
-  return defineTest<Cluster, Plan>({
+  return defineGeneralTest<Cluster, Plan>({
     id,
     title,
     about,
     points,
-    general: true,
     servers: MOST_SERVERS,
     timeLimitMs: TIME_LIMIT_MS,
     plan: (draw) => drawPlan(draw, test),

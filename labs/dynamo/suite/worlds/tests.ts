@@ -1,6 +1,6 @@
 import { slowDisk } from '@lockstep/test-harness/faults';
 import { drawEach } from '@lockstep/test-harness/services';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { DynamoSettings } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
@@ -24,7 +24,7 @@ const QUORUMS: readonly DynamoSettings[] = [
 /** Creates a test whose seed picks the servers, network, faults and workload. */
 function stormTest(storm: Storm): Test<Cluster> {
   const { id, title, points, servers = SERVERS } = storm;
-  return defineTest<Cluster, Plan>({
+  return defineGeneralTest<Cluster, Plan>({
     id,
     title,
     about:
@@ -32,7 +32,6 @@ function stormTest(storm: Storm): Test<Cluster> {
       'request must be answered. After the faults end, the replicas must converge. No confirmed write may ' +
       'be lost, and no removed or replaced version may come back.',
     points,
-    general: true,
     servers: Math.max(...servers),
     disk: slowDisk,
     situations: { [CONFLICT]: 'always' },
@@ -97,7 +96,7 @@ const D = stormTest({
 export const storms = { A, B, C, D };
 
 /** Tests the cost of many keys under random faults. */
-export const manyKeys = defineTest<Cluster, many.World>({
+export const manyKeys = defineGeneralTest<Cluster, many.World>({
   id: 'dynamo/C/worlds',
   title: 'Many keys under random faults',
   about:
@@ -105,8 +104,6 @@ export const manyKeys = defineTest<Cluster, many.World>({
     'unreachable while clients write or remove hundreds of keys. After the faults end, disks must hold ' +
     'no extra copies, and identical replicas must exchange little data. Servers must be able to join and ' +
     'leave, and removed keys must leave nothing behind.',
-  points: 0,
-  general: true,
   servers: many.SERVERS.length,
   plan: (draw) => drawEach(draw, many.WORLD),
   world: many.worldOf,

@@ -1,6 +1,6 @@
 import { OutcomeUnknown } from '@lockstep/api';
 import type { KvClerk } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';

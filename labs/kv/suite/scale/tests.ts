@@ -1,5 +1,5 @@
 import { noteScales } from '@lockstep/test-harness/services';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
@@ -21,7 +21,7 @@ async function play(cluster: Cluster, { steps, servers, settings }: Plan): Promi
 }
 
 function scaleTest(id: string, title: string, points: number, scope: Scope): Test<Cluster> {
-  return defineTest<Cluster, Plan>({
+  return defineGeneralTest<Cluster, Plan>({
     id,
     title,
     about:
@@ -31,7 +31,6 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
       'complete, and the cost limits apply. If this test fails, look for a hard-coded limit, timeout or ' +
       'count in your code.',
     points,
-    general: true,
     servers: scope.part === 'A' ? 1 : 7,
     network: reliable,
     settings: { clients: 2, ...(scope.part === 'A' ? { isAlone: true } : {}) },

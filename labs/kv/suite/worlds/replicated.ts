@@ -8,6 +8,7 @@ import {
   LINKS,
 } from '@lockstep/test-harness/services';
 import type { Drawn, MajorityRound } from '@lockstep/test-harness/services';
+import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
@@ -113,9 +114,6 @@ async function end(cluster: Cluster, begun: readonly Begun[]): Promise<void> {
   await cluster.stop();
   await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
 }
-
-/** The situation that most runs reach. */
-export const OVERLAP = 'a server was disturbed in the middle of a step';
 
 /** Deposes leaders, runs on bare majorities, and then checks the repaired cluster. */
 export async function play(cluster: Cluster, plan: Plan): Promise<void> {

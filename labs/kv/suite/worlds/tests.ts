@@ -1,13 +1,13 @@
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, defineWorldsTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import * as oneServer from './one-server.ts';
-import { drawPlan, OVERLAP, play, worldOf } from './replicated.ts';
+import { drawPlan, play, worldOf } from './replicated.ts';
 import type { Ask, Length, Plan } from './replicated.ts';
 
 /** Tests a single server under random faults. */
-export const loneWorlds = defineTest<Cluster, oneServer.Plan>({
+export const loneWorlds = defineGeneralTest<Cluster, oneServer.Plan>({
   id: 'kv/A/worlds',
   title: 'One server under random faults',
   about:
@@ -16,7 +16,6 @@ export const loneWorlds = defineTest<Cluster, oneServer.Plan>({
     'must be linearizable, each append must appear once, and a lock must never have two holders. The ' +
     'saved state must not grow with the number of finished requests.',
   points: 1,
-  general: true,
   course: ['TestPutConcurrentReliable', 'TestConcurrent2'],
   servers: 1,
   network: reliable,
@@ -28,8 +27,8 @@ export const loneWorlds = defineTest<Cluster, oneServer.Plan>({
 });
 
 function worldsTest(id: string, title: string, options: Length & Ask): Test<Cluster> {
-  const { reads, points = 0, course = [] } = options;
-  return defineTest<Cluster, Plan>({
+  const { reads, points, course = [] } = options;
+  return defineWorldsTest<Cluster, Plan>({
     id,
     title,
     about:
@@ -41,13 +40,10 @@ function worldsTest(id: string, title: string, options: Length & Ask): Test<Clus
       'operation must complete within the usual cost limits.',
     points,
     course,
-    general: true,
     servers: 5,
     network: reliable,
     settings: reads === undefined ? {} : { reads },
     ...(reads === undefined ? {} : { asksOfLayers: { raft: ['readIndex', 'leaseReadIndex'] } }),
-    situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
-    avoidable: true,
     plan: (draw) => drawPlan(draw, options),
     world: worldOf,
     run: play,

@@ -1,4 +1,4 @@
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as N from '../../src/numbers.ts';
@@ -7,8 +7,8 @@ import { drawJobsPlan, drawSearchedSteps, drawSteps, MOST_WORKERS } from './plan
 import type { JobsPlan, Step } from './plan.ts';
 import { playJobs, playStep } from './steps/index.ts';
 
-function scaleTest(id: string, plan: (draw: Draw) => Step[], points = 0): Test<Cluster> {
-  return defineTest<Cluster, Step[]>({
+function scaleTest(id: string, plan: (draw: Draw) => Step[], points?: number): Test<Cluster> {
+  return defineGeneralTest<Cluster, Step[]>({
     id,
     title: 'Long jobs, slow machines and many workers',
     about:
@@ -17,7 +17,6 @@ function scaleTest(id: string, plan: (draw: Draw) => Step[], points = 0): Test<C
       'for minutes, restart many times or get disk errors. Each job must finish soon after its last fault ' +
       '(paper §3.3).',
     points,
-    general: true,
     settings: { countsEveryJob: true },
     servers: MOST_WORKERS,
     network: reliable,
@@ -39,8 +38,8 @@ export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawSteps, 8);
 /** See `Lab.searched`. */
 export const searchedScaleWorlds = scaleTest('mapreduce/search/scale-worlds', drawSearchedSteps);
 
-function scaleJobsTest(id: string, plan: (draw: Draw) => JobsPlan, points = 0): Test<Cluster> {
-  return defineTest<Cluster, JobsPlan>({
+function scaleJobsTest(id: string, plan: (draw: Draw) => JobsPlan, points?: number): Test<Cluster> {
+  return defineGeneralTest<Cluster, JobsPlan>({
     id,
     title: 'Large jobs',
     about:
@@ -49,7 +48,6 @@ function scaleJobsTest(id: string, plan: (draw: Draw) => JobsPlan, points = 0): 
       'sequential run, and progress reports must be exact. If every task takes minutes, there are no ' +
       'stragglers, so no backup tasks should run (paper §3.6, §4).',
     points,
-    general: true,
     settings: { showsProgress: true },
     servers: MOST_WORKERS,
     network: reliable,

@@ -1,5 +1,5 @@
 import { drawEach, drawnNetwork, drawStrikes } from '@lockstep/test-harness/services';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
@@ -11,8 +11,8 @@ import type { FaultsPlan } from './faults.ts';
 import { drawJobsPlan, playJobs } from './jobs.ts';
 import type { JobsPlan } from './jobs.ts';
 
-function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
-  return defineTest<Cluster, FaultsPlan>({
+function worldsTest(id: string, blows: number, points?: number): Test<Cluster> {
+  return defineGeneralTest<Cluster, FaultsPlan>({
     id,
     title: 'A random job under random faults',
     about:
@@ -21,7 +21,6 @@ function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
       'finish soon, with the same output as a sequential run (paper §3.3). A power failure must not undo ' +
       'committed outputs.',
     points,
-    general: true,
     servers: 7,
     network: reliable,
     timeLimitMs: TIME_LIMIT_MS,
@@ -36,8 +35,8 @@ function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
 /** The seeds pick the cluster as well as the faults. */
 export const worlds = worldsTest('mapreduce/B/worlds', 5, 6);
 
-function jobsTest(id: string, jobs: number, points = 0): Test<Cluster> {
-  return defineTest<Cluster, JobsPlan>({
+function jobsTest(id: string, jobs: number, points?: number): Test<Cluster> {
+  return defineGeneralTest<Cluster, JobsPlan>({
     id,
     title: 'Random jobs',
     about:
@@ -45,7 +44,6 @@ function jobsTest(id: string, jobs: number, points = 0): Test<Cluster> {
       'stuck, or lost along with its disk. Every output must match a sequential run. If nothing is lost, ' +
       'no work may be repeated and no worker may be idle while tasks are waiting (paper §3.1, §3.6).',
     points,
-    general: true,
     settings: { showsProgress: true },
     servers: 7,
     network: reliable,
@@ -61,14 +59,12 @@ function jobsTest(id: string, jobs: number, points = 0): Test<Cluster> {
 export const randomJobs = jobsTest('mapreduce/C/jobs', 4, 1);
 
 /** Injects faults at single events of a small job. See `Lab.searched`. */
-const events = defineTest<Cluster, EventsPlan>({
+const events = defineGeneralTest<Cluster, EventsPlan>({
   id: 'mapreduce/search/events',
   title: 'Faults at single events',
   about:
     'While a job runs, individual messages are delayed, lost or duplicated. Machines crash, pause or are ' +
     'disconnected right after an event. The output must still match a sequential run (paper §3.3).',
-  points: 0,
-  general: true,
   servers: 3,
   network: reliable,
   timeLimitMs: TIME_LIMIT_MS,

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';

@@ -1,5 +1,5 @@
 import { labrpc } from '@lockstep/test-harness/faults';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { firstBackup } from '../../src/settings.ts';
@@ -17,9 +17,8 @@ interface Variety extends Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points
 }
 
 function scaleTest({ play, ...test }: Variety): Test<Cluster> {
-  return defineTest<Cluster, Plan>({
+  return defineGeneralTest<Cluster, Plan>({
     ...test,
-    general: true,
     network: () => labrpc(),
     devices,
     settings: { guest: 'kv' },

@@ -11,6 +11,7 @@ import {
 } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { crashAtWork } from '@lockstep/test-harness/services';
+import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { FAILOVER_MS, REDUNDANT_MS } from '../../src/numbers.ts';
 import { failOver, recover } from '../shared/redundancy.ts';
@@ -134,8 +135,6 @@ class Pair {
     this.#redundantIn = this.#cluster.storage.epoch;
   }
 }
-
-export const OVERLAP = 'a server was disturbed in the middle of a step';
 
 /** Waits until a restarted server, if there is one, has a copy of the machine. */
 async function untilCopied(cluster: Cluster): Promise<void> {

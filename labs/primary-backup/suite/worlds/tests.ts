@@ -1,6 +1,6 @@
 import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import { drawEach, drawStrikes } from '@lockstep/test-harness/services';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, defineWorldsTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { devices } from '../shared/devices.ts';
@@ -8,44 +8,42 @@ import { EVENTS_WORLD, playEvents, STRIKES } from './events.ts';
 import type { EventsPlan } from './events.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Plan } from './plan.ts';
-import { OVERLAP, playRounds } from './rounds.ts';
+import { playRounds } from './rounds.ts';
 
-function worldsTest(id: string, rounds: number, isMeasured: boolean, points = 0): Test<Cluster> {
-  return defineTest<Cluster, Plan>({
-    id,
-    title: 'One machine under random faults',
-    about:
-      'The seed picks the servers, guest, clients, clocks, disks and links. In each round, a server loses ' +
-      'some of its connections in the middle of its work, and may then fail. Sometimes the server that ' +
-      'takes over fails too. To the clients and the disk, the service must look like a single machine ' +
-      '(§2.2). The service must keep running as long as any server has a copy.',
-    points,
-    general: true,
-    servers: 4,
-    network: () => labrpc(),
-    devices,
-    settings: { guest: 'kv' },
-    situations: { [OVERLAP]: { atLeast: 1, of: 5 } },
-    avoidable: true,
-    plan: (draw) => drawPlan(draw, rounds),
-    world: worldOf,
-    run: (cluster, plan) => playRounds(cluster, plan, isMeasured),
-  });
+function worldsTest(id: string, rounds: number, isMeasured: boolean, points?: number): Test<Cluster> {
+  return defineWorldsTest<Cluster, Plan>(
+    {
+      id,
+      title: 'One machine under random faults',
+      about:
+        'The seed picks the servers, guest, clients, clocks, disks and links. In each round, a server loses ' +
+        'some of its connections in the middle of its work, and may then fail. Sometimes the server that ' +
+        'takes over fails too. To the clients and the disk, the service must look like a single machine ' +
+        '(§2.2). The service must keep running as long as any server has a copy.',
+      points,
+      servers: 4,
+      network: () => labrpc(),
+      devices,
+      settings: { guest: 'kv' },
+      plan: (draw) => drawPlan(draw, rounds),
+      world: worldOf,
+      run: (cluster, plan) => playRounds(cluster, plan, isMeasured),
+    },
+    1,
+  );
 }
 
 /** The seeds pick the cluster as well as the faults. */
 export const worlds = worldsTest('primary-backup/D/worlds', 2, true, 4);
 
 /** Injects faults at single events, and keeps runs short. See `Lab.searched`. */
-const events = defineTest<Cluster, EventsPlan>({
+const events = defineGeneralTest<Cluster, EventsPlan>({
   id: 'primary-backup/search/events',
   title: 'Faults at single events',
   about:
     'While clients send requests, individual messages are delayed, lost or duplicated. Servers crash, ' +
     'pause or are disconnected right after an event. To clients, the service must still look like a ' +
     'single machine (§2.2). It must also get a new backup soon.',
-  points: 0,
-  general: true,
   servers: 3,
   network: () => labrpc(),
   devices,

@@ -1,4 +1,4 @@
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { BootSettings } from '../../src/service.ts';
@@ -44,12 +44,11 @@ const BUDGET = { events: 1_000_000, messages: 400_000, bytes: 4_000_000_000 };
 function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 'searched', Test<Cluster>>> {
   const { name, title, about, points, servers } = test;
   const version = (isSearched: boolean): Test<Cluster> =>
-    defineTest<Cluster, Plan<Work>>({
+    defineGeneralTest<Cluster, Plan<Work>>({
       id: `raft/${isSearched ? 'search' : 'E'}/${name}`,
       title,
       about,
       points: isSearched ? 0 : points,
-      general: true,
       servers: Math.max(...servers),
       network: reliable,
       settings: { isDurable: true, isStrict: true },

@@ -1,7 +1,7 @@
 import { compose, disk, uniformDelay } from '@lockstep/test-harness/faults';
 import { drawEach, drawStrikes, strikeEvents } from '@lockstep/test-harness/services';
 import type { Drawn, Strike } from '@lockstep/test-harness/services';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { recover } from '../shared/faults.ts';
 import { reliable } from '../shared/networks.ts';
@@ -33,14 +33,12 @@ interface Plan {
 }
 
 /** Injects faults at single events in a small cluster, and keeps runs short. See `Lab.searched`. */
-export const events = defineTest<Cluster, Plan>({
+export const events = defineGeneralTest<Cluster, Plan>({
   id: 'raft/search/events',
   title: 'Faults at single events',
   about:
     'Leaders accept commands while individual messages are delayed, lost or duplicated. Servers crash, ' +
     'pause or are disconnected right after an event. The logs must never diverge (Raft §5).',
-  points: 0,
-  general: true,
   servers: 3,
   network: reliable,
   settings: { isDurable: true },

@@ -1,4 +1,5 @@
 import { bareMajority, drawnNetwork, succeed } from '@lockstep/test-harness/services';
+import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { waitShortly } from '../../src/wait-shortly.ts';
@@ -32,8 +33,6 @@ const ENTRIES = 1_000;
 function patienceFor({ world }: Plan): { readonly retry: true; readonly withinMs: number } {
   return { retry: true, withinMs: AGREE_MS + ENTRIES * world.applyMs };
 }
-
-export const OVERLAP = 'a server was disturbed in the middle of a step';
 
 export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   const { world, network, servers } = cluster;

@@ -1,6 +1,6 @@
 import { disk } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
@@ -83,7 +83,7 @@ export function swarmTest({
   settings,
   ...rest
 }: SwarmTest): Test<Cluster> {
-  return defineTest<Cluster, Swarm>({
+  return defineGeneralTest<Cluster, Swarm>({
     id: `raft/E/${name}`,
     title,
     about:
@@ -93,7 +93,6 @@ export function swarmTest({
       'nothing (Raft §5.4; §5.6: availability needs a majority).',
     points,
     ...rest,
-    general: true,
     servers: 5,
     network,
     settings: { ...settings },

@@ -1,10 +1,10 @@
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineWorldsTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Plan, WorldsTest } from './plan.ts';
-import { OVERLAP, play } from './steps.ts';
+import { play } from './steps.ts';
 import { swarmTest } from './swarm.ts';
 
 function aboutOf({ slowDisks, snapshots, successions }: WorldsTest): string {
@@ -23,18 +23,15 @@ function aboutOf({ slowDisks, snapshots, successions }: WorldsTest): string {
 }
 
 function worldsTest(options: WorldsTest): Test<Cluster> {
-  const { id, title, points = 0 } = options;
-  return defineTest<Cluster, Plan>({
+  const { id, title, points } = options;
+  return defineWorldsTest<Cluster, Plan>({
     id,
     title,
     about: aboutOf(options),
     points,
-    general: true,
     servers: 5,
     network: reliable,
     settings: { isDurable: true },
-    situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
-    avoidable: true,
     plan: (draw) => drawPlan(draw, options),
     world: worldOf,
     run: play,

@@ -1,5 +1,5 @@
 import type { Dimension } from '@lockstep/test-harness/services';
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { AT_ONCE } from '../../src/numbers.ts';
@@ -34,12 +34,11 @@ interface ScaleTest extends Pick<Test<Cluster>, 'title' | 'about'> {
 }
 
 function scaleTest(id: string, points: number, { ranges, play, title, about }: ScaleTest): Test<Cluster> {
-  return defineTest<Cluster, Plan>({
+  return defineGeneralTest<Cluster, Plan>({
     id,
     title,
     about,
     points,
-    general: true,
     servers: ranges.cluster.controllers.most,
     network: reliable,
     timeLimitMs: DAY_MS,

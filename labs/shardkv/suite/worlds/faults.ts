@@ -1,14 +1,12 @@
 import type { NodeId } from '@lockstep/api';
 import { disk, promptDisk } from '@lockstep/test-harness/faults';
 import { bareMajority } from '@lockstep/test-harness/services';
+import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster, Task } from '../../src/cluster.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
 import { crowdKeys, oneForAll } from '../../src/crowd.ts';
 import { reliable } from '../shared/networks.ts';
 import type { Load, Round } from './plan.ts';
-
-/** The situation that all of these tests aim for. */
-export const OVERLAP = 'a server was disturbed in the middle of a step';
 
 /** Clock rates for a server that should be re-elected, and for the others. */
 const FAST = 1.6;

@@ -1,13 +1,13 @@
 import { shardOf } from '@lockstep/api';
 import type { NodeId, ShardWrite } from '@lockstep/api';
 import { compose, disk, duplication, promptDisk } from '@lockstep/test-harness/faults';
+import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { crowdKeys } from '../../src/crowd.ts';
 import { readAll } from '../../src/tasks.ts';
 import { BACKLOG_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import type { Finale } from './plan.ts';
-import { OVERLAP } from './faults.ts';
 
 /** Usually long enough to elect a new leader. */
 const SUCCESSION_MS = 600;

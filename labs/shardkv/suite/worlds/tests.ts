@@ -1,9 +1,8 @@
-import { defineTest } from '@lockstep/test-harness/suite';
+import { defineWorldsTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
-import { OVERLAP } from './faults.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Length, Plan } from './plan.ts';
 import { play } from './script.ts';
@@ -15,14 +14,14 @@ interface WorldsTest extends Length {
   readonly course?: readonly string[];
 }
 
-function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTest): Test<Cluster> {
+function worldsTest({ id, title, points, course = [], ...length }: WorldsTest): Test<Cluster> {
   const { load } = length;
   const clients = {
     changes: 'groups without real servers join and leave',
     operations: 'clients work while shards move',
     transactions: 'clients run transactions while shards move',
   };
-  return defineTest<Cluster, Plan>({
+  return defineWorldsTest<Cluster, Plan>({
     id,
     title,
     about:
@@ -32,11 +31,8 @@ function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTes
       'every operation must complete once the faults end.',
     points,
     course,
-    general: true,
     servers: 3,
     network: reliable,
-    situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
-    avoidable: true,
     timeLimitMs: PATIENT_MS,
     plan: (draw) => drawPlan(draw, length),
     world: (plan: Plan) => worldOf(plan, load),

@@ -1,6 +1,7 @@
-/** One import path for the five folders of helpers that suites share. */
+/** One import path for the folders of helpers that suites share. */
 export * from '../boot/index.ts';
 export * from '../clients/index.ts';
+export * from '../cluster/index.ts';
 export * from '../draws/index.ts';
 export * from '../nemesis/index.ts';
 export * from '../workloads/index.ts';

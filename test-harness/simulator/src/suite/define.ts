@@ -59,13 +59,14 @@ export function definePart<Script>(part: Part<Script>): Part<Script> {
   return part;
 }
 
+/** A test whose script has the type of its plan. */
+export type TestDefinition<Script, Plan> = Omit<Test<Script>, 'plan' | 'world' | 'run'> & {
+  plan?(draw: Draw): Plan;
+  world?(plan: Plan): DrawnWorld;
+  run(script: Script, plan: Plan): Promise<void>;
+};
+
 /** Declares a test, and gives its script the type of its plan. */
-export function defineTest<Script, Plan = undefined>(
-  test: Omit<Test<Script>, 'plan' | 'world' | 'run'> & {
-    plan?(draw: Draw): Plan;
-    world?(plan: Plan): DrawnWorld;
-    run(script: Script, plan: Plan): Promise<void>;
-  },
-): Test<Script> {
+export function defineTest<Script, Plan = undefined>(test: TestDefinition<Script, Plan>): Test<Script> {
   return test;
 }

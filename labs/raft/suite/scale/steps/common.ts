@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { Cluster, Start } from '../../../src/cluster.ts';
 import { EVERY_TYPE, STARTS_ANOTHER } from '../../../src/payloads.ts';
 import type { BootSettings, ServiceSettings } from '../../../src/service.ts';

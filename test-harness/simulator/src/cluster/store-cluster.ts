@@ -1,0 +1,82 @@
+import type { NodeId } from '@lockstep/api';
+import { RAFT_SCOPE, type RaftBelow } from '../boot/raft-below.ts';
+import type { ClientMachine, Task } from '../clients/client-machine.ts';
+import { ClientTasks, type Begun } from '../clients/client-tasks.ts';
+import { tokenOf } from '../judges/exactly-once.ts';
+import { cut } from '../nemesis/cuts.ts';
+import type { ScriptWorld } from '../suite/types.ts';
+import { nodeAt, ServerCluster } from './server-cluster.ts';
+
+/** A cluster of servers that run on Raft, and the client machines that use them. */
+export abstract class StoreCluster<
+  Driver,
+  Client extends ClientMachine & Driver,
+> extends ServerCluster<Driver> {
+  abstract readonly clients: readonly NodeId[];
+  protected readonly tasks: ClientTasks<Driver, Client>;
+
+  constructor(world: ScriptWorld<Driver>, isClient: (driver: Driver) => driver is Client) {
+    super(world);
+    this.tasks = new ClientTasks(world, isClient);
+  }
+
+  /** Returns a server's Raft, or `undefined` while the server is down or booting. */
+  abstract below(node: NodeId): RaftBelow | undefined;
+
+  /** How many operations have returned since a client booted, or `undefined` while it's down. */
+  abstract returnedOf(client: NodeId): number | undefined;
+
+  /** Returns the client at a position, wrapping around. */
+  client(position: number): NodeId {
+    return nodeAt(this.clients, position, 'client');
+  }
+
+  /** Returns a unique token that can't be guessed, padded to `length`. */
+  token(length = 0): string {
+    return tokenOf(this.world.nonce().padEnd(length, '.'));
+  }
+
+  /** The number of operations that have returned, over all clients. */
+  get answers(): number {
+    return this.clients.reduce((sum, client) => sum + (this.returnedOf(client) ?? 0), 0);
+  }
+
+  begin(client: NodeId, what: string, task: Task<Client>): Promise<Begun<Client>> {
+    return this.tasks.begin(client, what, task);
+  }
+
+  hasEnded({ driver, number }: Begun<Client>): boolean {
+    return driver.hasEnded(number);
+  }
+
+  /** Stops the endless tasks of all clients. */
+  stop(): Promise<void> {
+    return this.tasks.stop(this.clients);
+  }
+
+  /** Cuts all links between two sets of machines, in both directions. Other links don't change. */
+  cut(some: readonly NodeId[], others: readonly NodeId[]): void {
+    cut(this.network, some, others);
+  }
+
+  /** Of these servers, returns the one that claims to be leader with the highest term. */
+  leader(among: readonly NodeId[] = this.servers): NodeId | undefined {
+    let best: { node: NodeId; term: number } | undefined;
+    for (const node of among) {
+      const status = this.below(node)?.status;
+      if (status?.isLeader === true && (best === undefined || status.term > best.term))
+        best = { node, term: status.term };
+    }
+    return best?.node;
+  }
+
+  /** The size of the latest snapshot that the service passed to Raft or got from it. */
+  snapshotBytes(node: NodeId): number {
+    return this.below(node)?.snapshotBytes ?? 0;
+  }
+
+  /** The bytes that Raft has on a server's disk, excluding the snapshot. */
+  logBytes(node: NodeId): number {
+    return this.world.diskBytes(node, RAFT_SCOPE) - this.snapshotBytes(node);
+  }
+}
