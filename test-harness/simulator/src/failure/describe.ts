@@ -1,4 +1,4 @@
-import { worded, type Sentence } from '@lockstep/linearizability';
+import { worded, type Sentence } from '@lockstep/sentences';
 import { say, textOf } from '../suite/words.ts';
 import { formatMs, visibleText } from '../text/index.ts';
 import type { Failure } from './failure-file.ts';

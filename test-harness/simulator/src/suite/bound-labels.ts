@@ -1,4 +1,4 @@
-import type { Phrase } from '@lockstep/linearizability';
+import type { Phrase } from '@lockstep/sentences';
 
 /** The labels that reports show instead of a bound's name, for values that are too high or too low. */
 export const LABELS = {
