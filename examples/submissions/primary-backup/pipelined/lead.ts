@@ -17,6 +17,7 @@ export function lead(
   const { host, machine, devices, options, card } = server;
   let epoch = firstEpoch;
   let sessions = 0;
+  let searches = 0;
   let stream: Stream | undefined;
   let isLive = true;
   let hasHalted = false;
@@ -114,9 +115,11 @@ export function lead(
     void search();
   }
   async function search(): Promise<void> {
-    while (isLive && stream === undefined) {
+    // An earlier search may still be asleep. Two searches would keep spoiling each other's copies.
+    const mine = ++searches;
+    while (isLive && stream === undefined && mine === searches) {
       for (const peer of options.peers) {
-        if (isLive && stream === undefined) await offer(peer);
+        if (isLive && stream === undefined && mine === searches) await offer(peer);
       }
       await host.clock.sleep(SEARCH_MS);
     }
