@@ -47,6 +47,8 @@ export class Storage implements Device {
   failsEvery: number | undefined;
   /** How long the answer to a test-and-set takes, in ms. The call itself takes effect at once. */
   claimMs = 0;
+  /** If set, it is asked at each call, and fails that one call by returning what is lost. */
+  losesCall: (() => Cut | undefined) | undefined;
   readonly refusals = new Refusals('the shared storage cannot be reached');
   readonly #requests = new CallLog(true);
   readonly #claims = new CallLog();
@@ -160,9 +162,12 @@ export class Storage implements Device {
     const caller = `${context.from}.${context.boot}`;
     const sinceMs = this.#claimingSinceMs.get(caller) ?? context.atMs;
     if (epoch === this.#epoch + 1) this.#claimingSinceMs.set(caller, sinceMs);
-    const answer = this.#unlessCut(context, () => this.#testAndSet(epoch, context, context.atMs - sinceMs));
+    const lost = this.#cut.get(context.from) ?? this.losesCall?.();
+    const answer = this.#unlessLost(context, lost, () =>
+      this.#testAndSet(epoch, context, context.atMs - sinceMs),
+    );
     const isWon = this.winnerOf(epoch) === context.from && this.#winners[epoch - 1]?.boot === context.boot;
-    const error = isWon && this.#cut.get(context.from) === 'answers' ? 'lost' : 'failed';
+    const error = isWon && lost === 'answers' ? 'lost' : 'failed';
     const outcome = answer === undefined ? error : isWon ? 'done' : 'refused';
     this.#claims.called({ node: context.from, boot: context.boot }, epoch, outcome, context.atMs);
     return this.#slowly(context, answer);
@@ -170,8 +175,9 @@ export class Storage implements Device {
 
   #request(request: DiskRequest, context: DeviceContext): unknown {
     const { from: node, boot, atMs } = context;
-    const result = this.#unlessCut(context, () => this.#execute(request, context));
-    const outcome = this.#cut.has(node) ? 'failed' : result === 'fenced' ? 'fenced' : 'pending';
+    const lost = this.#cut.get(node) ?? this.losesCall?.();
+    const result = this.#unlessLost(context, lost, () => this.#execute(request, context));
+    const outcome = lost !== undefined ? 'failed' : result === 'fenced' ? 'fenced' : 'pending';
     this.#requests.called({ node, boot }, request.id, outcome, atMs);
     return result;
   }
@@ -261,9 +267,8 @@ export class Storage implements Device {
     return undefined;
   }
 
-  /** Handles a call. If the caller is disconnected, the call or its answer is lost. */
-  #unlessCut(context: DeviceContext, act: () => unknown): unknown {
-    const lost = this.#cut.get(context.from);
+  /** Handles a call, and rejects it if the call or its answer is lost. */
+  #unlessLost(context: DeviceContext, lost: Cut | undefined, act: () => unknown): unknown {
     const result = lost === 'calls' ? undefined : act();
     if (lost === undefined) return result;
     this.refusals.refuse(this.#world, context.from, context.boot, context.defer());

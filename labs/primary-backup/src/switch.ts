@@ -41,6 +41,8 @@ export class Switch implements Device {
   readonly handlers;
   /** How long a server waits for the confirmation of a `send` or an `announce`, in ms. Both take effect at once. */
   confirmMs = 0;
+  /** If set, it is asked at each `send` and `announce`, and fails that one call by returning true. */
+  rejectsCall: (() => boolean) | undefined;
   readonly refusals = new Refusals('the switch cannot be reached');
   readonly #sent = new Set<number>();
   /** All packets below this number have gone out. */
@@ -227,7 +229,7 @@ export class Switch implements Device {
 
   /** True if the caller can't reach the switch. Its call then fails after a delay. */
   #isCut(context: DeviceContext): boolean {
-    if (!this.#cut.has(context.from)) return false;
+    if (!this.#cut.has(context.from) && this.rejectsCall?.() !== true) return false;
     this.refusals.refuse(this.#world, context.from, context.boot, context.defer());
     return true;
   }

@@ -3,6 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
 import { checkCaughtUp } from '../shared/caught-up.ts';
+import { FAILOVER_MS } from '../shared/limits.ts';
 
 export const replay = defineTest<Cluster>({
   id: 'primary-backup/A/replay',
@@ -64,7 +65,7 @@ export const interrupts = defineTest<Cluster>({
       await world.sleep(world.draw.integer(0, 2_000) / 1000);
     }
     await world.until(() => gauge.answers.size === 40, {
-      withinMs: 2_000,
+      withinMs: FAILOVER_MS,
       violation: () =>
         broken('availability/answered', { count: gauge.answers.size, total: 40 }, { kind: 'liveness' }),
     });

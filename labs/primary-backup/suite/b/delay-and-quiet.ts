@@ -2,6 +2,7 @@ import { compose, labrpc, slowDirection, uniformDelay } from '@lockstep/test-har
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { describeGuestTraffic } from '../../src/guest-traffic.ts';
+import { ANSWER_MS, ENTRY_BYTES, HEARTBEAT_BYTES, IDLE_MESSAGES, LOG_FACTOR } from '../shared/limits.ts';
 
 /** The one-way latency between the servers, in ms. */
 const WIRE_MS = 1;
@@ -26,14 +27,14 @@ export const delay = defineTest<Cluster>({
       await kv.request(1, { operation: 'put', key: `key ${i}`, value: world.nonce() });
     const ended = { atMs: world.now, bytes: cluster.channelBytes, ...cluster.recordedBy('n1') };
     const ms = (ended.atMs - began.atMs) / 50;
-    world.bound('ms to answer a client', round(ms), { atMost: 8 });
+    world.bound('ms to answer a client', round(ms), { atMost: ANSWER_MS });
     const events = ended.events - began.events;
-    const recorded = ended.eventBytes - began.eventBytes + 16 * events;
+    const recorded = ended.eventBytes - began.eventBytes + ENTRY_BYTES * events;
     // Allow for heartbeats while the guest waits for the next request.
-    const heartbeats = ((ended.atMs - began.atMs) / 1000) * 20_000;
+    const heartbeats = ((ended.atMs - began.atMs) / 1000) * HEARTBEAT_BYTES;
     const ratio = (ended.bytes - began.bytes - heartbeats) / recorded;
     world.bound('bytes on the channel for one of the log', round(ratio), {
-      atMost: 8,
+      atMost: LOG_FACTOR,
       of: 'bytes',
       why: describeGuestTraffic(began, ended),
     });
@@ -62,7 +63,7 @@ export const quiet = defineTest<Cluster>({
     const before = world.counters().messages;
     await world.sleep(5_000);
     world.bound('messages of an idle second', (world.counters().messages - before) / 5, {
-      atMost: 200,
+      atMost: IDLE_MESSAGES * world.servers.length,
       of: 'messages',
     });
     cluster.checkNobodyWentLive();

@@ -3,6 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { MAX_WAITING_PACKETS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { LAGGING_WORK_MS } from '../shared/limits.ts';
 
 /** A number of packets that fits into the guest and its network card. */
 const WORKING_PACKETS = 60;
@@ -36,7 +37,7 @@ export const lag = defineTest<Cluster>({
       return Array.from({ length: WORKING_PACKETS }).every((_, i) => gauge.answers.has(i + 1));
     };
     await world.until(isDone, {
-      withinMs: 15_000,
+      withinMs: LAGGING_WORK_MS,
       everyMs: 2,
       violation: () => broken('availability/not done', {}, { kind: 'liveness' }),
     });

@@ -2,6 +2,7 @@ import { compose, labrpc, slowDirection } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { FAILOVER_MS, PROMPT_MS } from '../shared/limits.ts';
 
 export const outputRule = defineTest<Cluster>({
   id: 'primary-backup/B/output-rule',
@@ -122,7 +123,7 @@ export const ownEntry = defineTest<Cluster>({
     await world.sleep(world.draw.integer(0, 25));
     gauge.send(1, WORK + world.draw.integer(0, 400_000));
     await world.until(() => gauge.answers.has(1), {
-      withinMs: 1_000,
+      withinMs: PROMPT_MS,
       everyMs: 0.1,
       violation: () => broken('availability/not within a second', {}, { kind: 'liveness' }),
     });
@@ -130,7 +131,7 @@ export const ownEntry = defineTest<Cluster>({
     world.crash('n1');
     await cluster.slowlyLive('n2', 'n1');
     await world.until(() => cluster.network.address === 'n2', {
-      withinMs: 2_000,
+      withinMs: FAILOVER_MS,
       everyMs: 0.1,
       violation: () => broken('availability/no address', {}, { kind: 'liveness' }),
     });
@@ -140,7 +141,7 @@ export const ownEntry = defineTest<Cluster>({
 });
 
 /** The delay of the backup's replies in ms. Many implementations resend an entry in that time. */
-const ANSWER_MS = 70;
+const REPLY_DELAY_MS = 70;
 
 export const slowAnswers = defineTest<Cluster>({
   id: 'primary-backup/B/slow-answers',
@@ -152,7 +153,7 @@ export const slowAnswers = defineTest<Cluster>({
     'they arrive (§2.2).',
   points: 1,
   servers: 2,
-  network: () => compose(labrpc(), slowDirection('n2', 'n1', ANSWER_MS)),
+  network: () => compose(labrpc(), slowDirection('n2', 'n1', REPLY_DELAY_MS)),
   settings: { guest: 'kv' },
   situations: { 'an answer was ready when the primary died': 'always' },
   avoidable: true,
@@ -165,7 +166,7 @@ export const slowAnswers = defineTest<Cluster>({
     world.network.block('n1', 'n2');
     const before = cluster.outputsOf('n1');
     const working = world.spawn(() => kv.appendWords(2, 'a', 2));
-    await world.sleep(ANSWER_MS + world.draw.integer(0, 20));
+    await world.sleep(REPLY_DELAY_MS + world.draw.integer(0, 20));
     if (cluster.outputsOf('n1') > before) world.reached('an answer was ready when the primary died');
     world.crash('n1');
     cluster.heal();

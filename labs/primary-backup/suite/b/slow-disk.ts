@@ -3,6 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { greetBusyGuest, isBusy, SLOW_MS } from '../shared/busy-disk.ts';
 import { checkCaughtUp } from '../shared/caught-up.ts';
+import { SLOW_PASS_MS } from '../shared/limits.ts';
 
 export const slowDisk = defineTest<Cluster>({
   id: 'primary-backup/B/slow-disk',
@@ -23,7 +24,7 @@ export const slowDisk = defineTest<Cluster>({
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, disk, storage } = cluster;
-    disk.patienceMs = 10_000;
+    disk.patienceMs = SLOW_PASS_MS;
     // No server fails, so the client needs no retries.
     disk.repeatMs = Infinity;
     storage.times = SLOW_MS;

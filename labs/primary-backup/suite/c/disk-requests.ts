@@ -2,6 +2,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { PROMPT_MS } from '../shared/limits.ts';
 
 /** After this many passes, the guest has written some sectors twice. */
 const OVERLAPPING_PASSES = 9;
@@ -13,7 +14,7 @@ export const disk = defineTest<Cluster>({
     'The primary crashes while the disk guest has requests in flight. The new primary must reissue them ' +
     'so that the guest can continue. No request from the old primary may reach the disk after that ' +
     '(§3.4, §4.1).',
-  points: 4,
+  points: 3.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'disk' },
@@ -29,7 +30,7 @@ export const disk = defineTest<Cluster>({
     cluster.storage.times = [20, 60];
     const working = world.spawn(() => cluster.disk.pass(1, OVERLAPPING_PASSES + 1));
     await world.until(() => (world.driver('n1')?.machine.pendingRequests ?? 0) > 0, {
-      withinMs: 1_000,
+      withinMs: PROMPT_MS,
       everyMs: 1,
       violation: () => broken('disk requests/asks for nothing', {}, { kind: 'liveness' }),
     });
@@ -75,7 +76,7 @@ export const readsPending = defineTest<Cluster>({
     const working = world.spawn(() => disk.pass(1, 1));
     const operations = (): readonly string[] => world.driver('n1')?.machine.pendingOperations ?? [];
     await world.until(() => operations().includes('read'), {
-      withinMs: 1_000,
+      withinMs: PROMPT_MS,
       everyMs: 1,
       violation: () => broken('disk requests/reads nothing', {}, { kind: 'liveness' }),
     });

@@ -5,6 +5,8 @@ import { failoverAtScale } from '../scale/tests.ts';
 import { clock, timer } from './clock-and-timer.ts';
 import { disk, readsPending } from './disk-requests.ts';
 import { failover, lagging } from './failover.ts';
+import { halt } from './halt.ts';
+import { longOutage } from './long-outage.ts';
 import { firstPacket, inDoubt } from './packets-in-doubt.ts';
 import { pause, split, unreachable } from './split-brain.ts';
 import { zeros } from './zeros.ts';
@@ -26,6 +28,8 @@ export const partC = definePart<Cluster>({
     readsPending,
     zeros,
     firstPacket,
+    longOutage,
+    halt,
     failoverAtScale,
   ],
 });

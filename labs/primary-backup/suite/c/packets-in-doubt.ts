@@ -1,8 +1,8 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { IN_DOUBT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { IN_DOUBT_MS, PROMPT_MS } from '../shared/limits.ts';
 
 export const inDoubt = defineTest<Cluster>({
   id: 'primary-backup/C/in-doubt',
@@ -12,7 +12,7 @@ export const inDoubt = defineTest<Cluster>({
     "crashes while it is holding back that answer. The backup can't know whether the primary sent the " +
     'answer, so the backup must send it (§2.2, end). However, it must not resend packets that were sent ' +
     'long ago.',
-  points: 4,
+  points: 3.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'kv' },
@@ -54,7 +54,7 @@ export const firstPacket = defineTest<Cluster>({
     const { world, kv, network } = cluster;
     const working = world.spawn(() => kv.appendWords(1, 'a', 1));
     await world.until(() => network.takenBy('n1') > 0, {
-      withinMs: 1_000,
+      withinMs: PROMPT_MS,
       everyMs: 0.01,
       violation: () => broken('availability/takes no packets', {}, { kind: 'liveness' }),
     });

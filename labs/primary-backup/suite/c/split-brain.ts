@@ -1,7 +1,8 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { BROKEN_MS, FAILOVER_MS } from '../../src/numbers.ts';
+import { BROKEN_MS } from '../../src/numbers.ts';
+import { FAILOVER_MS } from '../shared/limits.ts';
 
 export const split = defineTest<Cluster>({
   id: 'primary-backup/C/split',

@@ -1,13 +1,10 @@
 import { compose, labrpc, limitedBandwidth } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { REDUNDANT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { CONFIRMED_MS, MAX_GAP_MS, PROMPT_MS, REDUNDANT_MS } from '../shared/limits.ts';
 import { LINK_BYTES_PER_MS } from '../shared/networks.ts';
-import { CONFIRMED_MS, copiedTo, failOver, goOnAlone, REPAIR_MS } from '../shared/redundancy.ts';
-
-/** How long a client may wait while the machine is copied, in ms. */
-const MAX_GAP_MS = 250;
+import { copiedTo, failOver, goOnAlone, REPAIR_MS } from '../shared/redundancy.ts';
 
 export const serving = defineTest<Cluster>({
   id: 'primary-backup/D/serving',
@@ -16,7 +13,7 @@ export const serving = defineTest<Cluster>({
     "The channel between the servers is slow, and the guest's memory is full. The guest must keep " +
     'serving while its machine is copied to the spare, and no client may wait long. Changes made during ' +
     'the copy must not be lost (§3.1).',
-  points: 3,
+  points: 2,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
   settings: { guest: 'kv' },
@@ -52,7 +49,7 @@ export const wholeState = defineTest<Cluster>({
     "A primary has no backup, and its clock is ahead. It also has a packet that it can't send, because " +
     'the switch is unreachable. A spare boots, receives a copy and goes live. The spare must send the ' +
     "pending packet, and the guest's time must not go backwards.",
-  points: 3,
+  points: 2,
   servers: 3,
   network: () => labrpc(),
   settings: { guest: 'kv', clocksOffMs: { n1: 900, n2: 900, n3: -900 } },
@@ -71,7 +68,7 @@ export const wholeState = defineTest<Cluster>({
     const before = cluster.outputsOf('n1');
     const working = world.spawn(() => kv.appendWords(2, 'b', 1));
     await world.until(() => cluster.outputsOf('n1') > before, {
-      withinMs: 1_000,
+      withinMs: PROMPT_MS,
       everyMs: 0.01,
       violation: () => broken('availability/silent guest', {}, { kind: 'liveness' }),
     });
@@ -117,14 +114,14 @@ export const sentWhileCopied = defineTest<Cluster>({
     const before = cluster.outputsOf('n1');
     const working = world.spawn(() => kv.appendWords(2, 'b', 1));
     await world.until(() => cluster.outputsOf('n1') > before, {
-      withinMs: 1_000,
+      withinMs: PROMPT_MS,
       everyMs: 0.01,
       violation: () => broken('availability/silent guest', {}, { kind: 'liveness' }),
     });
     cluster.network.cut('n1');
     world.reached('the guest answered during the copy');
     await copiedTo(cluster, 'n3');
-    await world.sleep(1_000);
+    await world.sleep(CONFIRMED_MS);
     if (world.isUp('n1')) await failOver(cluster);
     await working;
     await kv.appendWords(1, 'a', 1);

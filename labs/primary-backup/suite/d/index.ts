@@ -1,11 +1,12 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { halfCopied, repeated, repeating } from '../released/index.ts';
-import { diskAtScale, redundancyAtScale } from '../scale/tests.ts';
+import { diskAtScale, redundancyAtScale, transitions } from '../scale/tests.ts';
 import { worlds } from '../worlds/tests.ts';
 import { sentWhileCopied, serving, wholeState } from './copying.ts';
 import { lateAnswers, oldLog } from './old-messages.ts';
 import { ghost, liveAgain } from './old-primaries.ts';
+import { oneSpare } from './one-spare.ts';
 import { replacement } from './replacement.ts';
 import { justCopied, last, unheard } from './who-may-take-over.ts';
 
@@ -27,8 +28,10 @@ export const partD = definePart<Cluster>({
     lateAnswers,
     liveAgain,
     sentWhileCopied,
+    oneSpare,
     worlds,
     redundancyAtScale,
     diskAtScale,
+    transitions,
   ],
 });

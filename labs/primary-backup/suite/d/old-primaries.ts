@@ -1,9 +1,10 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { MAX_WAITING_PACKETS, REDUNDANT_MS } from '../../src/numbers.ts';
+import { MAX_WAITING_PACKETS } from '../../src/numbers.ts';
 import { whyNoAnswer } from '../../src/unfinished.ts';
 import { broken } from '../../src/words.ts';
+import { REDUNDANT_MS } from '../shared/limits.ts';
 import { failOver, REPAIR_MS } from '../shared/redundancy.ts';
 
 export const ghost = defineTest<Cluster>({

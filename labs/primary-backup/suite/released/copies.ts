@@ -1,8 +1,8 @@
 import { compose, labrpc, limitedBandwidth, repetition } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { REDUNDANT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { REDUNDANT_MS } from '../shared/limits.ts';
 import { LINK_BYTES_PER_MS } from '../shared/networks.ts';
 import { failOver, goOnAlone, REPAIR_MS } from '../shared/redundancy.ts';
 

@@ -4,6 +4,7 @@ import { drawEach, drawLogarithmic, drawScaledRounds, drawScales } from '@lockst
 import type { Dimension, Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import { MAX_LAG_INSTRUCTIONS, MAX_WAITING_PACKETS } from '../../src/numbers.ts';
+import { FAILOVER_MS } from '../shared/limits.ts';
 import { KINDS } from './requests.ts';
 import type { Guest } from './requests.ts';
 import type { Setup } from './stage.ts';
@@ -239,6 +240,111 @@ function drawChurns(draw: Draw): Churn[] {
   ];
 }
 
+const ATTEMPT = {
+  /**
+   * What happens to the nth message: it is lost, late or duplicated, or its link fails from that message on. With
+   * `switch` and `storage`, the nth call to that device fails, and the calls around it succeed.
+   */
+  fault: ['lost', 'late', 'again', 'one way', 'both ways', 'switch', 'storage'],
+  lateMs: [30, 150, 700],
+  lost: ['calls', 'answers'],
+  /** The time between two pairs of requests. */
+  gapMs: [3, 15, 60],
+  /** The number of packets that the live server is unable to send when the attempt starts. */
+  unsent: [0, 0, 0, 3],
+  /** The time from the fault to `next`. */
+  afterMs: [0, 30, 60, 700],
+  /**
+   * What follows: the other servers restart, or the live server crashes or pauses. With `failover`, the script first
+   * waits for a backup.
+   */
+  next: ['nothing', 'restart', 'crash', 'crash', 'pause', 'failover'],
+} as const;
+
+/** One change of roles with one fault. */
+export interface Attempt extends Omit<Drawn<typeof ATTEMPT>, 'afterMs'> {
+  readonly afterMs: number;
+  readonly nth: number;
+}
+
+const TRANSITIONS = {
+  /** What makes a server claim an epoch: the live one crashes or pauses, the others restart, or the link fails. */
+  cause: ['crash', 'crash', 'pause', 'restart', 'split'],
+  roundTripMs: [0, 2, 10],
+} as const;
+
+/** The same change of roles, again and again. */
+export interface Transitions extends Drawn<typeof TRANSITIONS> {
+  /**
+   * When the counting of messages starts: while nothing changes, at the `cause`, when an epoch is won, at the first
+   * piece of a copy, or when a server has restored the copy.
+   */
+  readonly moment: 'steady' | 'failure' | 'won' | 'copying' | 'restored';
+  readonly attempts: readonly Attempt[];
+}
+
+/** A handshake is over after this many messages, and the first calls of a new primary after this many calls. */
+const MESSAGES = 8;
+const DEVICE_CALLS = 3;
+
+/** Draws attempts that aim one kind of fault at each of the first few messages or calls. */
+function drawTransitions(
+  draw: Draw,
+  moment: Transitions['moment'],
+  faults: readonly Attempt['fault'][],
+): Step {
+  const attempts = faults.flatMap((fault) => {
+    const length = fault === 'switch' || fault === 'storage' ? DEVICE_CALLS : MESSAGES;
+    return Array.from({ length }, (_, i) => {
+      const drawn = drawEach(draw, ATTEMPT);
+      // A broken link matters mostly if it outlasts the failure timeouts.
+      const afterMs = fault.includes('way') ? draw.pick([drawn.afterMs, 700, FAILOVER_MS]) : drawn.afterMs;
+      return { ...drawn, fault, afterMs, nth: i + 1 };
+    });
+  });
+  return { is: 'transitions', moment, ...drawEach(draw, TRANSITIONS), attempts };
+}
+
+const SERIES = { attempts: { least: 1, usual: 3, most: 16 } } as const;
+
+/** Draws many attempts that all fail in the same way, so that any penalty or back-off keeps growing. */
+function drawSeries(draw: Draw): Step {
+  const moment = draw.pick(['steady', 'copying', 'restored'] as const);
+  const attempt: Attempt = {
+    ...drawEach(draw, ATTEMPT),
+    ...drawEach(draw, {
+      fault: ['one way', 'both ways'],
+      nth: [1, 2],
+      next: ['nothing', 'restart'],
+    } as const),
+    afterMs: FAILOVER_MS,
+    unsent: 0,
+  };
+  const attempts = Array.from({ length: drawScales(draw, SERIES, 1).attempts }, () => attempt);
+  return { is: 'transitions', moment, ...drawEach(draw, TRANSITIONS), attempts };
+}
+
+const DEADLINE = {
+  packets: { least: 1, usual: 10, most: 200 },
+  outageMs: { least: 500, usual: 3_000, most: 30_000 },
+} as const;
+
+/** A device is unreachable while requests pile up. */
+export interface Deadline extends Scaled<typeof DEADLINE> {
+  readonly device: 'switch' | 'storage';
+  /** The server that crashes when the outage begins. With `later`, the live server crashes when it ends. */
+  readonly victim: 'none' | 'live' | 'backup' | 'later';
+}
+
+function drawDeadlines(draw: Draw): Step[] {
+  const outages = [
+    { device: 'switch', victim: draw.pick(['none', 'live', 'backup'] as const) },
+    { device: 'switch', victim: 'later' },
+    { device: 'storage', victim: draw.pick(['none', 'live', 'backup', 'backup'] as const) },
+  ] as const;
+  return outages.map((outage) => ({ is: 'deadline', ...outage, ...drawScales(draw, DEADLINE, 2) }));
+}
+
 export const MAX_SERVERS = 12;
 
 const SERVERS = { least: 2, usual: 3, most: MAX_SERVERS } as const;
@@ -260,7 +366,9 @@ export type Step =
   | ({ readonly is: 'wait' } & Wait)
   | ({ readonly is: 'join' } & Join)
   | ({ readonly is: 'busy join' } & BusyJoin)
-  | ({ readonly is: 'churn' } & Churn);
+  | ({ readonly is: 'churn' } & Churn)
+  | ({ readonly is: 'transitions' } & Transitions)
+  | ({ readonly is: 'deadline' } & Deadline);
 
 export interface Plan extends Setup, Drawn<typeof CLUSTER> {
   readonly servers: number;
@@ -361,4 +469,23 @@ export function drawBusyPlan(draw: Draw): Plan {
   const plan = drawPlan(draw, 'gauge', SERVERS, steps);
   // Reaching a larger limit would take too long.
   return { ...plan, maxLag: Math.min(plan.maxLag, MAX_LAG.usual) };
+}
+
+/** Draws faults that hit single messages and calls while roles change. */
+export function drawTransitionPlan(draw: Draw): Plan {
+  const guest = draw.pick(['kv', 'kv', 'gauge', 'echo', 'disk'] as const);
+  const [once, lasting] = [['lost', 'late', 'again'] as const, ['one way', 'both ways'] as const];
+  const devices = guest === 'disk' ? (['switch', 'storage'] as const) : (['switch'] as const);
+  const all = [
+    drawTransitions(draw, 'steady', [...devices, draw.pick(once)]),
+    drawTransitions(draw, 'failure', ['storage']),
+    drawTransitions(draw, 'won', devices),
+    drawTransitions(draw, draw.pick(['won', 'copying'] as const), [draw.pick([...once, ...lasting])]),
+    drawTransitions(draw, 'restored', [draw.pick(once), draw.pick(lasting), 'switch']),
+    drawSeries(draw),
+    ...drawDeadlines(draw),
+  ];
+  const plan = drawPlan(draw, guest, { least: 2, usual: 2, most: 3 }, draw.sample(all, all.length));
+  // The deadlines are firm here, so the options must not slow the guest down.
+  return { ...plan, maxLag: MAX_LAG.usual, maxWaiting: MAX_WAITING.usual };
 }

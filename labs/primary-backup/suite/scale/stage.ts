@@ -5,11 +5,11 @@ import { formatMs } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { MachineBoundary } from '../../src/machine.ts';
-import { FAILOVER_MS, INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
+import { INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
 import { firstBackup } from '../../src/settings.ts';
 import { unfinishedWork } from '../../src/unfinished.ts';
 import { broken, say } from '../../src/words.ts';
-import { GONE_MS } from '../shared/timers.ts';
+import { FAILOVER_MS, GONE_MS } from '../shared/limits.ts';
 import { LIFETIME_MS, SMALL, WORKLOADS } from './requests.ts';
 import type { Guest, Request } from './requests.ts';
 
@@ -73,6 +73,11 @@ export class Stage {
   hasBackup(backups: readonly NodeId[]): void {
     this.#pair = { epoch: this.cluster.storage.epoch, backups };
     this.cluster.storage.hasBackup(backups);
+  }
+
+  /** Records that the script no longer knows which server is the backup. */
+  forgetBackup(): void {
+    this.#pair = { ...this.#pair, backups: [] };
   }
 
   /** Sends a request without waiting for the answer. */

@@ -4,7 +4,14 @@ import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { firstBackup } from '../../src/settings.ts';
 import { devices } from '../shared/devices.ts';
-import { drawBusyPlan, drawFailoverPlan, drawRedundancyPlan, MAX_SERVERS, worldOf } from './plan.ts';
+import {
+  drawBusyPlan,
+  drawFailoverPlan,
+  drawRedundancyPlan,
+  drawTransitionPlan,
+  MAX_SERVERS,
+  worldOf,
+} from './plan.ts';
 import type { Plan } from './plan.ts';
 import { Stage } from './stage.ts';
 import { ServiceLost } from './steps/backups.ts';
@@ -89,6 +96,21 @@ export const diskAtScale = scaleTest({
     '(§2.2).',
   points: 1,
   plan: (draw) => (draw.chance(0.4) ? drawBusyPlan(draw) : drawRedundancyPlan(draw, 'disk', false)),
+});
+
+/** Aims faults at single messages and calls, and checks the deadlines when much work is waiting. */
+export const transitions = scaleTest({
+  id: 'primary-backup/D/transition-worlds',
+  title: 'Faults while roles change',
+  about:
+    'Servers take over, continue alone and make new backups, again and again. Each time, one message is ' +
+    'lost, late or duplicated, a link fails, or one call to a device fails. A server may restart right ' +
+    'afterward. Only one server may be live, and every packet must be sent (§2.2, §2.3). The deadlines ' +
+    'also apply after many failed attempts, and while many packets are waiting.',
+  points: 2,
+  servers: 3,
+  plan: drawTransitionPlan,
+  play: playWithSpares,
 });
 
 /** A short version for `Lab.searched`. */

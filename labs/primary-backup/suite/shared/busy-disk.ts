@@ -1,5 +1,6 @@
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { GIVEN_MS, PROMPT_MS } from './limits.ts';
 
 /** The duration of a disk request in ms. It is longer than most failure timeouts. */
 export const SLOW_MS = [300, 500] as const;
@@ -7,14 +8,11 @@ export const SLOW_MS = [300, 500] as const;
 /** The number of packets that arrive while the guest's disk is busy. */
 const GREETINGS = 8;
 
-/** The guest must receive them within this time, in ms. The disk stays busy for longer. */
-const GIVEN_MS = 100;
-
 /** Waits until the guest has a disk request pending, and checks that it still receives packets. */
 export async function greetBusyGuest(cluster: Cluster): Promise<void> {
   const { world, disk, live } = cluster;
   await world.until(() => isBusy(cluster), {
-    withinMs: 1_000,
+    withinMs: PROMPT_MS,
     everyMs: 1,
     violation: () => broken('disk requests/asks for nothing', {}, { kind: 'liveness' }),
   });

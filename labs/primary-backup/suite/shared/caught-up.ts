@@ -1,8 +1,6 @@
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
-
-/** The time in which a backup must catch up with an idle primary, in ms. */
-const CATCH_UP_MS = 500;
+import { CATCH_UP_MS } from './limits.ts';
 
 /** Fails unless the backup catches up with the primary without a failover. */
 export async function checkCaughtUp(cluster: Cluster): Promise<void> {

@@ -2,11 +2,10 @@ import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { describeGuestTraffic } from '../../src/guest-traffic.ts';
+import { ANSWER_MS, ENTRY_BYTES, HEARTBEAT_BYTES, IDLE_MESSAGES, LOG_FACTOR } from './limits.ts';
 
+/** The one-way latency between the servers while requests are measured, in ms. */
 const WIRE_MS = 1;
-
-/** The bytes per second allowed for heartbeats between the live server and each other server. */
-const HEARTBEAT_BYTES = 20_000;
 
 /** Lets a healthy cluster idle for `seconds`, and checks its traffic. `onIdle` runs before that check. */
 export async function checkIdleTraffic(
@@ -19,7 +18,10 @@ export async function checkIdleTraffic(
   await world.sleep(1_000 * seconds);
   onIdle?.(cluster);
   const messages = (world.counters().messages - before.messages) / seconds;
-  world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
+  world.bound('messages of an idle second', messages, {
+    atMost: IDLE_MESSAGES * world.servers.length,
+    of: 'messages',
+  });
   const bytes = (cluster.channelBytes - before.bytes) / seconds;
   world.bound('bytes of an idle second', bytes, {
     atMost: HEARTBEAT_BYTES * (world.servers.length - 1),
@@ -29,13 +31,13 @@ export async function checkIdleTraffic(
 
 /** Checks the average time of a request that the guest answers at once. */
 export function checkAnswerTime({ world }: Cluster, ms: number): void {
-  world.bound('ms to answer a client', ms, { atMost: 8 });
+  world.bound('ms to answer a client', ms, { atMost: ANSWER_MS });
 }
 
 /** Checks the bytes on the channel, as a multiple of the log's minimum size. */
 export function checkLogBytes({ world }: Cluster, ratio: number, why: Sentence): void {
   world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, {
-    atMost: 8,
+    atMost: LOG_FACTOR,
     of: 'bytes',
     why,
   });
@@ -51,7 +53,7 @@ export async function measureRequests(
   world.network.use(compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)));
   const logged = (): number => {
     const { events, eventBytes } = cluster.recordedBy(cluster.live);
-    return eventBytes + 16 * events;
+    return eventBytes + ENTRY_BYTES * events;
   };
   const before = { atMs: world.now, bytes: cluster.channelBytes, logged: logged() };
   const recorded = cluster.recordedBy(cluster.live);

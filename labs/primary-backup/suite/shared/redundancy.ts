@@ -1,16 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { NoAnswer } from '../../src/kv-clients.ts';
-import { FAILOVER_MS, REDUNDANT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { FAILOVER_MS, REDUNDANT_MS } from './limits.ts';
 
 /** Long enough to detect a missing backup and make a new one, in ms. */
 export const REPAIR_MS = FAILOVER_MS + REDUNDANT_MS;
-
-/**
- * Once a spare has a copy, it must become the backup within this time, in ms. The clock skew may be larger than this.
- */
-export const CONFIRMED_MS = 1_000;
 
 /** Crashes the live server and waits for its backup to take over. */
 export async function failOver(cluster: Cluster): Promise<NodeId> {

@@ -1,12 +1,9 @@
 import type { Cluster } from '../../src/cluster.ts';
-import { FAILOVER_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { FAILOVER_MS, GONE_MS } from './limits.ts';
 
 /** The lifetime of a key in ms. It is longer than a failover, during which the guest's time may advance. */
 export const TTL_MS = FAILOVER_MS + 1_000;
-
-/** The key must have expired by this time, whatever the clock skew. */
-export const GONE_MS = 9_000;
 
 /** Waits for a key to expire. The key was written with a lifetime of {@link TTL_MS}, before a failover. */
 export async function untilExpired({ world, kv }: Cluster, key: string): Promise<void> {

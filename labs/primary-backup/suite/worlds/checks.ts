@@ -1,32 +1,30 @@
 import type { NodeId } from '@lockstep/api';
 import { compose, duplication, labrpc, limitedBandwidth } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../src/cluster.ts';
-import { FAILOVER_MS, REDUNDANT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
 import { greetBusyGuest, SLOW_MS } from '../shared/busy-disk.ts';
 import { checkAnswerTime, checkIdleTraffic, checkLogBytes, measureRequests } from '../shared/costs.ts';
-import { CONFIRMED_MS, copiedTo, failOver } from '../shared/redundancy.ts';
+import {
+  CONFIRMED_MS,
+  FAILOVER_MS,
+  MAX_GAP_MS,
+  PASS_MS,
+  REDUNDANT_MS,
+  SLOW_PASS_MS,
+} from '../shared/limits.ts';
+import { LINK_BYTES_PER_MS } from '../shared/networks.ts';
+import { copiedTo, failOver } from '../shared/redundancy.ts';
 import { TTL_MS, untilExpired } from '../shared/timers.ts';
 import { untilAnswered } from './clients.ts';
 import type { Clients, GuestName } from './clients.ts';
 
 /* Checks of the handout's limits that work in any world. */
 
-/**
- * The bandwidth of a link during a machine copy, and the longest time that a client may have to wait during the copy.
- */
-const COPY_BYTES_PER_MS = 250;
-const MAX_GAP_MS = 250;
-
-/** The number of measured requests, and the one-way latency between the servers in ms. */
+/** The number of measured requests. */
 const REQUESTS = 20;
 
 /** The idle period in seconds. It is longer than a server may take to suspect a failure. */
 const IDLE_S = 2.5;
-
-/** The deadline for a pass of the disk guest in ms: with a failover, and on a slow disk. */
-const PASS_MS = 4_000;
-const SLOW_PASS_MS = 10_000;
 
 /** The duration of a request on a fast disk, in ms. */
 const QUICK_MS = [0.2, 2] as const;
@@ -80,7 +78,7 @@ const LATEST_MS = 1_500;
 /** Crashes or disconnects a server in the middle of its copy. Old pieces may arrive after it returns. */
 async function interruptCopy(cluster: Cluster, server: NodeId): Promise<void> {
   const { world } = cluster;
-  const slow = limitedBandwidth(COPY_BYTES_PER_MS);
+  const slow = limitedBandwidth(LINK_BYTES_PER_MS);
   world.network.use(compose(labrpc(), duplication(0.3, LATEST_MS), slow));
   world.restart(server);
   await world.sleep(world.draw.integer(...JOINING_MS));
@@ -101,7 +99,7 @@ async function rejoin(cluster: Cluster, clients: Clients, guest: GuestName): Pro
   const others = world.servers.filter((server) => server !== live);
   const isSlow = world.draw.chance(0.5);
   if (isSlow) await interruptCopy(cluster, others[0] ?? live);
-  world.network.use(isSlow ? compose(labrpc(), limitedBandwidth(COPY_BYTES_PER_MS)) : labrpc());
+  world.network.use(isSlow ? compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)) : labrpc());
   if (guest === 'kv') cluster.kv.remind(1);
   let isBackup = false;
   const joining = others.slice(0, 1).map((server) =>

@@ -11,7 +11,7 @@ const REPEAT_MS = 100;
 const PATIENCE_MS = 12_000;
 
 /** The retry interval for the disk guest, in ms. It is long because every retry starts another pass. */
-const PASS_MS = 3_000;
+const PASS_REPEAT_MS = 3_000;
 
 /** After this many requests, a client slows down to `REST_MS`, because running the guest takes real time. */
 const FREQUENT = 6;
@@ -104,7 +104,7 @@ export class Clients {
     cluster.kv.patienceMs = PATIENCE_MS;
     cluster.kv.takesTime = true;
     cluster.disk.patienceMs = PATIENCE_MS;
-    cluster.disk.repeatMs = PASS_MS;
+    cluster.disk.repeatMs = PASS_REPEAT_MS;
     cluster.disk.lookMs = 5;
   }
 

@@ -13,7 +13,7 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { crashAtWork } from '@lockstep/test-harness/services';
 import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { FAILOVER_MS, REDUNDANT_MS } from '../../src/numbers.ts';
+import { FAILOVER_MS, REDUNDANT_MS } from '../shared/limits.ts';
 import { failOver, recover } from '../shared/redundancy.ts';
 import { checkCosts, succeed } from './checks.ts';
 import { Clients } from './clients.ts';

@@ -4,8 +4,8 @@ import { deviations, labrpc } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { FAILOVER_MS } from '../../src/numbers.ts';
 import { devices } from '../shared/devices.ts';
+import { FAILOVER_MS } from '../shared/limits.ts';
 import { asking, REPAIR_MS } from '../shared/redundancy.ts';
 
 /*

@@ -3,14 +3,9 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../../src/cluster.ts';
 import { describeSpares } from '../../../src/unfinished.ts';
 import { broken } from '../../../src/words.ts';
-import { CONFIRMED_MS, REPAIR_MS } from '../../shared/redundancy.ts';
+import { CATCH_UP_MS, CONFIRMED_MS, PER_SERVER_MS } from '../../shared/limits.ts';
+import { REPAIR_MS } from '../../shared/redundancy.ts';
 import type { Stage } from '../stage.ts';
-
-/** A backup must catch up with an idle primary within this time, in ms. */
-const CATCH_UP_MS = 500;
-
-/** Each additional server adds this many ms to the time limit for finding a spare. */
-const PER_SERVER_MS = 1_000;
 
 /** Thrown when the only server that has the machine's state crashes. The run ends without a failure. */
 export class ServiceLost extends Error {}

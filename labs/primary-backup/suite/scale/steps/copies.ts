@@ -1,13 +1,14 @@
 import type { NodeId } from '@lockstep/api';
 import { KV_VALUE_BYTES } from '@lockstep/guest-machine';
 import { compose, repetition } from '@lockstep/test-harness/faults';
+import { INSTRUCTIONS_PER_MS, MAX_LAG_INSTRUCTIONS, SLICE } from '../../../src/numbers.ts';
 import {
+  COPY_SNAPSHOTS,
   FAILOVER_MS,
-  INSTRUCTIONS_PER_MS,
-  MAX_LAG_INSTRUCTIONS,
+  HEARTBEAT_BYTES,
   REDUNDANT_MS,
-  SLICE,
-} from '../../../src/numbers.ts';
+  SLOW_COPY_MS,
+} from '../../shared/limits.ts';
 import type { BusyJoin, Churn, Join } from '../plan.ts';
 import { FILLED_KEYS, SMALL } from '../requests.ts';
 import type { Stage } from '../stage.ts';
@@ -16,9 +17,6 @@ import { channel } from './loads.ts';
 
 /** The delays of a message's two duplicates, in ms. The second arrives when the copy is complete. */
 const AGAIN_MS = [5, 1_500] as const;
-
-/** How much longer a copy may take on a slow channel, in ms. */
-const SLOW_COPY_MS = 2_000;
 
 /** The clients send their requests in batches, this many ms apart. */
 const BATCH_MS = 10;
@@ -146,7 +144,7 @@ export async function checkCopyBytes(stage: Stage): Promise<void> {
   for (const server of stage.others) world.restart(server);
   await stage.within(repairMs(stage), () => copied() !== undefined);
   const snapshot = world.driver(copied() ?? cluster.live)?.machine.restored.bytes ?? 0;
-  const each = 8 * snapshot + 20 * (world.now - began);
+  const each = COPY_SNAPSHOTS * snapshot + (HEARTBEAT_BYTES / 1_000) * (world.now - began);
   if (copied() !== undefined) {
     world.bound('bytes to make a new backup', cluster.channelBytes - before, {
       atMost: Math.ceil(each * stage.others.length),

@@ -4,9 +4,11 @@ import type { Plan, Step } from '../plan.ts';
 import { Stage } from '../stage.ts';
 import { failOver, untilRedundant } from './backups.ts';
 import { checkCopyBytes, runBusyJoin, runChurn, runJoin } from './copies.ts';
+import { runDeadline } from './deadlines.ts';
 import { runLag } from './lag.ts';
 import { checkPrices, runBacklog, runLoad } from './loads.ts';
 import { runTakeover, runWait } from './outages.ts';
+import { runTransitions } from './transitions.ts';
 
 function runStep(stage: Stage, step: Step): Promise<void> {
   const { world } = stage.cluster;
@@ -29,6 +31,10 @@ function runStep(stage: Stage, step: Step): Promise<void> {
       return runBusyJoin(stage, step);
     case 'churn':
       return runChurn(stage, step);
+    case 'transitions':
+      return runTransitions(stage, step);
+    case 'deadline':
+      return runDeadline(stage, step);
   }
 }
 

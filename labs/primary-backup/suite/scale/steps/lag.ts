@@ -1,4 +1,5 @@
-import { BACK_OFF_MS, MAX_LAG_INSTRUCTIONS } from '../../../src/numbers.ts';
+import { MAX_LAG_INSTRUCTIONS } from '../../../src/numbers.ts';
+import { BACK_OFF_MS } from '../../shared/limits.ts';
 import type { Lag } from '../plan.ts';
 import { SMALL } from '../requests.ts';
 import type { Stage } from '../stage.ts';

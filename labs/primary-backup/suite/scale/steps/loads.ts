@@ -9,6 +9,7 @@ import {
 } from '@lockstep/test-harness/faults';
 import { noteScales } from '@lockstep/test-harness/services';
 import { checkAnswerTime, checkLogBytes, measureRequests } from '../../shared/costs.ts';
+import { LOSS_MS } from '../../shared/limits.ts';
 import { BACKLOG } from '../plan.ts';
 import type { Backlog, Load } from '../plan.ts';
 import { KINDS, SMALL, WORKLOADS } from '../requests.ts';
@@ -21,9 +22,6 @@ const RAMP = { roundTripMs: 20, everyMs: 60 } as const;
 
 /** A slow machine gets its speed back after this long, in ms. */
 const SLOW_FOR_MS = 40_000;
-
-/** How much longer the service may stall after it has lost messages, in ms. */
-const LOSS_MS = 5_000;
 
 /** Returns how many requests fit into a run, assuming that the implementation handles them one at a time. */
 function affordable({ setup }: Stage, load: Load, { work }: Request, diskMs: number): number {

@@ -1,9 +1,15 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../../src/cluster.ts';
-import { BACK_OFF_MS, FAILOVER_MS, IN_DOUBT_MS } from '../../../src/numbers.ts';
 import { broken } from '../../../src/words.ts';
 import { checkIdleTraffic } from '../../shared/costs.ts';
-import { GONE_MS } from '../../shared/timers.ts';
+import {
+  BACK_OFF_MS,
+  FAILOVER_MS,
+  GONE_MS,
+  IDLE_MESSAGES,
+  IN_DOUBT_MS,
+  SEARCH_BYTES,
+} from '../../shared/limits.ts';
 import type { Takeover, Wait } from '../plan.ts';
 import { SMALL } from '../requests.ts';
 import type { Stage } from '../stage.ts';
@@ -95,9 +101,6 @@ async function strike(stage: Stage, victims: readonly NodeId[], fault: Takeover[
   }
 }
 
-/** The bytes per second that a lone server may send to each other server. That's about two snapshots. */
-const SEARCH_BYTES = 250_000;
-
 /** Lets time pass, and checks that the search for a spare doesn't flood the channel. */
 async function checkAlone({ cluster }: Stage, ms: number): Promise<void> {
   const { world } = cluster;
@@ -105,7 +108,10 @@ async function checkAlone({ cluster }: Stage, ms: number): Promise<void> {
   await endure(cluster, ms);
   if (ms < 2_000) return;
   const messages = Math.round((1_000 * (world.counters().messages - before.messages)) / ms);
-  world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
+  world.bound('messages of an idle second', messages, {
+    atMost: IDLE_MESSAGES * world.servers.length,
+    of: 'messages',
+  });
   if (ms < 10_000) return;
   const bytes = Math.round((1_000 * (cluster.channelBytes - before.bytes)) / ms);
   world.bound('bytes of an idle second', bytes, {
