@@ -175,7 +175,7 @@ export class Cluster extends BaseCluster<Driver> {
   boundMemory(memoryBytes: number): void {
     const held = this.#fullestWorker();
     this.world.bound('bytes of intermediate data in memory between two writes', this.mostHeldBytes(), {
-      atMost: 4 * memoryBytes,
+      atMost: N.MEMORY_FACTOR * memoryBytes,
       ...(held === undefined ? {} : { why: say('held', { ...held, memoryBytes }) }),
     });
   }

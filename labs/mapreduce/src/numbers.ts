@@ -12,6 +12,12 @@ export const PER_FAILURE_MS = 4_000;
 /** How long a worker may take to learn that the job is over. */
 export const EXIT_MS = 5_000;
 
+/** A worker may buffer this many times its memory limit. */
+export const MEMORY_FACTOR = 4;
+
+/** The RPCs that the scale tests allow for each worker in a second, or in a worker timeout if that is shorter. */
+export const STEADY_CALLS = 20;
+
 /** The split size in most tests, which is a handful of lines. */
 export const SPLIT_BYTES = 600;
 
@@ -22,7 +28,7 @@ export function stretch(ms: number, timeoutMs: number): number {
 
 /** Returns how many RPCs the scale tests allow for this many workers in this time, not counting tasks and fetches. */
 export function steadyCalls(workers: number, ms: number, timeoutMs: number): number {
-  return Math.ceil((20 * workers * ms) / Math.min(timeoutMs, 1_000));
+  return Math.ceil((STEADY_CALLS * workers * ms) / Math.min(timeoutMs, 1_000));
 }
 
 /** The limits on a run of a scale test. They leave room for code that polls ten times a second for an hour. */

@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { SLACK_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { say } from '../../src/words.ts';
+import { JOB_CALLS, SLACK_MS, WORKER_CALLS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 export const jobCount = defineTest<Cluster, Input[]>({
@@ -34,7 +34,10 @@ export const jobCount = defineTest<Cluster, Input[]>({
     checkNotAgain(cluster, cluster.watch.mapCalls - records);
     cluster.world.bound('reduce calls beyond one for each key', cluster.watch.reduceCalls - 2, { atMost: 0 });
     // Allow for 12 tasks, 8 x 4 fetches, and ten heartbeats per second from each worker.
-    cluster.world.bound('calls', calls, { atMost: 100 + 4 * 10 * (tookMs / 1000), of: 'calls' });
+    cluster.world.bound('calls', calls, {
+      atMost: JOB_CALLS + 4 * WORKER_CALLS * (tookMs / 1000),
+      of: 'calls',
+    });
     cluster.reached('every record was mapped');
   },
 });

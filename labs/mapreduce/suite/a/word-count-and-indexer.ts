@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { SLACK_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
+import { SLACK_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 export const wordCount = defineTest<Cluster, Input[]>({

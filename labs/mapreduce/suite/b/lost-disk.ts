@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
 import { drawInputs } from '../../src/text.ts';
+import { PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import type { Victim } from '../shared/plans.ts';
 

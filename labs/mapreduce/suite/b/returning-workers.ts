@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
+import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawCut } from '../shared/plans.ts';
 import type { Cut } from '../shared/plans.ts';
@@ -42,7 +42,7 @@ export const returning = defineTest<Cluster, Cut>({
     'for their tasks to be reassigned. Both keep working and report their results when they return. The ' +
     "coordinator may use or ignore these results, but must not count them twice. Once a map task's " +
     'output has been replaced, the coordinator must not switch back to the old output (paper §3.3).',
-  points: 3,
+  points: 2,
   servers: 4,
   network: reliable,
   situations: { 'a worker was cut off until it counted as failed': 'always' },

@@ -1,9 +1,9 @@
 import { compose, duplication, labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
+import { PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
 import { comingAgain, duplicating, unreliable } from '../shared/networks.ts';
 
 export const lossy = defineTest<Cluster, Input[]>({
@@ -33,7 +33,7 @@ export const duplicates = defineTest<Cluster, Input[]>({
     'Half of the messages are delivered again up to a second later. A duplicate request for work must ' +
     'not get a second task, and a duplicate report must not mark another task as done. Neither kind of ' +
     'duplicate may reopen a finished task.',
-  points: 3,
+  points: 2,
   servers: 3,
   network: duplicating,
   situations: { 'the job was done': 'always' },

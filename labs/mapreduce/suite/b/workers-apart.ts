@@ -1,9 +1,9 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
+import { LONG_APART_MS, PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawCut } from '../shared/plans.ts';
 import type { Cut } from '../shared/plans.ts';
@@ -37,7 +37,7 @@ export const workersApart = defineTest<Cluster, Cut>({
       cluster.network.block(victim, other);
     }
     if (!cluster.isOver) cluster.reached('map output was out of reach when it was needed');
-    await cluster.finish(3 * (mapMs + reduceMs) + 30_000);
+    await cluster.finish(3 * (mapMs + reduceMs) + LONG_APART_MS);
     cluster.network.heal();
     await cluster.succeed(SLACK_MS);
   },

@@ -1,10 +1,10 @@
 import { defineTest, formatMs } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
 import { say } from '../../src/words.ts';
+import { BACKUP_PERCENT, PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 interface Straggler {
@@ -63,7 +63,10 @@ export const backups = defineTest<Cluster, Straggler>({
       maps: progress?.map.backups ?? 0,
       reduces: progress?.reduce.backups ?? 0,
     });
-    cluster.world.bound('time with backup tasks, % of that without', percent, { atMost: 66, why });
+    cluster.world.bound('time with backup tasks, % of that without', percent, {
+      atMost: BACKUP_PERCENT,
+      why,
+    });
     const attempts = (progress?.map.attempts ?? 0) + (progress?.reduce.attempts ?? 0);
     cluster.world.bound('attempts beyond one for each task', attempts - withThem.expected.mapTasks - 4, {
       atMost: 5,

@@ -1,11 +1,11 @@
 import { defineTest, formatMs } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { SLACK_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
 import { say } from '../../src/words.ts';
 import { checkFailure } from '../shared/checks.ts';
+import { SLACK_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 interface Poison {

@@ -1,9 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../../src/numbers.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
+import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
 import type { Victim } from '../shared/plans.ts';
 import { drawSwarm, injectFaults } from '../shared/swarm.ts';

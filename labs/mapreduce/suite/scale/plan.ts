@@ -3,7 +3,7 @@ import { drawEach, drawLogarithmic, drawScaledRounds, drawScales } from '@lockst
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { AppName } from '../../src/apps.ts';
-import { WORKER_TIMEOUT_MS } from '../../src/numbers.ts';
+import { WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 
 /* What `mapreduce/B/scale-worlds` draws. Each step is one small job. The handout states the ranges. */
 

@@ -5,7 +5,8 @@ import { drawnNetwork } from '@lockstep/test-harness/services';
 import { COORDINATOR } from '../../src/boot.ts';
 import type { Cluster, Expected } from '../../src/cluster.ts';
 import { BLOCK_BYTES } from '../../src/file-stores.ts';
-import * as N from '../../src/numbers.ts';
+import { stretch } from '../../src/numbers.ts';
+import { PER_FAILURE_MS, SLACK_MS, SLOW_PIECE_CALLS, SLOW_TASK_CALLS } from '../shared/limits.ts';
 import { distances, reliable } from '../shared/networks.ts';
 import { slowestCallMs } from './plan.ts';
 import type { Step } from './plan.ts';
@@ -72,10 +73,10 @@ export function start(cluster: Cluster, step: Step): Stage {
     nodes,
     { ...conditions, ...faults },
   );
-  // Allow twenty calls for each task, and five for each piece of map output.
-  const calls = 20 * (inputs.length + REDUCE_TASKS) + 5 * inputs.length * REDUCE_TASKS;
+  const calls =
+    SLOW_TASK_CALLS * (inputs.length + REDUCE_TASKS) + SLOW_PIECE_CALLS * inputs.length * REDUCE_TASKS;
   const workMs = expected.mapMs + mapMs + reduceMs + calls * slowestCallMs(conditions);
-  const jobMs = workMs + N.stretch(N.SLACK_MS, workerTimeoutMs);
+  const jobMs = workMs + stretch(SLACK_MS, workerTimeoutMs);
   return {
     ...step,
     cluster,
@@ -83,7 +84,7 @@ export function start(cluster: Cluster, step: Step): Stage {
     expected,
     workMs,
     jobMs,
-    failureMs: N.stretch(N.PER_FAILURE_MS, workerTimeoutMs),
+    failureMs: stretch(PER_FAILURE_MS, workerTimeoutMs),
   };
 }
 

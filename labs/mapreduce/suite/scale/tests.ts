@@ -1,7 +1,7 @@
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as N from '../../src/numbers.ts';
+import { SCALE_BUDGET, SCALE_TIME_LIMIT_MS } from '../../src/numbers.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJobsPlan, drawSearchedSteps, drawSteps, MOST_WORKERS } from './plan.ts';
 import type { JobsPlan, Step } from './plan.ts';
@@ -20,8 +20,8 @@ function scaleTest(id: string, plan: (draw: Draw) => Step[], points?: number): T
     settings: { countsEveryJob: true },
     servers: MOST_WORKERS,
     network: reliable,
-    budget: N.SCALE_BUDGET,
-    timeLimitMs: N.SCALE_TIME_LIMIT_MS,
+    budget: SCALE_BUDGET,
+    timeLimitMs: SCALE_TIME_LIMIT_MS,
     situations: { 'all jobs were done': 'always' },
     plan,
     world: (steps: Step[]) => ({ servers: Math.max(1, ...steps.map(({ workers }) => workers)) }),
@@ -51,8 +51,8 @@ function scaleJobsTest(id: string, plan: (draw: Draw) => JobsPlan, points?: numb
     settings: { showsProgress: true },
     servers: MOST_WORKERS,
     network: reliable,
-    budget: N.SCALE_BUDGET,
-    timeLimitMs: N.SCALE_TIME_LIMIT_MS,
+    budget: SCALE_BUDGET,
+    timeLimitMs: SCALE_TIME_LIMIT_MS,
     situations: { 'all jobs were done': 'always' },
     plan,
     world: ({ even, crowd }: JobsPlan) => ({ servers: Math.max(crowd, even.workers) }),

@@ -1,6 +1,7 @@
 import type { Cluster, JobOptions } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { broken } from '../../src/words.ts';
+import { COMBINED_PERCENT } from './limits.ts';
 
 /** Checks that the coordinator reports a failed job and its cause, and that the workers exit. */
 export async function checkFailure(cluster: Cluster, withinMs: number, thrown = 'bad'): Promise<void> {
@@ -46,5 +47,5 @@ export async function checkCombiner(
   cluster.renew();
   const combined = await bytesOf(cluster, { app: `combined-${app}`, inputs });
   const percent = Math.round((100 * combined) / plain);
-  cluster.world.bound('bytes with the combiner, % of those without', percent, { atMost: 60 });
+  cluster.world.bound('bytes with the combiner, % of those without', percent, { atMost: COMBINED_PERCENT });
 }

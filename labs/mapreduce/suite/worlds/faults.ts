@@ -4,7 +4,7 @@ import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import { COORDINATOR } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
+import { APART_MS, PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJob, makeJob, PACE, paceOf } from './drawn-jobs.ts';
 import type { DrawnJob } from './drawn-jobs.ts';
@@ -127,9 +127,6 @@ function repair(cluster: Cluster, nodes: readonly NodeId[]): void {
     if (driver?.role === 'worker') driver.setPace(1);
   }
 }
-
-/** Extra time to detect a worker that the others can't reach, and to work around it. */
-const APART_MS = SLACK_MS + 3 * PER_FAILURE_MS;
 
 export const STRUCK = 'a machine was struck while the job ran';
 

@@ -1,5 +1,6 @@
 import type { Cluster, Expected, JobOptions } from '../../src/cluster.ts';
 import { recordsOf } from '../../src/sequential.ts';
+import { BLOCK_CALLS, SCALE_JOB_CALLS, STEADY_CALLS, WORKER_CALLS } from '../shared/limits.ts';
 
 /* The limits that the handout and the contract set for any job. */
 
@@ -40,19 +41,20 @@ export async function checkMidway(cluster: Cluster, job: Expected): Promise<void
   if (done < total) world.bound('map tasks that run', running, { atLeast: 1, atMost: workers.length });
   const fetches = done < total ? 0 : fetchesOf(job);
   world.bound('calls in an idle second', world.counters().calls - calls, {
-    atMost: 10 * workers.length + fetches,
+    atMost: WORKER_CALLS * workers.length + fetches,
     of: 'calls',
   });
 }
 
 /** The most fetches that a job may make: a few per pair of map and reduce task, and more for large inputs. */
 function fetchesOf({ mapTasks, keys, inputBytes }: Expected): number {
-  return Math.round(3 * (mapTasks * keys.length + inputBytes / 25));
+  return Math.round(BLOCK_CALLS * (mapTasks * keys.length + inputBytes / 25));
 }
 
 /** Bounds the calls of a whole job, which are fetches and heartbeats. */
 export function checkCalls({ world, workers }: Cluster, job: Expected, calls: number, tookMs: number): void {
-  const atMost = 200 + fetchesOf(job) + Math.round(workers.length * (tookMs / 50));
+  const atMost =
+    SCALE_JOB_CALLS + fetchesOf(job) + Math.round(workers.length * (tookMs / (1_000 / STEADY_CALLS)));
   world.bound('calls', calls, { atMost, of: 'calls' });
 }
 

@@ -3,7 +3,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { cut } from '@lockstep/test-harness/services';
 import { COORDINATOR } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, WORKER_TIMEOUT_MS } from '../../src/numbers.ts';
+import { PER_FAILURE_MS, WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 
 /** The fault of one machine during a job, and when it happens. */
 export const STRIKE = {
@@ -53,7 +53,7 @@ export async function pauseOne(
 }
 
 /** How long workers can't reach each other when they start to fetch, in ms. */
-const APART_MS = 150;
+const BREAK_MS = 150;
 
 /** Briefly partitions all workers. They must retry their fetches instead of declaring map output lost. */
 export async function partAll(cluster: Cluster, mapTasks: number): Promise<void> {
@@ -62,7 +62,7 @@ export async function partAll(cluster: Cluster, mapTasks: number): Promise<void>
   await cluster.mapsDone(mapTasks - 1);
   for (const from of workers) for (const to of workers) if (from !== to) network.block(from, to);
   await cluster.mapsDone(mapTasks);
-  await cluster.sleep(APART_MS);
+  await cluster.sleep(BREAK_MS);
   network.heal();
 }
 

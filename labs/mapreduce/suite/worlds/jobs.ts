@@ -3,9 +3,9 @@ import { drawEach, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected, JobOptions } from '../../src/cluster.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../../src/numbers.ts';
 import { drawInputs } from '../../src/text.ts';
 import { checkCombiner, checkFailure, checkTries } from '../shared/checks.ts';
+import { PER_FAILURE_MS, SLACK_MS, STUCK_ALONE_MS, STUCK_TASKS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJob, makeJob, paceOf, recordsOfMaps } from './drawn-jobs.ts';
 import type { DrawnJob, Trouble } from './drawn-jobs.ts';
@@ -53,12 +53,6 @@ export function drawJobsPlan(draw: Draw, jobs: number): JobsPlan {
 
 /** The slowdown of the application on a stuck machine. */
 const STUCK = 10_000;
-
-/**
- * Extra time for a phase with one stuck machine and only one task. This takes longer to detect, because the
- * coordinator has no other task to compare with.
- */
-const STUCK_ALONE_MS = 12_000;
 
 /** Extra time for a job on slow or lossy links. */
 const LINKS_MS = 60_000;
@@ -117,7 +111,7 @@ function post(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob, trouble
  * others (paper §3.6).
  */
 function stuckFor(tasks: number, longestMs: number): number {
-  return tasks === 1 ? STUCK_ALONE_MS : PER_FAILURE_MS + 3 * longestMs;
+  return tasks === 1 ? STUCK_ALONE_MS : PER_FAILURE_MS + STUCK_TASKS * longestMs;
 }
 
 async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob): Promise<void> {

@@ -4,7 +4,7 @@ import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJob, TIME_LIMIT_MS } from './drawn-jobs.ts';
-import { EVENTS_WORLD, playEvents, STRIKES } from './events.ts';
+import { drawEventJobs, EVENTS_WORLD, playEventJobs, playEvents, STRIKES } from './events.ts';
 import type { EventsPlan } from './events.ts';
 import { drawFaultsPlan, playFaults, STRUCK } from './faults.ts';
 import type { FaultsPlan } from './faults.ts';
@@ -75,6 +75,25 @@ const events = defineGeneralTest<Cluster, EventsPlan>({
   }),
   world: ({ world }: EventsPlan) => ({ servers: world.workers }),
   run: playEvents,
+});
+
+/** The graded version of {@link events}. */
+export const eventWorlds = defineTest<Cluster, EventsPlan[]>({
+  id: 'mapreduce/B/event-worlds',
+  title: 'Faults at single events',
+  about:
+    'In each of several small jobs, individual messages are delayed, lost or duplicated. Machines ' +
+    'crash, pause or are disconnected right after an event, such as a commit or a restart. Each output ' +
+    'must still match a sequential run, and each job must finish in time (paper §3.3).',
+  points: 2,
+  general: true,
+  servers: 3,
+  network: reliable,
+  timeLimitMs: TIME_LIMIT_MS,
+  settings: { countsEveryJob: true },
+  plan: drawEventJobs,
+  world: ([first]: EventsPlan[]) => ({ servers: first?.world.workers ?? 1 }),
+  run: playEventJobs,
 });
 
 /** See `Lab.searched`. */

@@ -1,8 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from '@lockstep/test-harness/services';
 import { COORDINATOR } from '../../../src/boot.ts';
-import * as N from '../../../src/numbers.ts';
+import { stretch } from '../../../src/numbers.ts';
 import { broken } from '../../../src/words.ts';
+import { AVOIDED_MS, JOB_CALLS, LONG_APART_MS, WORKER_CALLS } from '../../shared/limits.ts';
 import { WAITING_TIMEOUTS } from '../plan.ts';
 import { KEYS, LONG_KEY, LONG_RECORD, useNetwork } from '../stage.ts';
 import type { Stage } from '../stage.ts';
@@ -117,12 +118,6 @@ export async function playLost(stage: Stage): Promise<void> {
   cluster.world.bound('map calls after the loss of a machine', watch.mapCalls, { atMost });
 }
 
-/** Extra time to find the worker that the others can't reach, and to work around it. */
-const APART_MS = 30_000;
-
-/** How long a coordinator may keep avoiding the only remaining worker. */
-const AVOIDED_MS = 120_000;
-
 /**
  * Cuts one worker off from the others. The job must still finish, because either side could complete it alone. In a
  * `needed` step, the other workers fail permanently once the coordinator has begun to avoid the isolated one.
@@ -139,14 +134,12 @@ export async function playApart({
   const victim = cluster.draw.pick(nodes);
   const others = nodes.filter((node) => node !== victim);
   cut(cluster.network, [victim], others);
-  const withinMs = 4 * workMs + N.stretch(APART_MS, workerTimeoutMs);
+  const withinMs = 4 * workMs + stretch(LONG_APART_MS, workerTimeoutMs);
   if (kind === 'apart') return cluster.succeedEventually(withinMs);
   const isReducing = (): boolean => cluster.watch.unfinished.has(`reduce ${LONG_KEY}`);
   await cluster.poll(isReducing, withinMs, workerTimeoutMs);
   for (const node of others) cluster.crash(node, 'lost');
-  await cluster.succeedEventually(
-    workMs + others.length * failureMs + N.stretch(AVOIDED_MS, workerTimeoutMs),
-  );
+  await cluster.succeedEventually(workMs + others.length * failureMs + stretch(AVOIDED_MS, workerTimeoutMs));
 }
 
 /** Workers without a task must stay within the handout's limit for a job without failures. */
@@ -159,7 +152,7 @@ export async function playWaiting(stage: Stage): Promise<void> {
   const ms = (WAITING_TIMEOUTS - 1) * conditions.workerTimeoutMs;
   await cluster.sleep(ms);
   world.bound('calls while workers wait for one task', world.counters().calls - calls, {
-    atMost: 100 + (10 * nodes.length * ms) / 1_000,
+    atMost: JOB_CALLS + (WORKER_CALLS * nodes.length * ms) / 1_000,
     of: 'calls',
   });
   await cluster.succeedEventually(jobMs);

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../../src/cluster.ts';
-import * as N from '../../../src/numbers.ts';
+import { steadyCalls, stretch } from '../../../src/numbers.ts';
+import { ATTEMPT_CALLS, BLOCK_CALLS, EXIT_MS, SCALE_JOB_CALLS } from '../../shared/limits.ts';
 import { slowestCallMs } from '../plan.ts';
 import type { JobsPlan, Step } from '../plan.ts';
 import { REDUCE_TASKS, start } from '../stage.ts';
@@ -19,14 +20,14 @@ const PLAYS = {
 /** Returns how many RPCs a step may have made after `ms`. */
 function mostCalls({ kind, nodes, conditions, faults, expected }: Stage, ms: number): number {
   const pieces = expected.mapTasks * REDUCE_TASKS;
-  const oneJob = 10 * (expected.mapTasks + REDUCE_TASKS) + 3 * pieces;
-  const steady = 200 + N.steadyCalls(nodes.length, ms, conditions.workerTimeoutMs);
+  const oneJob = ATTEMPT_CALLS * (expected.mapTasks + REDUCE_TASKS) + BLOCK_CALLS * pieces;
+  const steady = SCALE_JOB_CALLS + steadyCalls(nodes.length, ms, conditions.workerTimeoutMs);
   if (kind === 'calm') return steady + oneJob;
   const repeats = 4 + faults.workerRestarts + faults.coordinatorRestarts + faults.diskErrors;
   // While a worker is unreachable, allow for regular retries of every fetch from it.
   const isWorkerAway =
     kind !== 'faults' || faults.allWorkersAwayMs + faults.oneWorkerAwayMs + faults.diskErrors > 0;
-  const retries = isWorkerAway ? N.steadyCalls(pieces, ms, conditions.workerTimeoutMs) : 0;
+  const retries = isWorkerAway ? steadyCalls(pieces, ms, conditions.workerTimeoutMs) : 0;
   return steady + repeats * oneJob + retries;
 }
 
@@ -40,7 +41,7 @@ export async function playStep(cluster: Cluster, step: Step): Promise<void> {
   const callMs = slowestCallMs(conditions);
   // After a failure, a worker may still be finishing an obsolete task, so allow extra time for it to exit.
   const busyMs = kind === 'calm' ? 10 * callMs : workMs + failureMs;
-  await cluster.exit(nodes, N.stretch(N.EXIT_MS, conditions.workerTimeoutMs) + busyMs);
+  await cluster.exit(nodes, stretch(EXIT_MS, conditions.workerTimeoutMs) + busyMs);
   const atMost = mostCalls(stage, world.now - now);
   cluster.world.bound('calls', world.counters().calls - calls, { atMost, of: 'calls' });
   cluster.stop();

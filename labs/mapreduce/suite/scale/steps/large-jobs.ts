@@ -2,23 +2,30 @@ import type { NodeId } from '@lockstep/api';
 import { COORDINATOR } from '../../../src/boot.ts';
 import type { Cluster, Expected } from '../../../src/cluster.ts';
 import { BLOCK_BYTES } from '../../../src/file-stores.ts';
-import * as N from '../../../src/numbers.ts';
+import { steadyCalls, stretch } from '../../../src/numbers.ts';
 import { POISON, VENOM } from '../../../src/scaled-apps.ts';
 import { checkFailure, checkTries } from '../../shared/checks.ts';
+import {
+  ATTEMPT_CALLS,
+  BLOCK_CALLS,
+  EXIT_MS,
+  EXTRA_BLOCKS,
+  FAILED_ATTEMPT_MS,
+  KILOBYTE_MS,
+  PER_FAILURE_MS,
+  SCALE_JOB_CALLS,
+  SLACK_MS,
+  STUCK_TASKS,
+  SWEEP_MS,
+  TASK_MS,
+  WORKER_TIMEOUT_MS,
+} from '../../shared/limits.ts';
 import { buildJob, isBad, lastKeyOf } from '../inputs.ts';
 import type { BuiltJob } from '../inputs.ts';
 import type { FailingJob, JobsPlan, SizedJob } from '../plan.ts';
 
-/** Extra time for each task, each failed attempt and each kilobyte of intermediate data. */
-const TASK_MS = 50;
-const FAILED_ATTEMPT_MS = 1_000;
-const KILOBYTE_MS = 20;
-
 /** A job counts as stuck in a loop once its attempts exceed the expected number by this factor. */
 const MOST_REPEATS = 10;
-
-/** The extra time, beyond two worker timeouts, that a coordinator gets to notice a silent worker. */
-const SWEEP_MS = 600;
 
 function checkEqual(cluster: Cluster, name: string, value: number | undefined, wanted: number): void {
   cluster.world.bound(name, value ?? 0, { atLeast: wanted, atMost: wanted });
@@ -37,7 +44,7 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
   const expected = cluster.launch(options, nodes, numbers);
   const tasks = expected.mapTasks + expected.keys.length;
   const workMs = 2 * workerTimeoutMs + tasks * TASK_MS + Math.ceil(pairBytes / 1_000) * KILOBYTE_MS;
-  const jobMs = workMs + N.stretch(N.SLACK_MS + failures * FAILED_ATTEMPT_MS, workerTimeoutMs);
+  const jobMs = workMs + stretch(SLACK_MS + failures * FAILED_ATTEMPT_MS, workerTimeoutMs);
   const mostAttempts = MOST_REPEATS * (tasks + failures);
   const reducer = (): NodeId | undefined => cluster.watch.unfinished.get(`reduce ${lastKeyOf(drawn)}`)?.node;
   await cluster.poll(
@@ -51,9 +58,9 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
     cluster.crash(victim, 'lost');
     cluster.restart(victim);
   }
-  const lossMs = victim === undefined ? 0 : workMs + N.stretch(N.PER_FAILURE_MS, workerTimeoutMs);
+  const lossMs = victim === undefined ? 0 : workMs + stretch(PER_FAILURE_MS, workerTimeoutMs);
   await cluster.succeedEventually(jobMs + lossMs, { sinceMs: before.now, mostAttempts });
-  await cluster.exit(nodes, N.stretch(N.EXIT_MS, workerTimeoutMs));
+  await cluster.exit(nodes, stretch(EXIT_MS, workerTimeoutMs));
   checkEqual(cluster, 'input bytes done in the end', cluster.progress?.inputBytes.done, expected.inputBytes);
   checkEqual(cluster, 'records and keys skipped', cluster.progress?.skipped, badRecords + badKeys);
   if (badRecords > 0 && victim === undefined) checkTries(cluster, 2, options.isBad);
@@ -61,10 +68,10 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
   // Skip this check if attempts fail, because their pairs are never written and would count as buffered.
   if (spills > 0 && failures === 0 && options.app === 'scaled') cluster.boundMemory(memoryBytes);
   const pieces = (expected.mapTasks + spills + fills) * expected.keys.length;
-  const fetches = 3 * (pieces + Math.ceil(pairBytes / Math.min(localBlockBytes, BLOCK_BYTES)));
-  const oneJob = 10 * (tasks + failures) + fetches * (1 + 2 * badKeys);
-  const steady = N.steadyCalls(nodes.length, world.now - before.now, workerTimeoutMs);
-  const atMost = 200 + steady + oneJob * (victim === undefined ? 1 : 4);
+  const fetches = BLOCK_CALLS * (pieces + Math.ceil(pairBytes / Math.min(localBlockBytes, BLOCK_BYTES)));
+  const oneJob = ATTEMPT_CALLS * (tasks + failures) + fetches * (1 + 2 * badKeys);
+  const steady = steadyCalls(nodes.length, world.now - before.now, workerTimeoutMs);
+  const atMost = SCALE_JOB_CALLS + steady + oneJob * (victim === undefined ? 1 : 4);
   cluster.world.bound('calls', world.counters().calls - before.calls, { atMost, of: 'calls' });
   const bytesRead = devices.shared.bytesRead - before.bytesRead;
   if (failures === 0 && victim === undefined) checkOnce(cluster, built, expected, bytesRead);
@@ -74,7 +81,7 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
 /** Checks that earlier attempts cause no traffic while the only work left is one reduce call. */
 async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): Promise<void> {
   // With a shorter timeout, the fetches might still be running when we measure.
-  if (timeoutMs < N.WORKER_TIMEOUT_MS) return;
+  if (timeoutMs < WORKER_TIMEOUT_MS) return;
   const { world, watch } = cluster;
   await cluster.sleep(timeoutMs / 2);
   if (cluster.progress?.reduce.running !== 1 || watch.reducing.size !== 1) return;
@@ -83,7 +90,7 @@ async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): 
   if (cluster.attempts !== before.attempts || watch.reduceCalls !== before.keys) return;
   const perSecond = Math.floor((1_000 * (world.counters().calls - before.calls)) / timeoutMs);
   cluster.world.bound('calls in an idle second', perSecond, {
-    atMost: N.steadyCalls(workers, 1_000, timeoutMs),
+    atMost: steadyCalls(workers, 1_000, timeoutMs),
     of: 'calls',
   });
 }
@@ -95,7 +102,7 @@ function checkOnce(cluster: Cluster, built: BuiltJob, expected: Expected, bytesR
   cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
     atMost: 0,
   });
-  const beyondSplit = built.longestLineBytes + 8 * built.options.blockBytes.shared;
+  const beyondSplit = built.longestLineBytes + EXTRA_BLOCKS * built.options.blockBytes.shared;
   cluster.world.bound('input bytes read', bytesRead, {
     atMost: 2 * expected.inputBytes + expected.mapTasks * beyondSplit,
   });
@@ -114,7 +121,7 @@ async function checkRestart(
   const before = cluster.watch.reduceCalls;
   cluster.crash(COORDINATOR);
   for (const node of [COORDINATOR, ...nodes]) cluster.restart(node);
-  await cluster.succeedEventually(N.stretch(N.SLACK_MS, timeoutMs) + mapTasks * TASK_MS);
+  await cluster.succeedEventually(stretch(SLACK_MS, timeoutMs) + mapTasks * TASK_MS);
   const again = cluster.watch.reduceCalls - before;
   cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
 }
@@ -156,9 +163,9 @@ export async function playEven(
       done.map(({ text }) => text).join('').length,
     );
   }
-  const stuckMs = isOneStuck ? N.stretch(N.PER_FAILURE_MS, workerTimeoutMs) + 3 * taskMs : 0;
-  await cluster.succeedEventually(2 * taskMs + stuckMs + N.stretch(N.SLACK_MS, workerTimeoutMs));
-  await cluster.exit(nodes, N.stretch(N.EXIT_MS, workerTimeoutMs));
+  const stuckMs = isOneStuck ? stretch(PER_FAILURE_MS, workerTimeoutMs) + STUCK_TASKS * taskMs : 0;
+  await cluster.succeedEventually(2 * taskMs + stuckMs + stretch(SLACK_MS, workerTimeoutMs));
+  await cluster.exit(nodes, stretch(EXIT_MS, workerTimeoutMs));
   const needed = isOneStuck ? (watch.mappers.get(cluster.worker(0)) ?? 0) : 0;
   const more = (cluster.progress?.map.backups ?? 0) - needed;
   cluster.world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
@@ -185,7 +192,7 @@ export async function playCrowd(cluster: Cluster, workers: number): Promise<void
     job,
   } as const;
   const { mapMs, reduceMs } = cluster.launch(options, nodes, { workerTimeoutMs });
-  await cluster.succeedEventually(mapMs + reduceMs + N.stretch(N.SLACK_MS, workerTimeoutMs));
+  await cluster.succeedEventually(mapMs + reduceMs + stretch(SLACK_MS, workerTimeoutMs));
   const { mostMapping, mostReducing } = cluster.watch;
   cluster.world.bound('concurrent map workers', mostMapping, { atLeast: workers });
   cluster.world.bound('concurrent reduce workers', mostReducing, { atLeast: workers });
@@ -203,7 +210,7 @@ const MOST_CALLS = 24;
  */
 export async function playFailing(cluster: Cluster, { app, callMs, workers }: FailingJob): Promise<void> {
   const nodes = cluster.workers.slice(0, workers);
-  const workerTimeoutMs = Math.max(N.WORKER_TIMEOUT_MS, Math.ceil(callMs / 2));
+  const workerTimeoutMs = Math.max(WORKER_TIMEOUT_MS, Math.ceil(callMs / 2));
   const skips = app === 'scaled';
   // Give each file a single key, so that the comparison function isn't called until the reduce task.
   const texts = skips
@@ -213,7 +220,7 @@ export async function playFailing(cluster: Cluster, { app, callMs, workers }: Fa
   const job = { reduceTasks: 1, workerTimeoutMs, skipBadRecords: skips, backupTasks: callMs === 0 };
   const options = { app, inputs, recordMs: callMs, keyMs: callMs, job, ...(skips ? { isBad } : {}) };
   cluster.launch(options, nodes, { callMs, workerTimeoutMs });
-  const withinMs = MOST_CALLS * callMs + N.stretch(N.SLACK_MS + 4 * N.PER_FAILURE_MS, workerTimeoutMs);
+  const withinMs = MOST_CALLS * callMs + stretch(SLACK_MS + 4 * PER_FAILURE_MS, workerTimeoutMs);
   if (skips) {
     await cluster.succeedEventually(withinMs);
     return checkTries(cluster, 2, isBad);
@@ -222,6 +229,6 @@ export async function playFailing(cluster: Cluster, { app, callMs, workers }: Fa
   // A worker doesn't have to call the combiner, so a job with a failing combiner may succeed.
   if (app === 'failing-combine' && cluster.progress?.state !== 'failed') return;
   // A worker may finish its other task first.
-  await cluster.exit(nodes, 2 * callMs + N.stretch(N.EXIT_MS, workerTimeoutMs));
+  await cluster.exit(nodes, 2 * callMs + stretch(EXIT_MS, workerTimeoutMs));
   await checkFailure(cluster, 0);
 }
