@@ -78,7 +78,7 @@ const events = defineGeneralTest<Cluster, EventsPlan>({
 });
 
 /** The graded version of {@link events}. */
-export const eventWorlds = defineTest<Cluster, EventsPlan[]>({
+export const eventWorlds = defineGeneralTest<Cluster, EventsPlan[]>({
   id: 'mapreduce/B/event-worlds',
   title: 'Faults at single events',
   about:
@@ -86,7 +86,6 @@ export const eventWorlds = defineTest<Cluster, EventsPlan[]>({
     'crash, pause or are disconnected right after an event, such as a commit or a restart. Each output ' +
     'must still match a sequential run, and each job must finish in time (paper §3.3).',
   points: 2,
-  general: true,
   servers: 3,
   network: reliable,
   timeLimitMs: TIME_LIMIT_MS,
