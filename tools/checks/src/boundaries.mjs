@@ -4,7 +4,8 @@
  * runner, simulator, libs. A lab's suite never imports an implementation; the runner passes one in.
  */
 
-const TEST = '/test/';
+/** A package's tests. `tools/cli/src/test` is a command's source. */
+const TEST = '(?<!/src)/test/';
 const STARTER = '^labs/[^/]+/starter/';
 /** Captures a file's package, which rules refer to as $1. */
 const PACKAGE =
@@ -18,6 +19,25 @@ const SIMULATED = [
   '^test-harness/simulator/src/(?!node/)',
   '^test-harness/src/(?:explore|faults|judges|services|suite)\\.ts$',
   '^labs/[^/]+/(?!test/|starter/)',
+];
+
+/** A part's folder in a suite, such as `a`, and the file in it that lists the part's tests. */
+const PART = '^labs/[^/]+/suite/[a-z]/';
+const PART_INDEX = `${PART}index\\.ts$`;
+
+/** The files that gather a lab's tests. */
+const TEST_LISTS = [PART_INDEX, '^labs/[^/]+/lab\\.ts$', '^labs/consensus/src/index\\.ts$'];
+
+/** The only files that may import code that exists for earlier releases. */
+const RELEASED_ENTRIES = [
+  PART_INDEX,
+  '^labs/[^/]+/src/words\\.ts$',
+  '^libs/linearizability/src/(?:index|words)\\.ts$',
+  '^test-harness/simulator/src/(?:failure/failure-file|suite/(?:verdict|words)|text/index)\\.ts$',
+  '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
+  '^tools/cli/src/shared/choose\\.ts$',
+  '^tools/grader/src/(?:config/plan|regrade|score-lab|stored-runs/stored-runs)\\.ts$',
+  '^tools/mr/src/same-job\\.ts$',
 ];
 
 /** For each package folder: the packages it may import, and the extra ones its tests may import. */
@@ -77,6 +97,28 @@ export default {
       severity: 'error',
       from: { path: PACKAGE, pathNot: ['^tools/', TEST] },
       to: { path: PACKAGE, pathNot: '^$1/', dependencyTypesNot: ['aliased-workspace'] },
+    },
+    {
+      name: 'released',
+      comment:
+        'This code exists only for earlier releases. Only the files in RELEASED_ENTRIES may import it.',
+      severity: 'error',
+      from: { pathNot: ['/released/', TEST, ...RELEASED_ENTRIES] },
+      to: { path: '/(?:src|suite)/released/' },
+    },
+    {
+      name: 'suite-folders',
+      comment: "A suite's file may import only its own folder and shared/. Move what both need into shared/.",
+      severity: 'error',
+      from: { path: '^(labs/[^/]+/suite)/([^/]+)/', pathNot: [PART_INDEX, '/released/'] },
+      to: { path: '^$1/', pathNot: ['^$1/$2/', '^$1/shared/'] },
+    },
+    {
+      name: 'test-file',
+      comment: 'A test file is no library for other tests. Move what they share into shared/.',
+      severity: 'error',
+      from: { pathNot: [TEST, '/released/index\\.ts$', ...TEST_LISTS] },
+      to: { path: [PART, '^labs/[^/]+/suite/[^/]+/tests\\.ts$'] },
     },
     {
       name: 'circle',

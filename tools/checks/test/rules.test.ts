@@ -118,6 +118,16 @@ const IMPORTS: readonly (readonly [file: string, text: string, rule: string | un
   ['labs/raft/suite', `import '@lockstep/test-harness';`, 'simulated'],
   ['test-harness/simulator/src/world', `import '../node/engine.ts';`, 'simulated'],
   ['labs/raft/suite', `import '../test/helper.ts';`, 'simulated'],
+  ['labs/raft/src', `import '../suite/released/index.ts';`, 'released'],
+  ['labs/raft/suite/worlds', `import '../released/index.ts';`, 'released'],
+  ['labs/raft/test', `import '../suite/released/index.ts';`, undefined],
+  ['labs/raft/suite/a', `import '../worlds/plan.ts';`, 'suite-folders'],
+  ['labs/raft/suite/shared', `import '../worlds/plan.ts';`, 'suite-folders'],
+  ['labs/raft/suite/worlds', `import './plan.ts';\nimport '../shared/limits.ts';`, undefined],
+  ['labs/raft/suite/released', `import '../worlds/plan.ts';`, undefined],
+  ['labs/raft/suite/a', `import './election.ts';`, 'test-file'],
+  ['labs/raft/suite/released', `import '../a/election.ts';`, 'test-file'],
+  ['labs/raft/suite/worlds', `import './tests.ts';`, 'test-file'],
   ['tools/cli/src', `import '@lockstep/nowhere';`, 'unknown'],
 ];
 
@@ -157,6 +167,8 @@ beforeAll(async () => {
   write('labs/raft/lab.ts', '');
   write('test-harness/simulator/src/node/engine.ts', '');
   write('labs/raft/test/helper.ts', '');
+  for (const file of ['a/election', 'released/index', 'shared/limits', 'worlds/plan', 'worlds/tests'])
+    write(`labs/raft/suite/${file}.ts`, '');
   for (const [index, [folder, text]] of IMPORTS.entries()) write(`${folder}/import${index}.ts`, text);
   write('libs/rsm/src/one.ts', "import type { Two } from './two.ts';");
   write('libs/rsm/src/two.ts', "import { one } from './one.ts';");

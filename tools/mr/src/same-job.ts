@@ -1,3 +1,5 @@
+import { RELEASED_APPS } from './released/app-hashes.ts';
+
 /*
  * A job identifies its application as `NAME:HASH`. NAME is the name of a built-in application, or `file`. The hash
  * ignores comments and paths. Releases up to eecf59b6 stored only a hash of the bundle, which depended on both.
@@ -11,19 +13,6 @@ export type Relation =
   | 'earlier-release'
   /** Only the code differs, perhaps because Lockstep was upgraded. We have to compare the outputs. */
   | 'unverified';
-
-/**
- * Prefixes of the hashes that releases de04aba, cd46579 and eecf59b6 computed for the built-in applications, when run
- * from the root of a clone.
- */
-const RELEASED: Readonly<Record<string, readonly string[]>> = {
-  'word-count': ['73b291ad4787e971', '1d96371aed1ea0f7'],
-  indexer: ['9bac4f3346b43491', '2417e422668769c4'],
-  grep: ['05abb0dedb28d309', '5038cbf7b3a2f696'],
-  'inverted-links': ['525330a3745e0f27'],
-  sort: ['0fbf42715d6f0af8', '877037bc8db0c503'],
-  'top-k': ['df35362594156e57'],
-};
 
 interface Fingerprint {
   readonly app: string;
@@ -51,8 +40,8 @@ function relateApps(stored: string, current: string, bareHash: string): Relation
   const [name] = current.split(':');
   if (stored.includes(':'))
     return name !== 'file' && stored.startsWith(`${name}:`) ? 'unverified' : 'different';
-  const released = Object.keys(RELEASED).find((app) =>
-    RELEASED[app]?.some((start) => stored.startsWith(start)),
+  const released = Object.keys(RELEASED_APPS).find((app) =>
+    RELEASED_APPS[app]?.some((start) => stored.startsWith(start)),
   );
   if (released === undefined || name === 'file') return 'unverified';
   return released === name ? 'earlier-release' : 'different';

@@ -5,7 +5,7 @@ import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll, readAndAppend } from '../../src/tasks.ts';
 import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
-import { askUnheard } from './lost-replies.ts';
+import { askUnheard } from '../shared/lost-replies.ts';
 
 /** Tests that an arriving shard's sessions don't overwrite those of other shards. */
 export const retriesInBothGroups = defineTest<Cluster>({

@@ -6,7 +6,7 @@ import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll, readAndAppend } from '../../src/tasks.ts';
 import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
-import { askUnheard } from './lost-replies.ts';
+import { askUnheard } from '../shared/lost-replies.ts';
 
 /** Tests that sessions move with their shard. */
 export const retries = defineTest<Cluster>({

@@ -4,7 +4,7 @@ import { drawSeeds } from '../../src/tasks.ts';
 import { audit, bankLoad, openAccounts } from '../../src/transaction-load.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
-import { LOAD_MS } from './mixed-load.ts';
+import { LOAD_MS } from '../shared/mixed-load.ts';
 
 /** Tests that transfers between groups are atomic. */
 export const bank = defineTest<Cluster, number[]>({

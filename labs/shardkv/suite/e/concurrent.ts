@@ -1,5 +1,5 @@
 import { reliable } from '../shared/networks.ts';
-import { loadTest } from './mixed-load.ts';
+import { loadTest } from '../shared/mixed-load.ts';
 
 /** Tests conflicting transactions without faults. */
 export const concurrent = loadTest({

@@ -5,7 +5,7 @@ import { LOG_BYTES } from '../../src/numbers.ts';
 import { restartGroup } from '../../src/restart.ts';
 import { readAll } from '../../src/tasks.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
-import { all, keysOf } from './across-groups.ts';
+import { all, keysOf } from '../shared/across-groups.ts';
 
 const GROUPS = [1, 2, 3];
 /**

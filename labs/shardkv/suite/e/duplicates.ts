@@ -1,5 +1,5 @@
 import { duplicating } from '../shared/networks.ts';
-import { loadTest } from './mixed-load.ts';
+import { loadTest } from '../shared/mixed-load.ts';
 
 /** Tests conflicting transactions whose messages arrive twice. */
 export const duplicates = loadTest({

@@ -3,7 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/tasks.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
-import { all, keysOf } from './across-groups.ts';
+import { all, keysOf } from '../shared/across-groups.ts';
 
 const ROUNDS = 8;
 /** Long enough for another client to write both keys, and short enough that the transaction doesn't time out. */

@@ -1,5 +1,5 @@
 import { unreliable } from '../shared/networks.ts';
-import { loadTest } from './mixed-load.ts';
+import { loadTest } from '../shared/mixed-load.ts';
 
 /** Tests conflicting transactions whose messages are lost. */
 export const unreliableLoad = loadTest({

@@ -5,7 +5,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
 import { drawSeeds, readAll } from '../../src/tasks.ts';
 import { beginTransactions } from '../../src/transaction-load.ts';
-import { TRANSACTIONS_MS } from '../shared/limits.ts';
+import { TRANSACTIONS_MS } from './limits.ts';
 
 /** How long the clients keep working. */
 export const LOAD_MS = 350;
