@@ -31,6 +31,10 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     for (const path of [
       `labs/${LAB}/lab.ts`,
       `labs/${LAB}/README.md`,
+      `labs/${LAB}/suite/a/index.ts`,
+      `labs/${LAB}/suite/worlds/tests.ts`,
+      `labs/${LAB}/suite/scale/plan.ts`,
+      `labs/${LAB}/suite/shared/limits.ts`,
       `labs/${LAB}/starter/${LAB}.ts`,
       `libs/${LAB}/src/index.ts`,
       `libs/api/src/${LAB}.ts`,

@@ -67,6 +67,7 @@ function nextSteps({ name }: Names): string {
     '  npm install                 links the new packages',
     `  npx lockstep test ${name}    runs the suite on the reference`,
     `  npx lockstep bugs ${name}    shows which test catches which bug`,
+    `  npm run hashes -- ${name}    pins the trace hashes; repeat it whenever you change a test`,
     '',
   ].join('\n');
 }
