@@ -28,7 +28,7 @@ function grades(folder: string): unknown {
   for (const { tests } of [...results.labs, ...results.submissions.flatMap(({ labs }) => labs)])
     tests.sort((a, b) => (a.id < b.id ? -1 : 1));
   for (const one of results.submissions.flatMap(({ labs }) => labs).flatMap(({ tests }) => tests))
-    if (CORRECTED_TESTS.includes(one.id)) delete one.failure;
+    if (CORRECTED_TESTS.some((id) => id === one.id || id.startsWith(`${one.id}/`))) delete one.failure;
   return JSON.parse(
     JSON.stringify(results, (key, value: unknown) => (NOT_PART_OF_A_GRADE.has(key) ? undefined : value)),
   );

@@ -1,24 +1,26 @@
 import PQueue from 'p-queue';
 import { show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
-import type { Bundle, LabInfo, ReadOutcome, Row } from '@lockstep/test-harness/runner';
+import type { BuildOutcome, Bundle, LabInfo, ReadOutcome, Row } from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
-import { relative } from 'node:path';
+import { posix, relative } from 'node:path';
 import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
-import { nodeMajor, ReferenceShelf, testsOf, type Loaded, type LoadedLayer } from './runs/implementation.ts';
+import { nodeMajor, ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
 import { RESULTS_VERSION, TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
 import type { TestScore } from './points/score.ts';
 import { findCeiling } from './points/ceiling.ts';
-import { checkLists } from './points/check-lists.ts';
+import { checkLists, refuseUnknownStudents } from './points/check-lists.ts';
 import { settle } from './points/settle.ts';
 import { locateEntry, misplacedWork } from './class/entry.ts';
 import { runningExtension } from './class/evidence.ts';
 import { matchClass, othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
-import { hashOfCode } from './class/plain-code.ts';
+import { otherVersions } from './class/other-versions.ts';
+import { followImports, hashOfCode } from './class/plain-code.ts';
+import { ROUTINE_NOTES } from './class/routine-notes.ts';
 import { placeOf } from './class/replacements.ts';
 import type { Submission } from './class/submissions.ts';
 import { isShown, type Grading } from './config/grading.ts';
@@ -86,6 +88,7 @@ export async function gradeClass(
   const everybody = matchClass(submissions, grading.roster);
   const all = [...everybody.identities.values(), ...everybody.absent.map(({ identity }) => identity)];
   checkLists(all, grading, options.hasUnknownOthers);
+  if (submissions.some(({ isNamedAlone }) => isNamedAlone !== true)) refuseUnknownStudents(everybody);
   const { identities, absent } = options.select?.(everybody) ?? everybody;
   const queue = new PQueue({ concurrency: options.jobs });
   options.watchJobs?.((jobs) => {
@@ -208,15 +211,26 @@ class SubmissionGrader {
         const doubt = work ?? (extension && `${missing} ${extension}`);
         return doubt === undefined ? unscored(lab, 'missing', missing) : forReview(lab, 'missing', doubt);
       }
-      if (spelled !== undefined) this.notes.push(`Used ${show(spelled)} as ${lab.entry}.`);
-      if (folder !== undefined) this.notes.push(`${lab.entry} was found in ${show(folder)}.`);
+      const { problem, notes } = otherVersions(
+        lab,
+        read.sources,
+        spelled ?? posix.join(folder ?? '', lab.entry),
+      );
+      if (problem !== undefined) return forReview(lab, 'missing', problem);
+      if (spelled !== undefined) this.notes.push(ROUTINE_NOTES.spelled(lab.entry, spelled));
+      if (folder !== undefined) this.notes.push(ROUTINE_NOTES.found(lab.entry, folder));
+      this.notes.push(...notes);
       this.code[lab.id] = hashOfCode(lab.entry, sources.files);
       const built = await this.#task.engine.buildSources(sources, lab);
-      if (!built.ok) return unscored(lab, 'refused', built.message);
+      if (!built.ok) return refusal(lab, lab, sources, built);
       ({ hash } = built.bundle);
       const layers = await this.#layersOf(plan, read.sources);
-      if (typeof layers === 'string') return unscored(lab, 'refused', layers, hash);
-      return await this.#score(plan, built.bundle, layers);
+      if ('refused' in layers) return { ...layers.refused, hash };
+      const result = await this.#score(plan, built.bundle, layers.loaded);
+      const empty = result.points === 0 ? emptyFileIn(lab, sources) : undefined;
+      if (empty !== undefined && empty !== lab.entry)
+        this.notes.push(`${show(empty)} is empty. The upload may have failed.`);
+      return result;
     } catch (error) {
       return unscored(lab, 'not-graded', error instanceof Error ? error.message : String(error), hash);
     }
@@ -265,21 +279,28 @@ class SubmissionGrader {
     return relative(process.cwd(), this.#task.submission.handin.path) || '.';
   }
 
-  /** Returns the lower layers, or a message if the submission's own are missing or don't build. */
-  async #layersOf(plan: LabPlan, everything: Sources): Promise<Record<string, LoadedLayer> | string> {
-    const { engine, references } = this.#task;
+  /** Returns the lower layers, or the lab's result if the submission's own are missing or don't build. */
+  async #layersOf(
+    plan: LabPlan,
+    everything: Sources,
+  ): Promise<{ loaded: Loaded['layers'] } | { refused: LabResult }> {
+    const { engine, references, allLabs } = this.#task;
     const layers = await references.layersOf(plan.lab);
-    if (plan.layers === 'reference') return layers;
-    for (const id of plan.lab.layers) {
+    for (const id of plan.layers === 'own' ? plan.lab.layers : []) {
       const below = references.lab(id);
-      const { sources, missing = '' } = locateEntry(below, everything);
-      if (sources === undefined)
-        return `${missing} ${plan.lab.title} is graded on top of the student's own implementation.`;
+      const { sources, folder = '', spelled, missing = '' } = locateEntry(below, everything);
+      const doubt =
+        sources === undefined
+          ? misplacedWork(below, everything, allLabs)
+          : otherVersions(below, everything, spelled ?? posix.join(folder, below.entry)).problem;
+      const why = `${plan.lab.title} is graded on top of the student's own implementation.`;
+      if (doubt !== undefined) return { refused: forReview(plan.lab, 'refused', `${doubt} ${why}`) };
+      if (sources === undefined) return { refused: unscored(plan.lab, 'refused', `${missing} ${why}`) };
       const built = await engine.buildSources(sources, below);
-      if (!built.ok) return built.message;
+      if (!built.ok) return { refused: refusal(plan.lab, below, sources, built) };
       layers[id] = { bundle: built.bundle, path: this.#path, reference: await references.bundle(id) };
     }
-    return layers;
+    return { loaded: layers };
   }
 
   #artefact(test: string, seed: string): string {
@@ -319,6 +340,22 @@ class SubmissionGrader {
     const { explanation } = recorded.verdict;
     return { ...whole, failure: { ...failure, ...(explanation && { explanation }), artefact } };
   }
+}
+
+/** Code that doesn't build earns 0, unless one of its files is empty. That usually means that the upload failed. */
+function refusal(
+  lab: LabInfo,
+  built: LabInfo,
+  sources: Sources,
+  { code, message }: BuildOutcome & { ok: false },
+): LabResult {
+  const empty = code === 'syntax' ? undefined : emptyFileIn(built, sources);
+  if (empty === undefined) return unscored(lab, 'refused', message);
+  return forReview(lab, 'refused', `${show(empty)} is empty. The upload may have failed.`);
+}
+
+function emptyFileIn({ entry }: LabInfo, { files }: Sources): string | undefined {
+  return followImports(entry, files).reached.find((path) => files.get(path)?.trim() === '');
 }
 
 const NOTHING = 'Nothing was handed in.';

@@ -1,5 +1,15 @@
 export { changedByLooks, firstDifference, recordFailures } from './runs/artefacts.ts';
 export type { Recordings, RecordOptions } from './runs/artefacts.ts';
+export {
+  adjustmentsOf,
+  adjustmentsOfLab,
+  adjustmentsOfTotal,
+  formatArithmetic,
+} from './points/arithmetic.ts';
+export type { Adjustment } from './points/arithmetic.ts';
+export { MARKED_LATE } from './points/settle.ts';
+export { isRoutineNote } from './class/routine-notes.ts';
+export { withControlRuns } from './runs/control-runs.ts';
 export { comparePoints, groupChanges } from './points/compare.ts';
 export type { PointsChange } from './points/compare.ts';
 export { copySources } from './class/copy-sources.ts';
@@ -9,6 +19,7 @@ export type { Override } from './config/overrides.ts';
 export type { LabPlan } from './config/plan.ts';
 export { readGradingConfig } from './config/read.ts';
 export { plainKey } from './config/tables.ts';
+export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';
 export type { ReadConfig } from './config/read.ts';
 export type { Roster, RosterEntry } from './config/roster.ts';

@@ -99,7 +99,7 @@ describe('a roster', () => {
     expect(jörg?.extendedTo).toMatch(/5\. Oktober 2026/);
   });
 
-  test('reports unused columns and skipped rows', () => {
+  test('reports skipped rows, but not the platform’s usual columns', () => {
     const gradebook = [
       'LastName,FirstName,ID,SIS Login ID,Section,Lab 2 (4711)',
       ',,,,,Manual Posting',
@@ -109,7 +109,6 @@ describe('a roster', () => {
     ].join('\n');
     expect(roster(gradebook).roster).toMatchObject([{ id: '11', name: 'Jane Doe' }]);
     expect(roster(gradebook).notes).toEqual([
-      expect.stringContaining('unused columns: Section, Lab 2 (4711).'),
       expect.stringContaining('skipped as non-students: Test Student.'),
     ]);
   });

@@ -78,6 +78,7 @@ describe('an exported gradebook', () => {
     expect(rows.map((row) => row['Student'])).toContain("O'Connor, François");
     expect(rows.map((row) => row['Student'])).not.toContain('Student, Test');
     expect(notes).toEqual([
+      'The points go into the column "Lab 2 (811)".',
       'Points are converted: 20 points in Lockstep are 10 in the gradebook.',
       expect.stringMatching(/^Not graded: 5012\. .*text\.html/),
       expect.stringMatching(/^Not graded: 5013\. .*link\.html/),

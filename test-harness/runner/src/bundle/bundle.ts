@@ -64,17 +64,24 @@ const replySchema = z.discriminatedUnion('ok', [
   z.object({ ok: z.literal(false), code: z.enum(CODES), message: z.string().max(2000) }),
 ]);
 
-/** Bundles the entry file and what it imports from `sources`, in a child process. */
+/**
+ * Bundles the entry file and what it imports from `sources`, in a child process.
+ *
+ * @throws `Error` if the bundler doesn't work at all.
+ */
 export async function bundleSources(
   sources: Sources,
   entry: string,
   options: BundleOptions,
 ): Promise<BuildOutcome> {
   if (!sources.files.has(entry)) return noEntry(sources, entry);
+  if (sources.files.get(entry)?.trim() === '')
+    return { ok: false, code: 'refused-file', message: `${entry} is empty.` };
   const request = JSON.stringify(requestFor(sources, entry, options));
   let [reply, end] = await askBuilder(request, BUILD_WALL_MS, waiting);
   // Retry in a fresh child with more time, in case the machine was at fault and not the submission.
-  if (reply === undefined) [reply, end] = await askBuilder(request, RETRY_FACTOR * BUILD_WALL_MS, none);
+  if (!isAnswer(reply)) [reply, end] = await askBuilder(request, RETRY_FACTOR * BUILD_WALL_MS, none);
+  if (!isAnswer(reply)) await checkBundler();
   if (reply === undefined) return died(end);
   return outcomeOf(reply, sources, options);
 }
@@ -102,6 +109,27 @@ function outcomeOf(reply: BuildReply, sources: Sources, options: BundleOptions):
 
 type Reply = z.infer<typeof replySchema>;
 
+function isAnswer(reply: Reply | undefined): boolean {
+  return reply !== undefined && !hasCrashed(reply);
+}
+
+/** Throws unless the bundler can build a trivial file, so that a broken installation isn't blamed on a submission. */
+async function checkBundler(): Promise<void> {
+  const sources = {
+    name: 'check',
+    root: '/',
+    files: new Map([['check.ts', 'export const one = 1;']]),
+    unread: new Map(),
+  };
+  const request = JSON.stringify(requestFor(sources, 'check.ts', { name: sources.name, debug: false }));
+  const [reply] = await askBuilder(request, RETRY_FACTOR * BUILD_WALL_MS, none);
+  if (reply?.ok === true) return;
+  throw new Error(
+    "Lockstep's bundler, esbuild, doesn't work on this machine. If node_modules comes from another system, " +
+      'install it again here. Otherwise check that there is enough free memory and disk space.',
+  );
+}
+
 async function askBuilder(
   request: string,
   wallMs: number,
@@ -119,7 +147,7 @@ async function askBuilder(
   const keeper = new ChildKeeper(undefined, children);
   const onLine = (line: string): boolean => {
     reply = parseReply(line);
-    return reply !== undefined && !hasCrashed(reply);
+    return isAnswer(reply);
   };
   const end = await keeper.ask(options, { input: () => request, wallMs, onLine });
   await keeper.close();

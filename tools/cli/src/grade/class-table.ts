@@ -1,12 +1,34 @@
-import type { FolderGrade, LabResult, SubmissionResult } from '@lockstep/grader';
+import {
+  adjustmentsOf,
+  adjustmentsOfLab,
+  adjustmentsOfTotal,
+  formatArithmetic,
+  isRoutineNote,
+  type Adjustment,
+  type FolderGrade,
+  type LabResult,
+  type SubmissionResult,
+} from '@lockstep/grader';
 import { fit, headline, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
 import { whose } from './preview-table.ts';
 
-/** Prints the results table, with one line per submission and lab. */
-export function showClass(io: Io, { results: all, updated }: FolderGrade, out: string): void {
+/** With more lines than this, the table pushes the earlier output off the screen. */
+const SCREEN_LINES = 12;
+
+/**
+ * Prints the results table, with one line per submission and lab.
+ *
+ * @param warnings the notes on the settings, which were printed before the grading.
+ */
+export function showClass(
+  io: Io,
+  { results: all, updated }: FolderGrade,
+  out: string,
+  warnings: readonly string[] = [],
+): void {
   const own = all.submissions.filter(({ name }) => updated.has(name));
   const results = own.length === 0 ? all : { ...all, submissions: own };
   const hasLabs = results.labs.length > 1;
@@ -18,19 +40,12 @@ export function showClass(io: Io, { results: all, updated }: FolderGrade, out: s
   const studentColumns = Math.max(0, ...students.map((text) => (text === '' ? 0 : text.length + 2)));
   const room = Math.max(24, io.columns - nameColumns - studentColumns - (hasLabs ? 44 : 34));
   const rows = results.submissions.flatMap((submission, row) =>
-    submission.labs.map((lab, i) => {
-      const name = i === 0 ? fit(visibleText(submission.name), nameColumns) : '';
-      // With a single lab, show the final points, after overrides and late penalties.
-      const points = hasLabs ? lab.points : submission.points;
-      return [
-        name,
-        ...(studentColumns > 0 ? [i === 0 ? (students[row] ?? '') : ''] : []),
-        ...(hasLabs ? [lab.lab] : []),
-        pointsOf(io, { ...lab, points }),
-        testsOf(io, lab),
-        fit(visibleText(whatHappened(io, lab)), room),
-      ];
-    }),
+    linesOf(io, submission, room).map(({ lab, cells }, i) => [
+      i === 0 ? fit(visibleText(submission.name), nameColumns) : '',
+      ...(studentColumns > 0 ? [i === 0 ? (students[row] ?? '') : ''] : []),
+      ...(hasLabs ? [lab] : []),
+      ...cells,
+    ]),
   );
   const columns = [
     { title: said(io, 'submission') },
@@ -45,35 +60,73 @@ export function showClass(io: Io, { results: all, updated }: FolderGrade, out: s
   if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
   showNotes(io, results.submissions);
   showReviews(io, results.submissions);
+  if (rows.length > SCREEN_LINES && warnings.length > 0)
+    io.err(['', ...warnings.map((note) => visibleText(said(io, note)))].join('\n'));
   io.out('');
   io.out(said(io, `Report:  ${join(out, 'report.html')}`));
   io.out(said(io, `Results: ${join(out, 'results.json')}`));
 }
 
-/** How many notes to print, and how many names per note. The report has the rest. */
+interface Line {
+  readonly lab: string;
+  /** The points, the tests and the reasons. */
+  readonly cells: readonly string[];
+}
+
+/**
+ * A submission's lines in the table. With several labs, the total gets its own line if it isn't simply their sum.
+ *
+ * @param room the width for the reasons. The arithmetic is never cut off.
+ */
+function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
+  const { labs, status } = submission;
+  const why = (points: number, adjustments: readonly Adjustment[], rest = ''): string => {
+    const arithmetic = formatArithmetic(points, adjustments, (cause) => said(io, cause));
+    const left = arithmetic === '' ? room : Math.max(12, room - arithmetic.length - 2);
+    return [arithmetic, fit(visibleText(rest), left)].filter((text) => text !== '').join('; ');
+  };
+  const total = pointsOf(io, status === 'graded', submission);
+  const lines = labs.map((lab) => {
+    const isAlone = labs.length === 1;
+    const hasPoints = isAlone ? status === 'graded' : lab.status !== 'not-graded' && lab.needsReview !== true;
+    const adjustments = isAlone ? adjustmentsOf(submission) : adjustmentsOfLab(lab);
+    const score = isAlone ? submission : lab;
+    const reasons = why(score.points, hasPoints ? adjustments : [], whatHappened(io, lab));
+    return { lab: lab.lab, cells: [pointsOf(io, hasPoints, score), testsOf(io, lab), reasons] };
+  });
+  const adjustments = labs.length === 1 || status !== 'graded' ? [] : adjustmentsOfTotal(submission);
+  if (adjustments.length === 0) return lines;
+  return [...lines, { lab: said(io, 'total'), cells: [total, '', why(submission.points, adjustments)] }];
+}
+
+/** How many routine notes to print, and how many names per note. The report has the rest. */
 const SHOWN = { notes: 10, names: 3 };
 
-/** Prints each distinct note once, with the submissions it applies to. */
+/** Prints each distinct note once, with the submissions it applies to. Routine notes come first, and may be cut. */
 function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
   const names = new Map<string, string[]>();
   for (const { name, notes = [] } of submissions)
     for (const note of notes) names.set(note, [...(names.get(note) ?? []), name]);
   if (names.size > 0) io.out('');
-  for (const [note, all] of [...names].slice(0, SHOWN.notes)) {
+  const show = (note: string): void => {
+    const all = names.get(note) ?? [];
     const more = all.length - SHOWN.names;
     const who = `${all.slice(0, SHOWN.names).join(', ')}${more > 0 ? said(io, ` and ${more} more`) : ''}`;
     io.out(visibleText(`${who}: ${said(io, note)}`));
-  }
-  if (names.size > SHOWN.notes)
-    io.out(said(io, `${count(names.size - SHOWN.notes, 'further note')} in the report`));
+  };
+  const routine = [...names.keys()].filter(isRoutineNote);
+  routine.slice(0, SHOWN.notes).forEach(show);
+  if (routine.length > SHOWN.notes)
+    io.out(said(io, `${count(routine.length - SHOWN.notes, 'further note')} in the report`));
+  for (const note of names.keys()) if (!isRoutineNote(note)) show(note);
 }
 
 /** Prints the full reason for each student who gets no score, because the table truncates long reasons. */
 function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
   const names = new Map<string, string[]>();
   for (const { name, status, labs } of submissions) {
-    const reason = labs.find(({ needsReview }) => needsReview === true)?.reason;
-    if (status === 'not-graded' && reason !== undefined)
+    const reason = labs.find((lab) => lab.needsReview === true || lab.status === 'not-graded')?.reason;
+    if (status === 'not-graded' && reason !== undefined && reason !== 'Interrupted.')
       names.set(reason, [...(names.get(reason) ?? []), name]);
   }
   if (names.size === 0) return;
@@ -90,9 +143,13 @@ export function scoreLine(io: Io, { status, points, possible, labs }: Submission
   return said(io, score) + (reason === undefined ? '' : ` (${visibleText(said(io, reason))})`);
 }
 
-function pointsOf(io: Io, { status, needsReview, points, possible }: LabResult): string {
+function pointsOf(
+  io: Io,
+  hasPoints: boolean,
+  { points, possible }: Pick<LabResult, 'points' | 'possible'>,
+): string {
   const { colors } = io;
-  if (status === 'not-graded' || needsReview === true) return colors.yellow('?');
+  if (!hasPoints) return colors.yellow('?');
   const text = outOf(io, formatPoints(points), formatPoints(possible));
   if (points === possible) return colors.green(text);
   return points === 0 ? colors.red(text) : colors.yellow(text);
@@ -104,7 +161,7 @@ function testsOf(io: Io, { status, tests }: LabResult): string {
 }
 
 /** Explains lost points: why the lab didn't run, or which properties failed most often. */
-function whatHappened(io: Io, { status, reason, ceiling, tests }: LabResult): string {
+function whatHappened(io: Io, { status, reason, tests }: LabResult): string {
   if (status === 'not-graded') return `${said(io, 'not graded')}: ${said(io, reason ?? '')}`;
   if (reason !== undefined) return said(io, reason);
   const faults = tests.filter((test) => test.status === 'suite-fault').length;
@@ -117,7 +174,6 @@ function whatHappened(io: Io, { status, reason, ceiling, tests }: LabResult): st
   const reasons = [...counts]
     .sort(([, a], [, b]) => b - a)
     .map(([what, n]) => (n === 1 ? said(io, what) : `${said(io, what)} (${n})`));
-  if (ceiling !== undefined) reasons.unshift(said(io, `capped at ${ceiling.percent} %`));
   if (faults > 0)
     reasons.push(said(io, `${count(faults, 'test')} not counted because of a problem in the suite`));
   return reasons.join(', ');

@@ -13,8 +13,8 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
     )
     .argument(
       '<path...>',
-      'individual submissions, or a folder with a whole class, such as an unpacked Canvas, Moodle or ' +
-        'Gradescope export',
+      'individual submissions, or a folder with a whole class, such as an unpacked download from ' +
+        'Canvas, Moodle, Blackboard, Brightspace or Gradescope',
     )
     .option(
       '--config <file>',

@@ -11,11 +11,14 @@ import {
   matchClass,
   NO_CONFIG,
   NothingToGrade,
+  notesOnUnnamedConfigs,
+  notesOnUnnamedLists,
   previewClass,
   readGradingConfig,
   readResults,
   ResultsFolder,
   suiteFiles,
+  withControlRuns,
   type ClassList,
   type Difference,
   type Expected,
@@ -28,7 +31,7 @@ import {
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { readFileSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
@@ -90,9 +93,9 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
       );
     }
     const jobs = options.jobs ?? defaultJobs();
-    for (const note of grading.notes) io.err(visibleText(said(io, note)));
     const preview = await withUsageErrors(() => previewOf(labs, list, grading, folder, options, jobs));
     showPreview(io, preview, jobs);
+    for (const note of grading.notes) io.err(visibleText(said(io, note)));
     return EXIT.ok;
   }
   const [graded, isInterrupted] = await interruptible(async (signal) => {
@@ -102,7 +105,7 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
   if (graded.faults.length > 0) writeErrorDetails(graded.faults.join('\n\n'));
   const isForPrograms = options.json === true || options.ndjson === true;
   if (options.json === true) io.out(JSON.stringify(graded.results, null, 2));
-  else if (!isForPrograms) showClass(io, graded, options.out);
+  else if (!isForPrograms) showClass(io, graded, options.out, grading.notes);
   if (before !== undefined) showChanges(isForPrograms ? toErrors(io) : io, before, graded.results);
   return settle(io, graded, expected, isInterrupted);
 }
@@ -153,7 +156,19 @@ async function prepare(
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
   const { doubt } = isClass ? matchClass(list.submissions, grading.roster) : {};
-  const notes = [...grading.notes, ...notesOnLabs(config, labs), ...(doubt === undefined ? [] : [doubt])];
+  const unnamed =
+    options.config === undefined
+      ? notesOnUnnamedConfigs([
+          '.',
+          ...(isClass ? paths.flatMap((path) => [path, dirname(resolve(path))]) : []),
+        ])
+      : notesOnUnnamedLists(read);
+  const notes = [
+    ...grading.notes,
+    ...unnamed,
+    ...notesOnLabs(config, labs),
+    ...(doubt === undefined ? [] : [doubt]),
+  ];
   return [graded, { ...grading, notes }];
 }
 
@@ -213,7 +228,7 @@ async function run(
     io.err(said(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));
   try {
     return await withRunsWhere(options, labs, say, (engine, pace) =>
-      gradeIntoFolder(engine, labs, submissions, grading, folder, {
+      gradeIntoFolder(withControlRuns(engine), labs, submissions, grading, folder, {
         ...pace,
         signal,
         ...(options.student === undefined ? {} : { students: options.student }),

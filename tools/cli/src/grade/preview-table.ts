@@ -1,4 +1,4 @@
-import type { Preview, SubmissionResult } from '@lockstep/grader';
+import { MARKED_LATE, type Preview, type SubmissionResult } from '@lockstep/grader';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../shared/io.ts';
 import { count, renderTable } from '../shared/table.ts';
@@ -18,11 +18,19 @@ export function showPreview(io: Io, { submissions, runs, known, estimatedMs }: P
   io.out(renderTable(io, columns, rows));
   io.out('');
   const of = (status: string): number => submissions.filter((row) => worst(row) === status).length;
-  const late = submissions.filter((row) => row.late !== undefined).length;
+  const late = submissions.filter((row) => row.late !== undefined || isMarkedLate(row)).length;
   const [ready, missing, refused] = ['graded', 'missing', 'refused'].map(of);
   io.out(
     said(io, `${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`),
   );
+  const marked = submissions.filter(isMarkedLate).length;
+  if (marked > 0)
+    io.out(
+      said(
+        io,
+        `${marked} marked as late without a time; for a penalty, list the times (see "Late work" in docs/grading.md)`,
+      ),
+    );
   const open = submissions.filter(({ status }) => status === 'not-graded').length;
   if (open > 0) io.out(said(io, `${open} will get no score in the gradebook until you review them`));
   const [more, time, beside] = [count(runs, 'run'), duration(estimatedMs / jobs), count(jobs, 'job')];
@@ -38,6 +46,10 @@ export function whose({ students = [] }: SubmissionResult): string {
   return students.length === 0 ? '?' : students.map(({ id, name }) => name ?? id).join(', ');
 }
 
+function isMarkedLate({ notes = [] }: SubmissionResult): boolean {
+  return notes.includes(MARKED_LATE);
+}
+
 /** The status of the lab that most needs the teacher's attention. */
 function worst({ labs }: SubmissionResult): string {
   const statuses = labs.map(({ status }) => status);
@@ -49,7 +61,8 @@ function worst({ labs }: SubmissionResult): string {
 function stateOf(io: Io, row: SubmissionResult): string {
   const { colors } = io;
   const status = worst(row);
-  const late = row.late === undefined ? '' : `, ${said(io, `${row.late.days} d late`)}`;
+  const mark = isMarkedLate(row) ? `, ${said(io, 'marked late')}` : '';
+  const late = row.late === undefined ? mark : `, ${said(io, `${row.late.days} d late`)}`;
   if (status === 'graded')
     return late === '' ? colors.green(said(io, 'ready')) : colors.yellow(`${said(io, 'ready')}${late}`);
   return colors.red(`${said(io, status)}${late}`);

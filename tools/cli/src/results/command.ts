@@ -9,7 +9,10 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
   results
     .command('export')
     .description('Export results in another tool’s format. Without <format>, list the formats.')
-    .argument('[format]', 'csv, canvas, moodle, gradescope, classroom50, junit, ctrf or pages')
+    .argument(
+      '[format]',
+      'csv, canvas, moodle, blackboard, brightspace, gradescope, classroom50, junit, ctrf or pages',
+    )
     .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
     .option('--to <file>', 'the file to write (default: the terminal)')
     .option('--student <id>', 'export only this student (name, id or email); repeatable', collect)

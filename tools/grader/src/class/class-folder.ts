@@ -2,10 +2,13 @@ import { readdirSync, readFileSync, existsSync, type Dirent } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
+import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
+import { noteOnIgnored, UNREADABLE_WORK } from './evidence.ts';
 import { exportNameOf, readExportNames, type ExportName } from './export-names.ts';
 import { METADATA, readGradescope, type GradescopeEntry } from './gradescope.ts';
 import { looseFiles, type LooseFile } from './loose-files.ts';
 import { ownNames, withLowerExtension } from './renamed-files.ts';
+import { ROUTINE_NOTES } from './routine-notes.ts';
 import type { Person, Submission } from './submission.ts';
 import { isUnpacked } from './class-archive.ts';
 
@@ -22,6 +25,8 @@ interface Pile {
   readonly typed: string[];
   /** Files that cannot be graded. */
   readonly others: string[];
+  /** Set if the platform exports each attempt separately. */
+  attempt?: Chosen;
 }
 
 const SOURCE = /\.(ts|mts|json)$/;
@@ -46,11 +51,15 @@ export class ClassFolder {
       known === undefined && item.isFile() ? [item.name] : [],
     );
     const loose = looseFiles(this.#folder, single, this.#entries);
+    const attempts = new Map<string, Upload[]>();
     for (const { item, known } of items) {
-      const own = loose.get(item.name);
-      if (own === undefined) this.#sort(item, known);
-      else this.#takeLoose(item.name, own);
+      const [own, path] = [loose.get(item.name), join(this.#folder, item.name)];
+      if (own !== undefined) this.#takeLoose(item.name, own);
+      else if (known?.attempt === undefined) this.#sort(item, path, known);
+      else attempts.set(known.id, [...(attempts.get(known.id) ?? []), { item, path, known }]);
     }
+    for (const attempt of [...attempts.values()].map(chooseAttempt))
+      for (const { item, path, known } of attempt.uploads) this.#sort(item, path, known, attempt);
     return [...this.#piles.values()].map((pile) => this.#submission(pile));
   }
 
@@ -61,7 +70,7 @@ export class ClassFolder {
     pile.files.set(file, [...(pile.files.get(file) ?? []), join(this.#folder, name)]);
   }
 
-  #sort(item: Dirent, known: ExportName | undefined): void {
+  #sort(item: Dirent, path: string, known: ExportName | undefined, attempt?: Chosen): void {
     const isArchive = item.isFile() && ARCHIVE_NAME.test(item.name);
     if (known === undefined && !item.isDirectory() && !isArchive) {
       this.#strays.push(item.name);
@@ -74,7 +83,7 @@ export class ClassFolder {
     const pile = this.#piles.get(key) ?? emptyPile(name);
     this.#piles.set(key, pile);
     if (known !== undefined) pile.exports.push(known);
-    const path = join(this.#folder, item.name);
+    if (attempt !== undefined) pile.attempt = attempt;
     const file = withLowerExtension(known?.file ?? '');
     // Moodle makes one folder per submission type. The folder for text exists even if nothing was typed.
     if (known?.typed !== undefined) pile.typed.push(path);
@@ -90,7 +99,8 @@ export class ClassFolder {
       .map((path) => this.#gradescope.get(basename(path)))
       .find((one) => one !== undefined);
     const [first] = pile.exports;
-    const students = known?.students ?? personOf(first);
+    const { person, handedIn, exportName = firstOf(pile) } = pile.attempt ?? {};
+    const students = known?.students ?? (person === undefined ? personOf(first) : [person]);
     const name = students.map(({ id }) => id).join('+') || pile.name;
     const files = ownNames(pile.files, this.#entries);
     const notes = notesOn(pile, files);
@@ -99,7 +109,8 @@ export class ClassFolder {
     return {
       name,
       students,
-      ...(first === undefined ? {} : { platform: first.platform, exportName: firstOf(pile) }),
+      ...(first === undefined ? {} : { platform: first.platform, exportName }),
+      ...(handedIn === undefined ? {} : { handedIn }),
       ...(known?.handedInAt === undefined ? {} : { handedInAt: known.handedInAt }),
       ...(pile.exports.some(({ isLate }) => isLate === true) ? { isMarkedLate: true as const } : {}),
       ...(notes.length === 0 ? {} : { notes }),
@@ -143,7 +154,8 @@ function emptyPile(name: string): Pile {
 function problemOf({ exports, folders, archives, files, typed, others }: Pile): string | undefined {
   const sources = [...files.values()].flat();
   const everything = [...folders, ...archives, ...sources];
-  if (new Set(exports.map(({ person }) => person)).size > 1) {
+  // In Brightspace, the name in a group's attempt includes the member who handed it in.
+  if (new Set(exports.map(({ person, attempt }) => (attempt === undefined ? person : ''))).size > 1) {
     const all = list([...everything, ...typed, ...others]);
     return `These files have the same id but different names: ${all}. Remove those that aren't this student's.`;
   }
@@ -170,15 +182,17 @@ function problemOf({ exports, folders, archives, files, typed, others }: Pile): 
 
 /** Notes which files were ignored or renamed. */
 function notesOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): string[] {
-  const notes: string[] = [];
+  const notes = [...(pile.attempt?.notes ?? [])];
   for (const [name, paths] of files) {
     const [path = ''] = paths;
     const before = [...pile.files].find(([, all]) => all.includes(path))?.[0] ?? name;
-    if (before !== name && paths.length === 1) notes.push(`${show(before)} was graded as ${show(name)}.`);
+    if (before !== name && paths.length === 1) notes.push(ROUTINE_NOTES.renamed(name, before));
   }
   const hasFiles = pile.folders.length + pile.archives.length + pile.files.size > 0;
   const typed = pile.typed.filter((path) => hasText(path));
   if (hasFiles && typed.length > 0) notes.push(`Typed text was ignored: ${list(typed)}.`);
+  const unreadable = hasFiles ? pile.others.filter((path) => UNREADABLE_WORK.test(path)) : [];
+  for (const path of unreadable) notes.push(noteOnIgnored(basename(path)));
   return notes;
 }
 

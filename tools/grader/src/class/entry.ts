@@ -23,7 +23,7 @@ export interface Located {
 }
 
 /** The course's own folders in a clone: starters, references and examples. */
-const COURSE = /^(labs|libs|examples|tools|test-harness|simulator|runner|node_modules)\//;
+export const COURSE = /^(labs|libs|examples|tools|test-harness|simulator|runner|node_modules)\//;
 
 /** Finds a lab's entry file. Looks in the root, then in the lab's work folder, then for a single match elsewhere. */
 export function locateEntry(lab: LabInfo, sources: Sources): Located {

@@ -13,6 +13,11 @@ import { squeeze, tokensOf, withoutZeros, wordsOf } from './names.ts';
 /** Files that probably contain a student's work, but in a format that we can't read. */
 export const UNREADABLE_WORK = /\.(rar|7z|zipx|gz|xz|bz2|zst|txz|tbz2?|ipynb|[mc]?js|tsx|ts\.\w+)$/i;
 
+/** Tells the teacher about such a file next to work that was graded. */
+export function noteOnIgnored(file: string): string {
+  return `${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`;
+}
+
 /** Returns what the class list says about a submission of this student, if anything. */
 export function evidenceInList({
   handedIn = '',
@@ -25,6 +30,8 @@ export function evidenceInList({
   const mark = [status, handedIn].find((text) => text !== undefined && SUBMITTED.test(text));
   if (mark !== undefined)
     return `The class list says that work was handed in (${mark}), but it isn't here. Download it.`;
+  if (/^(ex$|excused|exempt|entschuldigt)/i.test(status ?? handedIn))
+    return `The class list marks the student as "${status ?? handedIn}".`;
   const name = entry.repository ?? entry.submissionTag;
   if (name !== undefined) return `The class list names ${show(name)}, but it isn't here. Download it.`;
   return hasTypedScore === true ? 'There is no submission, but a teacher has entered a score.' : undefined;
@@ -37,6 +44,22 @@ const SUBMITTED = new RegExp(
     'consegnato|bozza|ingestuurd|ingeleverd|inlämnad|inskickad|已提交|已交|草稿)',
   'i',
 );
+
+/** Matches a status that means that the student hasn't declared their work final. Moodle exports such work too. */
+const UNFINISHED = new RegExp(
+  '^(?:draft|reopened|no submission|not submitted|in progress|entwurf|erneut geöffnet|keine abgabe|brouillon|' +
+    'borrador|rascunho|bozza|esborrany|concept|utkast|草稿|未提交)',
+  'i',
+);
+
+/** Warns if the class list says that the graded work was never submitted. */
+export function noteOnDraft(entries: readonly RosterEntry[]): string[] {
+  const status = entries.map((entry) => entry.status ?? '').find((text) => UNFINISHED.test(text));
+  if (status === undefined) return [];
+  return [
+    `The class list says "${status}", but the work was graded. If it shouldn't count, add an override.`,
+  ];
+}
 
 /** Describes the student's extension if it hasn't ended yet. */
 export function runningExtension(

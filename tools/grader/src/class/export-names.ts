@@ -10,7 +10,7 @@ import { basename } from 'node:path';
 
 /** The parts of an exported file or folder name. */
 export interface ExportName {
-  readonly platform: 'Canvas' | 'Moodle' | 'Gradescope';
+  readonly platform: 'Canvas' | 'Moodle' | 'Gradescope' | 'Blackboard' | 'Brightspace';
   /** The platform's id for the student or group. A group without an id uses its name. */
   readonly id: string;
   /** The student's or group's name, as the platform spells it. */
@@ -21,6 +21,10 @@ export interface ExportName {
   readonly file?: string;
   /** Set if the student typed in text or a link instead of uploading a file. */
   readonly typed?: 'text' | 'link';
+  /** The time of the attempt that the item belongs to, in the course's zone. Each attempt is exported separately. */
+  readonly attempt?: string;
+  /** True for the text file that Blackboard adds to each attempt. */
+  readonly isReceipt?: true;
 }
 
 /** A platform's naming scheme. The first matching pattern wins. */
@@ -32,12 +36,30 @@ interface Format {
 /** The order matters: formats that a student can't imitate with a file name come first. */
 const FORMATS: readonly Format[] = [
   {
+    // `12345-678 - Jane Doe - Oct 1, 2026 1011 PM`, a folder, or the same followed by ` - raft.ts`. The numbers are
+    // Brightspace's internal ids of the student and the assignment. Each site chooses how it writes names and dates.
+    platform: 'Brightspace',
+    patterns: [
+      new RegExp(
+        String.raw`^(?<id>\d+-\d+) - (?<person>.+?) ?- ` +
+          String.raw`(?<attempt>(?:[^-]*\d{4}|\d{4}-\d\d-\d\d),? \d{1,2}[:_.]?\d\d(?:\s?[ap]\.?m\.?)?)` +
+          String.raw`(?: - (?<file>.+)|\.zip)?$`,
+        'is',
+      ),
+    ],
+  },
+  {
     // `Jane Doe_12345_assignsubmission_file_raft.zip`, or a folder whose name ends in `file` or `file_`. Moodle
     // replaces underscores in a person's name with spaces. The default group has no id.
     platform: 'Moodle',
     patterns: [
       /^(?<person>[^_]*)(?:_(?<id>\d+))?_assignsubmission_(?:(?<text>onlinetext)|[a-z0-9]+)(?:_(?<file>.*))?$/s,
     ],
+  },
+  {
+    // `Lab 2_jdoe_attempt_2026-10-01-22-11-12_raft.zip`: assignment, username or group, time, file name.
+    platform: 'Blackboard',
+    patterns: [/^(?<id>.+?_.+?)_attempt_(?<attempt>\d{4}(?:-\d\d){5})(?:(?<receipt>\.txt)|_(?<file>.+))$/s],
   },
   {
     // `LATE_anon_aB3xY_67890_raft.zip`, from an anonymous assignment.
@@ -79,17 +101,40 @@ export function readExportNames(names: readonly string[]): ReadonlyMap<string, E
   const whole = FORMATS.filter((format) => exported.every((name) => read(name, format) !== undefined));
   const [only] = whole;
   const formats = only === undefined ? FORMATS : [only];
+  const parsed = exported.flatMap((name) => {
+    const [first] = formats.flatMap((format) => read(name, format) ?? []);
+    return first === undefined ? [] : [[name, first] as const];
+  });
+  const title = assignmentIn(parsed.flatMap(([, { platform, id }]) => (platform === 'Blackboard' ? id : [])));
   return new Map(
-    exported.flatMap((name) => {
-      const [first] = formats.flatMap((format) => read(name, format) ?? []);
-      return first === undefined ? [] : [[name, first] as const];
+    parsed.map(([name, one]) => {
+      if (one.platform !== 'Blackboard') return [name, one];
+      return [name, { ...one, id: one.id.slice(title.length || one.id.lastIndexOf('_') + 1) }];
     }),
   );
 }
 
+/**
+ * Blackboard joins the assignment's title and the username with an underscore, and both may contain more of them. The
+ * title is the part that all names share.
+ */
+function assignmentIn(names: readonly string[]): string {
+  let title = names[0] ?? '';
+  do title = title.slice(0, title.slice(0, -1).lastIndexOf('_') + 1);
+  while (!names.every((name) => name.startsWith(title)));
+  return title;
+}
+
+/** Rewrites the time in a file name, which can't contain colons, so that `parseMoment` can read it. */
+function timeOf(attempt: string): string {
+  return attempt
+    .replace(/^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4')
+    .replace(/ (\d{1,2})[_.]?(\d\d(?:\s?[ap]\.?m\.?)?)$/i, ' $1:$2');
+}
+
 function read(name: string, { platform, patterns }: Format): ExportName | undefined {
   const groups = patterns.map((pattern) => pattern.exec(name)?.groups).find((found) => found !== undefined);
-  const { person = '', late, id = person, file = '', text, link } = groups ?? {};
+  const { person = '', late, id = person, file = '', text, link, attempt, receipt } = groups ?? {};
   if (id === '') return undefined;
   const typed = text !== undefined ? 'text' : link !== undefined ? 'link' : undefined;
   return {
@@ -99,6 +144,8 @@ function read(name: string, { platform, patterns }: Format): ExportName | undefi
     ...(late === undefined ? {} : { isLate: true }),
     ...(file === '' ? {} : { file }),
     ...(typed === undefined ? {} : { typed }),
+    ...(attempt === undefined ? {} : { attempt: timeOf(attempt) }),
+    ...(receipt === undefined ? {} : { isReceipt: true }),
   };
 }
 

@@ -1,9 +1,10 @@
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
 import { plainKey } from '../config/tables.ts';
-import { evidenceInList, mentions, UNREADABLE_WORK } from './evidence.ts';
+import { evidenceInList, mentions, noteOnIgnored, UNREADABLE_WORK } from './evidence.ts';
 import { squeeze, withoutZeros, wordsOf } from './names.ts';
 import type { Person, Submission } from './submissions.ts';
+import { isNamedIn, ownerInBrightspace, ownerOfName } from './typed-names.ts';
 
 /*
  * Matches submissions to the roster by platform id, by group name, or by the account at the end of a repository name.
@@ -43,7 +44,7 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
   const clones = matchClones(submissions, roster);
   const groups = new Groups(submissions, roster);
   const strays = [...new Set(submissions.map((one) => one.strays ?? NO_STRAYS))].flat();
-  const owners = new Map(strays.map((file) => [file, ownerOf(file, roster)]));
+  const owners = new Map(strays.map((file) => [file, ownerOfName(stemOf(file), roster)]));
   const work = strays.filter((file) => UNREADABLE_WORK.test(file));
   const claimed = new Set<string>();
   const identities = new Map(
@@ -54,9 +55,7 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
           found.entries.some((entry) => entry === owners.get(file)) || startsWith(file, submission.name),
       );
       for (const file of own) claimed.add(file);
-      const notes = own.map(
-        (file) => `${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`,
-      );
+      const notes = own.map(noteOnIgnored);
       return [submission, { ...found, notes: [...found.notes, ...notes] }];
     }),
   );
@@ -72,7 +71,10 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
         : owners.get(file) === entry;
     const files = strays.filter(isOwn);
     for (const file of files) named.add(file);
-    const evidence = files.length > 0 ? unreadable(files) : evidenceFor(entry, clues, missing);
+    const evidence =
+      files.length > 0
+        ? unreadable(files)
+        : (evidenceFor(entry, clues, missing) ?? sharedWork(entry, identities));
     return {
       name: taken.has(entry.id) ? `${entry.id} (${entry.name ?? 'absent'})` : entry.id,
       identity: { students: [personOf(entry)], keys: entry.keys, entries: [entry], notes: [] },
@@ -82,9 +84,10 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
   });
   const unclaimed = work.filter((file) => !claimed.has(file) && !named.has(file));
   const doubt = roster.length === 0 ? undefined : doubtOf(identities, groups, missing);
+  const ownerless = [...withoutOwner(identities, missing), ...unclaimed];
   return {
     identities,
-    absent: [...absent, ...rowsFor(unclaimed)],
+    absent: [...(doubt === undefined ? withOwnerless(absent, ownerless) : absent), ...rowsFor(unclaimed)],
     ...(doubt === undefined ? {} : { doubt }),
   };
 }
@@ -97,10 +100,6 @@ function stemOf(file: string): string {
 
 function startsWith(file: string, name: string): boolean {
   return file.startsWith(name) && /^[-_. ]/.test(file.slice(name.length));
-}
-
-function ownerOf(file: string, roster: Roster): RosterEntry | undefined {
-  return findInRoster(roster, [stemOf(file), ...numbersIn(stemOf(file))]);
 }
 
 function unreadable(files: readonly string[]): string {
@@ -139,10 +138,9 @@ function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster):
 }
 
 function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster): string | undefined {
-  const clue = clues.find(({ submission: { platform, students, handin }, sender, isUnmatched }) => {
-    const names = students.length === 0 ? [handin.name] : students.flatMap(namesOf);
-    return sender === entry || (isUnmatched && mentions(names.join(' '), entry, platform === undefined));
-  });
+  const clue = clues.find(
+    ({ submission, sender, isUnmatched }) => sender === entry || (isUnmatched && mayBeOf(submission, entry)),
+  );
   if (clue !== undefined) {
     const name = show(clue.submission.exportName ?? clue.submission.name);
     return clue.isUnmatched
@@ -151,6 +149,56 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
   }
   const mates = entry.group === undefined ? [] : missing.filter(({ group }) => group === entry.group);
   return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
+}
+
+function mayBeOf({ platform, students, handin }: Submission, entry: RosterEntry): boolean {
+  const names = students.length === 0 ? [handin.name] : students.flatMap(namesOf);
+  return mentions(names.join(' '), entry, platform === undefined);
+}
+
+/** Two students may hand in one file with both of their ids in its name. */
+function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Identity>): string | undefined {
+  const [shared] =
+    [...identities].find(
+      ([{ students, handin }, { entries }]) =>
+        students.length === 0 &&
+        isNamedIn(handin.name, entry) &&
+        entries.every(({ name }) => name === undefined || name !== entry.name),
+    ) ?? [];
+  if (shared === undefined) return undefined;
+  return `${show(shared.name)} names this student too. If it's group work, add the group to the class list.`;
+}
+
+/** Lists the submissions that could be anybody's, because neither a platform nor their name identifies a student. */
+function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Roster): string[] {
+  const hasUnlinked = missing.some(({ github }) => github === undefined);
+  return [...identities].flatMap(([submission, { entries }]) => {
+    // GitHub Classroom's list of grades has a line for each account, even if no student has claimed the account.
+    const isAccount = ({ onlyIn, id, github }: RosterEntry): boolean =>
+      hasUnlinked && onlyIn !== undefined && id.toLowerCase() === github;
+    const isAnonymous = submission.students.length === 0 || submission.platform === 'Brightspace';
+    const isOpen =
+      isAnonymous && entries.every(isAccount) && !missing.some((entry) => mayBeOf(submission, entry));
+    return isOpen ? [submission.exportName ?? submission.name] : [];
+  });
+}
+
+/**
+ * Holds back the students who may own these submissions. If enough students have no GitHub account in a list that has
+ * accounts, the submissions are taken to be theirs.
+ */
+function withOwnerless(absent: readonly Absent[], names: readonly string[]): readonly Absent[] {
+  if (names.length === 0) return absent;
+  const unlinked = absent.filter(({ identity }) => identity.entries[0]?.github === undefined);
+  const candidates = new Set(unlinked.length >= names.length ? unlinked : absent);
+  const some = `${names
+    .slice(0, 3)
+    .map((name) => show(name))
+    .join(', ')}${names.length > 3 ? ' …' : ''}`;
+  const evidence =
+    `No student was found for ${some}, so this student may have handed in after all. Add the owner's id to the name, ` +
+    "correct the class list, or move it out of the class's folder.";
+  return absent.map((one) => (candidates.has(one) ? { evidence, ...one } : one));
 }
 
 /** Returns the reason why the matching is too unreliable to give absent students 0 points, if it is. */
@@ -240,9 +288,8 @@ function identify(
     return { students: group.map(personOf), entries: group, notes: [note], keys };
   }
   const notes: string[] = [];
-  const isNameless = submission.students.length === 0;
   const found = people.map((person) => {
-    const entry = findInRoster(roster, [...namesOf(person), ...(isNameless ? numbersIn(person.id) : [])]);
+    const entry = entryOf(submission, person, roster);
     if (entry === undefined || !isContradicted(submission, person, entry)) return [person, entry] as const;
     notes.push(
       `${person.name ?? ''} has the same id as ${entry.name ?? entry.id}. If this is a group, add a ` +
@@ -258,16 +305,15 @@ function identify(
   return identityOf(submission, people, students, entries, notes);
 }
 
-/**
- * Extracts ids from a name that a student chose, such as `2100012345_Jane_lab2`. An id is a number or email at the
- * start, or any number with six or more digits.
- */
-function numbersIn(name: string): string[] {
-  const [address = ''] = /^[^\s@]+@[A-Za-z0-9.-]+/.exec(name) ?? [];
-  const [number = ''] = /^[A-Za-z]{0,3}\d+(?![A-Za-z])/.exec(name) ?? [];
-  return [address, address.replace(/-[^-.]*$/, ''), number, ...(name.match(/\d{6,}/g) ?? [])].filter(
-    (text) => text !== '',
-  );
+function entryOf(
+  { students, platform }: Submission,
+  person: Person,
+  roster: Roster,
+): RosterEntry | undefined {
+  if (students.length === 0) return ownerOfName(person.id, roster);
+  return platform === 'Brightspace'
+    ? ownerInBrightspace(person.name ?? '', roster)
+    : findInRoster(roster, namesOf(person));
 }
 
 function identityOf(
@@ -323,8 +369,10 @@ class Groups {
   }
 }
 
-function titleOf({ name, students: [person] }: Submission): string {
-  return squeeze(person?.name ?? name);
+/** Brightspace puts the name of the member who handed in after the group's name. */
+function titleOf({ name, platform, students: [person] }: Submission): string {
+  const title = person?.name ?? name;
+  return squeeze(platform === 'Brightspace' ? title.replace(/ - .*/, '') : title);
 }
 
 /** Moodle gives groups ids too, so the name has to match as well as the id. */

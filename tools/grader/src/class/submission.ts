@@ -24,6 +24,8 @@ export interface Submission {
   readonly students: readonly Person[];
   /** When it was handed in, in ISO 8601, if the export has a time. */
   readonly handedInAt?: string;
+  /** When it was handed in, if the export has a time without a zone. */
+  readonly handedIn?: string;
   /** The end of an extension that the platform granted, in ISO 8601. */
   readonly extendedTo?: string;
   /** The platform marked it as late but gave no time. */

@@ -118,7 +118,8 @@ function holdsWork(folder: string, { entry, id }: LabInfo): boolean {
 function isOfOneStudent(folder: string): boolean {
   const own = basename(folder);
   const platform = readExportNames([own]).get(own)?.platform;
-  if (platform !== 'Canvas') return platform === 'Moodle' || readGradescope(dirname(folder)).has(own);
+  if (platform !== 'Canvas')
+    return platform === 'Moodle' || platform === 'Brightspace' || readGradescope(dirname(folder)).has(own);
   // A name in Canvas's format is ambiguous. The folder could be one student's unpacked archive, or a class folder
   // whose name happens to contain numbers.
   const [only, ...others] = classItems(folder);
@@ -167,6 +168,7 @@ function alone(path: string, work = path): Submission {
     students,
     isNamedAlone: true,
     ...(isKnown ? { platform: exported.platform, exportName: exportNameOf(path) } : {}),
+    ...(exported?.attempt === undefined ? {} : { handedIn: exported.attempt }),
     ...(exported?.isLate === true ? { isMarkedLate: true as const } : {}),
     ...(gradescope?.extendedTo === undefined ? {} : { extendedTo: gradescope.extendedTo }),
     ...(gradescope?.handedInAt === undefined ? {} : { handedInAt: gradescope.handedInAt }),

@@ -12,7 +12,9 @@ import { asNamed, readOverrides, type Override } from './overrides.ts';
 import { overrideTargets, planLab, type LabPlan } from './plan.ts';
 import { readSecret, type ReadConfig } from './read.ts';
 import { suiteFiles } from './suite-files.ts';
-import { readRoster, withList, type ReadRoster, type Roster } from './roster.ts';
+import { readClassLists } from './class-lists.ts';
+import { notesOnDeadlines } from './deadlines.ts';
+import type { Roster } from './roster.ts';
 import { GRADING_VERSION, type GradingConfig } from './schema.ts';
 
 /** All settings for grading a class. */
@@ -74,8 +76,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
   const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
-  const overrides =
-    config.overrides === undefined ? [] : readOverrides(resolve(folder, config.overrides), config.encoding);
+  const { roster, overrides, notes } = readLists(read);
   const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
   const zone = config.late?.zone === undefined ? {} : { zone: config.late.zone };
   const plans: LabPlan[] = [];
@@ -102,7 +103,6 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));
   }
   const late = latePolicy(config.late);
-  const { roster, notes } = readClassList(config, folder);
   return {
     plans,
     credit,
@@ -115,6 +115,10 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     roster,
     notes: [
       ...notes,
+      ...notesOnDeadlines(
+        roster,
+        plans.flatMap((plan) => plan.late ?? late ?? []),
+      ),
       ...plans.flatMap(noteOnLater),
       ...plans.flatMap(noteOnRestored),
       ...plans.flatMap(noteOnDisplaced),
@@ -219,15 +223,14 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
   };
 }
 
-function readClassList({ roster, encoding }: GradingConfig, folder: string): ReadRoster {
-  if (roster === undefined) return { roster: [], notes: [] };
-  const files = [roster.file].flat();
-  const lists = files.map((file, i) =>
-    readRoster(resolve(folder, file), i === 0 ? roster.columns : {}, encoding),
-  );
-  const students = lists.map((list) => list.roster).reduce((all, list) => withList(all, list, true));
-  const notes = lists.flatMap((list) => list.notes);
-  if (roster.groups === undefined) return { roster: students, notes };
-  const groups = readRoster(resolve(folder, roster.groups), {}, encoding);
-  return { roster: withList(students, groups.roster, false), notes };
+function readLists({ config, folder }: ReadConfig): Pick<Grading, 'roster' | 'overrides' | 'notes'> {
+  const { roster, notes: ofRoster } = readClassLists(config, folder);
+  if (config.overrides === undefined) return { roster, overrides: [], notes: ofRoster };
+  const notes = [...ofRoster];
+  const options = { roster, id: config.roster?.columns?.id, onNote: (note: string) => void notes.push(note) };
+  return {
+    roster,
+    overrides: readOverrides(resolve(folder, config.overrides), config.encoding, options),
+    notes,
+  };
 }

@@ -1,7 +1,9 @@
-import { findInRoster, type Roster } from './roster.ts';
-import { headerFor, ID } from './roster-columns.ts';
+import { refuseOtherStudent } from './class-lists.ts';
+import { findInRoster, ownHeader, type Roster } from './roster.ts';
+import { EMAIL, headerFor, ID, NAME } from './roster-columns.ts';
 import { BadGrading } from './bad-grading.ts';
-import { parseAmount, plainKey, plainNumber, readTable } from './tables.ts';
+import type { RosterColumns } from './schema.ts';
+import { adviceOnAmount, parseAmount, plainKey, plainNumber, readTable, type Table } from './tables.ts';
 
 /** Points that a teacher sets by hand. */
 export interface Override {
@@ -21,25 +23,47 @@ const COLUMNS = {
   reason: ['reason', 'comment', 'note'],
 } as const;
 
+/** Options for {@link readOverrides}. */
+export interface OverridesOptions {
+  /** The class. If a line has both an id and a name, they must belong to the same student. */
+  readonly roster?: Roster;
+  /** The teacher's own header for the students' ids. */
+  readonly id?: RosterColumns['id'];
+  readonly onNote?: (note: string) => void;
+}
+
+/** True if a table has the columns of a file of overrides, with or without reasons. */
+export function hasOverrides({ headers }: Table): boolean {
+  return [COLUMNS.student, COLUMNS.test, COLUMNS.points].every(
+    (usual) => headerFor(headers, usual) !== undefined,
+  );
+}
+
 /** Reads a file of overrides. Throws {@link BadGrading}. */
-export function readOverrides(file: string, encoding?: string): Override[] {
-  const { headers, rows, lines } = readTable(file, { known: Object.values(COLUMNS).flat(), encoding });
+export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
+  const { roster = [], id = [], onNote } = options;
+  const known = [...Object.values(COLUMNS), id].flat();
+  const { headers, rows, lines } = readTable(file, { known, encoding });
   const names = new Map(
     Object.entries(COLUMNS).map(([column, usual]) => [column, headerFor(headers, usual)]),
   );
+  names.set('student', headerFor(headers, ['student']) ?? ownHeader(headers, id) ?? names.get('student'));
   const missing = [...names].flatMap(([column, header]) => (header === undefined ? [column] : []));
   if (missing.length > 0) {
     const needed = [...names.keys()].join(', ');
     throw new BadGrading(`${file} has no column "${missing.join('", "')}"; it needs ${needed}.`);
   }
+  const further = headers.filter((header) => ![...names.values()].includes(header));
+  const people = further.filter((header) => headerFor([header], [...NAME, ...EMAIL]) !== undefined);
+  const unused = further.filter(
+    (header) => !people.includes(header) && rows.some((row) => row[header] !== ''),
+  );
+  if (unused.length > 0) onNote?.(`${file}: unused columns: ${unused.join(', ')}.`);
   const seen = new Set<string>();
   return rows.map((row, i) => {
     const cell = (column: keyof typeof COLUMNS): string => row[names.get(column) ?? ''] ?? '';
     const where = `${file}, line ${lines[i] ?? i + 2}`;
-    const points = parseAmount(cell('points'));
-    if (points === undefined || points < 0) {
-      throw new BadGrading(`${where}: "${cell('points')}" is not a number of points.`);
-    }
+    const points = pointsIn(where, cell('points'));
     if (cell('student') === '') throw new BadGrading(`${where}: an override needs a student.`);
     if (cell('reason') === '') throw new BadGrading(`${where}: an override needs a reason.`);
     const override = {
@@ -48,6 +72,14 @@ export function readOverrides(file: string, encoding?: string): Override[] {
       points,
       reason: cell('reason'),
     };
+    const own = findInRoster(roster, [override.student]);
+    if (own !== undefined)
+      refuseOtherStudent(
+        roster,
+        where,
+        own,
+        people.map((header) => row[header]),
+      );
     const key = `${plainKey(override.student)} ${override.target.toLowerCase()}`;
     if (seen.has(key)) {
       throw new BadGrading(
@@ -57,6 +89,17 @@ export function readOverrides(file: string, encoding?: string): Override[] {
     seen.add(key);
     return override;
   });
+}
+
+function pointsIn(where: string, text: string): number {
+  if (/^[+\-−–±]\s*\d/.test(text.normalize('NFKC')))
+    throw new BadGrading(
+      `${where}: "${text}" has a sign, but an override replaces the points instead of adding to them. Write the ` +
+        'points that the student should get.',
+    );
+  const points = parseAmount(text);
+  if (points !== undefined) return points;
+  throw new BadGrading(`${where}: "${text}" is not a number of points.${adviceOnAmount(text)}`);
 }
 
 /**

@@ -1,9 +1,9 @@
 import { plainHeader } from './tables.ts';
 
 /*
- * Column headers used by Canvas, Moodle, Gradescope, GitHub Classroom, Classroom 50 and teachers' own lists. If a
- * file has several headers from one list, the first in the list is used. Case and punctuation don't matter: `Handed
- * in`, `handedIn` and `handed_in` are the same.
+ * Column headers used by Canvas, Moodle, Blackboard, Brightspace, Gradescope, GitHub Classroom, Classroom 50 and
+ * teachers' own lists. If a file has several headers from one list, the first in the list is used. Case and punctuation
+ * don't matter: `Handed in`, `handedIn` and `handed_in` are the same.
  */
 
 /** Splits a comma-separated list of headers. */
@@ -13,7 +13,8 @@ function headers(text: string): readonly string[] {
 
 /** The headers of columns that identify a student. */
 export const ID = headers(`
-  id, student id, identifier, id number, sid, sis user id, sis login id, sis id, username, canvas user id,
+  id, student id, org defined id, identifier, id number, sid, sis user id, sis login id, sis id,
+  username, canvas user id,
   user id, login id, roster identifier, github username, github id, integration id, student number,
   student no, roll number, roll no, registration number, matriculation number, matrikelnummer, login, net id,
   github, github account, github handle, identificador, identifiant, identificativo, identificatie,
@@ -42,6 +43,8 @@ export const EXTRA_DAYS = headers(`
 `);
 /** A list may have a column for days and another for dates. */
 export const EXTENDED_TO = headers('extended due date, extended to, extended until, new due date');
+/** Moodle writes each student's own due date here, if the assignment has user or group overrides. */
+export const DUE_DATE = headers('due date, deadline, fälligkeitsdatum, date limite, 截止日期, 到期日期');
 export const GROUP = headers(`
   group, group name, team, team name, groups, gruppe, grupo, groupe, grup, gruppo, groep, grupp
 `);
@@ -79,6 +82,7 @@ export const ROSTER_HEADERS = [
   HANDED_IN,
   EXTRA_DAYS,
   EXTENDED_TO,
+  DUE_DATE,
   GROUP,
   ROLE,
   STATUS,

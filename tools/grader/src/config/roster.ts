@@ -3,7 +3,16 @@ import { parseMoment, withPlainDates } from '../points/moments.ts';
 import * as usual from './roster-columns.ts';
 import type { RosterColumns } from './schema.ts';
 import { BadGrading } from './bad-grading.ts';
-import { parseAmount, plainKey, plainNumber, readTable, type Table, type TableRow } from './tables.ts';
+import { notesOnUnused } from './unused-columns.ts';
+import {
+  adviceOnAmount,
+  parseAmount,
+  plainKey,
+  plainNumber,
+  readTable,
+  type Table,
+  type TableRow,
+} from './tables.ts';
 
 /** A student on the class list. */
 export interface RosterEntry extends Person {
@@ -28,6 +37,10 @@ export interface RosterEntry extends Person {
   readonly hasTypedScore?: true;
   /** The GitHub account, in lowercase. Repository names end with it. */
   readonly github?: string;
+  /** The file and line that the student is on. If several lists name the student, this is the last of them. */
+  readonly place?: string;
+  /** Set if the student is missing from the first list. A `supplement` only adds times, extensions or groups. */
+  readonly onlyIn?: 'class list' | 'supplement';
   /** The indexes of the student's rows, counted from 0 below the header. */
   readonly rows: readonly number[];
 }
@@ -48,20 +61,40 @@ const STAFF =
 
 /** Reads the class list. Throws {@link BadGrading}. */
 export function readRoster(file: string, columns: RosterColumns = {}, encoding?: string): ReadRoster {
-  const own = Object.values(columns).filter((header) => header !== undefined);
-  const table = readTable(file, { known: [...usual.ROSTER_HEADERS, ...own], encoding });
-  const at = placesIn(file, table, columns);
-  const notes = unusedColumns(file, table, at);
+  return parseRoster(file, readRosterTable(file, columns, encoding), columns, true);
+}
+
+/** Reads a list of students without interpreting its cells. Throws {@link BadGrading}. */
+export function readRosterTable(file: string, columns: RosterColumns, encoding: string | undefined): Table {
+  return readTable(file, { known: [...usual.ROSTER_HEADERS, ...Object.values(columns).flat()], encoding });
+}
+
+/**
+ * Finds the students in a list. Throws {@link BadGrading}.
+ *
+ * @param isFirst false for a further list, which may be empty, and may identify students by name.
+ */
+export function parseRoster(
+  file: string,
+  table: Table,
+  columns: RosterColumns,
+  isFirst: boolean,
+): ReadRoster {
+  const at = placesIn(file, table, columns, isFirst);
+  const { keys, ...places } = at;
+  const notes = notesOnUnused(file, table, new Set([...keys, ...Object.values(places)]));
   const entries = new Map<string, RosterEntry>();
   const left: string[] = [];
   for (const [i, row] of withResolvedDates(table.rows, [
     at.handedIn,
     at.extraDays,
     at.extendedTo,
+    at.dueDate,
   ]).entries()) {
     const where = `${file}, line ${table.lines[i] ?? i + 2}`;
     const name = nameOf(row, at);
     if (isNoStudent(row, name, at)) {
+      refuseNameless(where, row, name, at);
       // Canvas writes a line with the points possible under the header.
       if (!/points possible/i.test(name) && name !== '') left.push(name);
       continue;
@@ -77,7 +110,7 @@ export function readRoster(file: string, columns: RosterColumns = {}, encoding?:
     entries.set(key, before === undefined ? entry : merged(where, before, entry));
   }
   // An empty roster would silently turn off the checks for missing and late work.
-  if (entries.size === 0)
+  if (entries.size === 0 && isFirst)
     throw new BadGrading(
       `${file} has no students under its header ` +
         `(${table.titles.join(', ')})${left.length > 0 ? `; skipped as non-students: ${left.join(', ')}` : ''}.`,
@@ -106,6 +139,7 @@ interface Places {
   readonly handedIn: string | undefined;
   readonly extraDays: string | undefined;
   readonly extendedTo: string | undefined;
+  readonly dueDate: string | undefined;
   readonly group: string | undefined;
   readonly role: string | undefined;
   readonly status: string | undefined;
@@ -117,16 +151,14 @@ interface Places {
   readonly keys: readonly string[];
 }
 
-function placesIn(file: string, { headers }: Table, columns: RosterColumns): Places {
-  const find = (names: readonly string[], own?: string): string | undefined => {
-    if (own === undefined) return usual.headerFor(headers, names);
-    const found = headers.includes(own) ? own : usual.headerFor(headers, [own]);
-    if (found !== undefined) return found;
-    throw new BadGrading(`${file} has no column "${own}"; it has ${headers.join(', ')}.`);
-  };
+function placesIn(file: string, { headers }: Table, columns: RosterColumns, isFirst: boolean): Places {
+  const find = (names: readonly string[], own?: RosterColumns['id']): string | undefined =>
+    ownHeader(headers, own) ?? usual.headerFor(headers, names);
   // If there is a `name` column, the `student` column holds the id, as it does in our own files.
   const student = usual.headerFor(headers, ['name']) === undefined ? undefined : find(['student']);
-  const [id = student, email] = [find(usual.ID, columns.id), find(usual.EMAIL, columns.email)];
+  const email = find(usual.EMAIL, columns.email);
+  const name = find(usual.NAME, columns.name);
+  const id = find(usual.ID, columns.id) ?? student ?? (isFirst || email !== undefined ? undefined : name);
   if (id === undefined && email === undefined) {
     throw new BadGrading(
       `${file} has no id column; it has ${headers.join(', ') || 'no header'}. Add a header line, or name ` +
@@ -138,12 +170,13 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns): Pla
   return {
     id,
     email,
-    name: find(usual.NAME, columns.name),
+    name: name === id && !isFirst ? undefined : name,
     first: find(usual.FIRST),
     last: find(usual.LAST),
     handedIn: find(usual.HANDED_IN, columns.handedIn),
     extraDays: find(usual.EXTRA_DAYS, columns.extraDays),
-    extendedTo: columns.extraDays === undefined ? find(usual.EXTENDED_TO) : undefined,
+    extendedTo: ownHeader(headers, columns.extraDays) === undefined ? find(usual.EXTENDED_TO) : undefined,
+    dueDate: find(usual.DUE_DATE),
     group: find(usual.GROUP, columns.group),
     role: find(usual.ROLE),
     status: find(usual.STATUS),
@@ -155,15 +188,28 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns): Pla
   };
 }
 
-/** Reports unused columns, because the teacher may expect them to have an effect. */
-function unusedColumns(file: string, { headers, titles }: Table, { keys, ...places }: Places): string[] {
-  const used = new Set([...keys, ...Object.values(places)]);
-  const unused = headers.filter((header, i) => titles[i] !== '' && !used.has(header));
-  return unused.length === 0 ? [] : [`${file}: unused columns: ${unused.join(', ')}.`];
+/** Returns the list's spelling of a header that `grading.yaml` names, if the list has it. */
+export function ownHeader(headers: readonly string[], own: RosterColumns['id'] = []): string | undefined {
+  const names = [own].flat();
+  return names.find((name) => headers.includes(name)) ?? usual.headerFor(headers, names);
 }
 
-/** The login of Canvas's test student. */
-const TEST_LOGIN = /^[0-9a-f]{40}$/;
+/** A time or an extension on a line without an id would count for nobody. */
+function refuseNameless(where: string, row: TableRow, name: string, at: Places): void {
+  if (SUM.test(name) || STAFF.test(cell(row, at.role)) || at.keys.some((key) => cell(row, key) !== ''))
+    return;
+  const value = [at.extraDays, at.extendedTo, at.handedIn]
+    .map((header) => cell(row, header))
+    .find((text) => /[1-9]/.test(text));
+  // A line that has only a number of days is the sum of its column.
+  if (value !== undefined && (name !== '' || parseAmount(value) === undefined))
+    throw new BadGrading(
+      `${where}: there is no id, so "${value}" would count for nobody. Add the student's id.`,
+    );
+}
+
+/** The logins of Canvas's test student and of Blackboard's preview user. */
+const TEST_LOGIN = /^[0-9a-f]{40}$|_previewuser$/;
 
 /** Labels of the summary rows that people add to spreadsheets. */
 const SUM = /^(total|sum|average|mean|median|summe|gesamt|durchschnitt|mittelwert):?$/i;
@@ -197,7 +243,7 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   const rounded = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
   if (rounded !== undefined)
     throw new BadGrading(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
-  const [group, github] = [plainNumber(cell(row, at.group)), cell(row, at.github)];
+  const [group, github] = [plainNumber(cell(row, at.group)), plainNumber(cell(row, at.github))];
   const [repository, submissionTag] = [repositoryOf(row, at), cell(row, at.submissionTag)];
   const [status = ''] = cell(row, at.status).split(' - ');
   const { handedIn, ...extension } = timesOf(where, row, at);
@@ -217,6 +263,7 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     ...(group === '' || NO_GROUP.test(group) ? {} : { group }),
     ...(github === '' ? {} : { github: github.toLowerCase() }),
     ...(submissionTag.startsWith(TYPED_SCORE) ? { hasTypedScore: true } : submitted),
+    place: where,
     rows: [index],
   };
 }
@@ -240,8 +287,11 @@ function timesOf(
   const isDate = /\d{4}/.test(extra);
   const extraDays = NO_TIME.test(extra) || isDate ? 0 : parseAmount(extra.replace(/ days?$/i, ''));
   if (extraDays === undefined || extraDays < 0)
-    throw new BadGrading(`${where}: "${extra}" isn't a number of extra days.`);
-  const extendedTo = isDate ? extra : extensionIn(cell(row, at.status));
+    throw new BadGrading(`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
+  const dueDate = cell(row, at.dueDate);
+  // In Moodle, an extension replaces the due date. Extra days count from the class's due date.
+  const ownDue = NO_TIME.test(dueDate) || extraDays > 0 ? undefined : dueDate;
+  const extendedTo = isDate ? extra : (extensionIn(cell(row, at.status)) ?? ownDue);
   return {
     ...(NO_TIME.test(handedIn) ? {} : { handedIn }),
     ...(extraDays > 0 ? { extraDays } : {}),
@@ -280,7 +330,8 @@ function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntr
   };
 }
 
-function extensionOf({ extraDays, extendedTo }: RosterEntry): string | undefined {
+/** A student's extension as the list has it, if any. */
+export function extensionOf({ extraDays, extendedTo }: RosterEntry): string | undefined {
   return extendedTo ?? extraDays?.toString();
 }
 
@@ -301,19 +352,15 @@ function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[
 }
 
 /**
- * Adds the times, extensions and groups of another list to the roster. Students are matched by id and email, because
- * two may share a name.
+ * Adds the times, extensions and groups of another list to the roster.
  *
  * @param isClass also add the students who are only in the other list.
  */
 export function withList(roster: Roster, list: Roster, isClass: boolean): Roster {
   const all = new Map(roster.map((entry) => [entry, entry]));
   for (const further of list) {
-    const { id: _, name, email, rows: __, keys, ...details } = further;
-    const own = findInRoster(
-      roster,
-      [...keys].filter((key) => key !== plainKey(name ?? '')),
-    );
+    const { id: _, name, email, rows: __, onlyIn: ___, keys, ...details } = further;
+    const own = sameStudent(roster, further);
     const entry = own === undefined ? undefined : all.get(own);
     if (own !== undefined && entry !== undefined) {
       const person = { ...(name === undefined ? {} : { name }), ...(email === undefined ? {} : { email }) };
@@ -321,6 +368,14 @@ export function withList(roster: Roster, list: Roster, isClass: boolean): Roster
     } else if (isClass) all.set(further, further);
   }
   return [...all.values()];
+}
+
+/** Finds the student of another list's line by id or email, because two students may share a name. */
+export function sameStudent(roster: Roster, { name = '', keys }: RosterEntry): RosterEntry | undefined {
+  return findInRoster(
+    roster,
+    [...keys].filter((key) => key !== plainKey(name)),
+  );
 }
 
 /** Moodle's file names contain only the number from `Participant 12345`. */

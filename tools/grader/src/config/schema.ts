@@ -9,7 +9,7 @@ const countOf = z.int().min(1).max(100_000);
 const pattern = 'by test id or by a pattern with `*`. The last match wins';
 
 const late = z.strictObject({
-  due: z.string().describe('Date and time with an offset, in ISO 8601: `2026-10-01T23:59:00+02:00`.'),
+  due: z.string().describe('Date and time with an offset, in ISO 8601: `2026-10-01T23:59:59+02:00`.'),
   zone: z
     .string()
     .exactOptional()
@@ -71,13 +71,15 @@ const labConfig = z.strictObject({
   late: late.exactOptional().describe('A due date for this lab, which overrides the one for the class.'),
 });
 
+const header = z.union([z.string(), z.array(z.string()).min(1)]);
+
 const columns = z.strictObject({
-  id: z.string().exactOptional().describe("The student's id in the report."),
-  name: z.string().exactOptional(),
-  email: z.string().exactOptional(),
-  handedIn: z.string().exactOptional().describe('When the work was handed in.'),
-  extraDays: z.string().exactOptional().describe("The student's extension, as a number of days or a date."),
-  group: z.string().exactOptional().describe("The student's group."),
+  id: header.exactOptional().describe("The student's id in the report."),
+  name: header.exactOptional(),
+  email: header.exactOptional(),
+  handedIn: header.exactOptional().describe('When the work was handed in.'),
+  extraDays: header.exactOptional().describe("The student's extension, as a number of days or a date."),
+  group: header.exactOptional().describe("The student's group."),
 });
 
 const limits = z.strictObject({
@@ -135,7 +137,9 @@ export const gradingSchema = z.strictObject({
         .describe('One or more files. Values in later files extend or replace those in earlier ones.'),
       columns: columns
         .exactOptional()
-        .describe("The column headers of the first file, if the grader doesn't recognize them."),
+        .describe(
+          "Column headers that the grader doesn't recognize, in any of the lists. Give several if the lists differ.",
+        ),
       groups: z
         .string()
         .exactOptional()

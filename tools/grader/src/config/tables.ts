@@ -133,15 +133,34 @@ export function plainHeader(header: string): string {
     .replace(/[^\p{L}\p{N}]+/gu, '');
 }
 
+const GROUPED = /^([+-]?[1-9]\d{0,2}([,. '’])\d{3}(?:\2\d{3})*)([.,]\d+)?$/;
+
 /**
- * Parses a number with a decimal point or comma. Returns `undefined` if it is invalid, or if the comma could be a
- * thousands separator.
+ * Parses a number with a decimal point or comma, and optional thousands separators. Returns `undefined` if it is
+ * invalid, or if its only comma could be either.
  */
 export function parseAmount(text: string): number | undefined {
-  const plain = text.normalize('NFKC');
-  if (!/^[+-]?\d+([.,]\d+)?(E[+-]?\d+)?$/i.test(plain) || /^[1-9]\d{0,2},\d{3}$/.test(plain))
-    return undefined;
+  const plain = withoutGrouping(text.normalize('NFKC'));
+  if (!/^[+-]?\d+([.,]\d+)?(E[+-]?\d+)?$/i.test(plain) || isAmbiguous(text)) return undefined;
   return Number(plain.replace(',', '.'));
+}
+
+/** Removes thousands separators that can't be a decimal mark, as in `1,000.50`, `1.000,50` and `1 000`. */
+function withoutGrouping(text: string): string {
+  const [, whole = '', mark, fraction = ''] = GROUPED.exec(text) ?? [];
+  const isDecimal = fraction === '' && /^[+-]?\d+[.,]\d+$/.test(whole);
+  if (mark === undefined || isDecimal || fraction.startsWith(mark)) return text;
+  return whole.replaceAll(mark, '') + fraction;
+}
+
+function isAmbiguous(text: string): boolean {
+  return /^[+-]?[1-9]\d{0,2},\d{3}$/.test(text.normalize('NFKC'));
+}
+
+/** Tells the teacher how to write a value that {@link parseAmount} rejects. The advice starts with a space. */
+export function adviceOnAmount(text: string): string {
+  if (isAmbiguous(text)) return ` Write ${text.replace(',', '')} or ${text.replace(',', '.')}.`;
+  return /[%％/]/.test(text) ? ' Write the number itself, not a percentage or a fraction.' : '';
 }
 
 /** Normalizes case, width and apostrophes in a name, id or email. `Doe, Jane` becomes `jane doe`. */
@@ -194,7 +213,7 @@ export function readBytes(file: string): Buffer {
   }
 }
 
-/** Removes the decimals that some programs add to an id, as in `1001.0`. */
+/** Removes what programs add to an id: the decimals of `1001.0`, and the mark of Brightspace's `#1001`. */
 export function plainNumber(text: string): string {
-  return /^\d+\.0+$/.test(text) ? text.replace(/\..*$/, '') : text;
+  return text.replace(/^#(?=[^#])/, '').replace(/^(\d+)\.0+$/, '$1');
 }

@@ -5,7 +5,12 @@ import { toGradebookCsv } from './gradebook-csv.ts';
 import { toGradescope } from './gradescope.ts';
 import { toJUnit } from './junit.ts';
 import { notesOnUngraded } from './one-row.ts';
-import { fillCanvasGradebook, fillMoodleWorksheet } from './platform-gradebook.ts';
+import {
+  fillBlackboardGradebook,
+  fillBrightspaceGradebook,
+  fillCanvasGradebook,
+  fillMoodleWorksheet,
+} from './platform-gradebook.ts';
 import { selectLabs } from './select-labs.ts';
 import { toStudentPages } from './student-pages.tsx';
 
@@ -26,6 +31,14 @@ export const EXPORT_FORMATS = {
   moodle: {
     about: 'your Moodle grading worksheet (--roster) with the points filled in',
     write: fillMoodleWorksheet,
+  },
+  blackboard: {
+    about: 'your Blackboard gradebook (--roster) with the points filled in',
+    write: fillBlackboardGradebook,
+  },
+  brightspace: {
+    about: 'your Brightspace gradebook (--roster) with the points filled in',
+    write: fillBrightspaceGradebook,
   },
   gradescope: {
     about: 'results.json for a Gradescope autograder (one submission)',

@@ -71,6 +71,9 @@ function circumstancesOf({ labs, late, override }: SubmissionResult, withPoints 
         ? []
         : [describeCeiling(lab.ceiling), describeCappedPoints(lab, lab.ceiling)],
     ),
+    ...labs.flatMap(({ lab, override: own }) =>
+      own === undefined ? [] : [`Your teacher set the points for ${lab}: ${own.reason}`],
+    ),
     ...(late === undefined ? [] : [describeLate(late, withPoints)]),
     ...(override === undefined ? [] : [`Your teacher set the total: ${override.reason}`]),
   ];

@@ -4,7 +4,7 @@ import { evidenceInList } from '../class/evidence.ts';
 import { findInRoster, readRoster, type Roster } from '../config/roster.ts';
 import { GRADE, headerFor, ID, MAXIMUM, ROSTER_HEADERS } from '../config/roster-columns.ts';
 import { BadGrading } from '../config/bad-grading.ts';
-import { parseAmount, plainHeader, readTable, type Table } from '../config/tables.ts';
+import { adviceOnAmount, parseAmount, plainHeader, readTable, type Table } from '../config/tables.ts';
 import { roundPoints } from '../points/credit.ts';
 import type { Results, SubmissionResult } from '../results.ts';
 import { labOfColumn, namesLab, type Column } from './column-lab.ts';
@@ -32,6 +32,8 @@ const CANVAS_STUDENT = [
 ].map(plainHeader);
 /** The placeholders that platforms write in a cell without points. */
 const NO_POINTS = /^[-–—]?$/;
+/** Blackboard's placeholder for work that has been handed in. */
+const UNGRADED = /^needs (grading|marking)/i;
 /** A number in any locale. `EX` (excused), `N/A` and letter grades don't match. */
 const POINTS = /^[+-]?\d[\d.,'’ ]*%?$/;
 
@@ -69,13 +71,11 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
   const most = possible === '' ? 0 : parseAmount(possible);
   if (most === undefined)
     throw new BadGrading(
-      `${list.file} has "${possible}" as the points possible of ${column}. That isn't a number.`,
+      `${list.file} has "${possible}" as the points possible of ${column}. That isn't a number.` +
+        adviceOnAmount(possible),
     );
   const { rows, ...filled } = list.filled(column, { title: column, others }, () => most);
-  const cells = (row: Readonly<Record<string, string>>): string[] =>
-    [...students, column].map((header) => row[header] ?? '');
-  const lines = [[...students, column], ...above.map(cells), ...rows.map(cells)];
-  return { ...filled, content: stringify(lines) };
+  return { ...filled, content: stringify(linesOf([...students, column], [...above, ...rows])) };
 }
 
 /** Fills in a Moodle grading worksheet. */
@@ -96,6 +96,73 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
   const { rows, ...filled } = list.filled(column, assignment, (row) => list.amount(row, mostColumn));
   const lines = [list.table.titles, ...rows.map((row) => headers.map((header) => row[header] ?? ''))];
   return { ...filled, content: stringify(lines) };
+}
+
+/** The columns that Blackboard needs besides the assignment's. It matches students by username. */
+const BLACKBOARD_STUDENT = ['Last Name', 'First Name', 'Username', 'Student ID'].map(plainHeader);
+/** `Lab 2 [Total Pts: 100 Score] |4711`. A calculated column has words before the number, as in `up to 300`. */
+const BLACKBOARD_COLUMN = /\[[^[:]+: (\d[\d.,]*) ?([^\]]*)\] ?\|\d+$/;
+
+/** Fills in a Blackboard gradebook. Keeps only the student columns and the assignment's column. */
+export function fillBlackboardGradebook(input: ExportInput): Exported {
+  const list = new ClassList(input, 'Blackboard');
+  const { headers } = list.table;
+  const assignments = headers.filter((header) => BLACKBOARD_COLUMN.test(header));
+  if (assignments.length === 0 || headerFor(headers, ['Username']) === undefined)
+    throw new BadGrading(
+      `${list.file} isn't a Blackboard gradebook. Export one from Blackboard and pass it with --roster.`,
+    );
+  const column = list.column(assignments);
+  const [, possible, display = ''] = BLACKBOARD_COLUMN.exec(column) ?? [];
+  if (possible === undefined || /^(percentage|letter|text|complete)/i.test(display))
+    throw new BadGrading(
+      `The column "${column}" doesn't take points. Choose an assignment's column, and set its display to "Score".`,
+    );
+  // Blackboard writes a thousand points as 1,000.
+  const most = parseAmount(possible) ?? Number(possible.replaceAll(',', ''));
+  const students = headers.filter((header) => BLACKBOARD_STUDENT.includes(plainHeader(header)));
+  const { rows, ...filled } = list.filled(column, titlesOf(column, assignments), () => most);
+  return { ...filled, content: stringify(linesOf([...students, column], rows), { quoted: true }) };
+}
+
+const BRIGHTSPACE_STUDENT = ['OrgDefinedId', 'Username'];
+const BRIGHTSPACE_END = 'End-of-Line Indicator';
+/** `Lab 2 Points Grade <Numeric MaxPoints:100 Weight:10>`. */
+const BRIGHTSPACE_COLUMN = / Points Grade(?: <Numeric\b(?: MaxPoints:([\d.,]+))?.*>)?$/i;
+
+/** Fills in a Brightspace gradebook. An import may contain only the students' ids and the points. */
+export function fillBrightspaceGradebook(input: ExportInput): Exported {
+  const list = new ClassList(input, 'Brightspace');
+  const { headers } = list.table;
+  const students = BRIGHTSPACE_STUDENT.flatMap((name) => headerFor(headers, [name]) ?? []);
+  const assignments = headers.filter((header) => BRIGHTSPACE_COLUMN.test(header));
+  if (assignments.length === 0 || students.length === 0)
+    throw new BadGrading(
+      `${list.file} isn't a Brightspace gradebook. Export one with "Points grade" selected, and pass it with --roster.`,
+    );
+  const column = list.column(assignments);
+  if (!assignments.includes(column)) throw new BadGrading(`The column "${column}" doesn't take points.`);
+  const most = list.amount({ [column]: BRIGHTSPACE_COLUMN.exec(column)?.[1] ?? '' }, column);
+  const { rows, ...filled } = list.filled(column, titlesOf(column, assignments), () => most);
+  const lines = rows.map((row) => ({ ...row, [BRIGHTSPACE_END]: '#' }));
+  return { ...filled, content: stringify(linesOf([...students, column, BRIGHTSPACE_END], lines)) };
+}
+
+/** Removes the id and the maximum that a platform adds to an assignment's title. */
+function shortTitle(header: string): string {
+  return header
+    .replace(BLACKBOARD_COLUMN, '')
+    .replace(BRIGHTSPACE_COLUMN, '')
+    .replace(/ \(\d+\)$/, '')
+    .trim();
+}
+
+function linesOf(headers: readonly string[], rows: readonly Row[]): (readonly string[])[] {
+  return [headers, ...rows.map((row) => headers.map((header) => row[header] ?? ''))];
+}
+
+function titlesOf(column: string, assignments: readonly string[]): Omit<Column, 'possible'> {
+  return { title: shortTitle(column), others: assignments.filter((one) => one !== column).map(shortTitle) };
 }
 
 type Row = Readonly<Record<string, string>>;
@@ -140,10 +207,8 @@ class ClassList {
     for (const row of submissions) {
       for (const person of row.students ?? [{ id: row.name }]) {
         const { id, email, name } = { email: undefined, name: undefined, ...person };
-        const entry = findInRoster(
-          this.#roster,
-          [id, email ?? '', name ?? ''].filter((key) => key !== ''),
-        );
+        const keys = [id, email ?? '', name ?? ''].filter((key) => key !== '');
+        const entry = findInRoster(this.#roster, keys);
         if (entry === undefined) unknown.push(name ?? id);
         for (const place of entry?.rows ?? []) byRow.set(place, oneOf(byRow.get(place), row));
       }
@@ -156,13 +221,12 @@ class ClassList {
     const { column } = this.#input;
     if (column !== undefined) {
       const { headers } = this.table;
-      const short = (header: string): string => header.replace(/ \(\d+\)$/, '');
       const [own, ...more] =
         [
           headers.filter((header) => header === column),
-          headers.filter((header) => short(header) === column),
+          headers.filter((header) => shortTitle(header) === column),
           headers.filter((header) => plainHeader(header) === plainHeader(column)),
-          headers.filter((header) => plainHeader(short(header)) === plainHeader(column)),
+          headers.filter((header) => plainHeader(shortTitle(header)) === plainHeader(column)),
         ].find((found) => found.length > 0) ?? [];
       if (own !== undefined && more.length === 0) return own;
       throw new BadGrading(
@@ -185,7 +249,9 @@ class ClassList {
     const text = row[column] ?? '';
     const amount = text === '' ? 0 : parseAmount(text);
     if (amount !== undefined) return amount;
-    throw new BadGrading(`${this.file} has "${text}" under ${column}. That isn't a number.`);
+    throw new BadGrading(
+      `${this.file} has "${text}" under ${column}. That isn't a number.${adviceOnAmount(text)}`,
+    );
   }
 
   /** The results that belong in this column: those of one lab, or the total. */
@@ -231,11 +297,17 @@ class ClassList {
       const [result, entry] = [byRow.get(i), entries.get(i)];
       if (result?.status !== 'graded' || entry === undefined) return [];
       const [student, before] = [entry.name ?? entry.id, (row[column] ?? '').trim()];
-      if (!NO_POINTS.test(before) && !POINTS.test(before) && parseAmount(before) === undefined) {
+      if (
+        ![NO_POINTS, POINTS, UNGRADED].some((form) => form.test(before)) &&
+        parseAmount(before) === undefined
+      ) {
         changes.push({ student, before });
         return [];
       }
-      if (isAbsent(result) && (/[1-9]/.test(before) || evidenceInList(entry) !== undefined)) {
+      if (
+        isAbsent(result) &&
+        (/[1-9]/.test(before) || UNGRADED.test(before) || evidenceInList(entry) !== undefined)
+      ) {
         contradicted.push(student);
         return [];
       }
@@ -247,6 +319,7 @@ class ClassList {
       changes.push({ student, before, after });
       return [{ ...row, [column]: after }];
     });
+    notes.push(`The points go into the column "${column}".`);
     notes.push(...[...scales].map((scale) => `Points are converted: ${scale}.`));
     if (unknown.length > 0)
       notes.push(

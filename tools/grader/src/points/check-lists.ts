@@ -1,8 +1,9 @@
-import { meantPerhaps, type Identity } from '../class/match.ts';
+import { meantPerhaps, type Identity, type MatchedClass } from '../class/match.ts';
 import { BadGrading } from '../config/bad-grading.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { overrideTargets } from '../config/plan.ts';
+import { extensionOf } from '../config/roster.ts';
 import { plainKey } from '../config/tables.ts';
 import type { LatePolicy } from './late.ts';
 import { parseExtension, parseMoment } from './moments.ts';
@@ -48,6 +49,25 @@ export function checkLists(
       );
     }
   }
+}
+
+/**
+ * Throws {@link BadGrading} if a typed list gives a time, an extension or a group to a student who is neither in the
+ * class list nor among the submissions. The id is probably mistyped.
+ */
+export function refuseUnknownStudents({ identities, absent }: MatchedClass): void {
+  const unknown = absent
+    .flatMap(({ identity }) => identity.entries)
+    .filter(({ onlyIn }) => onlyIn === 'supplement');
+  const [line] = unknown.filter((one) => (extensionOf(one) ?? one.handedIn ?? one.group) !== undefined);
+  if (line === undefined) return;
+  const known = [...identities.values(), ...absent.map(({ identity }) => identity)].filter(
+    ({ entries }) => !entries.some((entry) => unknown.includes(entry)),
+  );
+  throw new BadGrading(
+    `${line.place}: "${line.id}" isn't in the class list, and has handed in nothing. Correct the id, or remove the ` +
+      `line.${meantPerhaps(`${line.id} ${line.name ?? ''}`, known)}`,
+  );
 }
 
 /** Suggestions for a mistyped target. */

@@ -42,7 +42,7 @@ export function parseDue(text: string, named?: string): { dueMs: number; zone: s
   const dueMs = zone === undefined ? undefined : parseMoment(time, zone);
   if (zone === undefined || dueMs === undefined) {
     throw new BadGrading(
-      `"${text}" isn't a valid due date. Give a date, time and zone, such as 2026-10-01T23:59:00+02:00.`,
+      `"${text}" isn't a valid due date. Give a date, time and zone, such as 2026-10-01T23:59:59+02:00.`,
     );
   }
   return { dueMs, zone };
@@ -56,6 +56,13 @@ export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy):
   const own = entries.flatMap(({ extendedTo = '' }) => parseExtension(extendedTo, policy) ?? []);
   const extraDays = Math.max(0, ...entries.map((entry) => entry.extraDays ?? 0));
   return addDays(Math.max(policy.dueMs, ...own), extraDays, policy.zone);
+}
+
+/** True if a student's own due date is before the due dates of all these labs. Lists often leave out the seconds. */
+export function endsBeforeDue({ extendedTo = '' }: RosterEntry, policies: readonly LatePolicy[]): boolean {
+  const isBefore = (policy: LatePolicy): boolean =>
+    (parseExtension(extendedTo, policy) ?? Infinity) + 60_000 <= policy.dueMs;
+  return policies.length > 0 && policies.every(isBefore);
 }
 
 /**

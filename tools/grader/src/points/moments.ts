@@ -52,6 +52,11 @@ export function parseExtension(
   return parseMoment(text, zone) ?? fromLocal(dayMs + (toLocal(dueMs, zone) % DAY_MS), zone);
 }
 
+/** True for a date, with or without a time, even if the order of its day and month is unclear. */
+export function isDate(text: string): boolean {
+  return read(text) !== undefined || /^\d{1,2}\/\d{1,2}\/\d{2}/.test(text);
+}
+
 interface Parts {
   readonly dayMs: number;
   readonly timeMs?: number;

@@ -1,4 +1,5 @@
 import { show } from '@lockstep/test-harness/load';
+import { noteOnDraft } from '../class/evidence.ts';
 import type { Identity } from '../class/match.ts';
 import type { Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
@@ -9,17 +10,28 @@ import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
 import { applyCeiling } from './ceiling.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
 import { roundPoints, shortPoints, sum } from './credit.ts';
-import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from './late.ts';
+import {
+  deadlineOf,
+  endsBeforeDue,
+  lateness,
+  withClockChange,
+  type Lateness,
+  type LatePolicy,
+} from './late.ts';
 import { parseMoment } from './moments.ts';
+import { DAY_MS } from './zones.ts';
 
 /** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
   Submission,
-  'handedInAt' | 'extendedTo' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
+  'handedInAt' | 'handedIn' | 'extendedTo' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
 > {
   /** Other submissions by the same students. */
   readonly others?: readonly string[];
 }
+
+/** The note on work that is late by an unknown amount. */
+export const MARKED_LATE = 'The platform marked this as late but gave no time, so no penalty was applied.';
 
 /**
  * Adjusts the suite's points in this order: test overrides, the safety ceiling, lab overrides, lateness, and an
@@ -50,19 +62,27 @@ class Settlement {
     // Prefer the roster's time to the export's, because a teacher may have corrected it.
     const zone = anyPolicy(grading)?.zone ?? 'Z';
     const times = identity.entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone) ?? []);
-    const exported = handin.handedInAt === undefined ? undefined : Date.parse(handin.handedInAt);
+    const exported =
+      handin.handedInAt === undefined
+        ? parseMoment(handin.handedIn ?? '', zone)
+        : Date.parse(handin.handedInAt);
     this.#time = times.length > 0 ? Math.max(...times) : exported;
   }
 
   settle({ name, labs: given }: SubmissionResult): SubmissionResult {
     const { students } = this.#identity;
     const { exportName } = this.#handin;
-    const labs = given.map((lab) => this.#withLateness(reviewed(this.#settleLab(lab))));
+    const labs = given.map((lab) => this.#withLateness(this.#reviewed(this.#settleLab(lab))));
     const before = roundPoints(sum(labs.map(({ points }) => points)));
     const late = this.#lateness(labs);
     const earned = roundPoints(before * (late?.factor ?? 1));
     const final = this.#overrideOf('total');
-    const notes = this.#notes(labs.some((lab) => lab.status === 'graded'));
+    const isGraded = labs.some((lab) => lab.status === 'graded');
+    const notes = [
+      ...this.#notes(isGraded),
+      ...(isGraded ? this.#notesOnTime() : []),
+      ...labs.flatMap(noteOnTimeLimit),
+    ];
     if ((late?.charged ?? 0) > 0 && this.#identity.entries.some(({ isOnTime }) => isOnTime === true))
       notes.push(
         "Gradescope doesn't count this as late. If the student has an extension, add it to the roster.",
@@ -130,6 +150,13 @@ class Settlement {
     return { ...test, points: own.points, possible: this.#worth(test.id), override };
   }
 
+  /** An override of the lab settles a review. An override of one test says nothing about the other tests. */
+  #reviewed(lab: LabResult): LabResult {
+    const { needsReview, ...rest } = lab;
+    if (needsReview !== true || this.#overrideOf(lab.lab) === undefined) return lab;
+    return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
+  }
+
   /** If the labs have different due dates, each lab records its own lateness. */
   #withLateness(lab: LabResult): LabResult {
     if (this.#grading.plans.every(({ late }) => late === undefined)) return lab;
@@ -161,19 +188,47 @@ class Settlement {
   /**
    * A student's own deadline applies if it's later than the class's. A group gets the latest deadline of any member.
    */
-  #latenessBy(policy: LatePolicy | undefined): Lateness | undefined {
-    if (policy === undefined || this.#time === undefined) return undefined;
+  #latenessBy(policy: LatePolicy | undefined, timeMs = this.#time): Lateness | undefined {
+    if (policy === undefined || timeMs === undefined) return undefined;
     const { entries } = this.#identity;
     const local = entries.reduce((own, { handedIn = '' }) => withClockChange(own, handedIn), policy);
     const dueMs = Math.max(policy.dueMs, Date.parse(this.#handin.extendedTo ?? '') || policy.dueMs);
-    return lateness(this.#time, 0, { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }) });
+    return lateness(timeMs, 0, { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }) });
+  }
+
+  /** Names an extension that changed the points, and times that are probably mistyped. */
+  #notesOnTime(): string[] {
+    const time = this.#time;
+    const policies = this.#grading.plans.flatMap(({ late }) => late ?? this.#grading.late ?? []);
+    if (time === undefined || policies.length === 0) return [];
+    const { entries } = this.#identity;
+    const notes: string[] = [];
+    const costs = (policy: LatePolicy, atMs = time): number =>
+      1 - (this.#latenessBy(policy, atMs)?.factor ?? 1);
+    const extensions = entries.flatMap(({ extendedTo, extraDays }) => [
+      ...(extendedTo === undefined ? [] : [extendedTo.replace(/^\D*: /, '')]),
+      ...(extraDays === undefined ? [] : [`+${extraDays} d`]),
+    ]);
+    if (
+      extensions.length > 0 &&
+      policies.some((policy) => costs(policy) < 1 - lateness(time, 0, policy).factor)
+    )
+      notes.push(`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
+    const early = entries.find((entry) => endsBeforeDue(entry, policies));
+    if (early !== undefined && policies.some((policy) => costs(policy) > 0))
+      notes.push(`The extension (${early.extendedTo}) ends before the due date, so it has no effect.`);
+    if (policies.some((policy) => costs(policy) > 0 && costs(policy, time - 60_000) === 0))
+      notes.push('The work is late by less than a minute. To forgive that, set `graceMinutes`.');
+    if (policies.every(({ dueMs }) => time < dueMs - TOO_EARLY_MS))
+      notes.push('The submission time is many months before the due date. Check the year of both.');
+    return notes;
   }
 
   /** @param isGraded true if any lab was graded. Lateness matters only then. */
   #notes(isGraded: boolean): string[] {
     const { entries, notes: found } = this.#identity;
     const { isMarkedLate, others = [], notes: read = [], platform } = this.#handin;
-    const notes = [...read, ...found];
+    const notes = [...read, ...found, ...(isGraded ? noteOnDraft(entries) : [])];
     const ofOne = this.#overrides.find(
       ({ student }) => entries.filter(({ keys }) => keys.has(plainKey(student))).length === 1,
     );
@@ -183,8 +238,7 @@ class Settlement {
     if (others.length > 0)
       notes.push(`The roster matches this student to other submissions too: ${others.map(show).join(', ')}.`);
     const hasNoTime = isGraded && this.#time === undefined;
-    if (isMarkedLate === true && hasNoTime)
-      notes.push('The platform marked this as late but gave no time, so no penalty was applied.');
+    if (isMarkedLate === true && hasNoTime) notes.push(MARKED_LATE);
     // Canvas marks late work, so unmarked work was on time.
     else if (anyPolicy(this.#grading) !== undefined && hasNoTime && platform !== 'Canvas')
       notes.push('The submission time is unknown, so no late penalty was applied.');
@@ -205,12 +259,17 @@ export function hasScore({ status, needsReview }: LabResult): boolean {
   return status !== 'not-graded' && needsReview !== true;
 }
 
-/** If the teacher has set the points with an override, the lab no longer needs review. */
-function reviewed(lab: LabResult): LabResult {
-  const { needsReview, ...rest } = lab;
-  if (needsReview !== true || lab.override === undefined) return lab;
-  return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
+/** Seeds that didn't run for lack of time count as failed, although a slow machine may be the cause. */
+function noteOnTimeLimit({ lab, tests }: LabResult): string[] {
+  if (!tests.some(({ skipped, failure }) => skipped > 0 && failure?.property === 'bounded time')) return [];
+  return [
+    `${lab} reached its time limit, so its remaining seeds count as failed. If the machine was slow, raise ` +
+      '`seconds` under `limits` and grade again.',
+  ];
 }
+
+/** No assignment is open for this long, so a time that early probably has the wrong year. */
+const TOO_EARLY_MS = 200 * DAY_MS;
 
 /** Round only after adding up, so that three thirds of 100 points still add up to 100. */
 function roundTest(test: TestResult): TestResult {

@@ -1,6 +1,8 @@
 import { labelOf, visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { isRoutineNote } from '../class/routine-notes.ts';
+import { adjustmentsOf, adjustmentsOfLab, formatArithmetic } from '../points/arithmetic.ts';
 import { isSearch, SEARCH_PART } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
@@ -106,26 +108,23 @@ function RowHead({ submission, result }: HeadProps): VNode {
   // With a single lab, show the final points after lateness and overrides.
   const isWhole = submission.labs.length === 1;
   const total = (isWhole ? submission.points : result?.points) ?? 0;
+  const adjustments = isWhole || result === undefined ? adjustmentsOf(submission) : adjustmentsOfLab(result);
   return (
     <>
       <th class="student" scope="row">
         <a href={`#${anchorOf(submission.name)}`}>{people ?? visibleText(submission.name)}</a>
         {people !== undefined && <span class="soft id"> {visibleText(submission.name)}</span>}
-        {result?.ceiling !== undefined && (
+        {tagsOf(submission, result).map((tag) => (
           <>
             {' '}
-            <span class="tag">{say(`capped at ${result.ceiling.percent} %`)}</span>
+            <span class="tag">{say(tag)}</span>
           </>
-        )}
-        {submission.late !== undefined && (
-          <>
-            {' '}
-            <span class="tag">{say(`${submission.late.days} d late`)}</span>
-          </>
-        )}
+        ))}
       </th>
-      <td class="total" title={isWhole ? finalTitle(submission) : undefined}>
-        {result === undefined || !hasScore(result) ? '–' : formatPoints(total)}
+      <td class="total" title={formatArithmetic(total, adjustments, say) || undefined}>
+        {(isWhole ? submission.status !== 'graded' : result === undefined || !hasScore(result))
+          ? '–'
+          : formatPoints(total)}
       </td>
     </>
   );
@@ -149,11 +148,15 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
   );
 }
 
-/** A tooltip that explains why the total differs from the sum of the tests. */
-function finalTitle({ labs, late, override }: SubmissionResult): string | undefined {
-  if (override !== undefined) return visibleText(`${say('override')}: ${override.reason}`);
-  if (late === undefined) return visibleText(labs[0]?.override?.reason ?? '') || undefined;
-  return say(`${formatPoints(late.before)} before lateness`);
+/** Names whatever makes the points differ from the sum of the tests, and points to notes that need a decision. */
+function tagsOf({ late, override, notes = [] }: SubmissionResult, result: LabResult | undefined): string[] {
+  const overrides = [override, result?.override, ...(result?.tests ?? []).map((test) => test.override)];
+  return [
+    ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
+    ...(late === undefined ? [] : [`${late.days} d late`]),
+    ...(overrides.some((one) => one !== undefined) ? ['override'] : []),
+    ...(notes.every(isRoutineNote) ? [] : ['see note']),
+  ];
 }
 
 function statusWord({ status }: LabResult): string {

@@ -2,6 +2,7 @@ import { formatMs } from '@lockstep/test-harness/text';
 import { describeExplanation, headline, visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
+import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
 import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
@@ -25,6 +26,8 @@ export function SubmissionSection({ submission, isLater }: SectionProps): VNode 
 function Scores({ submission }: { readonly submission: SubmissionResult }): VNode {
   const share = submission.possible === 0 ? 0 : Math.min(1, submission.points / submission.possible);
   const people = peopleOf(submission);
+  const adjustments = submission.status === 'graded' ? adjustmentsOf(submission) : [];
+  const arithmetic = formatArithmetic(submission.points, adjustments, say);
   return (
     <>
       <header>
@@ -41,6 +44,7 @@ function Scores({ submission }: { readonly submission: SubmissionResult }): VNod
             : say(`${formatPoints(submission.points)} of ${formatPoints(submission.possible)} points`)}
         </span>
       </header>
+      {arithmetic !== '' && <p class="arithmetic">{arithmetic}</p>}
       <Remarks submission={submission} />
       {submission.labs.map((result) => (
         <LabSection result={result} hasOthers={submission.labs.length > 1} />

@@ -1,0 +1,106 @@
+import { ARCHIVE_NAME, decodeText, isIgnored } from '@lockstep/test-harness/load';
+import { readdirSync, readFileSync, type Dirent } from 'node:fs';
+import { join } from 'node:path';
+import { parseMoment } from '../points/moments.ts';
+import { UNREADABLE_WORK } from './evidence.ts';
+import { exportNameOf, type ExportName } from './export-names.ts';
+import type { Person } from './submission.ts';
+
+/*
+ * Blackboard and Brightspace export every attempt of a student. The last attempt that contains code counts. Students
+ * often upload a forgotten or corrected file by itself, so single files from earlier attempts count too, unless a later
+ * attempt has a file of the same name.
+ */
+
+/** An exported file or folder. */
+export interface Upload {
+  readonly item: Dirent;
+  readonly path: string;
+  readonly known: ExportName;
+}
+
+/** What counts of one student's attempts. */
+export interface Chosen {
+  readonly uploads: readonly Upload[];
+  /** The time of the last attempt that counts, in the course's zone. */
+  readonly handedIn?: string;
+  readonly exportName: string;
+  /** The student, according to Blackboard's receipt. */
+  readonly person?: Person;
+  readonly notes: readonly string[];
+}
+
+/** Chooses among the uploads of one student. If the attempts can't be put in order, it returns all uploads. */
+export function chooseAttempt(all: readonly Upload[]): Chosen {
+  const times = [...new Set(all.map(({ known }) => known.attempt ?? ''))];
+  const msOf = (time: string): number => parseMoment(time, 'Z') ?? NaN;
+  const isOrdered = times.every((time) => !Number.isNaN(msOf(time)));
+  const attempts = (isOrdered ? times.sort((a, b) => msOf(b) - msOf(a)) : [undefined]).map((time) => {
+    const items = all.filter(({ known }) => time === undefined || known.attempt === time);
+    const files = items.filter(({ known }) => known.isReceipt !== true);
+    return { time, items, files, uploads: files.flatMap(opened) };
+  });
+  const withCode = attempts.filter(({ uploads }) => uploads.some(mayHoldCode));
+  const last = withCode[0] ?? attempts.find(({ uploads }) => uploads.length > 0) ?? attempts[0];
+  const { time, items = [], files = [], uploads: own = [] } = last ?? {};
+  const uploads = [...own];
+  const areSingleFiles = !own.some((one) => isWhole(one) || UNREADABLE_WORK.test(one.item.name));
+  for (const earlier of areSingleFiles ? withCode.slice(1) : [])
+    uploads.push(
+      ...earlier.uploads.filter((one) => !isWhole(one) && !uploads.some((later) => isSame(one, later))),
+    );
+  const receipt = readReceipt(items.find(({ known }) => known.isReceipt === true));
+  const handedIn = receipt.handedIn ?? time;
+  const what = uploads.length > own.length ? ', with the other files of the earlier attempts' : '';
+  const note = `There are ${times.length} attempts. The one from ${time} was graded${what}.`;
+  return {
+    uploads:
+      uploads.length > 0 ? uploads : items.map((one) => ({ ...one, known: { ...one.known, typed: 'text' } })),
+    exportName: exportNameOf((files[0] ?? items[0])?.path ?? ''),
+    ...(handedIn === undefined ? {} : { handedIn }),
+    ...(receipt.person === undefined ? {} : { person: receipt.person }),
+    notes: attempts.length > 1 ? [note] : [],
+  };
+}
+
+/** Brightspace puts each attempt into a folder. Returns its files, unless somebody has unpacked a project there. */
+function opened(upload: Upload): Upload[] {
+  const { item, path, known } = upload;
+  if (!item.isDirectory() || known.file !== undefined) return [upload];
+  const items = readdirSync(path, { withFileTypes: true }).filter(({ name }) => !isIgnored(name));
+  if (items.length === 0 || items.some((one) => one.isDirectory())) return [upload];
+  return items.map((one) => ({ item: one, path: join(path, one.name), known: { ...known, file: one.name } }));
+}
+
+function isWhole({ item }: Upload): boolean {
+  return item.isDirectory() || ARCHIVE_NAME.test(item.name);
+}
+
+/** Unreadable work counts too. Otherwise an earlier attempt would silently be graded in its place. */
+function mayHoldCode(upload: Upload): boolean {
+  return isWhole(upload) || /\.m?ts$/i.test(upload.item.name) || UNREADABLE_WORK.test(upload.item.name);
+}
+
+function isSame({ known: one }: Upload, { known: other }: Upload): boolean {
+  const [a, b] = [one, other].map(({ file = '' }) => file.toLowerCase().replace(/ ?\(\d+\)(?=\.\w+$)/, ''));
+  return a === b;
+}
+
+/**
+ * Reads `Name: Jane Doe (jdoe)` and the time of submission from the top of a receipt. The labels depend on the site's
+ * language. The student's own text comes after the first empty line.
+ */
+function readReceipt(receipt: Upload | undefined): Pick<Chosen, 'person' | 'handedIn'> {
+  const decoded = receipt?.item.isFile() === true ? decodeText(readFileSync(receipt.path)) : undefined;
+  if (receipt === undefined || decoded?.ok !== true) return {};
+  const [top = ''] = decoded.text.slice(0, 2000).split(/\r?\n\r?\n/);
+  const [first = '', , time = ''] = top.split(/\r?\n/).map((line) => line.replace(/^[^:：]*[:：]\s*/, ''));
+  const [, name, id] = /^(.+) \(([^()]+)\)$/.exec(first) ?? [];
+  const isOwn = id !== undefined && receipt.item.name.includes(`_${id}_attempt_`);
+  // An abbreviation such as CST stands for several zones.
+  const local = time.replace(/( o'clock)?( (?![AP]M$|UTC$)[A-Z]{2,5})?$/, '');
+  return {
+    ...(isOwn && name !== undefined ? { person: { id, name } } : {}),
+    ...(parseMoment(local, 'Z') === undefined ? {} : { handedIn: local }),
+  };
+}

@@ -1,0 +1,62 @@
+import type { Job, Row, RunJobOptions } from '@lockstep/test-harness/runner';
+import type { Engine, EngineOutcome } from './engine.ts';
+
+/*
+ * A run that loses its process may be the fault of the submission, or of the machine: a memory limit that is too low, a
+ * broken sandbox, a full disk. So before such a run counts, the reference has to get through the same run.
+ */
+
+/** Wraps an engine so that it reports an internal error if a lost run is lost with the reference too. */
+export function withControlRuns(engine: Engine): Engine {
+  return {
+    ...engine,
+    runJob: async (job, onRow, options) => {
+      if (job.record === true || job.implementation.isReference === true)
+        return engine.runJob(job, onRow, options);
+      // Hold these rows back, because the caller stores each row as soon as it gets it.
+      const held: Row[] = [];
+      const take = (row: Row): void => (hasNoTrace(row) ? void held.push(row) : onRow(row));
+      const outcome = await engine.runJob(job, take, options);
+      const lost = held.find(({ notRun }) => notRun !== true);
+      const fault = lost && (await controlRun(engine, job, lost, options));
+      if (fault !== undefined) return failed(outcome, fault);
+      for (const row of held) onRow(row);
+      return outcome;
+    },
+  };
+}
+
+function hasNoTrace({ traceHash }: Row): boolean {
+  return traceHash === '';
+}
+
+function failed({ rows }: EngineOutcome, internalError: string): EngineOutcome {
+  return { rows: rows.filter((row) => !hasNoTrace(row)), internalError };
+}
+
+/** Repeats a run with the references. Returns what went wrong, if anything did. */
+async function controlRun(
+  engine: Engine,
+  { lab, layers, references, suites, limits }: Job,
+  { test, seed }: Row,
+  { signal }: RunJobOptions,
+): Promise<string | undefined> {
+  const built = await engine.buildReference(lab);
+  // The students' edition has no references.
+  if (!built.ok)
+    return built.code === 'no-folder' ? undefined : `The reference doesn't build: ${built.message}`;
+  const { wallMs: _, ...ofOneRun } = limits ?? {};
+  const control: Job = {
+    lab,
+    implementation: built.bundle,
+    layers: { ...layers, ...references },
+    runs: [{ test, seed }],
+    limits: ofOneRun,
+    ...(suites === undefined ? {} : { suites }),
+  };
+  const { rows, internalError, isOfRun } = await engine.runJob(control, () => undefined, { signal });
+  if (signal?.aborted === true) return 'Interrupted.';
+  const verdict = rows.find(hasNoTrace)?.verdict;
+  if (verdict?.status !== 'fail') return isOfRun === true ? undefined : internalError;
+  return `This machine can't run ${test}, even with the reference solution: ${verdict.message}`;
+}
