@@ -4,6 +4,7 @@ import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { storms } from '../worlds/tests.ts';
 import { alone } from './alone.ts';
+import { backgroundSync } from './background-sync.ts';
 import { concurrentVersions } from './concurrent-versions.ts';
 import { shownIsDurable } from './shown-is-durable.ts';
 
@@ -11,5 +12,13 @@ import { shownIsDurable } from './shown-is-durable.ts';
 export const partA = definePart<Cluster>({
   id: 'A',
   title: 'Always writable',
-  tests: [alone, ...concurrentVersions, shownIsDurable, released.manyClients, storms.A, scaleWorlds.A],
+  tests: [
+    alone,
+    ...backgroundSync,
+    ...concurrentVersions,
+    shownIsDurable,
+    released.manyClients,
+    storms.A,
+    scaleWorlds.A,
+  ],
 });

@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { boundRemains } from '../shared/costs.ts';
-import { FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
+import { boundNothing, boundRemains } from '../shared/costs.ts';
+import { EMPTY_BYTES, FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
 import { keyNames } from '../shared/steps.ts';
 
 const forgotten = defineTest<Cluster>({
@@ -52,5 +52,32 @@ const anew = defineTest<Cluster>({
   },
 });
 
+const reading = defineTest<Cluster>({
+  id: 'dynamo/B/read-during-cleanup',
+  title: 'Reads do not delay the cleanup',
+  about:
+    'Clients remove some keys, and keep reading them on every server. The tombstones must still be ' +
+    'deleted in time.',
+  points: 0,
+  servers: 2,
+  async run(cluster) {
+    const { world, servers } = cluster;
+    // With such long names, a single tombstone exceeds the limit.
+    const keys = keyNames(3).map((key) => key.padEnd(EMPTY_BYTES, '-'));
+    await cluster.ready();
+    for (const key of keys) {
+      await cluster.put(cluster.at(0), key);
+      await cluster.remove(cluster.at(0), key, await cluster.read(cluster.at(0), key));
+    }
+    await world.uncut(async () => {
+      for (let waitedMs = 0; waitedMs < SETTLE_MS + FORGET_MS; waitedMs += 1000) {
+        for (const key of keys) await Promise.all(servers.map((server) => cluster.read(server, key)));
+        await world.sleep(1000);
+      }
+    });
+    boundNothing(cluster);
+  },
+});
+
 /** Tests that servers delete their tombstones safely. */
-export const cleanup = [forgotten, anew];
+export const cleanup = [forgotten, anew, reading];

@@ -13,7 +13,7 @@ export const costOfADifference = defineTest<Cluster>({
     'Three servers hold 400 keys. One server is partitioned from the others while five keys change on ' +
     'each side. The replicas must converge with far less traffic than it would take to send every key. ' +
     'Replicas that are already identical must exchange almost no data (§4.7: Merkle trees).',
-  points: 6,
+  points: 5,
   servers: 3,
   settings: { valueBytes: FILLING.valueBytes },
   async run(cluster) {

@@ -1,7 +1,7 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
-import { scaleWorlds, singleServer } from '../scale/tests.ts';
+import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
 import { storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
 import { costOfADifference } from './cost-of-a-difference.ts';
@@ -20,5 +20,6 @@ export const partB = definePart<Cluster>({
     storms.B,
     scaleWorlds.B,
     singleServer,
+    backlogWorlds.B,
   ],
 });

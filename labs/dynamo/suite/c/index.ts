@@ -1,11 +1,12 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
-import { membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
+import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
 import { manyKeys, storms } from '../worlds/tests.ts';
 import { membersChange } from './members-change.ts';
 import { placementAndQuorums } from './placement-and-quorums.ts';
 import { removedMeanwhile } from './removed-meanwhile.ts';
+import { standIns } from './stand-ins.ts';
 
 /** Part C. */
 export const partC = definePart<Cluster>({
@@ -15,6 +16,7 @@ export const partC = definePart<Cluster>({
     ...placementAndQuorums,
     released.whicheverServers,
     released.handoff,
+    standIns,
     removedMeanwhile,
     membersChange,
     storms.C,
@@ -22,5 +24,6 @@ export const partC = definePart<Cluster>({
     quorumWorlds,
     membershipWorlds,
     scaleWorlds.C,
+    backlogWorlds.C,
   ],
 });

@@ -11,7 +11,7 @@ const placement = defineTest<Cluster>({
     'Clients write 200 keys through different servers. Each key must end up on three servers, and no ' +
     'server may hold much more than its share. Every server must be able to return every key (§4.2, ' +
     '§4.3).',
-  points: 3,
+  points: 2,
   servers: 6,
   settings: { ...THREE_COPIES, valueBytes: PLACED.valueBytes },
   async run(cluster) {

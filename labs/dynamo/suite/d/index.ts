@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { storms } from '../worlds/tests.ts';
+import { assignments } from './assignments.ts';
 import { counter } from './counter.ts';
 import { set } from './set.ts';
 
@@ -10,5 +11,5 @@ import { set } from './set.ts';
 export const partD = definePart<Cluster>({
   id: 'D',
   title: 'Data that merges automatically',
-  tests: [counter, set, released.register, storms.D, scaleWorlds.D],
+  tests: [counter, set, released.register, assignments, storms.D, scaleWorlds.D],
 });

@@ -136,6 +136,17 @@ export class KeyWorkload implements Workload {
       await cluster.put(among(servers, step.busy), this.#use('busy'), this.#oldest);
   }
 
+  /** Replaces or removes every key of the step. Call this after {@link look}. */
+  async changeAll(stage: Stage, server: NodeId): Promise<void> {
+    const { cluster } = stage;
+    await stage.each(this.#batch, (key, i) => {
+      const look = this.#keys.get(key);
+      return i % 3 === 0
+        ? cluster.remove(server, key, look)
+        : cluster.put(server, key, look, this.#bytes(stage, i));
+    });
+  }
+
   async rewrite(_: Stage, server: NodeId): Promise<void> {
     await this.#replace(server, this.#use('busy'));
   }

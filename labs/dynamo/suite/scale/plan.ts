@@ -64,6 +64,8 @@ export interface Stretch {
   readonly anyOf: readonly Name[];
   /** If true, an extreme value is always in the top quarter of its range. */
   readonly isNearMost?: true;
+  /** If true, large clusters get as many keys as small ones. The script must keep most servers out of the work. */
+  readonly keepsKeys?: true;
   /** Replaces the usual values. */
   readonly usual?: Partial<Scale>;
   /** Overrides the possible membership changes. */
@@ -174,6 +176,7 @@ export interface Scope {
     | 'several replies'
     | 'many replies'
     | 'few members'
+    | 'spare servers'
   )[];
   readonly changesMembers?: true;
   /** If true, half of the runs have one more server, which isn't a member at first. */
@@ -215,7 +218,7 @@ export function drawPlan(draw: Draw, scope: Scope): Plan {
   const limitedAs = isCheap ? Math.min(servers, 6) : servers;
   const steps = scope.steps.map((stretch) => ({
     ...drawEach(draw, { ...SHAPE, ...stretch.changes }),
-    scale: fit(drawScale(draw, stretch), limitedAs),
+    scale: fit(drawScale(draw, stretch), limitedAs, stretch),
     faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)] as const,
   }));
   return {
@@ -234,6 +237,7 @@ function namesOf(servers: number): string[] {
 function drawOptions(draw: Draw, servers: number, scope: Scope): DynamoOptions {
   const kind = draw.pick(scope.options);
   if (kind === 'few members') return drawFewMembers(draw, servers);
+  if (kind === 'spare servers') return drawSpareServers(draw, servers);
   const spare = Math.min(draw.pick([0, 1, 1, servers >> 1]), servers - 1);
   // `sample` also shuffles. The members come in no particular order.
   const members = draw.sample(namesOf(servers), servers).slice(scope.changesMembers ? spare : 0);
@@ -267,6 +271,13 @@ function drawFewMembers(draw: Draw, servers: number): DynamoOptions {
   };
 }
 
+/** Draws options for a few members among many servers. There are more members than copies, so some are stand-ins. */
+function drawSpareServers(draw: Draw, servers: number): DynamoOptions {
+  const copies = draw.pick([1, 1, 2, 2, 3]);
+  const members = draw.sample(namesOf(servers), Math.min(servers, copies + draw.pick([1, 2])));
+  return { members, copies, quorum: Math.min(draw.pick([1, 1, 2]), copies, members.length) };
+}
+
 function drawScale(draw: Draw, { oneOf, anyOf, isNearMost, usual = {} }: Stretch): Scale {
   const scale = { ...usualScale(), ...usual };
   const chosen = draw.pick(oneOf);
@@ -285,9 +296,9 @@ function usualScale(): Scale {
 }
 
 /** Keeps a step within the handout's limits, even if a search has set several dimensions. */
-function fit(scale: Scale, servers: number): Scale {
+function fit(scale: Scale, servers: number, { keepsKeys }: Stretch): Scale {
   const fitted = { ...scale, diskMs: scale.linkMs > 0 ? 0 : scale.diskMs };
   for (const { most } of LIMITS.filter((limit) => servers >= limit.servers))
     for (const name of Object.keys(most) as Name[]) fitted[name] = Math.min(fitted[name], most[name] ?? 0);
-  return fitted;
+  return keepsKeys === true ? { ...fitted, keys: scale.keys } : fitted;
 }

@@ -6,7 +6,15 @@ import { DataWorkload } from './data-workload.ts';
 import { KeyWorkload } from './key-workload.ts';
 import { drawPlan, MOST_SERVERS } from './plan.ts';
 import type { Plan, Scope, Stretch } from './plan.ts';
-import { play, playQuorums, playResizing, shrinkToQuorum, TIME_LIMIT_MS } from './steps/index.ts';
+import {
+  play,
+  playHandoffs,
+  playQuorums,
+  playRepairs,
+  playResizing,
+  shrinkToQuorum,
+  TIME_LIMIT_MS,
+} from './steps/index.ts';
 import { below } from '../shared/steps.ts';
 
 /*
@@ -198,6 +206,49 @@ const D: ScaleTest = {
     await shrinkToQuorum(cluster, plan, workload);
   },
 };
+
+const BACKLOG: Stretch = {
+  oneOf: ['keys'],
+  anyOf: ['outageMs'],
+  isNearMost: true,
+  keepsKeys: true,
+  usual: { valueBytes: 300, burst: 350 },
+  changes: { change: ['replace'], moving: [1, 2, 2] },
+};
+
+const REPAIRS: ScaleTest = {
+  id: 'dynamo/B/backlog-worlds',
+  title: 'A large difference is repaired in time',
+  about:
+    'A server misses writes to more than a thousand keys, sometimes after an outage of several minutes. ' +
+    'It then reaches the server that has them, while all others stay down. The two must converge within ' +
+    'five seconds. If this test fails, look for a limit on the keys per comparison, or a pause between ' +
+    'batches. Keep sending until nothing differs.',
+  points: 1,
+  servers: [2, 4, 5, 6, 6, 7],
+  options: ['default'],
+  steps: [BACKLOG],
+  run: playRepairs,
+};
+
+const HANDOFFS: ScaleTest = {
+  id: 'dynamo/C/backlog-worlds',
+  title: 'Many keys are handed off in time',
+  about:
+    'Stand-ins accept more than a thousand keys, sometimes after an outage of several minutes. They must ' +
+    'hand them all off within five seconds of the repair. Then members are replaced, and have five ' +
+    'seconds to hand off their keys too. If this test fails, look for a limit on the keys per handoff, ' +
+    'or a pause between batches.',
+  points: 1,
+  servers: [6, 8, 9, 10, MOST_SERVERS],
+  options: ['spare servers'],
+  changesMembers: true,
+  steps: [BACKLOG],
+  run: playHandoffs,
+};
+
+/** The general tests that judge the deadline for convergence when the most work is waiting, by part. */
+export const backlogWorlds = { B: scaleTest(REPAIRS), C: scaleTest(HANDOFFS) };
 
 /** The general tests that draw sizes, counts, durations and options, by part. */
 export const scaleWorlds = { A: scaleTest(A), B: scaleTest(B), C: scaleTest(C), D: scaleTest(D) };

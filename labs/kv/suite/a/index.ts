@@ -6,6 +6,7 @@ import { loneWorlds } from '../worlds/tests.ts';
 import { exactlyOnce } from './exactly-once.ts';
 import { locks } from './locks.ts';
 import { savedState } from './saved-state.ts';
+import { onSlowLinks } from './slow-links.ts';
 
 /** Part A: a single server, and a lock built on top of it. */
 export const partA = definePart<Cluster>({
@@ -18,6 +19,7 @@ export const partA = definePart<Cluster>({
     exactlyOnce.oneKey,
     exactlyOnce.duplicates,
     released.oneServer.refusedPuts,
+    ...onSlowLinks,
     ...savedState,
     ...locks,
     loneWorlds,

@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { storeWorlds } from '../worlds/tests.ts';
+import { backlogWorlds, storeWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
 import { leaderChanges } from './leader-changes.ts';
 import { partitions } from './partitions.ts';
@@ -27,5 +27,6 @@ export const partB = definePart<Cluster>({
     ...released.faults,
     storeWorlds,
     scaleWorlds.B,
+    backlogWorlds,
   ],
 });

@@ -38,7 +38,7 @@ const minority = defineTest<Cluster>({
     'The leader and one other server are cut off from the rest, and a client sends them many requests at ' +
     'once. For two seconds, these two servers must not answer any request, not even a read. Meanwhile ' +
     'the majority keeps serving. After the partition heals, every request must be applied exactly once.',
-  points: 3,
+  points: 2,
   servers: 5,
   course: ['TestOnePartition4B', 'TestOnePartition3A', 'TestLeaderPartition4A'],
   network: unreliable,

@@ -4,7 +4,7 @@ import type { Begun, Cluster } from '../../src/cluster.ts';
 import { mixedLoad, readAll } from '../../src/load.ts';
 import { broken } from '../../src/words.ts';
 import { ELECTION_MS } from './choices.ts';
-import { SETTLE_MS } from './limits.ts';
+import { LEADER_MS, SETTLE_MS } from './limits.ts';
 
 const LOAD_MS = 1000;
 /** Why an operation on a single server must finish. */
@@ -70,7 +70,8 @@ export async function askMinority(cluster: Cluster): Promise<void> {
   cluster.cut([outside], few);
   const stuck = await crowd(cluster, inside, 'k2', true);
   const before = stuck.driver.returned;
-  await cluster.run(outside, 'an append in the majority', appendOnce(cluster));
+  // The majority has to elect a leader first, and needs every vote although messages are lost.
+  await cluster.run(outside, 'an append in the majority', appendOnce(cluster), LEADER_MS + SETTLE_MS);
   await cluster.sleep(2 * ELECTION_MS);
   if (stuck.driver.returned > before) {
     world.fail(broken('answers need a majority/cut off', { servers: few, client: inside }));

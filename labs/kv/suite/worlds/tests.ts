@@ -1,7 +1,10 @@
+import { drawEach } from '@lockstep/test-harness/services';
+import type { Drawn } from '@lockstep/test-harness/services';
 import { defineGeneralTest, defineWorldsTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
+import { BACKLOG, playBacklog } from './backlog.ts';
 import * as oneServer from './one-server.ts';
 import { drawPlan, play, worldOf } from './replicated.ts';
 import type { Ask, Length, Plan } from './replicated.ts';
@@ -88,6 +91,23 @@ export const readWorlds = [
     reads: 'lease',
   }),
 ];
+
+/** Tests the deadline for pending operations when the most work is waiting. */
+export const backlogWorlds = defineGeneralTest<Cluster, Drawn<typeof BACKLOG>>({
+  id: 'kv/B/backlog-worlds',
+  title: 'Hundreds of operations wait for an outage to end',
+  about:
+    'The seed picks an outage, its length, and the clerks that wait for it to end. The servers may have ' +
+    'a long log to apply again. All operations must finish within five seconds of the repair. If this ' +
+    'test fails, look for a pause that grows with the number of waiting operations, or for a limit on ' +
+    'the work per timer tick.',
+  points: 1,
+  servers: Math.max(...BACKLOG.servers),
+  network: reliable,
+  plan: (draw) => drawEach(draw, BACKLOG),
+  world: ({ servers }) => ({ servers }),
+  run: playBacklog,
+});
 
 /** See `Lab.searched`. */
 export const searched = [

@@ -13,6 +13,8 @@ export const CORRECTED_TESTS: readonly string[] = [
   // dynamo
 
   // kv
+  'kv/B/minority',
+  'kv/D/index-minority',
 
   // mapreduce
 

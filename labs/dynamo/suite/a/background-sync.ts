@@ -1,0 +1,58 @@
+import { compose, labrpc, slowLinks } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { SETTLE_MS, SLOW_OPERATIONS } from '../shared/limits.ts';
+import { CART } from '../shared/steps.ts';
+
+/** The longest delay that the handout allows. */
+const LINK_MS = 70;
+
+const forwarded = defineTest<Cluster>({
+  id: 'dynamo/A/forwarded',
+  title: 'A server forwards the writes of another',
+  about:
+    'One server accepts a write, passes it to a second server, and goes down. The third server then ' +
+    'returns. It must get the write from the second server.',
+  points: 0,
+  servers: 3,
+  async run(cluster) {
+    const [writer, relay, late] = [cluster.at(0), cluster.at(1), cluster.at(2)];
+    const { world } = cluster;
+    await cluster.ready();
+    cluster.split([writer, relay]);
+    await cluster.put(writer, CART);
+    await world.uncut(async () => {
+      await world.sleep(SETTLE_MS);
+      cluster.retire(writer);
+      await cluster.settle([]);
+    });
+    cluster.split([relay], [late]);
+    await cluster.look([CART]);
+  },
+});
+
+const slow = defineTest<Cluster>({
+  id: 'dynamo/A/slow-links',
+  title: 'Replicas converge over slow links',
+  about:
+    'Every message takes 70 ms, and nothing is lost. If your calls time out before a reply can arrive, ' +
+    'the servers may never converge.',
+  points: 0,
+  servers: 2,
+  async run(cluster) {
+    const { network, servers, world } = cluster;
+    await cluster.ready();
+    cluster.split([cluster.at(0)]);
+    for (const server of servers) await cluster.put(server, CART);
+    await world.uncut(async () => {
+      network.use(compose(labrpc(), slowLinks([cluster.at(0)], LINK_MS)));
+      network.heal();
+      await world.sleep(SETTLE_MS + SLOW_OPERATIONS * 2 * LINK_MS);
+    });
+    cluster.split([cluster.at(0)]);
+    await cluster.look([CART]);
+  },
+});
+
+/** Tests of how changes spread. The general tests carry the points for these rules. */
+export const backgroundSync = [forwarded, slow];
