@@ -1,4 +1,6 @@
 import type { SharedPart } from '../../src/shared.ts';
+import { snapshotInstallCrash } from '../released/index.ts';
+import { repairWorlds } from '../worlds/tests.ts';
 
 /** Tests that snapshots keep the log short without losing anything. */
 export const partD: SharedPart = {
@@ -32,15 +34,7 @@ export const partD: SharedPart = {
         "server's state.",
       points: 2,
     },
-    {
-      from: 'raft/D/snapshot-install-crash',
-      title: 'Install snapshots after a crash',
-      about:
-        'Like D/snapshot-install, but servers crash. After a restart, a server must give its service the ' +
-        "stored snapshot and continue from there. If it is too far behind, it must install the leader's " +
-        'snapshot.',
-      points: 2,
-    },
+    snapshotInstallCrash,
     {
       from: 'raft/D/snapshot-all-crash',
       title: 'Snapshots survive a crash of all servers',
@@ -67,5 +61,6 @@ export const partD: SharedPart = {
         'hold either the old log or the new snapshot, not a mix of both.',
       points: 1,
     },
+    repairWorlds,
   ],
 };

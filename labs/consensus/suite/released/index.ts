@@ -86,3 +86,14 @@ export const catchingUp: Shared = {
   points: 1,
   replacedBy: 'E/large-snapshot-worlds',
 };
+
+export const snapshotInstallCrash: Shared = {
+  from: 'raft/D/snapshot-install-crash',
+  title: 'Install snapshots after a crash',
+  about:
+    'Like D/snapshot-install, but servers crash. After a restart, a server must give its service the ' +
+    "stored snapshot and continue from there. If it is too far behind, it must install the leader's " +
+    'snapshot.',
+  points: 2,
+  replacedBy: 'D/repair-worlds',
+};

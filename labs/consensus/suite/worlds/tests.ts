@@ -27,3 +27,15 @@ export const drawnWorlds: readonly Shared[] = [
     points: 2,
   },
 ];
+
+export const repairWorlds: Shared = {
+  from: 'raft/E/repair-worlds',
+  title: 'A restart soon after a log is repaired',
+  about:
+    'One of three servers falls behind, often with uncommitted commands of its own. Entries or a ' +
+    'snapshot then repair its log. The seed picks whether those messages are late, lost or ' +
+    'duplicated. Soon afterward the server restarts, and forms a majority with a server that lacks ' +
+    'the latest commands. Its disk must hold exactly the repaired log, without any of the old ' +
+    'entries.',
+  points: 2,
+};

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import {
   catchingUp,
+  conflictingSnapshot,
   duplicates,
   idleCosts,
   lateVotes,
@@ -11,9 +12,8 @@ import {
   swarmSnapshots,
 } from '../released/index.ts';
 import { scaledWorlds } from '../scale/tests.ts';
-import { drawnWorlds, swarm } from '../worlds/tests.ts';
+import { drawnWorlds, repairWorlds, swarm } from '../worlds/tests.ts';
 import { busyCosts } from './busy-costs.ts';
-import { conflictingSnapshot } from './conflicting-snapshot.ts';
 import { copiedRequests } from './copied-requests.ts';
 import { cutBroadcast } from './cut-broadcast.ts';
 import { deafCandidate } from './deaf-candidate.ts';
@@ -90,6 +90,7 @@ export const partE = definePart<Cluster>({
     prompt,
     catchingUp,
     busyCosts,
+    repairWorlds,
     ...drawnWorlds,
     ...scaledWorlds,
   ],

@@ -1,6 +1,7 @@
 /* Tests that general tests have replaced. Classes that an earlier release graded with them still use them. */
 
 export { catchingUp } from './catching-up.ts';
+export { conflictingSnapshot } from './conflicting-snapshot.ts';
 export { duplicates } from './duplicates.ts';
 export { idleCosts } from './idle-costs.ts';
 export { lateVotes } from './late-votes.ts';

@@ -112,6 +112,20 @@ export function losingLarge(node: NodeId, bytes: number, afterMs = 100): Network
   };
 }
 
+/** Delays requests to `node` that are larger than `bytes` by `ms`, so that smaller ones overtake them. */
+export function overtakingLarge(node: NodeId, bytes: number, ms: number): NetworkModel {
+  const prompt = reliable();
+  return {
+    ...prompt,
+    name: `requests to ${node} of more than ${bytes} bytes take ${ms} ms`,
+    effects: [`requests to ${node} are delayed by ${ms} ms if they exceed ${bytes} bytes`],
+    request(fate, draw) {
+      prompt.request(fate, draw);
+      if (draw.to === node && draw.bytes > bytes) fate.delayUs += ms * 1000;
+    },
+  };
+}
+
 /** Drops new requests between these servers and the others. Unlike a partition, it lets replies in flight arrive. */
 export function noRequestsAcross(nodes: readonly NodeId[]): NetworkModel {
   return {

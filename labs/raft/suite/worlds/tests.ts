@@ -6,6 +6,8 @@ import { drawPlan, worldOf } from './plan.ts';
 import type { Plan, WorldsTest } from './plan.ts';
 import { play } from './steps.ts';
 import { swarmTest } from './swarm.ts';
+import { drawTransitions, playTransitions, RESTARTED } from './transitions.ts';
+import type { TransitionPlan } from './transitions.ts';
 
 function aboutOf({ slowDisks, snapshots, successions }: WorldsTest): string {
   const slow = slowDisks === true ? 'Disk writes are slower than heartbeats. ' : '';
@@ -50,6 +52,30 @@ export const drawnWorlds = [
   worldsTest({ id: 'raft/E/disk-worlds', title: SLOW, rounds: 10, points: 0.25, slowDisks: true }),
 ];
 
+function transitionsTest(id: string, points: number, rounds?: number): Test<Cluster> {
+  return defineTest<Cluster, TransitionPlan>({
+    id,
+    title: 'A restart soon after a log is repaired',
+    about:
+      'One of three servers falls behind, often with uncommitted commands of its own. Entries or a ' +
+      'snapshot then repair its log. The seed picks whether those messages are late, lost or ' +
+      'duplicated. Soon afterward the server restarts, and forms a majority with a server that lacks ' +
+      'the latest commands. Its disk must hold exactly the repaired log, without any of the old ' +
+      'entries.',
+    points,
+    general: true,
+    servers: 3,
+    network: reliable,
+    settings: { isDurable: true, isStrict: true },
+    situations: { [RESTARTED]: 'always' },
+    avoidable: true,
+    plan: (draw) => drawTransitions(draw, rounds),
+    run: playTransitions,
+  });
+}
+
+export const repairWorlds = transitionsTest('raft/E/repair-worlds', 0.5);
+
 /** See `Lab.searched`. */
 export const searched = [
   worldsTest({ id: 'raft/search/worlds', title: TITLES[0], rounds: 2, isSearched: true }),
@@ -68,6 +94,7 @@ export const searched = [
     isSearched: true,
   }),
   worldsTest({ id: 'raft/search/disk-worlds', title: SLOW, rounds: 2, slowDisks: true, isSearched: true }),
+  transitionsTest('raft/search/repair-worlds', 0, 2),
 ];
 
 export const swarm = swarmTest({

@@ -17,6 +17,7 @@ export const conflictingSnapshot = defineTest<Cluster>({
     "it installs the snapshot, it must use the snapshot's term for that index. Otherwise it will reject " +
     'every later AppendEntries (Raft §7; Figure 13, receiver rules 6 and 7).',
   points: 0.5,
+  replacedBy: 'raft/E/repair-worlds',
   servers: 3,
   network: reliable,
   settings: { snapshots: true },
