@@ -1,4 +1,4 @@
-import { defineWorldsTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, defineWorldsTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
@@ -53,7 +53,7 @@ export const drawnWorlds = [
 ];
 
 function transitionsTest(id: string, points: number, rounds?: number): Test<Cluster> {
-  return defineTest<Cluster, TransitionPlan>({
+  return defineGeneralTest<Cluster, TransitionPlan>({
     id,
     title: 'A restart soon after a log is repaired',
     about:
@@ -63,7 +63,6 @@ function transitionsTest(id: string, points: number, rounds?: number): Test<Clus
       'the latest commands. Its disk must hold exactly the repaired log, without any of the old ' +
       'entries.',
     points,
-    general: true,
     servers: 3,
     network: reliable,
     settings: { isDurable: true, isStrict: true },
