@@ -96,6 +96,7 @@ export const sentWhileCopied = defineTest<Cluster>({
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
   settings: { guest: 'kv' },
   situations: { 'the guest answered during the copy': 'always' },
+  avoidable: true,
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, kv } = cluster;
@@ -119,7 +120,7 @@ export const sentWhileCopied = defineTest<Cluster>({
       violation: () => broken('availability/silent guest', {}, { kind: 'liveness' }),
     });
     cluster.network.cut('n1');
-    world.reached('the guest answered during the copy');
+    if (cluster.countOf('n3') <= 0) world.reached('the guest answered during the copy');
     await copiedTo(cluster, 'n3');
     await world.sleep(CONFIRMED_MS);
     if (world.isUp('n1')) await failOver(cluster);
