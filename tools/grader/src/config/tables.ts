@@ -160,7 +160,7 @@ function isAmbiguous(text: string): boolean {
 /** Tells the teacher how to write a value that {@link parseAmount} rejects. The advice starts with a space. */
 export function adviceOnAmount(text: string): string {
   if (isAmbiguous(text)) return ` Write ${text.replace(',', '')} or ${text.replace(',', '.')}.`;
-  return /[%％/]/.test(text) ? ' Write the number itself, not a percentage or a fraction.' : '';
+  return /\d ?[%％]|\d\/\d/.test(text) ? ' Write the number itself, not a percentage or a fraction.' : '';
 }
 
 /** Normalizes case, width and apostrophes in a name, id or email. `Doe, Jane` becomes `jane doe`. */
