@@ -2,9 +2,12 @@ import type { NodeId } from '@lockstep/api';
 import { disk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { show } from '../../src/commands.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { SNAPSHOT_INTERVAL } from '../../src/service.ts';
+import { say } from '../../src/words.ts';
 import { awaitLead, HASTY, PATIENT, reboot, recover } from '../shared/faults.ts';
+import { ATTEMPT_MS } from '../shared/limits.ts';
 import { losingLarge, reliable } from '../shared/networks.ts';
 import { PADDING } from '../shared/snapshots.ts';
 import { AWAY_MS } from '../shared/timing.ts';
@@ -57,10 +60,9 @@ export const sentAgain = defineTest<Cluster>({
   async run(cluster) {
     for (const absence of ABSENCES) {
       await cluster.agree(`before ${absence.missed}`, cluster.size, { retry: true });
-      await missAndTry(cluster, absence);
+      const term = await missAndTry(cluster, absence);
       cluster.network.use(reliable());
-      // With rare heartbeats, losing the large requests may have caused an election.
-      await cluster.agree(`after ${absence.missed}`, cluster.size, { retry: true });
+      await agreeAtOnce(cluster, `after ${absence.missed}`, term);
     }
     await succeedWhileWriting(cluster);
     recover(cluster);
@@ -73,8 +75,27 @@ export const sentAgain = defineTest<Cluster>({
   },
 });
 
-async function missAndTry(cluster: Cluster, { missed, bytes, meanwhile }: Absence): Promise<void> {
+/**
+ * The first attempt must succeed if `term` has lasted. With rare heartbeats, losing the large requests may have caused
+ * an election, and the new leader may need another command.
+ */
+async function agreeAtOnce(cluster: Cluster, operation: string, term: number): Promise<void> {
+  const from = cluster.world.now;
+  await cluster.agree(operation, cluster.size, { retry: true });
+  if (cluster.world.now - from <= ATTEMPT_MS || cluster.servers.some((node) => cluster.termOf(node) > term))
+    return;
+  cluster.notLive(
+    'agreement',
+    say('servers to apply', { count: cluster.size, what: show(operation) }),
+    from,
+    [],
+  );
+}
+
+/** Returns the term of the leader that retried. */
+async function missAndTry(cluster: Cluster, { missed, bytes, meanwhile }: Absence): Promise<number> {
   const leader = await cluster.checkOneLeader();
+  const term = cluster.termOf(leader);
   const follower = cluster.after(leader, 1);
   cluster.disconnect(follower);
   for (let i = 0; i < missed; i++) await startPadded(cluster, leader);
@@ -87,6 +108,7 @@ async function missAndTry(cluster: Cluster, { missed, bytes, meanwhile }: Absenc
     if ((await startPadded(cluster, leader)) !== undefined) hasGrown = true;
   }
   if (hasGrown) cluster.reached('the log had grown when a lost message was sent again');
+  return term;
 }
 
 /** In the end only two servers are left, so the leader needs the follower that was behind. */
