@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import type { Dialect } from './language.ts';
 import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
 
 const count = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
@@ -52,6 +53,8 @@ export type LabDescription = z.infer<typeof labDescriptionSchema>;
 /** A lab as the parent process sees it. `folder`, `reference` and the paths in `libraries` are absolute. */
 export interface LabInfo extends LabDescription {
   readonly folder: string;
+  /** Set if the lab is adapted to a submission in another language. */
+  readonly dialect?: Dialect;
 }
 
 /** The data fields of a `Part`. */

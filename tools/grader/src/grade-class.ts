@@ -1,7 +1,14 @@
 import PQueue from 'p-queue';
 import { show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
-import type { BuildOutcome, Bundle, LabInfo, ReadOutcome, Row } from '@lockstep/test-harness/runner';
+import type {
+  BuildOutcome,
+  Bundle,
+  LabInfo,
+  Language,
+  ReadOutcome,
+  Row,
+} from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
 import type { Engine } from './runs/engine.ts';
@@ -9,6 +16,7 @@ import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
 import { nodeMajor, ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
+import { inDialect, languageOf } from './runs/languages.ts';
 import { RESULTS_VERSION, TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
 import type { TestScore } from './points/score.ts';
@@ -203,6 +211,8 @@ class SubmissionGrader {
       refuseFault(this.#task.options.signal, undefined);
       if (read instanceof Error) throw read;
       if (!read.ok) return forReview(lab, 'refused', read.message);
+      const language = await languageOf(read.sources);
+      if (language !== undefined) return await this.#gradeIn(language, plan, read.sources);
       const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);
       if (sources === undefined) {
         const work = misplacedWork(lab, read.sources, this.#task.allLabs);
@@ -234,6 +244,18 @@ class SubmissionGrader {
     } catch (error) {
       return unscored(lab, 'not-graded', error instanceof Error ? error.message : String(error), hash);
     }
+  }
+
+  /** If the compiler is missing or broken, this throws, and the submission stays ungraded. */
+  async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabResult> {
+    const dialect = language.recognize(plan.lab, sources);
+    if (typeof dialect === 'string') return forReview(plan.lab, 'missing', dialect);
+    const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
+    const lab = inDialect(plan.lab, language, dialect, isAdded);
+    if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');
+    const built = await language.build(sources);
+    if (!built.ok) return unscored(plan.lab, 'refused', built.message);
+    return this.#score({ ...plan, lab }, built.bundle, {});
   }
 
   async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers']): Promise<LabResult> {

@@ -20,6 +20,7 @@ const hashes = z.record(z.string(), z.string());
 /** A job as stored in Redis. It refers to code by hash. */
 const packedSchema = z.strictObject({
   lab: z.string(),
+  dialect: z.strictObject({ id: z.literal('go'), edition: z.string(), compiler: z.string() }).exactOptional(),
   implementation: z.string(),
   layers: hashes,
   references: hashes.exactOptional(),
@@ -51,6 +52,7 @@ export async function packJob(store: Store, job: Job): Promise<Packed> {
     );
   const packed: z.infer<typeof packedSchema> = {
     lab: lab.id,
+    ...(lab.dialect === undefined ? {} : { dialect: lab.dialect }),
     implementation: await put(implementation),
     layers: await putAll(layers),
     ...(references === undefined ? {} : { references: await putAll(references) }),
@@ -106,7 +108,7 @@ export async function unpackJob(
     Object.fromEntries(Object.entries(wanted).map(([layer, hash]) => [layer, bundleOf(hash)]));
   return {
     ...packed.settings,
-    lab,
+    lab: packed.dialect === undefined ? lab : { ...lab, dialect: packed.dialect },
     implementation: bundleOf(packed.implementation),
     layers: bundlesOf(packed.layers),
     ...(packed.references === undefined ? {} : { references: bundlesOf(packed.references) }),

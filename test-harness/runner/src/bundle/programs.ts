@@ -16,9 +16,15 @@ export type LabPlace = Pick<LabInfo, 'id' | 'folder'>;
  * The run child for one lab. It hardens the process first, then loads the simulator, the lab and any extra suites.
  *
  * @param suites absolute paths.
+ * @param language the id of the language that the lab is adapted to, unless that is TypeScript.
  */
-export function labProgram(labId: string, labFolder: string, suites: readonly string[]): Program {
-  return program([{ id: labId, folder: labFolder }], suites);
+export function labProgram(
+  labId: string,
+  labFolder: string,
+  suites: readonly string[],
+  language?: string,
+): Program {
+  return program([{ id: labId, folder: labFolder }], suites, language);
 }
 
 /** One run child for several labs, so that it's already warm for the second lab. */
@@ -26,15 +32,17 @@ export function labsProgram(labs: readonly LabPlace[]): Program {
   return program(labs, []);
 }
 
-function program(labs: readonly LabPlace[], suites: readonly string[]): Program {
+function program(labs: readonly LabPlace[], suites: readonly string[], language?: string): Program {
   const names = labs.map((_, index) => `lab${index}`);
   const further = suites.map((_, index) => `suite${index}`);
   const lines = [
     `import './test-harness/runner/src/compartment/lockdown.ts';`,
+    // An adapter must load before the child drops its privileges.
+    ...(language === undefined ? [] : [`import { adapt } from './tools/${language}/src/${labs[0]?.id}.ts';`]),
     `import { serve } from './test-harness/runner/src/child/child.ts';`,
     ...labs.map(({ folder }, index) => `import ${names[index] ?? ''} from ${quote(join(folder, 'lab.ts'))};`),
     ...suites.map((path, index) => `import ${further[index] ?? ''} from ${quote(path)};`),
-    `serve([${names.join(', ')}], [${further.join(', ')}]);`,
+    `serve([${language === undefined ? names.join(', ') : 'adapt(lab0)'}], [${further.join(', ')}]);`,
   ];
   return { name: `run-${labs.map(({ id }) => id).join('-')}`, source: lines.join('\n') };
 }

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import { chownSync, existsSync, mkdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { keepNote, readNote } from '../cache.ts';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
@@ -33,6 +33,10 @@ export interface Needs {
   readonly stackMb?: number;
   /** The CPU limit in seconds. */
   readonly cpuSeconds?: number;
+  /** For a compiler: the folders that it writes, the largest file in MiB, and its environment. */
+  readonly writes?: readonly string[];
+  readonly fileMb?: number;
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** A command that starts a child in the sandbox. */
@@ -80,14 +84,25 @@ export function sandboxed(node: readonly string[], needs: Needs, walls: readonly
   return { command: first, args };
 }
 
-function limits({ dataMb, stackMb, cpuSeconds }: Needs): string[] {
-  const bounds = [`--data=${dataMb * 2 ** 20}`, '--core=0', '--nofile=64', '--fsize=1048576'];
+/** Wraps a compiler's command line in this machine's sandbox, and creates the folders that it may write. */
+export function sandboxedCompiler(command: readonly string[], needs: Needs): SandboxedCommand {
+  const walls = osWalls();
+  for (const folder of needs.writes ?? []) {
+    mkdirSync(folder, { recursive: true });
+    if (walls.includes('other-user')) chownSync(folder, Number(NOBODY), Number(NOBODY));
+  }
+  return sandboxed(command, needs, walls);
+}
+
+function limits({ dataMb, stackMb, cpuSeconds, fileMb }: Needs): string[] {
+  const files = [`--nofile=${fileMb === undefined ? 64 : 1024}`, `--fsize=${(fileMb ?? 1) * 2 ** 20}`];
+  const bounds = [`--data=${dataMb * 2 ** 20}`, '--core=0', ...files];
   if (stackMb !== undefined) bounds.push(`--stack=${stackMb * 2 ** 20}`);
   if (cpuSeconds !== undefined) bounds.push(`--cpu=${cpuSeconds}`);
   return [find('prlimit') ?? 'prlimit', ...bounds, '--'];
 }
 
-function bubblewrap({ script, reads }: Needs): string[] {
+function bubblewrap({ script, reads, writes = [], env = {} }: Needs): string[] {
   const system = ['/usr', '/lib', '/lib64', '/bin', '/etc/ld.so.cache'].filter((path) => existsSync(path));
   // A package may be a symbolic link, which Node follows.
   const wanted = [process.execPath, script, ...reads].filter((path) => existsSync(path));
@@ -106,6 +121,8 @@ function bubblewrap({ script, reads }: Needs): string[] {
     'LC_ALL',
     'C',
     ...shown.flatMap((path) => ['--ro-bind', path, path]),
+    ...writes.flatMap((path) => ['--bind', path, path]),
+    ...Object.entries(env).flatMap((pair) => ['--setenv', ...pair]),
     '--proc',
     '/proc',
     '--dev',

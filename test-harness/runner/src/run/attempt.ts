@@ -75,12 +75,21 @@ export async function attempt(
 ): Promise<Attempt> {
   const { lab, suites = [], together } = job;
   const script = await bundleOf(
-    together === undefined ? labProgram(lab.id, lab.folder, suites) : labsProgram(together),
+    together === undefined || lab.dialect !== undefined
+      ? labProgram(lab.id, lab.folder, suites, lab.dialect?.id)
+      : labsProgram(together),
   );
   const token = randomBytes(16).toString('hex');
   const isDebugged = job.debug !== undefined;
   const { record, recordChoices, limits } = job;
-  const child = childOptions(script, { heapMb: limits?.heapMb, record, recordChoices, isDebugged, stackEnd });
+  const child = childOptions(script, {
+    heapMb: limits?.heapMb,
+    record,
+    recordChoices,
+    isDebugged,
+    stackEnd,
+    hasWasm: lab.dialect !== undefined,
+  });
   // Accept compiled code only from a child that hasn't run untrusted code yet.
   const sendsCompiled = suites.length === 0 && keeper.isNew && lacksCompiled(script, child);
   const compiled = (data: string): void => {

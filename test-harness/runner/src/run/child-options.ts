@@ -11,6 +11,8 @@ export const DEFAULT_HEAP_MB = 256;
 const INITIAL_HEAP_MB = 64;
 /** The memory in MiB that a process may use outside its heap, for code, stacks and buffers. */
 export const DATA_BESIDE_HEAP_MB = 400 + RESERVED_MB;
+/** Room for the WebAssembly instances of a cluster, and for old ones that await garbage collection. */
+const WASM_MB = 2048;
 /** Extra heap for a recording, which stays in the child until the run ends. */
 const RECORDING_HEAP_MB = 256;
 
@@ -20,6 +22,8 @@ export interface ChildSettings {
   readonly heapMb?: number | undefined;
   readonly record?: boolean | undefined;
   readonly recordChoices?: boolean | undefined;
+  /** The code runs as WebAssembly instances, whose memory is outside the heap. */
+  readonly hasWasm?: boolean;
   /** The child opens a port for a debugger. */
   readonly isDebugged?: boolean;
   /** Default: `fatal`, unless the machine doesn't support that or a debugger is attached. */
@@ -37,7 +41,7 @@ export function childOptions(script: string, settings: ChildSettings = {}): Chil
   return {
     ...start,
     nodeFlags: nodeFlags([start.script, ...start.reads], heapMb, { isDebugged, stackEnd }),
-    dataMb: heapMb + DATA_BESIDE_HEAP_MB,
+    dataMb: heapMb + DATA_BESIDE_HEAP_MB + (settings.hasWasm === true ? WASM_MB : 0),
     ...(stackEnd === 'fatal' ? { stackMb: STACK_MB } : {}),
     maxLineBytes: (recordChoices === true ? 256 : record === true ? 128 : 4) * 2 ** 20,
     isDebugged,

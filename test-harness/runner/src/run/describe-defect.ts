@@ -24,7 +24,9 @@ export async function describeDefects(
   const toSources =
     suites.length === 0 || thrown.length === 0
       ? unchanged
-      : await sourcesOf(labProgram(job.lab.id, job.lab.folder, suites)).catch(() => unchanged);
+      : await sourcesOf(labProgram(job.lab.id, job.lab.folder, suites, job.lab.dialect?.id)).catch(
+          () => unchanged,
+        );
   return thrown.map(([run, text]) => {
     const { test, seed } = job.runs[run] ?? { test: '?', seed: '?' };
     const [message = '', ...frames] = text.split('\n');

@@ -11,13 +11,14 @@ import { BUILD_PROGRAM, labProgram } from '../bundle/programs.ts';
  * @param suites the absolute paths of extra suite files.
  */
 export async function runIdentity(
-  lab: Pick<LabInfo, 'id' | 'folder'>,
+  lab: Pick<LabInfo, 'id' | 'folder' | 'dialect'>,
   suites: readonly string[],
 ): Promise<string> {
-  const programs = [labProgram(lab.id, lab.folder, suites), BUILD_PROGRAM];
+  const programs = [labProgram(lab.id, lab.folder, suites, lab.dialect?.id), BUILD_PROGRAM];
   const bundles = await Promise.all(programs.map((program) => bundleOf(program)));
   // A bundle's name ends with its content hash.
-  return bundles.map((path) => contentHash(path)).join(' ');
+  const hashes = bundles.map((path) => contentHash(path));
+  return [...hashes, ...(lab.dialect === undefined ? [] : [lab.dialect.compiler])].join(' ');
 }
 
 function contentHash(path: string): string {

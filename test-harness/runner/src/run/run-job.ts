@@ -18,6 +18,8 @@ const RETRY_FACTOR = 10;
 const MEMORY_RETRY_FACTOR = 4;
 /** The job gives up after this many children in a row die before their first run. */
 const MAX_INFRASTRUCTURE_FAILURES = 3;
+/** The slice limit for code in another language, in ms. */
+const DIALECT_SLICE_MS = 30_000;
 
 /**
  * Executes a job's runs in order in a child process. A run that kills its child still gets a row, and the remaining
@@ -31,7 +33,9 @@ export async function runJob(
   options: RunJobOptions = {},
 ): Promise<JobOutcome> {
   if (job.search !== undefined) return searchJob(job, job.search, runJob, onRow, options);
-  const driver = new JobDriver(job, onRow, options);
+  // Code in another language is slower, and stops its own endless loops by counting.
+  const limits = { sliceMs: DIALECT_SLICE_MS, ...job.limits };
+  const driver = new JobDriver(job.lab.dialect === undefined ? job : { ...job, limits }, onRow, options);
   try {
     return await driver.run();
   } catch (error) {

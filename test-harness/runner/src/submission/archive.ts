@@ -10,8 +10,8 @@ import type { Sources } from './sources.ts';
  * @param path the archive's path, used for its name.
  * @throws {@link Refusal} with a message for the student.
  */
-export async function readArchive(bytes: Uint8Array, path: string): Promise<Sources> {
-  const collector = new SourceCollector('archive');
+export async function readArchive(bytes: Uint8Array, path: string, wanted?: RegExp): Promise<Sources> {
+  const collector = new SourceCollector('archive', wanted);
   const name = basename(path);
   if (bytes.length === 0) throw new Refusal('refused-file', `${show(name)} is empty (0 bytes).`);
   const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);

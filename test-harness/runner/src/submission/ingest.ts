@@ -14,6 +14,7 @@ import { basename, join, resolve } from 'node:path';
 import { readArchive } from './archive.ts';
 import {
   describeBytes,
+  GO_SOURCE,
   INGEST_LIMITS,
   isIgnored,
   Refusal,
@@ -31,6 +32,8 @@ export interface IngestOptions {
    * file.
    */
   readonly isOwn?: boolean;
+  /** Matches the paths of the files to read. Default: TypeScript and JSON. */
+  readonly wanted?: RegExp;
 }
 
 /**
@@ -50,7 +53,7 @@ export async function ingest(path: string, options: IngestOptions = {}): Promise
     const limit = describeBytes(INGEST_LIMITS.archiveBytes);
     throw new Refusal('refused-file', `The archive is larger than ${limit}.`);
   }
-  return readArchive(readOnce(absolute, stats, basename(path)), absolute);
+  return readArchive(readOnce(absolute, stats, basename(path)), absolute, options.wanted);
 }
 
 /**
@@ -75,8 +78,13 @@ export function ingestFolder(folder: string, options: IngestOptions = {}): Sourc
  * @param files absolute paths, keyed by the names they were handed in under.
  * @throws {@link Refusal}
  */
-export function ingestFiles(name: string, root: string, files: ReadonlyMap<string, string>): Sources {
-  const collector = new SourceCollector('submission');
+export function ingestFiles(
+  name: string,
+  root: string,
+  files: ReadonlyMap<string, string>,
+  wanted?: RegExp,
+): Sources {
+  const collector = new SourceCollector('submission', wanted);
   for (const [path, absolute] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
     collector.countEntry();
     collector.checkLength(path);
@@ -92,11 +100,12 @@ function placeOf(path: string, { isOwn = false }: IngestOptions): string {
 }
 
 class FolderReader {
-  readonly collector = new SourceCollector('folder');
+  readonly collector: SourceCollector;
   readonly #root: string;
   readonly #options: IngestOptions;
 
   constructor(root: string, options: IngestOptions) {
+    this.collector = new SourceCollector('folder', options.wanted);
     this.#root = root;
     this.#options = options;
   }
@@ -201,11 +210,16 @@ export type ReadOutcome =
 /** Reads a submission into memory once. All later steps use that copy. */
 export async function readSubmission(handin: Handin, options: IngestOptions = {}): Promise<ReadOutcome> {
   try {
-    const sources =
+    const read = async (how: IngestOptions): Promise<Sources> =>
       handin.files === undefined
-        ? await ingest(handin.path, options)
-        : ingestFiles(handin.name, handin.path, handin.files);
-    return { ok: true, sources };
+        ? await ingest(handin.path, how)
+        : ingestFiles(handin.name, handin.path, handin.files, how.wanted);
+    const sources = await read(options);
+    const hasTypeScript = [...sources.files.keys(), ...sources.unread.keys()].some((path) =>
+      /\.m?ts$/i.test(path),
+    );
+    const isGo = !hasTypeScript && sources.ignored?.some((path) => path.endsWith('.go')) === true;
+    return { ok: true, sources: isGo ? await read({ ...options, wanted: GO_SOURCE }) : sources };
   } catch (error) {
     if (error instanceof Refusal) return { ok: false, code: error.code, message: error.message };
     throw error;

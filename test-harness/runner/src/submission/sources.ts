@@ -78,6 +78,8 @@ export class Refusal extends Error {
 }
 
 const SOURCE = /\.(ts|mts|json)$/i;
+/** The files that are read instead, if a submission has Go files and no TypeScript. */
+export const GO_SOURCE = /\.go$|(?:^|\/)go\.mod$/;
 /** Folders that package managers and archive tools leave behind. They're neither read nor counted. */
 const IGNORED = new Set(['node_modules', '__MACOSX']);
 
@@ -97,11 +99,13 @@ export class SourceCollector {
   /** The paths before Unicode normalization. */
   readonly #spellings = new Set<string>();
   readonly #what: string;
+  readonly #wanted: RegExp;
   #entries = 0;
   #bytes = 0;
 
   /** @param what "folder" or "archive", for messages. */
-  constructor(what: string) {
+  constructor(what: string, wanted: RegExp = SOURCE) {
+    this.#wanted = wanted;
     this.#what = what;
   }
 
@@ -114,7 +118,7 @@ export class SourceCollector {
 
   /** Reports whether the path names a source file. */
   wants(path: string): boolean {
-    return SOURCE.test(path);
+    return this.#wanted.test(path);
   }
 
   /** Records a file that isn't a source. */

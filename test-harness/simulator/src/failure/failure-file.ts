@@ -128,6 +128,10 @@ export const failureSchema = z.strictObject({
     .describe("Values that override the seed's random choices, keyed by where each choice is made."),
   plan: z.unknown().describe('The random fault schedule and workload of the test.'),
   implementation: bundle,
+  dialect: z
+    .strictObject({ id: z.literal('go'), edition: z.string(), compiler: z.string() })
+    .exactOptional()
+    .describe("For a submission in Go: the year of its interface, and the compiler's version."),
   source: z
     .strictObject({
       kind: z.enum(['reference', 'folder']),
@@ -215,7 +219,16 @@ export type Failure = z.infer<typeof failureSchema>;
 /** The parts of a failure file that don't come from the run's result. */
 export type FailureContext = Pick<
   Failure,
-  'lab' | 'contract' | 'nodeMajor' | 'test' | 'implementation' | 'source' | 'layers' | 'suites' | 'overrides'
+  | 'lab'
+  | 'contract'
+  | 'nodeMajor'
+  | 'test'
+  | 'implementation'
+  | 'source'
+  | 'layers'
+  | 'suites'
+  | 'overrides'
+  | 'dialect'
 > &
   Required<Pick<Failure, 'runIdentity'>>;
 
@@ -238,6 +251,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
     overrides: context.overrides,
     plan: run.plan ?? null,
     implementation: context.implementation,
+    ...(context.dialect === undefined ? {} : { dialect: context.dialect }),
     source: context.source,
     layers: context.layers,
     suites: context.suites,

@@ -56,6 +56,8 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
    * the bound's name. The sentence can use `{value}` and `{limit}`, and `bounds.ts` lists the labels.
    */
   readonly words?: LabWords;
+  /** Names the server at an index. The default is `n1` for index 0. */
+  readonly serverName?: (index: number) => NodeId;
   /** Returns a test's machines other than its servers, such as clients. */
   extraNodes?(test: Test<Script>): readonly NodeSpec[];
   /** Starts the implementation on one node. It runs as an event of that node at each boot. */

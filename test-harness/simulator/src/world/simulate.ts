@@ -123,8 +123,9 @@ class Simulation {
     const drawn = test.world?.(this.#plan);
     // Merge the settings, so that the lab's common settings also apply to randomly generated tests.
     this.#test = { ...test, ...drawn, settings: { ...test.settings, ...drawn?.settings } };
+    const { serverName = (index) => `n${index + 1}` } = options.lab;
     // Freeze the array, because all nodes may receive it.
-    this.#servers = Object.freeze(Array.from({ length: this.#test.servers }, (_, index) => `n${index + 1}`));
+    this.#servers = Object.freeze(Array.from({ length: this.#test.servers }, (_, i) => serverName(i)));
   }
 
   /** Runs one slice of events. Returns false when the run is over. */

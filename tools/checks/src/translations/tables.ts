@@ -11,6 +11,7 @@ export type Tables = Translations['tables'];
 const FILES = {
   evidence: 'test-harness/simulator/src/evidence/words.ts',
   history: 'libs/linearizability/src/words.ts',
+  go: 'tools/go/src/run/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',
   trace: 'test-harness/simulator/src/trace/words.ts',
   world: 'test-harness/simulator/src/suite/words.ts',

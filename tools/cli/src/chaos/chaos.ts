@@ -103,6 +103,7 @@ async function targetOf(labId: string, options: ChaosCommandOptions): Promise<Ch
   if (options.redis !== undefined)
     return { redis: { ...addressOf(options.redis), ...readPassword(options) } };
   const loaded = await loadImplementation(labs, lab, options);
+  if (loaded.lab.dialect !== undefined) throw new UsageError('Go solutions run only in the simulator.');
   const { servers, reads, groups = DEFAULT_GROUPS } = options;
   if (lab.id === 'kv' && options.groups !== undefined)
     throw new UsageError('--groups applies only to shardkv.');

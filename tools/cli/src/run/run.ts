@@ -53,6 +53,7 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   if (system !== 'shardkv' && options.groups !== undefined)
     throw new UsageError(`--groups applies only to shardkv: ${id} has a single group.`);
   const loaded = await loadImplementation(labs, lab, options);
+  if (loaded.lab.dialect !== undefined) throw new UsageError('Go solutions run only in the simulator.');
   const machines = readMachines(options);
   const data = options.data ?? `.lockstep/run/${machines === undefined ? id : `${id}-${machines.node}`}`;
   const cluster: Omit<RunClusterOptions, 'signal' | 'events'> = {

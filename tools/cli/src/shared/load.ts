@@ -16,6 +16,7 @@ import { findLab } from './choose.ts';
 import { BrokenWork, UsageError } from './exit.ts';
 import { shortPath } from './harness.ts';
 import { loadLayers } from './layers.ts';
+import { loadOtherLanguage } from './other-language.ts';
 import { findOwnWork, ownWork } from './own-work.ts';
 
 /** The command-line options that choose the code to run. */
@@ -38,7 +39,7 @@ export async function loadImplementation(
   labs: readonly LabInfo[],
   lab: LabInfo,
   options: ImplementationOptions,
-): Promise<Loaded> {
+): Promise<Loaded & { readonly found?: string }> {
   if (options.impl !== undefined && options.patch !== undefined) {
     throw new UsageError("--patch changes the reference, so you can't combine it with --impl.");
   }
@@ -47,6 +48,13 @@ export async function loadImplementation(
   }
   const suites = filesOf(options.suite ?? []);
   const whole = await loadSuites(lab, suites);
+  const other = options.impl === undefined ? undefined : await loadOtherLanguage(lab, whole, options.impl);
+  if (other !== undefined) {
+    if (options.debug === true || options.reached === true)
+      throw new UsageError('--inspect-brk and --reached work only with TypeScript.');
+    const { lab: adapted, bundle, found } = other;
+    return { lab: adapted, bundle, found, layers: {}, source: sourceOf(options), suites };
+  }
   const layers = await loadLayers(labs, lab, options);
   if (options.impl === undefined && options.patch === undefined)
     options = { ...options, ...ownInCourse(lab) };

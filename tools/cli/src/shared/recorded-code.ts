@@ -54,7 +54,14 @@ export async function loadRecorded(
     else if (other !== undefined) layers[id] = { bundle: await shelf.bundle(other), lab: other, ...spare };
   }
   const bundle = readCode(file, failure.implementation.hash);
-  return { lab: await loadSuites(lab, suites), source: failure.source, bundle, layers, suites };
+  const dialect = failure.dialect === undefined ? {} : { dialect: failure.dialect };
+  return {
+    lab: { ...(await loadSuites(lab, suites)), ...dialect },
+    source: failure.source,
+    bundle,
+    layers,
+    suites,
+  };
 }
 
 function readCode(file: string, hash: string): Bundle {

@@ -8,6 +8,7 @@ import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, ownCommand, shortPath, shellWord } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
+import { loadOtherLanguage } from '../shared/other-language.ts';
 import { ownWork } from '../shared/own-work.ts';
 
 /** The options of `lockstep submit`. */
@@ -24,6 +25,14 @@ export async function submit(
 ): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
   const path = resolve(folder ?? ownWork(lab));
+  const other = await loadOtherLanguage(lab, lab, path);
+  if (other !== undefined) {
+    const archive = resolve(out ?? `${lab.id}-submission.zip`);
+    writeArchive(archive, archiveOf(other.sources.files));
+    io.out(said(io, other.found));
+    io.out(said(io, `Hand in ${shortPath(archive)}: ${'*.go, go.mod'}`));
+    return EXIT.ok;
+  }
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
   if (!read.ok) throw new UsageError(read.message);
   const { sources, folder: within = '', missing } = locateEntry(lab, read.sources);

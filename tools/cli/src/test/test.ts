@@ -33,6 +33,8 @@ import { loadImplementation, ownInCourse, type ImplementationOptions } from '../
 import { defaultJobs } from '../shared/options.ts';
 import { Progress } from '../shared/progress.ts';
 import { count } from '../shared/table.ts';
+import { withModule } from '../shared/other-language.ts';
+import { showAdvice } from './advice.ts';
 import { blameLayer, showBlamedLayer } from './blame-layer.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { writeFailures, type WrittenFailure } from './failures.ts';
@@ -64,7 +66,7 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
 export interface SuiteRun extends LabRuns {
   readonly lab: LabInfo;
   readonly options: TestOptions;
-  readonly loaded: Loaded;
+  readonly loaded: Loaded & { readonly found?: string };
   readonly tests: readonly TestInfo[];
   readonly range: SeedRange;
   readonly seeds: readonly string[];
@@ -111,7 +113,7 @@ export async function test(
   };
   if (options.watch !== true) return interruptible(once);
   if (options.impl === undefined) throw new UsageError('--watch needs --impl, the folder to watch.');
-  const watched = [options.impl, ...layerFolders(labs, lab, options), ...(options.suite ?? [])];
+  const watched = [withModule(options.impl), ...layerFolders(labs, lab, options), ...(options.suite ?? [])];
   const reports = [options.json, options.junit].flatMap((file) => file ?? []);
   const { watchFolders } = await import('./watch.ts');
   return watchFolders(io, watched, reports, once);
@@ -167,7 +169,9 @@ export async function testOnce(
   signal: AbortSignal,
 ): Promise<OnceOutcome> {
   const { lab, options, loaded, tests, range, seeds, base } = suite;
-  const checking = options.impl === undefined ? [] : typeErrors(options.impl, lab, signal);
+  if (loaded.found !== undefined) io.err(said(io, loaded.found));
+  const checking =
+    options.impl === undefined || loaded.found !== undefined ? [] : typeErrors(options.impl, lab, signal);
   const outcome = await withProgress(io, suite, awaitRuns);
   if (outcome.internalError !== undefined && !signal.aborted) {
     await checking;
@@ -193,6 +197,7 @@ export async function testOnce(
     failures.map(({ failure }) => failure),
   );
   showFailures(io, failures, pickFailure(inHandoutOrder(tests, readHandout(lab)), failures));
+  showAdvice(io, outcome.rows, options.impl);
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, outcome.rows);
   showEnd(io, suite, report);
@@ -327,7 +332,7 @@ function showEnd(io: Io, { lab, options, base }: SuiteRun, report: SuiteReport):
   if (base.together !== undefined) return;
   const areFirstSteps = report.tests.every(({ part }) => part === FIRST_STEPS);
   if (!areFirstSteps && options.seed === undefined) io.out(said(io, GRADER_HAS_MORE));
-  if (isPass) showNext(io, lab, report, options);
+  if (isPass) showNext(io, base.lab.dialect === undefined ? lab : base.lab, report, options);
   if (options.impl === undefined && options.patch === undefined) showOwnWork(io, lab);
 }
 

@@ -8,7 +8,7 @@ import { said, type Io } from '../shared/io.ts';
 const SETTLE_MS = 120;
 
 /** The kinds of files that a submission or a suite can contain. */
-const SOURCE = /\.(?:ts|mts|json)$/i;
+const SOURCE = /\.(?:ts|mts|json|go|mod)$/i;
 
 /**
  * Runs `work` now and after every change to these folders and files, until interrupted. A change aborts the current

@@ -66,6 +66,7 @@ export async function failureContext(
     nodeMajor: nodeMajor(),
     runIdentity: await engine.runIdentity(loaded.lab, loaded.suites),
     implementation: { name: loaded.bundle.name, hash: loaded.bundle.hash },
+    ...(loaded.lab.dialect === undefined ? {} : { dialect: loaded.lab.dialect }),
     source: loaded.source,
     layers: Object.fromEntries(layers),
     suites: [...loaded.suites],

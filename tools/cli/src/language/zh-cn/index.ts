@@ -26,6 +26,7 @@ import texts from './texts.json';
 import titles from './titles.json';
 import { DYNAMO } from './dynamo.ts';
 import { EVIDENCE } from './evidence.ts';
+import { GO } from './go.ts';
 import { HISTORY } from './history.ts';
 import { KV } from './kv.ts';
 import { MAPREDUCE } from './mapreduce.ts';
@@ -41,6 +42,7 @@ import { WORLD } from './world.ts';
 const TABLES = {
   dynamo: DYNAMO,
   evidence: EVIDENCE,
+  go: GO,
   history: HISTORY,
   kv: KV,
   mapreduce: MAPREDUCE,

@@ -1,0 +1,30 @@
+import type { BuildOutcome } from './bundle/build-request.ts';
+import type { LabInfo } from './lab-info.ts';
+import type { Sources } from './submission/sources.ts';
+
+/** Says that a submission is in a language other than TypeScript. */
+export interface Dialect {
+  /** The language's package is `tools/ID`. `adapt` in its `src/LAB.ts` adapts that lab in the run child. */
+  readonly id: 'go';
+  /** Which version of its course's interface the submission has. */
+  readonly edition: string;
+  /** The compiler's version. */
+  readonly compiler: string;
+}
+
+/** What the commands need from a language other than TypeScript. */
+export interface Language {
+  /** Returns the submission's dialect, or a sentence that says why it has nothing for this lab. */
+  recognize(lab: LabInfo, sources: Sources): Dialect | string;
+  /** Says what was recognized. */
+  describe(dialect: Dialect): string;
+  /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
+  whySkipped(test: string, dialect: Dialect): string | undefined;
+  /** Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run. */
+  build(sources: Sources): Promise<BuildOutcome>;
+}
+
+/** A language's compiler is missing or broken. That is never the submission's fault. */
+export class MissingCompiler extends Error {
+  override readonly name = 'MissingCompiler';
+}

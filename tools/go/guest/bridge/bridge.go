@@ -1,0 +1,163 @@
+// Package bridge connects a Go program to Lockstep. One WebAssembly instance is one boot of one machine.
+//
+// The host queues inputs and calls step, which returns once every goroutine is blocked. Whatever the program wants from
+// the world leaves through Emit, in order. The host's side is in src/run.
+package bridge
+
+import (
+	"log"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"sync"
+	"syscall"
+	"unsafe"
+)
+
+// The kinds of inputs. They match INPUT in protocol.ts.
+const (
+	InRequest = iota
+	InReply
+	InNoReply
+	InBoot
+	InStart
+	InSnapshot
+	InStacks
+)
+
+// The kinds of outputs. They match OUTPUT in protocol.ts.
+const (
+	OutCall = iota
+	OutReply
+	OutServe
+	OutSave
+	OutBooted
+	OutStatus
+	OutStarted
+	OutCommand
+	OutSnapshot
+	OutText
+	OutExit
+	OutEndless
+	OutDropped
+)
+
+// Input is one message from the host.
+type Input struct {
+	Kind, A, B int
+	Name       string
+	Data       []byte
+}
+
+var (
+	// OnInput receives the inputs of the lab's service. It must not block.
+	OnInput func(Input)
+	// Look asks the service to report Raft's status. It must not block.
+	Look func()
+
+	steps     int
+	receiving sync.Mutex
+	header    struct{ kind, a, b, nameSize, dataSize int32 }
+)
+
+//go:wasmimport lockstep emit
+func emit(kind int32, a, b, c float64, name string, data unsafe.Pointer, size uint32)
+
+//go:wasmimport lockstep peek
+func peek(header unsafe.Pointer) int32
+
+//go:wasmimport lockstep take
+func take(into unsafe.Pointer)
+
+//go:wasmimport lockstep wantsLook
+func wantsLook() int32
+
+// Emit sends one output to the host, which copies it.
+func Emit(kind, a, b, c int, name string, data []byte) {
+	emit(int32(kind), float64(a), float64(b), float64(c), name, unsafe.Pointer(unsafe.SliceData(data)), uint32(len(data)))
+}
+
+// Save passes the contents of the Persister to the host.
+func Save(state, snapshot []byte) {
+	Emit(OutSave, 0, 0, 0, unsafe.String(unsafe.SliceData(snapshot), len(snapshot)), state)
+}
+
+// Bit converts a truth value for Emit.
+func Bit(is bool) int {
+	if is {
+		return 1
+	}
+	return 0
+}
+
+//go:wasmexport step
+func step() {
+	steps++
+	turns, locks = 0, 0
+	Receive()
+	waitUntilIdle()
+	if Look != nil && wantsLook() != 0 {
+		Look()
+		waitUntilIdle()
+	}
+}
+
+// Receive handles the inputs that the host has queued. The host may queue some while it handles an output.
+func Receive() {
+	// There is only one thread, but the garbage collector may switch goroutines at any allocation.
+	receiving.Lock()
+	defer receiving.Unlock()
+	for peek(unsafe.Pointer(&header)) != 0 {
+		both := make([]byte, header.nameSize+header.dataSize)
+		take(unsafe.Pointer(unsafe.SliceData(both)))
+		name, data := both[:header.nameSize], both[header.nameSize:]
+		dispatch(Input{int(header.kind), int(header.a), int(header.b), string(name), data})
+	}
+}
+
+func dispatch(input Input) {
+	switch input.Kind {
+	case InRequest:
+		go handle(input)
+	case InReply, InNoReply:
+		finishCall(input)
+	case InStacks:
+		stacks := make([]byte, 1<<20)
+		Emit(OutText, 0, 0, 0, "", stacks[:runtime.Stack(stacks, true)])
+	default:
+		OnInput(input)
+	}
+}
+
+// The host reports this file as readable only when Go's scheduler is about to sleep. So a read returns exactly when all
+// other goroutines are blocked, and Go's runtime needs no patch.
+const idleDescriptor = 100
+
+var (
+	idleFile  = os.NewFile(idleDescriptor, "idle")
+	idle      syscall.RawConn
+	hasWaited bool
+)
+
+func init() {
+	// Go has to notice an endless recursion before the WebAssembly engine does.
+	debug.SetMaxStack(256 << 10)
+	debug.SetGCPercent(200)
+	// Garbage alone must not reach MEMORY_MIB in protocol.ts.
+	debug.SetMemoryLimit(80 << 20)
+	// The timeline shows the time of each line.
+	log.SetFlags(0)
+	idle, _ = idleFile.SyscallConn()
+}
+
+func waitUntilIdle() {
+	hasWaited = true
+	if err := idle.Read(waitOnce); err != nil {
+		panic(err)
+	}
+}
+
+func waitOnce(uintptr) bool {
+	hasWaited = !hasWaited
+	return hasWaited
+}

@@ -1,0 +1,113 @@
+package bridge
+
+import (
+	"math/rand/v2"
+	"runtime/debug"
+	"time"
+
+	"lockstep/codec"
+)
+
+// The solution's code calls the functions in this file; see instrument.ts.
+
+const (
+	// A step that runs this many loop iterations is in an endless loop.
+	mostTurns = 100_000_000
+	// A loop that runs this many iterations without blocking is waiting for something. No log is that long.
+	firstPatience = 30_000
+	leastPatience = 4
+	longestRest   = 5 * time.Millisecond
+)
+
+var (
+	turns, locks int
+	// The number of calls from the service into the solution that haven't returned.
+	serviceCalls int
+	// One in this many calls of Lock pauses first. 0 means none.
+	gapEvery int
+)
+
+// Turn counts an iteration of a loop that should end by itself.
+func Turn() {
+	turns++
+	if turns > mostTurns {
+		stopEndless()
+	}
+}
+
+func stopEndless() {
+	Emit(OutEndless, mostTurns, 0, 0, "", debug.Stack())
+}
+
+// Loop is the state of a loop that may be waiting for another goroutine, or for the clock. WebAssembly has no preemption
+// and virtual time stands still while code runs, so such a loop has to sleep.
+type Loop struct{ step, count, rests int }
+
+// Turn counts an iteration.
+func (l *Loop) Turn() {
+	if l.step != steps {
+		*l = Loop{step: steps}
+	}
+	Turn()
+	l.count++
+	if l.count > max(firstPatience>>min(l.rests, 30), leastPatience) {
+		l.spin()
+	}
+}
+
+// Its name marks a busy loop in a stack trace; see stacks.ts.
+//
+//go:noinline
+func (l *Loop) spin() {
+	l.rests++
+	time.Sleep(min(time.Duration(l.rests)*50*time.Microsecond, longestRest))
+	l.step, l.count = steps, 0
+}
+
+// Gap sometimes pauses before a call of Lock, as a thread does when the operating system runs another one.
+func Gap() {
+	locks++
+	// To pause before a step's first Lock would only delay the event, which the network does already.
+	if locks == 1 || gapEvery == 0 || serviceCalls > 0 || rand.IntN(gapEvery) != 0 {
+		return
+	}
+	longest := 300 * time.Microsecond
+	if rand.IntN(4) == 0 {
+		longest = 4 * time.Millisecond
+	}
+	time.Sleep(rand.N(longest))
+}
+
+// UseGaps makes one in this many calls of Lock pause.
+func UseGaps(every int) { gapEvery = every }
+
+// WithoutGaps runs a call that the lab expects to return at once.
+func WithoutGaps(call func()) {
+	serviceCalls++
+	call()
+	serviceCalls--
+}
+
+// Exiting reports the place of a call such as log.Fatal, which ends the program without a stack trace.
+func Exiting() { Emit(OutExit, 0, 0, 0, "", debug.Stack()) }
+
+var names []string
+
+// Encoding announces the names of the values that the next statement passes to Encode.
+func Encoding(next ...string) { names = next }
+
+// NextName returns the name of the value that is being encoded.
+func NextName() string {
+	if len(names) == 0 {
+		return "value"
+	}
+	name := names[0]
+	names = names[1:]
+	return name
+}
+
+// Registering lets labgob know a type that the solution registers with encoding/gob.
+func Registering(value any) any {
+	codec.Register("", value)
+	return value
+}

@@ -1,0 +1,82 @@
+package bridge
+
+import (
+	"fmt"
+	"reflect"
+	"sync"
+
+	"lockstep/codec"
+)
+
+var (
+	callsMu  sync.Mutex
+	calls    = map[int]chan Input{}
+	lastCall int
+	handlers = map[string]reflect.Value{}
+)
+
+func init() {
+	codec.OnDropped = func(field string) { Emit(OutDropped, 0, 0, 0, field, nil) }
+}
+
+// Call sends a request to a server, and blocks until the host reports a reply or a loss.
+func Call(server int, method string, args, reply any) bool {
+	data, err := codec.Append(make([]byte, 0, 256), args)
+	if err != nil {
+		panic(fmt.Sprintf("can't send the arguments of %s: %v", method, err))
+	}
+	done := make(chan Input, 1)
+	callsMu.Lock()
+	lastCall++
+	id := lastCall
+	calls[id] = done
+	callsMu.Unlock()
+	Emit(OutCall, id, server, 0, method, data)
+	answer := <-done
+	if answer.Kind == InNoReply {
+		if answer.B != 0 {
+			panic(fmt.Sprintf("there is no RPC handler %s", method))
+		}
+		return false
+	}
+	if err := codec.Decode(answer.Data, reply); err != nil {
+		panic(fmt.Sprintf("can't read the reply of %s: %v", method, err))
+	}
+	return true
+}
+
+func finishCall(answer Input) {
+	callsMu.Lock()
+	done := calls[answer.A]
+	delete(calls, answer.A)
+	callsMu.Unlock()
+	done <- answer
+}
+
+// Serve publishes the receiver's methods of the form Name(args, *reply), as "Type.Name".
+func Serve(receiver any) {
+	value := reflect.ValueOf(receiver)
+	service := reflect.Indirect(value).Type().Name()
+	for i := range value.NumMethod() {
+		method := value.Type().Method(i)
+		if t := method.Type; t.NumIn() == 3 && t.In(2).Kind() == reflect.Pointer && t.NumOut() == 0 {
+			name := service + "." + method.Name
+			handlers[name] = value.Method(i)
+			Emit(OutServe, 0, 0, 0, name, nil)
+		}
+	}
+}
+
+func handle(request Input) {
+	handler := handlers[request.Name]
+	args, reply := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())
+	if err := codec.Decode(request.Data, args.Interface()); err != nil {
+		panic(fmt.Sprintf("can't read the arguments of %s: %v", request.Name, err))
+	}
+	handler.Call([]reflect.Value{args.Elem(), reply})
+	data, err := codec.Append(make([]byte, 0, 128), reply.Interface())
+	if err != nil {
+		panic(fmt.Sprintf("can't send the reply of %s: %v", request.Name, err))
+	}
+	Emit(OutReply, request.A, 0, 0, "", data)
+}

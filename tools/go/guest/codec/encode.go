@@ -1,0 +1,255 @@
+package codec
+
+import (
+	"math"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+	"unsafe"
+)
+
+const (
+	// JavaScript's numbers are exact up to here. Larger integers go in quotes.
+	mostExact = 1<<53 - 1
+	// A byte that isn't part of a character we write is stored as this character plus its value.
+	firstRawByte = 0xf700
+	// The host uses this character as a placeholder; see state.ts.
+	reserved = '…'
+	// A value this deep refers to itself.
+	mostDepth = 200
+)
+
+type encoder struct {
+	text  []byte
+	depth int
+	// The next list of structs gets a tab before each element, and a carriage return after the last. With these marks, the
+	// host finds the log entries that have changed without parsing all of them.
+	marksList bool
+}
+
+// The header of a slice in memory.
+type sliceHeader struct {
+	data     unsafe.Pointer
+	len, cap int
+}
+
+// Append appends the encoding of a value.
+func Append(text []byte, value any) ([]byte, error) {
+	return (&encoder{text: text}).run(value)
+}
+
+// AppendMarked is like Append, but marks the elements of the value's first list.
+func AppendMarked(text []byte, value any) ([]byte, error) {
+	return (&encoder{text: text, marksList: true}).run(value)
+}
+
+func (e *encoder) run(value any) (text []byte, err error) {
+	defer catch(&err)
+	v := reflect.ValueOf(value)
+	if !v.IsValid() || v.Kind() == reflect.Pointer && v.IsNil() {
+		panic(failure("the value is nil"))
+	}
+	if v.Kind() == reflect.Pointer {
+		e.value(planOf(v.Type().Elem()), v.UnsafePointer())
+	} else {
+		e.copyOf(v)
+	}
+	return e.text, nil
+}
+
+// copyOf encodes a value that has no address.
+func (e *encoder) copyOf(v reflect.Value) {
+	holder := reflect.New(v.Type())
+	holder.Elem().Set(v)
+	e.value(planOf(v.Type()), holder.UnsafePointer())
+}
+
+func (e *encoder) value(p *plan, at unsafe.Pointer) {
+	switch p.kind {
+	case reflect.Int, reflect.Int64:
+		e.integer(*(*int64)(at))
+	case reflect.Int8, reflect.Int16, reflect.Int32:
+		e.integer(reflect.NewAt(p.typ, at).Elem().Int())
+	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uintptr:
+		if n := reflect.NewAt(p.typ, at).Elem().Uint(); n <= mostExact {
+			e.integer(int64(n))
+		} else {
+			e.text = appendString(e.text, strconv.FormatUint(n, 10))
+		}
+	case reflect.Float32, reflect.Float64:
+		e.float(reflect.NewAt(p.typ, at).Elem().Float())
+	case reflect.Bool:
+		e.text = strconv.AppendBool(e.text, *(*bool)(at))
+	case reflect.String:
+		e.text = appendString(e.text, *(*string)(at))
+	case reflect.Struct:
+		e.object(p, at)
+	case reflect.Slice:
+		if s := (*sliceHeader)(at); p.element.kind == reflect.Uint8 {
+			e.text = appendString(e.text, unsafe.String((*byte)(s.data), s.len))
+		} else {
+			e.list(p.element, s.data, s.len)
+		}
+	case reflect.Array:
+		e.list(p.element, at, p.typ.Len())
+	case reflect.Map:
+		e.table(reflect.NewAt(p.typ, at).Elem())
+	case reflect.Pointer:
+		e.pointer(p.element, *(*unsafe.Pointer)(at))
+	case reflect.Interface:
+		if p.typ.NumMethod() == 0 {
+			e.dynamic(*(*any)(at))
+		} else {
+			e.dynamic(reflect.NewAt(p.typ, at).Elem().Interface())
+		}
+	default:
+		panic(failure("a %s can't be encoded", p.typ))
+	}
+}
+
+func (e *encoder) integer(n int64) {
+	switch {
+	case 0 <= n && n < 10:
+		e.text = append(e.text, byte('0'+n))
+	case -mostExact <= n && n <= mostExact:
+		e.text = strconv.AppendInt(e.text, n, 10)
+	default:
+		e.text = append(strconv.AppendInt(append(e.text, '"'), n, 10), '"')
+	}
+}
+
+func (e *encoder) float(f float64) {
+	if text := strconv.FormatFloat(f, 'g', -1, 64); math.IsNaN(f) || math.IsInf(f, 0) {
+		e.text = appendString(e.text, text)
+	} else {
+		e.text = append(e.text, text...)
+	}
+}
+
+func (e *encoder) pointer(element *plan, to unsafe.Pointer) {
+	if to == nil {
+		e.text = append(e.text, "null"...)
+		return
+	}
+	if e.depth++; e.depth > mostDepth {
+		panic(failure("a %s refers to itself", element.typ))
+	}
+	e.value(element, to)
+	e.depth--
+}
+
+func (e *encoder) object(p *plan, at unsafe.Pointer) {
+	if p.isCustom {
+		e.custom(reflect.NewAt(p.typ, at).Interface())
+		return
+	}
+	e.text = append(e.text, '{')
+	for i := range p.fields {
+		f := &p.fields[i]
+		if i > 0 {
+			e.text = append(e.text, ',')
+		}
+		e.text = append(e.text, f.label...)
+		e.value(f.plan, unsafe.Add(at, f.offset))
+	}
+	e.text = append(e.text, '}')
+}
+
+func (e *encoder) custom(value any) {
+	var data []byte
+	var err error
+	if own, ok := value.(gobCustom); ok {
+		data, err = own.GobEncode()
+	} else {
+		data, err = value.(custom).MarshalBinary()
+	}
+	if err != nil {
+		panic(codecError{err})
+	}
+	e.text = appendString(e.text, string(data))
+}
+
+func (e *encoder) list(element *plan, first unsafe.Pointer, count int) {
+	isMarked := e.marksList && (element.kind == reflect.Struct || element.kind == reflect.Pointer)
+	if isMarked {
+		e.marksList = false
+	}
+	e.text = append(e.text, '[')
+	for i := range count {
+		if i > 0 {
+			e.text = append(e.text, ',')
+		}
+		if isMarked {
+			e.text = append(e.text, '\t')
+		}
+		e.value(element, unsafe.Add(first, uintptr(i)*element.size))
+	}
+	if isMarked && count > 0 {
+		e.text = append(e.text, '\r')
+	}
+	e.text = append(e.text, ']')
+}
+
+// table sorts the keys, so that an unchanged map has an unchanged encoding.
+func (e *encoder) table(m reflect.Value) {
+	if m.IsNil() {
+		e.text = append(e.text, "null"...)
+		return
+	}
+	pairs := make([]string, 0, m.Len())
+	for each := m.MapRange(); each.Next(); {
+		pair := encoder{depth: e.depth}
+		pair.copyOf(each.Key())
+		if each.Key().Kind() != reflect.String {
+			pair.text = appendString(nil, string(pair.text))
+		}
+		pair.text = append(pair.text, ':')
+		pair.copyOf(each.Value())
+		pairs = append(pairs, string(pair.text))
+	}
+	slices.Sort(pairs)
+	e.text = append(append(append(e.text, '{'), strings.Join(pairs, ",")...), '}')
+}
+
+// dynamic writes the contents of an interface: a string as it is, and other values as {"type": value}.
+func (e *encoder) dynamic(value any) {
+	switch known := value.(type) {
+	case nil:
+		e.text = append(e.text, "null"...)
+	case string:
+		e.text = appendString(e.text, known)
+	default:
+		v := reflect.ValueOf(value)
+		e.text = append(appendString(append(e.text, '{'), registeredName(v.Type())), ':')
+		e.copyOf(v)
+		e.text = append(e.text, '}')
+	}
+}
+
+func appendString(text []byte, s string) []byte {
+	const hex = "0123456789abcdef"
+	text = append(text, '"')
+	from := 0
+	for i := 0; i < len(s); {
+		c := s[i]
+		if ' ' <= c && c < utf8.RuneSelf && c != '"' && c != '\\' {
+			i++
+			continue
+		}
+		text = append(text, s[from:i]...)
+		r, size := utf8.DecodeRuneInString(s[i:])
+		if r >= firstRawByte || r == reserved {
+			r, size = firstRawByte+rune(c), 1
+		}
+		if c == '"' || c == '\\' {
+			text = append(text, '\\', c)
+		} else {
+			text = append(text, '\\', 'u', hex[r>>12], hex[r>>8&15], hex[r>>4&15], hex[r&15])
+		}
+		i += size
+		from = i
+	}
+	return append(append(text, s[from:]...), '"')
+}

@@ -1,0 +1,21 @@
+// Package labrpc sends a solution's calls over Lockstep's network.
+package labrpc
+
+import "lockstep/bridge"
+
+// ClientEnd is a connection to one server.
+type ClientEnd struct{ server int }
+
+// Ends returns a connection to each of count servers.
+func Ends(count int) []*ClientEnd {
+	ends := make([]*ClientEnd, count)
+	for i := range ends {
+		ends[i] = &ClientEnd{i}
+	}
+	return ends
+}
+
+// Call runs a handler such as "Raft.RequestVote" on the server. It returns false if no reply arrived.
+func (end *ClientEnd) Call(method string, args any, reply any) bool {
+	return bridge.Call(end.server, method, args, reply)
+}

@@ -1,0 +1,123 @@
+package service
+
+import (
+	"fmt"
+
+	"lockstep/bridge"
+)
+
+// Peer is a solution's Raft.
+type Peer interface {
+	Stateful
+	Start(command any) (int, int, bool)
+}
+
+// Applied is an ApplyMsg of any year.
+type Applied struct {
+	IsCommand    bool
+	Command      any
+	CommandIndex int
+
+	IsSnapshot                  bool
+	Snapshot                    []byte
+	SnapshotTerm, SnapshotIndex int
+}
+
+type raftService[Message any] struct {
+	raft Peer
+	read func(*Message) Applied
+	// Closed once Make has returned.
+	made chan struct{}
+	// The latest snapshot that the host wants Raft to take.
+	snapshots chan bridge.Input
+}
+
+// Raft sets the program up for the Raft lab.
+func Raft[Message any](construct func(Boot, chan Message) Peer, read func(*Message) Applied) {
+	s := &raftService[Message]{read: read, made: make(chan struct{}), snapshots: make(chan bridge.Input, 1)}
+	bridge.OnInput = func(input bridge.Input) {
+		switch input.Kind {
+		case bridge.InBoot:
+			go s.boot(construct, readBoot(input))
+		case bridge.InStart:
+			go s.start(string(input.Data))
+		case bridge.InSnapshot:
+			select {
+			case <-s.snapshots:
+			default:
+			}
+			s.snapshots <- input
+		}
+	}
+}
+
+func (s *raftService[Message]) boot(construct func(Boot, chan Message) Peer, boot Boot) {
+	applyCh := make(chan Message)
+	go s.apply(applyCh)
+	bridge.WithoutGaps(func() { s.raft = construct(boot, applyCh) })
+	close(s.made)
+	bridge.Serve(s.raft)
+	watch(s.raft)
+}
+
+func (s *raftService[Message]) start(command string) {
+	bridge.WithoutGaps(func() {
+		index, term, isLeader := s.raft.Start(command)
+		bridge.Emit(bridge.OutStarted, index, term, bridge.Bit(isLeader), "", nil)
+	})
+}
+
+// apply reads applyCh and calls Snapshot in one goroutine, as the course's tester does. So a Raft that holds its lock
+// while it sends on applyCh deadlocks here as it does there.
+func (s *raftService[Message]) apply(applyCh chan Message) {
+	for {
+		select {
+		case input := <-s.snapshots:
+			s.snapshot(input)
+		case message, isOpen := <-applyCh:
+			if !isOpen {
+				return
+			}
+			bridge.Turn()
+			s.deliver(s.read(&message))
+			bridge.Receive()
+			if len(s.snapshots) > 0 {
+				s.snapshot(<-s.snapshots)
+			}
+		}
+	}
+}
+
+func (s *raftService[Message]) snapshot(input bridge.Input) {
+	if raft, ok := s.raft.(interface{ Snapshot(int, []byte) }); ok {
+		raft.Snapshot(input.A, input.Data)
+	}
+}
+
+// Installer is a Raft of 2021 or 2022, whose service must ask before it uses a snapshot.
+type Installer interface {
+	CondInstallSnapshot(term, index int, snapshot []byte) bool
+}
+
+// AsksToInstall is true for the years that have CondInstallSnapshot.
+var AsksToInstall bool
+
+func (s *raftService[Message]) deliver(message Applied) {
+	switch {
+	case message.IsSnapshot:
+		if AsksToInstall {
+			<-s.made
+			raft, ok := s.raft.(Installer)
+			if ok && !raft.CondInstallSnapshot(message.SnapshotTerm, message.SnapshotIndex, message.Snapshot) {
+				return
+			}
+		}
+		bridge.Emit(bridge.OutSnapshot, message.SnapshotIndex, message.SnapshotTerm, 0, "", message.Snapshot)
+	case message.IsCommand:
+		command, ok := message.Command.(string)
+		if !ok {
+			command = fmt.Sprintf("%#v", message.Command)
+		}
+		bridge.Emit(bridge.OutCommand, message.CommandIndex, 0, 0, command, nil)
+	}
+}

@@ -1,0 +1,49 @@
+// Package service does for a solution what the course's tester does: it starts a server and calls its
+// methods. A generated main package passes in the solution's constructor; see workspace.ts.
+package service
+
+import (
+	"strconv"
+	"strings"
+
+	"lockstep/bridge"
+	"lockstep/labrpc"
+)
+
+// Boot has the arguments for a server's constructor.
+type Boot struct {
+	Ends            []*labrpc.ClientEnd
+	Me              int
+	State, Snapshot []byte
+}
+
+// readBoot reads the input that GoServer.boot sends.
+func readBoot(input bridge.Input) Boot {
+	size, gaps, _ := strings.Cut(input.Name, " ")
+	stateSize, _ := strconv.Atoi(size)
+	gapEvery, _ := strconv.Atoi(gaps)
+	bridge.UseGaps(gapEvery)
+	return Boot{labrpc.Ends(input.B), input.A, input.Data[:stateSize:stateSize], input.Data[stateSize:]}
+}
+
+// Stateful is the part of a Raft that the host watches.
+type Stateful interface{ GetState() (int, bool) }
+
+// watch reports that the server has booted, and then calls GetState whenever the host asks. It never returns.
+func watch(raft Stateful) {
+	looks := make(chan struct{}, 1)
+	bridge.Look = func() {
+		select {
+		case looks <- struct{}{}:
+		default:
+		}
+	}
+	bridge.Emit(bridge.OutBooted, 0, 0, 0, "", nil)
+	look := func() {
+		term, isLeader := raft.GetState()
+		bridge.Emit(bridge.OutStatus, term, bridge.Bit(isLeader), 0, "", nil)
+	}
+	for range looks {
+		bridge.WithoutGaps(look)
+	}
+}

@@ -1,0 +1,65 @@
+package tester
+
+// Up to 2024, the Persister belongs to the solution's own package. This file is then copied there, so it must compile
+// as Go 1.13, and its other top-level names must not clash with a student's.
+
+import (
+	lockstepSync "sync"
+
+	lockstepBridge "lockstep/bridge"
+)
+
+// Persister is a server's disk. A save returns at once, but the host holds back all later outputs until the data is
+// durable. So to every other machine, saving looks synchronous.
+type Persister struct {
+	// Some solutions use these three fields directly.
+	mu                  lockstepSync.Mutex
+	raftstate, snapshot []byte
+	isDisk              bool
+}
+
+// MakePersister returns a Persister that only keeps its data in memory.
+func MakePersister() *Persister { return new(Persister) }
+
+// LockstepDisk returns the Persister that writes to the server's disk.
+func LockstepDisk(state, snapshot []byte) *Persister {
+	return &Persister{raftstate: state, snapshot: snapshot, isDisk: true}
+}
+
+// Copy returns a Persister with the same data, in memory.
+func (p *Persister) Copy() *Persister {
+	return &Persister{raftstate: p.raftstate, snapshot: p.snapshot}
+}
+
+// ReadRaftState returns a copy of the saved state.
+func (p *Persister) ReadRaftState() []byte { return append([]byte{}, p.raftstate...) }
+
+// ReadSnapshot returns a copy of the saved snapshot.
+func (p *Persister) ReadSnapshot() []byte { return append([]byte{}, p.snapshot...) }
+
+// RaftStateSize returns the length of the saved state.
+func (p *Persister) RaftStateSize() int { return len(p.raftstate) }
+
+// SnapshotSize returns the length of the saved snapshot.
+func (p *Persister) SnapshotSize() int { return len(p.snapshot) }
+
+// Save replaces the state and the snapshot atomically.
+func (p *Persister) Save(state, snapshot []byte) { p.store(state, snapshot, true) }
+
+// SaveStateAndSnapshot is the name of Save up to 2022.
+func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) { p.store(state, snapshot, true) }
+
+// SaveRaftState replaces the state and keeps the snapshot.
+func (p *Persister) SaveRaftState(state []byte) { p.store(state, nil, false) }
+
+func (p *Persister) store(state, snapshot []byte, hasSnapshot bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.raftstate = append([]byte{}, state...)
+	if hasSnapshot {
+		p.snapshot = append([]byte{}, snapshot...)
+	}
+	if p.isDisk {
+		lockstepBridge.Save(p.raftstate, p.snapshot)
+	}
+}

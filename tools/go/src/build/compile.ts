@@ -1,0 +1,91 @@
+import { cacheFolderHere, sandboxedCompiler } from '@lockstep/test-harness/programs';
+import { MissingCompiler } from '@lockstep/test-harness/runner';
+import { spawn } from 'node:child_process';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { Unbuildable } from '../source/workspace.ts';
+import type { Toolchain } from './toolchain.ts';
+
+/** The limits for each of the compiler's processes. */
+const LIMITS = { dataMb: 4096, cpuSeconds: 120, fileMb: 256 };
+const MOST_OUTPUT = 100_000;
+const MOST_ERRORS = 12;
+
+/** The first build compiles Go's standard library. Other builds wait for it instead of repeating that work. */
+let previous: Promise<unknown> = Promise.resolve();
+
+/**
+ * Compiles a workspace to WebAssembly, in the sandbox.
+ *
+ * @throws {@link Unbuildable} with Go's own messages, or {@link MissingCompiler} if the solution isn't at fault.
+ */
+export function compile(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
+  const result = previous.then(() => compileNow(workspace, go));
+  previous = result.catch(() => undefined);
+  return result;
+}
+
+async function compileNow(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
+  try {
+    chmodSync(folder, 0o755);
+    const [code, out, cache] = [join(folder, 'code'), join(folder, 'out'), join(cacheFolderHere(), 'go')];
+    for (const [path, text] of workspace) {
+      mkdirSync(dirname(join(code, path)), { recursive: true });
+      writeFileSync(join(code, path), text);
+    }
+    const program = join(go.root, 'bin', process.platform === 'win32' ? 'go.exe' : 'go');
+    const target = join(out, 'solution.wasm');
+    const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', '-ldflags=-s -w', '-o', target];
+    const env = environment(go, out, cache);
+    const needs = { ...LIMITS, script: program, reads: [go.root, code], writes: [out, cache], env };
+    const { command, args } = sandboxedCompiler([program, 'build', '-C', code, ...flags, '.'], needs);
+    const { isOk, output } = await run(command, args, env);
+    if (isOk) return readFileSync(target);
+    throw failureOf(output, go);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Nothing of the user's environment applies: no cgo, no downloads, no other toolchain, no flags. */
+function environment(go: Toolchain, out: string, cache: string): Record<string, string> {
+  const off = { GOPROXY: 'off', GOSUMDB: 'off', GOENV: 'off', GOWORK: 'off', CGO_ENABLED: '0' };
+  const places = { GOROOT: go.root, GOCACHE: cache, GOPATH: join(out, 'path'), GOTMPDIR: out, TMPDIR: out };
+  const { SystemRoot } = process.env;
+  const system = SystemRoot === undefined ? {} : { SystemRoot };
+  return { ...off, ...places, ...system, GOTOOLCHAIN: 'local', GOOS: 'wasip1', GOARCH: 'wasm' };
+}
+
+function run(
+  command: string,
+  args: readonly string[],
+  env: Record<string, string>,
+): Promise<{ readonly isOk: boolean; readonly output: string }> {
+  return new Promise((resolve) => {
+    let output = '';
+    const child = spawn(command, args, { env, cwd: tmpdir(), stdio: ['ignore', 'ignore', 'pipe'] });
+    child.stderr
+      .setEncoding('utf8')
+      .on('data', (text: string) => (output = (output + text).slice(0, MOST_OUTPUT)));
+    child.on('error', ({ message }) => resolve({ isOk: false, output: message }));
+    child.on('close', (status, signal) => resolve({ isOk: status === 0, output: output + (signal ?? '') }));
+  });
+}
+
+/** Only an error at a line of the solution, or in our call of its `Make`, is the student's. */
+function failureOf(output: string, { version }: Toolchain): Error {
+  const lines = output.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+  const text = lines.slice(0, MOST_ERRORS).join('\n');
+  if (
+    !/^\s*(?:solution[/\\@].*|(?:\.[/\\])?main)\.go:\d+|import cycle not allowed|^found packages /m.test(
+      output,
+    )
+  )
+    return new MissingCompiler(`The installation of ${version} doesn't work: ${text}`);
+  const shown = text
+    .replace(/solution(?:@v0\.0\.0)?[/\\]/g, '')
+    .replace(/^(?:\.[/\\])?main\.go:\d+:\d+/gm, 'tester');
+  return new Unbuildable(shown);
+}

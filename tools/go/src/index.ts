@@ -1,0 +1,64 @@
+/**
+ * Lets Lockstep test Go solutions of MIT's Raft lab. This is the parent process's side. The run child loads raft.ts.
+ *
+ * @packageDocumentation
+ */
+import { digestSources, type Sources } from '@lockstep/test-harness/load';
+import type { BuildOutcome, Language } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { compile } from './build/compile.ts';
+import { withMemoryLimit } from './build/memory.ts';
+import { findToolchain } from './build/toolchain.ts';
+import { ruleOf } from './rules.ts';
+import { MEMORY_MIB } from './run/protocol.ts';
+import { findSolution, type Solution } from './source/solution.ts';
+import { makeWorkspace, Unbuildable } from './source/workspace.ts';
+
+/** Go, as a language of submissions. */
+export const go: Language = {
+  recognize(lab, { files }) {
+    if (lab.id !== 'raft') return `Only the Raft lab accepts Go so far, and ${lab.id} doesn't.`;
+    const solution = findSolution(files);
+    if (typeof solution === 'string') return solution;
+    return { id: 'go', edition: solution.edition, compiler: findToolchain().version };
+  },
+  whySkipped(test, { edition }) {
+    const { use, why } = ruleOf(test, edition);
+    return use === 'skipped' ? why : undefined;
+  },
+  describe: ({ edition, compiler }) =>
+    `Found a Raft in Go with MIT's interface of ${edition}. Compiling it with ${compiler}, and with Lockstep's own ` +
+    'labrpc, labgob and Persister: your changes to those have no effect.',
+  async build(sources) {
+    const solution = findSolution(sources.files);
+    try {
+      if (typeof solution === 'string') throw new Unbuildable(solution);
+      return await build(sources, solution);
+    } catch (error) {
+      if (error instanceof Unbuildable) return { ok: false, code: 'syntax', message: error.message };
+      throw error;
+    }
+  },
+};
+
+async function build({ name, files, unread }: Sources, solution: Solution): Promise<BuildOutcome> {
+  for (const [path, reason] of unread)
+    if (posix.dirname(path) === solution.folder && path.endsWith('.go'))
+      throw new Unbuildable(`${path} ${reason}.`);
+  const toolchain = findToolchain();
+  const isStandard = (path: string): boolean =>
+    /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
+  const options = { minor: toolchain.minor, isStandard };
+  const workspace = makeWorkspace(files, solution, { ...options, hasHooks: true });
+  const module = await compile(workspace, toolchain).catch((error: unknown) => {
+    if (!(error instanceof Unbuildable)) throw error;
+    // Without our hooks, Go's messages have the right columns. If only the hooks were at fault, we do without them.
+    return compile(makeWorkspace(files, solution, { ...options, hasHooks: false }), toolchain);
+  });
+  const program = gzipSync(withMemoryLimit(module, MEMORY_MIB), { level: 1 }).toString('base64');
+  const js = `var __lockstepExports = ${JSON.stringify({ edition: solution.edition, program })};`;
+  const map = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
+  return { ok: true, bundle: { name, hash: digestSources(workspace), js, map } };
+}

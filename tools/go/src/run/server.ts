@@ -1,0 +1,244 @@
+import type { Host, NodeId, Timer } from '@lockstep/api';
+import { Exit, Machine } from './machine.ts';
+import { INPUT, MEMORY_MIB, OUTPUT, toAscii, type Message } from './protocol.ts';
+import { blockedGoroutines, ownFrames } from './stacks.ts';
+import { changes, piecesOf, stateOf, type Pieces } from './state.ts';
+
+/** What a lab adds to a {@link GoServer}. */
+export interface Listener {
+  /** Receives the lab's own outputs at once. Whatever other machines can notice must go through `hold`. */
+  output(message: Required<Message>): void;
+  /** Called after each step. `isLooking` is true if a call of `GetState` is blocked. */
+  stepped(isLooking: boolean): void;
+  crashed(error: string, frames: readonly string[]): void;
+}
+
+type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: number }) => Promise<unknown>>;
+
+/** `Call` has no timeout, but in the course's tests it returns within seven seconds. */
+const CALL = { timeoutMs: 7000 };
+/** A step that only fires a timer and has no output rarely changes the status, so we look only this often. */
+const LOOK_NS = 50e6;
+/** Each boot draws how many calls of `Lock` there are for each pause. 0 means no pauses. */
+const GAP_EVERY = [0, 0, 4, 16];
+const SNAPSHOT = '(snapshot)';
+
+/** One boot of a Go server on a `Host`: its labrpc, its Persister, its clock and its output. */
+export class GoServer {
+  /** The contents of the Persister. */
+  readonly saved = { state: '', snapshot: '' };
+  readonly #host: Host;
+  readonly #servers: readonly NodeId[];
+  readonly #listener: Listener;
+  readonly #go: Machine;
+  readonly #service: Service = {};
+  readonly #replies = new Map<number, (reply: unknown) => void>();
+  /** Output commit: whatever the program emits after a save waits until that save is durable. */
+  readonly #held: { readonly save: number; readonly act: () => void }[] = [];
+  #stored: { readonly pieces: Pieces; readonly snapshot: string } = { pieces: new Map(), snapshot: '' };
+  #saves = 0;
+  #durable = 0;
+  #isWriting = false;
+  #requests = 0;
+  #random: number;
+  #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
+  #lookAtNs = 0;
+  #isLooking = false;
+  #exitTrace = '';
+  #dump: string | undefined;
+
+  constructor(program: string, host: Host, servers: readonly NodeId[], listener: Listener) {
+    [this.#host, this.#servers, this.#listener] = [host, servers, listener];
+    // Shrinking may set every draw to zero, and even then the servers must differ.
+    this.#random =
+      (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(servers.indexOf(host.id) + 1, 0x9e3779b9)) | 1;
+    this.#go = Machine.for(program, host.id, {
+      output: (message) => this.#output(message),
+      wantsLook: () => this.#wantsLook(),
+      random: () => (this.#random = (Math.imul(this.#random, 747796405) + 2891336453) | 0),
+    });
+  }
+
+  /** Fills the Persister from the disk. */
+  async load(): Promise<void> {
+    const disk = new Map(await this.#host.disk.entries());
+    const snapshot = (disk.get(SNAPSHOT) ?? '') as string;
+    Object.assign(this.saved, { state: stateOf(disk), snapshot });
+    this.#stored = { pieces: piecesOf(this.saved.state), snapshot };
+  }
+
+  /** Starts the program and calls its `Make`. */
+  boot(): void {
+    const { id, random, clock } = this.#host;
+    const { state, snapshot } = this.saved;
+    // Solutions seed their timeouts with the time of day, so servers that boot together must see different times.
+    this.#go.nowNs = Math.round(clock.now() * 1e6) + 1e6 + (this.#random >>> 22);
+    this.#guarded(() => this.#go.initialize());
+    const name = `${state.length} ${GAP_EVERY[random.integer(0, GAP_EVERY.length - 1)]}`;
+    this.send({
+      kind: INPUT.boot,
+      a: this.#servers.indexOf(id),
+      b: this.#servers.length,
+      name,
+      data: state + snapshot,
+    });
+  }
+
+  /** Gives the program an input. If it's running, it takes the input by itself. */
+  send(input: Message): void {
+    this.#go.inputs.push(input);
+    this.#lookAtNs = 0;
+    this.#step();
+  }
+
+  /** Performs an action as soon as everything that the program has saved so far is durable. */
+  hold(act: () => void): void {
+    if (this.#held.length === 0 && this.#saves === this.#durable) act();
+    else this.#held.push({ save: this.#saves, act });
+  }
+
+  /** Fires the program's timers early, by at most `ms`, until a condition holds. Its clock then pauses. */
+  hurry(ms: number, isDone: () => boolean): void {
+    const untilNs = this.#go.nowNs + ms * 1e6;
+    while (!isDone() && !this.#go.isInside && this.#go.dueNs <= untilNs) {
+      this.#go.nowNs = Math.max(this.#go.nowNs, this.#go.dueNs);
+      this.#step();
+    }
+  }
+
+  /** Lists where the goroutines are blocked. The server has no further effects, so call this only as a run ends. */
+  blocked(): string[] {
+    if (this.#go.isInside) return [];
+    this.#dump = '';
+    this.#go.inputs.push({ kind: INPUT.stacks });
+    this.#guarded(() => this.#go.step());
+    return blockedGoroutines(this.#host.id, this.#dump);
+  }
+
+  #step(): void {
+    const [go, { clock }] = [this.#go, this.#host];
+    if (go.isInside || this.#dump !== undefined) return;
+    const worldNs = Math.round(clock.now() * 1e6) + 1e6;
+    go.nowNs = Math.max(go.nowNs, worldNs);
+    if (!this.#guarded(() => go.step())) return;
+    this.#print();
+    this.#write();
+    this.#listener.stepped(this.#isLooking);
+    // One timer of the Host stands for all of Go's.
+    const dueNs = Math.ceil(go.dueNs / 1000) * 1000;
+    if (dueNs === this.#timer?.dueNs) return;
+    this.#timer?.timer.cancel();
+    const fire = (): void => {
+      [this.#timer, go.nowNs] = [undefined, Math.max(go.nowNs, dueNs)];
+      this.#step();
+    };
+    this.#timer =
+      dueNs === Infinity ? undefined : { dueNs, timer: clock.after((dueNs - worldNs) / 1e6, fire) };
+  }
+
+  /** Returns false if the program has ended. */
+  #guarded(run: () => void): boolean {
+    try {
+      run();
+      return true;
+    } catch (error) {
+      const printed = decoded(this.#go.printed);
+      const report = /^(?:panic|fatal error): [^]*/m.exec(printed)?.[0];
+      if (report === undefined && !(error instanceof Exit)) throw error;
+      // Below its limit, an instance can run out of memory only if this machine does.
+      if (/cannot allocate (\d{1,6})-byte/.test(printed) && this.#go.size < (MEMORY_MIB / 2) * 2 ** 20)
+        throw error;
+      const last = printed.trimEnd().split('\n').at(-1) ?? '';
+      const trace = report?.split('\n\n').find((part) => ownFrames(part).length > 0) ?? this.#exitTrace;
+      const exit = `${(error as Error).message}${last === '' ? '' : `: ${last}`}`;
+      this.#listener.crashed(report?.split('\n')[0] ?? exit, ownFrames(trace));
+      return false;
+    }
+  }
+
+  #wantsLook(): boolean {
+    if (this.#isLooking || this.#go.nowNs < this.#lookAtNs || this.#dump !== undefined) return false;
+    this.#lookAtNs = this.#go.nowNs + LOOK_NS;
+    return (this.#isLooking = true);
+  }
+
+  #print(): void {
+    if (this.#go.printed === '') return;
+    for (const line of decoded(this.#go.printed).trimEnd().split('\n')) this.#host.log.info(line);
+    this.#go.printed = '';
+  }
+
+  #output(message: Required<Message>): void {
+    const { kind, a, name, data } = message;
+    if (this.#dump !== undefined) return void (kind === OUTPUT.text && (this.#dump = data));
+    if (kind === OUTPUT.status) this.#isLooking = false;
+    else this.#lookAtNs = 0;
+    this.#print();
+    switch (kind) {
+      case OUTPUT.call:
+        return this.hold(() => this.#call(message));
+      case OUTPUT.reply:
+        return this.hold(() => {
+          this.#replies.get(a)?.(JSON.parse(data));
+          this.#replies.delete(a);
+        });
+      case OUTPUT.serve:
+        return this.#serve(name);
+      case OUTPUT.save:
+        if (data !== this.saved.state || name !== this.saved.snapshot) this.#saves++;
+        return void Object.assign(this.saved, { state: data, snapshot: name });
+      case OUTPUT.exit:
+        return void (this.#exitTrace = data);
+      case OUTPUT.endless:
+        this.#exitTrace = data;
+        throw new Exit(`a loop ran ${a} times without blocking`);
+      case OUTPUT.dropped:
+        return this.#host.log.warn(`labgob drops the field ${name}, because its name isn't capitalized`);
+      default:
+        if (kind === OUTPUT.booted) this.#host.serve(this.#service);
+        return this.#listener.output(message);
+    }
+  }
+
+  #call({ a, b, name, data }: Required<Message>): void {
+    const call = this.#host.peer<Service>(this.#servers[b] ?? '')[methodOf(name)];
+    void call?.(JSON.parse(data), CALL).then(
+      (reply) => this.send({ kind: INPUT.reply, a, data: toAscii(reply) }),
+      () => this.send({ kind: INPUT.noReply, a, b: methodOf(name) in this.#service ? 0 : 1, name }),
+    );
+  }
+
+  #serve(name: string): void {
+    this.#service[methodOf(name)] = (args) =>
+      new Promise((resolve) => {
+        this.#replies.set(++this.#requests, resolve);
+        this.send({ kind: INPUT.request, a: this.#requests, name, data: toAscii(args) });
+      });
+  }
+
+  /** Only one write is pending at a time, because a later write may survive a crash without an earlier one. */
+  #write(): void {
+    if (this.#isWriting || this.#durable === this.#saves) return;
+    const [upTo, { state, snapshot }] = [this.#saves, this.saved];
+    const pieces = piecesOf(state);
+    const batch = changes(this.#stored.pieces, pieces);
+    if (snapshot !== this.#stored.snapshot) batch[SNAPSHOT] = snapshot === '' ? undefined : snapshot;
+    [this.#stored, this.#isWriting] = [{ pieces, snapshot }, true];
+    const written = (): void => {
+      [this.#durable, this.#isWriting] = [upTo, false];
+      while ((this.#held[0]?.save ?? Infinity) <= this.#durable) this.#held.shift()?.act();
+      this.#write();
+    };
+    // The course's disk never rejects a write.
+    const write = (): void => void this.#host.disk.write(batch).then(written, write);
+    write();
+  }
+}
+
+function methodOf(name: string): string {
+  return name.slice(name.indexOf('.') + 1);
+}
+
+function decoded(bytes: string): string {
+  return Buffer.from(bytes, 'latin1').toString();
+}

@@ -1,0 +1,156 @@
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, posix, sep } from 'node:path';
+import { hooksFile, hooksFor } from './instrument.ts';
+import { borrowedDeclarations, filesIn, isTesters, languageVersion } from './solution.ts';
+import type { Files, Solution } from './solution.ts';
+import { edited, importsOf, tokensOf } from './tokens.ts';
+
+/*
+ * A workspace has everything that the compiler may see. Our module, `lockstep`, is at its root. The module `solution`
+ * has the packages that the student's Raft imports, under their paths in the submission.
+ */
+
+/** A submission that can't be compiled, with the reason. */
+export class Unbuildable extends Error {}
+
+/** What {@link makeWorkspace} needs besides the solution. */
+export interface WorkspaceOptions {
+  /** The compiler's minor version, such as 24. */
+  readonly minor: number;
+  /** Inserts the hooks of instrument.ts. */
+  readonly hasHooks: boolean;
+  readonly isStandard: (path: string) => boolean;
+}
+
+const GUEST = join(REPO_ROOT, 'tools', 'go', 'guest');
+const REPLACED = ['labrpc', 'labgob', 'tester1'];
+
+/** Returns the files to compile. Throws {@link Unbuildable} if an import can't be found. */
+export function makeWorkspace(
+  files: Files,
+  solution: Solution,
+  options: WorkspaceOptions,
+): Map<string, string> {
+  const workspace = readGuest();
+  const version = Math.min(Math.max(languageVersion(files, solution), 13), options.minor);
+  const folders = new Set([solution.folder]);
+  const resolve = (path: string, from: string): string => {
+    if (options.isStandard(path)) return path;
+    const name = posix.basename(path);
+    const folder = REPLACED.includes(name) ? undefined : findPackage(files, path, posix.dirname(from));
+    if (folder !== undefined) folders.add(folder);
+    else if (![...REPLACED, 'raftapi'].includes(name)) throw new Unbuildable(describeMissing(from, path));
+    return folder === undefined ? `lockstep/${name}` : placeOf(folder);
+  };
+  // The loop also visits the folders that it adds.
+  for (const folder of folders) {
+    for (const [path, text] of filesIn(files, folder)) {
+      if (folder === solution.folder && isTesters(path, text)) continue;
+      const tokens = tokensOf(text);
+      const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
+        at,
+        length: quoted.length,
+        text: JSON.stringify(resolve(quoted.slice(1, -1), path)),
+      }));
+      const hasHooks = options.hasHooks && !/(?:^|\/)vendor\//.test(path);
+      workspace.set(placeOf(path), edited(text, [...imports, ...(hasHooks ? hooksFor(tokens) : [])]));
+      const name = tokens[1]?.text ?? 'main';
+      if (hasHooks && name !== 'main') workspace.set(`${placeOf(folder)}/lockstep_hooks.go`, hooksFile(name));
+    }
+  }
+  const raft = placeOf(solution.folder);
+  const borrowed = borrowedDeclarations(files, solution.folder);
+  workspace.set(`${raft}/lockstep_borrowed.go`, ['package raft', ...borrowed, ''].join('\n'));
+  if (solution.edition !== '2025') {
+    const persister = workspace.get('tester1/persister.go') ?? '';
+    workspace.set(`${raft}/lockstep_persister.go`, persister.replace('package tester', 'package raft'));
+  }
+  const api = solution.edition === '2025' ? resolve('raftapi', `${solution.folder}/raft.go`) : raft;
+  workspace.set('main.go', mainPackage(solution, raft, api));
+  workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
+  workspace.set('go.mod', rootManifest(version));
+  return workspace;
+}
+
+/** Go treats a folder named `vendor` specially, and allows only some characters in an import path. */
+function placeOf(path: string): string {
+  const folder = path.endsWith('.go') ? posix.dirname(path) : path;
+  const plain = folder.replace(/[^\w./-]/g, '_').replace(/(^|\/)vendor(?=\/|$)/g, '$1vendored');
+  return posix.join('solution', plain, folder === path ? '' : posix.basename(path));
+}
+
+/**
+ * Finds an imported package by the end of its path. That works for modules, for GOPATH and for relative imports, all of
+ * which the course has used.
+ */
+function findPackage(files: Files, path: string, from: string): string | undefined {
+  const parts = path.split('/');
+  const isRemote = /^[a-z][\w-]*(?:\.[\w-]+)*\.[a-z]+$/.test(parts[0] ?? '');
+  const manifests = [...files].filter(([name]) => posix.basename(name) === 'go.mod');
+  const isOwn = manifests.some(([, text]) => path.startsWith(`${/^module "?([^\s"]+)/m.exec(text)?.[1]}/`));
+  const ends =
+    isRemote && !isOwn && manifests.length > 0 ? [] : parts.map((_, i) => parts.slice(i).join('/'));
+  for (const end of [`vendor/${path}`, ...ends]) {
+    for (let above = from; ; above = posix.dirname(above)) {
+      if (filesIn(files, posix.join(above, end)).length > 0) return posix.join(above, end);
+      if (above === '.') break;
+    }
+  }
+  return undefined;
+}
+
+function describeMissing(file: string, path: string): string {
+  return (
+    `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing and doesn't use cgo. If the ` +
+    'package comes from another module, run "go mod vendor" first.'
+  );
+}
+
+function readGuest(): Map<string, string> {
+  const paths = readdirSync(GUEST, { recursive: true, encoding: 'utf8' });
+  return new Map(
+    paths
+      .filter((path) => path.endsWith('.go') && !path.endsWith('_test.go'))
+      .map((path) => [path.replaceAll(sep, '/'), readFileSync(join(GUEST, path), 'utf8')]),
+  );
+}
+
+/** Timers behave as in the solution's own version of Go. `rand.Seed` does nothing, or all servers might draw alike. */
+function rootManifest(version: number): string {
+  return [
+    'module lockstep',
+    `go 1.${Math.max(version, 24)}`,
+    `godebug (\n\tdefault=go1.${Math.max(version, 21)}\n\trandseednop=1\n)`,
+    'require solution v0.0.0',
+    'replace solution => ./solution\n',
+  ].join('\n');
+}
+
+function mainPackage({ edition }: Solution, raft: string, api: string): string {
+  const snapshot =
+    edition === '2020'
+      ? ''
+      : 'IsSnapshot: m.SnapshotValid, Snapshot: m.Snapshot, SnapshotTerm: int(m.SnapshotTerm), ' +
+        'SnapshotIndex: int(m.SnapshotIndex),';
+  return `package main
+
+import (
+	api "${api}"
+	disk "${edition === '2025' ? 'lockstep/tester1' : raft}"
+	raft "${raft}"
+	"lockstep/service"
+)
+
+func main() {}
+
+func init() {
+	service.AsksToInstall = ${edition === '2021' || edition === '2022'}
+	service.Raft(func(boot service.Boot, applyCh chan api.ApplyMsg) service.Peer {
+		return raft.Make(boot.Ends, boot.Me, disk.LockstepDisk(boot.State, boot.Snapshot), applyCh)
+	}, func(m *api.ApplyMsg) service.Applied {
+		return service.Applied{IsCommand: m.CommandValid, Command: m.Command, CommandIndex: int(m.CommandIndex), ${snapshot}}
+	})
+}
+`;
+}
