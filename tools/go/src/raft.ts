@@ -75,12 +75,18 @@ function lenient(judge: Judge<RaftSeen>): Judge<RaftSeen> {
 }
 
 function adaptWorld(world: World): World {
-  const own: Pick<ScriptWorld, 'diskBytes' | 'spawn'> = {
+  const atCrash = new Map<NodeId, number>();
+  const snapshotBytesOf = (node: NodeId): number =>
+    world.driver(node)?.service.snapshotBytes ?? atCrash.get(node) ?? 0;
+  const own: Pick<ScriptWorld, 'crash' | 'diskBytes' | 'spawn'> = {
+    crash(node) {
+      atCrash.set(node, snapshotBytesOf(node));
+      world.crash(node);
+    },
     diskBytes(node) {
       const { state = '', snapshot = '' } = run.servers.get(node)?.saved ?? {};
-      const snapshotBytes = world.driver(node)?.service.snapshotBytes ?? 0;
       // The lab subtracts the size of the service's snapshot.
-      return sizeInGob(state) + (snapshot === '' ? 0 : snapshotBytes);
+      return sizeInGob(state) + (snapshot === '' ? 0 : snapshotBytesOf(node));
     },
     spawn: (body) => world.spawn(() => body().catch((error: unknown) => judged(world, error))),
   };

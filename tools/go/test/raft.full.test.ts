@@ -32,7 +32,7 @@ describe('a Raft in Go', () => {
   beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
   it('passes, and has the same trace hash when a run is repeated', async () => {
-    const rows = await rowsOf(['C/persist-1', 'D/snapshot-init', 'C/persist-1']);
+    const rows = await rowsOf(['C/persist-1', 'D/snapshot-install-crash', 'C/persist-1']);
     expect(rows.map(({ verdict }) => verdict.status)).toEqual(['pass', 'pass', 'pass']);
     expect(rows[2]?.traceHash).toBe(rows[0]?.traceHash);
   });

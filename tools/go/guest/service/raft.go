@@ -6,10 +6,10 @@ import (
 	"lockstep/bridge"
 )
 
-// Peer is a solution's Raft.
-type Peer interface {
-	Stateful
-	Start(command any) (int, int, bool)
+// Peer is a solution's Raft. Start is separate, because a solution may give its parameter a type of its own.
+type Peer struct {
+	Raft  Stateful
+	Start func(command string) (int, int, bool)
 }
 
 // Applied is an ApplyMsg of any year.
@@ -24,7 +24,7 @@ type Applied struct {
 }
 
 type raftService[Message any] struct {
-	raft Peer
+	Peer
 	read func(*Message) Applied
 	// Closed once Make has returned.
 	made chan struct{}
@@ -54,15 +54,15 @@ func Raft[Message any](construct func(Boot, chan Message) Peer, read func(*Messa
 func (s *raftService[Message]) boot(construct func(Boot, chan Message) Peer, boot Boot) {
 	applyCh := make(chan Message)
 	go s.apply(applyCh)
-	bridge.WithoutGaps(func() { s.raft = construct(boot, applyCh) })
+	bridge.WithoutGaps(func() { s.Peer = construct(boot, applyCh) })
 	close(s.made)
-	bridge.Serve(s.raft)
-	watch(s.raft)
+	bridge.Serve(s.Raft)
+	watch(s.Raft)
 }
 
 func (s *raftService[Message]) start(command string) {
 	bridge.WithoutGaps(func() {
-		index, term, isLeader := s.raft.Start(command)
+		index, term, isLeader := s.Start(command)
 		bridge.Emit(bridge.OutStarted, index, term, bridge.Bit(isLeader), "", nil)
 	})
 }
@@ -89,7 +89,7 @@ func (s *raftService[Message]) apply(applyCh chan Message) {
 }
 
 func (s *raftService[Message]) snapshot(input bridge.Input) {
-	if raft, ok := s.raft.(interface{ Snapshot(int, []byte) }); ok {
+	if raft, ok := s.Raft.(interface{ Snapshot(int, []byte) }); ok {
 		raft.Snapshot(input.A, input.Data)
 	}
 }
@@ -107,7 +107,7 @@ func (s *raftService[Message]) deliver(message Applied) {
 	case message.IsSnapshot:
 		if AsksToInstall {
 			<-s.made
-			raft, ok := s.raft.(Installer)
+			raft, ok := s.Raft.(Installer)
 			if ok && !raft.CondInstallSnapshot(message.SnapshotTerm, message.SnapshotIndex, message.Snapshot) {
 				return
 			}

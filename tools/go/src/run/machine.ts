@@ -27,7 +27,9 @@ export interface Owner {
 /** The program has ended by a panic, a fatal error or `os.Exit`. */
 export class Exit extends Error {}
 
-const [FOLDER, EMPTY_FILE, IDLE] = [3, 4, 100];
+const [FOLDER, EMPTY_FILE, HOSTS_FILE, IDLE] = [3, 4, 5, 100];
+/** A solution may start a profiling server on localhost. Go's network is only simulated in WebAssembly. */
+const HOSTS = '127.0.0.1 localhost\n';
 const [BAD_DESCRIPTOR, NO_SUCH_FILE, NOT_SUPPORTED] = [8, 44, 52];
 const YEAR_2025_NS = 1_735_689_600_000_000_000n;
 const MOST_PRINTED = 1 << 20;
@@ -193,6 +195,7 @@ export class Machine {
 
   /** Solutions open log files. Every file is empty, and whatever is written to one counts as printed. */
   #files(): object {
+    let unread = '';
     return {
       fd_fdstat_get: (descriptor: number, at: number) => {
         const isNonBlocking = descriptor === IDLE;
@@ -203,11 +206,19 @@ export class Machine {
       fd_prestat_get: (descriptor: number, at: number) =>
         descriptor === FOLDER ? this.#put(at, 0) + this.#put(at + 4, 1) : BAD_DESCRIPTOR,
       fd_prestat_dir_name: (_descriptor: number, at: number) => this.#memory.write('/', at) - 1,
-      path_open: (...given: number[]) => this.#put(given[8] ?? 0, EMPTY_FILE),
+      path_open: (...given: number[]) => {
+        const isHosts = this.#read(given[2] ?? 0, given[3] ?? 0) === 'etc/hosts';
+        if (isHosts) unread = HOSTS;
+        return this.#put(given[8] ?? 0, isHosts ? HOSTS_FILE : EMPTY_FILE);
+      },
       path_filestat_get: () => NO_SUCH_FILE,
       path_create_directory: () => 0,
       fd_close: () => 0,
-      fd_read: (...given: number[]) => this.#put(given[3] ?? 0, 0),
+      fd_read: (descriptor: number, part: number, _count: number, read: number) => {
+        const text = descriptor === HOSTS_FILE ? unread.slice(0, this.#words.getUint32(part + 4, true)) : '';
+        unread = unread.slice(text.length);
+        return this.#put(read, this.#memory.write(text, this.#words.getUint32(part, true)));
+      },
       fd_write: (_descriptor: number, parts: number, count: number, written: number) => {
         let total = 0;
         for (let at = parts; at < parts + 8 * count; at += 8) {

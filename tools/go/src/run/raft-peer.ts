@@ -54,7 +54,7 @@ export class RaftPeer implements Raft {
   #deadlock: Timer | undefined;
 
   constructor(setup: PeerSetup) {
-    const { program, host, servers, run } = setup;
+    const { program, host, servers } = setup;
     this.#setup = setup;
     this.#go = new GoServer(program, host, servers, {
       output: (message) => this.#output(message),
@@ -64,12 +64,12 @@ export class RaftPeer implements Raft {
         setup.fail({ ...violation, ...(frames.length === 0 ? {} : { stack: frames.join('\n') }) });
       },
     });
-    run.servers.set(host.id, this.#go);
   }
 
   /** Resolves once `Make` has returned. */
   async boot(): Promise<this> {
     await this.#go.load();
+    this.#setup.run.servers.set(this.#setup.host.id, this.#go);
     // In the course, the service reads the stored snapshot itself.
     if (this.#go.saved.snapshot !== '') this.#restore(undefined, this.#go.saved.snapshot);
     await new Promise<void>((resolve) => {

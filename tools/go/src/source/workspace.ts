@@ -147,7 +147,8 @@ func main() {}
 func init() {
 	service.AsksToInstall = ${edition === '2021' || edition === '2022'}
 	service.Raft(func(boot service.Boot, applyCh chan api.ApplyMsg) service.Peer {
-		return raft.Make(boot.Ends, boot.Me, disk.LockstepDisk(boot.State, boot.Snapshot), applyCh)
+		made := raft.Make(boot.Ends, boot.Me, disk.LockstepDisk(boot.State, boot.Snapshot), applyCh)
+		return service.Peer{Raft: made, Start: func(command string) (int, int, bool) { return made.Start(command) }}
 	}, func(m *api.ApplyMsg) service.Applied {
 		return service.Applied{IsCommand: m.CommandValid, Command: m.Command, CommandIndex: int(m.CommandIndex), ${snapshot}}
 	})
