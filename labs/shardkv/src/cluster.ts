@@ -27,6 +27,7 @@ export type Begun = BegunOn<Client>;
  */
 export class Cluster extends StoreCluster<Driver, Client> {
   #topology: Topology | undefined;
+  #leastWaitMs = 0;
 
   constructor(world: ScriptWorld<Driver>) {
     super(world, (driver) => driver instanceof Client);
@@ -68,6 +69,11 @@ export class Cluster extends StoreCluster<Driver, Client> {
     return driver instanceof Client ? driver.returned : undefined;
   }
 
+  /** Gives every later wait in {@link ended} at least this long. A script calls this if a fault never ends. */
+  allowAtLeast(ms: number): void {
+    this.#leastWaitMs = ms;
+  }
+
   /** Sets how often {@link ended} checks its tasks. */
   pollEvery(ms: number): void {
     this.tasks.pollMs = ms;
@@ -81,7 +87,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
   ended(tasks: readonly Begun[], why: string | Sentence, withinMs: number = N.SETTLE_MS): Promise<void> {
     return this.tasks.ended(
       tasks,
-      withinMs,
+      Math.max(withinMs, this.#leastWaitMs),
       (machines) =>
         unanswered(
           textOf(why),

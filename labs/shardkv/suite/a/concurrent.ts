@@ -2,12 +2,9 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { history, onPaper } from '../../src/on-paper.ts';
 import type { RecordedAdministrator } from '../../src/recorded-administrator.ts';
-import { SETTLE_MS } from '../shared/limits.ts';
+import { LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
-
-/** The number of operations that each administrator makes in a row. */
-const OPERATIONS = 4;
 
 /** Tests that a retried change is applied once. */
 export const concurrent = defineTest<Cluster>({
@@ -22,6 +19,7 @@ export const concurrent = defineTest<Cluster>({
   network: unreliable,
   settings: { ...ALONE, administrators: 10 },
   async run(cluster) {
+    cluster.allowAtLeast(LOSSY_MS);
     const begun = [];
     for (const [place, machine] of cluster.machines.administrators.entries()) {
       const task = async (one: RecordedAdministrator): Promise<void> => {
@@ -32,7 +30,7 @@ export const concurrent = defineTest<Cluster>({
       };
       begun.push(await cluster.begin(machine, 'changes', (client) => task(client.makeAdministrator())));
     }
-    await cluster.ended(begun, 'the controller was always up', OPERATIONS * SETTLE_MS);
+    await cluster.ended(begun, 'the controller was always up');
     await cluster.administer('a last look', history);
   },
 });

@@ -1,6 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { history, onPaper } from '../../src/on-paper.ts';
+import { LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 const AHEAD = 6;
@@ -19,6 +20,7 @@ export const lookAhead = defineTest<Cluster>({
   network: unreliable,
   settings: { groups: 0, administrators: 2 },
   async run(cluster) {
+    cluster.allowAtLeast(LOSSY_MS);
     const [maker, asker] = cluster.machines.administrators;
     if (maker === undefined || asker === undefined) throw new Error('there are two administrators');
     await cluster.waitForLeader(cluster.controllers);

@@ -2,7 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ONE_OF_EACH } from '../../src/keys.ts';
 import { appendToAll, readAndAppend } from '../../src/tasks.ts';
-import { BACKLOG_MS } from '../shared/limits.ts';
+import { BACKLOG_MS, LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 /** Tests that a shard keeps its data through a chain of owners. */
@@ -18,6 +18,7 @@ export const manyGroups = defineTest<Cluster>({
   network: unreliable,
   settings: { groups: 7, groupSize: 2 },
   async run(cluster) {
+    cluster.allowAtLeast(LOSSY_MS);
     const client = cluster.client(0);
     const ids = cluster.groups.map(({ id }) => id);
     await cluster.join(1);

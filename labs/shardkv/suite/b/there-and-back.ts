@@ -4,7 +4,7 @@ import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
 import { beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
-import { BACKLOG_MS } from '../shared/limits.ts';
+import { BACKLOG_MS, LOSSY_MS } from '../shared/limits.ts';
 import { duplicating } from '../shared/networks.ts';
 
 const ROUNDS = 6;
@@ -23,6 +23,7 @@ export const thereAndBack = defineTest<Cluster, number[]>({
   settings: { clients: 3 },
   plan: (draw) => [...drawSeeds(draw, 3), ...Array.from({ length: ROUNDS }, () => draw.integer(30, 600))],
   async run(cluster, [one = 0, two = 0, three = 0, ...pauses]) {
+    cluster.allowAtLeast(LOSSY_MS);
     await cluster.join(1, 2, 3);
     const moving = (await shardsOf(cluster, 1)).slice(0, 2);
     const keys = moving.flatMap((shard) => [keyOf(shard), keyOf(shard, 2)]);

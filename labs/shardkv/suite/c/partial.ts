@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { expectServed, othersThan, shardsOf } from '../../src/served.ts';
 import { appendToAll, readAndAppend } from '../../src/tasks.ts';
+import { LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 /** Tests that one stalled incoming shard doesn't block the others in its configuration. */
@@ -19,6 +20,7 @@ export const partial = defineTest<Cluster>({
   network: unreliable,
   settings: { clients: 2, maxLogBytes: 100 },
   async run(cluster) {
+    cluster.allowAtLeast(LOSSY_MS);
     const [client, dead, newOwner] = [cluster.client(0), cluster.group(1).servers, cluster.group(2).servers];
     await cluster.join(1, 2, 3);
     await cluster.run(client, 'an append to each shard', appendToAll(cluster));

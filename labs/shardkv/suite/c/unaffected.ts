@@ -4,6 +4,7 @@ import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { expectServed, shardsOf } from '../../src/served.ts';
 import { appendToAll, readAndAppend } from '../../src/tasks.ts';
+import { LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 /** Tests that a group serves its own shards while it waits for others. */
@@ -20,6 +21,7 @@ export const unaffected = defineTest<Cluster>({
   network: unreliable,
   settings: { groups: 2, clients: 2, maxLogBytes: 100 },
   async run(cluster) {
+    cluster.allowAtLeast(LOSSY_MS);
     const [client, dead, alive] = [cluster.client(0), cluster.group(1).servers, cluster.group(2).servers];
     await cluster.join(1, 2);
     await cluster.run(client, 'an append to each shard', appendToAll(cluster));

@@ -2,7 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { drawSeeds } from '../../src/tasks.ts';
 import { audit, bankLoad, openAccounts } from '../../src/transaction-load.ts';
-import { TRANSACTIONS_MS } from '../shared/limits.ts';
+import { LOSSY_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 import { LOAD_MS } from '../shared/mixed-load.ts';
 
@@ -20,6 +20,7 @@ export const bank = defineTest<Cluster, number[]>({
   settings: { clients: 5 },
   plan: (draw) => drawSeeds(draw, 5),
   async run(cluster, seeds) {
+    cluster.allowAtLeast(LOSSY_MS);
     await cluster.join(1, 2, 3);
     await cluster.run(cluster.client(0), 'money comes in', openAccounts);
     const begun: Begun[] = [];

@@ -4,7 +4,7 @@ import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { restartGroup } from '../../src/restart.ts';
 import { shardsOf } from '../../src/served.ts';
-import { TRANSACTIONS_MS } from '../shared/limits.ts';
+import { LOSSY_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 
 const ROUNDS = 4;
 /** Duplicates arrive within this time, while a restarted leader is still resuming the transactions in its log. */
@@ -25,6 +25,7 @@ export const begunAlready = defineTest<Cluster, number[]>({
   settings: { groups: 2, clients: 2 },
   plan: (draw) => Array.from({ length: ROUNDS }, () => draw.integer(30, 130)),
   async run(cluster, pauses) {
+    cluster.allowAtLeast(LOSSY_MS);
     const [client, witness] = [cluster.client(0), cluster.client(1)];
     await cluster.join(1, 2);
     const [home, away] = [await shardsOf(cluster, 1), await shardsOf(cluster, 2)];

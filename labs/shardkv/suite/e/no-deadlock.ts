@@ -3,7 +3,7 @@ import { ACCOUNTS } from '../../src/accounts.ts';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS } from '../../src/keys.ts';
 import { audit, openAccounts } from '../../src/transaction-load.ts';
-import { BACKLOG_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
+import { BACKLOG_MS, LOSSY_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 const CROWD = 6;
@@ -21,6 +21,7 @@ export const noDeadlock = defineTest<Cluster>({
   network: unreliable,
   settings: { clients: CROWD },
   async run(cluster) {
+    cluster.allowAtLeast(LOSSY_MS);
     await cluster.join(1, 2, 3);
     // Interleave the shards, so that the groups alternate in shard order.
     for (const shard of ALL_SHARDS) await cluster.move(shard, 1 + (shard % 3));

@@ -4,7 +4,7 @@ import { QUIET_MS } from '../../src/numbers.ts';
 import { history } from '../../src/on-paper.ts';
 import { beginLoads, drawSeeds, readAndAppend } from '../../src/tasks.ts';
 import { comeAndGo } from '../shared/come-and-go.ts';
-import { BACKLOG_MS } from '../shared/limits.ts';
+import { BACKLOG_MS, LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
 /** Tests shards that are reassigned faster than they can move. */
@@ -23,6 +23,7 @@ export const concurrentAdministrators = defineTest<Cluster, number[]>({
   settings: { groups: 5, clients: 3, administrators: 5 },
   plan: (draw) => [...drawSeeds(draw, 3), ...Array.from({ length: 4 }, () => draw.integer(0, 250))],
   async run(cluster, [one = 0, two = 0, three = 0, ...rests]) {
+    cluster.allowAtLeast(LOSSY_MS);
     await cluster.join(5);
     const begun: Begun[] = await beginLoads(cluster, [one, two, three]);
     const coming: Begun[] = [];

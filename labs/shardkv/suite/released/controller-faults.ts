@@ -5,6 +5,7 @@ import { ELECTION_MS, QUIET_MS } from '../../src/numbers.ts';
 import { history, onPaper } from '../../src/on-paper.ts';
 import type { RecordedAdministrator } from '../../src/recorded-administrator.ts';
 import { broken } from '../../src/words.ts';
+import { LOSSY_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that a deposed controller leader doesn't answer. */
@@ -65,6 +66,7 @@ export const controllerCrashes = defineTest<Cluster, number[]>({
   settings: { groups: 0, administrators: 2 },
   plan: (draw) => Array.from({ length: 6 }, () => draw.integer(1, 8)),
   async run(cluster, points) {
+    cluster.allowAtLeast(LOSSY_MS);
     const begun: Begun[] = [];
     for (const [place, machine] of cluster.machines.administrators.entries()) {
       begun.push(
@@ -86,7 +88,7 @@ export const controllerCrashes = defineTest<Cluster, number[]>({
       cluster.restart(leader);
     }
     for (const server of cluster.controllers) cluster.world.crashAfterEffects(server, Infinity);
-    await cluster.ended(begun, 'a majority of the controller servers was almost always up', 20_000);
+    await cluster.ended(begun, 'a majority of the controller servers was almost always up');
     await cluster.administer('a last look', history);
   },
 });

@@ -3,7 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
 import { AT_ONCE, ELECTION_MS } from '../../src/numbers.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
-import { DELETION_MS, EMPTY_BYTES } from '../shared/limits.ts';
+import { DELETION_MS, EMPTY_BYTES, LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 import { LARGE, LARGE_KEYS } from '../shared/settings.ts';
 
@@ -21,6 +21,7 @@ export const nothingLeft = defineTest<Cluster>({
   network: unreliable,
   settings: { groups: 2, clients: 2, maxLogBytes: AT_ONCE },
   async run(cluster) {
+    cluster.allowAtLeast(LOSSY_MS);
     const client = cluster.client(0);
     await cluster.join(1);
     for (const id of [1, 2]) {

@@ -6,7 +6,7 @@ import { ALL_SHARDS } from '../../src/keys.ts';
 import { ELECTION_MS, LOG_BYTES, QUIET_MS } from '../../src/numbers.ts';
 import { drawSeeds, readAll } from '../../src/tasks.ts';
 import { audit, bankLoad, beginTransactions, openAccounts } from '../../src/transaction-load.ts';
-import { BACKLOG_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
+import { BACKLOG_MS, LOSSY_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { duplicating, reliable, unreliable } from '../shared/networks.ts';
 import { FEW } from '../shared/settings.ts';
 
@@ -152,6 +152,7 @@ export const everything = defineTest<Cluster, FailurePlan>({
   settings: { clients: 4, maxLogBytes: LOG_BYTES },
   plan: (draw) => drawFailures(draw, 4, 6, 30),
   async run(cluster, { seeds, failures }) {
+    cluster.allowAtLeast(LOSSY_MS);
     await cluster.join(1, 2, 3);
     await cluster.run(cluster.client(0), 'money comes in', openAccounts);
     const begun: Begun[] = [];

@@ -13,6 +13,8 @@ export const DEGRADED_MS = 10_000;
 export const BACKLOG_MS = 20_000;
 /** The same for transactions that conflict with each other. */
 export const TRANSACTIONS_MS = 20_000;
+/** The time for an operation while the network keeps losing messages. */
+export const LOSSY_MS = 20_000;
 /** The extra time for each operation in a long series. */
 export const PER_OPERATION_MS = 200;
 /** The time for a group to finish one configuration. General tests add it for each configuration in a backlog. */

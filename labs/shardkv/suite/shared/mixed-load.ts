@@ -5,7 +5,8 @@ import type { Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
 import { drawSeeds, readAll } from '../../src/tasks.ts';
 import { beginTransactions } from '../../src/transaction-load.ts';
-import { TRANSACTIONS_MS } from './limits.ts';
+import { LOSSY_MS, TRANSACTIONS_MS } from './limits.ts';
+import { reliable } from './networks.ts';
 
 /** How long the clients keep working. */
 export const LOAD_MS = 350;
@@ -27,6 +28,7 @@ export function loadTest({ keys, ...rest }: LoadTest): Test<Cluster> {
     settings: { clients: 4 },
     plan: (draw) => drawSeeds(draw, 4),
     async run(cluster, seeds) {
+      if (rest.network !== reliable) cluster.allowAtLeast(LOSSY_MS);
       await cluster.join(1, 2, 3);
       const some = ALL_SHARDS.slice(0, keys).map((shard) => keyOf(shard));
       const begun = await beginTransactions(cluster, seeds, { keys: some, restMs: 15 });

@@ -6,7 +6,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { ONE_OF_EACH } from '../../src/keys.ts';
 import { LOG_BYTES } from '../../src/numbers.ts';
 import { beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
-import { BACKLOG_MS } from './limits.ts';
+import { BACKLOG_MS, LOSSY_MS } from './limits.ts';
 
 /** The groups that are members at each stage. The first stage is set up before the clients start. */
 const STAGES: readonly (readonly number[])[] = [[1], [1, 2, 3], [2, 3], [1, 2], [3]];
@@ -67,6 +67,7 @@ export function stormTest({
     settings: { clients, ...(isCompacted ? { maxLogBytes: LOG_BYTES } : {}) },
     plan: (draw) => drawStorm(draw, clients, maxPauseMs),
     async run(cluster, { seeds, pauses, failures }) {
+      if (lost !== undefined) cluster.allowAtLeast(LOSSY_MS);
       await cluster.join(1);
       const begun = await beginLoads(cluster, seeds);
       for (const [stage, joined] of STAGES.entries()) {
