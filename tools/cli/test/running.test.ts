@@ -179,7 +179,7 @@ test('the failure of a hang shows the events before it, and how to stop at that 
   const loaded = await loadImplementation(labs, findLab(labs, 'raft'), { impl });
   const runs = [{ test: ELECTION, seed: '1' }];
   const { rows } = await runJob(
-    { ...jobBase(loaded), runs, record: true, limits: { sliceMs: 40 } },
+    { ...jobBase(loaded), runs, record: true, limits: { sliceMs: 40, eventSteps: 100_000 } },
     () => undefined,
   );
   const about = { id: ELECTION, title: '', about: '' };
@@ -190,7 +190,7 @@ test('the failure of a hang shows the events before it, and how to stop at that 
   const { io, said } = quietIo();
   showFailure(io, failure, { file: 'failure.json' });
   const out = said.join('\n');
-  expect(out).toMatch(/at 0\.0 ms on (n\d): the code on \1 kept running/);
+  expect(out).toMatch(/at 0\.0 ms on (n\d): the code on \1 didn't return/);
   expect(out).toMatch(/here it comes[^]* yields control: this code loops forever or is too slow/);
   expect(out).toMatch(/replay failure\.json --inspect-brk --node n\d --from 0ms/);
   expect(out).not.toContain('--shrink');

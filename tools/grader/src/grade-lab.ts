@@ -36,7 +36,7 @@ export interface LabScores {
   /** The runs, keyed by the id of their score. A search keeps only its failing run. */
   readonly rows: readonly Row[];
   readonly runs: number;
-  /** Wall time that the runs took, in ms. */
+  /** CPU time that the runs took, in ms. */
   readonly spentMs: number;
 }
 
@@ -75,7 +75,7 @@ interface Progress {
 class Scoring {
   readonly #task: LabTask;
   readonly #tests: readonly Progress[];
-  /** Wall time of all runs so far, in ms. `limits.wallMs` applies to this total, not to each job. */
+  /** CPU time of all runs so far, in ms. `limits.wallMs` applies to this total, not to each job. */
   #spentMs = 0;
   /** All rounds share one child process, because a new process is slow until V8 has optimized its code. */
   readonly #keeper = new ChildKeeper();

@@ -29,7 +29,13 @@ export async function scoreSearch(
   const started = performance.now();
   const asked = { seed: plan.seedAt(test.id, 0), runs: most };
   const job = { ...jobBase(loaded), runs: [], search: asked, spentMs, limits: grading.limits };
-  const { search, internalError, defects = [], wallMs } = await engine.runJob(job, ran, { signal });
+  const {
+    search,
+    internalError,
+    defects = [],
+    wallMs,
+    cpuMs = wallMs,
+  } = await engine.runJob(job, ran, { signal });
   refuseFault(signal, search === undefined ? internalError : undefined);
   if (search === undefined) throw new Error('The runner gave no result for the search.');
   const { found, runs } = search;
@@ -57,5 +63,5 @@ export async function scoreSearch(
   });
   refuseFault(signal, fault);
   const finding = found === undefined ? [] : [{ ...found.row, test: test.id }];
-  return { scores: [score], failures, rows: finding, runs, spentMs: wallMs ?? performance.now() - started };
+  return { scores: [score], failures, rows: finding, runs, spentMs: cpuMs ?? performance.now() - started };
 }

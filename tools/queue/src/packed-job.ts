@@ -147,7 +147,7 @@ export const ATTEMPTS = 2;
 
 /** The data that BullMQ holds for a job. The rest is in the store, under the job's id. */
 export interface JobData {
-  /** Wall time that earlier jobs for the same code took, in ms. */
+  /** CPU time that earlier jobs for the same code took, in ms. */
   readonly spentMs: number;
 }
 

@@ -1,3 +1,4 @@
+import type { CountedCode } from '@lockstep/runner/instrument';
 import type { Verdict } from '@lockstep/simulator/suite';
 import type { RunView } from '@lockstep/viewer/run-view';
 
@@ -9,8 +10,13 @@ export type Files = Readonly<Record<string, string>>;
 /** A CommonJS module without async functions. */
 export interface Module {
   readonly js: string;
-  /** The source map, as JSON. References have none. */
+  /** The source map from `js` to `counted.js`, as JSON. References have neither. */
   readonly map?: string;
+  /** The module before its async functions were compiled away. */
+  readonly counted?: CountedCode & {
+    /** The source map of the text without its inserted calls, as JSON. */
+    readonly map: string;
+  };
   /** Maps each relative import to the path of its module. */
   readonly imports?: Readonly<Record<string, string>>;
 }
@@ -21,9 +27,6 @@ export interface Code {
   readonly entry: string;
   readonly modules: Readonly<Record<string, Module>>;
 }
-
-/** The function that compiled code calls in each iteration of a loop. */
-export const LOOP_CHECK = '__lockstepLoop';
 
 /** All code that a lab's runs need. */
 export interface Stack {

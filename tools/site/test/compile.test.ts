@@ -2,18 +2,15 @@ import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { checkLowered } from '../src/build/lower.ts';
 import { compile } from '../src/compiler/compile.ts';
-import { LOOP_CHECK } from '../src/formats.ts';
 
-const jsOf = (source: string) =>
-  compile('mine', { 'raft.ts': source }, 'raft.ts').modules['raft.ts']?.js ?? '';
+const moduleOf = (source: string) => compile('mine', { 'raft.ts': source }, 'raft.ts').modules['raft.ts'];
+const jsOf = (source: string) => moduleOf(source)?.js ?? '';
 
-/** Evaluates a module, and counts the checks of its loops. */
+/** Evaluates a module, and counts its steps. */
 function evaluate(source: string) {
-  const made = { exports: {} as Record<string, unknown>, checks: 0 };
-  runInThisContext(`(function (exports, ${LOOP_CHECK}) { ${jsOf(source)}\n})`)(
-    made.exports,
-    () => made.checks++,
-  );
+  const made = { exports: {} as Record<string, unknown>, steps: 0 };
+  const { js, counted } = moduleOf(source) ?? {};
+  runInThisContext(`(function (exports, ${counted?.stepName}) { ${js}\n})`)(made.exports, () => made.steps++);
   return made;
 }
 
@@ -51,9 +48,14 @@ test.each([
   expect(() => jsOf(source)).toThrow(message);
 });
 
-test('every kind of loop is checked in each iteration, and keeps its labels', () => {
+test('every kind of loop takes a step in each iteration, and keeps its labels', () => {
   const loops = 'for (const a of [1]) ; for (const b in [1]) ; do ; while (0); let i = 0; while (i++ < 1) ;';
-  expect(evaluate(`${loops} outer: for (let k = 0; k < 2; k++) for (;;) continue outer;`).checks).toBe(8);
+  expect(evaluate(`${loops} outer: for (let k = 0; k < 2; k++) for (;;) continue outer;`).steps).toBe(8);
+});
+
+test("the code that replaces async functions and private fields doesn't count as steps", () => {
+  const source = 'class A { #x = 1; async get() { await this.#x; } } void new A().get();';
+  expect(evaluate(source).steps).toBe(2);
 });
 
 test('a spread copies a key called __proto__', () => {

@@ -6,6 +6,8 @@
  */
 export { resolveImport } from '../bundle/resolve-import.ts';
 export { chooseLayers, type Layers } from '../child/layer-choice.ts';
+export { overrunViolation, STEP_BUDGET, StepCounter } from '../child/step-counter.ts';
+export { positionWithout } from '../compartment/inserted-text.ts';
 export { makeGlobals } from '../compartment/globals/index.ts';
 export { localeCompare } from '../compartment/locale-compare.ts';
 export { failedRow } from '../run/failed-row.ts';

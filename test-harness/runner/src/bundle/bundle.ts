@@ -20,7 +20,7 @@ import { show, digestSources, type BuildFailureCode, type Sources } from '../sub
 import { BUILD_PROGRAM } from './programs.ts';
 import { dependencyFolder } from '../repo.ts';
 
-/** The wall-time limit of one build, in ms. A typical build takes 100 ms. */
+/** The time limit of one build in ms, not counting waits for a processor. A typical build takes 100 ms. */
 const BUILD_WALL_MS = 10_000;
 /** A retry multiplies the time limit by this factor. */
 const RETRY_FACTOR = 3;

@@ -1,9 +1,6 @@
 import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
-import { LOOP, placeCall, STOP } from '../compartment/inserted-text.ts';
-
-/** Longer code isn't instrumented. It would take too long, and instrumentation is only a convenience. */
-const MAX_TEXT = 4_000_000;
+import { BRACKETS, placeCall, STEP_KIND, STEP_KINDS, STEP_NAME, STOP } from '../compartment/inserted-text.ts';
 
 /** A node of the syntax tree. */
 export interface Part {
@@ -19,25 +16,46 @@ interface FunctionBody extends Part {
 }
 
 type Insertion = readonly [at: number, text: string];
+type Visitors = (insert: (...insertions: readonly Insertion[]) => void) => object;
+type SourceType = 'script' | 'module';
+
+/** Code that counts its steps. */
+export interface CountedCode {
+  readonly js: string;
+  /** The name of the function that it calls for each step; see `StepCounter.hook`. */
+  readonly stepName: string;
+}
 
 /**
- * Inserts a call at the start of every loop iteration, so that a hang can be traced to its loop. Code that can't be
- * parsed is returned unchanged.
+ * Inserts a call for each step: every function call, loop iteration, `await` and `catch`. Line numbers don't change.
+ * Code that can't be parsed is returned unchanged, and only the limit on CPU time applies to it.
  */
-export function instrumentLoops(js: string): string {
-  return withInserted(js, (insert) => {
-    const take = ({ body }: { readonly body: Part }): void => {
-      if (body.type === 'BlockStatement') insert([body.start + 1, LOOP]);
-      else insert([body.start, `{${LOOP}`], [body.end, '}']);
+export function instrumentSteps(js: string, sourceType: SourceType = 'script'): CountedCode {
+  // If the code could name the function, it could replace it. The bundler has already resolved escapes in names.
+  const longest = (js.match(new RegExp(`${STEP_NAME}_*`, 'g')) ?? []).reduce(
+    (most, name) => Math.max(most, name.length),
+    0,
+  );
+  const stepName = STEP_NAME.padEnd(longest + 1, '_');
+  const visitors: Visitors = (insert) => {
+    const before = (part: Part, kind: keyof typeof STEP_KIND): void => {
+      const call = `${stepName}(${part.start * STEP_KINDS + STEP_KIND[kind]})`;
+      if (part.type === 'BlockStatement') insert([part.start + 1, `${call};`]);
+      else insert(...around(part, call, kind === 'loop' ? 'block' : 'value'));
     };
+    const loop = ({ body }: { readonly body: Part }): void => before(body, 'loop');
     return {
-      ForStatement: take,
-      ForInStatement: take,
-      ForOfStatement: take,
-      WhileStatement: take,
-      DoWhileStatement: take,
+      ForStatement: loop,
+      ForInStatement: loop,
+      ForOfStatement: loop,
+      WhileStatement: loop,
+      DoWhileStatement: loop,
+      Function: ({ body }: { readonly body: Part }) => before(body, 'call'),
+      CatchClause: ({ body }: { readonly body: Part }) => before(body, 'catch'),
+      AwaitExpression: ({ argument }: { readonly argument: Part }) => before(argument, 'await'),
     };
-  });
+  };
+  return { js: withInserted(js, visitors, sourceType), stepName };
 }
 
 /**
@@ -72,10 +90,10 @@ export function instrumentCoverage(js: string): { readonly js: string; readonly 
     const block = ({ body }: { readonly body: FunctionBody['body'] }): void => all(body);
     const alone = (part: Part | null | undefined): void => {
       if (part !== null && part !== undefined && part.type !== 'BlockStatement')
-        insert([part.start, `{${call(part)};`], [part.end, '}']);
+        insert(...around(part, call(part), 'block'));
     };
     const loop = ({ body }: { readonly body: Part }): void => alone(body);
-    const value = (part: Part): void => insert([part.start, `(${call(part)},`], [part.end, ')']);
+    const value = (part: Part): void => insert(...around(part, call(part), 'value'));
     type Choice = { readonly consequent: Part; readonly alternate?: Part | null };
     return {
       Program: block,
@@ -99,14 +117,19 @@ export function instrumentCoverage(js: string): { readonly js: string; readonly 
   return instrumented === js ? { js, places: [] } : { js: instrumented, places };
 }
 
-function withInserted(
-  js: string,
-  visitors: (insert: (...insertions: readonly Insertion[]) => void) => object,
-): string {
-  if (js.length > MAX_TEXT) return js;
+/** Puts a call before a statement or an expression, with brackets around both. */
+function around({ start, end }: Part, call: string, kind: keyof typeof BRACKETS): Insertion[] {
+  const [open, close] = BRACKETS[kind];
+  return [
+    [start, `${open}${call}${kind === 'block' ? ';' : ','}`],
+    [end, close],
+  ];
+}
+
+function withInserted(js: string, visitors: Visitors, sourceType: SourceType = 'script'): string {
   const insertions: Insertion[] = [];
   try {
-    const tree = parse(js, { ecmaVersion: 2025, sourceType: 'script' });
+    const tree = parse(js, { ecmaVersion: 2025, sourceType });
     simple(
       tree,
       visitors((...more) => void insertions.push(...more)),
@@ -115,7 +138,8 @@ function withInserted(
     return js;
   }
   // If several insertions have the same position, closing brackets go first, and `)` goes before `}`.
-  const order = (text: string): number => (text === ')' ? 0 : text === '}' ? 1 : 2);
+  const order = (text: string): number =>
+    text === BRACKETS.value[1] ? 0 : text === BRACKETS.block[1] ? 1 : 2;
   insertions.sort(([a, one], [b, other]) => a - b || order(one) - order(other));
   let result = '';
   let from = 0;

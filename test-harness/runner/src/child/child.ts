@@ -4,25 +4,19 @@
  */
 import '../compartment/lockdown.ts';
 import * as api from '@lockstep/api';
-import {
-  defineLab,
-  type Lab,
-  type Part,
-  type Implementation,
-  type RunOptions,
-} from '@lockstep/simulator/suite';
+import { defineLab, type Lab, type Part, type Implementation } from '@lockstep/simulator/suite';
 import { makeImplementation } from '../compartment/compartment.ts';
 import { cut } from '@lockstep/simulator/trace';
 import { runSimulation } from '@lockstep/simulator/node';
-import { LOOP_NAME, PLACE_NAME, STOP_NAME } from '../compartment/inserted-text.ts';
-import { DebuggerStop, LoopFinder, CoverageRecorder } from './watchers.ts';
+import { PLACE_NAME, STOP_NAME } from '../compartment/inserted-text.ts';
+import { DebuggerStop, CoverageRecorder } from './watchers.ts';
 import { describeLab } from '../protocol/lab-description.ts';
 import { dropPrivileges } from './drop-privileges.ts';
 import { inputLines } from '../process/input-lines.ts';
 import { lastEvents } from './last-events.ts';
 import { chooseLayers, type Layers } from './layer-choice.ts';
 import { ResultChannel } from './result-channel.ts';
-import { Watchdog } from './watchdog.ts';
+import { Watchdog, type Watch } from './watchdog.ts';
 import type { CodeRequest, DescribeRequest, RunRequest } from '../protocol/wire.ts';
 
 /** See start-program.cjs. */
@@ -50,7 +44,7 @@ async function serveAll(labs: readonly Lab[]): Promise<void> {
     const lab = request.kind === 'run' ? labs.find(({ id }) => id === request.lab) : labs[0];
     if (lab === undefined) throw new Error("this program doesn't contain the requested lab");
     if (request.kind === 'describe') await describe(lab, channel);
-    else if (!(await runAll(lab, request, channel))) return;
+    else await runAll(lab, request, channel);
   }
 }
 
@@ -87,12 +81,6 @@ async function describe(lab: Lab, channel: ResultChannel): Promise<void> {
   channel.send({ kind: 'end' });
 }
 
-/** The hooks that instrumented code calls. */
-interface Watchers {
-  readonly loops: LoopFinder | undefined;
-  readonly stop: DebuggerStop | undefined;
-}
-
 interface LoadedCode {
   readonly implementation: Implementation;
   readonly layers: Layers;
@@ -105,8 +93,10 @@ let known: ReadonlyMap<string, Implementation> = new Map();
 /** Collects coverage of the implementation, but not of its lower layers. */
 const places = new CoverageRecorder();
 
-function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
-  const isWatched = loops !== undefined || stop !== undefined;
+const watchdog = new Watchdog();
+
+function loadCode(request: RunRequest, stop: DebuggerStop | undefined): LoadedCode {
+  const isWatched = stop !== undefined;
   const loaded = new Map<string, Implementation>();
   const load = (code: CodeRequest, label: string, own?: CoverageRecorder): Implementation => {
     const key = [label, code.isOneForAll, code.name, code.map, code.js].join('\n');
@@ -119,11 +109,11 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
     // If the code is loaded once for all runs, leave its top-level statements out of the first run's coverage.
     const forAll = own !== undefined && code.isOneForAll ? { onLoaded: () => void own.take() } : {};
     const inserted = (describe: (error: unknown) => string): Record<string, (place: number) => unknown> => ({
-      ...(loops === undefined ? {} : { [LOOP_NAME]: loops.caller(describe) }),
+      ...(code.stepName === undefined ? {} : { [code.stepName]: watchdog.counter.hook(describe) }),
       ...(stop === undefined ? {} : { [STOP_NAME]: () => stop.isDue() }),
       ...(own === undefined ? {} : { [PLACE_NAME]: own.caller() }),
     });
-    const calls = loops === undefined && stop === undefined && own === undefined ? {} : { inserted };
+    const calls = code.stepName === undefined && stop === undefined && own === undefined ? {} : { inserted };
     return makeImplementation(
       { ...code, hash: '' },
       {
@@ -147,21 +137,23 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
   return all;
 }
 
-/** Returns false if the child must exit, because its state can't be trusted after a hang. */
-async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Promise<boolean> {
+async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Promise<void> {
   const compiled = request.sendsCompiled ? module.compiled?.() : undefined;
   if (compiled !== undefined) channel.send({ kind: 'compiled', data: compiled.toString('base64') });
   const stop = request.debug === undefined ? undefined : new DebuggerStop(request.debug);
   await stop?.ready();
-  const loops = request.tellLoops ? new LoopFinder() : undefined;
-  const { implementation, ...below } = loadCode(request, { loops, stop });
-  const watchdog = new Watchdog(request.debug === undefined ? request.sliceMs : undefined, channel, loops);
+  const { implementation, ...below } = loadCode(request, stop);
+  // The parent repeats a suspect run, and then asks for the remaining runs again.
+  const suspect = (run: number): void => {
+    channel.send({ kind: 'suspect', run, cpuMs: channel.cpuMs(), eventCpuMs: 0 });
+    channel.send({ kind: 'end' });
+  };
   for (const [index, asked] of request.runs.entries()) {
     channel.send({ kind: 'start', run: index });
     const begun = channel.nowMs();
     try {
-      const guard: RunOptions['guard'] = (slice, position) => watchdog.run(slice, position);
-      const run = { ...asked, lab, implementation, guard };
+      const hooks = stop === undefined ? watchdog.begin(watchFor(request, index, channel)) : {};
+      const run = { ...asked, lab, implementation, ...hooks };
       const { probe, chosen } = chooseLayers(lab, asked.test, below);
       if (probe !== undefined) await runSimulation({ ...run, ...probe });
       // Discard the coverage of the probe, and of an earlier run that didn't finish.
@@ -180,24 +172,48 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
               onNodeLook: () => stop.nodeLook(),
             }),
       });
+      if (watchdog.isSuspect) return suspect(index);
       const { trace } = result;
       const sent = trace === undefined ? result : { ...result, trace: lastEvents(trace) };
       const told = request.tellPlaces ? { places: places.take() } : {};
-      channel.send({ kind: 'row', run: index, wallMs: channel.nowMs() - begun, result: sent, ...told });
+      channel.send({
+        kind: 'row',
+        run: index,
+        wallMs: channel.nowMs() - begun,
+        cpuMs: channel.cpuMs(),
+        result: sent,
+        ...told,
+      });
       if (request.untilFailure && result.verdict.status === 'fail') break;
     } catch (error) {
-      if (watchdog.timedOutAt !== undefined) {
-        // The interrupted code may have corrupted anything, so a new child does the remaining runs.
-        const { trace, ...hang } = watchdog.timedOutAt;
-        const seen = trace === undefined ? {} : { trace: lastEvents(trace) };
-        channel.send({ kind: 'hang', run: index, ...hang, ...seen });
-        return false;
-      }
+      if (watchdog.isSuspect) return suspect(index);
       channel.send({ kind: 'defect', run: index, message: describeDefect(error) });
     }
   }
   channel.send({ kind: 'end' });
-  return true;
+}
+
+/** Stopped code may have corrupted anything, so the process exits, and a new child does the remaining runs. */
+function watchFor(
+  { budget, isCounted, interruptMs }: RunRequest,
+  run: number,
+  channel: ResultChannel,
+): Watch {
+  return {
+    budget,
+    isCounted,
+    interruptMs,
+    beat: () => channel.beat(),
+    onHang: (overrun, { trace, ...position }) => {
+      const seen = trace === undefined ? {} : { trace: lastEvents(trace) };
+      channel.send({ kind: 'hang', run, cpuMs: channel.cpuMs(), ...overrun, ...position, ...seen });
+      return privileged.exit(0);
+    },
+    onInterrupt: (eventCpuMs) => {
+      channel.send({ kind: 'suspect', run, cpuMs: channel.cpuMs(), eventCpuMs });
+      return privileged.exit(0);
+    },
+  };
 }
 
 function describeDefect(error: unknown): string {

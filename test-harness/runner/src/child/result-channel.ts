@@ -1,5 +1,6 @@
 import { writeSync } from 'node:fs';
 import type { Privileged } from './drop-privileges.ts';
+import { cpuMs } from './cpu-clock.ts';
 import { BEAT_MS } from '../protocol/wire.ts';
 import type { ChildMessage } from '../protocol/wire.ts';
 
@@ -7,6 +8,7 @@ import type { ChildMessage } from '../protocol/wire.ts';
 export class ResultChannel {
   readonly #token: string;
   readonly #privileged: Privileged;
+  readonly #beganCpuMs = cpuMs();
   #lastMs = 0;
 
   constructor(token: string, privileged: Privileged) {
@@ -22,7 +24,12 @@ export class ResultChannel {
 
   /** Sends a heartbeat if nothing was sent for a while. */
   beat(): void {
-    if (this.nowMs() - this.#lastMs > BEAT_MS) this.send({ kind: 'beat' });
+    if (this.nowMs() - this.#lastMs > BEAT_MS) this.send({ kind: 'beat', cpuMs: this.cpuMs() });
+  }
+
+  /** Returns the CPU time since the request arrived, in ms. */
+  cpuMs(): number {
+    return cpuMs() - this.#beganCpuMs;
   }
 
   /** Returns the real time in ms. */

@@ -1,43 +1,6 @@
 import { MAX_PLACES } from '../compartment/inserted-text.ts';
 import type { NodeId } from '@lockstep/api';
 
-// Captured before any untrusted code runs.
-const nowMs = performance.now.bind(performance);
-
-/** The number of loop iterations between two clock reads. */
-const PASSES = 64;
-
-/** A loop that is running after this fraction of the time limit is assumed to be the endless one. */
-const SHARE = 0.7;
-
-/** Finds the loop in which a slice hangs. The code must be instrumented by `instrumentLoops`. */
-export class LoopFinder {
-  #passes = 0;
-  #dueMs = Infinity;
-  /** The stack trace at that loop, or empty if none was found. */
-  stack = '';
-
-  /** Starts a slice with this time limit. */
-  begin(limitMs: number): void {
-    this.stack = '';
-    this.#dueMs = nowMs() + limitMs * SHARE;
-  }
-
-  /**
-   * Returns the function that instrumented loops call.
-   *
-   * @param describeStack maps a stack trace of this code to its sources.
-   */
-  caller(describeStack: (error: unknown) => string): () => void {
-    return () => {
-      this.#passes++;
-      if (this.#passes % PASSES !== 0 || nowMs() < this.#dueMs) return;
-      this.#dueMs = Infinity;
-      this.stack = describeStack(new Error('a loop'));
-    };
-  }
-}
-
 /** Records which statements and expressions a run executes. The code must be instrumented by `instrumentCoverage`. */
 export class CoverageRecorder {
   // Typed arrays are slow to write once the prototypes are frozen.

@@ -9,8 +9,16 @@ export interface TextPosition {
   readonly column: number;
 }
 
-/** Code with instrumented loops calls this function at the start of every iteration. */
-export const LOOP_NAME = '__lockstepLoop';
+/**
+ * Code instrumented for counting calls a function at each step. The function's name starts with this, and may end in
+ * underscores that keep it apart from the code's own names.
+ */
+export const STEP_NAME = '__lockstepStep';
+/** A step passes its position in the text, times {@link STEP_KINDS}, plus one of these numbers. */
+export const STEP_KIND = { call: 0, loop: 1, await: 2, catch: 3 } as const;
+/** The number of kinds of steps. It's a power of two. */
+export const STEP_KINDS = 4;
+
 /** Code instrumented for debugging calls this at the start of every function, to find out whether to stop. */
 export const STOP_NAME = '__lockstepStop';
 
@@ -23,8 +31,6 @@ export const HARDEN_NAME = '__lockstepHarden';
 /** Coverage tracks at most this many places and ignores the rest. */
 export const MAX_PLACES = 1 << 18;
 
-/** The inserted call of {@link LOOP_NAME}. */
-export const LOOP = `${LOOP_NAME}();`;
 /** The inserted call of {@link STOP_NAME}. */
 export const STOP = `if(${STOP_NAME}())debugger;`;
 
@@ -33,9 +39,20 @@ export function placeCall(place: number): string {
   return `${PLACE_NAME}(${place})`;
 }
 
-const INSERTED = [LOOP, STOP].map((text) => text.replace(/[()]/g, String.raw`\$&`));
-/** Matches all inserted text except closing brackets. An insertion only shifts the rest of its own line. */
-const ANY_INSERTED = new RegExp(String.raw`${INSERTED.join('|')}|\(?${PLACE_NAME}\(\d+\)[,;]`, 'g');
+/** The brackets around an inserted call and the code after it. The comments tell them from the code's own. */
+export const BRACKETS = {
+  block: ['/*<*/{', '/*>*/}'],
+  value: ['/*<*/(', '/*>*/)'],
+} as const;
+
+/** Matches all inserted text. An insertion only shifts the rest of its own line. */
+const ANY_INSERTED = new RegExp(
+  [
+    ...[STOP, ...BRACKETS.block, ...BRACKETS.value].map((text) => text.replace(/[(){}*]/g, String.raw`\$&`)),
+    String.raw`(?:${PLACE_NAME}|${STEP_NAME}_*)\(\d+\)[,;]`,
+  ].join('|'),
+  'g',
+);
 
 /** Maps a position in instrumented code to the same position without the inserted calls. */
 export function positionWithout({ line, column }: TextPosition, js: string): TextPosition {

@@ -7,6 +7,7 @@ import type { Readable } from 'node:stream';
 import { recheckSandbox, osWalls, sandboxed } from './os-walls.ts';
 import type { OsWall } from './os-walls.ts';
 import { systemOf } from './system.ts';
+import { TimeLimit, usageOfGroup } from './time-limit.ts';
 
 /** How to start a child process, which reads requests and writes lines. */
 export interface ChildOptions {
@@ -38,9 +39,9 @@ export interface Question {
    * Called with each line that the child writes to file descriptor 3. Returns true for the last line of the answer.
    */
   readonly onLine: (line: string) => boolean;
-  /** The wall-time limit for the whole answer. */
+  /** The time limit for the whole answer; see {@link TimeLimit}. */
   readonly wallMs?: number;
-  /** The wall-time limit between two lines. */
+  /** The time limit between two lines. */
   readonly silenceMs?: number;
   readonly signal?: AbortSignal | undefined;
 }
@@ -103,11 +104,14 @@ export class Child {
     const abort = (): void => this.#kill('aborted');
     signal?.addEventListener('abort', abort, { once: true });
     if (signal?.aborted === true) abort();
-    const wall = wallMs === undefined ? undefined : setTimeout(() => this.#kill('wall-time'), wallMs);
-    const silence = silenceMs === undefined ? undefined : setTimeout(() => this.#kill('silence'), silenceMs);
+    const usage = (): ReturnType<typeof usageOfGroup> => usageOfGroup(this.#process.pid);
+    const limit = (ms: number | undefined, reason: KillReason): TimeLimit | undefined =>
+      ms === undefined ? undefined : new TimeLimit(ms, usage, () => this.#kill(reason));
+    const wall = limit(wallMs, 'wall-time');
+    const silence = limit(silenceMs, 'silence');
     const answered = new Promise<undefined>((resolve) => {
       this.#onLine = (line) => {
-        silence?.refresh();
+        silence?.restart();
         if (this.#killed === undefined && onLine(line)) resolve(undefined);
       };
     });
@@ -117,8 +121,8 @@ export class Child {
       return await Promise.race([this.#ended, answered]);
     } finally {
       signal?.removeEventListener('abort', abort);
-      clearTimeout(wall);
-      clearTimeout(silence);
+      wall?.cancel();
+      silence?.cancel();
     }
   }
 

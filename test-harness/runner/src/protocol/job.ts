@@ -37,7 +37,7 @@ export interface Job {
   readonly record?: boolean;
   /** These runs are known to kill their process, so don't retry them to confirm it. */
   readonly areLost?: boolean;
-  /** Reports the loop in which a run hangs. This slows down all loops. */
+  /** Counts steps from the start, for runs that are expected to hang. This saves time and changes no result. */
   readonly tellLoops?: boolean;
   /** Reports which statements and expressions each run executed; see `unexecutedLines`. */
   readonly tellPlaces?: boolean;
@@ -50,24 +50,27 @@ export interface Job {
    * The rows of earlier jobs for the same code. Runs that killed their process count towards {@link Limits.lostRuns}.
    */
   readonly earlier?: readonly Row[];
-  /** The wall time of earlier jobs for the same code, in ms. It counts towards {@link Limits.wallMs}. Default: 0. */
+  /** The CPU time of earlier jobs for the same code, in ms. It counts towards {@link Limits.wallMs}. Default: 0. */
   readonly spentMs?: number;
   readonly limits?: Partial<Limits>;
-  /** Makes the child wait for a debugger, and turns off all wall-time limits. */
+  /** Makes the child wait for a debugger, and turns off all limits on time and steps. */
   readonly debug?: { readonly node?: string; readonly fromMs?: number; readonly port?: number };
 }
 
-/** Limits outside the simulation. They're backstops, and never decide the verdict of code that terminates. */
+/** Limits outside the simulation. None of them depends on the machine's load. */
 export interface Limits {
   /**
-   * The wall-time limit for one slice of the simulation, in ms. A run that exceeds it is retried alone with ten times
-   * the limit before it counts as a hang. If a busy machine gave it too little CPU time, it's retried with a hundred
-   * times the limit. A recorded run gets ten times the limit from the start.
+   * The wall time after which an event is interrupted, in ms. The run is then repeated with counted steps, so this
+   * never changes a result.
    */
   readonly sliceMs: number;
+  /** How many steps one event may take before it counts as a hang; see `instrumentSteps`. */
+  readonly eventSteps?: number;
+  /** The backstop for work that takes few steps: the CPU time that one event may take, in ms. */
+  readonly eventCpuMs?: number;
   /** The run child's heap size in MiB. */
   readonly heapMb: number;
-  /** The wall time that hangs and crashes may waste, in ms. After that, the remaining runs fail without being run. */
+  /** The CPU time that hangs and crashes may waste, in ms. After that, the remaining runs fail without being run. */
   readonly lostMs: number;
   /** How many runs of one test may kill their process. After that, its other seeds fail without being run. */
   readonly lostRuns: number;
@@ -77,7 +80,7 @@ export interface Limits {
    */
   readonly lostTests: number;
   /**
-   * The wall-time limit for this job and earlier ones, in ms. After that, all unfinished runs fail. Default: no
+   * The limit on CPU time for this job and earlier ones, in ms. After that, all unfinished runs fail. Default: no
    * limit.
    */
   readonly wallMs: number;
@@ -112,6 +115,8 @@ export interface JobOutcome {
   readonly isOfRun?: true;
   /** The runs that ended with such an error. They don't get a row. */
   readonly defects?: readonly RunDefect[];
+  /** The CPU time of the job's children, in ms. */
+  readonly cpuMs?: number;
   /** Set if the job had a `search`. */
   readonly search?: Searched;
 }

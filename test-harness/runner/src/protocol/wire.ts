@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import type { Overrun, StepBudget } from '../child/step-counter.ts';
 import type { AskedRun } from './job.ts';
 import type { PhraseOfText, TraceEvent } from '@lockstep/simulator/trace';
 import type { RunResult } from '@lockstep/simulator/suite';
@@ -16,6 +17,8 @@ export interface CodeRequest {
   readonly map: string;
   /** True if the code is evaluated only once, and shared by all boots. */
   readonly isOneForAll: boolean;
+  /** Set if the code counts its steps; see `instrumentSteps`. */
+  readonly stepName?: string;
 }
 
 /** A request to execute runs. */
@@ -32,13 +35,14 @@ export interface RunRequest {
   readonly runs: readonly AskedRun[];
   /** Stops after the first failing run. */
   readonly untilFailure: boolean;
-  readonly sliceMs: number;
+  /** See `Watch`. */
+  readonly budget: StepBudget;
+  readonly isCounted: boolean;
+  readonly interruptMs: number;
   readonly record: boolean;
   readonly recordChoices: boolean;
   readonly inspect: boolean;
   readonly explore: boolean;
-  /** The loops of all code are instrumented; see `instrumentLoops`. */
-  readonly tellLoops: boolean;
   /** The implementation is instrumented for coverage; see `instrumentCoverage`. */
   readonly tellPlaces: boolean;
   readonly debug?: { readonly node?: string; readonly fromMs?: number; readonly port: number };
@@ -50,7 +54,10 @@ export interface DescribeRequest {
   readonly token: string;
 }
 
-/** A message from the child. `run` is an index into the request's runs. */
+/**
+ * A message from the child. `run` is an index into the request's runs. `cpuMs` is the child's CPU time since it
+ * received the request.
+ */
 export type ChildMessage =
   | { readonly kind: 'lab'; readonly lab: unknown }
   /** In Base64. */
@@ -60,29 +67,32 @@ export type ChildMessage =
       readonly kind: 'row';
       readonly run: number;
       readonly wallMs: number;
+      readonly cpuMs: number;
       readonly result: RunResult;
       /** See `Row.places`. */
       readonly places?: readonly number[];
     }
-  /** A slice timed out. The child exits after this message, because its state can't be trusted. */
+  /**
+   * The clock left open whether the run is within the budget. The child executes no further runs of this request.
+   * `eventCpuMs` is the CPU time of the counted event that it had to interrupt.
+   */
+  | { readonly kind: 'suspect'; readonly run: number; readonly cpuMs: number; readonly eventCpuMs: number }
+  /** A counted run exceeded the budget. The child exits after this message. */
   | {
       readonly kind: 'hang';
       readonly run: number;
       readonly node?: NodeId;
       readonly atMs: number;
-      /** The CPU time that the slice got, in ms. */
       readonly cpuMs: number;
-      /** Most of the heap was in use. */
-      readonly isFilling?: boolean;
-      /** With `tellLoops`, the stack trace at the endless loop. */
-      readonly stack?: string;
+      readonly of: Overrun['of'];
+      readonly stack: string;
       /** With `record`, the events before the hang. */
       readonly trace?: readonly TraceEvent[];
       readonly phrases?: readonly PhraseOfText[];
     }
   /** The harness or the suite threw an error. */
   | { readonly kind: 'defect'; readonly run: number; readonly message: string }
-  | { readonly kind: 'beat' }
+  | { readonly kind: 'beat'; readonly cpuMs: number }
   | { readonly kind: 'end' };
 
 /** The interval between heartbeats during a run, in ms. */

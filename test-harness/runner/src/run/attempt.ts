@@ -6,32 +6,25 @@ import { bundleOf } from '../bundle/program-cache.ts';
 import type { Job, Row } from '../protocol/job.ts';
 import { childOptions, DEFAULT_HEAP_MB } from './child-options.ts';
 import { labProgram, labsProgram } from '../bundle/programs.ts';
-import type { RunPosition } from '@lockstep/simulator/suite';
+import { STEP_BUDGET, type StepBudget } from '../child/step-counter.ts';
 import type { StackEnd } from '../process/stack-end.ts';
 import { firstIssue, parseChildLine } from '../protocol/row-schema.ts';
 import type { ChildMessage, RunRequest } from '../protocol/wire.ts';
 import { codeOf, type JobCode } from './job-code.ts';
 
-/** The default wall-time limit for one slice, in ms. */
-export const DEFAULT_SLICE_MS = 500;
 /** The default port of Node's inspector. */
 const DEBUGGER_PORT = 9229;
-/** A child that is silent for this long is stuck somewhere its watchdog can't interrupt. */
+/** A child that is silent for this much of its own time is stuck somewhere its watchdog can't interrupt. */
 const SILENCE_MS = 60_000;
 
 /** The outcome of one child's runs. */
 export interface Attempt {
   /** The index in the job of a run that the child started but didn't finish. */
   readonly openRun: number | undefined;
-  /** The run that hung, where it was, and how much CPU time it got in ms. */
-  readonly hang:
-    | (RunPosition & {
-        readonly run: number;
-        readonly cpuMs: number;
-        readonly isFilling?: boolean;
-        readonly stack?: string;
-      })
-    | undefined;
+  /** The run that hung, and where. Only a counted run can hang. */
+  readonly hang: Extract<ChildMessage, { kind: 'hang' }> | undefined;
+  /** The run that must be repeated to find out whether it hangs. */
+  readonly suspect: Extract<ChildMessage, { kind: 'suspect' }> | undefined;
   /** The child finished every run. */
   readonly isComplete: boolean;
   /** True if the child reported any progress. */
@@ -55,9 +48,16 @@ export interface RunJobOptions {
 }
 
 /** The options of one attempt. */
-export interface AttemptOptions extends RunJobOptions {
+export interface AttemptOptions extends RunJobOptions, Pick<RunRequest, 'isCounted' | 'interruptMs'> {
+  /** Called with the CPU time that the child has used since the last call, in ms. */
+  readonly onCpu: (ms: number) => void;
   /** Default: `fatal`, unless the machine doesn't support that or a debugger is attached. */
   readonly stackEnd?: StackEnd;
+}
+
+/** Returns how much a job's code may compute in one event. */
+export function budgetOf({ limits = {} }: Job): StepBudget {
+  return { steps: limits.eventSteps ?? STEP_BUDGET.steps, cpuMs: limits.eventCpuMs ?? STEP_BUDGET.cpuMs };
 }
 
 /**
@@ -69,9 +69,8 @@ export interface AttemptOptions extends RunJobOptions {
 export async function attempt(
   job: Job,
   runs: readonly number[],
-  sliceMs: number,
   onRow: (run: number, row: Row) => void,
-  { signal, keeper = new ChildKeeper(1), stackEnd }: AttemptOptions,
+  { signal, keeper = new ChildKeeper(1), stackEnd, isCounted, interruptMs, onCpu }: AttemptOptions,
 ): Promise<Attempt> {
   const { lab, suites = [], together } = job;
   const script = await bundleOf(
@@ -95,13 +94,21 @@ export async function attempt(
   const compiled = (data: string): void => {
     if (sendsCompiled) keepCompiled(script, data);
   };
-  const reader = new MessageReader(job, runs, token, { onRow, compiled });
-  const code = await codeOf(job);
+  const reader = new MessageReader(job, runs, token, { onRow, onCpu, compiled });
+  const code = await codeOf(job, isCounted);
+  const budget = budgetOf(job);
   const end = await keeper.ask(child, {
-    input: () => JSON.stringify({ ...requestFor(job, code, runs, sliceMs, token), sendsCompiled }),
+    input: () =>
+      JSON.stringify({
+        ...requestFor(job, code, runs, token),
+        budget,
+        isCounted,
+        interruptMs,
+        sendsCompiled,
+      } satisfies RunRequest),
     onLine: (line) => reader.read(line),
     signal,
-    ...(isDebugged ? {} : { silenceMs: Math.max(SILENCE_MS, 4 * sliceMs) }),
+    ...(isDebugged ? {} : { silenceMs: Math.max(SILENCE_MS, 3 * budget.cpuMs) }),
   });
   return { ...reader.state, end, heapMb: limits?.heapMb ?? DEFAULT_HEAP_MB };
 }
@@ -110,9 +117,8 @@ function requestFor(
   job: Job,
   code: JobCode,
   runs: readonly number[],
-  sliceMs: number,
   token: string,
-): Omit<RunRequest, 'sendsCompiled'> {
+): Omit<RunRequest, 'budget' | 'isCounted' | 'interruptMs' | 'sendsCompiled'> {
   return {
     kind: 'run',
     token,
@@ -120,12 +126,10 @@ function requestFor(
     ...code,
     runs: runs.flatMap((run) => job.runs[run] ?? []),
     untilFailure: job.untilFailure === true,
-    sliceMs,
     record: job.record === true,
     recordChoices: job.recordChoices === true,
     explore: job.explore === true,
     inspect: job.inspect === true,
-    tellLoops: job.tellLoops === true,
     tellPlaces: job.tellPlaces === true,
     ...(job.debug === undefined ? {} : { debug: { port: DEBUGGER_PORT, ...job.debug } }),
   };
@@ -134,6 +138,7 @@ function requestFor(
 /** Callbacks for a child's messages. */
 interface Listeners {
   readonly onRow: (run: number, row: Row) => void;
+  readonly onCpu: (ms: number) => void;
   readonly compiled: (data: string) => void;
 }
 
@@ -148,6 +153,8 @@ class MessageReader {
   #next = 0;
   #isOpen = false;
   #hang: Attempt['hang'];
+  #suspect: Attempt['suspect'];
+  #cpuMs = 0;
   #isComplete = false;
 
   constructor(job: Job, runs: readonly number[], token: string, on: Listeners) {
@@ -161,8 +168,9 @@ class MessageReader {
     return {
       openRun: this.#isOpen ? this.#runs[this.#next] : undefined,
       hang: this.#hang,
+      suspect: this.#suspect,
       isComplete: this.#isComplete,
-      hasBegun: this.#next > 0 || this.#isOpen || this.#hang !== undefined || this.#isComplete,
+      hasBegun: this.#next > 0 || this.#isOpen || this.#isComplete,
       defects: this.#defects,
     };
   }
@@ -178,6 +186,10 @@ class MessageReader {
   #take(message: NonNullable<ReturnType<typeof parseChildLine>>): void {
     if (!('kind' in message))
       return this.#defect(this.#next, `the child's answer is malformed: ${firstIssue(message)}`);
+    if ('cpuMs' in message && message.cpuMs > this.#cpuMs) {
+      this.#on.onCpu(message.cpuMs - this.#cpuMs);
+      this.#cpuMs = message.cpuMs;
+    }
     switch (message.kind) {
       case 'compiled':
         if (this.#next === 0 && !this.#isOpen) this.#on.compiled(message.data);
@@ -188,11 +200,12 @@ class MessageReader {
       case 'row':
         return this.#row(message);
       case 'hang':
-        return this.#takeHang(message);
+      case 'suspect':
+        return this.#stopped(message);
       case 'defect':
         return this.#defect(message.run, message.message);
       case 'end':
-        this.#isComplete = !this.#isOpen && this.#next === this.#runs.length;
+        this.#isComplete = !this.#isOpen && this.#suspect === undefined && this.#next === this.#runs.length;
         return;
       case 'lab':
       case 'beat':
@@ -218,10 +231,12 @@ class MessageReader {
     this.#on.onRow(position, { ...result, wallMs, ...(places === undefined ? {} : { places }) });
   }
 
-  #takeHang(message: Extract<ChildMessage, { kind: 'hang' }>): void {
+  #stopped(message: Extract<ChildMessage, { kind: 'hang' | 'suspect' }>): void {
     if (!this.#isUnderWay(message.run)) return;
     const run = this.#close();
-    if (run !== undefined) this.#hang = { ...message, run };
+    if (run === undefined) return;
+    if (message.kind === 'hang') this.#hang = { ...message, run };
+    else this.#suspect = { ...message, run };
   }
 
   #defect(run: number, message: string): void {

@@ -1,6 +1,5 @@
 import { worded } from '@lockstep/simulator/trace';
 import type { Job, Row } from '../protocol/job.ts';
-import { MEMORY_PROPERTY } from './lost-run.ts';
 import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
 
@@ -20,8 +19,8 @@ export class Losses {
   readonly #passedTests = new Set<string>();
   /** The tests that had a run kill its child again when it was retried alone. */
   readonly #confirmedTests = new Set<string>();
-  /** The wall time that lost runs took. */
-  wallMs = 0;
+  /** The CPU time that lost runs took, in ms. */
+  cpuMs = 0;
 
   constructor({ limits = {}, areLost = false, earlier = [] }: Job) {
     this.#limits = limits;
@@ -50,11 +49,9 @@ export class Losses {
     return this.#areKnownLost || this.#confirmedTests.size >= CONFIRMED_AFTER_TESTS;
   }
 
-  /**
-   * True if a run ran out of memory. Runs that seem to hang may then be running out of memory too, just more slowly.
-   */
-  get fillMemory(): boolean {
-    return this.#all.some(({ verdict }) => verdict.status === 'fail' && verdict.property === MEMORY_PROPERTY);
+  /** True if this code has lost a run, or is known to. */
+  get areAny(): boolean {
+    return this.#areKnownLost || this.#rows.size > 0;
   }
 
   get #all(): Row[] {
@@ -79,14 +76,14 @@ export class Losses {
       const names = [...this.#rows.keys()].slice(0, lostTests).join(', ');
       return skipped(last, `runs of ${names} already failed this way`);
     }
-    if (this.wallMs <= lostMs) return undefined;
+    if (this.cpuMs <= lostMs) return undefined;
     return skipped(last, `other runs already wasted ${lostMs / 1000} s`);
   }
 
-  /** Returns the failure for all remaining runs once the job's wall time is up. */
+  /** Returns the failure for all remaining runs once the job's CPU time is up. */
   overdue(): RunFailure {
     const { property, message, phrase } = broken(
-      'bounded time/all',
+      'bounded time/cpu',
       { limit: (this.#limits.wallMs ?? 0) / 1000 },
       { kind: 'hang' },
     );

@@ -7,9 +7,6 @@ import { diedOfStack } from '../process/stack-end.ts';
 import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
 
-/** The property that a run violates by running out of memory. */
-export const MEMORY_PROPERTY = 'bounded memory';
-
 /** Reports whether a lost run can be repeated in a new child to recover the events before its failure. */
 export function canBeRetraced({ verdict, traceHash, notRun }: Row): boolean {
   if (verdict.status !== 'fail' || traceHash !== '' || notRun === true) return false;

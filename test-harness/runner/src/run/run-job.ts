@@ -1,21 +1,21 @@
-import { attempt, DEFAULT_SLICE_MS, type Attempt, type RunJobOptions } from './attempt.ts';
+import { attempt, budgetOf, type Attempt, type RunJobOptions } from './attempt.ts';
 import { failedRow, type RunFailure } from './failed-row.ts';
 import { describeExit, describeOverflow } from './lost-run.ts';
-import { isLikely, isProven } from './hang-evidence.ts';
+import { overrunViolation } from '../child/step-counter.ts';
 import type { Job, JobOutcome, Row } from '../protocol/job.ts';
 import { describeDefects } from './describe-defect.ts';
 import { Losses } from './losses.ts';
 import { diedOfStack, type StackEnd } from '../process/stack-end.ts';
 import { searchJob } from './search-job.ts';
-import { broken } from './words.ts';
 
-/** A lost run is retried alone with this many times the slice limit. */
-const RETRY_FACTOR = 10;
-/**
- * If a run is filling the heap, its time limit is also multiplied by this factor. The extra time lets the run hit the
- * memory limit, so that we report the real cause.
- */
-const MEMORY_RETRY_FACTOR = 4;
+/** The default for `Limits.sliceMs`. */
+const DEFAULT_SLICE_MS = 500;
+/** After this many suspicions, all remaining runs are counted. That's faster than executing many of them twice. */
+const MAX_SUSPICIONS = 2;
+/** A counted event gets this many times the wall time that it should need to reach the limit on CPU time. */
+const SPARE_TIME = 1.25;
+/** The job gives up if a counted event doesn't get its CPU time within this much wall time, in ms. */
+const MAX_INTERRUPT_MS = 24 * 3_600_000;
 /** The job gives up after this many children in a row die before their first run. */
 const MAX_INFRASTRUCTURE_FAILURES = 3;
 /** The slice limit for code in another language, in ms. */
@@ -45,10 +45,10 @@ export async function runJob(
   }
 }
 
-type Hang = NonNullable<Attempt['hang']>;
-
 /** Settings for one attempt that override the job's. */
 interface AttemptChanges {
+  /** Default: true, unless a debugger is attached. */
+  readonly isCounted?: boolean;
   readonly stackEnd?: StackEnd;
   /** Records the runs even if the job doesn't ask for that. */
   readonly record?: true;
@@ -59,17 +59,23 @@ interface AttemptChanges {
 /**
  * Runs a job in rounds. In each round, a child executes the runs that have no row yet. If the child dies, its current
  * run is retried alone, unless enough other crashes have already been confirmed. Then the next round starts.
+ *
+ * A run that is slow enough to be a hang is repeated with counted steps, and so is a run that kills its child. The
+ * verdict always comes from the counted run, so it doesn't matter what raised the suspicion.
  */
 class JobDriver {
   readonly #job: Job;
   readonly #onRow: (row: Row) => void;
   readonly #options: RunJobOptions;
-  readonly #sliceMs: number;
   readonly #losses: Losses;
   readonly #rows = new Map<number, Row>();
   readonly #defects = new Map<number, string>();
-  /** Aborts the current attempt when the job's wall time is up. */
-  readonly #wall = new AbortController();
+  /** Aborts the current attempt when the job's CPU time is up. */
+  readonly #overdue = new AbortController();
+  #cpuMs = 0;
+  #suspicions = 0;
+  /** The wall time that a counted event gets. It grows on a busy machine. */
+  #interruptMs: number;
   #infrastructureFailures = 0;
   #hasFailed = false;
 
@@ -77,31 +83,19 @@ class JobDriver {
     this.#job = job;
     this.#onRow = onRow;
     this.#options = options;
-    this.#sliceMs = job.limits?.sliceMs ?? DEFAULT_SLICE_MS;
+    this.#interruptMs = SPARE_TIME * budgetOf(job).cpuMs;
     this.#losses = new Losses(job);
   }
 
   async run(): Promise<JobOutcome> {
-    const { wallMs } = this.#job.limits ?? {};
-    const leftMs = wallMs === undefined ? undefined : Math.max(0, wallMs - (this.#job.spentMs ?? 0));
-    const timer = leftMs === undefined ? undefined : setTimeout(() => this.#wall.abort(), leftMs);
-    try {
-      return await this.#runAll();
-    } finally {
-      clearTimeout(timer);
-    }
-  }
-
-  async #runAll(): Promise<JobOutcome> {
+    this.#spend(0);
     for (;;) {
       for (const run of this.#openRuns()) this.#skipIfNeeded(run);
       const open = this.#openRuns();
       if (open.length === 0 || this.#isOver) return this.outcome();
-      // Recording is slow enough to exceed the usual limit, so it starts with the limit of a retry.
-      const isPatient = this.#job.record === true && !this.#losses.areConfirmed;
-      const result = await this.#attempt(open, this.#sliceMs * (isPatient ? RETRY_FACTOR : 1));
-      if (result.hang !== undefined && isPatient) await this.#judgeAlone(result.hang.run, result);
-      else if (result.hang !== undefined) await this.#judgeHang(result.hang);
+      const result = await this.#attempt(open, { isCounted: this.#countsAll });
+      if (result.hang !== undefined) this.#hang(result.hang);
+      else if (result.suspect !== undefined) await this.#judgeAlone(result.suspect.run);
       else if (result.openRun !== undefined) await this.#judgeExit(result.openRun, result);
       else if (!result.isComplete && !result.hasBegun) this.#infrastructureFailures++;
       if (this.#infrastructureFailures >= MAX_INFRASTRUCTURE_FAILURES) {
@@ -116,34 +110,66 @@ class JobDriver {
     return this.#options.signal?.aborted === true || (this.#job.untilFailure === true && this.#hasFailed);
   }
 
+  get #countsAll(): boolean {
+    const { tellLoops, debug } = this.#job;
+    return (
+      debug === undefined && (tellLoops === true || this.#losses.areAny || this.#suspicions >= MAX_SUSPICIONS)
+    );
+  }
+
+  #spend(cpuMs: number): void {
+    const { spentMs = 0, limits: { wallMs = Infinity } = {} } = this.#job;
+    this.#cpuMs += cpuMs;
+    if (spentMs + this.#cpuMs >= wallMs) this.#overdue.abort();
+  }
+
   get #signal(): AbortSignal {
     const { signal } = this.#options;
-    return signal === undefined ? this.#wall.signal : AbortSignal.any([signal, this.#wall.signal]);
+    return signal === undefined ? this.#overdue.signal : AbortSignal.any([signal, this.#overdue.signal]);
   }
 
   async #attempt(
     runs: readonly number[],
-    sliceMs: number,
-    { stackEnd, record, onRow = (run, row) => this.#take(run, row) }: AttemptChanges = {},
+    {
+      isCounted = this.#job.debug === undefined,
+      stackEnd,
+      record,
+      onRow = (run, row) => this.#take(run, row),
+    }: AttemptChanges = {},
   ): Promise<Attempt> {
-    let lastProgress = performance.now();
+    let cpuAtLastRow = this.#cpuMs;
     const result = await attempt(
       record === undefined ? this.#job : { ...this.#job, record },
       runs,
-      sliceMs,
       (run, row) => {
         this.#infrastructureFailures = 0;
-        lastProgress = performance.now();
+        cpuAtLastRow = this.#cpuMs;
         onRow(run, row);
       },
-      { ...this.#options, signal: this.#signal, ...(stackEnd === undefined ? {} : { stackEnd }) },
+      {
+        ...this.#options,
+        signal: this.#signal,
+        isCounted,
+        interruptMs: isCounted ? this.#interruptMs : (this.#job.limits?.sliceMs ?? DEFAULT_SLICE_MS),
+        onCpu: (ms) => this.#spend(ms),
+        ...(stackEnd === undefined ? {} : { stackEnd }),
+      },
     );
     // If stack overflows are thrown as errors, one may be thrown inside the harness. So don't count the harness's
     // errors as defects in that mode.
     if (stackEnd !== 'thrown') for (const [run, message] of result.defects) this.#defects.set(run, message);
     if (result.hang !== undefined || result.openRun !== undefined)
-      this.#losses.wallMs += performance.now() - lastProgress;
+      this.#losses.cpuMs += this.#cpuMs - cpuAtLastRow;
+    if (result.suspect !== undefined && isCounted) this.#waitLonger(result.suspect.eventCpuMs);
+    else if (result.suspect !== undefined) this.#suspicions++;
     return result;
+  }
+
+  /** A counted event was interrupted before it reached either limit, because the machine is busy. */
+  #waitLonger(eventCpuMs: number): void {
+    if (this.#interruptMs >= MAX_INTERRUPT_MS) throw new Error('the run child gets almost no CPU time');
+    const share = Math.max(eventCpuMs / budgetOf(this.#job).cpuMs, 0.01);
+    this.#interruptMs = Math.min(MAX_INTERRUPT_MS, (SPARE_TIME * this.#interruptMs) / share);
   }
 
   #openRuns(): number[] {
@@ -157,12 +183,14 @@ class JobDriver {
     this.#onRow(row);
   }
 
-  /** On a busy machine, a wall-time timeout alone doesn't prove a hang. */
-  async #judgeHang(candidate: Hang): Promise<void> {
-    const { areConfirmed, fillMemory } = this.#losses;
-    if (areConfirmed && !fillMemory && isLikely(candidate, this.#sliceMs))
-      return this.#lose(candidate.run, hang(candidate, this.#sliceMs));
-    return this.#judgeAlone(candidate.run);
+  #hang({ run, of, node, atMs, stack, trace, phrases }: NonNullable<Attempt['hang']>): void {
+    this.#lose(run, {
+      ...overrunViolation(of, budgetOf(this.#job), node),
+      atMs,
+      ...(stack === '' ? {} : { stack }),
+      ...(trace === undefined ? {} : { trace }),
+      ...(phrases === undefined ? {} : { phrases }),
+    });
   }
 
   /**
@@ -181,20 +209,10 @@ class JobDriver {
     else await this.#judgeAlone(run);
   }
 
-  /**
-   * Retries a run in its own child with ten times the limit. If it times out again after getting its full CPU time,
-   * it counts as a hang. Otherwise it gets one more try with an even higher limit. The result of that try is final
-   * even if it got little CPU time, because the code may be blocked.
-   *
-   * @param made an attempt that already had ten times the limit.
-   */
-  async #judgeAlone(run: number, made?: Attempt): Promise<void> {
-    let limitMs = this.#sliceMs * RETRY_FACTOR;
-    let result = made ?? (await this.#attempt([run], limitMs));
-    if (result.hang !== undefined && !isProven(result.hang, this.#sliceMs, this.#job.record)) {
-      limitMs *= result.hang.isFilling === true ? MEMORY_RETRY_FACTOR : RETRY_FACTOR;
-      result = await this.#attempt([run], limitMs);
-    }
+  /** Repeats a run by itself, with counted steps. */
+  async #judgeAlone(run: number): Promise<void> {
+    let result = await this.#attempt([run]);
+    while (result.suspect !== undefined) result = await this.#attempt([run]);
     if (this.#isSettled(run) || result.end.killed === 'aborted') return;
     if (result.hang === undefined && result.openRun === undefined) {
       this.#infrastructureFailures++;
@@ -202,7 +220,7 @@ class JobDriver {
     }
     this.#losses.confirm(this.#job.runs[run]?.test ?? '');
     if (result.hang === undefined) this.#lose(run, describeExit(result.end, result.heapMb));
-    else this.#lose(run, hang(result.hang, limitMs));
+    else this.#hang(result.hang);
   }
 
   /**
@@ -213,7 +231,7 @@ class JobDriver {
   async #locateOverflow(run: number): Promise<void> {
     const rows: Row[] = [];
     const onRow = (_: number, row: Row): void => void rows.push(row);
-    await this.#attempt([run], this.#sliceMs * RETRY_FACTOR, { stackEnd: 'thrown', record: true, onRow });
+    await this.#attempt([run], { stackEnd: 'thrown', record: true, onRow });
     const death = rows[0] === undefined ? undefined : describeOverflow(rows[0]);
     if (death !== undefined && !this.#isOver) this.#lose(run, death);
   }
@@ -234,7 +252,9 @@ class JobDriver {
   #skipIfNeeded(run: number): void {
     const asked = this.#job.runs[run];
     if (asked === undefined) return;
-    const reason = this.#wall.signal.aborted ? this.#losses.overdue() : this.#losses.skipReason(asked.test);
+    const reason = this.#overdue.signal.aborted
+      ? this.#losses.overdue()
+      : this.#losses.skipReason(asked.test);
     if (reason !== undefined) this.#take(run, { ...failedRow(asked, reason), notRun: true });
   }
 
@@ -246,22 +266,10 @@ class JobDriver {
     const internalError = fault ?? defects[0]?.text;
     return {
       rows,
+      cpuMs: this.#cpuMs,
       ...(internalError === undefined ? {} : { internalError }),
       ...(fault === undefined && defects.length > 0 ? { isOfRun: true } : {}),
       ...(defects.length === 0 ? {} : { defects: defects.map(({ defect }) => defect) }),
     };
   }
-}
-
-function hang({ node, atMs, stack, trace, phrases }: Hang, limitMs: number): RunFailure {
-  const limit = limitMs / 1000;
-  return {
-    ...(node === undefined
-      ? broken('yields control/code', { limit }, { kind: 'hang' })
-      : broken('yields control/node', { node, limit }, { kind: 'hang' })),
-    atMs,
-    ...(stack === undefined ? {} : { stack }),
-    ...(trace === undefined ? {} : { trace }),
-    ...(phrases === undefined ? {} : { phrases }),
-  };
 }

@@ -46,7 +46,7 @@ export async function searchCode(
   base: Base,
   options: CodeSearch,
   runJob: RunJob,
-): Promise<SearchReport<Row> & { readonly defects: readonly RunDefect[] }> {
+): Promise<SearchReport<Row> & { readonly defects: readonly RunDefect[]; readonly cpuMs?: number }> {
   const { jobs = 1, keeper, signal, isOver } = options;
   // Only a search needs the parser, so load it on demand.
   const { constantsOf } = await import('../bundle/constants.ts');
@@ -64,7 +64,7 @@ export async function searchCode(
       // Favour runs that reach rarely executed code.
       alsoShown: ({ places = [] }) => places,
     });
-    return { ...report, defects: runs.defects };
+    return { ...report, defects: runs.defects, cpuMs: runs.cpuMs };
   } finally {
     if (keeper === undefined) await Promise.all(keepers.map((own) => own.close()));
   }
@@ -94,7 +94,7 @@ export async function searchJob(
     onRow,
   };
   try {
-    const { found, state, defects } = await searchCode(base, how, runJob);
+    const { found, state, defects, cpuMs = 0 } = await searchCode(base, how, runJob);
     const result: Searched = {
       runs: state.runs,
       ...(found === undefined
@@ -107,7 +107,7 @@ export async function searchJob(
             },
           }),
     };
-    return { rows: [], search: result, ...(defects.length === 0 ? {} : { defects }) };
+    return { rows: [], search: result, cpuMs, ...(defects.length === 0 ? {} : { defects }) };
   } catch (error) {
     return { rows: [], internalError: error instanceof Error ? error.message : String(error) };
   }
@@ -116,10 +116,11 @@ export async function searchJob(
 class SearchRuns {
   /** The runs in which a test threw an error. They say nothing about the code. */
   readonly defects: RunDefect[] = [];
+  /** The CPU time of the runs so far, in ms. */
+  cpuMs = 0;
   readonly #base: Base;
   readonly #options: CodeSearch;
   readonly #run: (job: Job, onRow: (row: Row) => void, keeper: ChildKeeper) => Promise<JobOutcome>;
-  readonly #started = performance.now();
   #left: number;
 
   constructor(
@@ -163,9 +164,10 @@ class SearchRuns {
     keeper: ChildKeeper,
     onRow: (row: Row) => void,
   ): Promise<readonly (Row | undefined)[]> {
-    const spentMs = (this.#base.spentMs ?? 0) + performance.now() - this.#started;
+    const spentMs = (this.#base.spentMs ?? 0) + this.cpuMs;
     const outcome = await this.#run({ ...this.#base, runs, spentMs }, onRow, keeper);
-    const { rows, internalError, isOfRun, defects = [] } = outcome;
+    const { rows, internalError, isOfRun, defects = [], cpuMs = 0 } = outcome;
+    this.cpuMs += cpuMs;
     // After a failure or an interruption, the last rows are missing.
     if (internalError === undefined || this.#options.signal?.aborted === true)
       return runs.map((_, i) => rows[i]);

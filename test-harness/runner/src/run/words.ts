@@ -3,6 +3,13 @@ import { violations } from '@lockstep/simulator/suite';
 /** The sentences for runs that hung, or whose process died before it could report. */
 export const RUNNER = violations('runner', {
   'yields control/silent': 'the process stopped responding',
+  'yields control/event on node':
+    "the code on {node} didn't return within {steps} steps or {seconds} s of CPU time",
+  'yields control/event': "the code didn't return within {steps} steps or {seconds} s of CPU time",
+  'yields control/run':
+    "the code is too slow: the run didn't finish within {steps} steps or {seconds} s of CPU time",
+  'bounded time/cpu': 'all runs together took more than {limit} s of CPU time',
+  // Only results from earlier releases use the next three sentences.
   'yields control/node': 'the code on {node} kept running for {limit} s of real time without returning',
   'yields control/code': 'the code kept running for {limit} s of real time without returning',
   'bounded time/all': 'all runs together took more than {limit} s of real time',

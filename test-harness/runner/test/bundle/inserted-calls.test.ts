@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
-import { instrumentCoverage, instrumentStops, instrumentLoops } from '../../src/bundle/inserted-calls.ts';
-import { LOOP_NAME, PLACE_NAME, positionWithout, STOP_NAME } from '../../src/compartment/inserted-text.ts';
+import { instrumentCoverage, instrumentStops, instrumentSteps } from '../../src/bundle/inserted-calls.ts';
+import {
+  PLACE_NAME,
+  positionWithout,
+  STEP_KINDS,
+  STEP_NAME,
+  STOP_NAME,
+} from '../../src/compartment/inserted-text.ts';
 
 const CODE = `let passes = '';
 for (let i = 0; i < 2; i++) passes += 'a'
@@ -10,24 +16,34 @@ do passes += 'd'; while (passes.length < 6)
 outer: for (;;) { for (;;) break outer; }
 return passes;`;
 
-function run(code: string, atLoop: () => void): unknown {
+function run(code: string, atStep: (place: number) => void): unknown {
   // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- text of this file
-  return (new Function(LOOP_NAME, code) as (call: () => void) => unknown)(atLoop);
+  return (new Function(STEP_NAME, code) as (call: typeof atStep) => unknown)(atStep);
 }
 
-it('instrumented loops behave the same, and call the hook on each iteration', () => {
-  let calls = 0;
-  const told = instrumentLoops(`(function () { ${CODE} })`);
-  const same = run(`return ${told}()`, () => calls++);
+it('instrumented loops behave the same, and take a step in each iteration', () => {
+  let steps = 0;
+  const { js } = instrumentSteps(`(function () { ${CODE} })`);
+  const same = run(`return ${js}()`, () => steps++);
   expect(same).toBe(run(CODE, () => undefined));
-  expect(calls).toBe(2 + 2 + 1 + 2 + 2 + 1 + 1);
+  expect(steps).toBe(1 + 2 + 2 + 1 + 2 + 2 + 1 + 1);
+});
+
+it('calls, catches and awaits are steps too', async () => {
+  const kinds: number[] = [];
+  const { js } = instrumentSteps(`(async () => {
+    const pair = (a) => (b) => ({ a, b });
+    try { null.x; } catch { return await pair(1)(2); }
+  })`);
+  expect(await run(`return ${js}()`, (place) => kinds.push(place % STEP_KINDS))).toEqual({ a: 1, b: 2 });
+  expect(kinds).toEqual([0, 3, 2, 0, 0]);
 });
 
 it('a position in instrumented code maps back to the original', () => {
-  const line = 'for (;;) { for (;;) { boom(); } }';
-  const told = instrumentLoops(`let x;\n${line}`);
-  const column = (told.split('\n')[1] ?? '').indexOf('boom') + 1;
-  expect(positionWithout({ line: 2, column }, told)).toEqual({ line: 2, column: line.indexOf('boom') + 1 });
+  const line = 'for (;;) { for (;;) f(() => 1); [2].map((x) => x).map(boom); }';
+  const { js } = instrumentSteps(instrumentCoverage(`let x;\n${line}`).js);
+  const column = (js.split('\n')[1] ?? '').indexOf('boom') + 1;
+  expect(positionWithout({ line: 2, column }, js)).toEqual({ line: 2, column: line.indexOf('boom') + 1 });
 });
 
 it('each function can stop before its first statement', () => {
@@ -67,5 +83,5 @@ it('code instrumented for coverage behaves the same, and reports each place that
 });
 
 it("code that can't be parsed is left unchanged", () => {
-  expect(instrumentLoops('for (;;')).toBe('for (;;');
+  expect(instrumentSteps('for (;;').js).toBe('for (;;');
 });

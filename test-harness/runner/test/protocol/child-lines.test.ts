@@ -28,14 +28,14 @@ describe('a line from a child', () => {
   });
 
   it('must be a valid message', () => {
-    expect(parseChildLine(line({ kind: 'row', run: 0, wallMs, result }), TOKEN)).toMatchObject({
+    expect(parseChildLine(line({ kind: 'row', run: 0, wallMs, cpuMs: 1, result }), TOKEN)).toMatchObject({
       kind: 'row',
     });
     const wrong = [
-      { kind: 'row', run: 0, wallMs, result: { ...result, verdict: { status: 'passed' } } },
-      { kind: 'row', run: -1, wallMs, result },
-      { kind: 'row', run: 0, wallMs, result: { ...result, extra: 1 } },
-      { kind: 'row', run: 0, wallMs, result: { ...result, seed: 'x'.repeat(10_000) } },
+      { kind: 'row', run: 0, wallMs, cpuMs: 1, result: { ...result, verdict: { status: 'passed' } } },
+      { kind: 'row', run: -1, wallMs, cpuMs: 1, result },
+      { kind: 'row', run: 0, wallMs, cpuMs: 1, result: { ...result, extra: 1 } },
+      { kind: 'row', run: 0, wallMs, cpuMs: 1, result: { ...result, seed: 'x'.repeat(10_000) } },
       { kind: 'nonsense' },
     ];
     for (const message of wrong) expect(parseChildLine(line(message), TOKEN)).toHaveProperty('issues');
@@ -45,7 +45,10 @@ describe('a line from a child', () => {
     const event = { sequence: 1, atUs: 0, kind: 'log', node: 'n1', text: 'hello' };
     const state = [1, 0, 'n1', 'term', '1'];
     const parse = (recording: object) =>
-      parseChildLine(line({ kind: 'row', run: 0, wallMs, result: { ...result, ...recording } }), TOKEN);
+      parseChildLine(
+        line({ kind: 'row', run: 0, wallMs, cpuMs: 1, result: { ...result, ...recording } }),
+        TOKEN,
+      );
     const valid = { trace: [event], states: [state] };
     expect(parse(valid)).toMatchObject({ result: valid });
     const changes = [

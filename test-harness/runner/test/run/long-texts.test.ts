@@ -12,7 +12,7 @@ const LONG = 'x'.repeat(20_000);
 
 /** Checks that a child's parent would accept this as a row. */
 function expectRow(result: RunResult): void {
-  const line = JSON.stringify({ token: 't', kind: 'row', run: 0, wallMs: 1, result });
+  const line = JSON.stringify({ token: 't', kind: 'row', run: 0, wallMs: 1, cpuMs: 1, result });
   expect(parseChildLine(line, 't')).toMatchObject({ kind: 'row' });
 }
 

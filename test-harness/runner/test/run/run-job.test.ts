@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { describe, expect, it, vi } from 'vitest';
-import { ChildKeeper, runJob } from '../../src/index.ts';
+import { describe, expect, it } from 'vitest';
+import { runJob } from '../../src/index.ts';
 import type { JobOutcome, Row } from '../../src/index.ts';
 import { withSuites } from '../../src/run/labs.ts';
 import { echoLab, FIXTURES, folderOf, jobFor, logsOf, runOne } from './echo.ts';
@@ -31,6 +31,8 @@ function sometimes(what: string): string {
 }
 
 const HANG = 'for (;;);';
+/** A small budget keeps these tests quick. */
+const QUICK = { sliceMs: 30, eventSteps: 1_000_000 };
 const BOMB = 'const hoard: unknown[] = []; for (;;) hoard.push(new Array(10_000).fill(hoard.length));';
 
 describe('a job', () => {
@@ -120,43 +122,11 @@ describe('a run that kills its child', () => {
     ]);
   });
 
-  it('is a hang only when it hangs alone with ten times the limit', async () => {
-    const slow = `let sum = 0; for (let i = 0; i < 3e6; i++) sum += i % 7; host.log.info(String(sum));`;
-    const job = await jobFor(sometimes(slow), { limits: { sliceMs: 1 }, record: false, runs: runs(A, '1') });
-    const [line] = table(await runJob({ ...job, limits: { sliceMs: 2000 } }, () => undefined));
-    expect(line).toBe(`${A} 1 pass`);
-    const hanging = await jobFor(sometimes(HANG), {
-      limits: { sliceMs: 100 },
-      record: false,
-      runs: runs(A, '1'),
-    });
-    const { rows } = await runJob(hanging, () => undefined);
-    expect(rows[0]?.verdict).toMatchObject({
-      status: 'fail',
-      kind: 'hang',
-      property: 'yields control',
-      message: 'the code on n1 kept running for 1 s of real time without returning',
-      node: 'n1',
-      atMs: 5,
-    });
-  });
-
-  it.each([
-    ['microtasks without end', 'void (async () => { for (;;) await null; })();'],
-    ['a loop in finally', 'for (;;) { try { throw 1; } finally { continue; } }'],
-    ['a regular expression', `/^(a+)+$/.test('a'.repeat(60) + 'b');`],
-    ['a generator', 'for (const _ of (function* () { for (;;) yield 1; })());'],
-  ])('hangs in %s', async (_, code) => {
-    const more = { limits: { sliceMs: 30 }, areLost: true, record: false, runs: runs(A, '1') };
-    expect((await runOne(sometimes(code), more)).verdict).toMatchObject({ kind: 'hang', node: 'n1' });
-  });
-
   it('shows where it hung and what happened before, if it is recorded', async () => {
     const job = await jobFor(sometimes(`host.log.info('not yet'); ${HANG}`), {
-      limits: { sliceMs: 100 },
+      limits: QUICK,
       record: true,
       areLost: true,
-      tellLoops: true,
       runs: runs(A, '1'),
     });
     const { rows } = await runJob(job, () => undefined);
@@ -176,27 +146,18 @@ describe('a run that kills its child', () => {
     });
   });
 
-  it('gets the limit of a retry from the start when it is recorded', async () => {
-    const job = await jobFor(sometimes(''), { limits: { sliceMs: 700 }, record: true, runs: runs(A, '1') });
-    const keeper = new ChildKeeper(1);
-    const ask = vi.spyOn(keeper, 'ask');
-    await runJob(job, () => undefined, { keeper });
-    const requests = ask.mock.calls.map(([, { input }]): unknown => JSON.parse(input()));
-    expect(requests).toMatchObject([{ sliceMs: 7000 }]);
-  });
-
   it('hangs while it is loaded', async () => {
-    const row = await runOne('for (;;);\nexport default 1;', { limits: { sliceMs: 30 }, runs: runs(A, '1') });
+    const row = await runOne('for (;;);\nexport default 1;', { limits: QUICK, runs: runs(A, '1') });
     expect(row.verdict).toMatchObject({ kind: 'hang', node: 'n1', atMs: 0 });
   });
 
   it('is tried with three seeds of a test, and the other seeds fail without being run', async () => {
     const job = await jobFor(sometimes(HANG), {
-      limits: { sliceMs: 30 },
+      limits: QUICK,
       record: false,
       runs: [...runs(A, '1', '2', '3', '4', '5'), ...runs(B, '1')],
     });
-    const hung = 'hang: the code on n1 kept running for 0.3 s of real time without returning';
+    const hung = "hang: the code on n1 didn't return within 1,000,000 steps or 20 s of CPU time";
     const charged = 'hang: not run: 3 runs of this test already failed this way';
     const lines = table(await runJob(job, () => undefined));
     expect(lines.map((line) => line.replace(/ \(.*\)$/, ''))).toEqual([
@@ -230,16 +191,16 @@ describe('a run that kills its child', () => {
 
   it('fails the rest of the job if such runs have taken too long in total', async () => {
     const job = await jobFor(sometimes(HANG), {
-      limits: { sliceMs: 30, lostMs: 200 },
+      limits: { ...QUICK, lostMs: 1 },
       record: false,
       runs: [...runs(A, '1'), ...runs(B, '1')],
     });
     const lines = table(await runJob(job, () => undefined));
-    expect(lines[1]).toMatch(/^echo\/B\/long 1 hang: not run: other runs already wasted 0\.2 s/);
+    expect(lines[1]).toMatch(/^echo\/B\/long 1 hang: not run: other runs already wasted 0\.001 s/);
   });
 
   it('optionally fails tests without a pass once other tests have lost runs', async () => {
-    const limits = { sliceMs: 30, lostRuns: 1, lostTests: 2 };
+    const limits = { ...QUICK, lostRuns: 1, lostTests: 2 };
     const job = await jobFor(sometimes(HANG), {
       limits,
       record: false,
@@ -252,29 +213,29 @@ describe('a run that kills its child', () => {
   });
 
   it('is counted together with those from earlier jobs', async () => {
-    const limits = { sliceMs: 30, lostRuns: 1 };
+    const limits = { ...QUICK, lostRuns: 1 };
     const job = await jobFor(sometimes(HANG), { limits, record: false, runs: runs(A, '1') });
     const { rows: earlier } = await runJob(job, () => undefined);
     const more = { ...job, earlier, runs: [...runs(A, '2'), ...runs('echo/A/boot', '1')] };
     const lines = table(await runJob(more, () => undefined));
     expect(lines[0]).toMatch(/^echo\/A\/single 2 hang: not run: a run of this test already failed this way/);
-    expect(lines[1]).toMatch(/^echo\/A\/boot 1 hang: the code on n1 kept running/);
+    expect(lines[1]).toMatch(/^echo\/A\/boot 1 hang: the code on n1 didn't return/);
   });
 
-  it("ends when the job's wall time is up, which doesn't affect the runs that finished in time", async () => {
-    // Each event finishes well within the slice limit, but together they would take forever.
+  it("ends when the job's CPU time is up, which doesn't affect the runs that finished in time", async () => {
+    // Each event finishes well within its budget, but together they would take forever.
     const slow = sometimes('setInterval(() => { for (let i = 0; i < 3e6; i++) void i; }, 1);');
     const job = await jobFor(slow, { limits: { wallMs: 1500 }, record: false, runs: runs(B, '1', '2', '3') });
     const lines = table(await runJob(job, () => undefined));
-    const charged = 'hang: not run: all runs together took more than 1.5 s of real time';
+    const charged = 'hang: not run: all runs together took more than 1.5 s of CPU time';
     expect(lines.slice(1)).toEqual([`${B} 2 ${charged}`, `${B} 3 ${charged}`]);
   });
 
-  it('counts the wall time that earlier jobs of the same code took', async () => {
+  it('counts the CPU time that earlier jobs of the same code took', async () => {
     const limits = { wallMs: 60_000 };
     const job = await jobFor(sometimes(HANG), { limits, spentMs: 60_000, record: false, runs: runs(A, '1') });
     expect(table(await runJob(job, () => undefined))).toEqual([
-      `${A} 1 hang: not run: all runs together took more than 60 s of real time`,
+      `${A} 1 hang: not run: all runs together took more than 60 s of CPU time`,
     ]);
   });
 

@@ -49,10 +49,11 @@ export interface RunOptions {
   readonly recordChoices?: boolean;
   /**
    * Wraps each synchronous slice of the simulation, which is at most a thousand events. It may call `slice` several
-   * times, as long as that returns true. The runner uses it for a watchdog that throws if slices take too much real
-   * time.
+   * times, as long as that returns true. The runner uses it for its watchdog.
    */
   readonly guard?: (slice: () => boolean, position: () => RunPosition) => void;
+  /** Called after each event. If it returns false, the slice ends early. It must not affect the run. */
+  readonly afterEvent?: () => boolean;
   /** Called before each event of a node, so that a debugger can stop there. It must not affect the run. */
   readonly onNodeEvent?: (node: NodeId, atMs: number) => void;
   /** Called after each event of a node, before the lab samples it. It must not affect the run. */

@@ -44,10 +44,7 @@ import { WhatIf } from './what-if.ts';
 import { CODE, DEFAULT_LIMITS, World, type MakeEvidence } from './world.ts';
 import type { WorldLimits } from './world.ts';
 
-/**
- * How many events run between two watchdog checks. This many events stay well within the watchdog's limit even if
- * they're slow, and the check itself takes only about 0.1 ms.
- */
+/** The maximum number of events in one slice; see `RunOptions.guard`. */
 const SLICE = 1_000;
 
 /** The script starts 1 ms after the nodes boot. */
@@ -132,8 +129,8 @@ class Simulation {
   proceed(): boolean {
     const slice = (): boolean => {
       this.#world ??= this.#build();
-      if (this.#result === undefined) return this.#world.runSlice(SLICE);
-      this.#world.runOn(SLICE);
+      if (this.#result === undefined) return this.#world.runSlice(SLICE, this.#options.afterEvent);
+      this.#world.runOn(SLICE, this.#options.afterEvent);
       return false;
     };
     this.#engine.divertRejections(this.#rejections, () => {

@@ -228,22 +228,23 @@ export class World {
   }
 
   /**
-   * Runs up to `count` events, or fewer if they copy a lot of data. The watchdog times each slice, and must not
-   * mistake large messages for an endless loop. Returns false when the run is over.
+   * Runs up to `count` events, or fewer if they copy a lot of data. Returns false when the run is over.
+   *
+   * @param afterEvent see `RunOptions`.
    */
-  runSlice(count: number): boolean {
+  runSlice(count: number, afterEvent?: () => boolean): boolean {
     const lastByte = allCopies.bytes + SLICE_BYTES;
     for (let left = count; left > 0 && allCopies.bytes < lastByte; left--) {
       if (this.ending !== undefined) return false;
-      if (this.#next()) continue;
-      this.fail(broken('progress/nothing left', {}, { kind: 'liveness' }));
+      if (!this.#next()) this.fail(broken('progress/nothing left', {}, { kind: 'liveness' }));
+      if (afterEvent?.() === false) break;
     }
     return this.ending === undefined;
   }
 
   /** Runs up to `count` more events after the run has ended. They don't change how it ended. */
-  runOn(count: number): void {
-    for (let left = count; left > 0 && this.#next(); left--);
+  runOn(count: number, afterEvent?: () => boolean): void {
+    for (let left = count; left > 0 && this.#next(); left--) afterEvent?.();
   }
 
   /** Runs the next event. Returns false if there is none. */

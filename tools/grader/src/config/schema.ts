@@ -92,12 +92,12 @@ const limits = z.strictObject({
   lostSeconds: amount
     .exactOptional()
     .describe(
-      'The total wall time, in seconds, that a submission may spend in runs that hang or crash. Default ' +
+      'The total CPU time, in seconds, that a submission may spend in runs that hang or crash. Default ' +
         '180.',
     ),
   seconds: amount
     .exactOptional()
-    .describe('The total wall time, in seconds, that a submission may use for one lab. Default 3600.'),
+    .describe('The total CPU time, in seconds, that a submission may use for one lab. Default 3600.'),
 });
 
 /** The format of `grading.yaml`. */

@@ -16,7 +16,7 @@ import { isOfRelease } from '../stored-runs/stored-runs.ts';
 const BATCH = 4;
 
 /**
- * The time limit in ms for recording runs that crash their process. Each of these runs needs a new process and may
+ * The CPU time in ms for recording runs that crash their process. Each of these runs needs a new process and may
  * hang.
  */
 const RETRACE_MS = 15_000;
@@ -143,7 +143,6 @@ function retrace(
     { signal },
     {
       areLost: true,
-      tellLoops: true,
       limits: { lostMs: RETRACE_MS },
     },
   );
@@ -165,7 +164,7 @@ async function record(
   loaded: Loaded,
   runs: readonly AskedRun[],
   options: RunJobOptions,
-  settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'tellLoops'> = {},
+  settings: Pick<Job, 'areLost' | 'inspect' | 'limits'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
   const requests = runs.map(({ test, seed, overrides }) =>

@@ -14,7 +14,7 @@ export interface RunsOutcome {
   readonly rows: readonly Row[];
   /** Runs that were skipped and count as failed, because earlier runs crashed the process or used up the time. */
   readonly charged: readonly Row[];
-  /** Wall time that the runs took, in ms. */
+  /** The CPU time that the runs took, in ms. If the engine doesn't report it, their wall time. */
   readonly spentMs: number;
   /** Describes an error in Lockstep itself. Some runs then have no row and weren't graded. */
   readonly internalError?: string;
@@ -101,6 +101,7 @@ class Runs {
       isOfRun,
       defects = [],
       wallMs,
+      cpuMs = wallMs,
     } = await this.#engine.runJob(
       { ...this.#base, runs: requests },
       (row) => {
@@ -112,7 +113,7 @@ class Runs {
         keeper,
       },
     );
-    if (wallMs !== undefined) this.#jobMs = Math.max(this.#jobMs ?? 0, wallMs);
+    if (cpuMs !== undefined) this.#jobMs = Math.max(this.#jobMs ?? 0, cpuMs);
     if (this.#isOver()) return;
     for (const defect of defects) done.add(keyOf(defect));
     this.#defects.push(...defects);

@@ -6,7 +6,7 @@ import { jobBase, type Loaded } from './implementation.ts';
 /** The maximum number of runs for shrinking one failure. */
 const MAX_RUNS = 4_000;
 
-/** The event budget stops runs that grow too long. This wall-time limit catches code that never yields. */
+/** Recording choices is slow, and an interrupted run would have to be repeated. */
 const SLICE_MS = 5_000;
 
 /** The inputs that reproduce a failing run, and its verdict. */

@@ -5,8 +5,8 @@ import { bundleAttack, forEach, isFull, runNaively, runWalled, verdictOf, type N
 
 /** Long enough for honest code, but not for an attack. */
 const CONTROL_MS = 1_500;
-/** A run is stopped after this many ms. Retried on its own, it gets ten times as long. */
-const SLICE_MS = 40;
+/** A small budget keeps these tests quick. */
+const QUICK = { sliceMs: 40, eventSteps: 1_000_000 };
 /** Memory runs out before this, even on a busy machine. */
 const PATIENT_SLICE_MS = 5_000;
 /** Every test run also tries these attacks without the defence. */
@@ -28,7 +28,7 @@ function isStoppedHere({ needs }: WallAttack): boolean {
 async function makeWallAttack({ id, code, kind }: WallAttack): Promise<void> {
   const bundle = await bundleAttack(code);
   // A small heap fills up quickly.
-  const limits = kind === 'hang' ? { sliceMs: SLICE_MS } : { sliceMs: PATIENT_SLICE_MS, heapMb: 64 };
+  const limits = kind === 'hang' ? QUICK : { sliceMs: PATIENT_SLICE_MS, heapMb: 64 };
   const walled = verdictOf(await runWalled(bundle, { limits, areLost: !isFull }));
   const isTried = isFull || id === CONTROL;
   const control = isTried ? await runNaively(bundle, kind === 'hang' ? CONTROL_MS : 20_000) : undefined;

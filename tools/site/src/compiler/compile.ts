@@ -1,19 +1,32 @@
 import { hasOldDecorators, resolveImport } from '@lockstep/runner/browser';
+import { instrumentSteps } from '@lockstep/runner/instrument';
 import ts from 'typescript';
-import { LOOP_CHECK, type Code, type Files, type Module } from '../formats.ts';
+import { type Code, type Files, type Module } from '../formats.ts';
 
 /** Thrown if the code can't be compiled. The message begins with the file and the line. */
 export class CompileError extends Error {
   override readonly name = 'CompileError';
 }
 
-const OPTIONS: ts.CompilerOptions = {
+/** The first pass removes the types. Its target is the grader's, so that both count the same steps. */
+const WITHOUT_TYPES: ts.CompilerOptions = {
+  target: ts.ScriptTarget.ES2022,
+  module: ts.ModuleKind.ES2022,
+  useDefineForClassFields: true,
+  removeComments: true,
+  sourceMap: true,
+};
+
+const WITHOUT_ASYNC: ts.CompilerOptions = {
   // This is the newest target that compiles async functions to generators. Like the grader, it also replaces `**`.
   target: ts.ScriptTarget.ES2015,
   module: ts.ModuleKind.CommonJS,
   useDefineForClassFields: true,
   sourceMap: true,
 };
+
+/** TypeScript sees this name for every file. A file called .mts would stay an ES module. */
+const FILE_NAME = 'module.ts';
 
 /**
  * Compiles an entry file and its imports, following the grader's rules for imports. Type errors are ignored.
@@ -62,26 +75,28 @@ function compileModule(path: string, sources: ReadonlyMap<string, string>): Modu
       refuse(text.search(new RegExp(`['"]${specifier.replace(/\W/g, '\\$&')}['"]`)), found.why);
     if (found.to === 'file') imports[specifier] = found.path;
   };
-  const {
-    outputText,
-    sourceMapText = '',
-    diagnostics = [],
-  } = ts.transpileModule(text, {
-    // A file called .mts would stay an ES module.
-    fileName: 'module.ts',
-    compilerOptions: { ...OPTIONS, experimentalDecorators: hasOldDecorators(sources) },
+  const plain = ts.transpileModule(text, {
+    fileName: FILE_NAME,
+    compilerOptions: { ...WITHOUT_TYPES, experimentalDecorators: hasOldDecorators(sources) },
     reportDiagnostics: true,
-    transformers: {
-      before: [everyNode((node) => checked(node, refuse))],
-      after: [everyNode((node) => linked(node, link))],
-    },
+    transformers: { before: [everyNode((node) => checked(node, refuse))] },
   });
-  const error = diagnostics.find(({ file }) => file !== undefined);
+  const error = plain.diagnostics?.find(({ file }) => file !== undefined);
   if (error !== undefined)
     refuse(error.start ?? 0, ts.flattenDiagnosticMessageText(error.messageText, ' ').replace(/\.$/, ''));
+  const counted = { ...instrumentSteps(textOf(plain), 'module'), map: plain.sourceMapText ?? '' };
+  const lowered = ts.transpileModule(counted.js, {
+    fileName: FILE_NAME,
+    compilerOptions: WITHOUT_ASYNC,
+    transformers: { after: [everyNode((node) => linked(node, link))] },
+  });
   // The first line is "use strict" and isn't in the source map. The worker can therefore add a function header to
   // that line without shifting any source position.
-  return { js: outputText.replace(/\/\/# sourceMappingURL=.*$/, ''), map: sourceMapText, imports };
+  return { js: textOf(lowered), map: lowered.sourceMapText ?? '', counted, imports };
+}
+
+function textOf({ outputText }: ts.TranspileOutput): string {
+  return outputText.replace(/\/\/# sourceMappingURL=.*$/, '');
 }
 
 function everyNode(change: (node: ts.Node) => ts.Node): ts.TransformerFactory<ts.SourceFile> {
@@ -105,17 +120,9 @@ function checked(node: ts.Node, refuse: (position: number, why: string) => never
   return node;
 }
 
-/** Resolves the remaining imports, adds a check to each loop, and restores object spread syntax. */
+/** Resolves the remaining imports, and restores object spread syntax. */
 function linked(node: ts.Node, link: (specifier: string) => void): ts.Node {
   const { factory } = ts;
-  if (ts.isIterationStatement(node, false)) {
-    const check = factory.createCallExpression(factory.createIdentifier(LOOP_CHECK), undefined, []);
-    const body = factory.createBlock(
-      [factory.createExpressionStatement(ts.setSourceMapRange(check, node)), node.statement],
-      true,
-    );
-    return ts.visitEachChild(node, (child) => (child === node.statement ? body : child), undefined);
-  }
   if (!ts.isCallExpression(node)) return node;
   const { expression: callee, arguments: args } = node;
   const [first] = args;

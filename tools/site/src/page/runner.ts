@@ -9,6 +9,7 @@ import {
   type Outcome,
   type Stack,
 } from '../formats.ts';
+import { WorkClock } from '../work-clock.ts';
 import type { LabWorker } from '../worker/run.ts';
 import { hasAsset, loadJson, loadText, urlOf } from './assets.ts';
 import { startSandbox, type Sandbox } from './sandbox.ts';
@@ -24,10 +25,10 @@ export interface Subject {
 }
 
 /**
- * A worker is terminated after this many seconds without a heartbeat. Its own watchdog catches infinite loops much
- * sooner.
+ * A worker is terminated after this many ms of CPU time without a heartbeat. It sends heartbeats as long as its code
+ * takes steps.
  */
-const SILENCE_S = 15;
+const SILENCE_MS = 20_000;
 
 let compiler: Promise<Remote<Compiler>> | undefined;
 
@@ -80,7 +81,8 @@ export class Runner {
   #worker: Remote<LabWorker> | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   #abort: (error: Error) => void = () => undefined;
-  #silentS = 0;
+  /** Runs only while the worker is silent. */
+  #silence: WorkClock | undefined;
   #isClosed = false;
 
   constructor(lab: string, stack: Stack) {
@@ -103,13 +105,13 @@ export class Runner {
   async #runNow(asked: AskedRun, record: boolean): Promise<Outcome> {
     const program = await loadText(`lab-${this.#lab}.js`);
     if (this.#isClosed) throw new Error(say('Stopped.'));
-    this.#silentS = 0;
-    // Count timer ticks rather than elapsed time, so that the code isn't blamed when the computer sleeps.
+    this.#silence = undefined;
     const watch = setInterval(() => {
-      if (++this.#silentS < SILENCE_S) return;
+      this.#silence ??= new WorkClock(() => performance.now());
+      if (this.#silence.read() < SILENCE_MS) return;
       this.#end(
         say(
-          '{1} stopped responding. The code may recurse without end, or have run out of memory.',
+          '{1} stopped responding. The code may be stuck in a regular expression, or have run out of memory.',
           asked.test,
         ),
       );
@@ -130,7 +132,7 @@ export class Runner {
   #start(program: string): Remote<LabWorker> {
     this.#sandbox = startSandbox(program);
     const [calls, beats] = this.#sandbox.ports;
-    beats.onmessage = () => (this.#silentS = 0);
+    beats.onmessage = () => (this.#silence = undefined);
     const worker = remote<LabWorker>(calls);
     worker.load(this.#stack).catch((error: Error) => this.#end(error.message));
     return worker;

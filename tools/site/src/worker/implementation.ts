@@ -1,13 +1,16 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import * as api from '@lockstep/api';
-import { makeGlobals } from '@lockstep/runner/browser';
+import { makeGlobals, positionWithout } from '@lockstep/runner/browser';
 import type { Implementation } from '@lockstep/simulator/suite';
-import { LOOP_CHECK, type Code } from '../formats.ts';
+import type { Code } from '../formats.ts';
 import { LANGUAGE } from './platform.ts';
 import type { Watchdog } from './watchdog.ts';
 
 type Exports = Readonly<Record<string, unknown>>;
 type Evaluate = (...globals: readonly unknown[]) => void;
+
+/** Line and column start at 1. */
+type Position = Parameters<typeof positionWithout>[0];
 
 const MAX_FRAMES = 12;
 
@@ -31,28 +34,28 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
   const { eval: _, ...shared } = globals.shared;
   const common = { ...shared, ...watchdog.buffers, atob: undefined };
   const language = Object.fromEntries(LANGUAGE.map((name) => [name, Reflect.get(globalThis, name)]));
-  const names = ['exports', 'module', 'require', 'globalThis', LOOP_CHECK];
+  const names = ['exports', 'module', 'require', 'globalThis'];
   const parameters = [...names, ...Object.keys(common), ...globals.ownNames].join(',');
   const compiled = new Map<string, Evaluate>();
   const compile = (path: string): Evaluate => {
-    const text = `(function(${parameters}){"use strict";${code.modules[path]?.js ?? ''}\n})`;
+    const { js = '', counted } = code.modules[path] ?? {};
+    const text = `(function(${parameters},${counted?.stepName ?? ''}){"use strict";${js}\n})`;
     const made = compiled.get(path) ?? (evaluate(`${text}\n//# sourceURL=${urlOf(label, path)}`) as Evaluate);
     compiled.set(path, made);
     return made;
   };
   watchdog.watch(describeStack);
+  // Each module numbers its places from zero, and the counter tells them apart by this function.
+  const steps = new Map(
+    Object.keys(code.modules).map((path) => [path, watchdog.counter.hook((error) => describeStack(error))]),
+  );
   return {
     name: code.name,
     describeStack,
     instantiate: (host) => {
       const own = globals.own(host, globals.ownNames);
       const named = Object.fromEntries(globals.ownNames.map((name, i) => [name, own[i]]));
-      const given = [
-        Object.freeze({ ...language, ...common, ...named }),
-        watchdog.loop,
-        ...Object.values(common),
-        ...own,
-      ];
+      const given = [Object.freeze({ ...language, ...common, ...named }), ...Object.values(common), ...own];
       const loaded = new Map<string, { exports: Exports }>();
       const load = (path: string): Exports => {
         const known = loaded.get(path);
@@ -64,7 +67,7 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
           return target === undefined ? api : load(target);
         };
         // TypeScript's generated code looks up its helper functions on `this`, so we can pass in our own.
-        compile(path).call({ __rest: rest }, module.exports, module, require, ...given);
+        compile(path).call({ __rest: rest }, module.exports, module, require, ...given, steps.get(path));
         return module.exports;
       };
       return { ...load(code.entry) };
@@ -90,17 +93,22 @@ function urlOf(label: string, path: string): string {
 function frameReader(code: Code, label: string): (error: unknown) => { name: string; place: string }[] {
   const frame = new RegExp(String.raw`^(?:\s+at (?:(.*) \()?|(.*)@)lockstep:${label}/(\S+):(\d+):(\d+)\)?$`);
   const maps = new Map<string, TraceMap>();
+  const before = (json: string, { line, column }: Position): Position | undefined => {
+    const map = maps.get(json) ?? new TraceMap(json);
+    maps.set(json, map);
+    const found = originalPositionFor(map, { line, column: column - 1 });
+    return found.line === null ? undefined : { line: found.line, column: found.column + 1 };
+  };
   const read = (text: string): { name: string; place: string }[] => {
     const [, v8Name, name = v8Name ?? '', file = '', line, column] = frame.exec(text) ?? [];
     const path = decodeURIComponent(file);
-    const json = code.modules[path]?.map;
-    if (json === undefined) return [];
-    const map = maps.get(path) ?? new TraceMap(json);
-    maps.set(path, map);
-    const found = originalPositionFor(map, { line: Number(line), column: Number(column) - 1 });
-    if (found.line === null) return [];
+    const { map, counted } = code.modules[path] ?? {};
+    if (map === undefined || counted === undefined) return [];
+    const inCounted = before(map, { line: Number(line), column: Number(column) });
+    const found = inCounted && before(counted.map, positionWithout(inCounted, counted.js));
+    if (found === undefined) return [];
     const shown = /^(Object\.)?eval$|<anonymous>|\.eval$/.test(name) ? '' : name.replace(/[/<]+$/, '');
-    return [{ name: shown, place: `${path}:${found.line}:${found.column + 1}` }];
+    return [{ name: shown, place: `${path}:${found.line}:${found.column}` }];
   };
   return (error) =>
     error instanceof Error ? (error.stack ?? '').split('\n').flatMap(read).slice(0, MAX_FRAMES) : [];

@@ -41,7 +41,7 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
           plan,
           ...(overrides === undefined ? {} : { overrides }),
           implementation,
-          guard: watchdog.guard(asked),
+          ...watchdog.begin(asked),
         };
         const { probe, chosen } = chooseLayers(lab, test, loaded);
         if (probe !== undefined) runSimulation({ ...run, ...probe });

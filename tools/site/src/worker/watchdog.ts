@@ -1,17 +1,15 @@
-import { broken, failedRow } from '@lockstep/runner/browser';
+import { broken, failedRow, overrunViolation, STEP_BUDGET, StepCounter } from '@lockstep/runner/browser';
 import type { RunOptions, RunPosition, RunResult, Violation } from '@lockstep/simulator/suite';
 import type { AskedRun } from '../formats.ts';
+import { WorkClock } from '../work-clock.ts';
 import { realNow } from './platform.ts';
 
-/**
- * A loop counts as infinite if virtual time doesn't advance for this much real time. A thousand events usually take
- * 10 ms.
- */
-const STILL_MS = 2_000;
 /** How much memory the code may allocate in large blocks during one slice. */
 const SLICE_MIB = 512;
-/** The number of loop iterations between checks of the clock. */
-const ITERATIONS = 1_024;
+/** The interval between heartbeats, in ms. */
+const BEAT_MS = 500;
+/** The counter asks for the time several times in each event, and a browser's clock is slow. */
+const ASKS_PER_READING = 16;
 
 const BUFFERS = ['ArrayBuffer', 'Uint8Array', 'Uint32Array', 'Int32Array'] as const;
 
@@ -19,19 +17,28 @@ const BUFFERS = ['ArrayBuffer', 'Uint8Array', 'Uint32Array', 'Int32Array'] as co
  * Stops code that loops forever or uses too much memory, and reports where it was. The code could catch an exception,
  * so the watchdog doesn't throw. It reports the failure and then waits for the page to terminate the worker.
  *
+ * A worker can't interrupt its own code, so a student's code always counts its steps here.
+ *
  * A worker can't measure its heap, so the watchdog counts only large allocations. Code that grows more slowly is
  * caught as an infinite loop.
  */
 export class Watchdog {
   /** Replacements for the buffer constructors that count the allocated bytes. */
   readonly buffers: Readonly<Record<string, unknown>>;
+  /** Compiled code reports its steps to this counter. */
+  readonly counter = new StepCounter({
+    cpuMs: () => this.#workMs(),
+    stop: ({ of, stack }) =>
+      this.#stop(overrunViolation(of, STEP_BUDGET, this.#slice?.position().node), stack),
+  });
+  readonly #clock = new WorkClock(realNow);
   readonly #report: (row: RunResult) => void;
   readonly #beat: () => void;
   readonly #stacks: ((error: unknown) => string)[] = [];
   #slice: { readonly run: AskedRun; readonly position: () => RunPosition } | undefined;
-  /** When to check the virtual time next, and its value at the last check. */
-  #look = { dueMs: Infinity, atMs: NaN };
-  #iterations = 0;
+  #beatAtMs = 0;
+  #asked = 0;
+  #readMs = 0;
   #bytes = 0;
 
   /** @param beat sends the page a heartbeat. */
@@ -55,29 +62,34 @@ export class Watchdog {
     this.#stacks.push(describeStack);
   }
 
-  /** The guard of one run; see `RunOptions.guard`. */
-  guard(run: AskedRun): NonNullable<RunOptions['guard']> {
-    return (slice, position) => {
-      this.#beat();
-      this.#slice = { run, position };
-      this.#look = { dueMs: realNow() + STILL_MS / 4, atMs: NaN };
-      this.#bytes = 0;
-      slice();
-      this.#slice = undefined;
+  /** Starts to watch a run, and returns the options to pass to it. */
+  begin(run: AskedRun): Pick<RunOptions, 'guard' | 'afterEvent' | 'onNodeLook'> {
+    this.#clock.skip();
+    this.counter.beginRun(STEP_BUDGET);
+    return {
+      guard: (slice, position) => {
+        this.#slice = { run, position };
+        this.#bytes = 0;
+        this.counter.beginEvent();
+        slice();
+        this.#slice = undefined;
+      },
+      afterEvent: () => {
+        this.counter.beginEvent();
+        return true;
+      },
+      onNodeLook: () => this.counter.beginLook(),
     };
   }
 
-  /** Compiled code calls this in each iteration of a loop. */
-  readonly loop = (): void => {
-    if (++this.#iterations % ITERATIONS !== 0 || realNow() < this.#look.dueMs || this.#slice === undefined)
-      return;
-    const { node = '', atMs } = this.#slice.position();
-    if (atMs === this.#look.atMs)
-      this.#stop(broken('yields control/node', { node, limit: STILL_MS / 1000 }, { kind: 'hang' }));
-    // Virtual time has advanced, so the machine is just slow.
-    this.#look = { dueMs: realNow() + STILL_MS, atMs };
-    this.#beat();
-  };
+  #workMs(): number {
+    if (++this.#asked % ASKS_PER_READING !== 0) return this.#readMs;
+    if (realNow() > this.#beatAtMs) {
+      this.#beatAtMs = realNow() + BEAT_MS;
+      this.#beat();
+    }
+    return (this.#readMs = this.#clock.read());
+  }
 
   #counted<F extends (...args: never[]) => { readonly length: number }>(make: F): F {
     return new Proxy(make, {
@@ -93,16 +105,16 @@ export class Watchdog {
     // Most small arrays are short-lived, and the engine frees them quickly.
     if (bytes < 0x10000) return;
     this.#bytes += bytes;
-    if (this.#bytes > SLICE_MIB << 20)
-      this.#stop(broken('bounded memory/full', { limit: SLICE_MIB }, { kind: 'crash' }));
-  }
-
-  #stop(violation: Violation): void {
-    if (this.#slice === undefined) return;
-    const { run, position } = this.#slice;
-    this.#slice = undefined;
+    if (this.#bytes <= SLICE_MIB << 20 || this.#slice === undefined) return;
     const here = new Error();
     const stack = this.#stacks.map((describe) => describe(here)).find((frames) => frames !== '') ?? '';
+    this.#stop(broken('bounded memory/full', { limit: SLICE_MIB }, { kind: 'crash' }), stack);
+  }
+
+  #stop(violation: Violation, stack: string): never {
+    if (this.#slice === undefined) throw new Error('code ran outside a run');
+    const { run, position } = this.#slice;
+    this.#slice = undefined;
     this.#report(failedRow(run, { ...violation, ...position(), stack }));
     for (;;);
   }

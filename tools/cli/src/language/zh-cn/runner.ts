@@ -4,6 +4,10 @@ import type { RUNNER as ENGLISH } from '../../../../../test-harness/runner/src/r
 /** The sentences for runs that hung, or whose process died before it could report. */
 export const RUNNER: Translation<typeof ENGLISH> = {
   'yields control/silent': '进程失去响应',
+  'yields control/event on node': '{node} 上的代码在 {steps} 步或 {seconds} s CPU 时间内没有返回',
+  'yields control/event': '代码在 {steps} 步或 {seconds} s CPU 时间内没有返回',
+  'yields control/run': '代码太慢：这次运行在 {steps} 步或 {seconds} s CPU 时间内没有结束',
+  'bounded time/cpu': '所有运行的 CPU 总耗时超过了 {limit} s',
   'yields control/node': '{node} 上的代码连续执行了 {limit} s（真实时间）仍未返回',
   'yields control/code': '代码连续执行了 {limit} s（真实时间）仍未返回',
   'bounded time/all': '所有运行的实际总耗时超过了 {limit} s',
