@@ -131,6 +131,8 @@ const CORRECTIONS: readonly Correction[] = [
     affects: ({ test }, { references }) => test.startsWith('kv/D/') && references?.['raft'] !== undefined,
   },
   { until: 4, affects: ({ test }) => CORRECTED_TESTS.includes(test) },
+  // These releases decided by the clock whether code hangs.
+  { until: 4, affects: ({ verdict }) => verdict.status === 'fail' && verdict.kind === 'hang' },
 ];
 
 /**
