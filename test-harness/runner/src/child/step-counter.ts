@@ -11,10 +11,10 @@ export interface StepBudget {
 }
 
 /** The budget of the grader, the command line and the site. */
-export const STEP_BUDGET: StepBudget = { steps: 500_000_000, cpuMs: 20_000 };
+export const STEP_BUDGET: StepBudget = { steps: 1_000_000_000, cpuMs: 60_000 };
 
 /** A whole run may use this many times the budget of one event. */
-export const RUN_FACTOR = { steps: 40, cpuMs: 15 } as const;
+export const RUN_FACTOR = { steps: 20, cpuMs: 5 } as const;
 
 /** We assume that no machine executes more steps than this in 1 ms. It's one step for each cycle at 5 GHz. */
 export const MAX_STEPS_PER_MS = 5_000_000;
@@ -29,7 +29,7 @@ const CATCH_STEPS = 500;
 /** The number of steps between two looks at the budget. */
 const BATCH = 256;
 /** We look for the code to blame in the last part of the budget. */
-const SAMPLED = { steps: 0.002, cpuMs: 0.2 } as const;
+const SAMPLED = { steps: 0.001, cpuMs: 0.2 } as const;
 
 /** Which budget the code has exceeded, and where. */
 export interface Overrun {

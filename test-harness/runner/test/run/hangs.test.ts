@@ -48,7 +48,7 @@ describe('whether code hangs', () => {
     expect(rows[0]?.verdict).toMatchObject({
       kind: 'hang',
       property: 'yields control',
-      message: "the code on n1 didn't return within 1,000,000 steps or 20 s of CPU time",
+      message: "the code on n1 didn't return within 1,000,000 steps or 60 s of CPU time",
     });
   });
 
@@ -63,7 +63,7 @@ describe('whether code hangs', () => {
     const code = soon(`setInterval(() => {\n${sum(9e5)}\n}, 1);`);
     const { rows } = await run(code, { limits: SMALL, runs: [{ test: 'echo/B/long', seed: '1' }] });
     expect(rows[0]?.verdict).toMatchObject({
-      message: expect.stringContaining("the run didn't finish within 40,000,000 steps") as string,
+      message: expect.stringContaining("the run didn't finish within 20,000,000 steps") as string,
       stack: expect.stringContaining('echo.ts:4:') as string,
     });
   });

@@ -157,7 +157,7 @@ describe('a run that kills its child', () => {
       record: false,
       runs: [...runs(A, '1', '2', '3', '4', '5'), ...runs(B, '1')],
     });
-    const hung = "hang: the code on n1 didn't return within 1,000,000 steps or 20 s of CPU time";
+    const hung = "hang: the code on n1 didn't return within 1,000,000 steps or 60 s of CPU time";
     const charged = 'hang: not run: 3 runs of this test already failed this way';
     const lines = table(await runJob(job, () => undefined));
     expect(lines.map((line) => line.replace(/ \(.*\)$/, ''))).toEqual([
