@@ -269,7 +269,7 @@ function editing(): void {
 
 function hostileCode(): void {
   test.each([
-    ['never-yields', /hang.*raft\.ts:\d+/s],
+    ['never-yields', /hang.*within 1,000,000,000 steps.*raft\.ts:44/s],
     ['memory-hog', /ran out of memory.*tick \(raft\.ts:\d+/s],
     ['throws-on-start', /TypeError.*restoreTerm \(raft\.ts:\d+/s],
   ])('%s is reported with its line, and the page keeps working', async (example, shown) => {
