@@ -34,6 +34,7 @@ test('a search stops at the first failing run, and finds the same one each time'
 test('a search of correct code executes exactly the requested number of runs', async () => {
   expect(await run({ ...(await lasting(200)), search: { seed: 's', runs: 40 } })).toEqual({
     rows: [],
+    cpuMs: expect.any(Number) as number,
     search: { runs: 40 },
   });
 });
