@@ -16,8 +16,8 @@ export interface Dialect {
 export interface Language {
   /** Returns the submission's dialect, or a sentence that says why it has nothing for this lab. */
   recognize(lab: LabInfo, sources: Sources): Dialect | string;
-  /** Says what was recognized. */
-  describe(dialect: Dialect): string;
+  /** Returns sentences about what was recognized, and about files that won't be used. */
+  describe(dialect: Dialect, sources: Sources): readonly string[];
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run. */

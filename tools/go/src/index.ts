@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-import { digestSources, type Sources } from '@lockstep/test-harness/load';
+import { digestSources, show, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -13,7 +13,7 @@ import { withMemoryLimit } from './build/memory.ts';
 import { findToolchain } from './build/toolchain.ts';
 import { ruleOf } from './rules.ts';
 import { MEMORY_MIB } from './run/protocol.ts';
-import { findSolution, type Solution } from './source/solution.ts';
+import { changedPersister, findSolution, type Solution } from './source/solution.ts';
 import { makeWorkspace, Unbuildable } from './source/workspace.ts';
 
 /** Go, as a language of submissions. */
@@ -28,9 +28,17 @@ export const go: Language = {
     const { use, why } = ruleOf(test, edition);
     return use === 'skipped' ? why : undefined;
   },
-  describe: ({ edition, compiler }) =>
-    `Found a Raft in Go with MIT's interface of ${edition}. Compiling it with ${compiler}, and with Lockstep's own ` +
-    'labrpc, labgob and Persister: your changes to those have no effect.',
+  describe({ edition, compiler }, { files }) {
+    const found =
+      `Found a Raft in Go with MIT's interface of ${edition}. Compiling it with ${compiler}, and with Lockstep's own ` +
+      'labrpc, labgob and Persister: your changes to those have no effect.';
+    const changed = changedPersister(files);
+    if (changed === undefined) return [found];
+    return [
+      found,
+      `${show(changed)} doesn't behave like MIT's Persister. Code that relies on the change will fail.`,
+    ];
+  },
   async build(sources) {
     const solution = findSolution(sources.files);
     try {

@@ -3,7 +3,7 @@ import { askGo } from '../src/build/toolchain.ts';
 import { ruleOf } from '../src/rules.ts';
 import { changes, piecesOf, stateOf } from '../src/run/state.ts';
 import { hooksFor } from '../src/source/instrument.ts';
-import { findSolution } from '../src/source/solution.ts';
+import { changedPersister, findSolution } from '../src/source/solution.ts';
 import { edited, tokensOf } from '../src/source/tokens.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
@@ -43,6 +43,13 @@ describe('a Go submission', () => {
     const files = new Map([['raft.go', `import "example.org/zap"\n${MAKE}`]]);
     const options = { minor: 24, hasHooks: true, isStandard: () => false };
     expect(() => makeWorkspace(files, { folder: '.', edition: '2020' }, options)).toThrow('go mod vendor');
+  });
+
+  it('is told if its Persister makes a decision of its own', () => {
+    const persister = (body: string): Map<string, string> =>
+      new Map([['persister.go', `func (p *Persister) Save(data []byte) { ${body} }`]]);
+    expect(changedPersister(persister('p.data = data'))).toBeUndefined();
+    expect(changedPersister(persister('if data != nil { p.data = data }'))).toBe('persister.go');
   });
 
   it('skips a test that the table of rules lacks', () => {

@@ -39,7 +39,7 @@ export async function loadImplementation(
   labs: readonly LabInfo[],
   lab: LabInfo,
   options: ImplementationOptions,
-): Promise<Loaded & { readonly found?: string }> {
+): Promise<Loaded & { readonly found?: readonly string[] }> {
   if (options.impl !== undefined && options.patch !== undefined) {
     throw new UsageError("--patch changes the reference, so you can't combine it with --impl.");
   }

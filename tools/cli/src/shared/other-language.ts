@@ -10,8 +10,8 @@ import { BrokenWork, UsageError } from './exit.ts';
 /** A submission in another language, ready to run. */
 export interface OtherLanguage extends Pick<Loaded, 'lab' | 'bundle'> {
   readonly sources: Sources;
-  /** A sentence about what was recognized. */
-  readonly found: string;
+  /** Sentences about what was recognized. */
+  readonly found: readonly string[];
 }
 
 /** A Go package needs its module, so `src/raft` stands for `src`. */
@@ -43,7 +43,12 @@ export async function loadOtherLanguage(
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));
-    return { lab: adapted, bundle: built.bundle, sources: read.sources, found: language.describe(dialect) };
+    return {
+      lab: adapted,
+      bundle: built.bundle,
+      sources: read.sources,
+      found: language.describe(dialect, read.sources),
+    };
   } catch (error) {
     throw error instanceof MissingCompiler ? new UsageError(error.message) : error;
   }

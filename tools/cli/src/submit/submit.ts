@@ -11,6 +11,9 @@ import { said, type Io } from '../shared/io.ts';
 import { loadOtherLanguage } from '../shared/other-language.ts';
 import { ownWork } from '../shared/own-work.ts';
 
+/** A repository has too many of these to list. */
+const GO_FILES = '*.go, go.mod';
+
 /** The options of `lockstep submit`. */
 export interface SubmitOptions {
   readonly out?: string;
@@ -29,8 +32,8 @@ export async function submit(
   if (other !== undefined) {
     const archive = resolve(out ?? `${lab.id}-submission.zip`);
     writeArchive(archive, archiveOf(other.sources.files));
-    io.out(said(io, other.found));
-    io.out(said(io, `Hand in ${shortPath(archive)}: ${'*.go, go.mod'}`));
+    for (const line of other.found) io.out(said(io, line));
+    io.out(said(io, `Hand in ${shortPath(archive)}: ${GO_FILES}`));
     return EXIT.ok;
   }
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });

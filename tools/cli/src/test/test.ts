@@ -66,7 +66,7 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
 export interface SuiteRun extends LabRuns {
   readonly lab: LabInfo;
   readonly options: TestOptions;
-  readonly loaded: Loaded & { readonly found?: string };
+  readonly loaded: Loaded & { readonly found?: readonly string[] };
   readonly tests: readonly TestInfo[];
   readonly range: SeedRange;
   readonly seeds: readonly string[];
@@ -169,7 +169,7 @@ export async function testOnce(
   signal: AbortSignal,
 ): Promise<OnceOutcome> {
   const { lab, options, loaded, tests, range, seeds, base } = suite;
-  if (loaded.found !== undefined) io.err(said(io, loaded.found));
+  for (const line of loaded.found ?? []) io.err(said(io, line));
   const checking =
     options.impl === undefined || loaded.found !== undefined ? [] : typeErrors(options.impl, lab, signal);
   const outcome = await withProgress(io, suite, awaitRuns);
