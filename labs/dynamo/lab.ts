@@ -7,7 +7,7 @@ import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { DynamoSeen } from './src/seen.ts';
 import { DYNAMO } from './src/words.ts';
-import { costBounds } from './suite/shared/cost-bounds.ts';
+import { costBounds } from './suite/shared/cost-names.ts';
 import { partA } from './suite/a/index.ts';
 import { partB } from './suite/b/index.ts';
 import { partC } from './suite/c/index.ts';

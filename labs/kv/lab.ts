@@ -9,7 +9,7 @@ import { firstSteps } from './src/first-steps.ts';
 import type { KvSeen } from './src/seen.ts';
 import type { KvSettings } from './src/settings.ts';
 import { KV } from './src/words.ts';
-import { costBounds } from './suite/shared/cost-bounds.ts';
+import { costBounds } from './suite/shared/cost-names.ts';
 import { partA } from './suite/a/index.ts';
 import { partB } from './suite/b/index.ts';
 import { partC } from './suite/c/index.ts';

@@ -14,7 +14,7 @@ import { partA } from './suite/a/index.ts';
 import { partB } from './suite/b/index.ts';
 import { partC } from './suite/c/index.ts';
 import { searchedScaleJobs, searchedScaleWorlds } from './suite/scale/tests.ts';
-import { costBounds } from './suite/shared/cost-bounds.ts';
+import { costBounds } from './suite/shared/cost-names.ts';
 import { searchedWorlds } from './suite/worlds/tests.ts';
 
 /**

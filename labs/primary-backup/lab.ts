@@ -13,7 +13,7 @@ import { partB } from './suite/b/index.ts';
 import { partC } from './suite/c/index.ts';
 import { partD } from './suite/d/index.ts';
 import { searchAtScale } from './suite/scale/tests.ts';
-import { costBounds } from './suite/shared/cost-bounds.ts';
+import { costBounds } from './suite/shared/cost-names.ts';
 import { devices } from './suite/shared/devices.ts';
 import { scenarios } from './suite/worlds/scenarios.ts';
 import { searchedWorlds } from './suite/worlds/tests.ts';

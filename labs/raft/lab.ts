@@ -14,7 +14,7 @@ import { partC } from './suite/c/index.ts';
 import { partD } from './suite/d/index.ts';
 import { partE } from './suite/e/index.ts';
 import { searchedScales } from './suite/scale/tests.ts';
-import { costBounds } from './suite/shared/cost-bounds.ts';
+import { costBounds } from './suite/shared/cost-names.ts';
 import { events } from './suite/worlds/events.ts';
 import { scenarios } from './suite/worlds/scenarios.ts';
 import { searched } from './suite/worlds/tests.ts';

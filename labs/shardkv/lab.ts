@@ -16,7 +16,7 @@ import { partC } from './suite/c/index.ts';
 import { partD } from './suite/d/index.ts';
 import { partE } from './suite/e/index.ts';
 import { searchedScales } from './suite/scale/tests.ts';
-import { costBounds } from './suite/shared/cost-bounds.ts';
+import { costBounds } from './suite/shared/cost-names.ts';
 import { scenarios } from './suite/worlds/scenarios.ts';
 import { searched } from './suite/worlds/tests.ts';
 

@@ -44,6 +44,9 @@ export async function playEvents(
   await cluster.succeed(workMs + SLACK_MS + strikes.length * PER_FAILURE_MS + restartsMs);
 }
 
+/** The situation that the graded test must reach. */
+export const UNREPORTED_TASK = "a task ended while its worker couldn't reach the coordinator";
+
 /** The time for a worker to store or commit its result after the application's last call, in ms. */
 const FINISH_MS = 50;
 
@@ -54,8 +57,10 @@ async function loseReports(
 ): Promise<void> {
   const { network, workers, watch } = cluster;
   await cluster.poll(() => watch[phase].size > 0, withinMs, 10);
+  const wasBusy = watch[phase].size > 0;
   for (const node of workers) network.block(node, COORDINATOR);
   await cluster.poll(() => watch[phase].size === 0, withinMs, 10);
+  if (wasBusy && watch[phase].size === 0) cluster.reached(UNREPORTED_TASK);
   await cluster.sleep(FINISH_MS);
   const nodes = { workers, coordinator: [COORDINATOR], all: [COORDINATOR, ...workers], none: [] }[restarts];
   for (const node of nodes) cluster.crash(node, disk);

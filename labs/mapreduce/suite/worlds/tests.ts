@@ -4,7 +4,14 @@ import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJob, TIME_LIMIT_MS } from './drawn-jobs.ts';
-import { drawEventJobs, EVENTS_WORLD, playEventJobs, playEvents, STRIKES } from './events.ts';
+import {
+  drawEventJobs,
+  EVENTS_WORLD,
+  playEventJobs,
+  playEvents,
+  STRIKES,
+  UNREPORTED_TASK,
+} from './events.ts';
 import type { EventsPlan } from './events.ts';
 import { drawFaultsPlan, playFaults, STRUCK } from './faults.ts';
 import type { FaultsPlan } from './faults.ts';
@@ -90,6 +97,8 @@ export const eventWorlds = defineGeneralTest<Cluster, EventsPlan[]>({
   network: reliable,
   timeLimitMs: TIME_LIMIT_MS,
   settings: { countsEveryJob: true },
+  situations: { [UNREPORTED_TASK]: { atLeast: 3, of: 5 } },
+  avoidable: true,
   plan: drawEventJobs,
   world: ([first]: EventsPlan[]) => ({ servers: first?.world.workers ?? 1 }),
   run: playEventJobs,

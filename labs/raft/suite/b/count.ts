@@ -12,9 +12,9 @@ export const count = defineTest<Cluster>({
   id: 'raft/B/count',
   title: 'RPC counts for an election, a commit and an idle period',
   about:
-    'Three servers may make at most 30 RPCs to elect the first leader, 42 to commit twelve commands, and ' +
-    '60 in an idle second. Send pending entries together, and send at most ten heartbeats a second (Raft ' +
-    '§5.2, §5.3).',
+    `Three servers may make at most ${FIRST_ELECTION_CALLS} RPCs to elect the first leader, ${DOZEN_CALLS} to ` +
+    `commit twelve commands, and ${2 * IDLE_CALLS} in an idle second. Send pending entries together, and send ` +
+    'at most ten heartbeats a second (Raft §5.2, §5.3).',
   points: 1,
   servers: 3,
   course: ['TestCount2B', 'TestCount3B'],

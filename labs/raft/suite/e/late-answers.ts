@@ -47,16 +47,16 @@ async function overtakenRefusals(cluster: Cluster, follower: NodeId): Promise<vo
   await listen(cluster, 'bytes after a follower has caught up, while late refusals come in');
 }
 
-/** Returns true if the follower had applied all commands before its first late reply arrived. */
+/** Returns true if the follower had applied all commands while its late replies could still be in flight. */
 async function overtakenAcknowledgements(cluster: Cluster): Promise<boolean> {
   const leader = await cluster.checkOneLeader();
-  const from = cluster.world.now;
   cluster.network.use(lateReplies(LATE_MS, { by: cluster.after(leader, 1) }));
   await cluster.start(leader, 'acknowledged late');
   await cluster.sleep(HEARD_MS);
   cluster.network.use(reliable());
+  const lastReplyMs = cluster.world.now + LATE_MS;
   await agreeOnLarge(cluster, cluster.size);
-  const isOvertaken = cluster.world.now - from < LATE_MS;
+  const isOvertaken = cluster.world.now < lastReplyMs;
   await listen(cluster, 'bytes after thirty commands were acknowledged, while late acknowledgements come in');
   return isOvertaken;
 }

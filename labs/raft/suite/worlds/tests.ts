@@ -61,7 +61,7 @@ function transitionsTest(id: string, points: number, rounds?: number): Test<Clus
       'snapshot then repair its log. The seed picks whether those messages are late, lost or ' +
       'duplicated. Soon afterward the server restarts, and forms a majority with a server that lacks ' +
       'the latest commands. Its disk must hold exactly the repaired log, without any of the old ' +
-      'entries.',
+      'entries (Raft §5.3, §7).',
     points,
     servers: 3,
     network: reliable,
