@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { compactedWorlds } from '../worlds/tests.ts';
+import { compactedWorlds, transitionWorlds } from '../worlds/tests.ts';
 import { forgottenClients } from './forgotten-clients.ts';
 import { laggingServer } from './lagging-server.ts';
 import { lateCopies } from './late-copies.ts';
@@ -30,5 +30,6 @@ export const partC = definePart<Cluster>({
     snapshotValues,
     compactedWorlds,
     scaleWorlds.C,
+    transitionWorlds,
   ],
 });

@@ -8,6 +8,8 @@ import { BACKLOG, playBacklog } from './backlog.ts';
 import * as oneServer from './one-server.ts';
 import { drawPlan, play, worldOf } from './replicated.ts';
 import type { Ask, Length, Plan } from './replicated.ts';
+import { drawTransitions, LED, playTransitions } from './transitions.ts';
+import type { TransitionPlan } from './transitions.ts';
 
 /** Tests a single server under random faults. */
 export const loneWorlds = defineGeneralTest<Cluster, oneServer.Plan>({
@@ -107,6 +109,25 @@ export const backlogWorlds = defineGeneralTest<Cluster, Drawn<typeof BACKLOG>>({
   plan: (draw) => drawEach(draw, BACKLOG),
   world: ({ servers }) => ({ servers }),
   run: playBacklog,
+});
+
+/** Tests what changes of roles and installed snapshots leave behind. */
+export const transitionWorlds = defineGeneralTest<Cluster, TransitionPlan>({
+  id: 'kv/C/transition-worlds',
+  title: 'Faults and restarts around an installed snapshot',
+  about:
+    'A server falls behind, often with requests still waiting on it, and catches up from a snapshot. Soon ' +
+    'afterward it restarts and becomes the leader. The seed picks the operations in between, and faults ' +
+    'that hit single messages while roles change. If this test fails, check what happens to waiting ' +
+    'requests, and to everything else in memory, when a snapshot arrives (Raft §7).',
+  points: 1,
+  servers: 3,
+  network: reliable,
+  situations: { [LED]: { atLeast: 3, of: 5 } },
+  avoidable: true,
+  plan: drawTransitions,
+  world: ({ maxLogBytes }) => ({ settings: { clients: 2, maxLogBytes } }),
+  run: playTransitions,
 });
 
 /** See `Lab.searched`. */
