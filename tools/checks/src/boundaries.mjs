@@ -38,6 +38,7 @@ const RELEASED_ENTRIES = [
   '^tools/cli/src/shared/choose\\.ts$',
   '^tools/grader/src/(?:config/plan|regrade|score-lab|stored-runs/stored-runs)\\.ts$',
   '^tools/mr/src/same-job\\.ts$',
+  '^tools/site/src/formats\\.ts$',
 ];
 
 /** For each package folder: the packages it may import, and the extra ones its tests may import. */

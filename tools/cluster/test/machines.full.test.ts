@@ -1,6 +1,6 @@
 import { cpSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findFreeAddresses } from '../../../libs/host/test/support/free-addresses.ts';
+import { findFreeAddresses } from '../../../libs/host/src/rpc/free-addresses.ts';
 import { restoreBackup, takeBackup } from '../src/index.ts';
 import type { Machines } from '../src/index.ts';
 import { Clusters } from './support/clusters.ts';

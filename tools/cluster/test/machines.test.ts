@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findFreeAddresses } from '../../../libs/host/test/support/free-addresses.ts';
+import { findFreeAddresses } from '../../../libs/host/src/rpc/free-addresses.ts';
 import { runCluster } from '../src/index.ts';
 import type { Machines } from '../src/index.ts';
 import { Clusters } from './support/clusters.ts';

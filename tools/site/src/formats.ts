@@ -2,6 +2,8 @@ import type { CountedCode } from '@lockstep/runner/instrument';
 import type { Verdict } from '@lockstep/simulator/suite';
 import type { RunView } from '@lockstep/viewer/run-view';
 
+export { LOOP_CHECK } from './released/loop-check.ts';
+
 /* The formats of the site's data files, and of the messages between its page, frames and workers. */
 
 /** Source files by path. */

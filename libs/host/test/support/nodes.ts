@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { startHost } from '../../src/index.ts';
 import type { HostLimits, HostOptions, PortAddress, RunningHost } from '../../src/index.ts';
-import { findFreeAddresses } from './free-addresses.ts';
+import { findFreeAddresses } from '../../src/rpc/free-addresses.ts';
 
 /** A log that keeps its lines. */
 export class LogSink extends Writable {

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import type { PortAddress } from '../../src/rpc/address.ts';
+import type { PortAddress } from './address.ts';
 
 /**
  * Finds free addresses for the nodes of a test. If possible, the addresses use their own loopback IP. Then no other
