@@ -10,13 +10,9 @@ import type { Job, Row } from '@lockstep/test-harness/runner';
  * as `raft/search/worlds`.
  */
 export const CORRECTED_TESTS: readonly string[] = [
-  // dynamo
-
   // kv
   'kv/B/minority',
   'kv/D/index-minority',
-
-  // mapreduce
 
   // paxos and zab
   ...[
@@ -36,8 +32,6 @@ export const CORRECTED_TESTS: readonly string[] = [
     'search/disk-worlds',
     'search/outage-worlds',
   ].flatMap((name) => [`paxos/${name}`, `zab/${name}`]),
-
-  // primary-backup
 
   // raft
   'raft/D/snapshot-install',
