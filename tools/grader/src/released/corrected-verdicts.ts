@@ -26,11 +26,15 @@ export const CORRECTED_TESTS: readonly string[] = [
     'E/snapshot-worlds',
     'E/disk-worlds',
     'E/outage-worlds',
+    'E/cluster-worlds',
+    'E/small-cluster-worlds',
     'search/worlds',
     'search/snapshot-worlds',
     'search/succession-worlds',
     'search/disk-worlds',
     'search/outage-worlds',
+    'search/cluster-worlds',
+    'search/small-cluster-worlds',
   ].flatMap((name) => [`paxos/${name}`, `zab/${name}`]),
 
   // raft
@@ -52,11 +56,15 @@ export const CORRECTED_TESTS: readonly string[] = [
   'raft/E/succession-worlds',
   'raft/E/disk-worlds',
   'raft/E/outage-worlds',
+  'raft/E/cluster-worlds',
+  'raft/E/small-cluster-worlds',
   'raft/search/worlds',
   'raft/search/snapshot-worlds',
   'raft/search/succession-worlds',
   'raft/search/disk-worlds',
   'raft/search/outage-worlds',
+  'raft/search/cluster-worlds',
+  'raft/search/small-cluster-worlds',
 
   // shardkv
   'shardkv/A/concurrent',

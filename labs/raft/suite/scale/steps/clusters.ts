@@ -119,7 +119,8 @@ async function slowFollower(cluster: Cluster, plan: ClusterPlan): Promise<void> 
   else cluster.network.use(lateReplies(plan.replyMs, { by: slow }));
   cluster.restart(slow);
   const last = await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
-  const each = await timeCommands(cluster, among);
+  // The slow server may have won an election after its restart.
+  const each = await timeCommands(cluster, cluster.servers);
   if (wasPrompt && leads(cluster, first)) world.bound('ms for each command', each, { atMost: COMMAND_MS });
   await readSlowly(cluster, last);
   if (plan.snapshots) await boundDiskUse(cluster, PATIENCE_MS);
