@@ -59,7 +59,7 @@ export abstract class StoreCluster<
     cut(this.network, some, others);
   }
 
-  /** Of these servers, returns the one that claims to be leader with the highest term. */
+  /** Returns the server in `among` that claims to be leader with the highest term. */
   leader(among: readonly NodeId[] = this.servers): NodeId | undefined {
     let best: { node: NodeId; term: number } | undefined;
     for (const node of among) {

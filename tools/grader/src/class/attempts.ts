@@ -63,7 +63,7 @@ export function chooseAttempt(all: readonly Upload[]): Chosen {
   };
 }
 
-/** Brightspace puts each attempt into a folder. Returns its files, unless somebody has unpacked a project there. */
+/** Brightspace puts each attempt into a folder. Returns its files, unless they are an unpacked project. */
 function opened(upload: Upload): Upload[] {
   const { item, path, known } = upload;
   if (!item.isDirectory() || known.file !== undefined) return [upload];

@@ -169,7 +169,7 @@ function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Iden
   return `${show(shared.name)} names this student too. If it's group work, add the group to the class list.`;
 }
 
-/** Lists the submissions that could be anybody's, because neither a platform nor their name identifies a student. */
+/** Lists the submissions whose student neither a platform nor their name identifies. */
 function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Roster): string[] {
   const hasUnlinked = missing.some(({ github }) => github === undefined);
   return [...identities].flatMap(([submission, { entries }]) => {

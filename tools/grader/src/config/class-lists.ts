@@ -72,7 +72,7 @@ function isSupplement({ headers }: Table, first: Table | undefined): boolean {
   return !isExport && titles(headers) !== titles(first?.headers);
 }
 
-/** Reports the lines of a further list that match nobody, or that contradict earlier lines. */
+/** Reports the lines of a further list that match no student, or that contradict earlier lines. */
 function compare(file: string, roster: Roster, list: Roster, isClass: boolean): string[] {
   const notes: string[] = [];
   const unknown: string[] = [];

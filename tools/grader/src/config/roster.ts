@@ -194,7 +194,7 @@ export function ownHeader(headers: readonly string[], own: RosterColumns['id'] =
   return names.find((name) => headers.includes(name)) ?? usual.headerFor(headers, names);
 }
 
-/** A time or an extension on a line without an id would count for nobody. */
+/** A time or an extension on a line without an id would apply to no student. */
 function refuseNameless(where: string, row: TableRow, name: string, at: Places): void {
   if (SUM.test(name) || STAFF.test(cell(row, at.role)) || at.keys.some((key) => cell(row, key) !== ''))
     return;
