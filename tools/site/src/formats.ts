@@ -67,6 +67,16 @@ export interface LabSummary {
   readonly title: string;
   readonly entry: string;
   readonly layers: readonly string[];
+  /** The steps of the handout, in order. */
+  readonly steps?: readonly StepSummary[];
+}
+
+/** A step of a handout, with the points of its tests. */
+export interface StepSummary {
+  /** The step's number in the handout, such as `7`. The first steps are `0.1` and `0.2`. */
+  readonly id: string;
+  readonly part: string;
+  readonly points: number;
 }
 
 /** The texts that every page needs, in one language. */

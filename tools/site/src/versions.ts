@@ -42,6 +42,8 @@ export class Versions {
   readonly #drafts = new Map<string, { readonly id: string; readonly since: number }>();
   /** Versions that no store had room for. */
   readonly #unsaved = new Map<string, Version>();
+  /** Notes that no store had room for, by key. */
+  readonly #notes = new Map<string, string>();
   /** By lab. */
   readonly #safety = new Map<string, Safety>();
 
@@ -91,6 +93,26 @@ export class Versions {
     const at = all[0] === undefined ? this.#now() : all[0].at - 1;
     const version = same ?? { id: this.#newId(), lab, at, files, passed: [] };
     this.#write({ ...version, passed: [...new Set([...version.passed, ...parts])].sort() });
+  }
+
+  /** Returns the value that {@link setNote} saved under a name. */
+  note(name: string): unknown {
+    const key = `${KEY_PREFIX}note/${name}`;
+    const text = this.#notes.get(key) ?? this.#stores.map(([, store]) => store.getItem(key)).find(Boolean);
+    try {
+      return JSON.parse(text ?? '');
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Saves a small value beside the work, such as a lab's progress. It never displaces a version. */
+  setNote(name: string, value: unknown): void {
+    const key = `${KEY_PREFIX}note/${name}`;
+    const text = JSON.stringify(value);
+    this.#notes.delete(key);
+    for (const [, store] of this.#stores) store.removeItem(key);
+    if (!this.#stores.some(([, store]) => tryToSet(store, `note/${name}`, text))) this.#notes.set(key, text);
   }
 
   #write(version: Version): Safety {
