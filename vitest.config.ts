@@ -7,7 +7,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
  * Each package with a test folder is one project, under its Nx name. So `vitest run --project raft` and `nx test
- * raft` run the same files. Files named `*.full.test.ts` run only when LOCKSTEP_FULL is 1.
+ * raft` run the same files. Files named `*.full.test.ts`, and tests with the tag `full`, run only when
+ * LOCKSTEP_FULL is 1.
  *
  * With `--mode together`, as in `npm test`, all packages form one project. Projects share neither processes nor
  * modules, and reloading them for each package would take a quarter of the time.
@@ -124,6 +125,7 @@ export default defineConfig(({ mode }) => ({
     testTimeout: full ? 1_800_000 : 60_000,
     hookTimeout: full ? 300_000 : 60_000,
     exclude: excluded,
+    tags: [{ name: 'full', description: 'Too slow for `npm test`.', skip: !full }],
     ...(mode === 'together' ? { projects: together() } : { projects: packageFolders().map(projectOf) }),
   },
 }));

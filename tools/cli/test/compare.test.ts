@@ -19,14 +19,18 @@ describe('the figures of a comparison', () => {
   });
 });
 
-test('during a partition, one store always responds and the other is never stale', async () => {
-  const asked = ['compare', 'kv', 'dynamo', '--seeds', '1', '--json'];
-  const { status, out } = await lockstep(asked, { cwd: makeFolder() });
-  const { labs, figures } = comparisonSchema.parse(JSON.parse(out));
-  const valuesOf = (name: string): unknown => figures.find((figure) => figure.name === name)?.values;
-  expect([status, labs]).toEqual([0, ['kv', 'dynamo']]);
-  expect(valuesOf('% of those where the network was cut off')).toEqual([0, 100]);
-  expect(valuesOf('stale reads')).toEqual([0, expect.toSatisfy((reads: number) => reads > 0)]);
-  expect(valuesOf('things that were lost')).toEqual([0, 0]);
-  expect(valuesOf('removed things that came back')).toEqual([0, expect.toSatisfy((n: number) => n > 0)]);
-});
+test(
+  'during a partition, one store always responds and the other is never stale',
+  { tags: 'full' },
+  async () => {
+    const asked = ['compare', 'kv', 'dynamo', '--seeds', '1', '--json'];
+    const { status, out } = await lockstep(asked, { cwd: makeFolder() });
+    const { labs, figures } = comparisonSchema.parse(JSON.parse(out));
+    const valuesOf = (name: string): unknown => figures.find((figure) => figure.name === name)?.values;
+    expect([status, labs]).toEqual([0, ['kv', 'dynamo']]);
+    expect(valuesOf('% of those where the network was cut off')).toEqual([0, 100]);
+    expect(valuesOf('stale reads')).toEqual([0, expect.toSatisfy((reads: number) => reads > 0)]);
+    expect(valuesOf('things that were lost')).toEqual([0, 0]);
+    expect(valuesOf('removed things that came back')).toEqual([0, expect.toSatisfy((n: number) => n > 0)]);
+  },
+);

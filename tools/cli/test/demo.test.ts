@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { DEMOS } from '../src/demo/demos.ts';
 import { lockstep, makeFolder } from './run-cli.ts';
 
-/** One demo shows what the clients of two groups see. The other lists what the servers do. */
-const QUICK = ['half-a-transfer', 'two-leaders'];
+const QUICK = ['two-leaders'];
 const isFull = process.env['LOCKSTEP_FULL'] === '1';
 
 test.each(DEMOS.filter(({ name }) => isFull || QUICK.includes(name)))(

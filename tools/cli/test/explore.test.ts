@@ -32,27 +32,34 @@ describe('lockstep explore', () => {
     expect(status).toBe(1);
   });
 
-  test('counts only the schedules that it ran, even if the code crashes its process, and saves that code', async () => {
-    const cwd = makeFolder();
-    const example = join(ROOT, 'examples/submissions/raft/async-loops');
-    const text = readFileSync(join(example, 'raft.ts'), 'utf8');
-    const violations = async (statement: string): Promise<string | undefined> => {
-      cpSync(example, join(cwd, 'own'), { recursive: true });
-      const broken = text.replace(
-        /^( *)this\.#electionDeadline = /m,
-        `$1if (this.#state.term > 1) ${statement};\n$&`,
-      );
-      writeFileSync(join(cwd, 'own/raft.ts'), `${broken}\nconst again = (): number => again() + 1;\n`);
-      const args = ['explore', 'raft', '--impl', 'own', '--scenario', 'election', '--all'];
-      const { out } = await lockstep([...args, '--max-schedules', '4'], { cwd });
-      return /\d+ violations?/.exec(out)?.[0];
-    };
-    const ofErrors = await violations(`throw new Error('as often')`);
-    expect([ofErrors, await violations('again()')]).toEqual([expect.stringContaining('violation'), ofErrors]);
-    const file = '.lockstep/failures/raft-scenario-election-1.json';
-    expect((await lockstep(['replay', file, '--recorded'], { cwd })).status).toBe(1);
-    expect((await lockstep(['replay', file, '--shrink'], { cwd })).err).toContain("Can't shrink");
-  });
+  test(
+    'counts only the schedules that it ran, even if the code crashes its process, and saves that code',
+    { tags: 'full' },
+    async () => {
+      const cwd = makeFolder();
+      const example = join(ROOT, 'examples/submissions/raft/async-loops');
+      const text = readFileSync(join(example, 'raft.ts'), 'utf8');
+      const violations = async (statement: string): Promise<string | undefined> => {
+        cpSync(example, join(cwd, 'own'), { recursive: true });
+        const broken = text.replace(
+          /^( *)this\.#electionDeadline = /m,
+          `$1if (this.#state.term > 1) ${statement};\n$&`,
+        );
+        writeFileSync(join(cwd, 'own/raft.ts'), `${broken}\nconst again = (): number => again() + 1;\n`);
+        const args = ['explore', 'raft', '--impl', 'own', '--scenario', 'election', '--all'];
+        const { out } = await lockstep([...args, '--max-schedules', '4'], { cwd });
+        return /\d+ violations?/.exec(out)?.[0];
+      };
+      const ofErrors = await violations(`throw new Error('as often')`);
+      expect([ofErrors, await violations('again()')]).toEqual([
+        expect.stringContaining('violation'),
+        ofErrors,
+      ]);
+      const file = '.lockstep/failures/raft-scenario-election-1.json';
+      expect((await lockstep(['replay', file, '--recorded'], { cwd })).status).toBe(1);
+      expect((await lockstep(['replay', file, '--shrink'], { cwd })).err).toContain("Can't shrink");
+    },
+  );
 
   test.each([
     [['--minutes', 'ten'], 'It must be a number of minutes'],

@@ -5,7 +5,7 @@ import { mutantsSchema } from '../src/mutants/mutants.ts';
 import { lockstep, makeFolder } from './run-cli.ts';
 
 describe('lockstep mutants', () => {
-  test('tries a sample, shows the survivors, and writes the outcomes', async () => {
+  test('tries a sample, shows the survivors, and writes the outcomes', { tags: 'full' }, async () => {
     const cwd = makeFolder();
     const args = ['mutants', 'raft', '--file', 'rules.ts', '--part', 'A', '--sample', '3', '--seeds', '1'];
     const { status, out, err } = await lockstep([...args, '--json', 'mutants.json'], { cwd });

@@ -27,7 +27,7 @@ describe('a custom suite', () => {
     expect(out).toContain('void: no property was violated, but the run never reached the situation');
   });
 
-  test('is reported with the line on which its test throws', async () => {
+  test('is reported with the line on which its test throws', { tags: 'full' }, async () => {
     const cwd = makeFolder({ 'a.ts': suiteWith(THROWS) });
     const { status, err } = await lockstep(
       ['test', 'raft', '--suite', 'a.ts', '--part', 'H', '--seed', '1'],
@@ -41,13 +41,17 @@ describe('a custom suite', () => {
     ]);
   });
 
-  test("is reported by name if it can't be loaded, without blaming the others", async () => {
-    const cwd = makeFolder({ 'a.ts': suiteWith(''), 'b.ts': `throw new Error('half written');` });
-    const { status, err } = await lockstep(['test', 'raft', '--suite', 'a.ts', '--suite', 'b.ts'], { cwd });
-    expect([status, err.trim()]).toEqual([2, "lockstep: Can't use b.ts as a suite: half written"]);
-  });
+  test(
+    "is reported by name if it can't be loaded, without blaming the others",
+    { tags: 'full' },
+    async () => {
+      const cwd = makeFolder({ 'a.ts': suiteWith(''), 'b.ts': `throw new Error('half written');` });
+      const { status, err } = await lockstep(['test', 'raft', '--suite', 'a.ts', '--suite', 'b.ts'], { cwd });
+      expect([status, err.trim()]).toEqual([2, "lockstep: Can't use b.ts as a suite: half written"]);
+    },
+  );
 
-  test('is not needed to replay a failure of the lab’s own tests', async () => {
+  test('is not needed to replay a failure of the lab’s own tests', { tags: 'full' }, async () => {
     const cwd = makeFolder({ 'private/a.ts': suiteWith('') });
     const failing = ['--patch', BUG, '--test', 'raft/C/persist-3', '--seed', '1'];
     await lockstep(['test', 'raft', '--suite', 'private/a.ts', ...failing], { cwd });

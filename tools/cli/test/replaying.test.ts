@@ -129,7 +129,7 @@ describe('shrinking that is interrupted', () => {
     });
   }
 
-  test('keeps the smallest run that it has found', async () => {
+  test('keeps the smallest run that it has found', { tags: 'full' }, async () => {
     const cwd = folder();
     const isSmaller = /shrinking: \d+ runs, (.*) → (?!\1;).*\(Ctrl-C keeps the smallest so far\)/;
     const { status, out, err } = await interrupted(cwd, (text) => isSmaller.test(text));

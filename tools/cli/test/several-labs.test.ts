@@ -25,19 +25,23 @@ describe('lockstep test with several labs', () => {
       expect(existsSync(join(cwd, file)), file).toBe(true);
   });
 
-  test("reads each lab's work once from its folder, and fails if one lab fails", async () => {
-    const cwd = makeFolder({
-      'work/raft/raft.ts': idleRaft(),
-      'work/mapreduce/mapreduce.ts': 'export default 1;',
-    });
-    const command = ['test', 'raft', 'raft', 'mapreduce', '--impl', 'work', ...FEW];
-    const { status, out } = await lockstep(command, { cwd });
-    expect(out.match(/^raft +0 of 1 /gm)).toHaveLength(1);
-    expect(out).toMatch(/^mapreduce +0 of 1 /m);
-    expect(status).toBe(1);
-    const bailed = await lockstep([...command, '--bail'], { cwd });
-    expect(bailed.out).toMatch(/^mapreduce +not run$/m);
-  });
+  test(
+    "reads each lab's work once from its folder, and fails if one lab fails",
+    { tags: 'full' },
+    async () => {
+      const cwd = makeFolder({
+        'work/raft/raft.ts': idleRaft(),
+        'work/mapreduce/mapreduce.ts': 'export default 1;',
+      });
+      const command = ['test', 'raft', 'raft', 'mapreduce', '--impl', 'work', ...FEW];
+      const { status, out } = await lockstep(command, { cwd });
+      expect(out.match(/^raft +0 of 1 /gm)).toHaveLength(1);
+      expect(out).toMatch(/^mapreduce +0 of 1 /m);
+      expect(status).toBe(1);
+      const bailed = await lockstep([...command, '--bail'], { cwd });
+      expect(bailed.out).toMatch(/^mapreduce +not run$/m);
+    },
+  );
 
   test("shows the results of the other labs if one can't be run", async () => {
     const cwd = makeFolder({

@@ -58,20 +58,24 @@ test('a store that other machines can reach needs a password', async () => {
   );
 });
 
-test('code that crashes at every start stops the cluster, which shows its error', async () => {
-  const code = await referenceCode('kv', 'raft');
-  const js = 'var __lockstepExports = { default: () => { throw new Error("not written yet") } };';
-  const broken = {
-    ...code,
-    raft: { source: 'work/raft', bundle: { name: 'raft', hash: '', js, map: '{}' } },
-  };
-  const cluster = new RunningCluster(clusters.in('broken'), broken, 0, { system: 'kv', servers: 1 });
-  clusters.opened(() => cluster.stop());
-  expect(await cluster.outcome).toMatchObject({
-    end: 'failed',
-    ending: { output: expect.stringContaining('not written yet') },
-  });
-});
+test(
+  'code that crashes at every start stops the cluster, which shows its error',
+  { tags: 'full' },
+  async () => {
+    const code = await referenceCode('kv', 'raft');
+    const js = 'var __lockstepExports = { default: () => { throw new Error("not written yet") } };';
+    const broken = {
+      ...code,
+      raft: { source: 'work/raft', bundle: { name: 'raft', hash: '', js, map: '{}' } },
+    };
+    const cluster = new RunningCluster(clusters.in('broken'), broken, 0, { system: 'kv', servers: 1 });
+    clusters.opened(() => cluster.stop());
+    expect(await cluster.outcome).toMatchObject({
+      end: 'failed',
+      ending: { output: expect.stringContaining('not written yet') },
+    });
+  },
+);
 
 test('a sharded store looks like a single store to its clients', async () => {
   const size = { system: 'shardkv', servers: 1, groups: 2, isEmbedded: false } as const;

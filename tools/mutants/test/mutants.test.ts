@@ -117,7 +117,7 @@ describe('a hunt', () => {
     expect(find(outcomes, 'return 2;')?.fate).toBe('unreached');
   });
 
-  it('gives the same outcome with any number of child processes', async () => {
+  it('gives the same outcome with any number of child processes', { tags: 'full' }, async () => {
     expect(fates(await huntCounters(2))).toEqual(fates(await huntOnce()));
   });
 });

@@ -14,6 +14,8 @@ import { host, lockstep, sourcesIn, Tab, type Hosted } from './tab.ts';
  */
 
 const RAFTS = 'examples/submissions/raft';
+/** Building a lab for the browser takes seconds, so a quick run has only one store and the layer below it. */
+const QUICK_LABS = ['raft', 'kv'];
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-site-'));
 let site: Hosted;
 let browser: Browser;
@@ -38,7 +40,7 @@ export function describeSite(name: BrowserName, isFull: boolean): void {
   describe.runIf(whyNot(name) === '')(`the site in ${name}${whyNot(name)}`, () => {
     beforeAll(async () => {
       const [built, started] = await Promise.all([
-        lockstep(folder, 'site', '--out', 'site'),
+        lockstep(folder, 'site', '--out', 'site', ...(isFull ? [] : ['--labs', QUICK_LABS.join()])),
         startBrowser(name),
       ]);
       browser = started;
@@ -91,14 +93,14 @@ async function hashesOnNode(labs: LabInfo[], lab: LabInfo, runs: { test: string;
 
 function sameRuns(isFull: boolean): void {
   test(
-    `${isFull ? 'all' : 'a few'} tests of each lab have the same trace hash as on Node`,
+    `${isFull ? 'all tests of each lab' : 'a few tests'} have the same trace hash as on Node`,
     async () => {
       const { page } = await open('#/course');
       await page.evaluate(
         readFileSync(await bundleOf({ name: 'site-driver', source: DRIVER, isForBrowsers: true }), 'utf8'),
       );
       const labs = await discoverLabs();
-      for (const lab of labs) {
+      for (const lab of labs.filter(({ id }) => isFull || QUICK_LABS.includes(id))) {
         const tests = isFull
           ? lab.parts.flatMap((part) => part.tests)
           : lab.parts.slice(0, 3).flatMap((part) => part.tests.slice(0, 1));

@@ -18,7 +18,7 @@ export interface CatalogueVitest extends Vitest {
   /** Requires every violation to come from a `words.ts` table, so that it can be translated. */
   readonly areTranslated?: true;
   /**
-   * Runs only one bug for each `caughtBy` test, to show that the test can fail. For the other bugs, we only check
+   * Runs up to twelve bugs, each with a different `caughtBy` test. For the other bugs, we only check
    * that the patch applies. Bugs that a general test catches also get only that check, because each may need ten long
    * runs.
    */
@@ -29,6 +29,7 @@ export interface CatalogueVitest extends Vitest {
 const SEEDS = ['1', '2', '3'];
 /** A general test picks its faults at random, so it gets ten seeds, as in grading. */
 const GENERAL_SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
+const SAMPLE_SIZE = 12;
 /** A generous timeout for one bug on a busy machine. */
 const BUG_TIMEOUT_MS = 120_000;
 
@@ -63,7 +64,7 @@ export function testsOfBugs(
     vitest.test('fits the reference', async () => {
       for (const bug of bugs) trials.changedBy(bug);
     });
-    for (const bug of vitest.isSample === true ? oneForEachSpecialTest(lab, bugs) : bugs) {
+    for (const bug of vitest.isSample === true ? sampleOf(lab, bugs) : bugs) {
       const title = `${bug.id} is caught by ${bug.caughtBy ?? 'some test'}`;
       const body = async (): Promise<void> => {
         const { message, phrase } = await trials.expectCaught(bug);
@@ -100,9 +101,11 @@ function generalTestsOf({ parts }: LabInfo): string[] {
   return parts.flatMap(({ tests }) => tests).flatMap(({ id, general }) => (general === true ? [id] : []));
 }
 
-function oneForEachSpecialTest(lab: LabInfo, bugs: readonly Bug[]): readonly Bug[] {
+function sampleOf(lab: LabInfo, bugs: readonly Bug[]): readonly Bug[] {
   const tests = new Set<string | undefined>(generalTestsOf(lab));
-  return bugs.filter(({ caughtBy }) => !tests.has(caughtBy) && tests.add(caughtBy));
+  const distinct = bugs.filter(({ caughtBy }) => !tests.has(caughtBy) && tests.add(caughtBy));
+  const step = Math.ceil(distinct.length / SAMPLE_SIZE);
+  return distinct.filter((_, i) => i % step === 0);
 }
 
 function filesInOrder(

@@ -151,24 +151,28 @@ describe('a run that kills its child', () => {
     expect(row.verdict).toMatchObject({ kind: 'hang', node: 'n1', atMs: 0 });
   });
 
-  it('is tried with three seeds of a test, and the other seeds fail without being run', async () => {
-    const job = await jobFor(sometimes(HANG), {
-      limits: QUICK,
-      record: false,
-      runs: [...runs(A, '1', '2', '3', '4', '5'), ...runs(B, '1')],
-    });
-    const hung = "hang: the code on n1 didn't return within 1,000,000 steps or 60 s of CPU time";
-    const charged = 'hang: not run: 3 runs of this test already failed this way';
-    const lines = table(await runJob(job, () => undefined));
-    expect(lines.map((line) => line.replace(/ \(.*\)$/, ''))).toEqual([
-      `${A} 1 ${hung}`,
-      `${A} 2 ${hung}`,
-      `${A} 3 ${hung}`,
-      `${A} 4 ${charged}`,
-      `${A} 5 ${charged}`,
-      `${B} 1 ${hung}`,
-    ]);
-  });
+  it(
+    'is tried with three seeds of a test, and the other seeds fail without being run',
+    { tags: 'full' },
+    async () => {
+      const job = await jobFor(sometimes(HANG), {
+        limits: QUICK,
+        record: false,
+        runs: [...runs(A, '1', '2', '3', '4', '5'), ...runs(B, '1')],
+      });
+      const hung = "hang: the code on n1 didn't return within 1,000,000 steps or 60 s of CPU time";
+      const charged = 'hang: not run: 3 runs of this test already failed this way';
+      const lines = table(await runJob(job, () => undefined));
+      expect(lines.map((line) => line.replace(/ \(.*\)$/, ''))).toEqual([
+        `${A} 1 ${hung}`,
+        `${A} 2 ${hung}`,
+        `${A} 3 ${hung}`,
+        `${A} 4 ${charged}`,
+        `${A} 5 ${charged}`,
+        `${B} 1 ${hung}`,
+      ]);
+    },
+  );
 
   it('is retried alone if it was killed from outside', async () => {
     const job = await jobFor('export default () => ({});', { runs: [...runs(B, '1', '2'), ...runs(A, '1')] });
@@ -222,14 +226,22 @@ describe('a run that kills its child', () => {
     expect(lines[1]).toMatch(/^echo\/A\/boot 1 hang: the code on n1 didn't return/);
   });
 
-  it("ends when the job's CPU time is up, which doesn't affect the runs that finished in time", async () => {
-    // Each event finishes well within its budget, but together they would take forever.
-    const slow = sometimes('setInterval(() => { for (let i = 0; i < 3e6; i++) void i; }, 1);');
-    const job = await jobFor(slow, { limits: { wallMs: 1500 }, record: false, runs: runs(B, '1', '2', '3') });
-    const lines = table(await runJob(job, () => undefined));
-    const charged = 'hang: not run: all runs together took more than 1.5 s of CPU time';
-    expect(lines.slice(1)).toEqual([`${B} 2 ${charged}`, `${B} 3 ${charged}`]);
-  });
+  it(
+    "ends when the job's CPU time is up, which doesn't affect the runs that finished in time",
+    { tags: 'full' },
+    async () => {
+      // Each event finishes well within its budget, but together they would take forever.
+      const slow = sometimes('setInterval(() => { for (let i = 0; i < 3e6; i++) void i; }, 1);');
+      const job = await jobFor(slow, {
+        limits: { wallMs: 1500 },
+        record: false,
+        runs: runs(B, '1', '2', '3'),
+      });
+      const lines = table(await runJob(job, () => undefined));
+      const charged = 'hang: not run: all runs together took more than 1.5 s of CPU time';
+      expect(lines.slice(1)).toEqual([`${B} 2 ${charged}`, `${B} 3 ${charged}`]);
+    },
+  );
 
   it('counts the CPU time that earlier jobs of the same code took', async () => {
     const limits = { wallMs: 60_000 };
@@ -264,7 +276,7 @@ describe("a submission's output", () => {
     expect(logsOf(row)[1]).toBe(forged);
   });
 
-  it('is bounded', async () => {
+  it('is bounded', { tags: 'full' }, async () => {
     const row = await runOne(
       sometimes(`for (let i = 0; i < 11_000; i++) console.log('x'.repeat(5000), i);`),
       {

@@ -164,7 +164,7 @@ describe('an invalid archive', () => {
     expect(await refusalOf(makeZip([bomb]))).toMatch(/^"ann\.zip" is damaged: /);
   });
 
-  it('uses memory for its own size, not for its unpacked size', async () => {
+  it('uses memory for its own size, not for its unpacked size', { tags: 'full' }, async () => {
     const size = 300 << 20;
     const header = makeTar([{ name: 'movie.bin', claimedSize: size }]).subarray(0, 512);
     const piece = gzipSync(Buffer.alloc(1 << 20));

@@ -120,14 +120,18 @@ describe('exploring a scenario', () => {
     expect(found[0]?.schedule.plan.crashes[0]?.node).toBe('n1');
   });
 
-  it('finishes without a violation on correct code, after trying every crash point', async () => {
-    const report = await explored(promising(false), isForgotten);
-    expect(report).toMatchObject({ found: [], isCut: false });
-    expect(report.crashPoints).toBeGreaterThan(5);
-    expect(report.classes).toBeLessThanOrEqual(report.schedules);
-    const stale = await explored(versions(false), isStale);
-    expect(stale.schedules).toBeGreaterThan(10);
-  });
+  it(
+    'finishes without a violation on correct code, after trying every crash point',
+    { tags: 'full' },
+    async () => {
+      const report = await explored(promising(false), isForgotten);
+      expect(report).toMatchObject({ found: [], isCut: false });
+      expect(report.crashPoints).toBeGreaterThan(5);
+      expect(report.classes).toBeLessThanOrEqual(report.schedules);
+      const stale = await explored(versions(false), isStale);
+      expect(stale.schedules).toBeGreaterThan(10);
+    },
+  );
 
   it('stays within its budget, and reports that it stopped early', async () => {
     const report = await explored(versions(false), () => false, 7);
