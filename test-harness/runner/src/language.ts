@@ -21,7 +21,7 @@ export interface Language {
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run. */
-  build(sources: Sources): Promise<BuildOutcome>;
+  build(sources: Sources, lab: Pick<LabInfo, 'id'>): Promise<BuildOutcome>;
 }
 
 /** A language's compiler is missing or broken. That is never the submission's fault. */

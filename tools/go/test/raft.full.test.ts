@@ -14,7 +14,7 @@ async function built(from = '', to = ''): ReturnType<typeof buildSources> {
   const text = read.sources.files.get('raft1/raft.go') ?? '';
   expect(text).toContain(from);
   const files = new Map([...read.sources.files, ['raft1/raft.go', text.replace(from, to)]]);
-  return go.build({ ...read.sources, files });
+  return go.build({ ...read.sources, files }, { id: 'raft' });
 }
 
 async function rowsOf(tests: readonly string[], from?: string, to?: string): Promise<readonly Row[]> {

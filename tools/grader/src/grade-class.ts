@@ -253,7 +253,7 @@ class SubmissionGrader {
     const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
     const lab = inDialect(plan.lab, language, dialect, isAdded);
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');
-    const built = await language.build(sources);
+    const built = await language.build(sources, lab);
     if (!built.ok) return unscored(plan.lab, 'refused', built.message);
     return this.#score({ ...plan, lab }, built.bundle, {});
   }

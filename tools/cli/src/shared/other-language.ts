@@ -39,7 +39,7 @@ export async function loadOtherLanguage(
   try {
     const dialect = language.recognize(lab, read.sources);
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
-    const built = await language.build(read.sources);
+    const built = await language.build(read.sources, lab);
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));

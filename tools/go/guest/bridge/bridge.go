@@ -23,6 +23,8 @@ const (
 	InStart
 	InSnapshot
 	InStacks
+	InStore
+	InOperation
 )
 
 // The kinds of outputs. They match OUTPUT in protocol.ts.
@@ -40,6 +42,7 @@ const (
 	OutExit
 	OutEndless
 	OutDropped
+	OutResult
 )
 
 // Input is one message from the host.

@@ -1,5 +1,15 @@
 /** The kinds of inputs to a Go program. They match guest/bridge/bridge.go. */
-export const INPUT = { request: 0, reply: 1, noReply: 2, boot: 3, start: 4, snapshot: 5, stacks: 6 } as const;
+export const INPUT = {
+  request: 0,
+  reply: 1,
+  noReply: 2,
+  boot: 3,
+  start: 4,
+  snapshot: 5,
+  stacks: 6,
+  store: 7,
+  operation: 8,
+} as const;
 
 /** The kinds of outputs from a Go program. */
 export const OUTPUT = {
@@ -16,6 +26,7 @@ export const OUTPUT = {
   exit: 10,
   endless: 11,
   dropped: 12,
+  result: 13,
 } as const;
 
 /** An input or an output. Each character of `name` and `data` stands for one byte. */

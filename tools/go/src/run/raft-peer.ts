@@ -1,15 +1,13 @@
-import type { Apply, ApplyMessage, Host, NodeId, Raft, RaftOptions, RaftStatus, Timer } from '@lockstep/api';
-import type { Violation } from '@lockstep/test-harness/suite';
+import type { Apply, ApplyMessage, Host, NodeId, Raft, RaftOptions, RaftStatus } from '@lockstep/api';
+import type { Judged } from './judging.ts';
 import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { GoServer } from './server.ts';
-import { broken } from './words.ts';
+import { Watchdog, type Fail } from './watchdog.ts';
 
 /** What the servers of one run share with the test. The solution can't reach it. */
-export interface Run {
+export interface Run extends Judged {
   /** `ApplyMsg` has no term, so we remember the one that `Start` returned for each command. */
   readonly terms: Map<string, number>;
-  /** The latest boot of each server. */
-  readonly servers: Map<NodeId, GoServer>;
   /** A call of `GetState` was blocked at the end of an event, so the judges may have missed a term. */
   hasMissedStatus: boolean;
 }
@@ -23,8 +21,7 @@ export interface PeerSetup extends RaftOptions {
   readonly apply: Apply;
   /** The tester of 2021 ignores commands and snapshots that its service already has. */
   readonly ignoresOld: boolean;
-  /** Ends the run. */
-  fail(violation: Violation & { readonly stack?: string }): void;
+  readonly fail: Fail;
 }
 
 /** What `Snapshot` gets. The service needs the index and the term at boot, and a Go Raft doesn't deliver them then. */
@@ -34,13 +31,12 @@ type Envelope = [index: number, term: number, data: unknown];
 const JSON_MARK = 'json:';
 /** `Start` may wait this long for a goroutine that sleeps. */
 const START_MS = 1000;
-/** This is longer than two calls of `Call` can take. */
-const DEADLOCK_MS = 15_000;
 
 /** Makes a Go solution look like a `Raft` of the lab's contract. */
 export class RaftPeer implements Raft {
   readonly #setup: PeerSetup;
   readonly #go: GoServer;
+  readonly #watchdog: Watchdog;
   readonly #inbox: ApplyMessage[] = [];
   readonly #appliedTerms = new Map<number, number>();
   #status: RaftStatus = { term: 0, isLeader: false };
@@ -51,18 +47,15 @@ export class RaftPeer implements Raft {
   #lastSnapshot = 0;
   #started: Required<Message> | undefined;
   #booted: (() => void) | undefined;
-  #deadlock: Timer | undefined;
 
   constructor(setup: PeerSetup) {
     const { program, host, servers } = setup;
     this.#setup = setup;
+    this.#watchdog = new Watchdog(host, setup.fail, () => this.#go.blocked());
     this.#go = new GoServer(program, host, servers, {
       output: (message) => this.#output(message),
       stepped: (isLooking) => this.#stepped(isLooking),
-      crashed: (error, frames) => {
-        const violation = broken('no crash/exit', { node: host.id, error }, { kind: 'crash' });
-        setup.fail({ ...violation, ...(frames.length === 0 ? {} : { stack: frames.join('\n') }) });
-      },
+      crashed: (error, frames) => this.#watchdog.crashed(error, frames),
     });
   }
 
@@ -92,7 +85,7 @@ export class RaftPeer implements Raft {
     this.#go.send({ kind: INPUT.start, data });
     this.#go.hurry(START_MS, () => this.#started !== undefined);
     const started = this.#started as Required<Message> | undefined;
-    if (started === undefined) this.#failBlocked('no deadlock/Start');
+    if (started === undefined) this.#watchdog.failBlocked('no deadlock/Start');
     if (started?.c !== 1) return undefined;
     const { a: index, b: term } = started;
     this.#setup.run.terms.set(data, term);
@@ -170,20 +163,8 @@ export class RaftPeer implements Raft {
   }
 
   #stepped(isLooking: boolean): void {
-    if (isLooking) {
-      this.#setup.run.hasMissedStatus = true;
-      this.#deadlock ??= this.#setup.host.clock.after(DEADLOCK_MS, () =>
-        this.#failBlocked('no deadlock/GetState'),
-      );
-      return;
-    }
-    this.#deadlock?.cancel();
-    this.#deadlock = undefined;
-  }
-
-  #failBlocked(id: 'no deadlock/GetState' | 'no deadlock/Start'): void {
-    const values = { node: this.#setup.host.id, seconds: DEADLOCK_MS / 1000 };
-    this.#setup.fail({ ...broken(id, values, { kind: 'liveness' }), stack: this.#go.blocked().join('\n') });
+    if (isLooking) this.#setup.run.hasMissedStatus = true;
+    this.#watchdog.stepped(isLooking);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Host, NodeId, Timer } from '@lockstep/api';
+import type { Host, NodeId, RpcError, Timer } from '@lockstep/api';
 import { Exit, Machine } from './machine.ts';
 import { INPUT, MEMORY_MIB, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { blockedGoroutines, ownFrames } from './stacks.ts';
@@ -11,6 +11,8 @@ export interface Listener {
   /** Called after each step. `isLooking` is true if a call of `GetState` is blocked. */
   stepped(isLooking: boolean): void;
   crashed(error: string, frames: readonly string[]): void;
+  /** Returns the scope for an RPC such as `Raft.RequestVote`. The default is the server's own `Host`. */
+  hostFor?(method: string): Host;
 }
 
 type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: number }) => Promise<unknown>>;
@@ -31,7 +33,7 @@ export class GoServer {
   readonly #servers: readonly NodeId[];
   readonly #listener: Listener;
   readonly #go: Machine;
-  readonly #service: Service = {};
+  readonly #services = new Map<Host, Service>();
   readonly #replies = new Map<number, (reply: unknown) => void>();
   /** Output commit: whatever the program emits after a save waits until that save is durable. */
   readonly #held: { readonly save: number; readonly act: () => void }[] = [];
@@ -49,9 +51,9 @@ export class GoServer {
 
   constructor(program: string, host: Host, servers: readonly NodeId[], listener: Listener) {
     [this.#host, this.#servers, this.#listener] = [host, servers, listener];
-    // Shrinking may set every draw to zero, and even then the servers must differ.
-    this.#random =
-      (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(servers.indexOf(host.id) + 1, 0x9e3779b9)) | 1;
+    // Shrinking may set every draw to zero, and even then all boots of all machines must differ.
+    const own = Number.parseInt(host.id, 36) + Math.round(host.clock.now() * 1000) * 2 ** 16;
+    this.#random = (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(own, 0x9e3779b9)) | 1;
     this.#go = Machine.for(program, host.id, {
       output: (message) => this.#output(message),
       wantsLook: () => this.#wantsLook(),
@@ -67,14 +69,14 @@ export class GoServer {
     this.#stored = { pieces: piecesOf(this.saved.state), snapshot };
   }
 
-  /** Starts the program and calls its `Make`. */
-  boot(): void {
+  /** Starts the program and calls its `Make`. If `mayPause` is false, there are no pauses before `Lock`. */
+  boot(mayPause = true): void {
     const { id, random, clock } = this.#host;
     const { state, snapshot } = this.saved;
     // Solutions seed their timeouts with the time of day, so servers that boot together must see different times.
     this.#go.nowNs = Math.round(clock.now() * 1e6) + 1e6 + (this.#random >>> 22);
     this.#guarded(() => this.#go.initialize());
-    const name = `${state.length} ${GAP_EVERY[random.integer(0, GAP_EVERY.length - 1)]}`;
+    const name = `${state.length} ${mayPause ? GAP_EVERY[random.integer(0, GAP_EVERY.length - 1)] : 0}`;
     this.send({
       kind: INPUT.boot,
       a: this.#servers.indexOf(id),
@@ -195,21 +197,29 @@ export class GoServer {
       case OUTPUT.dropped:
         return this.#host.log.warn(`labgob drops the field ${name}, because its name isn't capitalized`);
       default:
-        if (kind === OUTPUT.booted) this.#host.serve(this.#service);
+        if (kind === OUTPUT.booted) for (const [host, service] of this.#services) host.serve(service);
         return this.#listener.output(message);
     }
   }
 
   #call({ a, b, name, data }: Required<Message>): void {
-    const call = this.#host.peer<Service>(this.#servers[b] ?? '')[methodOf(name)];
+    const call = this.#hostFor(name).peer<Service>(this.#servers[b] ?? '')[methodOf(name)];
     void call?.(JSON.parse(data), CALL).then(
       (reply) => this.send({ kind: INPUT.reply, a, data: toAscii(reply) }),
-      () => this.send({ kind: INPUT.noReply, a, b: methodOf(name) in this.#service ? 0 : 1, name }),
+      ({ code }: RpcError) =>
+        this.send({ kind: INPUT.noReply, a, b: Number(code === 'unknown-method'), name }),
     );
   }
 
+  #hostFor(method: string): Host {
+    return this.#listener.hostFor?.(method) ?? this.#host;
+  }
+
   #serve(name: string): void {
-    this.#service[methodOf(name)] = (args) =>
+    const host = this.#hostFor(name);
+    const service = this.#services.get(host) ?? {};
+    this.#services.set(host, service);
+    service[methodOf(name)] = (args) =>
       new Promise((resolve) => {
         this.#replies.set(++this.#requests, resolve);
         this.send({ kind: INPUT.request, a: this.#requests, name, data: toAscii(args) });
