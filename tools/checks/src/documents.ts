@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { filesIn } from './files.ts';
 import { checkLimits, readLimits } from './limits.ts';
+import { checkHandouts } from './steps.ts';
 import { languageOf } from './translations/pages.ts';
 
 /** The words are split in two so that this check doesn't flag its own source. */
@@ -81,7 +82,11 @@ function linkTargets(line: string): string[] {
 
 if (process.argv[1] === import.meta.filename) {
   const root = process.cwd();
-  const problems = [...checkDocuments(root), ...checkLimits(root, originalsIn(root), await readLimits(root))];
+  const problems = [
+    ...checkDocuments(root),
+    ...checkLimits(root, originalsIn(root), await readLimits(root)),
+    ...(await checkHandouts(root)),
+  ];
   for (const problem of problems) console.error(problem);
   process.exitCode = problems.length > 0 ? 1 : 0;
 }

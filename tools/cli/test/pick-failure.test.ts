@@ -133,7 +133,7 @@ describe('the order of a handout', () => {
     inHandoutOrder(Object.values(PARTS).flat(), handout).map(({ id }) => id.slice('raft/A/'.length));
 
   test('follows the steps, and not a hint that mentions a later test', () => {
-    const handout = 'Hint: see `raft/A/one`.\n\n1. Tests:\n`raft/A/two`.\n\n2. Tests: `raft/A/one`.';
+    const handout = '**1. A.** See `raft/A/one`. Tests:\n`raft/A/two`.\n\n**2. B.** Tests: `raft/A/one`.';
     expect(order(handout)).toEqual(['two', 'one', 'three', 'four']);
   });
 

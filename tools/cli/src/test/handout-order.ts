@@ -1,28 +1,40 @@
-import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { stepsOf } from '@lockstep/site/handout/steps';
+import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 
-/** Returns a lab's handout, or an empty string if it has none. In a course package, the handouts are in `labs`. */
-export function readHandout({ id, folder }: Pick<LabInfo, 'id' | 'folder'>): string {
-  const path = [folder, join('labs', id)].map((one) => join(one, 'README.md')).find((one) => existsSync(one));
+/**
+ * Returns the path of a lab's handout, in this language if it's translated. A course's repository has its own copy in
+ * `labs`, which the teacher may have edited.
+ */
+export function findHandout(
+  { id, folder }: Pick<LabInfo, 'id' | 'folder'>,
+  language = 'en',
+): string | undefined {
+  const folders = IS_CHECKOUT ? [folder] : [resolve('labs', id), folder];
+  return folders
+    .flatMap((one) => [`README.${language}.md`, 'README.md'].map((name) => join(one, name)))
+    .find((path) => existsSync(path));
+}
+
+/** Returns a lab's English handout, or an empty string if it has none. */
+export function readHandout(lab: Pick<LabInfo, 'id' | 'folder'>): string {
+  const path = findHandout(lab);
   return path === undefined ? '' : readFileSync(path, 'utf8');
 }
 
 /**
- * Sorts each part's tests into the order of the handout's steps. A step ends with "Tests:" and their ids. If no step
- * lists a test, it goes where the handout first mentions it, or else at the end of its part.
+ * Sorts each part's tests into the order of the handout's steps. If no step has a test, it goes after the steps, in
+ * the order in which the handout mentions such tests.
  */
 export function inHandoutOrder(tests: readonly TestInfo[], handout: string): TestInfo[] {
-  const listed = [...handout.matchAll(/\bTests:[^]*?(?:\n\s*\n|$)/g)];
-  const positionOf = ({ id }: TestInfo): number => {
-    const name = `\`${id}\``;
-    const step = listed.find(([text]) => text.includes(name));
-    const position = handout.indexOf(name, step?.index);
-    return position < 0 ? handout.length : position;
-  };
-  const partOf = ({ id }: TestInfo): number => {
-    const prefix = id.slice(0, id.lastIndexOf('/') + 1);
-    return tests.findIndex((test) => test.id.startsWith(prefix));
-  };
-  return tests.toSorted((a, b) => partOf(a) - partOf(b) || positionOf(a) - positionOf(b));
+  const partOf = ({ id }: TestInfo): string => id.slice(0, id.lastIndexOf('/'));
+  const parts = [...new Set(tests.map(partOf))].map((id) => ({
+    id,
+    tests: tests.filter((test) => partOf(test) === id),
+  }));
+  const listed = stepsOf(handout, parts).flatMap((step) => step.tests);
+  const positionOf = ({ id }: TestInfo): number =>
+    listed.includes(id) ? listed.indexOf(id) : listed.length + `${handout}\`${id}\``.indexOf(`\`${id}\``);
+  return parts.flatMap((part) => part.tests.toSorted((a, b) => positionOf(a) - positionOf(b)));
 }

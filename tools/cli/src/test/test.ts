@@ -41,6 +41,7 @@ import { writeFailures, type WrittenFailure } from './failures.ts';
 import { showFurther } from './further-failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
+import { showNextStep } from './next-step.ts';
 import { pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
 import type { LabOutcome, LabRuns } from './run-together.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
@@ -332,6 +333,7 @@ function showEnd(io: Io, { lab, options, base }: SuiteRun, report: SuiteReport):
   if (base.together !== undefined) return;
   const areFirstSteps = report.tests.every(({ part }) => part === FIRST_STEPS);
   if (!areFirstSteps && options.seed === undefined) io.out(said(io, GRADER_HAS_MORE));
+  if (options.impl !== undefined && base.lab.dialect === undefined) showNextStep(io, lab, report.tests);
   if (isPass) showNext(io, base.lab.dialect === undefined ? lab : base.lab, report, options);
   if (options.impl === undefined && options.patch === undefined) showOwnWork(io, lab);
 }

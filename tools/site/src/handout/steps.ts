@@ -1,0 +1,126 @@
+/* Finds the steps in a handout. The site, the terminal and the documents check all use this parser. */
+
+/** A part of a lab, with its tests. */
+export interface PartTests {
+  readonly id: string;
+  readonly tests: readonly { readonly id: string }[];
+}
+
+/** One step of a handout. */
+export interface Step {
+  /** The step's number, such as `7`. Unnumbered steps count within their part: `0.1`, `0.2`. */
+  readonly id: string;
+  readonly title: string;
+  /** The part that most tests of the step's section are in. A step may also have tests of another part. */
+  readonly part: string;
+  /** The line of the handout where the step begins. */
+  readonly line: number;
+  /** The step's Markdown, without its title. */
+  readonly text: string;
+  /** Empty if the step only prepares the next one. */
+  readonly tests: readonly string[];
+}
+
+/** The text from one `#` or `##` heading to the next. */
+export interface Section {
+  readonly title: string;
+  /** The Markdown between the heading and the first step. */
+  readonly text: string;
+  readonly steps: readonly Step[];
+}
+
+/** A step begins with `**7. Title.**`, or with `<!-- step: Title. Tests: … -->` if readers shouldn't see a number. */
+const NUMBERED = /^\*\*(\d+)\. ([^]+?)\*\*/;
+const UNNUMBERED = /^<!-- step: (.+?)(?:[.。].*)?-->/;
+/** A list of tests, up to the end of its paragraph. */
+const TEST_LIST = /(?:\bTests:|测试：)[^]*?(?:\n\s*\n|$)/g;
+
+interface Block {
+  readonly line: number;
+  text: string;
+}
+
+/** Splits a handout into its sections and steps. Each test belongs to at most one step. */
+export function sectionsOf(handout: string, parts: readonly PartTests[]): Section[] {
+  const sections = blocksOf(handout);
+  const all = sections.flatMap(([, ...blocks]) => blocks);
+  const owners = parts.flatMap(({ id: part, tests }) =>
+    tests.map(({ id }) => ({ id, part, block: ownerOf(id, all) })),
+  );
+  return sections.map(([head, ...blocks]) => {
+    const [, title = '', text = head.text] = /^#{1,2} +(.*)\n([^]*)/.exec(head.text) ?? [];
+    const part = commonest(
+      owners.filter(({ block }) => blocks.some((one) => one === block)).map((one) => one.part),
+    );
+    const steps = blocks.map((block, i): Step => {
+      const tests = owners
+        .filter((owner) => owner.block === block)
+        .map(({ id }) => id)
+        .sort((a, b) => positionOf(a, block) - positionOf(b, block));
+      return { ...titled(block, `${part}.${i + 1}`), part, line: block.line, tests };
+    });
+    return { title: title.trim(), text, steps };
+  });
+}
+
+/** Lists the steps of a handout, in order. */
+export function stepsOf(handout: string, parts: readonly PartTests[]): Step[] {
+  return sectionsOf(handout, parts).flatMap(({ steps }) => steps);
+}
+
+/** Lists the tests that belong to none of the steps. */
+export function testsWithoutStep(steps: readonly Step[], parts: readonly PartTests[]): string[] {
+  const named = new Set(steps.flatMap(({ tests }) => tests));
+  return parts.flatMap(({ tests }) => tests.map(({ id }) => id)).filter((id) => !named.has(id));
+}
+
+/** Returns, for each section, the block with its heading and then a block for each step. */
+function blocksOf(handout: string): [Block, ...Block[]][] {
+  const sections: [Block, ...Block[]][] = [];
+  let isFenced = false;
+  const lines = handout.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+  for (const [i, text] of lines.entries()) {
+    if (/^\s*(```|~~~)/.test(text)) isFenced = !isFenced;
+    const block = { line: i + 1, text: '' };
+    if (i === 0 || (!isFenced && /^#{1,2} /.test(text))) sections.push([block]);
+    if (!isFenced && (NUMBERED.test(`${text}\n${lines[i + 1] ?? ''}`) || UNNUMBERED.test(text)))
+      sections.at(-1)?.push({ ...block });
+    const open = sections.at(-1)?.at(-1);
+    if (open !== undefined) open.text += `${text}\n`;
+  }
+  return sections;
+}
+
+function commonest(items: readonly string[]): string {
+  const countOf = (item: string): number => items.filter((one) => one === item).length;
+  return items.toSorted((a, b) => countOf(b) - countOf(a))[0] ?? '';
+}
+
+/** A test belongs to the first step that lists it after "Tests:", or else to the last step that mentions it. */
+function ownerOf(test: string, blocks: readonly Block[]): Block | undefined {
+  const name = `\`${test}\``;
+  return (
+    blocks.find(({ text }) => text.match(TEST_LIST)?.some((list) => list.includes(name))) ??
+    blocks.findLast(({ text }) => text.includes(name))
+  );
+}
+
+function positionOf(test: string, { text }: Block): number {
+  return text.indexOf(`\`${test}\``);
+}
+
+function titled({ text }: Block, unnumbered: string): Pick<Step, 'id' | 'title' | 'text'> {
+  const [bold, id, words] = NUMBERED.exec(text) ?? [];
+  if (bold === undefined || id === undefined || words === undefined) {
+    const [comment = '', title = ''] = UNNUMBERED.exec(text) ?? [];
+    return { id: unnumbered, title: title.trim(), text: text.slice(comment.length) };
+  }
+  const title = words.replace(/\s+/g, ' ').replace(/[.。]$/, '');
+  const rest = text.slice(bold.length);
+  // A title without a full stop is the start of the step's first sentence.
+  return {
+    id,
+    title: title.replace(/[,，:：]$/, ''),
+    text: /[.。]$/.test(words) ? rest.trimStart() : words + rest,
+  };
+}
