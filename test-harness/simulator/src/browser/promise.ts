@@ -9,11 +9,19 @@ import type { RejectionListener } from '../world/engine.ts';
 type Handler = ((value: unknown) => unknown) | null | undefined;
 type Settle = (value?: unknown) => void;
 
+/** A promise of any class, with the functions that settle it. */
+interface Capability {
+  readonly promise: SimPromise;
+  readonly resolve: Settle;
+  readonly reject: Settle;
+}
+
 /** One call of `then`. */
 interface Reaction {
   readonly onFulfilled: Handler;
   readonly onRejected: Handler;
-  readonly derived: SimPromise;
+  /** Only a subclass needs a capability. */
+  readonly derived: SimPromise | Capability;
 }
 
 let jobs: (() => void)[] = [];
@@ -50,7 +58,7 @@ export function divertRejections(next: RejectionListener, body: () => void): voi
 /** The executor for promises that this module settles itself. They don't need resolving functions. */
 const INTERNAL = (): void => undefined;
 
-/** A replacement for the global `Promise`. It ignores `Symbol.species`: `then` always returns a plain promise. */
+/** A replacement for the global `Promise`. */
 export class SimPromise {
   #state: 'pending' | 'fulfilled' | 'rejected' = 'pending';
   #value: unknown;
@@ -63,6 +71,10 @@ export class SimPromise {
     if (executor !== INTERNAL) this.#execute(executor);
   }
 
+  static get [Symbol.species](): unknown {
+    return this;
+  }
+
   get [Symbol.toStringTag](): string {
     return 'Promise';
   }
@@ -72,13 +84,15 @@ export class SimPromise {
     onFulfilled?: ((value: unknown) => A | PromiseLike<A>) | null,
     onRejected?: ((reason: unknown) => B | PromiseLike<B>) | null,
   ): Promise<A | B> {
-    const reaction = { onFulfilled, onRejected, derived: new SimPromise(INTERNAL) };
+    const species = speciesOf(this);
+    const derived = species === SimPromise ? new SimPromise(INTERNAL) : capabilityOf(species);
+    const reaction = { onFulfilled, onRejected, derived };
     if (this.#state !== 'pending') this.#react(reaction);
     else if (this.#reactions === undefined) this.#reactions = [reaction];
     else this.#reactions.push(reaction);
     if (this.#state === 'rejected' && !this.#isHandled && !unhandled.delete(this)) handledLate.push(this);
     this.#isHandled = true;
-    return reaction.derived as Promise<A | B>;
+    return (#state in derived ? derived : derived.promise) as Promise<A | B>;
   }
 
   catch<B = never>(onRejected?: ((reason: unknown) => B | PromiseLike<B>) | null): Promise<unknown> {
@@ -86,56 +100,78 @@ export class SimPromise {
   }
 
   finally(onSettled?: (() => unknown) | null): Promise<unknown> {
+    const species = speciesOf(this);
     if (typeof onSettled !== 'function') return this.then(undefined, undefined);
     return this.then(
-      (value) => SimPromise.resolve(onSettled()).then(() => value),
+      (value) => SimPromise.#adopt(species, onSettled()).then(() => value),
       (reason) =>
-        SimPromise.resolve(onSettled()).then(() => {
+        SimPromise.#adopt(species, onSettled()).then(() => {
           throw reason;
         }),
     );
   }
 
   static resolve(value?: unknown): SimPromise {
-    if (value instanceof SimPromise) return value;
-    const promise = new SimPromise(INTERNAL);
-    promise.#resolve(value);
-    return promise;
+    if (!isObject(this)) throw new TypeError('PromiseResolve called on non-object');
+    return SimPromise.#adopt(this, value);
   }
 
   static reject(reason?: unknown): SimPromise {
-    return new SimPromise((_, reject) => reject(reason));
+    if (!isObject(this)) throw new TypeError('PromiseReject called on non-object');
+    const { promise, reject } = capabilityOf(this);
+    reject(reason);
+    return promise;
   }
 
   static all(items: Iterable<unknown>): SimPromise {
-    return new SimPromise((resolve, reject) =>
-      gather(items, (promise, keep) => promise.then(keep, reject), resolve),
-    );
+    return combine(this, 'all', items, ({ resolve, reject }) => ({
+      watch: (promise, keep) => promise.then(keep, reject),
+      finish: resolve,
+    }));
   }
 
   static allSettled(items: Iterable<unknown>): SimPromise {
-    const watch = (promise: SimPromise, keep: Settle): unknown =>
-      promise.then(
-        (value) => keep({ status: 'fulfilled', value }),
-        (reason) => keep({ status: 'rejected', reason }),
-      );
-    return new SimPromise((resolve) => gather(items, watch, resolve));
+    return combine(this, 'allSettled', items, ({ resolve }) => ({
+      watch: (promise, keep) =>
+        promise.then(
+          (value) => keep({ status: 'fulfilled', value }),
+          (reason) => keep({ status: 'rejected', reason }),
+        ),
+      finish: resolve,
+    }));
   }
 
   static any(items: Iterable<unknown>): SimPromise {
-    return new SimPromise((resolve, reject) =>
-      gather(
-        items,
-        (promise, keep) => promise.then(resolve, keep),
-        (errors) => reject(new AggregateError(errors, 'All promises were rejected')),
-      ),
-    );
+    return combine(this, 'any', items, ({ resolve, reject }) => ({
+      watch: (promise, keep) => promise.then(resolve, keep),
+      finish: (errors) => reject(new AggregateError(errors, 'All promises were rejected')),
+    }));
   }
 
   static race(items: Iterable<unknown>): SimPromise {
-    return new SimPromise((resolve, reject) => {
-      for (const item of items) void SimPromise.resolve(item).then(resolve, reject);
-    });
+    return combine(this, 'race', items, ({ resolve, reject }) => ({
+      watch: (promise) => promise.then(resolve, reject),
+      finish: () => undefined,
+    }));
+  }
+
+  /** Returns the value if it's a promise of exactly this class, or else a new promise that follows it. */
+  static #adopt(constructor: unknown, value: unknown): SimPromise {
+    if (isObject(value) && #state in value && value.constructor === constructor) return value;
+    if (constructor === SimPromise) {
+      const promise = new SimPromise(INTERNAL);
+      promise.#resolve(value);
+      return promise;
+    }
+    const { promise, resolve } = capabilityOf(constructor);
+    resolve(value);
+    return promise;
+  }
+
+  static #conclude(derived: Reaction['derived'], isFulfilled: boolean, value: unknown): void {
+    if (!(#state in derived)) (isFulfilled ? derived.resolve : derived.reject)(value);
+    else if (isFulfilled) derived.#resolve(value);
+    else derived.#settle('rejected', value);
   }
 
   /** Calls `executor` with `resolve` and `reject` functions. Only the first call to either one has any effect. */
@@ -159,8 +195,7 @@ export class SimPromise {
   }
 
   #resolve(value: unknown): void {
-    if ((typeof value !== 'object' || value === null) && typeof value !== 'function')
-      return this.#settle('fulfilled', value);
+    if (!isObject(value)) return this.#settle('fulfilled', value);
     if (value === this)
       return this.#settle('rejected', new TypeError('Chaining cycle detected for promise #<Promise>'));
     let then: unknown;
@@ -186,35 +221,78 @@ export class SimPromise {
     jobs.push(() => {
       const isFulfilled = this.#state === 'fulfilled';
       const handler = isFulfilled ? onFulfilled : onRejected;
-      if (typeof handler !== 'function')
-        return isFulfilled ? derived.#resolve(this.#value) : derived.#settle('rejected', this.#value);
+      if (typeof handler !== 'function') return SimPromise.#conclude(derived, isFulfilled, this.#value);
       let result: unknown;
       try {
         result = handler(this.#value);
       } catch (error) {
-        return derived.#settle('rejected', error);
+        return SimPromise.#conclude(derived, false, error);
       }
-      derived.#resolve(result);
+      SimPromise.#conclude(derived, true, result);
     });
   }
 }
 Object.defineProperty(SimPromise, 'name', { value: 'Promise' });
 
-/** Calls `finish` with each item's result, in order, once `watch` has collected them all. */
-function gather(
+function isObject(value: unknown): value is object {
+  return (typeof value === 'object' && value !== null) || typeof value === 'function';
+}
+
+/** Returns the class of the promises that `then` derives from this one. */
+function speciesOf({ constructor }: { readonly constructor: unknown }): unknown {
+  if (constructor === SimPromise || constructor === undefined) return SimPromise;
+  if (!isObject(constructor)) throw new TypeError('The .constructor property is not an object');
+  return Reflect.get(constructor, Symbol.species) ?? SimPromise;
+}
+
+/** Creates a promise of any class. Its constructor must call the executor, as `Promise` does. */
+function capabilityOf(constructor: unknown): Capability {
+  let resolve: Settle | undefined;
+  let reject: Settle | undefined;
+  const promise = new (constructor as typeof SimPromise)((...given) => {
+    if (resolve !== undefined || reject !== undefined)
+      throw new TypeError('Promise executor has already been invoked with non-undefined arguments');
+    [resolve, reject] = given;
+  });
+  if (typeof resolve !== 'function' || typeof reject !== 'function')
+    throw new TypeError('Promise resolve or reject function is not callable');
+  return { promise, resolve, reject };
+}
+
+/** How `all`, `allSettled`, `any` and `race` differ. */
+interface Combinator {
+  /** Subscribes to one item, and may pass its result to `keep`. */
+  readonly watch: (promise: SimPromise, keep: Settle) => unknown;
+  /** Gets the results in the items' order, once all of them have been kept. */
+  readonly finish: (results: unknown[]) => void;
+}
+
+function combine(
+  constructor: typeof SimPromise,
+  name: string,
   items: Iterable<unknown>,
-  watch: (promise: SimPromise, keep: Settle) => unknown,
-  finish: (results: unknown[]) => void,
-): void {
+  combinatorOf: (capability: Capability) => Combinator,
+): SimPromise {
+  if (!isObject(constructor)) throw new TypeError(`Promise.${name} called on non-object`);
+  const capability = capabilityOf(constructor);
+  const { watch, finish } = combinatorOf(capability);
   const results: unknown[] = [];
   let missing = 1;
-  for (const item of items) {
-    const index = results.push(undefined) - 1;
-    missing++;
-    watch(SimPromise.resolve(item), (result) => {
-      results[index] = result;
-      if (--missing === 0) finish(results);
-    });
+  try {
+    for (const item of items) {
+      const index = results.push(undefined) - 1;
+      let isKept = false;
+      missing++;
+      watch(constructor.resolve(item), (result) => {
+        if (isKept) return;
+        isKept = true;
+        results[index] = result;
+        if (--missing === 0) finish(results);
+      });
+    }
+    if (--missing === 0) finish(results);
+  } catch (error) {
+    capability.reject(error);
   }
-  if (--missing === 0) finish(results);
+  return capability.promise;
 }

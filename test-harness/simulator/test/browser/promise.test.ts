@@ -42,6 +42,11 @@ const { program } = fc.letrec<{ program: Program }>((tie) => {
               return next?.(P, log);
             }),
       ),
+      one.map(
+        (inner): Program =>
+          (P, log) =>
+            inner(class extends P<never> {} as never, log),
+      ),
       fc.tuple(combinator, many).map(
         ([name, items]): Program =>
           (P, log) =>
@@ -72,6 +77,34 @@ test('handlers run in the same order, with the same values, as with the native P
     }),
     { seed: 1, numRuns: 300 },
   ));
+
+test.each(['resolve', 'reject', 'all', 'allSettled', 'any', 'race'] as const)(
+  'Promise.%s throws the same error as the native one if it is passed as a callback',
+  (name) => {
+    const errorOf = (P: PromiseConstructor): unknown => {
+      try {
+        return [[]].map(P[name] as never);
+      } catch (error) {
+        return error;
+      }
+    };
+    expect(errorOf(Promise)).toBeInstanceOf(TypeError);
+    expect(errorOf(SimPromise as never)).toEqual(errorOf(Promise));
+  },
+);
+
+test('a subclass derives promises of its own class, unless it names another species', () => {
+  class Sub extends SimPromise {}
+  class Plain extends SimPromise {
+    static override get [Symbol.species](): unknown {
+      return SimPromise;
+    }
+  }
+  const derived = [Sub.resolve(), Sub.all([]), Sub.resolve().then(), Sub.resolve().finally(() => 1)];
+  expect(derived.map((promise) => promise.constructor)).toEqual([Sub, Sub, Sub, Sub]);
+  expect(Plain.resolve().then().constructor).toBe(SimPromise);
+  drain();
+});
 
 test('a rejection is reported if it has no handler when the jobs end, and again when it gets one', () => {
   const reports: unknown[] = [];

@@ -3,6 +3,7 @@ import * as api from '@lockstep/api';
 import { makeGlobals, positionWithout } from '@lockstep/runner/browser';
 import type { Implementation } from '@lockstep/simulator/suite';
 import type { Code } from '../formats.ts';
+import { HELPERS } from './helpers.ts';
 import { LANGUAGE } from './platform.ts';
 import type { Watchdog } from './watchdog.ts';
 
@@ -66,20 +67,12 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
           const target = code.modules[path]?.imports?.[specifier];
           return target === undefined ? api : load(target);
         };
-        // TypeScript's generated code looks up its helper functions on `this`, so we can pass in our own.
-        compile(path).call({ __rest: rest }, module.exports, module, require, ...given, steps.get(path));
+        compile(path).call(HELPERS, module.exports, module, require, ...given, steps.get(path));
         return module.exports;
       };
       return { ...load(code.entry) };
     },
   };
-}
-
-/** Implements `const { a, ...others } = source`. TypeScript's own helper would drop a key named `__proto__`. */
-function rest(source: object, taken: readonly PropertyKey[]): object {
-  const others = { ...source };
-  for (const key of taken) Reflect.deleteProperty(others, key);
-  return others;
 }
 
 function urlOf(label: string, path: string): string {
