@@ -63,6 +63,9 @@ export function viewOf(
     why: failure?.why ?? [],
     notes: [
       ...(trace.length === 0 ? ['The run crashed its process, so there is no recording.'] : []),
+      ...(trace.at(-1)?.phrase?.id === 'trace/test cut short'
+        ? ["The test stopped early, because it can't go on without a node that you crashed."]
+        : []),
       ...(first > 1 ? [`The first ${first - 1} events of this run were dropped.`] : []),
     ],
   };

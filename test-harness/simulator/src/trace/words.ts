@@ -8,6 +8,7 @@ const ENGLISH = {
   'down since': '{boot}, down since {at} ms',
   'with a snapshot': '{boot}, with a snapshot {reach}',
   crash: 'crash',
+  'test cut short': 'the test needs a node that you crashed, and stops',
   'crash, as asked': 'crash (added by you)',
   'crash in an event': 'crash while handling an event',
   'crash in a write': '{crash} (1 pending write: {fate})',

@@ -26,6 +26,9 @@ import type { World } from './world.ts';
 /** The number that the script uses for breaking ties between events. */
 const SCRIPT = 65_535;
 
+/** The time that a client machine gets to boot. */
+const BOOT_US = 1_000;
+
 /** What a script needs besides the world. */
 export interface ScriptOptions {
   readonly seed: string;
@@ -69,6 +72,11 @@ export class ScriptScheduler {
     if (this.#isCutShort) return this.#world.finish();
     const violation = ViolationError.violationOf(error);
     if (violation !== undefined) return this.#world.fail(violation);
+    // A test may rely on a node that the user has crashed.
+    if (this.#world.whatIf?.crashes[0] !== undefined) {
+      this.#world.trace('note', undefined, say('test cut short', {}));
+      return this.#world.finish();
+    }
     // The script threw, which is a bug in the suite. Don't report it as a failure of the submission.
     this.#world.abort(error);
   }
@@ -315,6 +323,12 @@ function invoke<R>(
 ): Promise<R> {
   return new Promise<R>((resolve, reject) => {
     const { incarnation } = node;
+    // Tests expect their clients to be up. If the user has crashed one, the test waits for it.
+    const backUs = node.role === 'client' ? world.whatIf?.backUs(node.id, world.nowUs) : undefined;
+    if (backUs !== undefined && incarnation === undefined)
+      return scheduler.schedule(backUs + BOOT_US, () =>
+        resolve(invoke(world, scheduler, node, name, body, cuts)),
+      );
     if (cuts.skipsCall() || incarnation === undefined || !incarnation.isBooted) {
       const error = new Interrupted(`${node.id} is ${incarnation === undefined ? 'down' : 'booting'}`);
       return scheduler.schedule(world.nowUs, () => reject(error));

@@ -38,6 +38,11 @@ export class WhatIf {
     return isWanted ? new WhatIf(overrides) : undefined;
   }
 
+  /** If the user has crashed this node and it isn't back yet, returns when it boots again. */
+  backUs(node: NodeId, nowUs: number): number | undefined {
+    return this.crashes.find((one) => one.node === node && one.atUs <= nowUs && nowUs <= one.backUs)?.backUs;
+  }
+
   /** Applies the changes to a message. `message` is its id in the trace. */
   refine(fate: MessageFate, message: string): void {
     if (this.#overrides[`lose:${message}`] !== undefined) {

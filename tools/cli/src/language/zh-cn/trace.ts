@@ -8,6 +8,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'down since': '{boot}（自 {at} ms 起停机）',
   'with a snapshot': '{boot}，带有快照（{reach}）',
   crash: '崩溃',
+  'test cut short': '测试需要的节点已被你设为崩溃，测试结束',
   'crash, as asked': '崩溃（手动添加）',
   'crash in an event': '在处理事件时崩溃',
   'crash in a write': '{crash}（1 次未完成的写入：{fate}）',
