@@ -30,7 +30,7 @@ button { background: var(--panel); border: 1px solid var(--line); border-radius:
 button:hover { border-color: var(--soft); }
 :focus-visible { outline: 2px solid var(--link); outline-offset: 1px; }
 input[type=search] { background: var(--page); border: 1px solid var(--line); border-radius: .3rem;
-  padding: .1rem .4rem; width: 12rem; }
+  padding: .1rem .4rem; width: 9rem; }
 .verdict { margin: .4rem 0; padding: .4rem .7rem; background: var(--panel); border-left: 4px solid var(--bad);
   border-radius: 0 .3rem .3rem 0; overflow-wrap: anywhere; max-width: 130ch; }
 .verdict.good { border-left-color: var(--good); color: inherit; }
@@ -39,6 +39,7 @@ a { color: var(--link); } nav { display: flex; gap: 1rem; margin-bottom: .4rem; 
 summary { cursor: pointer; color: var(--soft); }
 .keys { display: grid; grid-template-columns: max-content 1fr; gap: .1rem .8rem; }
 .tools { display: flex; flex-wrap: wrap; gap: .35rem .5rem; align-items: center; margin: .5rem 0 .3rem; }
+.tools [aria-pressed=true] { border-color: var(--link); color: var(--link); }
 .picture { position: relative; overflow: hidden; border: 1px solid var(--line); border-radius: .3rem;
   cursor: crosshair; touch-action: pan-y; user-select: none; }
 .picture canvas { display: block; }

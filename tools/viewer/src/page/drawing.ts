@@ -1,6 +1,7 @@
 import type { Role } from '@lockstep/simulator/trace';
 import type { Axis } from './axis.ts';
 import { barsOf, type Bar } from './bars.ts';
+import { everything, type Focus } from './focus.ts';
 import { MARKER_RADIUS, spreadMarkers } from './markers.ts';
 import type { Message, Run, Span } from './run.ts';
 import { say } from './words.ts';
@@ -34,17 +35,20 @@ export const TOP = 20;
 /** The space left of the lanes, for node names. */
 export const GUTTER = 52;
 const LANE = { least: 24, most: 54 };
+/** The height that all lanes share. The path's picture is lower, so that a laptop shows its explanation too. */
+const ROOM = { everything: 380, path: 190 };
 /** The height of a row of operations, including the gap below it. */
 const ROW = 12;
 
 /** Returns the height of each lane. */
-export function laneHeight({ view: { nodes } }: Run): number {
-  return Math.max(LANE.least, Math.min(LANE.most, Math.floor(380 / Math.max(1, nodes.length))));
+export function laneHeight(run: Run, { nodes, isPartial }: Focus = everything(run)): number {
+  const room = isPartial ? ROOM.path : ROOM.everything;
+  return Math.max(LANE.least, Math.min(LANE.most, Math.floor(room / Math.max(1, nodes.length))));
 }
 
 /** Height of the whole picture. */
-export function pictureHeight(run: Run): number {
-  return TOP + laneHeight(run) * Math.max(1, run.view.nodes.length) + 6;
+export function pictureHeight(run: Run, focus: Focus = everything(run)): number {
+  return TOP + laneHeight(run, focus) * Math.max(1, focus.nodes.length) + 6;
 }
 
 /** Pixels from the left edge of the picture. */
@@ -58,18 +62,33 @@ export class Drawing {
   readonly #run: Run;
   readonly #view: Viewport;
   readonly #palette: Palette;
+  readonly #focus: Focus;
+  /** For each of the run's lanes, its position in the picture, or -1 if it's hidden. */
+  readonly #rows: readonly number[];
+  readonly #messages: readonly Message[];
   readonly #lane: number;
   readonly #fromUs: number;
   readonly #toUs: number;
   /** The bars of the operations that are in view. */
   readonly #bars: readonly Bar[];
 
-  constructor(context: CanvasRenderingContext2D, run: Run, view: Viewport, palette: Palette) {
+  constructor(
+    context: CanvasRenderingContext2D,
+    run: Run,
+    view: Viewport,
+    palette: Palette,
+    focus: Focus = everything(run),
+  ) {
     this.#context = context;
     this.#run = run;
     this.#view = view;
     this.#palette = palette;
-    this.#lane = laneHeight(run);
+    this.#focus = focus;
+    this.#rows = run.view.nodes.map((node) => focus.nodes.indexOf(node));
+    this.#messages = focus.isPartial
+      ? run.messages.filter((one) => focus.shows(one) && this.#hasRow(one.from) && this.#hasRow(one.to))
+      : run.messages;
+    this.#lane = laneHeight(run, focus);
     this.#fromUs = view.axis.timeAt(view.left);
     this.#toUs = view.axis.timeAt(view.left + (view.width - GUTTER) / view.scale);
     const seen = run.operations.filter((operation) => this.#isSeen(operation));
@@ -94,7 +113,7 @@ export class Drawing {
     this.#drawOperations();
     const path = new Set(steps);
     this.#drawMessages(path);
-    this.#drawMarks();
+    this.#drawMarks(path);
     this.#drawPathMessages(path);
     this.#drawOperationLabels();
     this.#drawNumbers(steps);
@@ -108,7 +127,11 @@ export class Drawing {
 
   /** The middle of a lane. */
   #y(lane: number): number {
-    return TOP + this.#lane * (lane + 0.5);
+    return TOP + this.#lane * ((this.#rows[lane] ?? -1) + 0.5);
+  }
+
+  #hasRow(lane: number): boolean {
+    return (this.#rows[lane] ?? -1) >= 0;
   }
 
   #drawTimes(): void {
@@ -130,8 +153,8 @@ export class Drawing {
   #drawLanes(): void {
     const context = this.#context;
     context.fillStyle = this.#palette.line;
-    for (let lane = 0; lane < this.#run.view.nodes.length; lane++)
-      context.fillRect(GUTTER, Math.round(this.#y(lane)), this.#view.width - GUTTER, 1);
+    for (const node of this.#focus.nodes)
+      context.fillRect(GUTTER, Math.round(this.#y(this.#run.lane(node))), this.#view.width - GUTTER, 1);
   }
 
   #drawNames(): void {
@@ -140,12 +163,12 @@ export class Drawing {
     context.fillRect(0, TOP, GUTTER - 2, this.#view.height);
     context.fillStyle = this.#palette.ink;
     context.textAlign = 'right';
-    for (const [lane, node] of this.#run.view.nodes.entries())
-      context.fillText(node.slice(0, 6), GUTTER - 8, this.#y(lane));
+    for (const node of this.#focus.nodes)
+      context.fillText(node.slice(0, 6), GUTTER - 8, this.#y(this.#run.lane(node)));
   }
 
-  #isSeen({ fromUs, toUs }: Pick<Span, 'fromUs' | 'toUs'>): boolean {
-    return toUs >= this.#fromUs && fromUs <= this.#toUs;
+  #isSeen({ lane, fromUs, toUs }: Span): boolean {
+    return this.#hasRow(lane) && toUs >= this.#fromUs && fromUs <= this.#toUs;
   }
 
   /** The rectangle of a span on its lane, at least a pixel wide. */
@@ -238,7 +261,7 @@ export class Drawing {
     const strokes = new Map<string, Path2D>();
     const lanes = this.#run.view.nodes.length + 1;
     const { width } = this.#view;
-    for (const message of this.#run.messages) {
+    for (const message of this.#messages) {
       if (message.endUs < this.#fromUs || message.sentUs > this.#toUs) continue;
       const [start, end] = [Math.round(this.#x(message.sentUs)), Math.round(this.#x(message.endUs))];
       const key = ((start * (width + 999) + end) * lanes + message.from) * lanes + message.to;
@@ -288,7 +311,7 @@ export class Drawing {
   }
 
   /** Marks the nodes' events, with at most one mark per pixel of a lane. */
-  #drawMarks(): void {
+  #drawMarks(path: ReadonlySet<number>): void {
     const context = this.#context;
     const last = new Map<number, number>();
     const first = this.#run.stepAt(this.#fromUs);
@@ -296,11 +319,12 @@ export class Drawing {
     for (let i = first; i <= end; i++) {
       const step = this.#run.steps[i];
       const lane = this.#run.lane(step?.node);
-      if (step === undefined || lane < 0) continue;
+      if (step === undefined || !this.#hasRow(lane)) continue;
       const x = Math.round(this.#x(step.opener.atUs));
       if (last.get(lane) === x) continue;
-      last.set(lane, x);
       const isBad = step.events.some(({ kind }) => kind === 'threw' || kind === 'violation');
+      if (this.#focus.isPartial && !isBad && !path.has(i) && !path.has(this.#run.causeOf(i))) continue;
+      last.set(lane, x);
       context.fillStyle = isBad ? this.#palette.bad : this.#palette.ink;
       const radius = isBad ? 4 : step.changes.length > 0 ? 2.5 : 1.5;
       context.beginPath();
@@ -314,7 +338,7 @@ export class Drawing {
     const context = this.#context;
     context.strokeStyle = this.#palette.accent;
     context.lineWidth = 2.5;
-    for (const message of this.#run.messages) {
+    for (const message of this.#messages) {
       if (!path.has(message.setOff) || !path.has(message.sentBy)) continue;
       const stroke = new Path2D();
       this.#arrow(stroke, message, this.#x(message.sentUs), this.#x(message.endUs), true);
@@ -333,7 +357,7 @@ export class Drawing {
       // If several list items belong to one step, show the last number.
       if (step === undefined || steps[i + 1] === index) return [];
       const lane = this.#run.lane(step.node ?? this.#run.view.why[i]?.node);
-      return [{ i, x: this.#x(step.opener.atUs), y: lane < 0 ? TOP + 9 : this.#y(lane) }];
+      return [{ i, x: this.#x(step.opener.atUs), y: this.#hasRow(lane) ? this.#y(lane) : TOP + 9 }];
     });
     for (const { i, x, y } of spreadMarkers(markers, GUTTER, this.#view.width)) {
       context.fillStyle = i === steps.length - 1 ? bad : accent;

@@ -13,6 +13,9 @@ import {
   type Palette,
   type Viewport,
 } from './drawing.ts';
+import { Find } from './find.tsx';
+import { everything, focusOn, type Focus } from './focus.ts';
+import { Legend } from './legend.tsx';
 import { titleOf, type Run } from './run.ts';
 import { say } from './words.ts';
 
@@ -37,20 +40,31 @@ const ZOOM = 1.6;
 /** A click within this many pixels of a step selects that step. */
 const NEAR = 9;
 
-/** Shows all lanes on one timeline, with the cursor. */
+/** Shows the lanes on one timeline, with the cursor. It opens on the path to the failure, if there is one. */
 export function Timeline(props: Props): VNode {
-  const { run, path, cursor } = props;
+  const { run, path, cursor, onMove } = props;
   const [isTrue, setTrue] = useState(false);
-  const [stretch, setStretch] = useState<Stretch>(WHOLE);
+  const [showsAll, setShowsAll] = useState(false);
   const axis = useMemo(
     () => (isTrue ? trueAxis(run.endUs) : compressedAxis(run.steps, run.endUs)),
     [run, isTrue],
   );
+  const focus = useMemo(
+    () => (showsAll || path.length === 0 ? everything(run) : focusOn(run, path)),
+    [run, path, showsAll],
+  );
   const here = axis.positionOf(cursor.atUs) / axis.length;
+  const [stretch, setStretch] = useState<Stretch>(WHOLE);
+  useLayoutEffect(() => setStretch(focus.isPartial ? around(run, axis, path) : WHOLE), [axis]);
   // Keep the cursor in view.
   useEffect(() => setStretch((now) => including(now, here)), [here]);
   const zoom = (factor: number, around = here): void => setStretch((now) => zoomed(now, factor, around));
-  useZoomKeys(zoom, () => setStretch(WHOLE));
+  const showWhole = (): void => (setStretch(WHOLE), setShowsAll(true));
+  useZoomKeys(zoom, showWhole);
+  const onFind = (step: number): void => {
+    if (!path.includes(step)) setShowsAll(true);
+    onMove(cursorAtStep(run, step));
+  };
   return (
     <section class="timeline" aria-label={say('Timeline')}>
       <div class="tools">
@@ -60,14 +74,18 @@ export function Timeline(props: Props): VNode {
         <button type="button" onClick={() => zoom(1 / ZOOM)} aria-label={say('Zoom out')}>
           −
         </button>
-        <button type="button" onClick={() => setStretch(WHOLE)}>
-          {say('Whole run')}
-        </button>
         {path.length > 0 && (
-          <button type="button" onClick={() => setStretch(around(run, axis, path))}>
+          <button
+            type="button"
+            aria-pressed={focus.isPartial}
+            onClick={() => (setStretch(around(run, axis, path)), setShowsAll(false))}
+          >
             {say('Path to the failure')}
           </button>
         )}
+        <button type="button" aria-pressed={!focus.isPartial} onClick={showWhole}>
+          {say('Whole run')}
+        </button>
         <label>
           <input
             type="checkbox"
@@ -76,36 +94,50 @@ export function Timeline(props: Props): VNode {
           />{' '}
           {say('draw to scale')}
         </label>
-        <Find {...props} />
+        <Find run={run} cursor={cursor} onFind={onFind} />
       </div>
-      <Picture {...props} axis={axis} stretch={stretch} onStretch={setStretch} />
-      <Legend />
+      <Picture {...props} axis={axis} focus={focus} stretch={stretch} onStretch={setStretch} />
+      <Legend
+        hidden={focus.isPartial ? run.view.nodes.length - focus.nodes.length : undefined}
+        onShow={() => setShowsAll(true)}
+      />
     </section>
   );
 }
 
 interface PictureProps extends Props {
   readonly axis: Axis;
+  readonly focus: Focus;
   readonly stretch: Stretch;
   readonly onStretch: (change: (now: Stretch) => Stretch) => void;
 }
 
 /** The lanes. The cursor is a separate element on top of the canvas, so moving it doesn't redraw anything. */
-function Picture({ run, path, cursor, onMove, partsAtUs, axis, stretch, onStretch }: PictureProps): VNode {
+function Picture({
+  run,
+  path,
+  cursor,
+  onMove,
+  partsAtUs,
+  axis,
+  focus,
+  stretch,
+  onStretch,
+}: PictureProps): VNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const width = useWidth(canvas);
   const palette = usePalette();
-  const height = pictureHeight(run);
+  const height = pictureHeight(run, focus);
   const view = viewportOf(axis, stretch, width, height);
   useLayoutEffect(() => {
     const context = contextOf(canvas.current, width, height);
-    if (context !== undefined) new Drawing(context, run, view, palette).draw(path);
-  }, [run, axis, stretch, width, height, palette, path]);
+    if (context !== undefined) new Drawing(context, run, view, palette, focus).draw(path);
+  }, [run, axis, focus, stretch, width, height, palette, path]);
 
   const lanesWidth = Math.max(1, width - GUTTER);
   const pick = ({ clientX, clientY }: { clientX: number; clientY: number }): void => {
     const box = canvas.current?.getBoundingClientRect();
-    if (box !== undefined) onMove(cursorNear(run, view, clientX - box.left, clientY - box.top));
+    if (box !== undefined) onMove(cursorNear(run, focus, view, clientX - box.left, clientY - box.top));
   };
   const pan = (pixels: number): void => onStretch((now) => moved(now, pixels / lanesWidth));
   const wheel = (event: WheelEvent): void => {
@@ -156,53 +188,6 @@ function useWidth(element: RefObject<HTMLElement | null>): number {
   return width;
 }
 
-function Legend(): VNode {
-  return (
-    <p class="legend soft">
-      <span class="mark accent">①</span> {say('on the path to the failure')} · <span class="mark">╱</span>{' '}
-      {say('message')} · <span class="mark some">╱</span> {say('late, duplicated or lost (✕)')} ·{' '}
-      <span class="mark bad">╱</span> {say('refused')} · <span class="mark some">▂</span> {say('cut off')} ·{' '}
-      <span class="mark down">█</span> {say('down or paused')} ·{' '}
-      {say('colours: terms or epochs, darker for the leader')}
-    </p>
-  );
-}
-
-/** A search field that jumps to the next event containing the text. */
-function Find({ run, cursor, onMove }: Pick<Props, 'run' | 'cursor' | 'onMove'>): VNode {
-  const [text, setText] = useState('');
-  const [isGone, setGone] = useState(false);
-  const find = (event: Event): void => {
-    event.preventDefault();
-    const wanted = text.toLowerCase();
-    if (wanted === '') return;
-    const matches = (i: number): boolean =>
-      run.steps[i]?.events.some((one) => `${one.node ?? ''} ${one.text}`.toLowerCase().includes(wanted)) ===
-      true;
-    const count = run.steps.length;
-    for (let i = 1; i <= count; i++) {
-      const at = (cursor.step + i) % count;
-      if (!matches(at)) continue;
-      setGone(false);
-      return onMove(cursorAtStep(run, at));
-    }
-    setGone(true);
-  };
-  return (
-    <form role="search" onSubmit={find}>
-      <input
-        type="search"
-        aria-label={say('Search events')}
-        placeholder={say('Search events')}
-        value={text}
-        onInput={({ currentTarget }) => setText(currentTarget.value)}
-      />
-      <button type="submit">{say('Next')}</button>
-      {isGone && <span role="status">{say(' not found')}</span>}
-    </form>
-  );
-}
-
 /** Pixels at each end of the timeline, so that a marker on the first or last event fits. */
 const MARGIN = 14;
 
@@ -226,14 +211,14 @@ function contextOf(
 }
 
 /** Returns the cursor for a click: the nearest step if there is one, or else the time. */
-function cursorNear(run: Run, view: Viewport, x: number, y: number): Cursor {
+function cursorNear(run: Run, focus: Focus, view: Viewport, x: number, y: number): Cursor {
   const timeAt = (pixels: number): number => view.axis.timeAt(view.left + (pixels - GUTTER) / view.scale);
-  const lane = Math.floor((y - TOP) / laneHeight(run));
+  const node = focus.nodes[Math.floor((y - TOP) / laneHeight(run, focus))];
   let best: number | undefined;
   let distance = NEAR;
   for (let i = run.stepAt(timeAt(x - NEAR)); i <= run.stepAt(timeAt(x + NEAR)); i++) {
     const step = run.steps[i];
-    if (step === undefined || run.lane(step.node) !== lane) continue;
+    if (step === undefined || step.node !== node) continue;
     const away = Math.abs(xOf(step.opener.atUs, view) - x);
     if (away <= distance) [best, distance] = [i, away];
   }
@@ -265,7 +250,8 @@ function including(stretch: Stretch, position: number): Stretch {
 function around(run: Run, axis: Axis, path: readonly number[]): Stretch {
   const places = path.map((step) => axis.positionOf(run.steps[step]?.opener.atUs ?? 0) / axis.length);
   const [first, last] = [Math.min(...places), Math.max(...places)];
-  const size = Math.min(1, Math.max(1e-6, (last - first) * 1.1));
+  // A path of one step still needs some context.
+  const size = Math.min(1, Math.max(20 / run.steps.length, (last - first) * 1.1));
   return within((first + last - size) / 2, size);
 }
 
