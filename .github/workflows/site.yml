@@ -1,9 +1,8 @@
 # Publishes the course on GitHub Pages. In the repository's settings, choose "GitHub Actions" as the source of Pages.
+# This site contains our solutions, and Pages is public even for a private repository. So it runs only by hand.
 name: site
 
 on:
-  push:
-    branches: [main]
   workflow_dispatch:
 
 permissions:
@@ -25,7 +24,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npx lockstep site --out dist/site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist/site
 
@@ -40,4 +39,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

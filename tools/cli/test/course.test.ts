@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { makeLab } from '../../grader/test/helpers.ts';
 import { isInEdition } from '../src/course/edition.ts';
-import { handoutText, workflowText } from '../src/course/texts.ts';
+import { handoutText, SITE_WORKFLOW, workflowText } from '../src/course/texts.ts';
 import { demandJobs } from '../src/mr/demand-jobs.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
 
@@ -72,12 +72,28 @@ describe('the package for the students of a course', () => {
   });
 });
 
+const SITE_WORKFLOWS: [string, string][] = [
+  ["for a course's site", SITE_WORKFLOW],
+  ['for our own site', readFileSync(join(ROOT, '.github/workflows/site.yml'), 'utf8')],
+];
+
+test.each(SITE_WORKFLOWS)('the workflow %s runs only by hand, because Pages is public', (_, text) => {
+  expect(/^on:([^]*?)^\w/m.exec(text)?.[1]?.match(/\w+/g)).toEqual(['workflow_dispatch']);
+});
+
 test.each([
+  ...SITE_WORKFLOWS,
   ['of a course', workflowText([])],
   ['that is an example', readFileSync(join(ROOT, 'examples/github-actions/grade.yml'), 'utf8')],
 ])('the workflow %s uses actions whose Node version GitHub still supports', (_, text) => {
   // The first major versions that run on Node 24.
-  const first = { checkout: 5, 'setup-node': 5, 'upload-artifact': 6 };
+  const first = {
+    checkout: 5,
+    'setup-node': 5,
+    'upload-artifact': 6,
+    'upload-pages-artifact': 5,
+    'deploy-pages': 5,
+  };
   const used = [...text.matchAll(/uses: actions\/([\w-]+)@v(\d+)/g)].map(([, name, major]) => [
     name,
     Number(major),

@@ -18,6 +18,7 @@ import {
   isOfHandout,
   manifestText,
   readmeText,
+  SITE_WORKFLOW,
   workflowText,
 } from './texts.ts';
 
@@ -47,6 +48,9 @@ export async function makeCourse(io: Io, folder: string, options: CourseOptions)
   const added = labs.filter(({ id }) => !hasLab(target, id));
   writeOurs(target, labs, tarball, given);
   if (options.update !== true) writeTheirs(target, labs);
+  // A course from an earlier release doesn't have this workflow yet.
+  const site = join(target, '.github/workflows/site.yml');
+  if (!existsSync(site)) place(site, SITE_WORKFLOW);
   for (const lab of labs) {
     const work = join(target, 'work', lab.id);
     if (added.includes(lab)) writeWork(io, work, lab);

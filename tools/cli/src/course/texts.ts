@@ -65,6 +65,42 @@ jobs:
 `;
 }
 
+/** A GitHub workflow that publishes the course's site. Students' copies have it too, so it runs only by hand. */
+export const SITE_WORKFLOW = `# Publishes the handouts, the editor and the tests on GitHub Pages, which is public.
+# In the repository's settings, choose "GitHub Actions" as the source of Pages. Then run this from the Actions tab.
+name: site
+on: [workflow_dispatch]
+permissions:
+  contents: read
+concurrency: pages
+jobs:
+  build:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm install
+      - run: npx lockstep site --out public
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: public
+  deploy:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: \${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v5
+`;
+
 /** The course's .gitignore. */
 export const GIT_IGNORE = `node_modules/
 .lockstep/
