@@ -82,15 +82,29 @@ export function parseLink(link: string): SharedRun | undefined {
   return checked(json);
 }
 
-/** Reads a run file, or returns `undefined` if the text is something else. @throws {@link NotASharedRun} */
+/**
+ * Reads a run file, or a text that contains a link. Returns `undefined` if the text is something else.
+ *
+ * @throws {@link NotASharedRun}
+ */
 export function parseSharedRun(text: string): SharedRun | undefined {
-  let json: { readonly version?: unknown } | null;
+  let json: { readonly version?: unknown } | string | null;
   try {
     json = JSON.parse(text.replace(/^\ufeff/, ''));
   } catch {
-    return undefined;
+    return parseLink(linkIn(text));
   }
+  if (typeof json === 'string') return parseLink(linkIn(json));
   return String(json?.version).startsWith('lockstep-run/') ? checked(json) : undefined;
+}
+
+/** Finds a link in a message or a shortcut file, even if a mail program has wrapped or quoted its lines. */
+function linkIn(text: string): string {
+  const at = text.indexOf(LINK);
+  if (at < 0) return '';
+  const [data = ''] = /^[\w-]*/.exec(text.slice(at + LINK.length).replace(/[\r\n][\s>]*| /g, '')) ?? [];
+  // Words after the link do no harm, because compressed data marks its own end. Only the length must suit Base64.
+  return LINK + (data.length % 4 === 1 ? data.slice(0, -1) : data);
 }
 
 function checked(json: unknown): SharedRun {

@@ -64,6 +64,19 @@ describe('a shared run', () => {
       { seed: 1, numRuns: 20 },
     ));
 
+  test.each<[string, (link: string) => string]>([
+    ['on a line of its own', (link) => `${link}\r\n`],
+    ['in quotes', (link) => `"${link}"`],
+    ['in a Windows shortcut', (link) => `[InternetShortcut]\r\nURL=${link}\r\nIconIndex=0\r\n`],
+    ['in a quoted mail', (link) => `See\n> ${link.replace(/(?<=#.{9,})(?<=^(.{40})+)/g, '\n> ')}\n\nThanks`],
+    ...['a', 'ab', 'abc', 'abcd'].map((word): [string, (link: string) => string] => [
+      `before the word ${word}`,
+      (link) => `${link} ${word}`,
+    ]),
+  ])('is read from a file with its link %s', (_, around) => {
+    expect(parseSharedRun(around(linkTo('https://example.org/', run)))).toEqual(run);
+  });
+
   test('says when its link was cut short', () => {
     expect(() => parseLink(linkTo('', run).slice(0, -20))).toThrow('is incomplete');
   });

@@ -2,7 +2,7 @@ import { toJson, writeWhole } from '@lockstep/grader/files';
 import { failureContext } from '@lockstep/grader/runs/implementation';
 import type { Files } from '@lockstep/site/formats';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
-import { digestSources } from '@lockstep/test-harness/load';
+import { decodeText, digestSources } from '@lockstep/test-harness/load';
 import { failureFileName, makeFailure, visibleText } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -22,7 +22,9 @@ const FOLDER = join('.lockstep', 'shared');
 export function readSharedRun(source: string): SharedRun | undefined {
   const isLink = source.includes('#/run/');
   try {
-    return isLink ? parseLink(source) : parseSharedRun(readFileSync(resolve(source), 'utf8'));
+    if (isLink) return parseLink(source);
+    const decoded = decodeText(readFileSync(resolve(source)));
+    return decoded.ok ? parseSharedRun(decoded.text) : undefined;
   } catch (error) {
     if (!(error instanceof NotASharedRun)) return undefined;
     throw new UsageError(`${isLink ? 'The link' : source} ${visibleText(error.message)}.`);

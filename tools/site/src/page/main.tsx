@@ -53,7 +53,7 @@ function App(): VNode {
         <span class="last" />
         <Picker
           label={say('Open a run')}
-          accept=".json"
+          accept=".json,.txt,.url"
           onPick={([picked]) => (setFile(picked), (location.hash = '#/file'))}
         />
         {Object.entries(LANGUAGES).map(
