@@ -75,13 +75,23 @@ ${GENERATOR}
 /**
  * Returns a service worker that caches the whole site for offline use. When online, the page itself comes from the
  * network, so updates appear immediately. A new version isn't activated until all tabs with the old one are closed,
- * because the server may no longer have the old files.
+ * because the server may no longer have the old files. Until then, the old worker also serves the new version's
+ * cache. Other pages below the site's path may belong to another course, so the worker leaves them alone.
  */
 function serviceWorker(version: string, paths: readonly string[]): string {
   return `const PREFIX = 'lockstep ' + registration.scope + ' ';
 const CACHE = PREFIX + '${version}';
 const FILES = ${JSON.stringify(paths)};
-const cached = (request) => caches.match(request, { cacheName: CACHE, ignoreVary: true });
+const cached = async (request) => {
+  for (const cacheName of (await caches.keys()).filter((name) => name.startsWith(PREFIX)).reverse()) {
+    const response = await caches.match(request, { cacheName, ignoreVary: true });
+    if (response !== undefined) return response;
+  }
+};
+const page = async (request) => {
+  const response = await fetch(request).catch(() => undefined);
+  return response?.status < 500 ? response : ((await cached('./')) ?? response ?? Response.error());
+};
 oninstall = (event) =>
   event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll([new Request('./', { cache: 'reload' }), ...FILES])));
 onactivate = (event) =>
@@ -93,11 +103,9 @@ onactivate = (event) =>
   );
 onfetch = (event) => {
   const { request } = event;
-  const answer =
-    request.mode === 'navigate'
-      ? fetch(request).catch(() => cached('./'))
-      : cached(request).then((response) => response ?? fetch(request));
-  event.respondWith(answer);
+  if (request.mode !== 'navigate') event.respondWith(cached(request).then((response) => response ?? fetch(request)));
+  else if (request.url.replace(/(index[.]html)?([?#].*)?$/, '') === registration.scope)
+    event.respondWith(page(request));
 };
 `;
 }
