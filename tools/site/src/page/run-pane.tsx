@@ -113,8 +113,10 @@ function Share({ subject, current }: { readonly subject: Subject; readonly curre
   const [link, setLink] = useState('');
   const [status, setStatus] = useState('');
   useEffect(() => (setLink(''), setStatus('')), [current]);
+  // WebKit allows copying only during the click itself, so the click must not wait for this module.
+  const { value: formats } = useLoaded(loadFormats, []);
   const share = async (asFile: boolean): Promise<void> => {
-    const { linkTo, SHARED_RUN_VERSION: version } = await loadFormats();
+    const { linkTo, SHARED_RUN_VERSION: version } = formats ?? (await loadFormats());
     const run: SharedRun = { version, ...subject, ...current };
     if (asFile)
       return download(`${run.test}-${run.seed}.run.json`.replace(/[^\w.-]+/g, '-'), JSON.stringify(run));
