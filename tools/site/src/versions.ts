@@ -23,8 +23,8 @@ export interface Version {
 /** Where the latest change is saved: permanently, until the tab closes, or only in this page's memory. */
 export type Safety = 'stored' | 'tab' | 'memory';
 
-/** The prefix of all our keys. */
-const KEY_PREFIX = 'lockstep/1/';
+/** Earlier sites saved their work under this prefix, which all courses on a host shared. */
+const SHARED_PREFIX = 'lockstep/1/';
 /** Edits update the same version for this long. After that, they start a new version. */
 const DRAFT_MS = 5 * 60_000;
 /** How many versions to keep for each lab. We also keep the last version that passed each part. */
@@ -36,6 +36,7 @@ const KEPT = 12;
  */
 export class Versions {
   readonly #stores: readonly (readonly [Safety, Store])[];
+  readonly #prefix: string;
   readonly #now: () => number;
   readonly #newId: () => string;
   /** For each lab, the version that is being edited and the time when it was created. */
@@ -47,17 +48,31 @@ export class Versions {
   /** By lab. */
   readonly #safety = new Map<string, Safety>();
 
-  /** @param stores the stores in order of preference. A browser may block any of them. */
-  constructor(stores: readonly (readonly [Safety, Store])[], now: () => number, newId: () => string) {
+  /**
+   * @param stores the stores in order of preference. A browser may block any of them.
+   * @param prefix the start of this course's keys.
+   */
+  constructor(
+    stores: readonly (readonly [Safety, Store])[],
+    now: () => number,
+    newId: () => string,
+    prefix = SHARED_PREFIX,
+  ) {
+    this.#prefix = prefix;
     this.#stores = stores;
     this.#now = now;
     this.#newId = newId;
   }
 
-  /** Lists the versions of one lab or of all labs, newest first. */
+  /**
+   * Lists the versions of one lab or of all labs, newest first. Versions from earlier sites come last. We can't tell
+   * which course they belong to, so every course lists them, and none changes them.
+   */
   list(lab?: string): Version[] {
-    const all = [...this.#stores.flatMap(([, store]) => read(store)), ...this.#unsaved.values()];
-    const byAge = all.filter((one) => lab === undefined || one.lab === lab).sort((a, b) => b.at - a.at);
+    const under = (prefix: string): Version[] => this.#stores.flatMap(([, store]) => read(store, prefix));
+    const byAge = [[...under(this.#prefix), ...this.#unsaved.values()], under(SHARED_PREFIX)]
+      .flatMap((versions) => versions.sort((a, b) => b.at - a.at))
+      .filter((one) => lab === undefined || one.lab === lab);
     return byAge.filter((one, i) => byAge.findIndex(({ id }) => id === one.id) === i);
   }
 
@@ -92,12 +107,19 @@ export class Versions {
     const same = all.find((one) => isSame(one.files, files));
     const at = all[0] === undefined ? this.#now() : all[0].at - 1;
     const version = same ?? { id: this.#newId(), lab, at, files, passed: [] };
+    // The current code may come from an earlier site. It must stay ahead of the version that we add.
+    const [current] = all;
+    if (
+      current !== undefined &&
+      this.#stores.some(([, store]) => store.getItem(SHARED_PREFIX + current.id) !== null)
+    )
+      this.#write(current);
     this.#write({ ...version, passed: [...new Set([...version.passed, ...parts])].sort() });
   }
 
   /** Returns the value that {@link setNote} saved under a name. */
   note(name: string): unknown {
-    const key = `${KEY_PREFIX}note/${name}`;
+    const key = `${this.#prefix}note/${name}`;
     const text = this.#notes.get(key) ?? this.#stores.map(([, store]) => store.getItem(key)).find(Boolean);
     try {
       return JSON.parse(text ?? '');
@@ -108,11 +130,11 @@ export class Versions {
 
   /** Saves a small value beside the work, such as a lab's progress. It never displaces a version. */
   setNote(name: string, value: unknown): void {
-    const key = `${KEY_PREFIX}note/${name}`;
+    const key = `${this.#prefix}note/${name}`;
     const text = JSON.stringify(value);
     this.#notes.delete(key);
     for (const [, store] of this.#stores) store.removeItem(key);
-    if (!this.#stores.some(([, store]) => tryToSet(store, `note/${name}`, text))) this.#notes.set(key, text);
+    if (!this.#stores.some(([, store]) => tryToSet(store, key, text))) this.#notes.set(key, text);
   }
 
   #write(version: Version): Safety {
@@ -120,20 +142,20 @@ export class Versions {
     for (const [safety, store] of this.#stores) {
       // If the store is full, delete the oldest versions of any lab. Put them back if that doesn't free enough space.
       const old = spare(this.list()).filter(
-        ({ id }) => id !== version.id && store.getItem(KEY_PREFIX + id) !== null,
+        ({ id }) => id !== version.id && store.getItem(this.#prefix + id) !== null,
       );
       const removed: Version[] = [];
-      while (!tryToSet(store, version.id, text)) {
+      while (!tryToSet(store, this.#prefix + version.id, text)) {
         const oldest = old.pop();
         if (oldest === undefined) break;
-        store.removeItem(KEY_PREFIX + oldest.id);
+        store.removeItem(this.#prefix + oldest.id);
         removed.push(oldest);
       }
-      if (store.getItem(KEY_PREFIX + version.id) === text) {
+      if (store.getItem(this.#prefix + version.id) === text) {
         this.#unsaved.delete(version.id);
         return safety;
       }
-      for (const one of removed) tryToSet(store, one.id, JSON.stringify(one));
+      for (const one of removed) tryToSet(store, this.#prefix + one.id, JSON.stringify(one));
     }
     this.#unsaved.set(version.id, version);
     return 'memory';
@@ -141,8 +163,13 @@ export class Versions {
 
   #remove({ id }: Version): void {
     this.#unsaved.delete(id);
-    for (const [, store] of this.#stores) store.removeItem(KEY_PREFIX + id);
+    for (const [, store] of this.#stores) store.removeItem(this.#prefix + id);
   }
+}
+
+/** Returns the prefix of the keys for the course at an address. Browsers separate storage by host, but not by path. */
+export function prefixAt(address: string): string {
+  return `lockstep/2/${encodeURIComponent(new URL('.', address).pathname)}/`;
 }
 
 /** True if two sets of files have the same names and contents. */
@@ -171,9 +198,9 @@ function spare(versions: readonly Version[]): Version[] {
   });
 }
 
-function tryToSet(store: Store, id: string, text: string): boolean {
+function tryToSet(store: Store, key: string, text: string): boolean {
   try {
-    store.setItem(KEY_PREFIX + id, text);
+    store.setItem(key, text);
     return true;
   } catch {
     return false;
@@ -183,9 +210,9 @@ function tryToSet(store: Store, id: string, text: string): boolean {
 /** A cache of parsed versions, because every keystroke lists all of them. */
 const parsed = new Map<string, readonly [text: string, version: Version]>();
 
-function read(store: Store): Version[] {
+function read(store: Store, prefix: string): Version[] {
   return Array.from({ length: store.length }, (_, i) => store.key(i) ?? '')
-    .filter((key) => key.startsWith(KEY_PREFIX))
+    .filter((key) => key.startsWith(prefix))
     .flatMap((key) => {
       const text = store.getItem(key) ?? '';
       const known = parsed.get(key);

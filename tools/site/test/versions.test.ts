@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Versions, type Store } from '../src/versions.ts';
+import { prefixAt, Versions, type Store } from '../src/versions.ts';
+import EARLIER from './samples/storage-6d09c285.json' with { type: 'json' };
 
 /** A fake browser storage with room for this many characters. */
 function storeOf(room = Infinity): Store {
@@ -109,4 +110,51 @@ test("each lab's latest text and the last one that passed survive any sequence o
     }),
     { seed: 1, numRuns: 100 },
   );
+});
+
+const courseAt = (path: string, local: Store) =>
+  new Versions(
+    [['stored', local]],
+    () => 1000,
+    () => `id${ids++}`,
+    prefixAt(`https://example.org${path}`),
+  );
+
+function earlierStore(): Store {
+  const local = storeOf();
+  for (const [key, text] of Object.entries(EARLIER)) local.setItem(key, text);
+  return local;
+}
+
+test('courses on one host have their own work and notes, even if one is inside the other', () => {
+  const local = storeOf();
+  const paths = ['/', '/2026/', '/2026/spring/', '/2027/'];
+  for (const path of paths) {
+    courseAt(path, local).save('raft', code(path));
+    courseAt(path, local).setNote('place', path);
+  }
+  for (const path of paths) {
+    const later = courseAt(`${path}index.html?lang=en#/lab/raft`, local);
+    expect([texts(later), later.note('place')]).toEqual([[path], path]);
+  }
+});
+
+test('work that an earlier site saved opens whole', () => {
+  const course = courseAt('/2026/', earlierStore());
+  expect(course.list('raft')).toMatchObject([
+    { files: { 'raft.ts': '// 日志复制\n', 'log.ts': 'export {};\n' }, passed: [] },
+    { files: code('// elections\n'), passed: ['0', 'A'] },
+  ]);
+  expect(course.list('kv')).toMatchObject([{ files: { 'kv.ts': '// a store\n' } }]);
+});
+
+test("one course's changes leave that work as it was for the others", () => {
+  const local = earlierStore();
+  const before = courseAt('/2026/', local).list();
+  const course = courseAt('/2027/', local);
+  course.markPassed('raft', code('// elections\n'), ['B']);
+  expect(texts(course)[0]).toBe('// 日志复制\n');
+  for (let i = 0; i < 20; i++) course.save('raft', code(`new ${i}`), true);
+  expect(texts(course)[0]).toBe('new 19');
+  expect(courseAt('/2026/', local).list()).toEqual(before);
 });

@@ -4,6 +4,7 @@ import { messageOf } from '../channel.ts';
 import type { Files, LabSummary } from '../formats.ts';
 import { isSame } from '../versions.ts';
 import { download, loadFormats } from './assets.ts';
+import { BackupReminder, postponeBackup } from './backup.tsx';
 import { useSite } from './context.ts';
 import { say } from '@lockstep/viewer/page/words';
 import { VERSIONS, type Work } from './work.ts';
@@ -40,6 +41,7 @@ export function Picker(props: {
 /** The menu for downloading and opening a student's work. It also shows whether the work is saved. */
 export function WorkMenu({ lab, work, starter }: Props): VNode {
   const [error, setError] = useState<string>();
+  const [, setDownloaded] = useState({});
   const [hasHistory, setHistory] = useState(false);
   const attempt = (action: () => Promise<void>): void =>
     void action().then(
@@ -68,7 +70,7 @@ export function WorkMenu({ lab, work, starter }: Props): VNode {
   return (
     <>
       <div class="bar">
-        <button type="button" onClick={() => attempt(save)}>
+        <button type="button" onClick={() => (attempt(save), postponeBackup(lab.id), setDownloaded({}))}>
           {say('Download')}
         </button>
         <Picker
@@ -82,6 +84,7 @@ export function WorkMenu({ lab, work, starter }: Props): VNode {
         </button>
         {safety === 'stored' && <span class="soft">{say('Saved in this browser')}</span>}
       </div>
+      {safety === 'stored' && <BackupReminder lab={lab.id} onDownload={() => attempt(save)} />}
       {safety !== 'stored' && (
         <p class="notice" role="alert">
           {say("This browser's storage is full or blocked. Download your work before you close this tab.")}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Files } from '../formats.ts';
-import { isSame, Versions, type Safety, type Store } from '../versions.ts';
+import { isSame, prefixAt, Versions, type Safety, type Store } from '../versions.ts';
 
 /** How often a tab looks for changes that another tab has saved. */
 const FOLLOW_MS = 250;
@@ -18,8 +18,11 @@ function stores(): (readonly [Safety, Store])[] {
 }
 
 /** All saved work. */
-export const VERSIONS = new Versions(stores(), Date.now, () =>
-  crypto.getRandomValues(new Uint32Array(2)).join('-'),
+export const VERSIONS = new Versions(
+  stores(),
+  Date.now,
+  () => crypto.getRandomValues(new Uint32Array(2)).join('-'),
+  prefixAt(location.href),
 );
 
 addEventListener('beforeunload', (event) => {
