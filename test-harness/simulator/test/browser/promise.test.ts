@@ -100,9 +100,9 @@ test('a subclass derives promises of its own class, unless it names another spec
       return SimPromise;
     }
   }
-  const derived = [Sub.resolve(), Sub.all([]), Sub.resolve().then(), Sub.resolve().finally(() => 1)];
+  const derived = [Sub.resolve(), Sub.all([]), Sub.resolve().then(String), Sub.resolve().finally(() => 1)];
   expect(derived.map((promise) => promise.constructor)).toEqual([Sub, Sub, Sub, Sub]);
-  expect(Plain.resolve().then().constructor).toBe(SimPromise);
+  expect(Plain.resolve().then(String).constructor).toBe(SimPromise);
   drain();
 });
 
