@@ -3,6 +3,8 @@ export { crashAtWork } from './crash-at-work.ts';
 export { bareMajority, drawMajorityRound, drawnNetwork, LINKS } from './bare-majority.ts';
 export type { MajorityRound, MajorityRounds, Replicas } from './bare-majority.ts';
 export { cut, mend } from './cuts.ts';
+export { LinkTrap } from './link-trap.ts';
+export type { LinkFault, TrappedMessage } from './link-trap.ts';
 export { drawStrikes, strikeEvents } from './strikes.ts';
 export type { Strike } from './strikes.ts';
 export { drawSuccessions, succeed } from './successions.ts';
