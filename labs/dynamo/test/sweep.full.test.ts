@@ -1,7 +1,17 @@
 import { sweepTests } from '@lockstep/test-harness/vitest-sweep';
 import { afterAll, describe, test } from 'vitest';
 
-// No example passes all four parts, so only the reference is varied here.
+// No example has all four parts, so each one runs the parts that it has.
+const log = { impl: 'examples/submissions/dynamo/log', only: /\/[ABD]\// };
+const deltas = { impl: 'examples/submissions/dynamo/deltas', only: /\/A\/|\/C\/(?!.*worlds)|quorum-worlds/ };
+
+/** Sets the log example's pause between fetches, their timeout, and the pause between cleanups without peers. */
+const fetches = (everyMs: number, timeoutMs: number, cleanupMs: number) => [
+  { file: 'dynamo.ts', find: 'sleep(100);', replace: `sleep(${everyMs});` },
+  { file: 'dynamo.ts', find: 'timeoutMs: 500', replace: `timeoutMs: ${timeoutMs}` },
+  { file: 'dynamo.ts', find: 'sleep(1000);', replace: `sleep(${cleanupMs});` },
+];
+
 await sweepTests('dynamo', { afterAll, describe, test }, [
   {
     name: 'rare comparisons, large batches and a late cleanup',
@@ -18,4 +28,8 @@ await sweepTests('dynamo', { afterAll, describe, test }, [
     name: 'frequent comparisons, small batches and an early cleanup',
     constants: { COMPARE_MS: 70, KEYS: 10, REMEMBER_MS: 6000 },
   },
+  { name: 'rare fetches and long timeouts', ...log, changes: fetches(1000, 1000, 15_000) },
+  { name: 'short timeouts and an early cleanup', ...log, changes: fetches(100, 200, 50) },
+  { name: 'rare comparisons', ...deltas, constants: { EVERY_MS: 200, CALL: '{ timeoutMs: 200 }' } },
+  { name: 'frequent comparisons', ...deltas, constants: { EVERY_MS: 70, CALL: '{ timeoutMs: 150 }' } },
 ]);

@@ -8,6 +8,18 @@ const EXAMPLE = 'examples/submissions/shardkv/pulls-and-pushes';
 
 const change = (file: string, find: string, replace: string): Change => ({ file, find, replace });
 
+const raft = (HEARTBEAT_MS: number, ELECTION_TIMEOUT_MIN_MS: number, ELECTION_TIMEOUT_MAX_MS: number) => ({
+  raft: { constants: { HEARTBEAT_MS, ELECTION_TIMEOUT_MIN_MS, ELECTION_TIMEOUT_MAX_MS } },
+});
+
+/** Sets the pauses before a coordinator resends its decision. Other files use the same names. */
+const resends = (firstMs: number, maxMs: number): Change[] => [
+  change('transactions/recovery.ts', 'FIRST_PAUSE_MS = 10', `FIRST_PAUSE_MS = ${firstMs}`),
+  change('transactions/recovery.ts', 'MAX_PAUSE_MS = 320', `MAX_PAUSE_MS = ${maxMs}`),
+];
+
+const TRANSACTIONS = /\/E\//;
+
 await sweepTests('shardkv', { afterAll, describe, test }, [
   {
     name: 'rare polls, one configuration per poll, long timeouts and rare retries',
@@ -38,6 +50,39 @@ await sweepTests('shardkv', { afterAll, describe, test }, [
       INSTALL_TIMEOUT_MS: 400,
       WINDOW: 1000,
     },
+  },
+  { name: 'a Raft with the slowest timings', layers: raft(500, 1100, 2000) },
+  { name: 'a Raft with quick elections', layers: raft(100, 250, 500) },
+  {
+    name: 'short transaction timeouts',
+    only: TRANSACTIONS,
+    constants: {
+      TRANSACTION_TIMEOUT_MS: 400,
+      ATTEMPT_MS: 50,
+      INQUIRY_MS: 100,
+      LOCK_PATIENCE_MS: 50,
+      PREPARE_PATIENCE_MS: 1,
+    },
+    changes: resends(5, 50),
+  },
+  {
+    name: 'long transaction timeouts',
+    only: TRANSACTIONS,
+    constants: {
+      TRANSACTION_TIMEOUT_MS: 2000,
+      ATTEMPT_MS: 1000,
+      VOTE_TIMEOUT_MS: 1000,
+      INQUIRY_MS: 2000,
+      LOCK_PATIENCE_MS: 1000,
+      PREPARE_PATIENCE_MS: 200,
+    },
+    changes: resends(200, 1000),
+  },
+  {
+    name: 'patient transactions, on a Raft with a heartbeat every 300 ms',
+    impl: EXAMPLE,
+    constants: { PATIENCE_MS: 500, MAX_PATIENCE_MS: 4000 },
+    layers: raft(300, 700, 1200),
   },
   {
     name: 'rare polls and rare retries',

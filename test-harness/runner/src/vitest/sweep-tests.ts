@@ -27,6 +27,8 @@ export interface SweepPoint extends Tuning {
   readonly impl?: string;
   /** Tunes the references of lower layers, by lab id. */
   readonly layers?: Readonly<Record<string, Tuning>>;
+  /** Selects the tests by id, if the example lacks a part or the constants affect only one. Default: all tests. */
+  readonly only?: RegExp;
 }
 
 const SWEEP_SEEDS = '2';
@@ -55,12 +57,15 @@ export async function sweepTests(
   const lab = labById(labs, labId);
   const { LOCKSTEP_SEED, LOCKSTEP_SEEDS, LOCKSTEP_SWEEP_TESTS: pattern = '' } = process.env;
   const seeds = seedsFrom({ LOCKSTEP_SEED, LOCKSTEP_SEEDS: LOCKSTEP_SEEDS || SWEEP_SEEDS });
-  const tests = lab.parts.flatMap((part) => part.tests).filter(({ id }) => new RegExp(pattern).test(id));
+  const all = lab.parts.flatMap((part) => part.tests);
+  const tests = all.filter(({ id }) => new RegExp(pattern).test(id));
   if (tests.length === 0) throw new Error(`no test of ${lab.id} matches LOCKSTEP_SWEEP_TESTS`);
   const keeper = new ChildKeeper(afterAll === undefined ? 1 : undefined);
   afterAll?.(async () => keeper.close());
   describe('a correct implementation passes every test', () => {
     for (const point of points) {
+      const isSelected = ({ id }: TestInfo): boolean => point.only?.test(id) ?? true;
+      if (!all.some(isSelected)) throw new Error(`the point "${point.name}" selects no test of ${lab.id}`);
       const body = async (): Promise<void> => {
         const code = { lab, ...(await bundlesOf(labs, lab, point)) };
         const complain = async (one: TestInfo): Promise<string[]> => {
@@ -70,7 +75,7 @@ export async function sweepTests(
           return complaint === undefined ? [] : [`${one.id}: ${complaint}`];
         };
         const complaints: string[] = [];
-        for (const one of tests) complaints.push(...(await complain(one)));
+        for (const one of tests.filter(isSelected)) complaints.push(...(await complain(one)));
         if (complaints.length > 0) throw new Error(complaints.join('\n\n'));
       };
       const subject = point.impl === undefined ? 'the reference' : basename(point.impl);
