@@ -56,7 +56,8 @@ export function boot(context: BootContext<KvSeen>): Driver | Promise<Driver> {
 }
 
 async function bootServer(context: BootContext<KvSeen>, { server }: KvImplementation): Promise<Driver> {
-  const { isAlone, isScaled, clients: _, isDrawn: __, ...options }: KvSettings = context.settings;
+  const settings: KvSettings = context.settings;
+  const { isAlone, isScaled, clients: _, isDrawn: __, checksLockKeys: ___, ...options } = settings;
   const { host, servers } = context;
   const below = new RaftBelow(
     context,

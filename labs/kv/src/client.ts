@@ -87,9 +87,9 @@ export class Client extends ClientMachine {
    * Wraps the clerk for a lock. If the lock got the recording clerk itself, it could tamper with what the judges see.
    */
   #clerkOfLock(clerk: KvClerk, name: string): KvClerk {
-    const { isDrawn }: KvSettings = this.#context.settings;
+    const { isDrawn, checksLockKeys = isDrawn }: KvSettings = this.#context.settings;
     const own = (key: string): string => {
-      if (isDrawn === true && key !== name && !key.startsWith(`${name}/`))
+      if (checksLockKeys === true && key !== name && !key.startsWith(`${name}/`))
         this.misused(say('key of another', { lock: name, key }));
       return key;
     };

@@ -11,6 +11,8 @@ export interface KvSettings extends Pick<
   readonly isAlone?: boolean;
   /** True in randomized tests, which use more judges than the fixed tests do. */
   readonly isDrawn?: boolean;
+  /** True if a lock may use only its own keys. Randomized tests always check that. */
+  readonly checksLockKeys?: boolean;
   /** True in the scale tests, which also watch how a server uses its Raft. */
   readonly isScaled?: boolean;
 }

@@ -250,6 +250,11 @@ export class LocalFiles implements Device {
     this.#errors = count;
   }
 
+  /** How many of the errors from {@link fail} haven't happened yet. */
+  get errorsLeft(): number {
+    return this.#errors;
+  }
+
   /** Wipes a machine's disk. */
   lose(node: NodeId): void {
     this.#disk(node).clear();

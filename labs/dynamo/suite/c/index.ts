@@ -2,7 +2,8 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
-import { manyKeys, storms } from '../worlds/tests.ts';
+import { manyKeys, storms, transitionWorlds } from '../worlds/tests.ts';
+import { highestChange } from './highest-change.ts';
 import { membersChange } from './members-change.ts';
 import { placementAndQuorums } from './placement-and-quorums.ts';
 import { removedMeanwhile } from './removed-meanwhile.ts';
@@ -19,11 +20,13 @@ export const partC = definePart<Cluster>({
     standIns,
     removedMeanwhile,
     membersChange,
+    highestChange,
     storms.C,
     manyKeys,
     quorumWorlds,
     membershipWorlds,
     scaleWorlds.C,
     backlogWorlds.C,
+    transitionWorlds,
   ],
 });

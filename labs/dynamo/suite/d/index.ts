@@ -5,11 +5,12 @@ import { scaleWorlds } from '../scale/tests.ts';
 import { storms } from '../worlds/tests.ts';
 import { assignments } from './assignments.ts';
 import { counter } from './counter.ts';
+import { leavingServers } from './leaving-servers.ts';
 import { set } from './set.ts';
 
 /** Part D. */
 export const partD = definePart<Cluster>({
   id: 'D',
   title: 'Data that merges automatically',
-  tests: [counter, set, released.register, assignments, storms.D, scaleWorlds.D],
+  tests: [counter, set, released.register, assignments, leavingServers, storms.D, scaleWorlds.D],
 });

@@ -7,6 +7,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import * as many from './many-keys.ts';
 import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
 import type { Plan, Storm } from './storm.ts';
+import * as transitions from './transitions.ts';
 
 /** Long partitions and forgetting keys take a lot of virtual time. */
 const TIME_LIMIT_MS = 600_000;
@@ -108,6 +109,25 @@ export const manyKeys = defineGeneralTest<Cluster, many.World>({
   plan: (draw) => drawEach(draw, many.WORLD),
   world: many.worldOf,
   run: many.play,
+});
+
+/** Tests single faults and restarts while keys move. */
+export const transitionWorlds = defineGeneralTest<Cluster, transitions.TransitionPlan>({
+  id: 'dynamo/C/transition-worlds',
+  title: 'Faults and restarts while keys move',
+  about:
+    'Stand-ins hand keys back, and members join and leave. Each time, one message on every link is lost, ' +
+    'delayed or duplicated, or servers crash right after it. A key may have only one copy. If this test ' +
+    'fails, check that a server repeats a handoff until the receiver has the key on disk. Also check ' +
+    'what a server forgets if it restarts afterward (§4.6, §4.9).',
+  points: 1,
+  servers: transitions.SERVERS,
+  timeLimitMs: TIME_LIMIT_MS,
+  situations: { [transitions.HIT]: { atLeast: 4, of: 5 } },
+  avoidable: true,
+  plan: transitions.drawTransitions,
+  world: transitions.worldOf,
+  run: transitions.playTransitions,
 });
 
 /** See `Lab.searched`. */

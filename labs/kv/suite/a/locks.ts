@@ -33,6 +33,29 @@ const nested = defineTest<Cluster>({
   },
 });
 
+/** `kv/A/worlds` carries the points for this rule. */
+const ownKeys = defineTest<Cluster>({
+  id: 'kv/A/lock-keys',
+  title: 'A lock uses only its own keys',
+  about:
+    'Two clients take turns with a lock. The lock may use the key that is its name, and keys that start ' +
+    'with its name and a slash. Any other key could belong to another lock or to the application.',
+  points: 0,
+  servers: 1,
+  network: reliable,
+  settings: { isAlone: true, clients: 2, checksLockKeys: true },
+  async run(cluster) {
+    const begun = [];
+    for (const [seed, client] of cluster.clients.entries()) {
+      const task = takeTurns({ count: 0 }, { seed, isDoubtful: false, holdMs: HOLD_MS, name: 'printer' });
+      begun.push(await cluster.begin(client, 'lock', task));
+    }
+    await cluster.sleep(10 * HOLD_MS);
+    await cluster.stop();
+    await cluster.ended(begun, 2 * SETTLE_MS, `no holder keeps the lock for more than ${HOLD_MS} ms`);
+  },
+});
+
 interface LockTest {
   readonly id: string;
   readonly title: string;
@@ -71,6 +94,7 @@ function contention({ isDoubtful = false, isReliable = false, ...rest }: LockTes
 /** Tests of the lock. */
 export const locks = [
   nested,
+  ownKeys,
   contention({
     id: 'kv/A/lock-contention',
     title: 'Ten clients compete for a lock',

@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { crashAnywhere, goneForGood, halfWritten, hung, oneLeft, swarm } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { eventWorlds, worlds } from '../worlds/tests.ts';
+import { eventWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
 import { allCrash, coordinatorRestart, slowStart } from './coordinator-restarts.ts';
 import { lostDisk } from './lost-disk.ts';
 import { oneExecution, redoneWhileRead } from './nondeterministic-maps.ts';
@@ -37,5 +37,6 @@ export const partB = definePart<Cluster>({
     worlds,
     scaleWorlds,
     eventWorlds,
+    transitionWorlds,
   ],
 });

@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { emptyValues, manyValues, smallMemory } from '../released/index.ts';
 import { scaleJobs } from '../scale/tests.ts';
-import { randomJobs } from '../worlds/tests.ts';
+import { randomJobs, refinedWorlds } from '../worlds/tests.ts';
 import { backups, stuckRecord } from './backup-tasks.ts';
 import { badRecords, failedAttempts, failedJob } from './bad-records-and-failures.ts';
 import { combiner } from './combiner.ts';
@@ -27,5 +27,6 @@ export const partC = definePart<Cluster>({
     failedAttempts,
     randomJobs,
     scaleJobs,
+    refinedWorlds,
   ],
 });

@@ -11,7 +11,7 @@ export const partitionAndOrder = defineTest<Cluster, Input[]>({
     'The application partitions keys by their first letter and sorts the longest words first. Workers ' +
     'must follow both rules, not only when they write a sorted run but also when they merge runs (paper ' +
     '§4.1, §4.2).',
-  points: 3,
+  points: 2,
   servers: 3,
   network: reliable,
   situations: { 'the job was done': 'always' },

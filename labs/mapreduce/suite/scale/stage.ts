@@ -39,6 +39,8 @@ export interface Stage extends Step {
   /** The time limit for the job without failures, and the extra time for each failure. */
   readonly jobMs: number;
   readonly failureMs: number;
+  /** True if a fault never found the call that it was meant to interrupt. */
+  hasSkippedFault: boolean;
 }
 
 export function start(cluster: Cluster, step: Step): Stage {
@@ -85,6 +87,7 @@ export function start(cluster: Cluster, step: Step): Stage {
     workMs,
     jobMs,
     failureMs: stretch(PER_FAILURE_MS, workerTimeoutMs),
+    hasSkippedFault: false,
   };
 }
 

@@ -5,7 +5,7 @@ import { SCALE_BUDGET, SCALE_TIME_LIMIT_MS } from '../../src/numbers.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJobsPlan, drawSearchedSteps, drawSteps, MOST_WORKERS } from './plan.ts';
 import type { JobsPlan, Step } from './plan.ts';
-import { playJobs, playStep } from './steps/index.ts';
+import { NONE_SKIPPED, playJobs, playStep } from './steps/index.ts';
 
 function scaleTest(id: string, plan: (draw: Draw) => Step[], points?: number): Test<Cluster> {
   return defineGeneralTest<Cluster, Step[]>({
@@ -22,11 +22,14 @@ function scaleTest(id: string, plan: (draw: Draw) => Step[], points?: number): T
     network: reliable,
     budget: SCALE_BUDGET,
     timeLimitMs: SCALE_TIME_LIMIT_MS,
-    situations: { 'all jobs were done': 'always' },
+    situations: { 'all jobs were done': 'always', [NONE_SKIPPED]: { atLeast: 2, of: 5 } },
+    avoidable: [NONE_SKIPPED],
     plan,
     world: (steps: Step[]) => ({ servers: Math.max(1, ...steps.map(({ workers }) => workers)) }),
     async run(cluster, steps) {
-      for (const step of steps) await playStep(cluster, step);
+      let skipped = 0;
+      for (const step of steps) if (!(await playStep(cluster, step))) skipped++;
+      if (skipped === 0) cluster.reached(NONE_SKIPPED);
       cluster.reached('all jobs were done');
     },
   });

@@ -58,6 +58,8 @@ export interface FaultsPlan {
   readonly world: Drawn<typeof WORLD>;
   readonly job: DrawnJob;
   readonly blows: readonly Failure[];
+  /** If true, the progress report's number of workers isn't checked. */
+  readonly isPartB?: true;
 }
 
 export function drawFaultsPlan(draw: Draw, blows: number): FaultsPlan {
@@ -66,6 +68,23 @@ export function drawFaultsPlan(draw: Draw, blows: number): FaultsPlan {
     job: drawJob(draw),
     blows: Array.from({ length: blows }, () => drawEach(draw, FAILURE)),
   };
+}
+
+/** The applications with their own `partition` and `compare`, and their counterparts without. */
+const PLAIN_APPS: Partial<Record<DrawnJob['app'], DrawnJob['app']>> = {
+  ordered: 'word-count',
+  'odd-with-all': 'odd',
+};
+
+/** Removes everything that the handout introduces in part C. A combiner may stay, because using it is optional. */
+export function withOnlyPartB({ job, ...plan }: FaultsPlan): FaultsPlan {
+  return { ...plan, job: { ...job, app: PLAIN_APPS[job.app] ?? job.app, isPoisoned: false }, isPartB: true };
+}
+
+/** Gives the job its own `partition` and `compare`, or bad records. */
+export function withPartC(draw: Draw, { job, ...plan }: FaultsPlan): FaultsPlan {
+  const refinement = { app: ['ordered', 'odd-with-all'], isPoisoned: [false, true] } as const;
+  return { ...plan, job: { ...job, ...drawEach(draw, refinement) } };
 }
 
 /** How long the script waits for a phase of the job, and how long for an event that can trigger the fault, in ms. */
@@ -176,7 +195,10 @@ async function failPower(cluster: Cluster, withinMs: number): Promise<void> {
   cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
 }
 
-export async function playFaults(cluster: Cluster, { world, job, blows }: FaultsPlan): Promise<void> {
+export async function playFaults(
+  cluster: Cluster,
+  { world, job, blows, isPartB }: FaultsPlan,
+): Promise<void> {
   const { devices, draw } = cluster;
   const drawn = makeJob(draw, job);
   const { backupTasks, powerFails } = world;
@@ -225,7 +247,8 @@ export async function playFaults(cluster: Cluster, { world, job, blows }: Faults
   if (gone.length > 0 && !isApart) {
     await cluster.sleep(PER_FAILURE_MS);
     const atMost = cluster.workers.length - gone.length;
-    cluster.world.bound('workers after a crash', cluster.progress?.workers ?? 0, { atMost });
+    if (isPartB !== true)
+      cluster.world.bound('workers after a crash', cluster.progress?.workers ?? 0, { atMost });
   }
   return failPower(cluster, SLACK_MS);
 }

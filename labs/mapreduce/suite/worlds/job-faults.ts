@@ -11,6 +11,13 @@ export const STRIKE = {
   since: ['now', 'all mapped', 'one committed'],
 } as const;
 
+/** The situation of a run whose faults didn't all come too late. */
+export const FAULTED = 'a fault happened while a job ran';
+
+function noteFault(cluster: Cluster): void {
+  if (!cluster.isOver) cluster.reached(FAULTED);
+}
+
 async function untilSince(
   cluster: Cluster,
   since: 'now' | 'all mapped' | 'one committed',
@@ -29,6 +36,7 @@ export async function loseOne(
 ): Promise<number> {
   await untilSince(cluster, since, mapTasks);
   const victim = cluster.worker(cluster.draw.integer(0, cluster.workers.length - 1));
+  noteFault(cluster);
   cluster.crash(victim, 'lost');
   if (cluster.draw.chance(0.5)) cluster.restart(victim);
   return cluster.watch.mappers.get(victim) ?? 0;
@@ -47,6 +55,7 @@ export async function pauseOne(
   const { world, draw, workers } = cluster;
   await untilSince(cluster, since, mapTasks);
   const victim = draw.pick([COORDINATOR, ...workers]);
+  noteFault(cluster);
   world.pause(victim);
   await cluster.sleep((usesDefaults ? DEFAULT_WORKER_TIMEOUT_MS : WORKER_TIMEOUT_MS) / 2);
   world.resume(victim);
@@ -62,6 +71,7 @@ export async function partAll(cluster: Cluster, mapTasks: number): Promise<void>
   await cluster.mapsDone(mapTasks - 1);
   for (const from of workers) for (const to of workers) if (from !== to) network.block(from, to);
   await cluster.mapsDone(mapTasks);
+  noteFault(cluster);
   await cluster.sleep(BREAK_MS);
   network.heal();
 }
@@ -72,5 +82,6 @@ export async function hideOne(cluster: Cluster, mapTasks: number): Promise<void>
   await cluster.mapsDone(mapTasks);
   const [victim] = workers.toSorted((a, b) => (watch.mappers.get(b) ?? 0) - (watch.mappers.get(a) ?? 0));
   if (victim === undefined) return;
+  noteFault(cluster);
   for (const other of workers) if (other !== victim) cut(network, [victim], [other]);
 }

@@ -1,6 +1,6 @@
 import { drawEach, drawnNetwork, drawStrikes } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
-import type { Test } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJob, TIME_LIMIT_MS } from './drawn-jobs.ts';
@@ -13,12 +13,15 @@ import {
   UNREPORTED_TASK,
 } from './events.ts';
 import type { EventsPlan } from './events.ts';
-import { drawFaultsPlan, playFaults, STRUCK } from './faults.ts';
+import { drawFaultsPlan, playFaults, STRUCK, withOnlyPartB, withPartC } from './faults.ts';
 import type { FaultsPlan } from './faults.ts';
+import { FAULTED } from './job-faults.ts';
 import { drawJobsPlan, playJobs } from './jobs.ts';
 import type { JobsPlan } from './jobs.ts';
+import { ALL_FAILED, ALL_HIT, drawTransitions, playTransitions, WORKERS } from './transitions.ts';
+import type { TransitionPlan } from './transitions.ts';
 
-function worldsTest(id: string, blows: number, points?: number): Test<Cluster> {
+function worldsTest(id: string, plan: (draw: Draw) => FaultsPlan, points?: number): Test<Cluster> {
   return defineGeneralTest<Cluster, FaultsPlan>({
     id,
     title: 'A random job under random faults',
@@ -33,14 +36,24 @@ function worldsTest(id: string, blows: number, points?: number): Test<Cluster> {
     timeLimitMs: TIME_LIMIT_MS,
     situations: { [STRUCK]: { atLeast: 1, of: 5 } },
     avoidable: true,
-    plan: (draw) => drawFaultsPlan(draw, blows),
+    plan,
     world: ({ world }: FaultsPlan) => ({ servers: world.workers, network: () => drawnNetwork(world) }),
     run: playFaults,
   });
 }
 
 /** The seeds pick the cluster as well as the faults. */
-export const worlds = worldsTest('mapreduce/B/worlds', 5, 6);
+export const worlds = worldsTest('mapreduce/B/worlds', (draw) => withOnlyPartB(drawFaultsPlan(draw, 5)), 6);
+
+/** Like {@link worlds}, but every job uses something from part C. */
+export const refinedWorlds: Test<Cluster> = {
+  ...worldsTest('mapreduce/C/worlds', (draw) => withPartC(draw, drawFaultsPlan(draw, 5)), 1),
+  title: "The paper's refinements under random faults",
+  about:
+    'The faults are those of mapreduce/B/worlds, but the job has its own partition and compare functions, ' +
+    'or skips bad records. The output must still match a sequential run, and the progress report must not ' +
+    'count workers that are gone (paper §3.3, §4).',
+};
 
 function jobsTest(id: string, jobs: number, points?: number): Test<Cluster> {
   return defineGeneralTest<Cluster, JobsPlan>({
@@ -55,7 +68,8 @@ function jobsTest(id: string, jobs: number, points?: number): Test<Cluster> {
     servers: 7,
     network: reliable,
     timeLimitMs: TIME_LIMIT_MS,
-    situations: { 'all jobs were done': 'always' },
+    situations: { 'all jobs were done': 'always', [FAULTED]: { atLeast: 2, of: 5 } },
+    avoidable: [FAULTED],
     plan: (draw) => drawJobsPlan(draw, jobs),
     world: ({ world }: JobsPlan) => ({ servers: world.workers, network: () => drawnNetwork(world) }),
     run: playJobs,
@@ -104,9 +118,29 @@ export const eventWorlds = defineGeneralTest<Cluster, EventsPlan[]>({
   run: playEventJobs,
 });
 
+/** Tests the first messages after a restart or a timeout, and the deadline after many failed attempts. */
+export const transitionWorlds = defineGeneralTest<Cluster, TransitionPlan>({
+  id: 'mapreduce/B/transition-worlds',
+  title: 'Faults right after a restart, and many disk errors in a row',
+  about:
+    'In each of many tiny jobs, machines restart or time out. Then one of the first messages on every ' +
+    'link is lost, delayed or duplicated. In the last jobs, local disks fail up to 24 times in a row. If ' +
+    'this test fails, look for a message that is sent only once, or a pause that grows with each error ' +
+    '(paper §3.3).',
+  points: 1,
+  servers: WORKERS,
+  network: reliable,
+  timeLimitMs: 2 * TIME_LIMIT_MS,
+  settings: { countsEveryJob: true },
+  situations: { [ALL_HIT]: { atLeast: 4, of: 5 }, [ALL_FAILED]: { atLeast: 4, of: 5 } },
+  avoidable: true,
+  plan: drawTransitions,
+  run: playTransitions,
+});
+
 /** See `Lab.searched`. */
 export const searchedWorlds = [
-  worldsTest('mapreduce/search/worlds', 2),
+  worldsTest('mapreduce/search/worlds', (draw) => drawFaultsPlan(draw, 2)),
   jobsTest('mapreduce/search/jobs', 1),
   events,
 ];

@@ -14,6 +14,9 @@ export const CORRECTED_TESTS: readonly string[] = [
   'kv/B/minority',
   'kv/D/index-minority',
 
+  // mapreduce
+  'mapreduce/B/worlds',
+
   // paxos and zab
   ...[
     'C/paused-leader',

@@ -8,6 +8,9 @@ import { WAITING_TIMEOUTS } from '../plan.ts';
 import { KEYS, LONG_KEY, LONG_RECORD, useNetwork } from '../stage.ts';
 import type { Stage } from '../stage.ts';
 
+/** The situation of a run in which no job ended before its restarts, losses and disk errors had all happened. */
+export const NONE_SKIPPED = 'every planned fault happened while its job ran';
+
 /** Waits until a long call that started at `sinceMs` or later is running, and returns its worker. */
 async function untilLongCall(stage: Stage, sinceMs = 0): Promise<NodeId | undefined> {
   const { cluster, conditions, jobMs, failureMs } = stage;
@@ -17,7 +20,9 @@ async function untilLongCall(stage: Stage, sinceMs = 0): Promise<NodeId | undefi
     return call !== undefined && call.atMs >= sinceMs ? call.node : undefined;
   };
   await cluster.poll(() => caller() !== undefined, jobMs + failureMs, conditions.workerTimeoutMs);
-  return cluster.isOver ? undefined : caller();
+  const node = cluster.isOver ? undefined : caller();
+  if (node === undefined) stage.hasSkippedFault = true;
+  return node;
 }
 
 function takeAway({ cluster, style }: Stage, nodes: readonly NodeId[]): void {

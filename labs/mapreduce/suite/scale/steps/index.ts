@@ -31,7 +31,10 @@ function mostCalls({ kind, nodes, conditions, faults, expected }: Stage, ms: num
   return steady + repeats * oneJob + retries;
 }
 
-export async function playStep(cluster: Cluster, step: Step): Promise<void> {
+export { NONE_SKIPPED } from './faults.ts';
+
+/** Plays one job. Returns whether all its planned faults happened. */
+export async function playStep(cluster: Cluster, step: Step): Promise<boolean> {
   const { world } = cluster;
   const { now } = world;
   const { calls } = world.counters();
@@ -48,6 +51,7 @@ export async function playStep(cluster: Cluster, step: Step): Promise<void> {
   cluster.network.heal();
   // Messages and writes from this job must not affect the next job.
   await cluster.sleep(style.againMs + 2 * callMs + 100);
+  return !stage.hasSkippedFault && cluster.devices.local.errorsLeft === 0;
 }
 
 export async function playJobs(cluster: Cluster, { sized, even, crowd, failing }: JobsPlan): Promise<void> {
