@@ -55,6 +55,8 @@ export interface LabInfo extends LabDescription {
   readonly folder: string;
   /** Set if the lab is adapted to a submission in another language. */
   readonly dialect?: Dialect;
+  /** The tests that don't apply to that submission. They aren't in `parts`. */
+  readonly skipped?: readonly { readonly id: string; readonly reason: string }[];
 }
 
 /** The data fields of a `Part`. */

@@ -16,8 +16,12 @@ export interface Dialect {
 export interface Language {
   /** Returns the submission's dialect, or a sentence that says why it has nothing for this lab. */
   recognize(lab: LabInfo, sources: Sources): Dialect | string;
-  /** Returns sentences about what was recognized, and about files that won't be used. */
+  /** Returns sentences about what was recognized. */
   describe(dialect: Dialect, sources: Sources): readonly string[];
+  /** Returns a sentence for each file of the course that the student has changed, although it won't be used. */
+  warnings(sources: Sources): readonly string[];
+  /** Returns the files that the student wrote for this lab, for plagiarism checks. It needs no compiler. */
+  ownFiles(lab: LabInfo, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run. */

@@ -3,17 +3,19 @@
  *
  * @packageDocumentation
  */
-import { digestSources, show, type Sources } from '@lockstep/test-harness/load';
+import { digestSources, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { compile } from './build/compile.ts';
+import { compile, CompilerStopped } from './build/compile.ts';
 import { withMemoryLimit } from './build/memory.ts';
+import { refuseDirectives } from './build/directives.ts';
 import { findToolchain } from './build/toolchain.ts';
 import { ruleOf } from './rules.ts';
 import { MEMORY_MIB } from './run/protocol.ts';
-import { changedPersister, findSolution, type Solution } from './source/solution.ts';
+import { describeChanges, ownFiles, withAdditions } from './source/course-files.ts';
+import { findSolution, type Solution } from './source/solution.ts';
 import { makeWorkspace, Unbuildable } from './source/workspace.ts';
 
 /** Go, as a language of submissions. */
@@ -28,25 +30,21 @@ export const go: Language = {
     const { use, why } = ruleOf(test, edition);
     return use === 'skipped' ? why : undefined;
   },
-  describe({ edition, compiler }, { files }) {
-    const found =
-      `Found a Raft in Go with MIT's interface of ${edition}. Compiling it with ${compiler}, and with Lockstep's own ` +
-      'labrpc, labgob and Persister: your changes to those have no effect.';
-    const changed = changedPersister(files);
-    if (changed === undefined) return [found];
-    return [
-      found,
-      `${show(changed)} doesn't behave like MIT's Persister. Code that relies on the change will fail.`,
-    ];
-  },
+  describe: ({ edition, compiler }) => [
+    `Found Go code with MIT's interface of ${edition}. Compiling it with ${compiler}.`,
+  ],
+  warnings: ({ files }) => describeChanges(files),
+  ownFiles: ({ id }, { files }) => ownFiles(files, id),
   async build(sources) {
     const solution = findSolution(sources.files);
     try {
       if (typeof solution === 'string') throw new Unbuildable(solution);
       return await build(sources, solution);
     } catch (error) {
-      if (error instanceof Unbuildable) return { ok: false, code: 'syntax', message: error.message };
-      throw error;
+      if (error instanceof CompilerStopped)
+        return { ok: false, code: 'build-crashed', message: error.message };
+      if (!(error instanceof Unbuildable)) throw error;
+      return { ok: false, code: 'syntax', message: withAdditions(sources.files, error.message) };
     }
   },
 };
@@ -60,6 +58,7 @@ async function build({ name, files, unread }: Sources, solution: Solution): Prom
     /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
   const options = { minor: toolchain.minor, isStandard };
   const workspace = makeWorkspace(files, solution, { ...options, hasHooks: true });
+  refuseDirectives(workspace);
   const module = await compile(workspace, toolchain).catch((error: unknown) => {
     if (!(error instanceof Unbuildable)) throw error;
     // Without our hooks, Go's messages have the right columns. If only the hooks were at fault, we do without them.

@@ -3,7 +3,7 @@ import { askGo } from '../src/build/toolchain.ts';
 import { ruleOf } from '../src/rules.ts';
 import { changes, piecesOf, stateOf } from '../src/run/state.ts';
 import { hooksFor } from '../src/source/instrument.ts';
-import { changedPersister, findSolution } from '../src/source/solution.ts';
+import { findSolution } from '../src/source/solution.ts';
 import { edited, tokensOf } from '../src/source/tokens.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
@@ -45,19 +45,12 @@ describe('a Go submission', () => {
     expect(() => makeWorkspace(files, { folder: '.', edition: '2020' }, options)).toThrow('go mod vendor');
   });
 
-  it('is told if its Persister makes a decision of its own', () => {
-    const persister = (body: string): Map<string, string> =>
-      new Map([['persister.go', `func (p *Persister) Save(data []byte) { ${body} }`]]);
-    expect(changedPersister(persister('p.data = data'))).toBeUndefined();
-    expect(changedPersister(persister('if data != nil { p.data = data }'))).toBe('persister.go');
-  });
-
   it('skips a test that the table of rules lacks', () => {
     expect(ruleOf('raft/E/brand-new').use).toBe('skipped');
   });
 
   it('names the cause if Go is missing', () => {
-    expect(() => askGo({ PATH: '' })).toThrow('there is no "go" on the PATH');
+    expect(() => askGo({ PATH: '' })).toThrow('There is no "go" on the PATH');
   });
 });
 

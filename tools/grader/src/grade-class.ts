@@ -16,7 +16,7 @@ import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
 import { nodeMajor, ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
-import { inDialect, languageOf } from './runs/languages.ts';
+import { inDialect, languageOf, listAdvice } from './runs/languages.ts';
 import { RESULTS_VERSION, TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
 import type { TestScore } from './points/score.ts';
@@ -27,7 +27,7 @@ import { locateEntry, misplacedWork } from './class/entry.ts';
 import { runningExtension } from './class/evidence.ts';
 import { matchClass, othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
 import { otherVersions } from './class/other-versions.ts';
-import { followImports, hashOfCode } from './class/plain-code.ts';
+import { followImports, hashOfCode, hashOfFiles } from './class/plain-code.ts';
 import { ROUTINE_NOTES } from './class/routine-notes.ts';
 import { placeOf } from './class/replacements.ts';
 import type { Submission } from './class/submissions.ts';
@@ -240,10 +240,20 @@ class SubmissionGrader {
       const empty = result.points === 0 ? emptyFileIn(lab, sources) : undefined;
       if (empty !== undefined && empty !== lab.entry)
         this.notes.push(`${show(empty)} is empty. The upload may have failed.`);
-      return result;
+      return this.#besideGo(lab, read.sources, result);
     } catch (error) {
       return unscored(lab, 'not-graded', error instanceof Error ? error.message : String(error), hash);
     }
+  }
+
+  /** The TypeScript next to a Raft in Go may be only the course's starter. */
+  #besideGo(lab: LabInfo, { ignored = [] }: Sources, result: LabResult): LabResult {
+    const go = ignored.find((path) => posix.basename(path) === 'raft.go');
+    if (go === undefined) return result;
+    const note = `There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
+    if (result.points === 0) return forReview(lab, 'missing', note);
+    this.notes.push(note);
+    return result;
   }
 
   /** If the compiler is missing or broken, this throws, and the submission stays ungraded. */
@@ -253,9 +263,19 @@ class SubmissionGrader {
     const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
     const lab = inDialect(plan.lab, language, dialect, isAdded);
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');
+    this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
+    const warnings = [...language.warnings(sources)];
+    const facts = { dialect, ...(warnings.length === 0 ? {} : { warnings }) };
     const built = await language.build(sources, lab);
-    if (!built.ok) return unscored(plan.lab, 'refused', built.message);
-    return this.#score({ ...plan, lab }, built.bundle, {});
+    if (!built.ok) {
+      // Only a compile error is certain to be the student's fault.
+      const refuse = built.code === 'syntax' ? unscored : forReview;
+      return { ...refuse(plan.lab, 'refused', built.message), ...facts };
+    }
+    const skippedTests =
+      lab.skipped?.filter(({ id }) => testsOf(plan.lab).some((test) => test.id === id)) ?? [];
+    const result = await this.#score({ ...plan, lab }, built.bundle, {});
+    return { ...result, ...facts, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
   }
 
   async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers']): Promise<LabResult> {
@@ -284,6 +304,7 @@ class SubmissionGrader {
     );
     const points = sum(tests.map((test) => test.points));
     const ceiling = findCeiling(plan, scores, [...tested.rows, ...searched.rows]);
+    const advice = listAdvice(tested.rows, (id) => isShown(id, plan, task.grading));
     return {
       lab: lab.id,
       status: 'graded',
@@ -292,6 +313,7 @@ class SubmissionGrader {
       possible: sum(tests.map(({ possible }) => possible)),
       ...(ceiling === undefined ? {} : { ceiling: { ...ceiling, before: points } }),
       tests,
+      ...(advice.length === 0 ? {} : { advice }),
       ...(own.length === 0 ? {} : { below: Object.fromEntries(own) }),
     };
   }

@@ -132,6 +132,31 @@ const labResult = z.strictObject({
     ),
   override: override.exactOptional(),
   tests: z.array(test).describe('Empty unless graded.'),
+  dialect: z
+    .strictObject({ id: z.string(), edition: z.string(), compiler: z.string() })
+    .exactOptional()
+    .describe("For a submission in Go: the year of its interface, and the compiler's version."),
+  skippedTests: z
+    .array(z.strictObject({ id: z.string(), reason: z.string() }))
+    .exactOptional()
+    .describe("The tests that don't apply to a submission in Go. The other tests share their points."),
+  advice: z
+    .array(
+      z.strictObject({
+        test: z.string(),
+        property: z.string().describe('The demand that the first of these runs missed.'),
+        runs: z.int().describe('How many runs of the test missed a demand.'),
+        seed: z.string().exactOptional().describe("That run's seed. Absent if seeds are hidden."),
+      }),
+    )
+    .exactOptional()
+    .describe(
+      "Demands that a submission in Go missed, but that MIT's lab doesn't make. They cost no points.",
+    ),
+  warnings: z
+    .array(z.string())
+    .exactOptional()
+    .describe("Changes that the student made to files that Lockstep replaces, such as MIT's Persister."),
 });
 
 const person = z.strictObject({

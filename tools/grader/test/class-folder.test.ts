@@ -163,7 +163,7 @@ describe.each([
     put(jane('toy.js'));
     expect(await contents()).toEqual({
       '111':
-        'Only TypeScript files and zip or tar archives can be graded. This student handed in ' +
+        'Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ' +
         `"${jane('toy.js')}", "${jane('toy.pdf')}".`,
     });
   });

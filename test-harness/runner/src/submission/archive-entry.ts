@@ -24,7 +24,7 @@ export function admitEntry(raw: string, kind: EntryKind, collector: SourceCollec
   const path = parts.join('/');
   collector.checkLength(path);
   if (kind === 'link') {
-    if (!collector.wants(path)) {
+    if (!collector.refusesLink(path)) {
       collector.leaveLink(path);
       return undefined;
     }

@@ -136,7 +136,7 @@ function takeFile(
   { isOwn = false }: IngestOptions = {},
 ): void {
   if (stats.isSymbolicLink()) {
-    if (!collector.wants(path)) return collector.leaveLink(path);
+    if (!collector.refusesLink(path)) return collector.leaveLink(path);
     throw new Refusal('refused-file', `${show(path)} is a symbolic link; hand in the file itself.`);
   }
   if (!stats.isFile()) {
@@ -215,13 +215,18 @@ export async function readSubmission(handin: Handin, options: IngestOptions = {}
         ? await ingest(handin.path, how)
         : ingestFiles(handin.name, handin.path, handin.files, how.wanted);
     const sources = await read(options);
-    const hasTypeScript = [...sources.files.keys(), ...sources.unread.keys()].some((path) =>
-      /\.m?ts$/i.test(path),
-    );
-    const isGo = !hasTypeScript && sources.ignored?.some((path) => path.endsWith('.go')) === true;
-    return { ok: true, sources: isGo ? await read({ ...options, wanted: GO_SOURCE }) : sources };
+    return { ok: true, sources: isInGo(sources) ? await read({ ...options, wanted: GO_SOURCE }) : sources };
   } catch (error) {
     if (error instanceof Refusal) return { ok: false, code: error.code, message: error.message };
     throw error;
   }
+}
+
+/** A repository in Go may have TypeScript too, such as a log viewer. That counts only if it could be a lab's code. */
+function isInGo({ files, unread, ignored = [] }: Sources): boolean {
+  const scripts = [...files.keys(), ...unread.keys()].filter((path) => /\.m?ts$/i.test(path));
+  if (scripts.length === 0) return ignored.some((path) => path.endsWith('.go'));
+  const isOfLab = (path: string): boolean =>
+    /(?:^|\/)(?:raft|kv)\.ts$/i.test(path) || files.get(path)?.includes('@lockstep/') === true;
+  return ignored.some((path) => basename(path) === 'raft.go') && !scripts.some(isOfLab);
 }

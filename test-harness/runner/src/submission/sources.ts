@@ -78,7 +78,7 @@ export class Refusal extends Error {
 }
 
 const SOURCE = /\.(ts|mts|json)$/i;
-/** The files that are read instead, if a submission has Go files and no TypeScript. */
+/** The files that are read instead, if a submission is in Go. */
 export const GO_SOURCE = /\.go$|(?:^|\/)go\.mod$/;
 /** Folders that package managers and archive tools leave behind. They're neither read nor counted. */
 const IGNORED = new Set(['node_modules', '__MACOSX']);
@@ -119,6 +119,11 @@ export class SourceCollector {
   /** Reports whether the path names a source file. */
   wants(path: string): boolean {
     return this.#wanted.test(path);
+  }
+
+  /** A repository in Go has packages that no lab uses. A link among its files matters only if it's compiled. */
+  refusesLink(path: string): boolean {
+    return this.#wanted !== GO_SOURCE && this.wants(path);
   }
 
   /** Records a file that isn't a source. */

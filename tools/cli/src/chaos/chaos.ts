@@ -11,6 +11,7 @@ import { engine, shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { loadImplementation, type ImplementationOptions } from '../shared/load.ts';
+import { onlySimulated } from '../shared/other-language.ts';
 import { wordsOf } from '../shared/options.ts';
 import { demandUnix } from '../shared/real-processes.ts';
 
@@ -102,8 +103,7 @@ async function targetOf(labId: string, options: ChaosCommandOptions): Promise<Ch
     throw new UsageError(`chaos doesn't support ${lab.title}: choose kv or shardkv.`);
   if (options.redis !== undefined)
     return { redis: { ...addressOf(options.redis), ...readPassword(options) } };
-  const loaded = await loadImplementation(labs, lab, options);
-  if (loaded.lab.dialect !== undefined) throw new UsageError('Go solutions run only in the simulator.');
+  const loaded = await loadImplementation(labs, lab, { ...options, ...onlySimulated() });
   const { servers, reads, groups = DEFAULT_GROUPS } = options;
   if (lab.id === 'kv' && options.groups !== undefined)
     throw new UsageError('--groups applies only to shardkv.');

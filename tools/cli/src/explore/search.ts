@@ -11,6 +11,7 @@ import { asInternalError } from '../shared/internal-error.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { loadImplementation, type ImplementationOptions } from '../shared/load.ts';
+import { outputFolder } from '../shared/other-language.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { count } from '../shared/table.ts';
 import { readSearchState, writeSearchState } from './search-state.ts';
@@ -37,7 +38,7 @@ export async function searchFor(
   if (lab.searched === undefined) throw new UsageError(`${lab.title} has no randomized tests to search.`);
   if (options.bug !== undefined) return searchForBugs(io, labs, lab, options, options.bug);
   const loaded = await loadImplementation(labs, lab, options);
-  const path = resolve('.lockstep', 'search', `${lab.id}.json`);
+  const path = resolve(outputFolder(loaded), 'search', `${lab.id}.json`);
   const code = await codeOf(loaded, options.seed);
   const from = readSearchState(path, code);
   if (from !== undefined)

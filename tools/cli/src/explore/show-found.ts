@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { showFailure } from '../shared/failure-view.ts';
 import { engine } from '../shared/harness.ts';
 import type { Io } from '../shared/io.ts';
+import { outputFolder } from '../shared/other-language.ts';
 import { keepCode } from '../shared/recorded-code.ts';
 
 /** Repeats a failing run with recording, writes its failure file, and prints it. */
@@ -28,7 +29,7 @@ export async function showFound(
   };
   const failure = makeFailure(row, context);
   if (failure === undefined) return;
-  const folder = join('.lockstep', 'failures');
+  const folder = join(outputFolder(loaded), 'failures');
   const file = join(folder, failureFileName(id, asked.seed));
   writeWhole(resolve(file), toJson(failure));
   keepCode(folder, loaded);

@@ -69,6 +69,14 @@ export function askedRun(failure: Failure): AskedRun {
 
 /** Returns a failure file's context, updated to the current code. */
 export function contextOf(failure: Failure, now: Context): FailureContext {
-  const { contract, nodeMajor, runIdentity, implementation, layers } = now;
-  return { ...failure, contract, nodeMajor, runIdentity, implementation, layers };
+  const { contract, nodeMajor, runIdentity, implementation, layers, dialect } = now;
+  return {
+    ...failure,
+    ...(dialect && { dialect }),
+    contract,
+    nodeMajor,
+    runIdentity,
+    implementation,
+    layers,
+  };
 }

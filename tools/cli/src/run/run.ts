@@ -8,6 +8,7 @@ import { engine, shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { loadImplementation, type ImplementationOptions } from '../shared/load.ts';
+import { onlySimulated } from '../shared/other-language.ts';
 import { demandUnix } from '../shared/real-processes.ts';
 import { ClusterView } from './cluster-view.ts';
 import { readFirstLine, readPassword } from './first-line.ts';
@@ -52,8 +53,7 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     );
   if (system !== 'shardkv' && options.groups !== undefined)
     throw new UsageError(`--groups applies only to shardkv: ${id} has a single group.`);
-  const loaded = await loadImplementation(labs, lab, options);
-  if (loaded.lab.dialect !== undefined) throw new UsageError('Go solutions run only in the simulator.');
+  const loaded = await loadImplementation(labs, lab, { ...options, ...onlySimulated() });
   const machines = readMachines(options);
   const data = options.data ?? `.lockstep/run/${machines === undefined ? id : `${id}-${machines.node}`}`;
   const cluster: Omit<RunClusterOptions, 'signal' | 'events'> = {

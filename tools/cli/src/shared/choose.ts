@@ -1,5 +1,6 @@
 import { replacedTestsMatching, restoreTests } from '@lockstep/grader/released/index';
 import { testsOf } from '@lockstep/grader/runs/implementation';
+import { describeSkipped } from '@lockstep/grader/runs/languages';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from './exit.ts';
 import { suggest } from './nearest.ts';
@@ -53,14 +54,30 @@ export interface TestChoice {
 export function chooseTests(given: LabInfo, choice: TestChoice): TestInfo[] {
   const { part, pattern } = choice;
   const lab = withNamedTests(given, choice);
-  const wanted = part?.split(',').map((id) => partOf(lab, id));
+  const skipped = skippedOf(lab, choice);
+  const wanted = part?.split(',').flatMap((id) => partOf(lab, id));
   const inParts = testsOf(
     wanted === undefined ? lab : { ...lab, parts: lab.parts.filter((one) => wanted.includes(one)) },
   );
-  if (pattern === undefined) return inParts;
-  const chosen = new Set(pattern.split(',').flatMap((one) => matching(lab, inParts, one)));
+  const chosen = new Set(pattern?.split(',').flatMap((one) => matching(lab, inParts, one)) ?? inParts);
+  if (chosen.size === 0 && skipped.length > 0) throw new UsageError(describeSkipped(skipped)[0] ?? '');
   const { scenarios, searched = [] } = lab;
   return [...inParts, ...scenarios, ...searched].filter((test) => chosen.has(test));
+}
+
+/** Returns the chosen tests that don't apply to the submission's language. Only graded tests are chosen by default. */
+export function skippedOf(
+  { skipped = [] }: LabInfo,
+  { part, pattern }: TestChoice,
+): NonNullable<LabInfo['skipped']> {
+  return skipped.filter(({ id }) => {
+    const own = id.split('/')[1] ?? '';
+    const isInPart = part?.toUpperCase().split(',').includes(own) ?? own.length === 1;
+    if (pattern === undefined) return isInPart;
+    return pattern
+      .split(',')
+      .some((one) => one === id || (isInPart && (matches(id, one) || startsWith(id, one))));
+  });
 }
 
 /** Keeps the general tests, which don't target a particular bug. */
@@ -70,10 +87,12 @@ export function generalOf({ title }: LabInfo, tests: readonly TestInfo[]): TestI
   return chosen;
 }
 
-function partOf({ title, parts }: LabInfo, id: string): LabInfo['parts'][number] {
+function partOf(lab: LabInfo, id: string): LabInfo['parts'] {
+  const { title, parts } = lab;
   const wanted = id.toUpperCase();
   const part = parts.find((one) => one.id === wanted);
-  if (part !== undefined) return part;
+  if (part !== undefined) return [part];
+  if (skippedOf(lab, { part: id }).length > 0) return [];
   const ids = parts.map((one) => one.id);
   throw new UsageError(`${title} has no part "${id}". ${suggest(wanted, ids)}`);
 }
@@ -86,7 +105,7 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   if (chosen.length > 0) return chosen;
   // The pattern looks like a full test id but matches none, so try it as a prefix.
   const begun = tests.filter(({ id }) => startsWith(id, pattern));
-  if (begun.length > 0) return begun;
+  if (begun.length > 0 || skippedOf(lab, { pattern }).length > 0) return begun;
   const ids = tests.map(({ id }) => id);
   throw new UsageError(`${lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`);
 }

@@ -112,6 +112,11 @@ export function whatChanged(failure: Failure, now: Context): string[] {
       `The failure was recorded on Node ${failure.nodeMajor} and this is Node ${now.nodeMajor}, so runs ` +
         'may differ.',
     );
+  } else if (failure.dialect && now.dialect && failure.dialect.compiler !== now.dialect.compiler) {
+    changed.push(
+      `The failure was recorded with ${failure.dialect.compiler} and this is ${now.dialect.compiler}, so ` +
+        'runs may differ.',
+    );
   } else if (failure.runIdentity !== now.runIdentity) {
     changed.push('The harness or the suite has changed since the failure was recorded, so runs may differ.');
   }

@@ -84,7 +84,7 @@ function showWhatNext(io: Io, failure: Failure, { file, page, impl, isSmallest }
     const again = replayCommand(io, file, impl);
     facts.push(['Replay it', io.colors.bold(again)]);
     if (isSmallest !== true && isShrinkable(failure)) facts.push(['Shrink it', `${again} --shrink`]);
-    if (failure.verdict.kind === 'hang')
+    if (failure.verdict.kind === 'hang' && failure.dialect === undefined)
       facts.push(['Debug from just before the hang', debugCommand(io, failure, file, impl)]);
   }
   for (const [name, value] of facts) io.out(`${INDENT}${said(io, `${name}: `)}${value}`);

@@ -1,4 +1,5 @@
 import { ReferenceShelf, type LoadedLayer } from '@lockstep/grader/runs/implementation';
+import { holdsGo } from '@lockstep/grader/runs/languages';
 import { buildFolder, hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -41,6 +42,11 @@ export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: La
     const below = findLab(labs, id);
     return choice === 'reference' && !hasReference(below) ? [ownWork(below)] : [];
   });
+}
+
+/** The error for `--with` if either layer is in Go. */
+export function mixedLayers(): UsageError {
+  return new UsageError('--with works only with TypeScript. A solution in Go always runs on its own Raft.');
 }
 
 /** Parses `--with LAYER=CHOICE`. */
@@ -91,6 +97,7 @@ async function loadFolder(
   path: string,
   { debug = false }: LayerOptions,
 ): Promise<LoadedLayer> {
+  if (holdsGo(path) && !existsSync(join(path, written.entry))) throw mixedLayers();
   const built = await buildFolder(resolve(path), written, { debug });
   if (!built.ok) throw new BrokenWork(built.message);
   return { bundle: built.bundle, path: shortPath(resolve(path)), ...(await referenceOf(shelf, below)) };

@@ -11,16 +11,16 @@ import {
   type LabInfo,
 } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { findLab } from './choose.ts';
 import { BrokenWork, UsageError } from './exit.ts';
 import { shortPath } from './harness.ts';
-import { loadLayers } from './layers.ts';
-import { loadOtherLanguage } from './other-language.ts';
+import { loadLayers, mixedLayers } from './layers.ts';
+import { loadOtherLanguage, outputFolder, type LanguageOptions } from './other-language.ts';
 import { findOwnWork, ownWork } from './own-work.ts';
 
 /** The command-line options that choose the code to run. */
-export interface ImplementationOptions {
+export interface ImplementationOptions extends LanguageOptions {
   /** A folder. Default: the reference. */
   readonly impl?: string;
   /** A bug file to apply to the reference. */
@@ -48,16 +48,19 @@ export async function loadImplementation(
   }
   const suites = filesOf(options.suite ?? []);
   const whole = await loadSuites(lab, suites);
-  const other = options.impl === undefined ? undefined : await loadOtherLanguage(lab, whole, options.impl);
-  if (other !== undefined) {
-    if (options.debug === true || options.reached === true)
-      throw new UsageError('--inspect-brk and --reached work only with TypeScript.');
-    const { lab: adapted, bundle, found } = other;
-    return { lab: adapted, bundle, found, layers: {}, source: sourceOf(options), suites };
-  }
-  const layers = await loadLayers(labs, lab, options);
   if (options.impl === undefined && options.patch === undefined)
     options = { ...options, ...ownInCourse(lab) };
+  const { impl, refusal = refusalOf(options) } = options;
+  const other =
+    impl === undefined ? undefined : await loadOtherLanguage(lab, whole, impl, { ...options, refusal });
+  if (other !== undefined) {
+    const { lab: adapted, bundle, found } = other;
+    const source = sourceOf(options);
+    // A failure file outside the current folder needs the whole path.
+    const path = isAbsolute(outputFolder({ lab: adapted, source })) ? { path: resolve(impl ?? '.') } : {};
+    return { lab: adapted, bundle, found, layers: {}, source: { ...source, ...path }, suites };
+  }
+  const layers = await loadLayers(labs, lab, options);
   const common = { lab: whole, source: sourceOf(options), suites };
   if (options.patch !== undefined) {
     return { ...common, ...(await buildWithBug(labs, whole, resolve(options.patch), layers, options)) };
@@ -65,6 +68,13 @@ export async function loadImplementation(
   const built = await buildMain(whole, options);
   if (!built.ok) throw new BrokenWork(built.message);
   return { ...common, bundle: built.bundle, layers };
+}
+
+/** Says why these options need TypeScript, if they do. */
+function refusalOf({ debug, reached, with: layers = [] }: ImplementationOptions): UsageError | undefined {
+  if (debug === true || reached === true)
+    return new UsageError('--inspect-brk and --reached work only with TypeScript.');
+  return layers.length === 0 ? undefined : mixedLayers();
 }
 
 /**

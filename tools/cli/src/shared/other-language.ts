@@ -1,23 +1,48 @@
 import type { Loaded } from '@lockstep/grader/runs/implementation';
-import { inDialect, languageOf } from '@lockstep/grader/runs/languages';
-import type { Sources } from '@lockstep/test-harness/load';
+import { holdsGo, inDialect, languageOf } from '@lockstep/grader/runs/languages';
+import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
+import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { MissingCompiler, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
+import { visibleText } from '@lockstep/test-harness/text';
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { testIds } from './choose.ts';
 import { BrokenWork, UsageError } from './exit.ts';
+import { isInside } from './harness.ts';
 
 /** A submission in another language, ready to run. */
 export interface OtherLanguage extends Pick<Loaded, 'lab' | 'bundle'> {
   readonly sources: Sources;
-  /** Sentences about what was recognized. */
+  /** Sentences about what was recognized, unless they were announced. */
   readonly found: readonly string[];
+}
+
+/** What a command can ask of {@link loadOtherLanguage}. */
+export interface LanguageOptions {
+  /** Prints what was recognized before the compiler starts, which can take a while. */
+  readonly announce?: (sentence: string) => void;
+  /** Set if the command supports only TypeScript. */
+  readonly refusal?: UsageError | undefined;
+}
+
+/** Returns the refusal of the commands that start real processes. */
+export function onlySimulated(): LanguageOptions {
+  return { refusal: new UsageError('Go solutions run only in the simulator.') };
+}
+
+/** Returns the folder for a command's own files. That is never inside a submission in another language. */
+export function outputFolder({ lab, source }: Pick<Loaded, 'lab' | 'source'>): string {
+  const own = lab.dialect === undefined ? undefined : withModule(source.path ?? '.');
+  if (own === undefined || !isInside(own, process.cwd())) return '.lockstep';
+  return join(cacheFolderHere(), `work-${createHash('sha256').update(own).digest('hex').slice(0, 8)}`);
 }
 
 /** A Go package needs its module, so `src/raft` stands for `src`. */
 export function withModule(impl: string): string {
   const [path, above] = [resolve(impl), dirname(resolve(impl))];
-  const isPackage = existsSync(join(path, 'raft.go')) && !existsSync(join(path, 'go.mod'));
+  const hasUsualName = /^(?:kv)?raft1?$/.test(basename(path)) && holdsGo(above);
+  const isPackage = (hasUsualName || existsSync(join(path, 'raft.go'))) && !existsSync(join(path, 'go.mod'));
   return isPackage && ['go.mod', 'labrpc'].some((name) => existsSync(join(above, name))) ? above : path;
 }
 
@@ -30,15 +55,21 @@ export async function loadOtherLanguage(
   lab: LabInfo,
   whole: LabInfo,
   impl: string,
+  { announce, refusal }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
   if (existsSync(join(impl, lab.entry))) return undefined;
   const path = withModule(impl);
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
+  if (!read.ok && (holdsGo(path) || (read.code === 'refused-file' && ARCHIVE_NAME.test(path))))
+    throw new BrokenWork(read.message);
   const language = read.ok ? await languageOf(read.sources) : undefined;
   if (!read.ok || language === undefined) return undefined;
+  if (refusal !== undefined) throw refusal;
   try {
     const dialect = language.recognize(lab, read.sources);
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
+    const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources)];
+    for (const sentence of found) announce?.(visibleText(sentence));
     const built = await language.build(read.sources, lab);
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
@@ -47,7 +78,7 @@ export async function loadOtherLanguage(
       lab: adapted,
       bundle: built.bundle,
       sources: read.sources,
-      found: language.describe(dialect, read.sources),
+      found: announce === undefined ? found.map((sentence) => visibleText(sentence)) : [],
     };
   } catch (error) {
     throw error instanceof MissingCompiler ? new UsageError(error.message) : error;
@@ -59,6 +90,6 @@ function visibleLines(text: string): string {
   return text
     .replaceAll('\t', '  ')
     .split('\n')
-    .map((line) => new UsageError(line).message)
+    .map((line) => visibleText(line))
     .join('\n');
 }

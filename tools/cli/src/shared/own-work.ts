@@ -1,4 +1,5 @@
 import { workFolder } from '@lockstep/grader/class/entry';
+import { holdsGo } from '@lockstep/grader/runs/languages';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +8,8 @@ import { ownCommand } from './harness.ts';
 
 /** Looks for the student's work in the same folders as the grader, starting from the current one. */
 export function findOwnWork(lab: LabInfo): string | undefined {
-  return ['.', workFolder(lab), 'src'].find((folder) => existsSync(join(folder, lab.entry)));
+  const own = ['.', workFolder(lab), 'src'].find((folder) => existsSync(join(folder, lab.entry)));
+  return own ?? [workFolder(lab), 'src', '.'].find((folder) => holdsGo(folder));
 }
 
 /**

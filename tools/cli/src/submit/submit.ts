@@ -5,7 +5,7 @@ import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { findLab } from '../shared/choose.ts';
-import { EXIT, UsageError } from '../shared/exit.ts';
+import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { engine, ownCommand, shortPath, shellWord } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 import { loadOtherLanguage } from '../shared/other-language.ts';
@@ -28,7 +28,11 @@ export async function submit(
 ): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
   const path = resolve(folder ?? ownWork(lab));
-  const other = await loadOtherLanguage(lab, lab, path);
+  const other = await loadOtherLanguage(lab, lab, path).catch((error: unknown) => {
+    if (error instanceof BrokenWork) return error;
+    throw error;
+  });
+  if (other instanceof BrokenWork) return refuse(io, path, other.message);
   if (other !== undefined) {
     const archive = resolve(out ?? `${lab.id}-submission.zip`);
     writeArchive(archive, archiveOf(other.sources.files));

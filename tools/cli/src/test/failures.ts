@@ -4,6 +4,7 @@ import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { join, resolve } from 'node:path';
 import { viewCommands } from '../shared/failure-view.ts';
+import { outputFolder } from '../shared/other-language.ts';
 import { inLanguage } from '../shared/page-language.ts';
 import { keepCode } from '../shared/recorded-code.ts';
 import { said, type Io } from '../shared/io.ts';
@@ -17,23 +18,22 @@ export interface WrittenFailure {
   readonly page?: string;
 }
 
-const FOLDER = join('.lockstep', 'failures');
-
 /**
- * Writes each failure's file and page, and a copy of the failing code, to `.lockstep/failures` in the current folder.
+ * Writes each failure's file and page, and a copy of the failing code, to `failures` in the {@link outputFolder}.
  */
 export async function writeFailures(
   io: Io,
   failures: readonly Failure[],
   loaded: Loaded,
 ): Promise<WrittenFailure[]> {
+  const folder = join(outputFolder(loaded), 'failures');
   let hasWarned = false;
   const written: WrittenFailure[] = [];
   for (const failure of failures) {
-    const file = join(FOLDER, failureFileName(failure.test.id, failure.seed));
+    const file = join(folder, failureFileName(failure.test.id, failure.seed));
     try {
       writeWhole(resolve(file), toJson(failure));
-      if (written.length === 0) keepCode(FOLDER, loaded);
+      if (written.length === 0) keepCode(folder, loaded);
       const page = file.replace(/json$/, 'html');
       writeWhole(
         resolve(page),
@@ -41,7 +41,7 @@ export async function writeFailures(
       );
       written.push({ failure, file, page });
     } catch (error) {
-      if (!hasWarned) io.err(said(io, `Can't write failure files to ${FOLDER}: ${(error as Error).message}`));
+      if (!hasWarned) io.err(said(io, `Can't write failure files to ${folder}: ${(error as Error).message}`));
       hasWarned = true;
       written.push({ failure });
     }

@@ -1,3 +1,4 @@
+import { holdsGo } from '@lockstep/grader/runs/languages';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, parse } from 'node:path';
@@ -6,6 +7,7 @@ import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
+import { withModule } from '../shared/other-language.ts';
 import { formatPoints, outOf, renderTable } from '../shared/table.ts';
 import { LabQueue, runTogether } from './run-together.ts';
 import { chooseSeeds, sameSeedsAgain } from './seeds.ts';
@@ -97,7 +99,10 @@ async function showStep(
 /** Returns the options that apply to one of the labs. */
 function optionsFor(lab: LabInfo, together: readonly LabInfo[], options: TestOptions): TestOptions {
   const { impl, json, junit, with: layers } = options;
-  const folder = impl === undefined ? undefined : join(impl, lab.id);
+  // A repository in Go has all labs in one module.
+  const isShared =
+    impl !== undefined && holdsGo(withModule(impl)) && !existsSync(join(impl, lab.id, lab.entry));
+  const folder = impl === undefined || isShared ? impl : join(impl, lab.id);
   if (folder !== undefined && !existsSync(folder)) {
     throw new UsageError(
       `With several labs, the --impl folder needs a subfolder for each, but ${folder} doesn't exist.`,

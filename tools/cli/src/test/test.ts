@@ -34,7 +34,7 @@ import { defaultJobs } from '../shared/options.ts';
 import { Progress } from '../shared/progress.ts';
 import { count } from '../shared/table.ts';
 import { withModule } from '../shared/other-language.ts';
-import { showAdvice } from './advice.ts';
+import { showAdvice, showSkipped } from './advice.ts';
 import { blameLayer, showBlamedLayer } from './blame-layer.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { writeFailures, type WrittenFailure } from './failures.ts';
@@ -100,8 +100,9 @@ export async function test(
   // Draw the seeds once, so that --watch tests every change with the same runs.
   const range = chooseSeeds(options);
   const keepers = await early;
+  const announce = (sentence: string): void => io.err(said(io, sentence));
   const once = async (signal: AbortSignal): Promise<number> => {
-    const suite = await prepareSuite(labs, lab, options, range);
+    const suite = await prepareSuite(labs, lab, { ...options, announce }, range);
     const settings = {
       parallel: options.jobs ?? defaultJobs(),
       bail: options.bail === true,
@@ -199,6 +200,7 @@ export async function testOnce(
   );
   showFailures(io, failures, pickFailure(inHandoutOrder(tests, readHandout(lab)), failures));
   showAdvice(io, outcome.rows, options.impl);
+  showSkipped(io, loaded.lab, choiceOf(options));
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, outcome.rows);
   showEnd(io, suite, report);

@@ -1,20 +1,27 @@
 import { failureContext, toJson, writeWhole, type Loaded } from '@lockstep/grader';
 import type { AskedRun, Row } from '@lockstep/test-harness/runner';
-import { failureFileName, makeFailure, visibleText, type FailureContext } from '@lockstep/test-harness/trace';
-import { renderRunPage, serveRun, type RunView } from '@lockstep/viewer';
+import {
+  failureFileName,
+  makeFailure,
+  visibleText,
+  type Failure,
+  type FailureContext,
+} from '@lockstep/test-harness/trace';
+import { renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/viewer';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { askedRun, contextOf, runRecorded } from '../replay/run-again.ts';
 import { chooseTests, findLab, labFor, testIds } from '../shared/choose.ts';
-import { EXIT, UsageError } from '../shared/exit.ts';
+import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { readFailure, whatChanged, whatToLoad } from '../shared/failure-source.ts';
-import { replayCommand } from '../shared/failure-view.ts';
+import { replayCommand, viewCommands } from '../shared/failure-view.ts';
 import { engine, shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { loadImplementation } from '../shared/load.ts';
 import { loadRecorded } from '../shared/recorded-code.ts';
+import { outputFolder } from '../shared/other-language.ts';
 import { inLanguage } from '../shared/page-language.ts';
 import { openInBrowser } from './open.ts';
 import { viewFor } from './view-for.ts';
@@ -47,18 +54,41 @@ export async function view(io: Io, what: string, options: ViewOptions): Promise<
   if (!isTest && options.seed !== undefined)
     throw new UsageError('--seed works only with a test id. A failure file already has a seed.');
   const wanted = isTest ? await fromTest(what, options) : await fromFile(io, what, options);
+  if ('failure' in wanted) return write(io, what, inLanguage(io, wanted.failure), options);
   return interruptible(async (signal) => {
     const row = await runRecorded(wanted.loaded, wanted.asked, signal);
     if (row === undefined) return EXIT.interrupted;
     const shown = viewOfRow(io, wanted, row, options);
     return options.serve === true
       ? serve(io, wanted, shown, options, signal)
-      : write(io, wanted, shown, options);
+      : write(io, wanted.file, shown, options);
   });
 }
 
-async function fromFile(io: Io, file: string, { impl, recorded }: ViewOptions): Promise<Wanted> {
+/** A failure in another language opens even without its compiler or its code, but then it isn't replayed. */
+async function fromFile(
+  io: Io,
+  file: string,
+  options: ViewOptions,
+): Promise<Wanted | { readonly failure: RunView }> {
   const failure = readFailure(file);
+  try {
+    return await load(io, failure, file, options);
+  } catch (error) {
+    const isUnavailable = error instanceof UsageError && !(error instanceof BrokenWork);
+    if (!isUnavailable || failure.dialect === undefined || options.serve === true) throw error;
+    io.err(said(io, error.message));
+    io.err(said(io, "The run isn't replayed, so the page shows only the events that the file has."));
+    return { failure: viewOfFailure(failure, viewCommands(io, failure, file).slice(1)) };
+  }
+}
+
+async function load(
+  io: Io,
+  failure: Failure,
+  file: string,
+  { impl, recorded }: ViewOptions,
+): Promise<Wanted> {
   const labs = await engine.discoverLabs();
   const lab = labFor(findLab(labs, failure.lab), { pattern: failure.test.id });
   const own = impl === undefined ? {} : { impl };
@@ -67,7 +97,7 @@ async function fromFile(io: Io, file: string, { impl, recorded }: ViewOptions): 
       ? await loadRecorded(labs, lab, failure, file)
       : await loadImplementation(labs, lab, whatToLoad(failure, file, testIds(lab), own));
   const now = await failureContext(engine, loaded);
-  for (const line of whatChanged(failure, now)) io.err(io.errColors.yellow(visibleText(line)));
+  for (const line of whatChanged(failure, now)) io.err(io.errColors.yellow(visibleText(said(io, line))));
   return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file };
 }
 
@@ -79,7 +109,7 @@ async function fromTest(id: string, { impl, seed = '1' }: ViewOptions): Promise<
   const [test = { id, title: id, about: '' }] = chooseTests(loaded.lab, { pattern: id });
   const context = { ...(await failureContext(engine, loaded)), overrides: {} };
   const { title, about } = test;
-  const file = join('.lockstep', 'failures', failureFileName(id, seed));
+  const file = join(outputFolder(loaded), 'failures', failureFileName(id, seed));
   return { loaded, asked: { test: id, seed }, context: { ...context, test: { id, title, about } }, file };
 }
 
@@ -87,7 +117,7 @@ function viewOfRow(io: Io, { context, file }: Wanted, row: Row, { impl }: ViewOp
   return inLanguage(io, viewFor(io, row, context, makeFailure(row, context), file, impl));
 }
 
-async function write(io: Io, { file }: Wanted, shown: RunView, { out }: ViewOptions): Promise<number> {
+async function write(io: Io, file: string, shown: RunView, { out }: ViewOptions): Promise<number> {
   // If the run now passes, use another file name, so that we don't overwrite the page that shows the failure.
   const beside = shown.failure === undefined ? file.replace(/(\.json)?$/, '.passes') : file;
   const path = writePage(out, beside, await renderRunPage(shown));

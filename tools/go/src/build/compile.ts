@@ -9,8 +9,20 @@ import type { Toolchain } from './toolchain.ts';
 
 /** The limits for each of the compiler's processes. */
 const LIMITS = { dataMb: 4096, cpuSeconds: 120, fileMb: 256 };
+type Limits = typeof LIMITS;
+/** A compiler that only waits uses no CPU time. */
+const WALL_MS = 600_000;
 const MOST_OUTPUT = 100_000;
 const MOST_ERRORS = 12;
+
+/** A program that every working installation can build. */
+const CONTROL = new Map([
+  ['go.mod', 'module control\ngo 1.24\n'],
+  ['main.go', 'package main\nimport (_ "fmt"; _ "log"; _ "math/rand"; _ "sort"; _ "time")\nfunc main() {}\n'],
+]);
+
+/** The compiler works, but failed on a solution without blaming a line of it. */
+export class CompilerStopped extends Error {}
 
 /** The first build compiles Go's standard library. Other builds wait for it instead of repeating that work. */
 let previous: Promise<unknown> = Promise.resolve();
@@ -18,15 +30,29 @@ let previous: Promise<unknown> = Promise.resolve();
 /**
  * Compiles a workspace to WebAssembly, in the sandbox.
  *
- * @throws {@link Unbuildable} with Go's own messages, or {@link MissingCompiler} if the solution isn't at fault.
+ * @throws {@link Unbuildable} with Go's own messages, {@link CompilerStopped}, or {@link MissingCompiler} if the
+ *   solution isn't at fault.
  */
-export function compile(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
-  const result = previous.then(() => compileNow(workspace, go));
+export function compile(
+  workspace: ReadonlyMap<string, string>,
+  go: Toolchain,
+  limits = LIMITS,
+): Promise<Buffer> {
+  const result = previous.then(async () => {
+    const outcome = await compileNow(workspace, go, limits);
+    if (typeof outcome === 'string') throw await failureOf(outcome, go, limits);
+    return outcome;
+  });
   previous = result.catch(() => undefined);
   return result;
 }
 
-async function compileNow(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
+/** Returns the module, or else the compiler's output. */
+async function compileNow(
+  workspace: ReadonlyMap<string, string>,
+  go: Toolchain,
+  limits: Limits,
+): Promise<Buffer | string> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
   try {
     chmodSync(folder, 0o755);
@@ -39,11 +65,10 @@ async function compileNow(workspace: ReadonlyMap<string, string>, go: Toolchain)
     const target = join(out, 'solution.wasm');
     const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', '-ldflags=-s -w', '-o', target];
     const env = environment(go, out, cache);
-    const needs = { ...LIMITS, script: program, reads: [go.root, code], writes: [out, cache], env };
+    const needs = { ...limits, script: program, reads: [go.root, code], writes: [out, cache], env };
     const { command, args } = sandboxedCompiler([program, 'build', '-C', code, ...flags, '.'], needs);
     const { isOk, output } = await run(command, args, env);
-    if (isOk) return readFileSync(target);
-    throw failureOf(output, go);
+    return isOk ? readFileSync(target) : output;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -65,7 +90,13 @@ function run(
 ): Promise<{ readonly isOk: boolean; readonly output: string }> {
   return new Promise((resolve) => {
     let output = '';
-    const child = spawn(command, args, { env, cwd: tmpdir(), stdio: ['ignore', 'ignore', 'pipe'] });
+    const child = spawn(command, args, {
+      env,
+      cwd: tmpdir(),
+      timeout: WALL_MS,
+      killSignal: 'SIGKILL',
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
     child.stderr
       .setEncoding('utf8')
       .on('data', (text: string) => (output = (output + text).slice(0, MOST_OUTPUT)));
@@ -75,17 +106,34 @@ function run(
 }
 
 /** Only an error at a line of the solution, or in our call of its `Make`, is the student's. */
-function failureOf(output: string, { version }: Toolchain): Error {
-  const lines = output.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
-  const text = lines.slice(0, MOST_ERRORS).join('\n');
+async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: Limits): Promise<Error> {
+  // If Go got as far as the solution's own packages, it has already built everything that they import.
+  const hasWorked = /^# solution/m.test(output) && !output.includes('could not import');
+  const control = hasWorked ? undefined : await compileNow(CONTROL, go, LIMITS);
+  if (typeof control === 'string')
+    return new MissingCompiler(
+      `The installation of ${go.version} doesn't work: ${errorsIn(control).split('\n')[0] ?? ''}`,
+    );
   if (
-    !/^\s*(?:solution[/\\@].*|(?:\.[/\\])?main)\.go:\d+|import cycle not allowed|^found packages /m.test(
+    /^(?:fatal error|runtime): .*(?:memory|allocate)|signal: (?:killed|CPU|cpu|file size)|SIG(?:KILL|XCPU)$/m.test(
       output,
     )
   )
-    return new MissingCompiler(`The installation of ${version} doesn't work: ${text}`);
-  const shown = text
+    return new CompilerStopped(
+      `The compiler was stopped. It may use ${cpuSeconds} s of CPU time and ${dataMb} MiB of memory.`,
+    );
+  const shown = errorsIn(output)
     .replace(/solution(?:@v0\.0\.0)?[/\\]/g, '')
     .replace(/^(?:\.[/\\])?main\.go:\d+:\d+/gm, 'tester');
-  return new Unbuildable(shown);
+  if (output.includes('missing function body'))
+    return new Unbuildable(
+      `${shown}\nLockstep compiles only Go files, so a function can't be written in assembly.`,
+    );
+  const isOwn = /^\s*(?:solution[/\\@].*|(?:\.[/\\])?main)\.go:\d+|import cycle not allowed|found packages /m;
+  return isOwn.test(output) ? new Unbuildable(shown) : new CompilerStopped(shown);
+}
+
+function errorsIn(output: string): string {
+  const lines = output.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+  return lines.slice(0, MOST_ERRORS).join('\n');
 }

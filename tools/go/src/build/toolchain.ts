@@ -1,6 +1,8 @@
 import { MissingCompiler } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 
 /** The user's installation of Go. */
 export interface Toolchain {
@@ -13,6 +15,8 @@ export interface Toolchain {
 /** The first version that can export functions from WebAssembly. */
 const LEAST_MINOR = 24;
 
+const ANSWER_MS = 60_000;
+
 let found: Toolchain | undefined;
 
 /** Finds the `go` on the PATH. Throws {@link MissingCompiler} if there is none, or if it's too old or broken. */
@@ -23,13 +27,18 @@ export function findToolchain(): Toolchain {
 /** Like {@link findToolchain}, with the given environment and without a cache. */
 export function askGo(environment: NodeJS.ProcessEnv): Toolchain {
   const env = { ...environment, GOTOOLCHAIN: 'local', GOFLAGS: '' };
-  const asked = spawnSync('go', ['env', 'GOVERSION', 'GOROOT'], { env, cwd: tmpdir(), encoding: 'utf8' });
-  const need = `Go solutions need Go 1.${LEAST_MINOR} or later (https://go.dev/dl)`;
-  if (asked.error !== undefined) throw new MissingCompiler(`${need}, but there is no "go" on the PATH.`);
-  if (asked.status !== 0) throw new MissingCompiler(`${need}, but "go env" failed: ${asked.stderr.trim()}`);
-  const [version = '', root = ''] = asked.stdout.split(/\r?\n/);
+  const options = { env, cwd: tmpdir(), encoding: 'utf8', timeout: ANSWER_MS } as const;
+  const { error, status, stdout, stderr } = spawnSync('go', ['env', 'GOVERSION', 'GOROOT'], options);
+  const missing = (cause: string): Error =>
+    new MissingCompiler(`Go solutions need Go 1.${LEAST_MINOR} or later (https://go.dev/dl). ${cause}`);
+  if (error !== undefined && 'code' in error && error.code === 'ENOENT')
+    throw missing('There is no "go" on the PATH.');
+  if (status !== 0)
+    throw missing(`"go env" failed: ${error?.message ?? (stderr.trim().split('\n')[0] || status)}`);
+  const [version = '', root = ''] = stdout.split(/\r?\n/);
   const minor = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
-  if (minor < LEAST_MINOR)
-    throw new MissingCompiler(`${need}, but this is ${version || 'an older version'}.`);
+  // GOVERSION exists since Go 1.16.
+  if (minor < LEAST_MINOR) throw missing(`The "go" on the PATH is ${version || 'go1.15 or older'}.`);
+  if (!existsSync(join(root, 'src', 'fmt'))) throw missing(`The standard library is missing from ${root}.`);
   return { version, minor, root };
 }

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { declarationsOf, importsOf, tokensOf, type Token } from './tokens.ts';
+import { declarationsOf, importsOf, tokensOf } from './tokens.ts';
 
 /** The years whose interfaces or testers differ in a way that matters to us. */
 export type Edition = '2020' | '2021' | '2022' | '2023-2024' | '2025';
@@ -88,15 +88,4 @@ export function borrowedDeclarations(files: Files, folder: string): string[] {
       return name !== '(' && used.has(name) && isPlain ? [text] : [];
     }),
   );
-}
-
-/** Returns the path of a Persister whose methods make decisions. The course's own only copy and return their data. */
-export function changedPersister(files: Files): string | undefined {
-  const decides = (tokens: readonly Token[]): boolean =>
-    tokens.slice(0, 6).some(({ text }) => text === 'Persister') &&
-    tokens.some(({ text }) => text === 'if' || text === 'switch');
-  return [...files].find(
-    ([path, text]) =>
-      /^(?:.*\b(?:raft|tester1)\/)?persister\.go$/.test(path) && declarationsOf(tokensOf(text)).some(decides),
-  )?.[0];
 }

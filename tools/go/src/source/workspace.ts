@@ -101,9 +101,10 @@ function findPackage(files: Files, path: string, from: string): string | undefin
 }
 
 function describeMissing(file: string, path: string): string {
+  if (path === 'C') return `${file} uses cgo, which Lockstep doesn't allow.`;
   return (
-    `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing and doesn't use cgo. If the ` +
-    'package comes from another module, run "go mod vendor" first.'
+    `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no "replace" out ` +
+    'of the folder. If the package comes from another module, run "go mod vendor" first.'
   );
 }
 

@@ -29,7 +29,7 @@ interface Pile {
   attempt?: Chosen;
 }
 
-const SOURCE = /\.(ts|mts|json)$/;
+const SOURCE = /\.(ts|mts|json|go|mod)$/;
 
 /** A folder that holds the submissions of a class. */
 export class ClassFolder {
@@ -164,7 +164,7 @@ function problemOf({ exports, folders, archives, files, typed, others }: Pile): 
     const [file, paths] = twice;
     return `This student has more than one ${show(file)}: ${list(paths)}. Delete all but the right one.`;
   }
-  const hasCode = [...files.keys()].some((file) => /\.m?ts$/.test(file));
+  const hasCode = [...files.keys()].some((file) => /\.(m?ts|go)$/.test(file));
   if (folders.length + archives.length > (hasCode ? 0 : 1)) {
     return `This student has more than one submission: ${list(everything)}. Delete all but the right one.`;
   }
@@ -175,7 +175,7 @@ function problemOf({ exports, folders, archives, files, typed, others }: Pile): 
       'graded.'
     );
   return (
-    'Only TypeScript files and zip or tar archives can be graded. This student handed in ' +
+    'Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ' +
     `${list([...typed, ...others])}.`
   );
 }
@@ -225,7 +225,7 @@ function list(paths: readonly string[]): string {
 export function archiveWithin(folder: string): string {
   const items = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isIgnored(name));
   const archives = items.filter((item) => item.isFile() && ARCHIVE_NAME.test(item.name));
-  const hasMore = items.some((item) => item.isDirectory() || /\.m?ts$/i.test(item.name));
+  const hasMore = items.some((item) => item.isDirectory() || /\.(m?ts|go)$/i.test(item.name));
   const [archive] = archives;
   return archive !== undefined && archives.length === 1 && !hasMore ? join(folder, archive.name) : folder;
 }

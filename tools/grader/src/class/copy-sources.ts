@@ -6,6 +6,7 @@ import { locateEntry } from './entry.ts';
 import { plainCode } from './plain-code.ts';
 import type { Submission } from './submissions.ts';
 import type { Engine } from '../runs/engine.ts';
+import { languageOf } from '../runs/languages.ts';
 import { safeFolderName, writeWhole } from '../files.ts';
 
 /** Dolos requires a time for each file. */
@@ -13,7 +14,8 @@ const NO_TIME = new Date(0).toISOString();
 
 /**
  * Copies a class's sources for plagiarism checkers, except unchanged starter files. JPlag reads `submissions/` and
- * uses `starter/` as its base code. Dolos reads `info.csv`.
+ * uses `starter/` as its base code. Dolos reads `info.csv`. Both compare one language at a time, so Go has its own
+ * folder, such as `raft-go`.
  *
  * @returns the number of submissions that had files to copy.
  */
@@ -34,21 +36,22 @@ export async function copySources(
       for (const [file, text] of await filesOf(engine, lab, handin)) {
         if (given.has(plainCode(text))) continue;
         const path = `submissions/${safeFolderName(name)}/${file}`;
-        writeWhole(join(folder, lab.id, path), text);
+        const group = file.endsWith('.go') ? `${lab.id}-go` : lab.id;
+        writeWhole(join(folder, group, path), text);
         const who = students.map((one) => one.name ?? one.id).join(', ') || name;
-        lines.push([lab.id, path, who, handedInAt]);
+        lines.push([group, path, who, handedInAt]);
         written.add(name);
       }
     }
   }
-  for (const { id } of labs) {
+  for (const id of new Set([...labs.map((lab) => lab.id), ...lines.map(([group = '']) => group)])) {
     const own = lines.filter(([lab]) => lab === id).map(([, ...cells]) => cells);
     writeWhole(join(folder, id, 'info.csv'), stringify([['filename', 'full_name', 'created_at'], ...own]));
   }
   return written.size;
 }
 
-/** The TypeScript files of a submission that belong to a lab. */
+/** The source files of a submission that belong to a lab. */
 async function filesOf(
   engine: Pick<Engine, 'readSubmission'>,
   lab: LabInfo,
@@ -56,6 +59,9 @@ async function filesOf(
 ): Promise<ReadonlyMap<string, string>> {
   if (!existsSync(handin.path)) return new Map();
   const read = await engine.readSubmission(handin);
-  const sources = read.ok ? locateEntry(lab, read.sources).sources : undefined;
+  if (!read.ok) return new Map();
+  const language = await languageOf(read.sources);
+  if (language !== undefined) return language.ownFiles(lab, read.sources);
+  const { sources } = locateEntry(lab, read.sources);
   return new Map([...(sources?.files ?? [])].filter(([file]) => /\.m?ts$/.test(file)));
 }

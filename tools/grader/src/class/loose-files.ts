@@ -10,7 +10,7 @@ export interface LooseFile {
   readonly file: string;
 }
 
-const CODE = /(?<!\.d|\.test|\.config)\.m?ts$/i;
+const CODE = /(?<!\.d|\.test|\.config|_test)\.(?:m?ts|go)$/i;
 /** The separator between the student's prefix and the file name. */
 const BETWEEN = /^[-_. ]+/;
 
@@ -29,7 +29,7 @@ export function looseFiles(
   const code = names.filter((name) => CODE.test(name) && !isSuite(join(folder, name)));
   for (const name of code) {
     const plain = earlierName(name) ?? name;
-    const file = [...entries].find((entry) => plain.toLowerCase().endsWith(entry.toLowerCase()));
+    const file = [...entries, 'raft.go'].find((entry) => plain.toLowerCase().endsWith(entry.toLowerCase()));
     const before = plain.slice(0, plain.length - (file?.length ?? 0));
     const owner = before.replace(/[-_. ]+$/, '');
     if (file !== undefined && owner !== '' && owner !== before) found.set(name, { owner, file });
@@ -37,14 +37,15 @@ export function looseFiles(
   const owners = [...found.values()].map(({ owner }) => owner).sort((a, b) => b.length - a.length);
   const [only, ...others] = entries;
   for (const name of names) {
-    if (found.has(name) || !/\.(m?ts|json)$/i.test(name)) continue;
+    if (found.has(name) || !/\.(m?ts|json|go|mod)$/i.test(name)) continue;
     const owner = owners.find((one) => name.startsWith(one) && BETWEEN.test(name.slice(one.length)));
     if (owner !== undefined)
       found.set(name, { owner, file: withLowerExtension(name.slice(owner.length).replace(BETWEEN, '')) });
     else if (code.includes(name))
       found.set(name, {
         owner: name.replace(CODE, ''),
-        file: only !== undefined && others.length === 0 ? only : name,
+        file:
+          only !== undefined && others.length === 0 && !/\.go$/i.test(name) ? only : withLowerExtension(name),
       });
   }
   return found;

@@ -104,7 +104,7 @@ function startsWith(file: string, name: string): boolean {
 
 function unreadable(files: readonly string[]): string {
   const names = files.map((file) => show(file)).join(', ');
-  return `Only TypeScript files and zip or tar archives can be graded. This student handed in ${names}.`;
+  return `Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ${names}.`;
 }
 
 /** An unreadable file from an unknown student gets its own row, so the teacher sees it. */

@@ -2,6 +2,7 @@ import { basename, posix } from 'node:path';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
 import type { LabPlan } from '../config/plan.ts';
+import { isInOtherLanguage } from '../runs/languages.ts';
 import { locateEntry } from './entry.ts';
 import { followImports } from './plain-code.ts';
 import { earlierName } from './renamed-files.ts';
@@ -25,9 +26,14 @@ export function mergeCorrection(
   plans: readonly LabPlan[],
 ): Merged {
   const labs = plans.map(({ lab }) => lab);
+  if (isInOtherLanguage(correction)) return mergeGo(earlier, correction, labs);
   const corrected = labs.filter((lab) => hasEntry(lab, correction));
   if (corrected.length === 0) return replaceHelpers(earlier, correction, labs);
-  if (earlier === undefined || plans.every((plan) => isComplete(plan, correction, earlier)))
+  if (
+    earlier === undefined ||
+    isInOtherLanguage(earlier) ||
+    plans.every((plan) => isComplete(plan, correction, earlier))
+  )
     return { sources: correction };
   const files = new Map(earlier.files);
   for (const lab of corrected) {
@@ -38,9 +44,24 @@ export function mergeCorrection(
   return { sources: { ...correction, files } };
 }
 
-/** True if the sources contain the lab's entry file. */
+/** Single files in Go replace their namesakes. A folder of packages replaces everything. */
+function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readonly LabInfo[]): Merged {
+  const isWhole = [...correction.files.keys()].some((path) => path === 'go.mod' || path.includes('/'));
+  if (isWhole || earlier === undefined || !isInOtherLanguage(earlier)) return { sources: correction };
+  // Many packages of the course have a config.go, so first find the package that has most of these files.
+  const overlap = (folder: string): number =>
+    [...correction.files.keys()].filter((name) => earlier.files.has(posix.join(folder, name))).length;
+  const folders = new Set([...earlier.files.keys()].map((path) => posix.dirname(path)));
+  const [best = '.', second] = [...folders].sort((a, b) => overlap(b) - overlap(a));
+  if (overlap(best) === (second === undefined ? 0 : overlap(second)))
+    return replaceHelpers(earlier, correction, labs);
+  const placed = [...correction.files].map(([name, text]) => [posix.join(best, name), text] as const);
+  return { sources: { ...correction, files: new Map([...earlier.files, ...placed]) } };
+}
+
+/** True if the sources contain the lab's entry file. Other languages don't have one. */
 export function hasEntry(lab: LabInfo, sources: Sources): boolean {
-  return locateEntry(lab, sources).sources !== undefined;
+  return isInOtherLanguage(sources) || locateEntry(lab, sources).sources !== undefined;
 }
 
 /** True if the correction has everything that is needed to grade this lab. */

@@ -50,7 +50,14 @@ export function followImports(entry: string, files: ReadonlyMap<string, string>)
 
 /** Hashes an entry file and its imports, ignoring comments and whitespace. Copies have the same hash. */
 export function hashOfCode(entry: string, files: ReadonlyMap<string, string>): string {
-  const code = followImports(entry, files).reached.map((path) => plainCode(files.get(path) ?? ''));
+  return hashOfFiles(
+    new Map(followImports(entry, files).reached.map((path) => [path, files.get(path) ?? ''])),
+  );
+}
+
+/** Hashes the contents of files, ignoring comments and whitespace. */
+export function hashOfFiles(files: ReadonlyMap<string, string>): string {
+  const code = [...files.values()].map(plainCode);
   return createHash('sha256').update(code.join('\n')).digest('hex').slice(0, 32);
 }
 

@@ -11,6 +11,8 @@ import { dirname, join, relative } from 'node:path';
 const RENAMED =
   /^(?<base>.+?)(?:-\d+|-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}| \(\d+\))(?<end>(?:\.[A-Za-z][A-Za-z0-9]*)+)$/s;
 
+const OF_GO_COURSE = /^(?:go\.mod|(?:raft|util|config|persister|client|server|common|test|\w+_test)\.go)$/;
+
 /** Removes a suffix that Canvas or a browser may have added. Returns `undefined` if there is none. */
 export function earlierName(name: string): string | undefined {
   const { base = '', end = '' } = RENAMED.exec(name)?.groups ?? {};
@@ -19,7 +21,7 @@ export function earlierName(name: string): string | undefined {
 
 /** Turns `raft.TS` into `raft.ts`. */
 export function withLowerExtension(name: string): string {
-  return name.replace(/\.(m?ts|json)$/i, (extension) => extension.toLowerCase());
+  return name.replace(/\.(m?ts|json|go)$/i, (extension) => extension.toLowerCase());
 }
 
 /**
@@ -37,8 +39,11 @@ export function ownNames(
   const wanted = isRenamed ? importedNames([...files.values()].flat()) : new Set<string>();
   for (const [name, paths] of files) {
     const before = earlierName(name);
-    const isOwn =
-      before === undefined || wanted.has(name) || !(entries.has(before.toLowerCase()) || wanted.has(before));
+    // Go imports packages, not files. But the course's files are recognized by their names.
+    const isKnown =
+      before !== undefined &&
+      (entries.has(before.toLowerCase()) || wanted.has(before) || OF_GO_COURSE.test(before));
+    const isOwn = before === undefined || wanted.has(name) || !isKnown;
     const own = isOwn ? name : before;
     names.set(own, [...(names.get(own) ?? []), ...paths]);
   }

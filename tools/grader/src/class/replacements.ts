@@ -9,9 +9,10 @@ import { safeFolderName, toJson, writeWhole } from '../files.ts';
 import type { SubmissionResult, Times } from '../results.ts';
 import type { Engine } from '../runs/engine.ts';
 import { ClassFolder } from './class-folder.ts';
+import { isInOtherLanguage } from '../runs/languages.ts';
 import { locateEntry } from './entry.ts';
 import { hasEntry, mergeCorrection, withHelperNames } from './merge-correction.ts';
-import { followImports, hashOfCode } from './plain-code.ts';
+import { followImports, hashOfCode, hashOfFiles } from './plain-code.ts';
 import type { Submission } from './submission.ts';
 
 /*
@@ -213,6 +214,7 @@ export class Replacements {
       return { earlier: await this.#stored(engine, record), replaces: record.replaces };
     const handin = place === undefined ? undefined : handinAt(name, place, this.#labs);
     const own = handin && (await sourcesIn(engine, handin));
+    if (own !== undefined && isInOtherLanguage(own)) return { earlier: own, replaces: this.#hashes(own) };
     // The student has a newer submission, but the old correction may still apply to the labs that didn't change.
     const stored = record && (await this.#stored(engine, record));
     if (own === undefined || stored === undefined) return { earlier: own, replaces: code };
@@ -289,6 +291,7 @@ export class Replacements {
   #hashes(sources: Sources): CodeHashes {
     return Object.fromEntries(
       this.#labs.flatMap((lab) => {
+        if (isInOtherLanguage(sources)) return [[lab.id, hashOfFiles(sources.files)]];
         const files = locateEntry(lab, sources).sources?.files;
         return files === undefined ? [] : [[lab.id, hashOfCode(lab.entry, files)]];
       }),

@@ -4,6 +4,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { Engine } from '../runs/engine.ts';
+import { holdsGo, languageOf } from '../runs/languages.ts';
 import { platformOfArchive } from './class-archive.ts';
 import { classItems, archiveWithin, ClassFolder, type ClassItem } from './class-folder.ts';
 import { locateEntry, workFolder } from './entry.ts';
@@ -59,7 +60,13 @@ async function labsHandedIn(
   for (const { handin } of submissions) {
     const read = await engine.readSubmission(handin);
     if (!read.ok) continue;
-    for (const lab of labs) if (locateEntry(lab, read.sources).sources !== undefined) found.add(lab);
+    const language = await languageOf(read.sources);
+    // A repository in Go has the course's skeleton for every lab, so it doesn't tell us which one is due.
+    const isIn = (lab: LabInfo): boolean =>
+      language === undefined
+        ? locateEntry(lab, read.sources).sources !== undefined
+        : lab.id === 'raft' && language.ownFiles(lab, read.sources).size > 0;
+    for (const lab of labs.filter(isIn)) found.add(lab);
   }
   return labs.filter((lab) => found.has(lab));
 }
@@ -75,7 +82,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
       `${path} is a whole class exported from ${platform}. Unpack it and grade the folder.`,
     );
   }
-  if (stats.isFile() && /\.m?ts$/i.test(path)) return [singleFile(absolute, labs)];
+  if (stats.isFile() && /\.(m?ts|go)$/i.test(path)) return [singleFile(absolute, labs)];
   if (!stats.isDirectory()) {
     throw new NothingToGrade(`${path} isn't a folder, a TypeScript file, or a zip or tar archive.`);
   }
@@ -91,7 +98,8 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
  */
 function singleFile(path: string, labs: readonly LabInfo[]): Submission {
   const folder = dirname(path);
-  const isEntry = labs.some(({ entry }) => entry.toLowerCase() === basename(path).toLowerCase());
+  const entries = [...labs.map(({ entry }) => entry), 'raft.go'];
+  const isEntry = entries.some((entry) => entry.toLowerCase() === basename(path).toLowerCase());
   const all = isEntry ? [] : new ClassFolder(folder, labs).submissions();
   const own = all.find(({ handin }) => [...(handin.files?.values() ?? [])].includes(path));
   const name = own?.name ?? basename(folder);
@@ -107,6 +115,7 @@ function singleFile(path: string, labs: readonly LabInfo[]): Submission {
 }
 
 function holdsWork(folder: string, { entry, id }: LabInfo): boolean {
+  if (holdsGo(folder)) return true;
   return [folder, join(folder, workFolder({ id }))].some(
     (place) =>
       existsSync(join(place, entry)) ||

@@ -28,7 +28,7 @@ export function feedbackAs(name: string, { html, lines }: Feedback): Uint8Array 
   if (/\.html?$/i.test(name)) return page;
   if (/\.json$/i.test(name)) return strToU8(`${JSON.stringify(lines, null, 2)}\n`);
   if (/\.(txt|md)$/i.test(name)) return strToU8(`${lines.join('\n')}\n`);
-  if (!/\.[mc]?[tj]sx?$/i.test(name)) return undefined;
+  if (!/\.(?:[mc]?[tj]sx?|go|mod)$/i.test(name)) return undefined;
   return strToU8(lines.map((line) => `${`// ${line}`.trimEnd()}\n`).join(''));
 }
 

@@ -4,7 +4,7 @@ import { shortPoints } from '../points/credit.ts';
 import { toJson } from '../files.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
-import { explain, onlyRow, reportedTests, type ReportedTest } from './one-row.ts';
+import { explain, onlyRow, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 
 /*
  * Writes `results.json` for a Gradescope autograder. Hidden tests become visible after the due date, because
@@ -23,10 +23,11 @@ export function toGradescope(input: ExportInput): string {
   const tests = reportedTests(results, row);
   // While tests are hidden, printing the total would reveal their points.
   const isConcealed = tests.some(({ isHidden }) => isHidden);
+  const summary = isConcealed ? circumstancesOf(row) : [summaryOf(row)];
   return toJson({
     score: shortPoints(row.points),
     ...(ms === undefined ? {} : { execution_time: Math.round(ms / 1000) }),
-    output: visibleLines(isConcealed ? circumstancesOf(row).join('\n') : summaryOf(row)),
+    output: visibleLines([...summary, ...row.labs.flatMap(remarksOn)].join('\n')),
     output_format: 'text',
     visibility: 'visible',
     stdout_visibility: 'hidden',

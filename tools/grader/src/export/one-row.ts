@@ -3,7 +3,9 @@ import { BadGrading } from '../config/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
 import type { ExportInput } from './export-input.ts';
-import type { Results, SubmissionResult, TestResult } from '../results.ts';
+import { say } from '../report/language.ts';
+import { ADVICE_TITLE, describeAdvice, describeSkipped } from '../runs/languages.ts';
+import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
 
 /**
  * Returns the only row of the results, for a format that needs a score. An autograder gives 0 for an unreadable file,
@@ -63,7 +65,10 @@ export interface ReportedTest {
 export function reportedTests(results: Results, row: SubmissionResult): readonly ReportedTest[] {
   return results.labs.flatMap((lab) => {
     const own = row.labs.find((one) => one.lab === lab.id);
-    return lab.tests.map((test): ReportedTest => {
+    const applicable = lab.tests.filter(
+      (test) => own?.skippedTests?.some(({ id }) => id === test.id) !== true,
+    );
+    return applicable.map((test): ReportedTest => {
       const result = own?.tests.find(({ id }) => id === test.id);
       return {
         lab: lab.id,
@@ -78,6 +83,15 @@ export function reportedTests(results: Results, row: SubmissionResult): readonly
       };
     });
   });
+}
+
+/** Returns the lines about a lab that don't affect its points: warnings, skipped tests and advice. */
+export function remarksOn({ warnings = [], skippedTests = [], advice = [] }: LabResult): string[] {
+  return [
+    ...[...warnings, ...describeSkipped(skippedTests)].map((line) => say(line)),
+    ...(advice.length === 0 ? [] : [say(ADVICE_TITLE)]),
+    ...advice.map((one) => `- ${describeAdvice(one, say)}`),
+  ];
 }
 
 /**

@@ -5,11 +5,12 @@ import { readExportNames } from '../class/export-names.ts';
 import { safeFolderName } from '../files.ts';
 import { renderDocument } from '../report/document.tsx';
 import { outOf, say, speaking, formatPoints, type PageSpeech } from '../report/language.ts';
+import { LabRemarks } from '../report/lab-remarks.tsx';
 import type { Results, SubmissionResult } from '../results.ts';
 import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { summaryOf } from './gradescope.ts';
-import { explain, reportedTests, type ReportedTest } from './one-row.ts';
+import { explain, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 
 /**
  * Makes a zip with a page for each student, named so that the platform can match it. Canvas imports the zip as
@@ -67,7 +68,7 @@ function renderText(results: Results, row: SubmissionResult): string {
     ];
   });
   const title = results.labs.map((lab) => say(lab.title)).join(', ');
-  return [title, ...summaryOf(row).split('\n').map(say), '', ...tests]
+  return [title, ...summaryOf(row).split('\n').map(say), '', ...tests, ...row.labs.flatMap(remarksOn)]
     .map((line) => visibleText(line))
     .join('\n');
 }
@@ -108,6 +109,9 @@ function StudentPage({ results, row, title }: Props): VNode {
         .map((line, i) => (i === 0 ? <h2>{say(line)}</h2> : <p>{visibleText(say(line))}</p>))}
       {isRun && missed.length === 0 && <p>{say('All tests passed with every seed.')}</p>}
       {isRun && missed.map((test) => <Missed row={row} test={test} />)}
+      {row.labs.map((lab) => (
+        <LabRemarks result={lab} />
+      ))}
       <h2>{say('All tests')}</h2>
       <div class="scroll">
         <table class="matrix">

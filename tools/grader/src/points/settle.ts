@@ -124,7 +124,9 @@ class Settlement {
     const tests = exact.map(roundTest);
     // If the code couldn't run, there are no test rows, so add the points of overridden tests here.
     const given = this.#overrides.filter(
-      ({ target }) => target.startsWith(`${lab.lab}/`) && !tests.some(({ id }) => id === target),
+      ({ target }) =>
+        target.startsWith(`${lab.lab}/`) &&
+        ![...tests, ...(lab.skippedTests ?? [])].some(({ id }) => id === target),
     );
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
     const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
@@ -147,7 +149,8 @@ class Settlement {
     const own = this.#overrideOf(test.id);
     if (own === undefined) return test;
     const override = { earned: test.points, reason: own.reason };
-    return { ...test, points: own.points, possible: this.#worth(test.id), override };
+    // In another language, a test also has its share of the skipped tests' points.
+    return { ...test, points: own.points, possible: Math.max(test.possible, this.#worth(test.id)), override };
   }
 
   /** An override of the lab settles a review. An override of one test says nothing about the other tests. */

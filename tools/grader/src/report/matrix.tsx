@@ -143,7 +143,11 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
     <td class="no-score first" colSpan={lab.tests.length}>
       {result === undefined
         ? say('not assigned')
-        : `${say(statusWord(result))}: ${visibleText(say(result.reason ?? ''))}`}
+        : `${say(statusWord(result))}: ${visibleText(
+            say(result.reason ?? '')
+              .split('\n', 2)
+              .join(' '),
+          )}`}
     </td>
   );
 }
@@ -155,7 +159,7 @@ function tagsOf({ late, override, notes = [] }: SubmissionResult, result: LabRes
     ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
     ...(late === undefined ? [] : [`${late.days} d late`]),
     ...(overrides.some((one) => one !== undefined) ? ['override'] : []),
-    ...(notes.every(isRoutineNote) ? [] : ['see note']),
+    ...(notes.every(isRoutineNote) && result?.warnings === undefined ? [] : ['see note']),
   ];
 }
 
@@ -172,6 +176,14 @@ interface CellProps {
 function Cell({ test, result, isFirst }: CellProps): VNode {
   const score = result.tests.find(({ id }) => id === test.id);
   const place = isFirst ? 'first' : '';
+  const skipped = result.skippedTests?.find(({ id }) => id === test.id);
+  if (skipped !== undefined) {
+    return (
+      <td class={`${place} no-score`} title={say(skipped.reason)}>
+        n/a
+      </td>
+    );
+  }
   if (score === undefined) return <td class={`${place} no-score`}>?</td>;
   if (score.override !== undefined) {
     const { earned, reason } = score.override;

@@ -5,6 +5,7 @@ import { isSearch } from '../config/search-plan.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
 import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
+import { LabRemarks } from './lab-remarks.tsx';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { later } from './later.tsx';
 import { pageOf } from './matrix.tsx';
@@ -110,7 +111,11 @@ function LabSection({
       )}
       {result.reason !== undefined && (
         <div class="failure odd">
-          <p>{visibleText(say(result.reason))}</p>
+          {say(result.reason)
+            .split('\n')
+            .map((line) => (
+              <p>{visibleText(line)}</p>
+            ))}
         </div>
       )}
       {result.ceiling !== undefined && (
@@ -135,6 +140,7 @@ function LabSection({
           </p>
         </div>
       ))}
+      <LabRemarks result={result} />
     </div>
   );
 }

@@ -1,11 +1,32 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Dialect, LabInfo, Language, PartInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
+import { plainName } from '@lockstep/test-harness/text';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { LabResult } from '../results.ts';
+import { testsOf } from './implementation.ts';
+
+/** Reports whether a submission is in a language other than TypeScript. */
+export function isInOtherLanguage({ files }: Sources): boolean {
+  return [...files.keys()].some((path) => path.endsWith('.go'));
+}
+
+/** Reports whether a folder is one student's work in Go: a repository, its `src`, or the package of its Raft. */
+export function holdsGo(folder: string): boolean {
+  const namesIn = (place: string): string[] => {
+    try {
+      return readdirSync(join(folder, place));
+    } catch {
+      return [];
+    }
+  };
+  const packages = ['raft', 'raft1', 'src/raft', 'src/raft1', 'work/raft'];
+  return namesIn('.').includes('raft.go') || packages.flatMap(namesIn).some((name) => name.endsWith('.go'));
+}
 
 /** Returns the language of a submission, unless that is TypeScript. Its package is loaded only now. */
-export async function languageOf({ files }: Sources): Promise<Language | undefined> {
-  return [...files.keys()].some((path) => path.endsWith('.go'))
-    ? (await import('@lockstep/go')).go
-    : undefined;
+export async function languageOf(sources: Sources): Promise<Language | undefined> {
+  return isInOtherLanguage(sources) ? (await import('@lockstep/go')).go : undefined;
 }
 
 /**
@@ -36,7 +57,16 @@ export function inDialect(
     };
   });
   const searched = lab.searched === undefined ? {} : { searched: kept(lab.searched) };
-  return { ...lab, ...searched, dialect, parts, scenarios: kept(lab.scenarios), replaced: [] };
+  const skipped = [
+    ...testsOf(lab),
+    ...lab.scenarios,
+    ...(lab.searched ?? []),
+    ...(lab.replaced ?? []),
+  ].flatMap(({ id }) => {
+    const reason = isAdded(id) ? undefined : language.whySkipped(id, dialect);
+    return reason === undefined ? [] : [{ id, reason }];
+  });
+  return { ...lab, ...searched, dialect, skipped, parts, scenarios: kept(lab.scenarios), replaced: [] };
 }
 
 function pointsOf(tests: readonly TestInfo[]): number {
@@ -46,7 +76,44 @@ function pointsOf(tests: readonly TestInfo[]): number {
 /** An adapted lab records a missed demand that costs no points as a measurement, with this prefix. */
 const ADVICE = 'advice: ';
 
+/** The heading of a list of advice. */
+export const ADVICE_TITLE =
+  "Advice (no points): these runs were safe, but missed a demand that MIT doesn't make.";
+
 /** Returns the property that a passing run missed without losing points, if there is one. */
 export function adviceOf({ bounds }: Pick<Row, 'bounds'>): string | undefined {
   return bounds.find(({ name }) => name.startsWith(ADVICE))?.name.slice(ADVICE.length);
+}
+
+/** Lists each test that has advice, with its first such run. */
+export function listAdvice(
+  rows: readonly Row[],
+  showsSeed: (test: string) => boolean,
+): NonNullable<LabResult['advice']> {
+  const advised = rows.filter((row) => adviceOf(row) !== undefined);
+  return [...new Set(advised.map(({ test }) => test))].flatMap((test) => {
+    const own = advised.filter((row) => row.test === test);
+    return own.slice(0, 1).map((first) => ({
+      test,
+      property: adviceOf(first) ?? '',
+      runs: own.length,
+      ...(showsSeed(test) ? { seed: first.seed } : {}),
+    }));
+  });
+}
+
+/** Formats one line of a list of advice. */
+export function describeAdvice(
+  { test, property, seed }: NonNullable<LabResult['advice']>[number],
+  say: (text: string) => string,
+): string {
+  return `${seed === undefined ? `${test}: ` : say(`${test}, seed ${seed}: `)}${say(plainName(property))}`;
+}
+
+/** Returns a sentence for each reason why tests were skipped. */
+export function describeSkipped(skipped: NonNullable<LabInfo['skipped']>): string[] {
+  return [...new Set(skipped.map(({ reason }) => reason))].map((reason) => {
+    const ids = skipped.flatMap((test) => (test.reason === reason ? [test.id] : []));
+    return `Skipped ${ids.join(', ')}. ${reason}`;
+  });
 }

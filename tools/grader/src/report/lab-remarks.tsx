@@ -1,0 +1,39 @@
+import { visibleText } from '@lockstep/test-harness/trace';
+import type { VNode } from 'preact';
+import type { LabResult } from '../results.ts';
+import { ADVICE_TITLE, describeAdvice, describeSkipped } from '../runs/languages.ts';
+import { say } from './language.ts';
+
+/** The facts about a submission in another language that don't affect its points. */
+export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
+  const { dialect, warnings = [], skippedTests = [], advice = [] } = result;
+  return (
+    <>
+      {warnings.map((warning) => (
+        <div class="failure odd">
+          <p>{visibleText(say(warning))}</p>
+        </div>
+      ))}
+      {advice.length > 0 && (
+        <>
+          <p>{say(ADVICE_TITLE)}</p>
+          <ul>
+            {advice.map((one) => (
+              <li>{describeAdvice(one, say)}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      {dialect !== undefined && (
+        <p class="soft">
+          {say(
+            `Written in Go, for MIT's interface of ${dialect.edition}. The compiler was ${dialect.compiler}.`,
+          )}
+        </p>
+      )}
+      {describeSkipped(skippedTests).map((line) => (
+        <p class="soft">{say(line)}</p>
+      ))}
+    </>
+  );
+}
