@@ -1,5 +1,6 @@
 /**
- * Lets Lockstep test Go solutions of MIT's Raft lab. This is the parent process's side. The run child loads raft.ts.
+ * Lets Lockstep test Go solutions of MIT's Raft and key/value labs. This is the parent process's side. The run child
+ * loads raft.ts or kv.ts.
  *
  * @packageDocumentation
  */
@@ -16,13 +17,13 @@ import { ruleOf } from './rules.ts';
 import { MEMORY_MIB } from './run/protocol.ts';
 import { describeChanges, ownFiles, withAdditions } from './source/course-files.ts';
 import { findSolution, type Solution } from './source/solution.ts';
+import { withStore } from './source/store.ts';
 import { makeWorkspace, Unbuildable } from './source/workspace.ts';
 
 /** Go, as a language of submissions. */
 export const go: Language = {
   recognize(lab, { files }) {
-    if (lab.id !== 'raft') return `Only the Raft lab accepts Go so far, and ${lab.id} doesn't.`;
-    const solution = findSolution(files);
+    const solution = solutionFor(lab.id, files);
     if (typeof solution === 'string') return solution;
     return { id: 'go', edition: solution.edition, compiler: findToolchain().version };
   },
@@ -35,8 +36,8 @@ export const go: Language = {
   ],
   warnings: ({ files }) => describeChanges(files),
   ownFiles: ({ id }, { files }) => ownFiles(files, id),
-  async build(sources) {
-    const solution = findSolution(sources.files);
+  async build(sources, lab) {
+    const solution = solutionFor(lab.id, sources.files);
     try {
       if (typeof solution === 'string') throw new Unbuildable(solution);
       return await build(sources, solution);
@@ -49,9 +50,15 @@ export const go: Language = {
   },
 };
 
+function solutionFor(lab: string, files: Sources['files']): Solution | string {
+  if (lab !== 'raft' && lab !== 'kv') return `The ${lab} lab doesn't accept Go yet. Only raft and kv do.`;
+  const raft = findSolution(files);
+  return typeof raft === 'string' || lab === 'raft' ? raft : withStore(files, raft);
+}
+
 async function build({ name, files, unread }: Sources, solution: Solution): Promise<BuildOutcome> {
   for (const [path, reason] of unread)
-    if (posix.dirname(path) === solution.folder && path.endsWith('.go'))
+    if ([solution.folder, solution.store].includes(posix.dirname(path)) && path.endsWith('.go'))
       throw new Unbuildable(`${path} ${reason}.`);
   const toolchain = findToolchain();
   const isStandard = (path: string): boolean =>

@@ -2,7 +2,7 @@
 export interface Rule {
   /**
    * - `counts`: every failure costs the test's points.
-   * - `safety`: a violation of Raft's safety properties or a panic costs them. Any other failure is advice.
+   * - `safety`: a violation of a safety property or a panic costs them. Any other failure is advice.
    * - `skipped`: the test doesn't run, and the others share its points.
    */
   readonly use: 'counts' | 'safety' | 'skipped';
@@ -41,11 +41,50 @@ const RULES: readonly (Rule & { readonly tests: string })[] = [
   },
 ];
 
-const BY_TEST = new Map(RULES.flatMap((rule) => rule.tests.split(/\s+/).map((id) => [`raft/${id}`, rule])));
+/** The same for the key/value lab, without `kv/`. */
+const KV_RULES: typeof RULES = [
+  {
+    use: 'counts',
+    why: "MIT has a test with the same faults. MIT's limits apply, and ours are advice.",
+    tests: `B/basic B/unreliable B/partitions-one-client B/partitions B/power-failure B/power-failure-unreliable
+      B/power-failure-partitions B/speed B/leader-failure B/minority C/lagging-server C/snapshot-size C/speed
+      C/recover C/unreliable C/unreliable-recover C/everything`,
+  },
+  {
+    use: 'safety',
+    why: "MIT demands linearizability under any faults, but lets a clerk wait for a leader that's cut off.",
+    tests: `B/leadership-lost B/deposed-leader B/leads-again B/inherited-requests B/worlds C/sessions
+      C/snapshot-values C/worlds C/transition-worlds search/worlds`,
+  },
+  {
+    use: 'skipped',
+    why: "MIT's network never duplicates a request, and solutions may rely on that.",
+    tests: 'B/copied-requests C/late-copies',
+  },
+  {
+    use: 'skipped',
+    why: "MIT's kvraft doesn't have to batch requests, forget clerks, or work at these sizes.",
+    tests: `B/messages B/scale-worlds B/backlog-worlds C/past-clients C/forgotten-clients C/remembered-clients
+      C/scale-worlds search/scale-worlds`,
+  },
+];
+
+const BY_TEST = new Map<string, Rule>(
+  Object.entries({ raft: RULES, kv: KV_RULES }).flatMap(([lab, rules]) =>
+    rules.flatMap((rule) => rule.tests.split(/\s+/).map((id) => [`${lab}/${id}`, rule] as const)),
+  ),
+);
 
 /** Returns the rule for one of the lab's own tests. A test that isn't in the table is skipped. */
 export function ruleOf(test: string, edition?: string): Rule {
-  if (edition === '2020' && test.includes('snapshot'))
+  if (/^kv\/(?:[0AD]\/|search\/(?:lone|index|lease)-)/.test(test))
+    return {
+      use: 'skipped',
+      why: "MIT's kvraft always runs on Raft, and has no locks and no reads that bypass the log.",
+    };
+  if (edition === '2020' && /^kv\/.\/speed$/.test(test))
+    return { use: 'skipped', why: 'The key/value lab of 2020 has no speed test.' };
+  if (edition === '2020' && /^raft\/.*snapshot/.test(test))
     return { use: 'skipped', why: 'The Raft lab of 2020 has no interface for snapshots.' };
   return BY_TEST.get(test) ?? { use: 'skipped', why: "This test hasn't been compared with MIT's rules." };
 }

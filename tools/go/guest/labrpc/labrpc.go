@@ -4,18 +4,27 @@ package labrpc
 import "lockstep/bridge"
 
 // ClientEnd is a connection to one server.
-type ClientEnd struct{ server int }
+type ClientEnd struct {
+	server int
+	wait   func()
+}
 
 // Ends returns a connection to each of count servers.
 func Ends(count int) []*ClientEnd {
 	ends := make([]*ClientEnd, count)
 	for i := range ends {
-		ends[i] = &ClientEnd{i}
+		ends[i] = &ClientEnd{server: i}
 	}
 	return ends
 }
 
+// Paced returns a connection that runs wait before each call.
+func Paced(server int, wait func()) *ClientEnd { return &ClientEnd{server, wait} }
+
 // Call runs a handler such as "Raft.RequestVote" on the server. It returns false if no reply arrived.
 func (end *ClientEnd) Call(method string, args any, reply any) bool {
+	if end.wait != nil {
+		end.wait()
+	}
 	return bridge.Call(end.server, method, args, reply)
 }

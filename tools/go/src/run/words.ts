@@ -5,6 +5,24 @@ export const GO = violations('go', {
   'no crash/exit': '{node} crashed: {error}',
   'no deadlock/GetState': 'GetState() on {node} has been blocked for {seconds} s',
   'no deadlock/Start': 'Start() on {node} blocks, but it must return at once',
+  'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
+  'contract/ErrMaybe': [
+    '{operation} on {node} returned ErrMaybe, but the next Get found version {found}. A clerk must retry until a ',
+    'server answers, and may return ErrMaybe only if the answer to a retry is ErrVersion.',
+  ],
+  'contract/not OK':
+    "A Put of the current version didn't return OK, although there were no faults and no other clerks",
+  'speed/slow': [
+    'A Put took {ms} ms on average, and the limit is {limit} ms. Check that Start() sends entries without waiting ',
+    'for the next heartbeat, and that nothing sleeps between a commit and the reply.',
+  ],
+  'log size/large': [
+    "{node}'s Raft state takes at least {bytes} bytes in gob, and the limit is {limit}. Take a snapshot whenever the ",
+    'state reaches maxraftstate, which is {max}.',
+  ],
+  'snapshot size/large':
+    "{node}'s snapshot takes at least {bytes} bytes in gob, for one key and one clerk. The limit is {limit}.",
+  'snapshot size/unwanted': '{node} saved a snapshot, although maxraftstate is -1',
 });
 
 export const { broken } = GO;

@@ -11,6 +11,8 @@ export type Files = ReadonlyMap<string, string>;
 export interface Solution {
   readonly folder: string;
   readonly edition: Edition;
+  /** The folder of the `kvraft`, if that is to be built. */
+  readonly store?: string;
 }
 
 /** Returns the files of the package in a folder, without its tests. */
@@ -20,11 +22,11 @@ export function filesIn(files: Files, folder: string): [path: string, text: stri
   );
 }
 
-/** Reports whether a file in the Raft's folder is the course's tester or Persister, which Lockstep replaces. */
+/** Reports whether a file is the course's tester or Persister, which Lockstep replaces. */
 export function isTesters(path: string, text: string): boolean {
   const name = posix.basename(path);
   if (name === 'persister.go') return /^type Persister struct/m.test(text);
-  if (name === 'server.go') return /^type rfsrv struct/m.test(text);
+  if (name === 'server.go') return /^type (?:rfsrv|rsmSrv) struct/m.test(text);
   return importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"');
 }
 
@@ -69,8 +71,8 @@ export function languageVersion(files: Files, { folder, edition }: Solution): nu
 }
 
 /**
- * Returns the constants and small functions of the tester's files that the solution uses, such as a `min` that the
- * student put there. Only declarations that need no import are kept.
+ * Returns the constants, types and small functions of the tester's files that the solution uses, such as a `min` that
+ * the student put there. Only declarations that need no import are kept.
  */
 export function borrowedDeclarations(files: Files, folder: string): string[] {
   const all = [...files].filter(([path]) => posix.dirname(path) === folder && path.endsWith('.go'));
@@ -82,7 +84,7 @@ export function borrowedDeclarations(files: Files, folder: string): string[] {
   return all.filter(isDropped).flatMap(([, source]) =>
     declarationsOf(tokensOf(source)).flatMap((tokens) => {
       const [first, name, last] = [tokens[0], tokens[1]?.text ?? '', tokens.at(-1)];
-      if (first === undefined || last === undefined || !/^(?:const|func)$/.test(first.text)) return [];
+      if (first === undefined || last === undefined || !/^(?:const|func|type)$/.test(first.text)) return [];
       const text = source.slice(first.at, last.at + last.text.length);
       const isPlain = !tokens.some((token) => token.text === '.') && !/Persister|config/.test(text);
       return name !== '(' && used.has(name) && isPlain ? [text] : [];

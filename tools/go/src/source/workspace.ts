@@ -4,6 +4,7 @@ import { join, posix, sep } from 'node:path';
 import { hooksFile, hooksFor } from './instrument.ts';
 import { borrowedDeclarations, filesIn, isTesters, languageVersion } from './solution.ts';
 import type { Files, Solution } from './solution.ts';
+import { insideStore, storeMain } from './store.ts';
 import { edited, importsOf, tokensOf } from './tokens.ts';
 
 /*
@@ -24,7 +25,9 @@ export interface WorkspaceOptions {
 }
 
 const GUEST = join(REPO_ROOT, 'tools', 'go', 'guest');
-const REPLACED = ['labrpc', 'labgob', 'tester1'];
+const REPLACED = ['labrpc', 'labgob', 'tester1', 'kvtest1'];
+/** The course's packages that we supply only if the folder lacks them, by the end of their import path. */
+const SUPPLIED = ['raftapi', 'kvsrv1/rpc'];
 
 /** Returns the files to compile. Throws {@link Unbuildable} if an import can't be found. */
 export function makeWorkspace(
@@ -34,19 +37,25 @@ export function makeWorkspace(
 ): Map<string, string> {
   const workspace = readGuest();
   const version = Math.min(Math.max(languageVersion(files, solution), 13), options.minor);
-  const folders = new Set([solution.folder]);
+  const folders = new Set([solution.folder, solution.store ?? solution.folder]);
   const resolve = (path: string, from: string): string => {
     if (options.isStandard(path)) return path;
     const name = posix.basename(path);
     const folder = REPLACED.includes(name) ? undefined : findPackage(files, path, posix.dirname(from));
-    if (folder !== undefined) folders.add(folder);
-    else if (![...REPLACED, 'raftapi'].includes(name)) throw new Unbuildable(describeMissing(from, path));
-    return folder === undefined ? `lockstep/${name}` : placeOf(folder);
+    if (folder !== undefined) {
+      folders.add(folder);
+      return placeOf(folder);
+    }
+    const ours = [...REPLACED, ...SUPPLIED].find((end) => `/${path}`.endsWith(`/${end}`));
+    if (ours === undefined) throw new Unbuildable(describeMissing(from, path));
+    return `lockstep/${ours}`;
   };
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
+    const hasTester = [solution.folder, solution.store, `${solution.store}/rsm`].includes(folder);
+    const borrowed = hasTester ? borrowedDeclarations(files, folder) : [];
     for (const [path, text] of filesIn(files, folder)) {
-      if (folder === solution.folder && isTesters(path, text)) continue;
+      if (hasTester && isTesters(path, text)) continue;
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
         at,
@@ -57,17 +66,31 @@ export function makeWorkspace(
       workspace.set(placeOf(path), edited(text, [...imports, ...(hasHooks ? hooksFor(tokens) : [])]));
       const name = tokens[1]?.text ?? 'main';
       if (hasHooks && name !== 'main') workspace.set(`${placeOf(folder)}/lockstep_hooks.go`, hooksFile(name));
+      if (borrowed.length > 0 && name !== 'main')
+        workspace.set(
+          `${placeOf(folder)}/lockstep_borrowed.go`,
+          [`package ${name}`, ...borrowed, ''].join('\n'),
+        );
     }
   }
   const raft = placeOf(solution.folder);
-  const borrowed = borrowedDeclarations(files, solution.folder);
-  workspace.set(`${raft}/lockstep_borrowed.go`, ['package raft', ...borrowed, ''].join('\n'));
   if (solution.edition !== '2025') {
     const persister = workspace.get('tester1/persister.go') ?? '';
     workspace.set(`${raft}/lockstep_persister.go`, persister.replace('package tester', 'package raft'));
   }
   const api = solution.edition === '2025' ? resolve('raftapi', `${solution.folder}/raft.go`) : raft;
-  workspace.set('main.go', mainPackage(solution, raft, api));
+  const { store } = solution;
+  workspace.set(
+    'main.go',
+    store === undefined ? mainPackage(solution, raft, api) : storeMain(solution, raft, placeOf(store)),
+  );
+  if (store !== undefined && solution.edition !== '2025')
+    workspace.set(`${placeOf(store)}/lockstep_tester.go`, insideStore(files, store));
+  // The clerk's interface must use the solution's own types.
+  const rpc = [...folders].find((folder) => folder.endsWith('kvsrv1/rpc'));
+  const clerk = workspace.get('kvtest1/kvtest.go') ?? '';
+  if (rpc !== undefined)
+    workspace.set('kvtest1/kvtest.go', clerk.replace('lockstep/kvsrv1/rpc', placeOf(rpc)));
   workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
   workspace.set('go.mod', rootManifest(version));
   return workspace;

@@ -1,0 +1,51 @@
+package tester
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"lockstep/labrpc"
+)
+
+// Tgid identifies a group of servers.
+type Tgid int
+
+// GRP0 is the only group of the key/value lab.
+const GRP0 Tgid = 0
+
+// IService is an object that handles RPCs.
+type IService interface{ Kill() }
+
+// ServerName returns the name under which a clerk calls a server.
+func ServerName(group Tgid, index int) string { return fmt.Sprintf("server-%d-%d", group, index) }
+
+// Clnt connects one clerk to the servers.
+type Clnt struct {
+	ends  []*labrpc.ClientEnd
+	names []string
+}
+
+// LockstepClient returns the arguments of MakeClerk.
+func LockstepClient(ends []*labrpc.ClientEnd) (*Clnt, []string) {
+	client := &Clnt{ends: ends}
+	for i := range ends {
+		client.names = append(client.names, ServerName(GRP0, i))
+	}
+	return client, slices.Clone(client.names)
+}
+
+// Call is like the Call of a ClientEnd. It returns false if no server has this name.
+func (client *Clnt) Call(server, method string, args, reply any) bool {
+	index := slices.Index(client.names, server)
+	return index >= 0 && client.ends[index].Call(method, args, reply)
+}
+
+// Randstring returns a string of random letters.
+func Randstring(length int) string {
+	letters := make([]byte, length)
+	for i := range letters {
+		letters[i] = 'a' + rand.N[byte](26)
+	}
+	return string(letters)
+}

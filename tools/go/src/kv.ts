@@ -1,0 +1,85 @@
+/* The run child's side: the key/value lab, adapted to a Go solution and to MIT's rules. */
+import type { KvImplementation } from '@lockstep/api';
+import type original from '@lockstep/lab-kv';
+import type { Cluster } from '@lockstep/lab-kv/cluster';
+import type { BootContext, DrawnWorld, Test } from '@lockstep/test-harness/suite';
+import { noCrash, underRule } from './run/judging.ts';
+import { Clerks } from './store/clerks.ts';
+import { CourseCluster, withoutCopies } from './store/cluster.ts';
+import { linearizability } from './store/history.ts';
+import { checkSizes, checkSpeed, MAX_RAFT_STATE } from './store/limits.ts';
+import { startServer } from './store/machines.ts';
+import { freshRun } from './store/run.ts';
+
+type KvLab = typeof original;
+
+/** The state of the current run. A child executes one run at a time. */
+let run = freshRun();
+
+/** Adapts the lab. */
+export function adapt(lab: KvLab): KvLab {
+  return {
+    ...lab,
+    serverName: (index) => `s${index}`,
+    parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
+    searched: (lab.searched ?? []).map(adaptTest),
+    judges(world) {
+      run = freshRun();
+      const labs = lab.judges(world).filter(({ property }) => property !== 'linearizability');
+      return [noCrash(run), ...labs, ...linearizability(run)];
+    },
+    boot(context) {
+      run.hasVersions = context.exports['edition'] === '2025';
+      // Our observations differ from the lab's in their outputs.
+      const own = context as BootContext;
+      const exports = { default: implementationOn(own) };
+      const layer = (): Record<string, unknown> => ({ default: () => startServer(own, run) });
+      if (context.role !== 'client') return lab.boot({ ...context, exports, layer });
+      // The judges see the calls of the Go clerks, instead of the operations that the lab asks for.
+      const { show: _, ...unseen } = context;
+      return lab.boot({ ...unseen, exports, observe: () => undefined });
+    },
+  };
+}
+
+/** The Go program starts its own Raft, so the lab sees the whole server as the Raft below an empty store. */
+function implementationOn(context: BootContext): KvImplementation {
+  const clerks = context.role === 'client' ? new Clerks(context, run) : undefined;
+  const lacking = (): never => {
+    throw new Error('a Go solution has only servers and clerks');
+  };
+  return {
+    async server(_host, _peers, { raft = lacking }) {
+      await raft(() => undefined, {});
+      return { save: lacking };
+    },
+    clerk: () => clerks?.make() ?? lacking(),
+    lock: lacking,
+  };
+}
+
+function adaptTest(test: Test<Cluster>): Test<Cluster> {
+  const isTimed = test.id.endsWith('/speed');
+  const ours: Test<Cluster> = {
+    ...test,
+    ...adaptWorld({ ...test, settings: { ...test.settings, isTimed } }),
+    world: (plan) => adaptWorld(test.world?.(plan) ?? {}),
+    async run({ world }, plan) {
+      const cluster = new CourseCluster(world, run, test.general === true);
+      await (isTimed ? checkSpeed(cluster) : test.run(cluster, plan));
+      await checkSizes(cluster, run, test.id.endsWith('/snapshot-size'));
+    },
+  };
+  return underRule(ours, () => run);
+}
+
+/** `isDrawn` would add a judge that forbids leases, and MIT's servers never forget a clerk. */
+function adaptWorld({ servers, network, disk, settings = {} }: DrawnWorld): DrawnWorld {
+  const { isDrawn: _, maxClerks: __, maxLogBytes, ...kept } = settings;
+  return {
+    ...(servers === undefined ? {} : { servers }),
+    ...(disk === undefined ? {} : { disk }),
+    ...(network === undefined ? {} : { network: () => withoutCopies(network()) }),
+    settings: { ...kept, ...(maxLogBytes === undefined ? {} : { maxLogBytes: MAX_RAFT_STATE }) },
+  };
+}

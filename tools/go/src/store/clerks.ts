@@ -1,0 +1,179 @@
+import type { KvClerk, KvEntry } from '@lockstep/api';
+import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
+import { Recorder, TRACE } from '@lockstep/test-harness/services';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import { failing } from '../run/judging.ts';
+import { INPUT, OUTPUT, type Message } from '../run/protocol.ts';
+import type { GoServer } from '../run/server.ts';
+import { broken } from '../run/words.ts';
+import { programOn } from './machines.ts';
+import type { StoreRun } from './run.ts';
+
+/** The result of a Put that may or may not have taken effect. */
+export const MAYBE = 'ErrMaybe';
+
+/** What a Go clerk returned. Up to 2024, its versions mean nothing. */
+export type Outcome = StoreOutput | typeof MAYBE;
+
+/** No key reaches this version. */
+const NEVER = 1_000_000;
+/** Solutions take a clerk's id from the time of day, so no two clerks are made at the same moment. */
+const APART_MS = 0.01;
+const METHODS = { get: 'Get', put: 'Put', 'put-if': 'Put', append: 'Append' };
+
+/**
+ * The Go clerks on one boot of a client machine. It turns the operations of the lab's tests into those that the
+ * solution's year has, and shows the judges only the latter.
+ */
+export class Clerks {
+  readonly #context: BootContext;
+  readonly #run: StoreRun;
+  readonly #go: GoServer;
+  readonly #recorder: Recorder<StoreInput, Outcome>;
+  readonly #waiting = new Map<number, (result: Required<Message>) => void>();
+
+  constructor(context: BootContext, run: StoreRun) {
+    [this.#context, this.#run] = [context, run];
+    const name = `${context.host.id}.${context.boot}`;
+    const shown = (input: StoreInput, outcome?: Outcome): string | Sentence =>
+      describe(input, outcome, run.hasVersions);
+    this.#recorder = new Recorder(name, (seen) => context.observe(seen), shown, context.show);
+    this.#go = programOn(context, run, (message) => {
+      if (message.kind === OUTPUT.result) this.#waiting.get(message.a)?.(message);
+    });
+    this.#go.boot(false);
+  }
+
+  /** Returns a clerk of the lab's. A Go clerk has one call at a time, so each concurrent call gets its own. */
+  make(): KvClerk {
+    const idle: number[] = [];
+    const withOne = async <T>(use: (clerk: number) => Promise<T>): Promise<T> => {
+      const clerk = idle.pop() ?? (await this.#another());
+      const result = await use(clerk);
+      idle.push(clerk);
+      return result;
+    };
+    return {
+      get: (key) => withOne((clerk) => this.#get(clerk, key)),
+      put: (key, value) => withOne((clerk) => this.#write(clerk, 'put', key, value)),
+      append: (key, value) => withOne((clerk) => this.#write(clerk, 'append', key, value)),
+      putIf: (key, value, version) => withOne((clerk) => this.#putIf(clerk, key, value, version)),
+    };
+  }
+
+  async #another(): Promise<number> {
+    const [run, { clock }] = [this.#run, this.#context.host];
+    const number = run.clerks++;
+    run.latestClerkMs = Math.max(clock.now(), run.latestClerkMs + APART_MS);
+    await clock.sleep(run.latestClerkMs - clock.now());
+    return number;
+  }
+
+  #versionOf(key: string): number {
+    return this.#run.versions.get(key) ?? 0;
+  }
+
+  #saw(key: string, version: number): number {
+    this.#run.versions.set(key, Math.max(version, this.#versionOf(key)));
+    return version;
+  }
+
+  async #get(clerk: number, key: string): Promise<KvEntry> {
+    const { value, version } = (await this.#call(clerk, { op: 'get', key })) as KvEntry;
+    return { value, version: this.#run.hasVersions ? this.#saw(key, version) : this.#versionOf(key) };
+  }
+
+  /** From 2025, a write is a Put of the latest known version. If it's rejected twice, we leave it at that. */
+  async #write(clerk: number, op: 'put' | 'append', key: string, value: string): Promise<number> {
+    if (!this.#run.hasVersions) {
+      await this.#call(clerk, { op, key, value });
+      return this.#saw(key, this.#versionOf(key) + 1);
+    }
+    if ((await this.#put(clerk, key, value, this.#versionOf(key))) === false) {
+      const { version } = await this.#get(clerk, key);
+      await this.#put(clerk, key, value, version);
+    }
+    return Math.max(1, this.#versionOf(key));
+  }
+
+  async #putIf(clerk: number, key: string, value: string, version: number): Promise<number | undefined> {
+    const latest = this.#versionOf(key);
+    if (!this.#run.hasVersions)
+      return version === latest ? this.#write(clerk, 'put', key, value) : void (await this.#get(clerk, key));
+    // A delayed Put of a future version could take effect after its retry was rejected. MIT's tests send none.
+    const outcome = await this.#put(clerk, key, value, version > latest ? NEVER : version);
+    return typeof outcome === 'number' ? outcome : undefined;
+  }
+
+  async #put(clerk: number, key: string, value: string, version: number): Promise<Outcome> {
+    const input = { op: 'put-if', key, value, version } as const;
+    const outcome = await this.#call(clerk, input);
+    if (typeof outcome === 'number') this.#saw(key, outcome);
+    if (outcome !== MAYBE || version === NEVER) return outcome;
+    // ErrMaybe stands for ErrVersion in the reply to a retry, so the key must have moved on.
+    const { version: found } = await this.#get(clerk, key);
+    const values = { node: this.#context.host.id, operation: describeCall(input), found };
+    if (found <= version) failing(this.#run, this.#context)(broken('contract/ErrMaybe', values));
+    return outcome;
+  }
+
+  #call(clerk: number, input: StoreInput): Promise<Outcome> {
+    const { host, boot } = this.#context;
+    return this.#recorder.record(`${host.id}.${boot}.${clerk + 1}`, input, async () => {
+      const result = await new Promise<Required<Message>>((resolve) => {
+        this.#waiting.set(clerk, resolve);
+        this.#go.send({
+          kind: INPUT.operation,
+          a: clerk,
+          b: input.op === 'put-if' ? input.version : 0,
+          name: toBytes(`${METHODS[input.op]} ${input.key}`),
+          data: input.op === 'get' ? '' : toBytes(input.value),
+        });
+      });
+      this.#run.answers++;
+      const outcome = outcomeOf(input, result);
+      if (outcome !== undefined) return outcome;
+      const values = { node: host.id, operation: describeCall(input), error: quoted(result.name) };
+      failing(this.#run, this.#context)(broken('contract/error', values));
+      return new Promise<never>(() => undefined);
+    });
+  }
+}
+
+/** Returns `undefined` for an error that the method must not return. */
+function outcomeOf(input: StoreInput, { name: error, b, data }: Required<Message>): Outcome | undefined {
+  if (input.op === 'get') {
+    if (error === 'ErrNoKey') return { value: '', version: 0 };
+    return error === 'OK' ? { value: Buffer.from(data, 'latin1').toString(), version: b } : undefined;
+  }
+  if (error === 'OK') return input.op === 'put-if' ? input.version + 1 : 1;
+  if (error === 'ErrVersion' || error === 'ErrNoKey') return false;
+  return error === MAYBE ? MAYBE : undefined;
+}
+
+function toBytes(text: string): string {
+  return Buffer.from(text).toString('latin1');
+}
+
+/** Shows the end of a long value, where the latest append is. */
+function quoted(text: string): string {
+  return JSON.stringify(text.length <= 40 ? text : `…${text.slice(-38)}`);
+}
+
+function describeCall(input: StoreInput): string {
+  const value = input.op === 'get' ? [] : [quoted(input.value)];
+  const version = input.op === 'put-if' ? [input.version] : [];
+  return `${METHODS[input.op]}(${[quoted(input.key), ...value, ...version].join(', ')})`;
+}
+
+function describe(input: StoreInput, outcome: Outcome | undefined, hasVersions: boolean): string | Sentence {
+  const operation = describeCall(input);
+  if (outcome === undefined) return operation;
+  if (typeof outcome === 'object') {
+    const answer = quoted(outcome.value) + (hasVersions ? `, ${outcome.version}` : '');
+    return TRACE.say('gives', { operation, answer });
+  }
+  const answer = outcome === false ? 'ErrVersion' : outcome === MAYBE ? MAYBE : 'OK';
+  return TRACE.say('gives', { operation, answer });
+}

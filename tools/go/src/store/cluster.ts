@@ -1,0 +1,68 @@
+import type { Driver } from '@lockstep/lab-kv/boot';
+import { Cluster, type Begun } from '@lockstep/lab-kv/cluster';
+import type { Sentence } from '@lockstep/sentences';
+import type { NetworkModel } from '@lockstep/test-harness/faults';
+import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import { advise } from '../run/judging.ts';
+import type { StoreRun } from './run.ts';
+
+/** The lab's deadline for an operation. */
+const SLOW_MS = 5000;
+/** MIT sets no deadline, but gives 120 s to a test of three rounds. So a longer stall fails there too. */
+const STALL_MS = 35_000;
+
+/** Runs the lab's scripts by MIT's rules: without the lab's deadlines and cost limits, and without duplicates. */
+export class CourseCluster extends Cluster {
+  readonly #advise: (error: unknown) => void;
+  readonly #run: StoreRun;
+
+  /** @param isGeneral true if the test may block a call for seconds, so that even a good clerk is slow. */
+  constructor(world: ScriptWorld<Driver>, run: StoreRun, isGeneral: boolean) {
+    super(likeTheCourse(world));
+    this.#advise = (error) => void (isGeneral || advise(world, error));
+    this.#run = run;
+  }
+
+  /** Waits for as long as operations keep returning. */
+  override async ended(tasks: readonly Begun[], _withinMs: number, why: string | Sentence): Promise<void> {
+    for (let limitMs = SLOW_MS; ;) {
+      const before = this.#run.answers;
+      try {
+        return await super.ended(tasks, limitMs, why);
+      } catch (error) {
+        const isStalled = this.#run.answers === before;
+        // A store that never answers is safe, but earns nothing.
+        if (this.#run.answers === 0 && limitMs === STALL_MS) delete this.#run.advise;
+        if (isStalled && limitMs === STALL_MS) throw error;
+        if (isStalled) this.#advise(error);
+        limitMs = isStalled ? STALL_MS : SLOW_MS;
+      }
+    }
+  }
+}
+
+function likeTheCourse(world: ScriptWorld<Driver>): ScriptWorld<Driver> {
+  const network = overriding(world.network, { use: (model) => world.network.use(withoutCopies(model)) });
+  return overriding(world, {
+    network,
+    bound: () => undefined,
+    event: (nodes, { keeps, ...awaited }) =>
+      world.event(nodes, keeps === undefined ? awaited : { ...awaited, keeps: 'it' }),
+  });
+}
+
+function overriding<T extends object>(original: T, own: Partial<T>): T {
+  return Object.create(original, Object.getOwnPropertyDescriptors(own)) as T;
+}
+
+/** labrpc never delivers a request twice, and solutions may rely on that. In 2025 they have to. */
+export function withoutCopies(model: NetworkModel): NetworkModel {
+  const once =
+    (decide: 'request' | 'reply'): NetworkModel['request'] =>
+    (fate, draw) => {
+      model[decide](fate, draw);
+      fate.copies.length = 0;
+    };
+  const effects = (model.effects ?? [model.name]).filter((effect) => !/\bagain\b/.test(effect));
+  return { ...model, effects, request: once('request'), reply: once('reply') };
+}

@@ -1,0 +1,61 @@
+/* The limits of MIT's tests of kvraft. */
+import type { NodeId } from '@lockstep/api';
+import type { Cluster } from '@lockstep/lab-kv/cluster';
+import type { KvSettings } from '@lockstep/lab-kv/settings';
+import { sizeInGob } from '../run/state.ts';
+import { broken } from '../run/words.ts';
+import type { StoreRun } from './run.ts';
+
+/** The only `maxraftstate` that the tests use, besides -1. */
+export const MAX_RAFT_STATE = 1000;
+const LOG_BYTES = 8 * MAX_RAFT_STATE;
+/** For a snapshot with one key and one clerk. */
+const SNAPSHOT_BYTES = 500;
+/** A third of a heartbeat interval. */
+const PUT_MS = 100 / 3;
+const PUTS = 300;
+/** The time that a server gets to catch up and take a snapshot. */
+const TRIM_MS = 5000;
+
+/** Times sequential puts. Unlike the lab's own test, it starts the clock once the clerk has found the leader. */
+export async function checkSpeed(cluster: Cluster): Promise<void> {
+  let [ms, version]: [number, number | undefined] = [0, 0];
+  await cluster.waitForLeader();
+  await cluster.run(cluster.client(0), 'three hundred puts', async (machine) => {
+    const clerk = machine.makeClerk();
+    await clerk.get('k0');
+    const from = machine.now;
+    for (let i = 0; i < PUTS && version !== undefined; i++)
+      version = await clerk.putIf('k0', cluster.token(), version);
+    ms = (machine.now - from) / PUTS;
+    await clerk.get('k0');
+  });
+  if ((version as number | undefined) === undefined) cluster.world.fail(broken('contract/not OK', {}));
+  const values = { ms: ms.toFixed(1), limit: PUT_MS.toFixed(1) };
+  if (ms > PUT_MS) cluster.world.fail(broken('speed/slow', values, { kind: 'budget' }));
+}
+
+/** Checks the size of each server's Raft state and snapshot, at the end of a test. */
+export async function checkSizes({ world }: Cluster, run: StoreRun, hasOneKey: boolean): Promise<void> {
+  const { maxLogBytes }: KvSettings = world.settings;
+  const saved = (node: NodeId): { state: string; snapshot: string } =>
+    run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
+  const kind = 'budget';
+  for (const node of world.servers.filter((server) => world.isUp(server))) {
+    if (maxLogBytes === undefined) {
+      if (saved(node).snapshot !== '') world.fail(broken('snapshot size/unwanted', { node }, { kind }));
+      continue;
+    }
+    const logBytes = (): number => Math.round(sizeInGob(saved(node).state));
+    await world.until(() => logBytes() <= LOG_BYTES, {
+      withinMs: TRIM_MS,
+      everyMs: 100,
+      violation: () =>
+        broken('log size/large', { node, bytes: logBytes(), limit: LOG_BYTES, max: maxLogBytes }, { kind }),
+    });
+    // The keys of a map take up space, unlike the names of fields. Only the former can have many digits.
+    const bytes = Math.round(sizeInGob(saved(node).snapshot.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')));
+    if (hasOneKey && bytes > SNAPSHOT_BYTES)
+      world.fail(broken('snapshot size/large', { node, bytes, limit: SNAPSHOT_BYTES }, { kind }));
+  }
+}

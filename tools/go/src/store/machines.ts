@@ -1,0 +1,54 @@
+import type { Host, Raft, RaftStatus } from '@lockstep/api';
+import { STORE_SCOPE } from '@lockstep/lab-kv/scopes';
+import type { KvSettings } from '@lockstep/lab-kv/settings';
+import { RAFT_SCOPE } from '@lockstep/test-harness/services';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import { failing } from '../run/judging.ts';
+import { INPUT, OUTPUT, type Message } from '../run/protocol.ts';
+import { GoServer } from '../run/server.ts';
+import { Watchdog } from '../run/watchdog.ts';
+import type { StoreRun } from './run.ts';
+
+/** The settings of a test for a Go solution. */
+export interface StoreSettings extends KvSettings {
+  /** True in a test that measures time. Pauses before `Lock` would count against the solution. */
+  readonly isTimed?: boolean;
+}
+
+/** Creates the Go program of a server or a client machine. */
+export function programOn(
+  context: BootContext,
+  run: StoreRun,
+  output: (message: Required<Message>) => void,
+): GoServer {
+  const { host, servers, exports } = context;
+  // Explanations tell Raft's messages from the store's by their scope.
+  const [raft, store] = [host.scope(RAFT_SCOPE), host.scope(STORE_SCOPE)];
+  const watchdog = new Watchdog(host, failing(run, context), () => go.blocked());
+  const go: GoServer = new GoServer(exports['program'] as string, raft, servers, {
+    output,
+    stepped: (isLooking) => watchdog.stepped(isLooking),
+    crashed: (error, frames) => watchdog.crashed(error, frames),
+    hostFor: (method): Host => (method.startsWith('Raft.') ? raft : store),
+  });
+  run.servers.set(host.id, go);
+  return go;
+}
+
+/** Boots a server. Resolves once `StartKVServer` has returned, with all that the lab can see of its Raft. */
+export async function startServer(context: BootContext, run: StoreRun): Promise<Pick<Raft, 'status'>> {
+  const { maxLogBytes = -1, isTimed }: StoreSettings = context.settings;
+  let status: RaftStatus = { term: 0, isLeader: false };
+  let booted: (() => void) | undefined;
+  const go = programOn(context, run, ({ kind, a, b }) => {
+    if (kind === OUTPUT.status) status = { term: a, isLeader: b === 1 };
+    if (kind === OUTPUT.booted) booted?.();
+  });
+  await go.load();
+  await new Promise<void>((resolve) => {
+    booted = resolve;
+    go.boot(isTimed !== true);
+    go.send({ kind: INPUT.store, a: maxLogBytes });
+  });
+  return { status: () => status };
+}

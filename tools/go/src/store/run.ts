@@ -1,0 +1,20 @@
+import type { Judged } from '../run/judging.ts';
+
+/** What the machines of one run share with the test. The solution can't reach it. */
+export interface StoreRun extends Judged {
+  /** Known once a machine has booted. */
+  hasVersions: boolean;
+  /** The highest version of each key that a clerk has seen. Up to 2024, we count the writes instead. */
+  readonly versions: Map<string, number>;
+  /** How many clerks there are, and when the latest was made. */
+  clerks: number;
+  latestClerkMs: number;
+  /** How many calls of a clerk have returned. */
+  answers: number;
+}
+
+/** Returns the state at the start of a run. */
+export function freshRun(): StoreRun {
+  const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
+  return { servers: new Map(), hasVersions: false, versions: new Map(), ...counts };
+}
