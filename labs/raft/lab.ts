@@ -1,6 +1,7 @@
 import { RAFT_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Part } from '@lockstep/test-harness/suite';
+import { explainers } from './explain/index.ts';
 import { judges } from './judges/index.ts';
 import { boot, RAFT_SCOPE } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -49,6 +50,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   reference: '../../libs/raft/src/index.ts',
   layers: [],
   traceHints: { replicationScopes: [RAFT_SCOPE] },
+  explainers,
   place: 3,
   firstSteps,
   parts: [partA, partB, partC, partD, partE].map(complete),

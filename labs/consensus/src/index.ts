@@ -2,6 +2,7 @@ import raft from '@lockstep/lab-raft';
 import { boot } from '@lockstep/lab-raft/boot';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
+import { logExplainers } from '@lockstep/lab-raft/explain';
 import type { RaftSeen } from '@lockstep/lab-raft/seen';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Lab, Vocabulary } from '@lockstep/test-harness/suite';
@@ -59,6 +60,7 @@ export function replicatedLogLab({
     ...(sample === undefined ? {} : { sample }),
     costs,
     ...(raft.words === undefined ? {} : { words: raft.words }),
+    explainers: logExplainers,
     judges,
     script,
     boot: (context) => boot(context, algorithm.entry),

@@ -17,7 +17,7 @@ const HARNESS = 'test-harness(?=/(?:src|test)/)';
 /** The files that run inside the simulation. */
 const SIMULATED = [
   '^test-harness/simulator/src/(?!node/)',
-  '^test-harness/src/(?:explore|faults|judges|services|suite)\\.ts$',
+  '^test-harness/src/(?:explain|explore|faults|judges|services|suite)\\.ts$',
   '^labs/[^/]+/(?!test/|starter/)',
 ];
 

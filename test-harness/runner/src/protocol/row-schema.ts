@@ -30,7 +30,7 @@ const verdictSchema = z.discriminatedUnion('status', [
     ...verdictBase,
     stack: text.exactOptional(),
     notImplemented: z.literal(true).exactOptional(),
-    explanation: z.strictObject(verdictBase).exactOptional(),
+    explanation: z.strictObject({ ...verdictBase, event: z.int().exactOptional() }).exactOptional(),
   }),
 ]);
 

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { upToStory } from '../trace/news.ts';
 import { visibleText } from '../trace/visible-text.ts';
-import { firstThrowOn } from '../trace/why/rules/throws.ts';
+import { firstThrowOn } from '../explain/path/rules/throws.ts';
 import { toldBy, type Told } from './told.ts';
 
 /** An exception within this many ms of a restart is probably related to the restart. */

@@ -3,7 +3,7 @@ import { TRACE_KINDS } from '../trace/event.ts';
 import { circumstancesOf } from './circumstances.ts';
 import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
 import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from '../released/upgrade-failure.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { TraceEvent, WhyStep } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
 import { labelOf, type Labeled } from '../suite/verdict.ts';
 import { nodesOf, selectNews } from '../trace/news.ts';
@@ -11,8 +11,7 @@ import { condensedStates } from '../trace/condensed-states.ts';
 import { clearingEvents } from '../trace/empty-replies.ts';
 import { Phrases, violationText } from '../trace/phrases.ts';
 import { shownTexts } from '../trace/shown-texts.ts';
-import { whyPath } from '../trace/why/path.ts';
-import type { WhyStep } from '../trace/why/step.ts';
+import { whyPath } from '../explain/path/path.ts';
 import { visibleText } from '../trace/visible-text.ts';
 
 /** The format of failure files. Increase it when an old reader would misread a new file. */
@@ -61,6 +60,7 @@ export const explanationSchema = z.strictObject({
   phrase: phraseSchema.exactOptional(),
   node: z.string().exactOptional(),
   atMs: z.number(),
+  event: z.int().exactOptional().describe('The sequence number of the deciding event in the trace.'),
 });
 
 /** The handlers that threw. An exception is rarely the violation itself, but it's often the cause. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Causality, Judge, Mark, Observation, WorldView } from '../suite/types.ts';
+import type { Causality, Mark } from '../suite/causality.ts';
+import type { Judge, Observation, WorldView } from '../suite/types.ts';
 import type { Lead, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 

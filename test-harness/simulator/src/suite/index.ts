@@ -8,12 +8,12 @@ export type { Sentence, Value, Vocabulary } from '@lockstep/sentences';
 export { misused, textOf } from './words.ts';
 export { formatMs } from '../text/index.ts';
 export type { Broken, Violations } from './violations.ts';
+export type { Causality, Mark } from './causality.ts';
 export type { Counters } from './counters.ts';
 export type { BoundResult, Exploration, Implementation, RunOptions, RunPosition, RunResult } from './run.ts';
 export type { FailureKind, Occurrence, Verdict, Violation } from './verdict.ts';
 export type {
   BootContext,
-  Causality,
   Budget,
   DeferredAnswer,
   Device,
@@ -23,7 +23,6 @@ export type {
   DrawnWorld,
   Judge,
   Lab,
-  Mark,
   Moment,
   NetworkControl,
   NodeSpec,

@@ -4,7 +4,9 @@ import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { TraceHints } from '../trace/hints.ts';
 import type { Bound, LabWords } from './bounds.ts';
+import type { Causality } from './causality.ts';
 import type { Counters } from './counters.ts';
+import type { Explainer } from './explainer.ts';
 import type { Violation } from './verdict.ts';
 
 /**
@@ -30,6 +32,8 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   readonly layers: readonly string[];
   /** Helps the simulator pick the events that explain a failure. */
   readonly traceHints?: TraceHints;
+  /** What this lab adds to the explanation of a failure. */
+  readonly explainers?: readonly Explainer<never>[];
   readonly parts: readonly Part<Script>[];
   /** Defaults for every test, including tests in added suites. */
   readonly common?: CommonToTests<Script>;
@@ -166,35 +170,6 @@ export interface WorldView {
   counters(node?: NodeId, scope?: string): Counters;
   /** Returns the happens-before relation. Tracking starts at the first call, so call this when you create a judge. */
   causality(): Causality;
-}
-
-/** A point in a node's history. See {@link Causality}. */
-export interface Mark {
-  readonly node: NodeId;
-  /** The number of this mark on its node, starting at 1. */
-  readonly count: number;
-}
-
-/**
- * The happens-before relation (Lamport, 1978), which limits what a node can know about others. Only the
- * implementations' own communication counts: handled requests, their replies, and device calls. We assume that a node
- * may still know everything that it knew before a crash.
- */
-export interface Causality {
-  /** Marks a node's current event. Everything that it sends in this event or later comes after the mark. */
-  mark(node: NodeId): Mark;
-  /** The latest boot of a node. */
-  bootOf(node: NodeId): Mark;
-  /**
-   * True if information could have flowed from the mark to `witness`, and from `witness` to the current event of
-   * `node`. A node counts as a witness for its own marks.
-   */
-  hasHeard(node: NodeId, witness: NodeId, since: Mark): boolean;
-  /**
-   * True if information from the mark could have reached `node`, and the node has since started and completed a disk
-   * write.
-   */
-  hasStored(node: NodeId, since: Mark): boolean;
 }
 
 /** A graded part of a lab. */

@@ -292,7 +292,7 @@ export type Verdict =
       /** The code itself reports that this part isn't written yet. */
       readonly notImplemented?: true;
       /** The first invariant that an advisory judge found broken. It is usually earlier and closer to the cause. */
-      readonly explanation?: Violation & { readonly atMs: number };
+      readonly explanation?: Violation & { readonly atMs: number; readonly event?: number };
     });
 
 /**

@@ -60,3 +60,16 @@ export interface TraceEvent {
   /** For a violation: the earlier events that it contradicts. */
   readonly contradicts?: readonly Contradicted[];
 }
+
+/** One step on the path from a failure's cause to the failure. */
+export interface WhyStep {
+  /** The event's sequence number in the trace. */
+  readonly sequence: number;
+  readonly atUs: number;
+  readonly kind: TraceKind;
+  readonly node?: NodeId;
+  /** The sender of the message that triggered the step. */
+  readonly from?: NodeId;
+  /** What the node did, without the node's name. */
+  readonly text: string;
+}

@@ -1,10 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
-import type { TraceEvent, TraceKind } from './event.ts';
+import type { TraceEvent, TraceKind, WhyStep } from './event.ts';
 import { nodesOf } from './news.ts';
 import { Phrases } from './phrases.ts';
 import { sayRow, timelineRows, type Row, type RowKind } from './timeline-rows.ts';
-import type { WhyStep } from './why/step.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
 
 /** The style of a piece of text. It determines the color. */

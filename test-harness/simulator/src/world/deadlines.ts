@@ -1,5 +1,4 @@
-import { CallFailure } from './rpc.ts';
-import type { Call } from './rpc.ts';
+import { CallFailure, type Call } from './call.ts';
 import { Scheduled } from './world.ts';
 import type { World } from './world.ts';
 

@@ -3,6 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import { SITE } from './chooser.ts';
 import type { Write } from '../evidence/disk-history.ts';
 import { preview } from '../trace/preview.ts';
+import type { Wrote } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
 import { copyValue } from './copy.ts';
 import type { Copied } from './copy.ts';
@@ -51,6 +52,8 @@ interface PendingWrite {
   readonly past: Past | undefined;
   /** The record of this batch, if the run collects evidence. */
   readonly noted: Write | undefined;
+  /** Set only in a run that keeps a record. */
+  fact?: Wrote | undefined;
   readonly resolve: () => void;
   readonly reject: (error: DiskError) => void;
 }
@@ -99,7 +102,18 @@ export class SimDisk {
       const past = world.happenedBefore?.sent(this.#node.index);
       const { bytes } = copied;
       const noted = world.evidence?.submitted(this.#node.id, scope, valuesOf(entries), bytes);
-      const write = { scope, entries, incarnation, operation, bytes, endUs: 0, past, noted, resolve, reject };
+      const write: PendingWrite = {
+        scope,
+        entries,
+        incarnation,
+        operation,
+        bytes,
+        endUs: 0,
+        past,
+        noted,
+        resolve,
+        reject,
+      };
       this.#account(scope, incarnation, copied);
       apply(this.#visible, write);
       this.#pending.push(write);
@@ -109,6 +123,7 @@ export class SimDisk {
         const what = describeBatch(entries);
         world.trace('disk-write', this.#node.id, say('begins to write', { what }));
         world.states?.set(this.#node.id, writingName(write), what);
+        write.fact = world.facts?.wrote(this.#node.id, scope, valuesOf(entries), bytes);
       }
       this.#endAt(endUs, write);
       incarnation.afterEffect();
@@ -195,8 +210,9 @@ export class SimDisk {
   /** Makes a write durable. */
   #keep(write: PendingWrite): void {
     apply(this.#durable, write);
-    const { states, happenedBefore, evidence } = this.#node.world;
+    const { states, happenedBefore, evidence, facts } = this.#node.world;
     if (write.noted !== undefined) evidence?.kept(write.noted, write.bytes);
+    if (write.fact !== undefined) facts?.durable(write.fact, valuesOf(write.entries));
     if (write.past !== undefined) happenedBefore?.wrote(this.#node.index, write.past);
     if (states === undefined) return;
     for (const [name, entry] of write.entries)
@@ -219,6 +235,7 @@ export class SimDisk {
         if (this.#model.order === 'ordered') break;
       }
     }
+    for (const { fact } of lost) if (fact !== undefined) fact.lostMs = this.#node.world.nowUs / 1000;
     for (const { noted, bytes } of lost)
       if (noted !== undefined) this.#node.world.evidence?.lost(noted, bytes);
     this.#rebuildVisible();

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Causality, Mark } from '../suite/types.ts';
+import type { Causality, Mark } from '../suite/causality.ts';
 
 /** The part of the world that this file needs. */
 interface Events {

@@ -339,6 +339,7 @@ export class SimNode {
     incarnation.end();
     this.world.states?.crash(this.id);
     this.world.evidence?.crashed(this.id);
+    this.world.facts?.add(this.id, { kind: 'crash' });
     const waiting = this.#inbox.slice(this.#inboxHead);
     this.#inbox = [];
     this.#inboxHead = 0;

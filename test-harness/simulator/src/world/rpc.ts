@@ -1,15 +1,17 @@
-import { RpcError, type RpcErrorCode } from '@lockstep/api';
-import type { Exchange } from '../evidence/call-history.ts';
+import type { RpcErrorCode } from '@lockstep/api';
 import { broken } from '../suite/words.ts';
-import { cut, MAX_NAME } from '../trace/bounded.ts';
+import { cut } from '../trace/bounded.ts';
 import type { Sentence } from '@lockstep/sentences';
 import { describeMessage } from '../trace/message-event.ts';
 import type { ContentText } from '../trace/content-texts.ts';
 import type { Recorder } from '../trace/recorder.ts';
+import type { Received, Replied } from '../trace/record.ts';
 import { sayRpc, type Loss, type Rpc } from '../trace/rpc.ts';
 import { say } from '../trace/words.ts';
 import type { Account } from './accounts.ts';
+import type { Call } from './call.ts';
 import { copyPlain, lastCopy } from './copy.ts';
+import type { FactLog } from './fact-log.ts';
 import type { Past } from './happened-before.ts';
 import { NodeWork, type Incarnation, type SimNode } from './node.ts';
 import { freshFate, MAX_NODES, resetFate } from './network.ts';
@@ -18,92 +20,8 @@ import { CODE, type World } from './world.ts';
 
 const fate = freshFate();
 
-function ignore(): void {}
-
 /** The methods of `Object.prototype`. Peers can't call them. */
 const COMMON = new Set(Object.getOwnPropertyNames(Object.prototype));
-
-/** A call in flight. It is `done` once it has succeeded or failed. */
-export class Call {
-  readonly caller: Incarnation;
-  readonly callee: SimNode;
-  readonly scope: string;
-  readonly method: string;
-  /** The counters of the caller's scope. */
-  readonly account: Account;
-  /** When the call times out, in µs. */
-  readonly deadlineUs: number;
-  /** The promise that the caller awaits. */
-  readonly promise: Promise<unknown>;
-  /** The request's number on its link. */
-  number = 0;
-  done = false;
-  /** Set only in a run that collects evidence. */
-  exchange: Exchange | undefined = undefined;
-  #resolve: (value: unknown) => void = ignore;
-  #reject: (error: RpcError) => void = ignore;
-
-  constructor(caller: Incarnation, callee: SimNode, scope: string, method: string, deadlineUs: number) {
-    this.caller = caller;
-    this.callee = callee;
-    this.scope = scope;
-    this.method = method;
-    this.deadlineUs = deadlineUs;
-    this.account = caller.node.scopeAccount(scope);
-    this.promise = new Promise((resolve, reject) => {
-      this.#resolve = resolve;
-      this.#reject = reject;
-    });
-  }
-
-  succeed(value: unknown): void {
-    if (this.done) return;
-    this.done = true;
-    this.#resolve(value);
-  }
-
-  fail(code: RpcErrorCode, message: string): void {
-    if (this.done) return;
-    this.done = true;
-    // Callers don't have to await the promise. Losing a fire-and-forget call must not crash the node.
-    this.promise.then(undefined, ignore);
-    this.#reject(makeRpcError(code, message));
-  }
-
-  get isWaiting(): boolean {
-    return !this.done && this.caller.alive;
-  }
-
-  /** Fails the call after `afterUs`. If that is undefined or too late, the call times out instead. */
-  failAfter(afterUs: number | undefined): void {
-    if (afterUs === undefined || !this.isWaiting) return;
-    const { world, node } = this.caller;
-    const at = world.nowUs + afterUs;
-    if (at < this.deadlineUs) world.schedule(at, node.index, new CallFailure(this));
-  }
-
-  /** Called when the callee has crashed or is unreachable. */
-  loseReply(): void {
-    const { world, node } = this.caller;
-    if (!this.isWaiting) return;
-    const draw = world.network.drawFor(node.index, this.callee.index, this.number, 0);
-    this.failAfter(world.network.model.unreachable(draw));
-  }
-
-  /** The name to display. It's shortened, because code can call a method with a name of any length. */
-  get name(): string {
-    return cut(this.scope === '' ? this.method : `${this.scope}.${this.method}`, MAX_NAME);
-  }
-}
-
-/**
- * Makes an `RpcError` without a stack. The stack wouldn't contain any of the caller's frames, and capturing it would
- * take longer than the rest of a lost call. We set the prototype last, because assignments to hardened errors are
- * slow.
- */
-function makeRpcError(code: RpcErrorCode, message: string): RpcError {
-  return Object.setPrototypeOf({ name: 'RpcError', message, code }, RpcError.prototype) as RpcError;
-}
 
 /** Sends the request of a new call. The caller's Host has checked and copied the arguments. */
 export function sendRequest(world: World, call: Call, args: unknown, bytes: number, hash: number): void {
@@ -151,6 +69,7 @@ function transmit(
   message.past = world.happenedBefore?.sent(from.index);
   const outerCause = world.cause;
   if (isRecording) world.cause = message.record(world, 'send');
+  if (world.facts !== undefined) message.noteSent(world.facts);
   if (!network.isOpen(from.index, to.index)) {
     message.lose(world, 'cut off', network.model.unreachable(draw));
   } else if (fate.lost) {
@@ -215,6 +134,7 @@ abstract class Message extends NodeWork {
   }
 
   abstract readonly isRequest: boolean;
+  abstract noteSent(facts: FactLog): void;
   abstract describe(body: string): Rpc;
   abstract override duplicate(): Message;
   abstract override get from(): SimNode;
@@ -296,6 +216,8 @@ abstract class Message extends NodeWork {
 class Request extends Message {
   readonly code = CODE.request;
   readonly isRequest = true;
+  /** This delivery, in a run that keeps a record. */
+  fact: Received | undefined = undefined;
 
   constructor(call: Call, content: unknown, size: number, hash: number) {
     super(call.callee, undefined, call, content, size, hash);
@@ -303,6 +225,10 @@ class Request extends Message {
 
   override get from(): SimNode {
     return this.call.caller.node;
+  }
+
+  noteSent(facts: FactLog): void {
+    facts.sent(this.call, this);
   }
 
   describe(body: string): Rpc {
@@ -320,10 +246,11 @@ class Request extends Message {
   execute(world: World, incarnation: Incarnation): void {
     this.traceDelivery(world);
     const { call } = this;
+    this.fact = world.facts?.received(call);
     const service = incarnation.scopes.get(call.scope)?.service;
     if (service === undefined) {
       world.trace('note', this.node.id, say('nothing serves', { method: call.name }));
-      return reply(world, incarnation, call, refusal('unavailable', `${this.node.id} does not serve yet`));
+      return reply(world, incarnation, this, refusal('unavailable', `${this.node.id} does not serve yet`));
     }
     const handler: unknown = (service as Record<string, unknown>)[call.method];
     if (typeof handler !== 'function' || COMMON.has(call.method)) {
@@ -331,7 +258,7 @@ class Request extends Message {
       return reply(
         world,
         incarnation,
-        call,
+        this,
         refusal('unknown-method', `${this.node.id} serves no method "${call.method}"`),
       );
     }
@@ -342,10 +269,10 @@ class Request extends Message {
       result = Reflect.apply(handler, service, [this.content, this.from.callContext]);
       isLater = typeof result === 'object' && result !== null && 'then' in result;
     } catch (error) {
-      return handlerThrew(world, incarnation, call, error);
+      return handlerThrew(world, incarnation, this, error);
     }
-    if (isLater) void answerLater(world, incarnation, call, result);
-    else answer(world, incarnation, call, result);
+    if (isLater) void answerLater(world, incarnation, this, result);
+    else answer(world, incarnation, this, result);
   }
 }
 
@@ -361,30 +288,32 @@ function refusal(code: RpcErrorCode, message: string): Refusal {
   return { ok: false, code, message };
 }
 
-function answer(world: World, incarnation: Incarnation, call: Call, value: unknown): void {
-  reply(world, incarnation, call, { ok: true, value });
+function answer(world: World, incarnation: Incarnation, request: Request, value: unknown): void {
+  reply(world, incarnation, request, { ok: true, value });
 }
 
 /** Awaits a handler's result. Even a misbehaving thenable produces only one reply. */
 async function answerLater(
   world: World,
   incarnation: Incarnation,
-  call: Call,
+  request: Request,
   result: unknown,
 ): Promise<void> {
+  const { call } = request;
   incarnation.handling.add(call);
   let value: unknown;
   try {
     value = await result;
   } catch (error) {
     incarnation.handling.delete(call);
-    return handlerThrew(world, incarnation, call, error);
+    return handlerThrew(world, incarnation, request, error);
   }
   incarnation.handling.delete(call);
-  answer(world, incarnation, call, value);
+  answer(world, incarnation, request, value);
 }
 
-function handlerThrew(world: World, incarnation: Incarnation, call: Call, error: unknown): void {
+function handlerThrew(world: World, incarnation: Incarnation, request: Request, error: unknown): void {
+  const { call } = request;
   if (!incarnation.alive) return;
   const { text, notImplemented } = describeThrown(error, world.isProxy);
   if (notImplemented) return incarnation.failed(error);
@@ -393,11 +322,13 @@ function handlerThrew(world: World, incarnation: Incarnation, call: Call, error:
     const stack = incarnation.implementation.describeStack(error);
     const what = `${text}${stack === '' ? '' : ` ${firstLine(stack)}`}`;
     world.trace('threw', incarnation.node.id, say('threw', { method: call.name, error: what }));
+    const thrown = { where: 'handler', method: call.name, error: text, stack: () => stack } as const;
+    world.facts?.add(incarnation.node.id, { kind: 'threw', ...thrown });
   }
   reply(
     world,
     incarnation,
-    call,
+    request,
     refusal('handler-failed', `the handler of ${call.name} on ${incarnation.node.id} threw ${text}`),
   );
 }
@@ -407,7 +338,7 @@ function firstLine(text: string): string {
   return end < 0 ? text : text.slice(0, end);
 }
 
-function reply(world: World, incarnation: Incarnation, call: Call, outcome: Outcome): void {
+function reply(world: World, incarnation: Incarnation, { call, fact }: Request, outcome: Outcome): void {
   if (!incarnation.effect()) return;
   let content: unknown;
   let error = outcome.ok ? undefined : outcome;
@@ -420,6 +351,7 @@ function reply(world: World, incarnation: Incarnation, call: Call, outcome: Outc
   }
   const { node } = incarnation;
   const message = new Reply(call, content, lastCopy.bytes, lastCopy.hash, error);
+  message.received = fact;
   transmit(world, node, call.caller.node, call, message, node.scopeAccount(call.scope));
   incarnation.afterEffect();
 }
@@ -430,6 +362,9 @@ class Reply extends Message {
   readonly code = CODE.reply;
   readonly isRequest = false;
   readonly #error: Refusal | undefined;
+  /** The delivery that this reply answers, and the reply itself, in a run that keeps a record. */
+  received: Received | undefined = undefined;
+  #fact: Replied | undefined = undefined;
 
   constructor(call: Call, content: unknown, size: number, hash: number, error: Refusal | undefined) {
     super(call.caller.node, call.caller, call, content, size, hash);
@@ -438,6 +373,10 @@ class Reply extends Message {
 
   override get from(): SimNode {
     return this.call.callee;
+  }
+
+  noteSent(facts: FactLog): void {
+    this.#fact = this.received && facts.replied(this.received, this, this.#error?.code);
   }
 
   describe(body: string): Rpc {
@@ -450,6 +389,7 @@ class Reply extends Message {
     // A duplicate reply has no effect except to use up some of the caller's time, because the call has already
     // finished.
     const copy = new Reply(this.call, this.content, this.size, this.hash, this.#error);
+    copy.#fact = this.#fact;
     copy.link = this.link;
     copy.number = this.number;
     copy.past = this.past;
@@ -458,42 +398,11 @@ class Reply extends Message {
 
   execute(world: World): void {
     this.traceDelivery(world);
+    if (this.#fact !== undefined) world.facts?.returned(this.#fact, !this.call.done);
     // Only a result or a handler's error carries information from the callee. Other errors come from the network.
     if (!this.call.done && (this.#error?.code ?? 'handler-failed') === 'handler-failed')
       this.markReceived(world);
     if (this.#error === undefined) this.call.succeed(this.content);
     else this.call.fail(this.#error.code, this.#error.message);
-  }
-}
-
-/** Fails a call because of the network or a timeout. */
-export class CallFailure extends NodeWork {
-  readonly code = CODE.callFailure;
-  readonly #call: Call;
-
-  constructor(call: Call) {
-    super(call.caller.node, call.caller);
-    this.#call = call;
-  }
-
-  get detail(): number {
-    return this.#call.callee.index;
-  }
-
-  override fire(): void {
-    if (this.#call.isWaiting) this.node.arrive(this);
-  }
-
-  execute(world: World): void {
-    if (this.#call.done) return;
-    if (world.recorder !== undefined) {
-      const { name, callee } = this.#call;
-      world.cause = world.trace(
-        'timeout',
-        this.node.id,
-        say('unavailable', { method: name, node: callee.id }),
-      );
-    }
-    this.#call.fail('unavailable', `no reply to ${this.#call.name} from ${this.#call.callee.id}`);
   }
 }

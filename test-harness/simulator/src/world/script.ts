@@ -246,6 +246,7 @@ function makeNodeControl(world: World, scheduler: ScriptScheduler, options: Scri
     diskBytes: (id, scope) => {
       const bytes = world.node(id).disk.usedBytes(scope);
       world.evidence?.readDisk(id, bytes);
+      world.facts?.add(id, { kind: 'measured', what: 'disk', scope });
       return bytes;
     },
     ...options.cuts.faults(makeNodeFaults(world, options)),
@@ -276,11 +277,13 @@ function makeNodeFaults(world: World, options: ScriptOptions): NodeFaults {
       world.countFault('pauses');
       fault(world.node(id), say('paused', {}));
       world.states?.set(id, 'machine/paused', say('paused', {}));
+      world.facts?.add(id, { kind: 'pause' });
       world.node(id).pause();
     },
     resume: (id) => {
       fault(world.node(id), say('resumed', {}));
       world.states?.set(id, 'machine/paused', undefined);
+      world.facts?.add(id, { kind: 'resume' });
       world.node(id).resume();
     },
     slow: (id, factor) => {
@@ -294,6 +297,7 @@ function makeNodeFaults(world: World, options: ScriptOptions): NodeFaults {
         world.node(id),
         rate === undefined ? say('skewed', { ms: skewMs }) : say('skewed, at a rate', { ms: skewMs, rate }),
       );
+      world.facts?.add(id, { kind: 'clock', skewMs, rate });
       world.node(id).clock.bend(world.nowUs, skewMs, rate);
     },
     useDisk: (id: NodeId, model: DiskModel) => {
@@ -310,6 +314,7 @@ function countersOf(
 ): ReturnType<ScriptWorld['counters']> {
   const nodes = id === undefined ? world.nodes : [world.node(id)];
   world.evidence?.readCounters(scope, id);
+  world.facts?.add(id ?? '', { kind: 'measured', what: 'counters', scope });
   return Account.sum(nodes.map((node) => (scope === undefined ? node.account : node.scopeAccount(scope))));
 }
 

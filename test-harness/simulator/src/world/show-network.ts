@@ -2,8 +2,9 @@ import { say } from '../trace/words.ts';
 import type { World } from './world.ts';
 
 /** Records which nodes each node is cut off from. */
-export function showNetwork({ states, network, nodes }: World): void {
+export function showNetwork({ states, network, nodes, facts }: World): void {
   if (states === undefined) return;
+  facts?.linksChanged();
   for (const node of nodes) {
     const others = nodes.filter((other) => other !== node);
     const away = others.filter(

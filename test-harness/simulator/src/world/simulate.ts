@@ -3,24 +3,20 @@ import type { NodeId } from '@lockstep/api';
 import { Sentence, worded } from '@lockstep/sentences';
 import type { BootContext, Judge, Lab, Moment, NodeSpec, Observation, Test } from '../suite/types.ts';
 import { firstStepsOf } from '../suite/define.ts';
+import type { FailedRun } from '../suite/explainer.ts';
 import { boundedViolation, ViolationError } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { broken, textOf } from '../suite/words.ts';
-import type {
-  BoundResult,
-  Exploration,
-  Implementation,
-  RunOptions,
-  RunResult,
-  RunPosition,
-} from '../suite/run.ts';
+import type { BoundResult, Exploration, RunOptions, RunResult, RunPosition } from '../suite/run.ts';
 import { labrpc } from '../faults/labrpc.ts';
 import { promptDisk } from '../faults/disk.ts';
 import { cutPhrase } from '../trace/bounded.ts';
 import { TraceHash } from '../trace/hash.ts';
+import type { RunRecord } from '../trace/record.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
+import { Boot, type OpenContext } from './boot.ts';
 import { OverridingChooser, RecordingChooser, SeedChooser, sharesDeviceSites, SITE } from './chooser.ts';
 import type { Choice, Chooser } from './chooser.ts';
 import { isCodeFree } from './code-free.ts';
@@ -32,7 +28,7 @@ import { SimDisk } from './disk.ts';
 import type { Engine } from './engine.ts';
 import { makeDraw } from './draw.ts';
 import { makeHost, previewOf } from './host.ts';
-import { Incarnation, NodeWork, SimNode } from './node.ts';
+import { Incarnation, SimNode } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
 import { endedByRejection, mayHideCrash, toVerdict, withException } from './outcome.ts';
@@ -53,6 +49,9 @@ const SCRIPT_START_US = 1_000;
 /** The course's time limit for one test. */
 const DEFAULT_TIME_LIMIT_MS = 120_000;
 
+/** Explains a failed run. It's passed in, because explanations are above the world. */
+export type Explain = (result: RunResult, run: FailedRun, lab: Lab) => RunResult;
+
 /**
  * Runs one test with one seed in a new world and returns the result. It rejects only if the harness or the suite has
  * a bug, never because of the code under test.
@@ -61,6 +60,7 @@ export async function simulate(
   options: RunOptions,
   engine: Engine,
   makeEvidence?: MakeEvidence,
+  explain?: Explain,
 ): Promise<RunResult> {
   const simulation = new Simulation(options, engine, makeEvidence);
   await new Promise<void>((resolve, reject) => {
@@ -74,7 +74,9 @@ export async function simulate(
     };
     engine.asMacrotask(proceed);
   });
-  return simulation.result();
+  const result = simulation.result();
+  const run = explain && simulation.failedRun(result);
+  return run === undefined || explain === undefined ? result : explain(result, run, options.lab);
 }
 
 class Simulation {
@@ -99,6 +101,7 @@ class Simulation {
   #explanation: (Violation & { readonly atMs: number }) | undefined;
   /** Set when the run ends. */
   #result: RunResult | undefined;
+  #record: RunRecord | undefined;
   /** True if the verdict is final, and the run continues only to see whether a rejection gets handled. */
   #isVerdictFinal = false;
 
@@ -141,6 +144,7 @@ class Simulation {
     if (world?.ending === undefined) return true;
     if (this.#result === undefined) {
       this.#result = this.#resultOf(world);
+      this.#record = world.facts?.record;
       this.#isVerdictFinal = !mayHideCrash(this.#result.verdict) && this.#rejections.crash === undefined;
     }
     const { verdict } = this.#result;
@@ -167,6 +171,21 @@ class Simulation {
     if (crash === undefined || this.#isVerdictFinal)
       return withException(result, this.#rejections.firstUncaught());
     return endedByRejection(result, crash, this.#explanation);
+  }
+
+  /** Returns what explainers need, if the run has failed and has kept a record. */
+  failedRun({ verdict }: RunResult): FailedRun | undefined {
+    const record = this.#record;
+    if (record === undefined || verdict.status === 'pass') return undefined;
+    const reported = this.#world?.ending?.reported;
+    return {
+      ...record,
+      facts: record.facts.filter(({ atMs }) => atMs <= verdict.atMs),
+      violation: reported?.property === verdict.property ? reported : verdict,
+      endMs: verdict.atMs,
+      servers: this.#servers,
+      settings: this.#test.settings ?? {},
+    };
   }
 
   #resultOf(world: World): RunResult {
@@ -356,6 +375,7 @@ class Simulation {
       world.trace('observe', incarnation?.node.id, text);
       world.evidence?.observed(text);
     }
+    world.facts?.add(incarnation?.node.id ?? '', { kind: 'seen', seen: copy });
     if (incarnation !== undefined) world.evidence?.reported(incarnation.node.id, copy);
     const moment = momentAt(world, incarnation);
     for (const judge of this.#judges) {
@@ -369,6 +389,7 @@ class Simulation {
   #peek(world: World, incarnation: Incarnation, seen: Observation): void {
     if (this.#result !== undefined) return;
     const copy = copyValue(seen, 'the inspection').value as Observation;
+    world.facts?.add(incarnation.node.id, { kind: 'seen', seen: copy });
     const moment = momentAt(world, incarnation);
     for (const judge of this.#judges) {
       if (judge.advisory === true) this.#applyJudgment(world, judge, judge.observe(copy, moment));
@@ -396,53 +417,6 @@ function momentAt(world: World, incarnation: Incarnation | undefined): Moment {
   };
 }
 
-/** A boot's context. `exports` is set once the code has been evaluated. */
-type OpenContext = BootContext & { exports: BootContext['exports'] };
-
-/** The first event of a boot. It evaluates the code, and then the lab starts the implementation. */
-class Boot extends NodeWork {
-  readonly code = CODE.boot;
-  readonly #context: OpenContext;
-  readonly #implementation: Implementation;
-
-  constructor(node: SimNode, incarnation: Incarnation, context: OpenContext, implementation: Implementation) {
-    super(node, incarnation);
-    this.#context = context;
-    this.#implementation = implementation;
-  }
-
-  get detail(): number {
-    return this.node.boots;
-  }
-
-  execute(world: World, incarnation: Incarnation): void {
-    const { node } = this;
-    if (world.recorder !== undefined)
-      world.cause = world.trace(
-        'boot',
-        node.id,
-        incarnation.boot === 1 ? say('boot', {}) : say('boot again', { number: incarnation.boot }),
-      );
-    world.happenedBefore?.booted(node.id);
-    incarnation.bootSequence = world.sequence;
-    const context = this.#context;
-    try {
-      context.exports = this.#implementation.instantiate(context.host);
-    } catch (error) {
-      return incarnation.failed(error, 'loading');
-    }
-    const started = incarnation.lab.boot(context);
-    const booted = (driver: unknown): void => {
-      incarnation.driver = driver;
-      incarnation.context = context;
-      incarnation.isBooted = true;
-    };
-    if (started instanceof Promise)
-      started.then(booted, (error: unknown) => incarnation.failed(error, 'starting'));
-    else booted(started);
-  }
-}
-
 function findTest(lab: Lab, id: string): Test<unknown> {
   const parts = [...lab.parts, ...firstStepsOf(lab)];
   const test = [
@@ -456,7 +430,7 @@ function findTest(lab: Lab, id: string): Test<unknown> {
 
 /** Records a state without running any code of the implementation. */
 function showState(
-  { states, evidence, isProxy, vocabulary }: World,
+  { states, evidence, facts, isProxy, vocabulary }: World,
   node: NodeId,
   name: string,
   value: unknown,
@@ -465,6 +439,7 @@ function showState(
   const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
   const shown = isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy);
   evidence?.shown(node, name, shown);
+  facts?.shown(node, name, shown);
   states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
 }
 

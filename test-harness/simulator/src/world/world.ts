@@ -17,6 +17,7 @@ import { SITE } from './chooser.ts';
 import type { Chooser } from './chooser.ts';
 import { Crossings } from './crossing.ts';
 import type { Drain, Engine, IsProxy } from './engine.ts';
+import { FactLog } from './fact-log.ts';
 import type { HappenedBefore } from './happened-before.ts';
 import type { Network } from './network.ts';
 import type { Incarnation, SimNode } from './node.ts';
@@ -76,6 +77,8 @@ export function describeViolation(violation: Violation): Pick<TraceEvent, 'text'
 /** How a run ended. */
 export interface Ending {
   readonly violation?: Failure;
+  /** The violation with its events and its lead. */
+  readonly reported?: Violation;
   /** What the evidence adds to the violation. */
   readonly finding?: Sentence;
 }
@@ -150,6 +153,8 @@ export class World {
   readonly states: StateRecorder | undefined;
   /** Present when a recorded run should explain its failure. */
   readonly evidence: Evidence | undefined;
+  /** Writes the record that explanations read. Present under the same condition. */
+  readonly facts: FactLog | undefined;
   readonly limits: WorldLimits;
   /** See `RunOptions`. */
   readonly onNodeEvent: ((node: NodeId, atMs: number) => void) | undefined;
@@ -178,6 +183,7 @@ export class World {
     this.states =
       options.recorder === undefined ? undefined : new StateRecorder(options.recorder, () => this.nowUs);
     this.evidence = options.recorder && options.makeEvidence?.(this);
+    this.facts = this.evidence && new FactLog(this);
     this.limits = options.limits;
     this.onNodeEvent = options.onNodeEvent;
     this.onNodeLook = options.onNodeLook;
@@ -274,7 +280,11 @@ export class World {
     if (this.ending !== undefined) return;
     const violation = boundedViolation(rewordedViolation(seen, this.vocabulary));
     const finding = seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead, seen.node);
-    this.ending = { violation, ...(finding === undefined ? {} : { finding: finding.sentence }) };
+    this.ending = {
+      violation,
+      reported: seen,
+      ...(finding === undefined ? {} : { finding: finding.sentence }),
+    };
     const { node } = violation;
     const us = (ms: number): number => Math.round(ms * 1000);
     const contradicts = [...(seen.events ?? []), ...(finding?.events ?? [])].map(

@@ -9,7 +9,7 @@ import { condensedStates } from '../../src/trace/condensed-states.ts';
 import { detailOf } from '../../src/trace/detail.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
 import { shortenOldValues, StateRecorder, type StateChange } from '../../src/trace/states.ts';
-import { whyPath } from '../../src/trace/why/path.ts';
+import { whyPath } from '../../src/explain/path/path.ts';
 import { say } from '../../src/trace/words.ts';
 import { toyRun, type ToyNode, type ToyProgram } from '../world/toy.ts';
 

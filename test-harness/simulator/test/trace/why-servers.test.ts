@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { whyPath, type StateChange } from '../../src/trace/index.ts';
 import { Phrases } from '../../src/trace/phrases.ts';
-import { Groups } from '../../src/trace/why/groups.ts';
+import { Groups } from '../../src/explain/path/groups.ts';
 import { say } from '../../src/trace/words.ts';
 import { TraceWriter } from './sample-trace.ts';
 

@@ -20,8 +20,9 @@ const FILES = {
 /** Loads the English table of every `words.ts`. */
 export async function englishTables(root: string): Promise<Tables> {
   const labs = readdirSync(join(root, 'labs')).map((id) => [id, `labs/${id}/src/words.ts`] as const);
+  const explaining = labs.map(([id]) => [`${id}-explain`, `labs/${id}/explain/words.ts`] as const);
   const tables: Record<string, Tables[string]> = {};
-  for (const [name, path] of [...Object.entries(FILES), ...labs]) {
+  for (const [name, path] of [...Object.entries(FILES), ...labs, ...explaining]) {
     if (!existsSync(join(root, path))) continue;
     const exported = (await import(pathToFileURL(join(root, path)).href)) as Record<
       string,

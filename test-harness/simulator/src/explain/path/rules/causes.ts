@@ -1,5 +1,5 @@
 import { firstOfEach, idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
-import { factsOf, insideOf, messageOf, type Work } from '../works.ts';
+import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** The maximum length of a chain of causes. */
 const MAX_CHAIN = 200;

@@ -1,4 +1,4 @@
-import { cut, withoutSplitCharacters } from '../bounded.ts';
+import { cut, withoutSplitCharacters } from '../../trace/bounded.ts';
 
 /** The values in a violation that we look for in the rest of the run. */
 export class Tokens {

@@ -1,9 +1,9 @@
 import type { Value } from '@lockstep/sentences';
-import { isPhrase } from '../../bounded.ts';
-import { valuesNamed } from '../../hints.ts';
-import { textsIn } from '../../news.ts';
+import { isPhrase } from '../../../trace/bounded.ts';
+import { valuesNamed } from '../../../trace/hints.ts';
+import { textsIn } from '../../../trace/news.ts';
 import { firstOfEach, type Clue, type Found, type Story } from '../story.ts';
-import { insideOf, messageOf, type Work } from '../works.ts';
+import { insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** How many messages about a missing shard we show. */
 const MAX_SHOWN = 4;

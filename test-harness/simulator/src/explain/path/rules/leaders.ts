@@ -1,9 +1,9 @@
 import type { NodeId } from '@lockstep/api';
-import { readMessage } from '../../message-event.ts';
-import { roleOf } from '../../roles.ts';
-import { say } from '../../words.ts';
+import { readMessage } from '../../../trace/message-event.ts';
+import { roleOf } from '../../../trace/roles.ts';
+import { say } from '../../../trace/words.ts';
 import type { Clue, Found, Story } from '../story.ts';
-import { messageOf, textsOf, type Work } from '../works.ts';
+import { messageOf, textsOf, type Work } from '../../../trace/works.ts';
 
 /** Finds the last role change of each server that acted. */
 export function* roles(story: Story, found: Found): Iterable<Clue> {

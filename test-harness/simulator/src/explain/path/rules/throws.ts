@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/api';
-import type { TraceEvent } from '../../event.ts';
-import { say } from '../../words.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
+import { say } from '../../../trace/words.ts';
 import { firstOfEach, type Clue, type Story } from '../story.ts';
-import { messageOf } from '../works.ts';
+import { messageOf } from '../../../trace/works.ts';
 
 /** How many messages we examine before an exception, and how many kinds of message we show. */
 const RECENT_MESSAGES = 10;

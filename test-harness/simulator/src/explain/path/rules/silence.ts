@@ -1,6 +1,6 @@
 import { firstOfEach, idOf, measuredSince, newsOf, type Clue, type Found, type Story } from '../story.ts';
-import { isScalesNote } from '../../hints.ts';
-import { messageOf, type Work } from '../works.ts';
+import { isScalesNote } from '../../../trace/hints.ts';
+import { messageOf, type Work } from '../../../trace/works.ts';
 
 /** How many steps we show for a timeout. */
 const MAX_SHOWN = 8;

@@ -1,6 +1,6 @@
-import { say } from '../../words.ts';
+import { say } from '../../../trace/words.ts';
 import type { Clue, Story } from '../story.ts';
-import { factsOf, messageOf, type Work } from '../works.ts';
+import { factsOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** Finds the first appearance of each state or observation that mentions one of the violation's values. */
 export function* values({ tokens, works }: Story): Iterable<Clue> {

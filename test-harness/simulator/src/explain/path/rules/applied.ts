@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
-import { say } from '../../words.ts';
+import { say } from '../../../trace/words.ts';
 import { idOf, type Clue, type Story } from '../story.ts';
-import { messageOf, textsOf, type Work } from '../works.ts';
+import { messageOf, textsOf, type Work } from '../../../trace/works.ts';
 
 /** An entry or a snapshot that a server's log handed to its service. */
 interface Applied {

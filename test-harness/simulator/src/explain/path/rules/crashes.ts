@@ -1,5 +1,5 @@
 import { newsOf, type Clue, type Found, type Story } from '../story.ts';
-import type { Work } from '../works.ts';
+import type { Work } from '../../../trace/works.ts';
 
 /** Finds the crashes and reboots that may have made a node forget what it did. */
 export function* crashes(story: Story, found: Found): Iterable<Clue> {

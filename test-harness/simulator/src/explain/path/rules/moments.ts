@@ -1,7 +1,7 @@
 import type { Sentence } from '@lockstep/sentences';
-import { say } from '../../words.ts';
+import { say } from '../../../trace/words.ts';
 import { measuredSince, type Clue, type Story } from '../story.ts';
-import { messageOf, type Work } from '../works.ts';
+import { messageOf, type Work } from '../../../trace/works.ts';
 
 /**
  * Finds the work item in which the violation was detected, and the earlier work items that the violation refers to.

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
-import { scopeOf } from '../message-event.ts';
-import type { Rpc } from '../rpc.ts';
-import { messageOf, type Work } from './works.ts';
+import { scopeOf } from '../../trace/message-event.ts';
+import type { Rpc } from '../../trace/rpc.ts';
+import { messageOf, type Work } from '../../trace/works.ts';
 
 /**
  * Finds the groups of servers that replicate one log. In a sharded store, these are the groups and the controller.

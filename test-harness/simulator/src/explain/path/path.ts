@@ -1,8 +1,8 @@
 import { worded } from '@lockstep/sentences';
-import { Phrases, violationText } from '../phrases.ts';
-import type { TraceEvent } from '../event.ts';
-import type { TraceHints } from '../hints.ts';
-import type { StateChange } from '../states.ts';
+import { Phrases, violationText } from '../../trace/phrases.ts';
+import type { TraceEvent, WhyStep } from '../../trace/event.ts';
+import type { TraceHints } from '../../trace/hints.ts';
+import type { StateChange } from '../../trace/states.ts';
 import { snapshots, unapplied } from './rules/applied.ts';
 import { causes, overlaps } from './rules/causes.ts';
 import { crashes, firstCrashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
@@ -12,9 +12,9 @@ import { ownership, missingShards } from './rules/shards.ts';
 import { lastReceived, lastRound, network } from './rules/silence.ts';
 import { firstThrow } from './rules/throws.ts';
 import { copies, values } from './rules/values.ts';
-import { Renderer, stepAt, type WhyStep } from './step.ts';
+import { Renderer, stepAt } from './step.ts';
 import { newsOf, storyOf, triggerOf, type Evidence, type Found, type Rule, type Story } from './story.ts';
-import type { Work } from './works.ts';
+import type { Work } from '../../trace/works.ts';
 
 /**
  * The rules that find steps, each with a weight. If there are too many steps, those with the lowest weight are

@@ -1,14 +1,14 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { TraceEvent } from '../event.ts';
-import type { TraceHints } from '../hints.ts';
-import { shapeKey } from '../message-event.ts';
-import { textsIn, upToStory } from '../news.ts';
-import type { Phrases } from '../phrases.ts';
-import type { StateChange } from '../states.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { TraceHints } from '../../trace/hints.ts';
+import { shapeKey } from '../../trace/message-event.ts';
+import { textsIn, upToStory } from '../../trace/news.ts';
+import type { Phrases } from '../../trace/phrases.ts';
+import type { StateChange } from '../../trace/states.ts';
 import { Groups } from './groups.ts';
 import { Tokens } from './tokens.ts';
-import { insideOf, messageOf, textsOf, Works, type Work } from './works.ts';
+import { insideOf, messageOf, textsOf, Works, type Work } from '../../trace/works.ts';
 
 /** A work item that helps to explain the failure. */
 export interface Clue {

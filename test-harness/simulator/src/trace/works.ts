@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
-import type { TraceEvent, TraceKind } from '../event.ts';
-import { readMessage, type MessagePart } from '../message-event.ts';
-import type { StateChange } from '../states.ts';
+import type { TraceEvent, TraceKind } from './event.ts';
+import { readMessage, type MessagePart } from './message-event.ts';
+import type { StateChange } from './states.ts';
 
 /** A work item: everything that a node or the script does in one simulation event. */
 export interface Work {

@@ -1,27 +1,13 @@
-import type { NodeId } from '@lockstep/api';
 import { worded, type Sentence } from '@lockstep/sentences';
-import { cut, cutPhrase, withEnd } from '../bounded.ts';
-import type { TraceEvent, TraceKind } from '../event.ts';
-import { joinedFaults } from '../joined-faults.ts';
-import { readMessage, sayBriefly, sayShape } from '../message-event.ts';
-import { listOf } from '../phrases.ts';
-import { sayLoss, sayRpc, type Rpc } from '../rpc.ts';
-import { say } from '../words.ts';
+import { cut, cutPhrase, withEnd } from '../../trace/bounded.ts';
+import type { TraceEvent, WhyStep } from '../../trace/event.ts';
+import { joinedFaults } from '../../trace/joined-faults.ts';
+import { readMessage, sayBriefly, sayShape } from '../../trace/message-event.ts';
+import { listOf } from '../../trace/phrases.ts';
+import { sayLoss, sayRpc, type Rpc } from '../../trace/rpc.ts';
+import { say } from '../../trace/words.ts';
 import { idOf, newsOf, type Story } from './story.ts';
-import { insideOf, messageOf, textsOf, type Work } from './works.ts';
-
-/** One step on the path from a failure's cause to the failure. */
-export interface WhyStep {
-  /** The event's sequence number in the trace. */
-  readonly sequence: number;
-  readonly atUs: number;
-  readonly kind: TraceKind;
-  readonly node?: NodeId;
-  /** The sender of the message that triggered the step. */
-  readonly from?: NodeId;
-  /** What the node did, without the node's name. */
-  readonly text: string;
-}
+import { insideOf, messageOf, textsOf, type Work } from '../../trace/works.ts';
 
 /** The maximum length of each part of a step, and the maximum number of parts. */
 const MAX_TEXT = 110;

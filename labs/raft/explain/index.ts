@@ -1,0 +1,8 @@
+import type { Explainer } from '@lockstep/test-harness/explain';
+import type { RaftSeen } from '../src/seen.ts';
+
+/** The explainers for any replicated log. They know only the contract, so the Paxos and Zab labs use them too. */
+export const logExplainers: readonly Explainer<RaftSeen>[] = [];
+
+/** The Raft lab's explainers. Those that read Raft's own messages come first. */
+export const explainers: readonly Explainer<RaftSeen>[] = [...logExplainers];

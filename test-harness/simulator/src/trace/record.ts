@@ -1,0 +1,178 @@
+import type { NodeId } from '@lockstep/api';
+import type { Observation } from '../suite/types.ts';
+
+/*
+ * The record of a run: what the harness saw, as plain values. Explanations read it. The trace has the same events as
+ * text, for display.
+ */
+
+/** The place and time of a fact. */
+export interface Stamp {
+  readonly node: NodeId;
+  /** Virtual time in ms. */
+  readonly atMs: number;
+  /** The sequence number of the fact's trace event, or of the event during which it happened. */
+  readonly event: number;
+}
+
+/** A node sends a request. The optional fields say what became of it by the end of the run. */
+export interface Sent extends Stamp {
+  readonly kind: 'sent';
+  readonly to: NodeId;
+  /** The Host scope, such as `raft`, or an empty string. */
+  readonly scope: string;
+  /** The method, without its scope. */
+  readonly method: string;
+  /** A copy of the argument. Equal messages may share one copy. See {@link OMITTED}. */
+  readonly value: unknown;
+  readonly bytes: number;
+  /** When the caller stops waiting. */
+  readonly deadlineMs: number;
+  /** The first delivery. */
+  received?: Received;
+  /** The first reply that reached the caller, or else the first that was sent. */
+  reply?: Replied;
+  /** The arrival of that reply. */
+  returned?: Returned;
+}
+
+/** A request reaches a running node. This happens again for each duplicate. */
+export interface Received extends Stamp {
+  readonly kind: 'received';
+  readonly call: Sent;
+}
+
+/** A node sends the reply to one delivery of a request. */
+export interface Replied extends Stamp {
+  readonly kind: 'replied';
+  readonly call: Sent;
+  readonly received: Received;
+  /** A copy of the result, or the error's message. See {@link OMITTED}. */
+  readonly value: unknown;
+  readonly bytes: number;
+  /** The code of the `RpcError`, if the handler threw or doesn't exist. */
+  readonly error: string | undefined;
+}
+
+/** A reply reaches the caller's node. */
+export interface Returned extends Stamp {
+  readonly kind: 'returned';
+  readonly call: Sent;
+  readonly reply: Replied;
+  /** False if the call had already ended, so that the caller's code never sees this reply. */
+  readonly isInTime: boolean;
+}
+
+/** A call ends without a result: it timed out, was cancelled, or got an error. */
+export interface Failed extends Stamp {
+  readonly kind: 'failed';
+  readonly call: Sent;
+}
+
+/** A node submits a batch to its disk. */
+export interface Wrote extends Stamp {
+  readonly kind: 'wrote';
+  readonly scope: string;
+  /** Keys with their scope, such as `raft/term`. The value `undefined` deletes a key. See {@link OMITTED}. */
+  readonly entries: readonly (readonly [key: string, value: unknown])[];
+  readonly bytes: number;
+  /** The message that the node was handling. */
+  readonly during: Received | Returned | undefined;
+  /** When the batch became durable. */
+  durableMs?: number;
+  /** When a crash discarded it. */
+  lostMs?: number;
+}
+
+/** A lab reports something with `observe` or `peek`. */
+export interface Observed<Seen> extends Stamp {
+  readonly kind: 'seen';
+  readonly seen: Seen;
+}
+
+/** A replicated log delivers a command or a snapshot to the service on top of it. */
+export interface Applied extends Stamp {
+  readonly kind: 'applied';
+  readonly index: number;
+  readonly isSnapshot: boolean;
+  /** A copy of the command. See {@link OMITTED}. */
+  readonly command: unknown;
+}
+
+/** A node's code gets an error that it may well have caught or never have seen. */
+export interface Threw extends Stamp {
+  readonly kind: 'threw';
+  /** `handler`: a handler threw. `call`: the Host refused a call. `uncaught`: a rejection was never handled. */
+  readonly where: 'handler' | 'call' | 'uncaught';
+  readonly method: string;
+  readonly error: string;
+  /** Returns the frames of the code under test, one per line. This is slow. */
+  readonly stack: () => string;
+}
+
+/** A node boots, crashes, is paused or resumes. A crash also ends a pause. */
+export interface Changed extends Stamp {
+  readonly kind: 'boot' | 'crash' | 'pause' | 'resume';
+}
+
+/** A node's clock jumps by `skewMs`, and runs at `rate` from now on if that is given. */
+export interface ClockBent extends Stamp {
+  readonly kind: 'clock';
+  readonly skewMs: number;
+  readonly rate: number | undefined;
+}
+
+/** The set of nodes to which a node can't send has changed. */
+export interface Cut extends Stamp {
+  readonly kind: 'cut';
+  readonly unreachable: readonly NodeId[];
+}
+
+/** The test reads counters or a disk's size, which starts or ends a measurement. */
+export interface Measured extends Stamp {
+  readonly kind: 'measured';
+  readonly what: 'counters' | 'disk';
+  readonly scope: string | undefined;
+}
+
+/** A very long run has dropped messages here. Facts of other kinds are never dropped. */
+export interface Gap extends Stamp {
+  readonly kind: 'gap';
+}
+
+/** One fact of a run. For a fact of a device or of the test, `node` is an empty string. */
+export type Fact<Seen = Observation> =
+  | Sent
+  | Received
+  | Replied
+  | Returned
+  | Failed
+  | Wrote
+  | Observed<Seen>
+  | Applied
+  | Threw
+  | Changed
+  | ClockBent
+  | Cut
+  | Measured
+  | Gap;
+
+/** Replaces a large value once the record has used up its memory. */
+export const OMITTED: unique symbol = Symbol.for('lockstep: omitted');
+
+/** A timer of a second or more that was still pending at the end. */
+export interface PendingTimer extends Stamp {
+  /** The delay that the code asked for. */
+  readonly ms: number;
+  /** See {@link Threw.stack}. */
+  readonly stack: () => string;
+}
+
+/** The record of a run. */
+export interface RunRecord<Seen = Observation> {
+  /** All facts, in the order in which they happened. */
+  readonly facts: readonly Fact<Seen>[];
+  readonly timers: readonly PendingTimer[];
+  /** Each node's durable keys at the end. */
+  readonly disks: ReadonlyMap<NodeId, ReadonlyMap<string, unknown>>;
+}

@@ -1,0 +1,127 @@
+import { RpcError, type RpcErrorCode } from '@lockstep/api';
+import type { Exchange } from '../evidence/call-history.ts';
+import { cut, MAX_NAME } from '../trace/bounded.ts';
+import type { Sent } from '../trace/record.ts';
+import { say } from '../trace/words.ts';
+import type { Account } from './accounts.ts';
+import { NodeWork, type Incarnation, type SimNode } from './node.ts';
+import { CODE, type World } from './world.ts';
+
+function ignore(): void {}
+
+/** A call in flight. It is `done` once it has succeeded or failed. */
+export class Call {
+  readonly caller: Incarnation;
+  readonly callee: SimNode;
+  readonly scope: string;
+  readonly method: string;
+  /** The counters of the caller's scope. */
+  readonly account: Account;
+  /** When the call times out, in µs. */
+  readonly deadlineUs: number;
+  /** The promise that the caller awaits. */
+  readonly promise: Promise<unknown>;
+  /** The request's number on its link. */
+  number = 0;
+  done = false;
+  /** Set only in a run that collects evidence. */
+  exchange: Exchange | undefined = undefined;
+  /** Set only in a run that keeps a record. */
+  fact: Sent | undefined = undefined;
+  #resolve: (value: unknown) => void = ignore;
+  #reject: (error: RpcError) => void = ignore;
+
+  constructor(caller: Incarnation, callee: SimNode, scope: string, method: string, deadlineUs: number) {
+    this.caller = caller;
+    this.callee = callee;
+    this.scope = scope;
+    this.method = method;
+    this.deadlineUs = deadlineUs;
+    this.account = caller.node.scopeAccount(scope);
+    this.promise = new Promise((resolve, reject) => {
+      this.#resolve = resolve;
+      this.#reject = reject;
+    });
+  }
+
+  succeed(value: unknown): void {
+    if (this.done) return;
+    this.done = true;
+    this.#resolve(value);
+  }
+
+  fail(code: RpcErrorCode, message: string): void {
+    if (this.done) return;
+    this.done = true;
+    if (this.caller.alive) this.caller.world.facts?.failed(this);
+    // Callers don't have to await the promise. Losing a fire-and-forget call must not crash the node.
+    this.promise.then(undefined, ignore);
+    this.#reject(makeRpcError(code, message));
+  }
+
+  get isWaiting(): boolean {
+    return !this.done && this.caller.alive;
+  }
+
+  /** Fails the call after `afterUs`. If that is undefined or too late, the call times out instead. */
+  failAfter(afterUs: number | undefined): void {
+    if (afterUs === undefined || !this.isWaiting) return;
+    const { world, node } = this.caller;
+    const at = world.nowUs + afterUs;
+    if (at < this.deadlineUs) world.schedule(at, node.index, new CallFailure(this));
+  }
+
+  /** Called when the callee has crashed or is unreachable. */
+  loseReply(): void {
+    const { world, node } = this.caller;
+    if (!this.isWaiting) return;
+    const draw = world.network.drawFor(node.index, this.callee.index, this.number, 0);
+    this.failAfter(world.network.model.unreachable(draw));
+  }
+
+  /** The name to display. It's shortened, because code can call a method with a name of any length. */
+  get name(): string {
+    return cut(this.scope === '' ? this.method : `${this.scope}.${this.method}`, MAX_NAME);
+  }
+}
+
+/**
+ * Makes an `RpcError` without a stack. The stack wouldn't contain any of the caller's frames, and capturing it would
+ * take longer than the rest of a lost call. We set the prototype last, because assignments to hardened errors are
+ * slow.
+ */
+function makeRpcError(code: RpcErrorCode, message: string): RpcError {
+  return Object.setPrototypeOf({ name: 'RpcError', message, code }, RpcError.prototype) as RpcError;
+}
+
+/** Fails a call because of the network or a timeout. */
+export class CallFailure extends NodeWork {
+  readonly code = CODE.callFailure;
+  readonly #call: Call;
+
+  constructor(call: Call) {
+    super(call.caller.node, call.caller);
+    this.#call = call;
+  }
+
+  get detail(): number {
+    return this.#call.callee.index;
+  }
+
+  override fire(): void {
+    if (this.#call.isWaiting) this.node.arrive(this);
+  }
+
+  execute(world: World): void {
+    if (this.#call.done) return;
+    if (world.recorder !== undefined) {
+      const { name, callee } = this.#call;
+      world.cause = world.trace(
+        'timeout',
+        this.node.id,
+        say('unavailable', { method: name, node: callee.id }),
+      );
+    }
+    this.#call.fail('unavailable', `no reply to ${this.#call.name} from ${this.#call.callee.id}`);
+  }
+}

@@ -1,0 +1,229 @@
+import type { NodeId } from '@lockstep/api';
+import { Sentence } from '@lockstep/sentences';
+import { OMITTED } from '../trace/record.ts';
+import type {
+  Fact,
+  PendingTimer,
+  Received,
+  Replied,
+  Returned,
+  RunRecord,
+  Sent,
+  Stamp,
+  Wrote,
+} from '../trace/record.ts';
+import type { Call } from './call.ts';
+import type { World } from './world.ts';
+
+/** Shorter timers can't explain a timeout, and they are too common to capture a stack for each. */
+export const LONG_TIMER_MS = 1_000;
+
+/** When the record has this many messages' facts, it keeps only the first and the last third. */
+const MAX_MESSAGE_FACTS = 450_000;
+
+/** How many objects and items the record may keep of messages, and of disk writes. */
+const MAX_ITEMS = 3_000_000;
+
+/** A value of at most this many bytes is always kept. */
+const SMALL_BYTES = 400;
+
+const OF_MESSAGES: ReadonlySet<Fact['kind']> = new Set(['sent', 'received', 'replied', 'returned', 'failed']);
+
+/** A message's content, with its hash and its encoded size. */
+interface Content {
+  readonly content: unknown;
+  readonly hash: number;
+  readonly size: number;
+}
+
+type Unstamped<F> = F extends Fact ? Omit<F, keyof Stamp> : never;
+
+/** Writes the {@link RunRecord} of a run that should explain its failure. It never affects the run. */
+export class FactLog {
+  readonly #world: World;
+  #facts: Fact[] = [];
+  #messageFacts = 0;
+  readonly #timers = new Map<object, PendingTimer>();
+  readonly #disks = new Map<NodeId, Map<string, unknown>>();
+  readonly #copies = new Map<number, Content>();
+  readonly #cuts = new Map<NodeId, string>();
+  readonly #items = { messages: 0, writes: 0 };
+  #handling: { readonly sequence: number; readonly fact: Received | Returned } | undefined;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /** The record so far. */
+  get record(): RunRecord {
+    return { facts: [...this.#facts], timers: [...this.#timers.values()], disks: this.#disks };
+  }
+
+  /** Adds a fact that needs no preparation. */
+  add(node: NodeId, fact: Unstamped<Fact>): void {
+    this.#facts.push({ ...this.#stamp(node), ...fact });
+    if (fact.kind !== 'crash') return;
+    for (const [id, timer] of this.#timers) if (timer.node === node) this.#timers.delete(id);
+  }
+
+  sent(call: Call, message: Content): void {
+    const { nowUs, cause: event } = this.#world;
+    call.fact = this.#addMessage<Sent>({
+      kind: 'sent',
+      node: call.caller.node.id,
+      atMs: nowUs / 1000,
+      event,
+      to: call.callee.id,
+      scope: call.scope,
+      method: call.method,
+      value: this.#valueOf(message),
+      bytes: message.size,
+      deadlineMs: call.deadlineUs / 1000,
+    });
+  }
+
+  received({ fact: call }: Call): Received | undefined {
+    if (call === undefined) return undefined;
+    const { nowUs, cause: event, sequence } = this.#world;
+    const fact = this.#addMessage({ kind: 'received', node: call.to, atMs: nowUs / 1000, event, call });
+    call.received ??= fact;
+    this.#handling = { sequence, fact };
+    return fact;
+  }
+
+  replied(received: Received, message: Content, error: string | undefined): Replied {
+    const { nowUs, cause: event } = this.#world;
+    const { call, node } = received;
+    const [atMs, value, bytes] = [nowUs / 1000, this.#valueOf(message), message.size];
+    const fact = this.#addMessage({
+      kind: 'replied',
+      node,
+      atMs,
+      event,
+      call,
+      received,
+      value,
+      bytes,
+      error,
+    });
+    call.reply ??= fact;
+    return fact;
+  }
+
+  returned(reply: Replied, isInTime: boolean): void {
+    const { nowUs, cause: event, sequence } = this.#world;
+    const { call } = reply;
+    const atMs = nowUs / 1000;
+    const fact = this.#addMessage({ kind: 'returned', node: call.node, atMs, event, call, reply, isInTime });
+    if (call.returned === undefined) [call.returned, call.reply] = [fact, reply];
+    this.#handling = { sequence, fact };
+  }
+
+  failed({ fact: call }: Call): void {
+    if (call !== undefined) this.#addMessage({ kind: 'failed', ...this.#stamp(call.node), call });
+  }
+
+  /** The values must be the disk's own copies, which never change. */
+  wrote(node: NodeId, scope: string, batch: Wrote['entries'], bytes: number): Wrote {
+    const isKept = bytes <= SMALL_BYTES || this.#items.writes < MAX_ITEMS;
+    if (isKept) this.#items.writes += itemsIn(batch);
+    const entries = batch.map(
+      ([name, value]) => [keyOf(scope, name), isKept || value === undefined ? value : OMITTED] as const,
+    );
+    const during = this.#handling?.sequence === this.#world.sequence ? this.#handling.fact : undefined;
+    const fact: Wrote = { kind: 'wrote', ...this.#stamp(node), scope, entries, bytes, during };
+    this.#facts.push(fact);
+    return fact;
+  }
+
+  durable(write: Wrote, batch: Wrote['entries']): void {
+    write.durableMs = this.#world.nowUs / 1000;
+    const disk = this.#disks.get(write.node) ?? new Map<string, unknown>();
+    this.#disks.set(write.node, disk);
+    for (const [name, value] of batch)
+      if (value === undefined) disk.delete(keyOf(write.scope, name));
+      else disk.set(keyOf(write.scope, name), value);
+  }
+
+  /** Takes a state that a lab shows, and keeps it if it's an applied entry. */
+  shown(node: NodeId, name: string, value: unknown): void {
+    if (value === undefined || !name.startsWith('applied/')) return;
+    const isSnapshot = typeof value === 'object' && value !== null && Sentence.isOne(value);
+    const command = isSnapshot ? undefined : this.#items.messages < MAX_ITEMS ? this.#copy(value) : OMITTED;
+    this.add(node, { kind: 'applied', index: Number(name.slice('applied/'.length)), isSnapshot, command });
+  }
+
+  /** Call this after each change to the network's links. */
+  linksChanged(): void {
+    const { nodes, network } = this.#world;
+    for (const { id, index } of nodes) {
+      const unreachable = nodes.flatMap((other) => (network.isOpen(index, other.index) ? [] : [other.id]));
+      if (unreachable.join() !== (this.#cuts.get(id) ?? '')) this.add(id, { kind: 'cut', unreachable });
+      this.#cuts.set(id, unreachable.join());
+    }
+  }
+
+  timerSet(id: object, node: NodeId, ms: number, stack: PendingTimer['stack']): void {
+    this.#timers.set(id, { ...this.#stamp(node), ms, stack });
+  }
+
+  timerEnded(id: object): void {
+    this.#timers.delete(id);
+  }
+
+  #stamp(node: NodeId): Stamp {
+    return { node, atMs: this.#world.nowUs / 1000, event: this.#world.cause };
+  }
+
+  #addMessage<const F extends Fact>(fact: F): F {
+    if (++this.#messageFacts > MAX_MESSAGE_FACTS) {
+      const third = MAX_MESSAGE_FACTS / 3;
+      let count = 0;
+      this.#facts = this.#facts.flatMap((one): Fact[] => {
+        if (one.kind === 'gap') return [];
+        if (!OF_MESSAGES.has(one.kind) || ++count <= third || count > 2 * third) return [one];
+        return count === 2 * third ? [{ kind: 'gap', node: '', atMs: one.atMs, event: one.event }] : [];
+      });
+      // The gap must come where the messages stop, because later facts lack their messages.
+      const gap = this.#facts.findIndex(({ kind }) => kind === 'gap');
+      const start = this.#facts.findLastIndex(({ kind }, i) => i < gap && OF_MESSAGES.has(kind)) + 1;
+      this.#facts.splice(start, 0, ...this.#facts.splice(gap, 1));
+      this.#messageFacts -= third;
+    }
+    this.#facts.push(fact);
+    return fact;
+  }
+
+  /** Copies a message, because its receiver may change it. Heartbeats and retries repeat a few contents. */
+  #valueOf({ content, hash, size }: Content): unknown {
+    const known = this.#copies.get(hash);
+    if (known?.size === size) return known.content;
+    if (size > SMALL_BYTES && this.#items.messages >= MAX_ITEMS) return OMITTED;
+    // The cache is small enough that we can ignore collisions between contents of the same size.
+    if (this.#copies.size >= 256) this.#copies.clear();
+    const copy = this.#copy(content);
+    this.#copies.set(hash, { content: copy, hash, size });
+    return copy;
+  }
+
+  #copy(value: unknown): unknown {
+    this.#items.messages++;
+    if (typeof value !== 'object' || value === null) return value;
+    if (Array.isArray(value)) return value.map((item) => this.#copy(item));
+    if (!(value instanceof Uint8Array))
+      return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, this.#copy(item)]));
+    this.#items.messages += value.length >> 4;
+    return value.slice();
+  }
+}
+
+function keyOf(scope: string, name: string): string {
+  return scope === '' ? name : `${scope}/${name}`;
+}
+
+function itemsIn(value: unknown): number {
+  if (typeof value === 'string') return 1 + (value.length >> 6);
+  if (typeof value !== 'object' || value === null) return 1;
+  if (value instanceof Uint8Array) return 1 + (value.length >> 4);
+  return Object.values(value).reduce((sum: number, item) => sum + itemsIn(item), 1);
+}
