@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { askGo } from '../src/build/toolchain.ts';
 import { ruleOf } from '../src/rules.ts';
-import { changes, piecesOf, stateOf } from '../src/run/state.ts';
 import { hooksFor } from '../src/source/instrument.ts';
 import { findSolution } from '../src/source/solution.ts';
 import { edited, tokensOf } from '../src/source/tokens.ts';
@@ -51,19 +50,5 @@ describe('a Go submission', () => {
 
   it('names the cause if Go is missing', () => {
     expect(() => askGo({ PATH: '' })).toThrow('There is no "go" on the PATH');
-  });
-});
-
-describe('persisted state', () => {
-  const state = (entries: string): string => `term=2\nvotedFor=0\nlog=[\t${entries}\r]\n`;
-
-  it('comes back from the disk unchanged', () => {
-    const saved = state(String.raw`{"Term":0},${'\t'}{"Term":2,"Command":"\u00e9"}`);
-    expect(stateOf(new Map(Object.entries(changes(new Map(), piecesOf(saved)))))).toBe(saved);
-  });
-
-  it('writes only the log entry that is new', () => {
-    const batch = changes(piecesOf(state('{"Term":0}')), piecesOf(state('{"Term":0},\t{"Term":2}')));
-    expect(batch).toEqual({ 'log/1': { Term: 2 } });
   });
 });

@@ -142,7 +142,14 @@ var (
 	hasWaited bool
 )
 
+// Most goroutines send or handle one message. If they started with Go's 2 KiB, each would have to copy its stack twice.
+// The host sets GODEBUG so that the runtime keeps this value. If a version of Go lacks the variable, this declares it.
+//
+//go:linkname startingStackSize runtime.startingStackSize
+var startingStackSize uint32
+
 func init() {
+	startingStackSize = 8 << 10
 	// Go has to notice an endless recursion before the WebAssembly engine does.
 	debug.SetMaxStack(256 << 10)
 	debug.SetGCPercent(200)

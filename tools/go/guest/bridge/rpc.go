@@ -12,16 +12,32 @@ var (
 	callsMu  sync.Mutex
 	calls    = map[int]chan Input{}
 	lastCall int
-	handlers = map[string]reflect.Value{}
+	handlers = map[string]*handler{}
 )
+
+// handler is a method that serves requests. Asking reflect for its types each time would be slow.
+type handler struct {
+	method, receiver reflect.Value
+	// The types that the two parameters point to. A method may also take its arguments by value.
+	args, reply reflect.Type
+	isByValue   bool
+}
 
 func init() {
 	codec.OnDropped = func(field string) { Emit(OutDropped, 0, 0, 0, field, nil) }
 }
 
+// The host copies each message at once, so all messages share one buffer.
+var buffer []byte
+
+func takeBuffer() (taken []byte) {
+	taken, buffer = buffer[:0], nil
+	return taken
+}
+
 // Call sends a request to a server, and blocks until the host reports a reply or a loss.
 func Call(server int, method string, args, reply any) bool {
-	data, err := codec.Append(make([]byte, 0, 256), args)
+	data, err := codec.Append(takeBuffer(), args)
 	if err != nil {
 		panic(fmt.Sprintf("can't send the arguments of %s: %v", method, err))
 	}
@@ -32,6 +48,7 @@ func Call(server int, method string, args, reply any) bool {
 	calls[id] = done
 	callsMu.Unlock()
 	Emit(OutCall, id, server, 0, method, data)
+	buffer = data
 	answer := <-done
 	if answer.Kind == InNoReply {
 		if answer.B != 0 {
@@ -61,22 +78,30 @@ func Serve(receiver any) {
 		method := value.Type().Method(i)
 		if t := method.Type; t.NumIn() == 3 && t.In(2).Kind() == reflect.Pointer && t.NumOut() == 0 {
 			name := service + "." + method.Name
-			handlers[name] = value.Method(i)
+			h := &handler{method.Func, value, t.In(1), t.In(2).Elem(), t.In(1).Kind() != reflect.Pointer}
+			if !h.isByValue {
+				h.args = h.args.Elem()
+			}
+			handlers[name] = h
 			Emit(OutServe, 0, 0, 0, name, nil)
 		}
 	}
 }
 
 func handle(request Input) {
-	handler := handlers[request.Name]
-	args, reply := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())
+	h := handlers[request.Name]
+	args, reply := reflect.New(h.args), reflect.New(h.reply)
 	if err := codec.Decode(request.Data, args.Interface()); err != nil {
 		panic(fmt.Sprintf("can't read the arguments of %s: %v", request.Name, err))
 	}
-	handler.Call([]reflect.Value{args.Elem(), reply})
-	data, err := codec.Append(make([]byte, 0, 128), reply.Interface())
+	if h.isByValue {
+		args = args.Elem()
+	}
+	h.method.Call([]reflect.Value{h.receiver, args, reply})
+	data, err := codec.Append(takeBuffer(), reply.Interface())
 	if err != nil {
 		panic(fmt.Sprintf("can't send the reply of %s: %v", request.Name, err))
 	}
 	Emit(OutReply, request.A, 0, 0, "", data)
+	buffer = data
 }

@@ -139,7 +139,17 @@ func (d *decoder) number(p *plan) string {
 }
 
 func (d *decoder) integer(p *plan) int64 {
-	from := d.at
+	from, small := d.at, int64(0)
+	for text, i := d.text, from; i < len(text) && i < from+18; i++ {
+		if c := text[i]; '0' <= c && c <= '9' {
+			small = 10*small + int64(c-'0')
+		} else if i > from && (c == ',' || c == '}') {
+			d.at = i
+			return small
+		} else {
+			break
+		}
+	}
 	n, err := strconv.Atoi(d.number(p))
 	if err != nil {
 		d.at = from
@@ -151,7 +161,8 @@ func (d *decoder) integer(p *plan) int64 {
 func (d *decoder) string(p *plan) string {
 	d.expect('"', p)
 	var text []byte
-	for from := d.at; d.at < len(d.text); {
+	from := d.at
+	for d.at += plainWords(d.text[from:]); d.at < len(d.text); {
 		switch d.text[d.at] {
 		case '"':
 			d.at++

@@ -27,6 +27,8 @@ type encoder struct {
 	// The next list of structs gets a tab before each element, and a carriage return after the last. With these marks, the
 	// host finds the log entries that have changed without parsing all of them.
 	marksList bool
+	// The text depends on data behind a pointer, other than the bytes of a string; see lastLog.
+	sawMutable bool
 }
 
 // The header of a slice in memory.
@@ -54,9 +56,21 @@ func (e *encoder) run(value any) (text []byte, err error) {
 	if v.Kind() == reflect.Pointer {
 		e.value(planOf(v.Type().Elem()), v.UnsafePointer())
 	} else {
-		e.copyOf(v)
+		e.boxed(value)
 	}
 	return e.text, nil
+}
+
+// The layout of an interface in memory.
+type interfaceHeader struct{ table, data unsafe.Pointer }
+
+// boxed encodes the contents of an interface. An interface points to its value, unless the value is a pointer itself.
+func (e *encoder) boxed(value any) {
+	if p := planOf(reflect.TypeOf(value)); p.size != wordSize || p.kind == reflect.Int {
+		e.value(p, (*interfaceHeader)(unsafe.Pointer(&value)).data)
+	} else {
+		e.copyOf(reflect.ValueOf(value))
+	}
 }
 
 // copyOf encodes a value that has no address.
@@ -87,6 +101,7 @@ func (e *encoder) value(p *plan, at unsafe.Pointer) {
 	case reflect.Struct:
 		e.object(p, at)
 	case reflect.Slice:
+		e.sawMutable = e.sawMutable || (*sliceHeader)(at).len > 0
 		if s := (*sliceHeader)(at); p.element.kind == reflect.Uint8 {
 			e.text = appendString(e.text, unsafe.String((*byte)(s.data), s.len))
 		} else {
@@ -95,6 +110,7 @@ func (e *encoder) value(p *plan, at unsafe.Pointer) {
 	case reflect.Array:
 		e.list(p.element, at, p.typ.Len())
 	case reflect.Map:
+		e.sawMutable = true
 		e.table(reflect.NewAt(p.typ, at).Elem())
 	case reflect.Pointer:
 		e.pointer(p.element, *(*unsafe.Pointer)(at))
@@ -113,6 +129,10 @@ func (e *encoder) integer(n int64) {
 	switch {
 	case 0 <= n && n < 10:
 		e.text = append(e.text, byte('0'+n))
+	case 0 <= n && n < 100:
+		e.text = append(e.text, byte('0'+n/10), byte('0'+n%10))
+	case 0 <= n && n < 1000:
+		e.text = append(e.text, byte('0'+n/100), byte('0'+n/10%10), byte('0'+n%10))
 	case -mostExact <= n && n <= mostExact:
 		e.text = strconv.AppendInt(e.text, n, 10)
 	default:
@@ -133,6 +153,7 @@ func (e *encoder) pointer(element *plan, to unsafe.Pointer) {
 		e.text = append(e.text, "null"...)
 		return
 	}
+	e.sawMutable = true
 	if e.depth++; e.depth > mostDepth {
 		panic(failure("a %s refers to itself", element.typ))
 	}
@@ -142,6 +163,7 @@ func (e *encoder) pointer(element *plan, to unsafe.Pointer) {
 
 func (e *encoder) object(p *plan, at unsafe.Pointer) {
 	if p.isCustom {
+		e.sawMutable = true
 		e.custom(reflect.NewAt(p.typ, at).Interface())
 		return
 	}
@@ -172,22 +194,18 @@ func (e *encoder) custom(value any) {
 }
 
 func (e *encoder) list(element *plan, first unsafe.Pointer, count int) {
-	isMarked := e.marksList && (element.kind == reflect.Struct || element.kind == reflect.Pointer)
-	if isMarked {
-		e.marksList = false
+	if e.marksList && (element.kind == reflect.Struct || element.kind == reflect.Pointer) {
+		if e.marksList = false; count > 0 {
+			e.markedList(element, first, count)
+			return
+		}
 	}
 	e.text = append(e.text, '[')
 	for i := range count {
 		if i > 0 {
 			e.text = append(e.text, ',')
 		}
-		if isMarked {
-			e.text = append(e.text, '\t')
-		}
 		e.value(element, unsafe.Add(first, uintptr(i)*element.size))
-	}
-	if isMarked && count > 0 {
-		e.text = append(e.text, '\r')
 	}
 	e.text = append(e.text, ']')
 }
@@ -221,18 +239,31 @@ func (e *encoder) dynamic(value any) {
 	case string:
 		e.text = appendString(e.text, known)
 	default:
-		v := reflect.ValueOf(value)
-		e.text = append(appendString(append(e.text, '{'), registeredName(v.Type())), ':')
-		e.copyOf(v)
+		e.text = append(appendString(append(e.text, '{'), registeredName(reflect.TypeOf(value))), ':')
+		e.boxed(value)
 		e.text = append(e.text, '}')
 	}
+}
+
+// plainWords returns the length of a prefix that needs no escapes. It tests eight bytes at a time.
+func plainWords(s string) int {
+	const ones, signs = 0x0101010101010101, 0x8080808080808080
+	start, i := unsafe.Pointer(unsafe.StringData(s)), 0
+	for ; i+wordSize <= len(s); i += wordSize {
+		w := *(*uint64)(unsafe.Add(start, i))
+		// A subtraction sets the sign of a byte that was smaller.
+		if (w|(w-ones*' ')|((w^ones*'"')-ones)|((w^ones*'\\')-ones))&signs != 0 {
+			break
+		}
+	}
+	return i
 }
 
 func appendString(text []byte, s string) []byte {
 	const hex = "0123456789abcdef"
 	text = append(text, '"')
 	from := 0
-	for i := 0; i < len(s); {
+	for i := plainWords(s); i < len(s); {
 		c := s[i]
 		if ' ' <= c && c < utf8.RuneSelf && c != '"' && c != '\\' {
 			i++

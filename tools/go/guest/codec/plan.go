@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"reflect"
 	"sync"
+	"unsafe"
 )
 
 // OnDropped is called once for each unexported field, as "Type.field".
@@ -24,6 +25,7 @@ type plan struct {
 	fields  []field
 	// The type encodes itself, as time.Time does.
 	isCustom bool
+	lastLog  *lastLog
 }
 
 type field struct {
@@ -45,7 +47,7 @@ type gobCustom interface {
 
 var (
 	mu     sync.Mutex
-	plans  = map[reflect.Type]*plan{}
+	plans  = map[uintptr]*plan{}
 	byName = map[string]reflect.Type{}
 	nameOf = map[reflect.Type]string{}
 )
@@ -106,11 +108,13 @@ func planOf(t reflect.Type) *plan {
 }
 
 func makePlan(t reflect.Type) *plan {
-	if p, ok := plans[t]; ok {
+	// An address is much faster to hash than an interface.
+	id := uintptr((*interfaceHeader)(unsafe.Pointer(&t)).data)
+	if p, ok := plans[id]; ok {
 		return p
 	}
 	p := &plan{kind: t.Kind(), typ: t, size: t.Size()}
-	plans[t] = p
+	plans[id] = p
 	switch p.kind {
 	case reflect.Map:
 		p.key, p.element = makePlan(t.Key()), makePlan(t.Elem())

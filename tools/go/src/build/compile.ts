@@ -12,6 +12,8 @@ const LIMITS = { dataMb: 4096, cpuSeconds: 120, fileMb: 256 };
 type Limits = typeof LIMITS;
 /** A compiler that only waits uses no CPU time. */
 const WALL_MS = 600_000;
+/** guest/bridge sets one variable of Go's runtime. */
+const LINKER_FLAGS = '-ldflags=-s -w -checklinkname=0';
 const MOST_OUTPUT = 100_000;
 const MOST_ERRORS = 12;
 
@@ -63,7 +65,7 @@ async function compileNow(
     }
     const program = join(go.root, 'bin', process.platform === 'win32' ? 'go.exe' : 'go');
     const target = join(out, 'solution.wasm');
-    const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', '-ldflags=-s -w', '-o', target];
+    const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', LINKER_FLAGS, '-o', target];
     const env = environment(go, out, cache);
     const needs = { ...limits, script: program, reads: [go.root, code], writes: [out, cache], env };
     const { command, args } = sandboxedCompiler([program, 'build', '-C', code, ...flags, '.'], needs);

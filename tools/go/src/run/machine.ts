@@ -30,6 +30,8 @@ export class Exit extends Error {}
 const [FOLDER, EMPTY_FILE, HOSTS_FILE, IDLE] = [3, 4, 5, 100];
 /** A solution may start a profiling server on localhost. Go's network is only simulated in WebAssembly. */
 const HOSTS = '127.0.0.1 localhost\n';
+/** See `startingStackSize` in guest/bridge. */
+const ENVIRONMENT = 'GODEBUG=adaptivestackstart=0\0';
 const [BAD_DESCRIPTOR, NO_SUCH_FILE, NOT_SUPPORTED] = [8, 44, 52];
 const YEAR_2025_NS = 1_735_689_600_000_000_000n;
 const MOST_PRINTED = 1 << 20;
@@ -151,7 +153,12 @@ export class Machine {
     return {
       args_sizes_get: (count: number, size: number) => this.#put(count, 1) + this.#put(size, 4),
       args_get: (list: number, text: number) => this.#put(list, text) + this.#put(text, 0x6f67),
-      environ_sizes_get: (count: number, size: number) => this.#put(count, 0) + this.#put(size, 0),
+      environ_sizes_get: (count: number, size: number) =>
+        this.#put(count, 1) + this.#put(size, ENVIRONMENT.length),
+      environ_get: (list: number, text: number) => {
+        this.#memory.write(ENVIRONMENT, text, 'latin1');
+        return this.#put(list, text);
+      },
       sched_yield: () => 0,
       // Each reading takes a nanosecond, so no two are equal.
       clock_time_get: (clock: number, _precision: bigint, at: number) => {

@@ -148,6 +148,7 @@ export class RaftPeer implements Raft {
   /** A real `GetState` waits for a save in progress, so a new leader counts only once its saves are durable. */
   #report(term: number, isLeader: boolean): void {
     this.#booted?.();
+    this.#booted = undefined;
     this.#isAlmostLeader = isLeader && term !== this.#ledTerm;
     this.#status = { term, isLeader: isLeader && !this.#isAlmostLeader };
     if (!this.#isAlmostLeader) return;

@@ -2,7 +2,7 @@ import type { Host, NodeId, RpcError, Timer } from '@lockstep/api';
 import { Exit, Machine } from './machine.ts';
 import { INPUT, MEMORY_MIB, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { blockedGoroutines, ownFrames } from './stacks.ts';
-import { changes, piecesOf, stateOf, type Pieces } from './state.ts';
+import { stateOf, StoredState } from './state.ts';
 
 /** What a lab adds to a {@link GoServer}. */
 export interface Listener {
@@ -37,7 +37,8 @@ export class GoServer {
   readonly #replies = new Map<number, (reply: unknown) => void>();
   /** Output commit: whatever the program emits after a save waits until that save is durable. */
   readonly #held: { readonly save: number; readonly act: () => void }[] = [];
-  #stored: { readonly pieces: Pieces; readonly snapshot: string } = { pieces: new Map(), snapshot: '' };
+  readonly #stored = new StoredState();
+  #storedSnapshot = '';
   #saves = 0;
   #durable = 0;
   #isWriting = false;
@@ -66,7 +67,8 @@ export class GoServer {
     const disk = new Map(await this.#host.disk.entries());
     const snapshot = (disk.get(SNAPSHOT) ?? '') as string;
     Object.assign(this.saved, { state: stateOf(disk), snapshot });
-    this.#stored = { pieces: piecesOf(this.saved.state), snapshot };
+    this.#stored.changeTo(this.saved.state);
+    this.#storedSnapshot = snapshot;
   }
 
   /** Starts the program and calls its `Make`. If `mayPause` is false, there are no pauses before `Lock`. */
@@ -230,10 +232,9 @@ export class GoServer {
   #write(): void {
     if (this.#isWriting || this.#durable === this.#saves) return;
     const [upTo, { state, snapshot }] = [this.#saves, this.saved];
-    const pieces = piecesOf(state);
-    const batch = changes(this.#stored.pieces, pieces);
-    if (snapshot !== this.#stored.snapshot) batch[SNAPSHOT] = snapshot === '' ? undefined : snapshot;
-    [this.#stored, this.#isWriting] = [{ pieces, snapshot }, true];
+    const batch = this.#stored.changeTo(state);
+    if (snapshot !== this.#storedSnapshot) batch[SNAPSHOT] = snapshot === '' ? undefined : snapshot;
+    [this.#storedSnapshot, this.#isWriting] = [snapshot, true];
     const written = (): void => {
       [this.#durable, this.#isWriting] = [upTo, false];
       while ((this.#held[0]?.save ?? Infinity) <= this.#durable) this.#held.shift()?.act();

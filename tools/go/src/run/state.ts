@@ -9,42 +9,88 @@ import { toAscii } from './protocol.ts';
 /** Stands for the entries of a list, which have their own names. */
 const LIST = '["…"]';
 const [NAMES, RAW] = ['(names)', '(state)'];
-const LINES = /^\w+=[^]*\n$/;
 
-/** The pieces of a state by name, as JSON. */
-export type Pieces = ReadonlyMap<string, string>;
-
-/** Splits a saved state into pieces. */
-export function piecesOf(state: string): Pieces {
-  if (state === '') return new Map();
-  if (!LINES.test(state)) return new Map([[RAW, toAscii(state)]]);
-  const pieces = new Map<string, string>();
-  const names: string[] = [];
-  for (const line of state.slice(0, -1).split('\n')) {
-    const given = line.slice(0, line.indexOf('='));
-    const name = pieces.has(given) ? `${given}#${names.length}` : given;
-    const [value, open, close] = [given.length + 1, line.indexOf('\t'), line.indexOf('\r')];
-    names.push(name);
-    pieces.set(
-      name,
-      open < 0 ? line.slice(value) : line.slice(value, open - 1) + LIST + line.slice(close + 2),
-    );
-    if (open < 0) continue;
-    for (const [i, entry] of line
-      .slice(open + 1, close)
-      .split(',\t')
-      .entries())
-      pieces.set(`${name}/${i}`, entry);
-  }
-  return pieces.set(NAMES, JSON.stringify(names));
+/** The text of one stored value. The entries of its list are in `list`, each with a tab before it. */
+interface Value {
+  readonly text: string;
+  readonly list: string;
+  /** Where each entry ends in `list`. */
+  readonly ends: number[];
 }
 
-/** Returns the batch that turns one state on disk into another. */
-export function changes(before: Pieces, after: Pieces): Record<string, unknown> {
-  const batch: [string, unknown][] = [];
-  for (const [name, text] of after) if (before.get(name) !== text) batch.push([name, shown(name, text)]);
-  for (const name of before.keys()) if (!after.has(name)) batch.push([name, undefined]);
-  return Object.fromEntries(batch);
+const NO_VALUE: Value = { text: '', list: '', ends: [] };
+
+function isLines(state: string): boolean {
+  return /^\w+=/.test(state) && state.endsWith('\n');
+}
+
+/** Remembers which state a disk holds. */
+export class StoredState {
+  #values = new Map<string, Value>();
+
+  /** Returns the batch that replaces the state on the disk with this one. */
+  changeTo(state: string): Record<string, unknown> {
+    const batch: [string, unknown][] = [];
+    const before = this.#values;
+    this.#values = new Map();
+    for (const [name, line] of linesOf(state)) {
+      this.#values.set(name, changed(name, before.get(name) ?? NO_VALUE, line, batch));
+      before.delete(name);
+    }
+    for (const [name, { ends }] of before) {
+      batch.push([name, undefined]);
+      for (const i of ends.keys()) batch.push([`${name}/${i}`, undefined]);
+    }
+    return Object.fromEntries(batch);
+  }
+}
+
+function linesOf(state: string): Map<string, string> {
+  if (state === '') return new Map();
+  if (!isLines(state)) return new Map([[RAW, toAscii(state)]]);
+  const lines = new Map<string, string>();
+  for (let from = 0; from < state.length;) {
+    const [equals, end] = [state.indexOf('=', from), state.indexOf('\n', from)];
+    if (equals < 0 || equals > end) return new Map([[RAW, toAscii(state)]]);
+    const given = state.slice(from, equals);
+    lines.set(lines.has(given) ? `${given}#${lines.size}` : given, state.slice(equals + 1, end));
+    from = end + 1;
+  }
+  return lines.set(NAMES, JSON.stringify([...lines.keys()]));
+}
+
+/** Adds the differences in one value to the batch. The work depends on how many entries changed. */
+function changed(name: string, before: Value, line: string, batch: [string, unknown][]): Value {
+  const open = line.indexOf('\t');
+  const close = open < 0 ? open : line.indexOf('\r', open);
+  const text = open < 0 ? line : line.slice(0, open - 1) + LIST + line.slice(close + 2);
+  const list = open < 0 ? '' : line.slice(open, close);
+  if (text !== before.text) batch.push([name, shown(name, text)]);
+  const ends = before.ends.slice(0, sameEntries(before, list));
+  for (let from = (ends.at(-1) ?? -1) + 2; from < list.length;) {
+    const [i, next] = [ends.length, list.indexOf('\t', from)];
+    const end = next < 0 ? list.length : next - 1;
+    const entry = list.slice(from, end);
+    const old = i < before.ends.length && before.list.slice((before.ends[i - 1] ?? -1) + 2, before.ends[i]);
+    if (entry !== old) batch.push([`${name}/${i}`, JSON.parse(entry)]);
+    ends.push(end);
+    from = end + 2;
+  }
+  for (let i = ends.length; i < before.ends.length; i++) batch.push([`${name}/${i}`, undefined]);
+  return { text, list, ends };
+}
+
+/** Returns how many entries at the start of a list are unchanged. Usually all are, so the search begins there. */
+function sameEntries({ list: before, ends }: Value, list: string): number {
+  let [least, most] = [0, ends.length];
+  for (let count = most; least < most; count = Math.ceil((least + most) / 2)) {
+    const end = ends[count - 1] ?? 0;
+    const isSame =
+      (list[end + 1] === '\t' || end === list.length) && list.slice(0, end) === before.slice(0, end);
+    if (isSame) least = count;
+    else most = count - 1;
+  }
+  return least;
 }
 
 /** A vote is stored as the server's name, which is how the simulator's explanations recognize it. */
@@ -78,7 +124,7 @@ const COMMAND_BYTES = 12;
  * side: gob has no field names, and omits zeros.
  */
 export function sizeInGob(state: string): number {
-  if (!LINES.test(state)) return state.length / 4;
+  if (!isLines(state)) return state.length / 4;
   const values = state.replace(/^\w+=|"\w+":/gm, '');
   let size = 0;
   for (const [value] of values.matchAll(/"(?:\\.|[^"\\])*"|[1-9]\d*|true/g))
