@@ -1,15 +1,14 @@
 /* The run child's side: the Raft lab, adapted to a Go solution and to MIT's rules. */
 import type { NodeId, RaftFactory } from '@lockstep/api';
-import type original from '@lockstep/lab-raft';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
+import type { Driver } from '@lockstep/lab-raft/driver';
 import type { RaftSeen } from '@lockstep/lab-raft/seen';
-import type { Judge, ScriptWorld, Test } from '@lockstep/test-harness/suite';
-import { failing, judged, noCrash, underRule } from './run/judging.ts';
-import { RaftPeer, type Run } from './run/raft-peer.ts';
+import type { Judge, Lab, ScriptWorld, Test } from '@lockstep/test-harness/suite';
+import { failing, judged, noCrash, underRule, type GoFailed } from './run/judging.ts';
+import { RaftPeer, type Run, type SlowStart } from './run/raft-peer.ts';
 import { sizeInGob } from './run/state.ts';
 
-type RaftLab = typeof original;
-type World = Parameters<RaftLab['script']>[0];
+type World = ScriptWorld<Driver>;
 
 /** The state of the current run. A child executes one run at a time. */
 let run: Run;
@@ -20,7 +19,7 @@ const SETTINGS = { isStrict: false, changesData: false, repeatsSnapshots: false,
 const NEEDS_STATUS = /^(?:term monotonicity|leader completeness|election needs a majority)$/;
 
 /** Adapts the lab. */
-export function adapt(lab: RaftLab): RaftLab {
+export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, RaftSeen | GoFailed> {
   return {
     ...lab,
     serverName: (index) => `s${index}`,
@@ -28,7 +27,7 @@ export function adapt(lab: RaftLab): RaftLab {
     scenarios: (lab.scenarios ?? []).map(adaptTest),
     searched: (lab.searched ?? []).map(adaptTest),
     judges(world) {
-      run = { terms: new Map(), servers: new Map(), hasMissedStatus: false };
+      run = { terms: new Map(), servers: new Map(), hasMissedStatus: false, hasMissedStart: false };
       return [noCrash(run), ...lab.judges(world).map(lenient)];
     },
     boot(context) {
@@ -47,18 +46,27 @@ export function adapt(lab: RaftLab): RaftLab {
           fail,
         }).boot();
       const settings = { ...context.settings, ...(edition === '2020' ? { snapshots: false } : {}) };
-      return lab.boot({ ...context, settings, exports: { default: factory } });
+      const observe = (seen: RaftSeen): void => {
+        if (seen.kind !== 'refused' || run.slowStart === undefined) context.observe(seen);
+      };
+      return lab.boot({ ...context, observe, settings, exports: { default: factory } });
     },
     script: (world) => lab.script(adaptWorld(world)),
   };
 }
 
-function lenient(judge: Judge<RaftSeen>): Judge<RaftSeen> {
+function lenient(judge: Judge<RaftSeen>): Judge<RaftSeen | GoFailed> {
   return {
     ...judge,
     observe(seen, moment) {
-      const violation = judge.observe(seen, moment);
-      return run.hasMissedStatus && NEEDS_STATUS.test(violation?.property ?? '') ? undefined : violation;
+      const violation = seen.kind === 'go failed' ? undefined : judge.observe(seen, moment);
+      if (violation === undefined) return undefined;
+      // This judge also demands that a leader's indexes have no gaps.
+      const isGap = judge.property === 'leader completeness' && violation.property === 'contract';
+      const isExcused = isGap
+        ? run.hasMissedStart
+        : run.hasMissedStatus && NEEDS_STATUS.test(violation.property);
+      return isExcused ? undefined : violation;
     },
   };
 }
@@ -67,7 +75,28 @@ function adaptWorld(world: World): World {
   const atCrash = new Map<NodeId, number>();
   const snapshotBytesOf = (node: NodeId): number =>
     world.driver(node)?.service.snapshotBytes ?? atCrash.get(node) ?? 0;
-  const own: Pick<ScriptWorld, 'crash' | 'diskBytes' | 'spawn'> = {
+  const own: Pick<ScriptWorld, 'crash' | 'diskBytes' | 'spawn'> & Pick<World, 'invoke'> = {
+    async invoke<Result>(node: NodeId, name: string, body: (driver: Driver) => Result) {
+      const call: { slow?: SlowStart | undefined; driver?: Driver } = {};
+      const result = await world.invoke(node, name, (driver) => {
+        run.slowStart = undefined;
+        const returned = body(driver);
+        [call.slow, call.driver] = [run.slowStart, driver];
+        return returned;
+      });
+      const { slow, driver } = call;
+      if (slow === undefined) return result;
+      // The server's watchdog ends the run if the call never returns.
+      const violation = (): never => {
+        throw new Error('a wait without a limit has ended');
+      };
+      await world.until(() => slow.isOver || world.driver(node) !== driver, {
+        withinMs: Infinity,
+        everyMs: 1,
+        violation,
+      });
+      return slow.result as Result;
+    },
     crash(node) {
       atCrash.set(node, snapshotBytesOf(node));
       world.crash(node);

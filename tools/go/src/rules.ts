@@ -28,7 +28,8 @@ const RULES: readonly (Rule & { readonly tests: string })[] = [
       E/earlier-leadership E/slow-boot E/plain-commands E/figure-8-exact E/cut-broadcast E/paused-leader
       E/even-cluster E/first-entry E/deaf-candidate E/stale-leader E/later-term E/last-entry E/late-answers
       E/late-snapshots E/old-snapshot E/conflicting-snapshot E/replaced-end E/sent-again E/swarm E/write-costs
-      E/prompt E/busy-costs E/worlds E/snapshot-worlds E/succession-worlds E/disk-worlds search/worlds
+      E/prompt E/busy-costs E/worlds E/snapshot-worlds E/succession-worlds E/disk-worlds E/repair-worlds
+      search/repair-worlds search/worlds
       search/snapshot-worlds search/succession-worlds search/disk-worlds search/events scenario/election
       scenario/agreement scenario/snapshot-installation`,
   },

@@ -17,6 +17,8 @@ const (
 	firstPatience = 30_000
 	leastPatience = 4
 	longestRest   = 5 * time.Millisecond
+	// The pauses before Lock take at most this much of each window.
+	mostPaused, pauseWindow = 10 * time.Millisecond, 100 * time.Millisecond
 )
 
 var (
@@ -24,7 +26,9 @@ var (
 	// The number of calls from the service into the solution that haven't returned.
 	serviceCalls int
 	// One in this many calls of Lock pauses first. 0 means none.
-	gapEvery int
+	gapEvery    int
+	pausesSince time.Time
+	paused      time.Duration
 )
 
 // Turn counts an iteration of a loop that should end by itself.
@@ -75,7 +79,14 @@ func Gap() {
 	if rand.IntN(4) == 0 {
 		longest = 4 * time.Millisecond
 	}
-	time.Sleep(rand.N(longest))
+	// A goroutine may hold another lock while it pauses. So the pauses must not add up to a timeout.
+	pause, now := rand.N(longest), time.Now()
+	if now.Sub(pausesSince) > pauseWindow {
+		pausesSince, paused = now, 0
+	}
+	if paused += pause; paused <= mostPaused {
+		time.Sleep(pause)
+	}
 }
 
 // UseGaps makes one in this many calls of Lock pause.

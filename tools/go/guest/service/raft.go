@@ -61,10 +61,8 @@ func (s *raftService[Message]) boot(construct func(Boot, chan Message) Peer, boo
 }
 
 func (s *raftService[Message]) start(command string) {
-	bridge.WithoutGaps(func() {
-		index, term, isLeader := s.Start(command)
-		bridge.Emit(bridge.OutStarted, index, term, bridge.Bit(isLeader), "", nil)
-	})
+	index, term, isLeader := s.Start(command)
+	bridge.Emit(bridge.OutStarted, index, term, bridge.Bit(isLeader), command, nil)
 }
 
 // apply reads applyCh and calls Snapshot in one goroutine, as the course's tester does. So a Raft that holds its lock

@@ -4,6 +4,7 @@ import { ViolationError } from '@lockstep/test-harness/suite';
 import type { BootContext, Judge, ScriptWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { ruleOf } from '../rules.ts';
 import type { GoServer } from './server.ts';
+import { broken } from './words.ts';
 
 /** The state of one run. */
 export interface Judged {
@@ -16,7 +17,16 @@ export interface Judged {
 
 /** Go solutions poll, and MIT sets no limit on that. These limits only stop a runaway. */
 const BUDGET = { events: 5_000_000, messages: 1_000_000, bytes: 2_000_000_000 };
-const FAILED = 'go failed';
+/** A test that demands only safety ends with advice when a run gets this far, long before it reaches {@link BUDGET}. */
+const RUNAWAY = { events: 500_000, bytes: 500_000_000, messagesPerLook: 2000 };
+const LOOK_MS = 100;
+
+/** The observation with which a Go program ends the run. An adapted lab adds it to its own observations. */
+export interface GoFailed {
+  readonly kind: 'go failed';
+}
+
+const FAILED: GoFailed['kind'] = 'go failed';
 
 /** Returns the judge that reports what {@link failing} is given. */
 export function noCrash(run: Judged): Judge {
@@ -24,10 +34,14 @@ export function noCrash(run: Judged): Judge {
 }
 
 /** Returns a function that ends the run from one of its machines. */
-export function failing(run: Judged, context: Pick<BootContext, 'observe'>): (violation: Violation) => void {
+export function failing(
+  run: Judged,
+  context: Pick<BootContext<GoFailed>, 'observe'>,
+): (violation: Violation) => void {
   return (violation) => {
     run.failure = violation;
-    context.observe({ kind: FAILED });
+    // MIT sets no limit on memory. The server stops, and `runaway` finds the failure.
+    if (violation.kind !== 'budget' || run.advise === undefined) context.observe({ kind: FAILED });
   };
 }
 
@@ -47,13 +61,33 @@ export function underRule<Script extends { readonly world: ScriptWorld }>(
         const [{ world }, run] = [cluster, current()];
         if (isSafetyOnly) {
           run.advise = (error) => (advise(world, error) ? resolve() : reject(error as Error));
-          void world.sleep(limitMs).then(resolve);
+          const never = {
+            withinMs: limitMs,
+            everyMs: LOOK_MS,
+            violation: () => broken('bounded work/runaway', {}),
+          };
+          void world.until(runaway(run, world), never).then(
+            (violation) => run.advise?.(new ViolationError(violation)),
+            () => resolve(),
+          );
         }
         test
           .run(cluster, plan)
           .then(resolve, (error: unknown) => judged(run, world, error))
           .catch(reject);
       }),
+  };
+}
+
+/** Returns a function that finds out whether a run is using far too much of anything. */
+function runaway(run: Judged, world: ScriptWorld): () => Violation | undefined {
+  let before = 0;
+  return () => {
+    const { events, bytes, messages } = world.counters();
+    const isStorm = messages - before > RUNAWAY.messagesPerLook;
+    before = messages;
+    const isOver = isStorm || events > RUNAWAY.events || bytes > RUNAWAY.bytes;
+    return isOver ? broken('bounded work/runaway', {}, { kind: 'budget' }) : run.failure;
   };
 }
 

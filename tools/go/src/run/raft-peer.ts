@@ -1,4 +1,5 @@
-import type { Apply, ApplyMessage, Host, NodeId, Raft, RaftOptions, RaftStatus } from '@lockstep/api';
+import type { Apply, ApplyMessage, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
+import type { RaftStatus, StartResult, Timer } from '@lockstep/api';
 import type { Judged } from './judging.ts';
 import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { GoServer } from './server.ts';
@@ -10,6 +11,19 @@ export interface Run extends Judged {
   readonly terms: Map<string, number>;
   /** A call of `GetState` was blocked at the end of an event, so the judges may have missed a term. */
   hasMissedStatus: boolean;
+  /** The judges have missed the result of a {@link SlowStart}. */
+  hasMissedStart: boolean;
+  /** Set if the latest call of `start` was slow. */
+  slowStart?: SlowStart | undefined;
+}
+
+/**
+ * A call of `Start` whose result the lab's synchronous `start` can't return. Either the call blocked, or the server had
+ * left the term by the end of the event. The script waits for the result, and the judges never see it.
+ */
+export interface SlowStart {
+  isOver: boolean;
+  result?: StartResult;
 }
 
 /** What one boot of a Go Raft needs. */
@@ -29,8 +43,6 @@ type Envelope = [index: number, term: number, data: unknown];
 
 /** Marks a command that isn't a plain string. */
 const JSON_MARK = 'json:';
-/** `Start` may wait this long for a goroutine that sleeps. */
-const START_MS = 1000;
 
 /** Makes a Go solution look like a `Raft` of the lab's contract. */
 export class RaftPeer implements Raft {
@@ -39,13 +51,14 @@ export class RaftPeer implements Raft {
   readonly #watchdog: Watchdog;
   readonly #inbox: ApplyMessage[] = [];
   readonly #appliedTerms = new Map<number, number>();
+  /** The calls of `Start` that haven't returned, by command. */
+  readonly #starts = new Map<string, { readonly call: SlowStart; deadline?: Timer }>();
   #status: RaftStatus = { term: 0, isLeader: false };
   #ledTerm = 0;
   #isAlmostLeader = false;
   #isServiceBusy = false;
   #lastApplied = 0;
   #lastSnapshot = 0;
-  #started: Required<Message> | undefined;
   #booted: (() => void) | undefined;
 
   constructor(setup: PeerSetup) {
@@ -76,21 +89,25 @@ export class RaftPeer implements Raft {
     return this.#status;
   }
 
-  start(command: unknown): ReturnType<Raft['start']> {
+  start(command: unknown): StartResult | undefined {
+    const { run } = this.#setup;
+    run.slowStart = undefined;
     if (this.#isAlmostLeader) return undefined;
     const isPlain = typeof command === 'string' && /^[ -~]*$/.test(command) && !command.startsWith(JSON_MARK);
     const data = isPlain ? command : JSON_MARK + toAscii(command);
-    this.#setup.run.terms.set(data, this.#status.term);
-    this.#started = undefined;
+    const [call, before]: [SlowStart, number] = [{ isOver: false }, this.#status.term];
+    run.terms.set(data, before);
+    this.#starts.set(data, { call });
     this.#go.send({ kind: INPUT.start, data });
-    this.#go.hurry(START_MS, () => this.#started !== undefined);
-    const started = this.#started as Required<Message> | undefined;
-    if (started === undefined) this.#watchdog.failBlocked('no deadlock/Start');
-    if (started?.c !== 1) return undefined;
-    const { a: index, b: term } = started;
-    this.#setup.run.terms.set(data, term);
-    if (term >= this.#status.term) this.#lead(term);
-    return { index, term };
+    const { isOver, result } = call;
+    if (isOver && result === undefined) return undefined;
+    if (result !== undefined && (result.term >= this.#status.term || before === this.#status.term)) {
+      if (result.term >= this.#status.term) this.#lead(result.term);
+      return result;
+    }
+    if (!isOver) this.#starts.set(data, { call, deadline: this.#watchdog.expect('no deadlock/Start') });
+    [run.slowStart, run.hasMissedStart] = [call, true];
+    return undefined;
   }
 
   snapshot(index: number, data: unknown): void {
@@ -104,12 +121,23 @@ export class RaftPeer implements Raft {
   #output(message: Required<Message>): void {
     const { kind, a, b, name, data } = message;
     if (kind === OUTPUT.status) this.#report(a, b === 1);
-    else if (kind === OUTPUT.started) this.#started = message;
+    else if (kind === OUTPUT.started) this.#started(message);
     else if (kind === OUTPUT.snapshot) this.#restore(a, data);
     else if (kind === OUTPUT.command && !(this.#setup.ignoresOld && a <= this.#lastApplied)) {
       const command: unknown = name.startsWith(JSON_MARK) ? parsed(name.slice(JSON_MARK.length)) : name;
       this.#queue({ kind: 'command', index: a, term: this.#setup.run.terms.get(name) ?? 0, command });
     }
+  }
+
+  #started({ a: index, b: term, c: isLeader, name }: Required<Message>): void {
+    const start = this.#starts.get(name);
+    if (start === undefined) return;
+    this.#starts.delete(name);
+    start.deadline?.cancel();
+    start.call.isOver = true;
+    if (isLeader !== 1) return;
+    start.call.result = { index, term };
+    this.#setup.run.terms.set(name, term);
   }
 
   #restore(given: number | undefined, text: string): void {

@@ -101,15 +101,6 @@ export class GoServer {
     else this.#held.push({ save: this.#saves, act });
   }
 
-  /** Fires the program's timers early, by at most `ms`, until a condition holds. Its clock then pauses. */
-  hurry(ms: number, isDone: () => boolean): void {
-    const untilNs = this.#go.nowNs + ms * 1e6;
-    while (!isDone() && !this.#go.isInside && this.#go.dueNs <= untilNs) {
-      this.#go.nowNs = Math.max(this.#go.nowNs, this.#go.dueNs);
-      this.#step();
-    }
-  }
-
   /** Lists where the goroutines are blocked. The server has no further effects, so call this only as a run ends. */
   blocked(): string[] {
     if (this.#go.isInside) return [];

@@ -20,22 +20,26 @@ export class Watchdog {
   }
 
   crashed(error: string, frames: readonly string[]): void {
-    const violation = broken('no crash/exit', { node: this.#host.id, error }, { kind: 'crash' });
+    const kind = /^fatal error: .*out of memory/.test(error) ? 'budget' : 'crash';
+    const violation = broken('no crash/exit', { node: this.#host.id, error }, { kind });
     this.#fail({ ...violation, ...(frames.length === 0 ? {} : { stack: frames.join('\n') }) });
   }
 
   /** @param isLooking true if a call of `GetState` is blocked. */
   stepped(isLooking: boolean): void {
     if (isLooking) {
-      this.#deadlock ??= this.#host.clock.after(DEADLOCK_MS, () => this.failBlocked('no deadlock/GetState'));
+      this.#deadlock ??= this.expect('no deadlock/GetState');
       return;
     }
     this.#deadlock?.cancel();
     this.#deadlock = undefined;
   }
 
-  failBlocked(id: 'no deadlock/GetState' | 'no deadlock/Start'): void {
-    const values = { node: this.#host.id, seconds: DEADLOCK_MS / 1000 };
-    this.#fail({ ...broken(id, values, { kind: 'liveness' }), stack: this.#blocked().join('\n') });
+  /** Reports a deadlock unless the timer is cancelled in time. */
+  expect(id: 'no deadlock/GetState' | 'no deadlock/Start'): Timer {
+    return this.#host.clock.after(DEADLOCK_MS, () => {
+      const values = { node: this.#host.id, seconds: DEADLOCK_MS / 1000 };
+      this.#fail({ ...broken(id, values, { kind: 'liveness' }), stack: this.#blocked().join('\n') });
+    });
   }
 }

@@ -3,8 +3,9 @@ import { violations } from '@lockstep/test-harness/suite';
 /** The sentences for failures that only Go solutions have. */
 export const GO = violations('go', {
   'no crash/exit': '{node} crashed: {error}',
+  'bounded work/runaway': 'the servers did far more work than this test needs, so the test ended early',
   'no deadlock/GetState': 'GetState() on {node} has been blocked for {seconds} s',
-  'no deadlock/Start': 'Start() on {node} blocks, but it must return at once',
+  'no deadlock/Start': 'Start() on {node} has been blocked for {seconds} s',
   'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
   'contract/ErrMaybe': [
     '{operation} on {node} returned ErrMaybe, but the next Get found version {found}. A clerk must retry until a ',

@@ -4,8 +4,9 @@ import type { GO as ENGLISH } from '../../../../go/src/run/words.ts';
 /** The sentences for failures that only Go solutions have. */
 export const GO: Translation<typeof ENGLISH> = {
   'no crash/exit': '{node} 崩溃：{error}',
+  'bounded work/runaway': '服务器的工作量远远超出这个测试所需，因此测试提前结束',
   'no deadlock/GetState': '{node} 的 GetState() 已经阻塞了 {seconds} s',
-  'no deadlock/Start': '{node} 的 Start() 阻塞了，但它必须立即返回',
+  'no deadlock/Start': '{node} 的 Start() 已经阻塞了 {seconds} s',
   'contract/error': '{node} 上的 {operation} 返回了错误 {error}，clerk 不能把这种错误交给调用者',
   'contract/ErrMaybe':
     '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的版本是 {found}。clerk 必须一直重试到有服务器回复为止，只有重试得到 ErrVersion 时才能返回 ErrMaybe。',
