@@ -24,8 +24,16 @@ export interface Language {
   ownFiles(lab: LabInfo, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
-  /** Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run. */
-  build(sources: Sources, lab: Pick<LabInfo, 'id'>): Promise<BuildOutcome>;
+  /**
+   * Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run.
+   *
+   * @param options with `isOwn`, the code is the user's own, and may use the libraries that the user has downloaded.
+   */
+  build(
+    sources: Sources,
+    lab: Pick<LabInfo, 'id'>,
+    options?: { readonly isOwn?: boolean },
+  ): Promise<BuildOutcome>;
 }
 
 /** A language's compiler is missing or broken. That is never the submission's fault. */

@@ -16,6 +16,7 @@ import { findToolchain } from './build/toolchain.ts';
 import { ruleOf } from './rules.ts';
 import { MEMORY_MIB } from './run/protocol.ts';
 import { describeChanges, ownFiles, withAdditions } from './source/course-files.ts';
+import { withCachedModules } from './source/modules.ts';
 import { findSolution, type Solution } from './source/solution.ts';
 import { withStore } from './source/store.ts';
 import { makeWorkspace, Unbuildable } from './source/workspace.ts';
@@ -36,11 +37,14 @@ export const go: Language = {
   ],
   warnings: ({ files }) => describeChanges(files),
   ownFiles: ({ id }, { files }) => ownFiles(files, id),
-  async build(sources, lab) {
+  async build(sources, lab, { isOwn = false } = {}) {
     const solution = solutionFor(lab.id, sources.files);
     try {
       if (typeof solution === 'string') throw new Unbuildable(solution);
-      return await build(sources, solution);
+      const { moduleCache } = findToolchain();
+      const files =
+        isOwn && moduleCache !== '' ? withCachedModules(sources.files, moduleCache) : sources.files;
+      return await build({ ...sources, files }, solution);
     } catch (error) {
       if (error instanceof CompilerStopped)
         return { ok: false, code: 'build-crashed', message: error.message };

@@ -70,7 +70,7 @@ export async function loadOtherLanguage(
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources)];
     for (const sentence of found) announce?.(visibleText(sentence));
-    const built = await language.build(read.sources, lab);
+    const built = await language.build(read.sources, lab, { isOwn: true });
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));

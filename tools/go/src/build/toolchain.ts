@@ -10,6 +10,8 @@ export interface Toolchain {
   readonly version: string;
   readonly minor: number;
   readonly root: string;
+  /** The folder of the modules that the user has downloaded. */
+  readonly moduleCache: string;
 }
 
 /** The first version that can export functions from WebAssembly. */
@@ -28,17 +30,21 @@ export function findToolchain(): Toolchain {
 export function askGo(environment: NodeJS.ProcessEnv): Toolchain {
   const env = { ...environment, GOTOOLCHAIN: 'local', GOFLAGS: '' };
   const options = { env, cwd: tmpdir(), encoding: 'utf8', timeout: ANSWER_MS } as const;
-  const { error, status, stdout, stderr } = spawnSync('go', ['env', 'GOVERSION', 'GOROOT'], options);
+  const { error, status, stdout, stderr } = spawnSync(
+    'go',
+    ['env', 'GOVERSION', 'GOROOT', 'GOMODCACHE'],
+    options,
+  );
   const missing = (cause: string): Error =>
     new MissingCompiler(`Go solutions need Go 1.${LEAST_MINOR} or later (https://go.dev/dl). ${cause}`);
   if (error !== undefined && 'code' in error && error.code === 'ENOENT')
     throw missing('There is no "go" on the PATH.');
   if (status !== 0)
     throw missing(`"go env" failed: ${error?.message ?? (stderr.trim().split('\n')[0] || status)}`);
-  const [version = '', root = ''] = stdout.split(/\r?\n/);
+  const [version = '', root = '', moduleCache = ''] = stdout.split(/\r?\n/);
   const minor = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
   // GOVERSION exists since Go 1.16.
   if (minor < LEAST_MINOR) throw missing(`The "go" on the PATH is ${version || 'go1.15 or older'}.`);
   if (!existsSync(join(root, 'src', 'fmt'))) throw missing(`The standard library is missing from ${root}.`);
-  return { version, minor, root };
+  return { version, minor, root, moduleCache };
 }

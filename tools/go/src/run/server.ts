@@ -21,6 +21,11 @@ type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: nu
 const CALL = { timeoutMs: 7000 };
 /** A step that only fires a timer and has no output rarely changes the status, so we look only this often. */
 const LOOK_NS = 50e6;
+/**
+ * After such a step, timers are due no sooner than this. Goroutines that poll then wake up together. On Linux, an idle
+ * Go program also sleeps for at least a millisecond.
+ */
+const IDLE_NS = 1.05e6;
 /** Each boot draws how many calls of `Lock` there are for each pause. 0 means no pauses. */
 const GAP_EVERY = [0, 0, 4, 16];
 const SNAPSHOT = '(snapshot)';
@@ -47,6 +52,8 @@ export class GoServer {
   #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
   #lookAtNs = 0;
   #isLooking = false;
+  /** The latest step only fired a timer, and had no output. */
+  #isIdle = false;
   #exitTrace = '';
   #dump: string | undefined;
 
@@ -91,7 +98,7 @@ export class GoServer {
   /** Gives the program an input. If it's running, it takes the input by itself. */
   send(input: Message): void {
     this.#go.inputs.push(input);
-    this.#lookAtNs = 0;
+    this.#wake();
     this.#step();
   }
 
@@ -110,21 +117,29 @@ export class GoServer {
     return blockedGoroutines(this.#host.id, this.#dump);
   }
 
+  #wake(): void {
+    this.#lookAtNs = 0;
+    this.#isIdle = false;
+  }
+
   #step(): void {
     const [go, { clock }] = [this.#go, this.#host];
     if (go.isInside || this.#dump !== undefined) return;
     const worldNs = Math.round(clock.now() * 1e6) + 1e6;
     go.nowNs = Math.max(go.nowNs, worldNs);
     if (!this.#guarded(() => go.step())) return;
+    const earliestNs = this.#isIdle ? go.nowNs + IDLE_NS : 0;
     this.#print();
     this.#write();
     this.#listener.stepped(this.#isLooking);
     // One timer of the Host stands for all of Go's.
-    const dueNs = Math.ceil(go.dueNs / 1000) * 1000;
+    const dueNs = Math.ceil(Math.max(go.dueNs, earliestNs) / 1000) * 1000;
     if (dueNs === this.#timer?.dueNs) return;
     this.#timer?.timer.cancel();
     const fire = (): void => {
-      [this.#timer, go.nowNs] = [undefined, Math.max(go.nowNs, dueNs)];
+      this.#timer = undefined;
+      this.#isIdle = true;
+      go.nowNs = Math.max(go.nowNs, dueNs);
       this.#step();
     };
     this.#timer =
@@ -167,7 +182,7 @@ export class GoServer {
     const { kind, a, name, data } = message;
     if (this.#dump !== undefined) return void (kind === OUTPUT.text && (this.#dump = data));
     if (kind === OUTPUT.status) this.#isLooking = false;
-    else this.#lookAtNs = 0;
+    else this.#wake();
     this.#print();
     switch (kind) {
       case OUTPUT.call:

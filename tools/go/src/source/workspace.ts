@@ -47,8 +47,9 @@ export function makeWorkspace(
       return placeOf(folder);
     }
     const ours = [...REPLACED, ...SUPPLIED].find((end) => `/${path}`.endsWith(`/${end}`));
-    if (ours === undefined) throw new Unbuildable(describeMissing(from, path));
-    return `lockstep/${ours}`;
+    if (ours !== undefined) return `lockstep/${ours}`;
+    if (isConditional(from, files.get(from) ?? '')) return path;
+    throw new Unbuildable(describeMissing(from, path));
   };
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
@@ -121,6 +122,13 @@ function findPackage(files: Files, path: string, from: string): string | undefin
     }
   }
   return undefined;
+}
+
+/** Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself. */
+function isConditional(path: string, text: string): boolean {
+  return (
+    /_(?:linux|darwin|windows|[a-z]+bsd|amd64|arm64)\.go$/.test(path) || /^\/\/(?:go:| ?\+)build /m.test(text)
+  );
 }
 
 function describeMissing(file: string, path: string): string {
