@@ -3,6 +3,7 @@ import { askGo } from '../src/build/toolchain.ts';
 import { ruleOf } from '../src/rules.ts';
 import { hooksFor } from '../src/source/instrument.ts';
 import { findSolution } from '../src/source/solution.ts';
+import { addedMethods } from '../src/source/persister.ts';
 import { edited, tokensOf } from '../src/source/tokens.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
@@ -42,6 +43,18 @@ describe('a Go submission', () => {
     const files = new Map([['raft.go', `import "example.org/zap"\n${MAKE}`]]);
     const options = { minor: 24, hasHooks: true, isStandard: () => false };
     expect(() => makeWorkspace(files, { folder: '.', edition: '2020' }, options)).toThrow('go mod vendor');
+  });
+
+  it('keeps a method that it has added to the Persister, and saves after it', () => {
+    const theirs = [
+      'package raft\nimport "os"',
+      'func (ps *Persister) Save(a, b []byte) { ps.raftstate = a }',
+      'func (ps *Persister) Dump() { os.Exit(1) }',
+      'func (ps *Persister) SaveSnapshot(data []byte) { ps.snapshot = clone(data) }',
+    ];
+    expect(addedMethods(theirs.join('\n'), 'func (p *Persister) Save() {}')).toEqual([
+      'func (ps *Persister) SaveSnapshot(data []byte) { defer ps.lockstepSave(); ps.snapshot = lockstepClone(data) }',
+    ]);
   });
 
   it('skips a test that the table of rules lacks', () => {

@@ -59,7 +59,15 @@ func (p *Persister) store(state, snapshot []byte, hasSnapshot bool) {
 	if hasSnapshot {
 		p.snapshot = append([]byte{}, snapshot...)
 	}
+	p.lockstepSave()
+}
+
+// The methods that a student has added use these two; see persister.ts.
+
+func (p *Persister) lockstepSave() {
 	if p.isDisk {
 		lockstepBridge.Save(p.raftstate, p.snapshot)
 	}
 }
+
+func lockstepClone(data []byte) []byte { return append([]byte{}, data...) }

@@ -2,6 +2,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { hooksFile, hooksFor } from './instrument.ts';
+import { addedMethods } from './persister.ts';
 import { borrowedDeclarations, filesIn, isTesters, languageVersion } from './solution.ts';
 import type { Files, Solution } from './solution.ts';
 import { insideStore, storeMain } from './store.ts';
@@ -77,7 +78,11 @@ export function makeWorkspace(
   const raft = placeOf(solution.folder);
   if (solution.edition !== '2025') {
     const persister = workspace.get('tester1/persister.go') ?? '';
-    workspace.set(`${raft}/lockstep_persister.go`, persister.replace('package tester', 'package raft'));
+    const added = addedMethods(files.get(posix.join(solution.folder, 'persister.go')) ?? '', persister);
+    workspace.set(
+      `${raft}/lockstep_persister.go`,
+      [persister.replace('package tester', 'package raft'), ...added].join('\n'),
+    );
   }
   const api = solution.edition === '2025' ? resolve('raftapi', `${solution.folder}/raft.go`) : raft;
   const { store } = solution;
