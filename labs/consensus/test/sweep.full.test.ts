@@ -1,7 +1,9 @@
 import {
+  MAX_BLOCKING_CALL_MS,
   MAX_HEARTBEAT_MS,
   MAX_TIMEOUT_MS,
   MIN_CALL_TIMEOUT_MS,
+  MIN_HEARTBEAT_MS,
   MIN_TIMEOUT_MS,
 } from '@lockstep/lab-raft/limits';
 import { sweepTests } from '@lockstep/test-harness/vitest-sweep';
@@ -15,6 +17,8 @@ const AT_BOOT = {
     if (this.#parts.options.clockDriftBound === undefined)
       this.#parts.host.clock.after(0, () => this.#role.kind === 'follower' && this.#stand());`,
 };
+
+const impl = 'examples/submissions/consensus/plain';
 
 for (const lab of ['paxos', 'zab']) {
   await sweepTests(lab, { afterAll, describe, test }, [
@@ -46,6 +50,28 @@ for (const lab of ['paxos', 'zab']) {
       name: `an election at every boot (${lab})`,
       constants: { HEARTBEAT_MS: 300, ELECTION_TIMEOUT_MIN_MS: 700, ELECTION_TIMEOUT_MAX_MS: 1200 },
       changes: [AT_BOOT],
+    },
+    {
+      name: `the slowest timers (${lab})`,
+      impl,
+      constants: {
+        HEARTBEAT_MS: MAX_HEARTBEAT_MS,
+        TIMEOUT_MIN_MS: 1100,
+        TIMEOUT_MAX_MS: MAX_TIMEOUT_MS,
+        RETRY_MS: 1000,
+        CALL_TIMEOUT_MS: MAX_BLOCKING_CALL_MS,
+      },
+    },
+    {
+      name: `the quickest timers (${lab})`,
+      impl,
+      constants: {
+        HEARTBEAT_MS: MIN_HEARTBEAT_MS,
+        TIMEOUT_MIN_MS: MIN_TIMEOUT_MS,
+        TIMEOUT_MAX_MS: 2 * MIN_TIMEOUT_MS,
+        RETRY_MS: 50,
+        CALL_TIMEOUT_MS: MIN_CALL_TIMEOUT_MS,
+      },
     },
   ]);
 }

@@ -13,6 +13,8 @@ export const MIN_TIMEOUT_MS = 250;
 export const MAX_TIMEOUT_MS = 2000;
 /** A shorter timeout for calls loses every reply of a slow follower. */
 export const MIN_CALL_TIMEOUT_MS = 1000;
+/** If a lost call holds up a follower's entries for longer than this, the follower misses {@link CATCH_UP_MS}. */
+export const MAX_BLOCKING_CALL_MS = 2000;
 
 // Deadlines.
 
