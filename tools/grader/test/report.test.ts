@@ -97,3 +97,22 @@ test('the report uses the singular for one submission and one seed', () => {
   expect(page).toContain('1 submission, graded with 1 seed per test<');
   expect(page).toContain('1 submission, graded with 1 secret seed per test on Node 20.');
 });
+
+test('with several labs, a table of totals shows the late penalty, and the labs show their own points', () => {
+  const lab = { status: 'graded', hash: 'ab', points: 10 / 3, possible: 5, tests: [] } as const;
+  const late = { days: 2, charged: 2, factor: 0.8, before: 20 / 3 };
+  const labs = ['one', 'two'].map((id) => ({ ...lab, lab: id, tests: [] }));
+  const page = renderReport({
+    ...RESULTS,
+    labs: labs.map(({ lab: id }) => ({ id, title: id, contract: 'toy/1', possible: 5, tests: [] })),
+    submissions: [submission('ann', { points: 16 / 3, possible: 10, late, labs })],
+  });
+  const rows = [...page.matchAll(/<tbody>(.*?)<\/tbody>/gs)].map(([, row = '']) =>
+    row.split(/<[^>]*>/).filter((text) => text.trim() !== ''),
+  );
+  expect(rows).toEqual([
+    ['ann', '5.33', '3.33', '3.33', '6.67 − 1.34 (2 days late) = 5.33'],
+    ['ann', '3.33'],
+    ['ann', '3.33'],
+  ]);
+});

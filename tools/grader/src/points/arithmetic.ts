@@ -1,6 +1,6 @@
 import type { LabResult, SubmissionResult } from '../results.ts';
 import { count } from '../count.ts';
-import { shortPoints, sum } from './credit.ts';
+import { sum } from './credit.ts';
 
 /** One thing besides the tests that changed a score. */
 export interface Adjustment {
@@ -54,12 +54,17 @@ export function formatArithmetic(
 ): string {
   if (adjustments.length === 0) return '';
   let exact = points - sum(adjustments.map((one) => one.points));
-  const start = shortPoints(Math.abs(exact));
+  const start = shown(Math.abs(exact));
   const terms = adjustments.map((one) => {
     // Subtract rounded subtotals, so that the printed numbers add up.
-    const change = shortPoints(exact + one.points) - shortPoints(exact);
+    const change = shown(exact + one.points) - shown(exact);
     exact += one.points;
-    return `${change > 0 ? '+' : '−'} ${shortPoints(Math.abs(change))} (${say(one.cause)})`;
+    return `${change > 0 ? '+' : '−'} ${shown(Math.abs(change))} (${say(one.cause)})`;
   });
-  return `${start} ${terms.join(' ')} = ${shortPoints(points)}`;
+  return `${start} ${terms.join(' ')} = ${shown(points)}`;
+}
+
+/** Rounds points as the tables do. */
+function shown(points: number): number {
+  return Number(points.toFixed(2));
 }

@@ -103,17 +103,26 @@ interface HeadProps {
   readonly result: LabResult | undefined;
 }
 
-function RowHead({ submission, result }: HeadProps): VNode {
+/** A link to a submission's details, followed by the submission's name if the link shows its students. */
+export function StudentName({ submission }: Pick<HeadProps, 'submission'>): VNode {
   const people = peopleOf(submission);
+  return (
+    <>
+      <a href={`#${anchorOf(submission.name)}`}>{people ?? visibleText(submission.name)}</a>
+      {people !== undefined && <span class="soft id"> {visibleText(submission.name)}</span>}
+    </>
+  );
+}
+
+function RowHead({ submission, result }: HeadProps): VNode {
   // With a single lab, show the final points after lateness and overrides.
   const isWhole = submission.labs.length === 1;
   const total = (isWhole ? submission.points : result?.points) ?? 0;
-  const adjustments = isWhole || result === undefined ? adjustmentsOf(submission) : adjustmentsOfLab(result);
+  const adjustments = isWhole ? adjustmentsOf(submission) : result ? adjustmentsOfLab(result) : [];
   return (
     <>
       <th class="student" scope="row">
-        <a href={`#${anchorOf(submission.name)}`}>{people ?? visibleText(submission.name)}</a>
-        {people !== undefined && <span class="soft id"> {visibleText(submission.name)}</span>}
+        <StudentName submission={submission} />
         {tagsOf(submission, result).map((tag) => (
           <>
             {' '}
@@ -153,7 +162,9 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
 }
 
 /** Names whatever makes the points differ from the sum of the tests, and points to notes that need a decision. */
-function tagsOf({ late, override, notes = [] }: SubmissionResult, result: LabResult | undefined): string[] {
+function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabResult | undefined): string[] {
+  // With several labs, these two change only the total, which has its own table.
+  const { late, override }: Partial<SubmissionResult> = labs.length === 1 ? total : {};
   const overrides = [override, result?.override, ...(result?.tests ?? []).map((test) => test.override)];
   return [
     ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),

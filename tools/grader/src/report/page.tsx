@@ -12,6 +12,7 @@ import { LARGE_CLASS } from './later.tsx';
 import { Matrix } from './matrix.tsx';
 import { SCRIPT } from './script.ts';
 import { SubmissionSection } from './submission.tsx';
+import { Totals } from './totals.tsx';
 
 /**
  * Renders the class report as one page that works offline and in print.
@@ -69,14 +70,14 @@ function Report({
           <HardestTests results={results} lab={lab} />
         </>
       ))}
-      {results.labs.map((lab, i) => (
+      <h2>{say('Students')}</h2>
+      <p class="search" hidden>
+        <input type="search" placeholder={say('Find a student')} aria-label={say('Find a student')} />
+      </p>
+      {results.labs.length > 1 && <Totals results={byName} />}
+      {results.labs.map((lab) => (
         <>
-          <h2>{say(results.labs.length > 1 ? `${lab.title}: students` : 'Students')}</h2>
-          {i === 0 && (
-            <p class="search" hidden>
-              <input type="search" placeholder={say('Find a student')} aria-label={say('Find a student')} />
-            </p>
-          )}
+          {results.labs.length > 1 && <h2>{say(`${lab.title}: students`)}</h2>}
           <Matrix results={byName} lab={lab} />
         </>
       ))}
@@ -130,10 +131,15 @@ function explanationOf({
     `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +
       'missed the situation under test.',
     'The range next to a count is the 95 % confidence interval of the pass rate.',
+    ...(submissions.some(hasTestOverride) ? ['“*” marks points that an override has set.'] : []),
     ...(untilDecided === true
       ? ['Each test stopped soon after its first failing seed, which decides its points.']
       : []),
   ];
+}
+
+function hasTestOverride({ labs }: SubmissionResult): boolean {
+  return labs.some(({ tests }) => tests.some(({ override }) => override !== undefined));
 }
 
 function SoFar({ done, all }: { readonly done: number; readonly all: number }): VNode {

@@ -54,6 +54,7 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
   position: sticky; left: 0; background: var(--page); text-align: left; white-space: nowrap; font-weight: 500;
 }
 .matrix .total { text-align: right; white-space: nowrap; font-weight: 600; padding-right: .8rem; }
+.matrix .how { text-align: left; }
 .matrix td a { color: inherit; text-decoration: none; display: block; }
 .matrix td a:hover { text-decoration: underline; }
 .pass { background: var(--good-back); color: var(--good); }
@@ -87,7 +88,8 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
   body { padding: 1rem .8rem 3rem; }
   .hard li { grid-template-columns: 6.5rem 1fr; } .hard li > :last-child { grid-column: 1 / -1; }
   .matrix .student { max-width: 9.5rem; overflow: hidden; text-overflow: ellipsis; }
-  .matrix .student .id, .matrix .student .tag { display: none; }
+  .matrix .student .id, .matrix .of-lab { display: none; }
+  .matrix .student .tag { display: block; width: fit-content; margin-top: .15rem; }
 }
 @media print {
   @page { size: A4 landscape; margin: 12mm; }

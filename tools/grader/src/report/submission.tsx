@@ -76,7 +76,7 @@ function describeLate({ days, charged, factor, before }: NonNullable<SubmissionR
   if (factor === 0)
     return `${late}, past the last accepted day: all ${formatPoints(before)} points are lost.`;
   const kept = `${formatPoints(Math.round(factor * 1000) / 10)} % of ${formatPoints(before)} points remain`;
-  return `${late}, ${charged} with a penalty: ${kept}.`;
+  return charged === days ? `${late}: ${kept}.` : `${late}, ${charged} with a penalty: ${kept}.`;
 }
 
 function describeOverride(
