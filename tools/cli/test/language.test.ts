@@ -114,6 +114,17 @@ describe('in Chinese', () => {
     expect(translate(read, 'zh-CN')).toMatch(/^n1 在索引 3 应用了 "a".*n4.*2107\.7 ms.*重启/);
   });
 
+  test.each([
+    [
+      'late.csv, line 3: "80%" is not a number of points. Write the number itself, not a percentage or a fraction.',
+      'late.csv，第 3 行：“80%”不是有效的分数。请直接写数值，不要写百分比或分数式。',
+    ],
+    ['late.csv, line 2: "x" isn\'t a number of extra days.', 'late.csv，第 2 行：“x”不是有效的延期天数。'],
+    ['3 days late: 70 % of 100 points remain.', '迟交 3 天：原得 100 分，按 70 % 计。'],
+  ])("the grader's message is translated as a whole: %s", (english, chinese) => {
+    expect(inChinese(english)).toBe(chinese);
+  });
+
   test('there is no space between Chinese characters', () => {
     const version = { id: 'kv/version', values: { version: 3 } };
     const read = worded('', { id: 'trace/gives', values: { operation: 'get "k"', answer: version } });

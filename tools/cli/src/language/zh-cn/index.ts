@@ -7,6 +7,7 @@ import mapreduceAbouts from './abouts/mapreduce.json';
 import primaryBackupAbouts from './abouts/primary-backup.json';
 import raftAbouts from './abouts/raft.json';
 import shardkvAbouts from './abouts/shardkv.json';
+import classLists from './class-lists.json';
 import commands from './commands.json';
 import complaints from './complaints.json';
 import contracts from './contracts.json';
@@ -94,6 +95,7 @@ export const CHINESE: Translations = {
   counted: new Map(Object.entries(counted)),
   // General patterns come last, because they would also match more specific sentences.
   sentences: Object.entries({
+    ...classLists,
     ...commands,
     ...report,
     ...complaints,
