@@ -3,7 +3,7 @@ import type { NodeId, RaftFactory } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
 import type { RaftSeen } from '@lockstep/lab-raft/seen';
-import type { Judge, Lab, ScriptWorld, Test } from '@lockstep/test-harness/suite';
+import type { Judge, Lab, ScriptWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { failing, judged, noCrash, underRule, type GoFailed } from './run/judging.ts';
 import { RaftPeer, type Run, type SlowStart } from './run/raft-peer.ts';
 import { sizeInGob } from './run/state.ts';
@@ -27,7 +27,13 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     scenarios: (lab.scenarios ?? []).map(adaptTest),
     searched: (lab.searched ?? []).map(adaptTest),
     judges(world) {
-      run = { terms: new Map(), servers: new Map(), hasMissedStatus: false, hasMissedStart: false };
+      run = {
+        terms: new Map(),
+        servers: new Map(),
+        resumed: new Map(),
+        hasMissedStatus: false,
+        hasMissedStart: false,
+      };
       return [noCrash(run), ...lab.judges(world).map(lenient)];
     },
     boot(context) {
@@ -60,15 +66,22 @@ function lenient(judge: Judge<RaftSeen>): Judge<RaftSeen | GoFailed> {
     ...judge,
     observe(seen, moment) {
       const violation = seen.kind === 'go failed' ? undefined : judge.observe(seen, moment);
-      if (violation === undefined) return undefined;
-      // This judge also demands that a leader's indexes have no gaps.
-      const isGap = judge.property === 'leader completeness' && violation.property === 'contract';
-      const isExcused = isGap
-        ? run.hasMissedStart
-        : run.hasMissedStatus && NEEDS_STATUS.test(violation.property);
-      return isExcused ? undefined : violation;
+      return violation === undefined || isExcused(violation, judge, seen) ? undefined : violation;
     },
   };
+}
+
+function isExcused(
+  { property, node, events }: Violation,
+  judge: Judge<RaftSeen>,
+  seen: RaftSeen | GoFailed,
+): boolean {
+  // This judge also demands that a leader's indexes have no gaps.
+  if (judge.property === 'leader completeness' && property === 'contract') return run.hasMissedStart;
+  // The course's disk is synchronous, so a leader that persists its role can safely go on after a restart.
+  if (property === 'election safety' && node !== undefined && events?.[0]?.node === node)
+    return 'term' in seen && run.resumed.get(node) === seen.term;
+  return run.hasMissedStatus && NEEDS_STATUS.test(property);
 }
 
 function adaptWorld(world: World): World {

@@ -1,86 +1,201 @@
-import { buildSources, discoverLabs, readSubmission, runJob, type Row } from '@lockstep/test-harness/runner';
+import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { go } from '../src/index.ts';
+import { ruleOf } from '../src/rules.ts';
+import { built, hasGo, PACKAGE, placeOf, rowsOf, type Edit } from './example.ts';
 
-const PACKAGE = join(import.meta.dirname, '..');
-const hasGo = spawnSync('go', ['version']).status === 0;
+beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
-/** Builds the example, with one piece of its text replaced. */
-async function built(from = '', to = ''): ReturnType<typeof buildSources> {
-  const read = await readSubmission({ name: 'example', path: join(PACKAGE, 'example') }, { isOwn: true });
-  if (!read.ok) throw new Error(read.message);
-  const text = read.sources.files.get('raft1/raft.go') ?? '';
-  expect(text).toContain(from);
-  const files = new Map([...read.sources.files, ['raft1/raft.go', text.replace(from, to)]]);
-  return go.build({ ...read.sources, files }, { id: 'raft' });
-}
+const seeds = (test: string, count: number): string[] =>
+  Array.from({ length: count }, (_, i) => `${test} ${i + 1}`);
+const outcomes = (rows: readonly Row[]): string[] =>
+  rows.map(({ verdict }) => (verdict.status === 'fail' ? verdict.property : verdict.status));
 
-async function rowsOf(tests: readonly string[], from?: string, to?: string): Promise<readonly Row[]> {
-  const [[lab], outcome] = [await discoverLabs('raft'), await built(from, to)];
-  if (lab === undefined || !outcome.ok) throw new Error(JSON.stringify(outcome));
-  const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
-  const runs = tests.map((test) => ({ test: `raft/${test}`, seed: '1' }));
-  const job = { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {}, runs };
-  const { rows, internalError } = await runJob(job, () => undefined);
-  expect(internalError).toBeUndefined();
-  return rows;
-}
+const START = 'func (r *Raft) Start(command any) (int, int, bool) {\n';
+const VOTE = 'own := r.termAt(r.last())';
+const inVote = (code: string): Edit => [VOTE, `${code}\n${VOTE}`];
 
-describe('a Raft in Go', () => {
-  beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
-
+describe('a correct Raft in Go', () => {
   it('passes, and has the same trace hash when a run is repeated', async () => {
     const rows = await rowsOf(['C/persist-1', 'D/snapshot-install-crash', 'C/persist-1']);
-    expect(rows.map(({ verdict }) => verdict.status)).toEqual(['pass', 'pass', 'pass']);
+    expect(outcomes(rows)).toEqual(['pass', 'pass', 'pass']);
     expect(rows[2]?.traceHash).toBe(rows[0]?.traceHash);
   });
 
-  it("loses a vote that it doesn't save", async () => {
-    const [row] = await rowsOf(
-      ['C/persist-vote'],
-      'r.commit, r.applied =',
-      'r.votedFor = -1; r.commit, r.applied =',
-    );
-    expect(row?.verdict).toMatchObject({ property: 'election safety' });
+  it.each<[string, string[], ...Edit[]]>([
+    [
+      'waits for another goroutine in a busy loop',
+      ['B/basic-agree'],
+      ['r.committed.Wait()', 'r.mu.Unlock(); r.mu.Lock()'],
+    ],
+    [
+      'waits for the clock in a busy loop',
+      ['B/basic-agree'],
+      inVote('for from := time.Now(); time.Since(from) < time.Millisecond; {\n}'),
+    ],
+    [
+      'sleeps in Start',
+      ['B/concurrent-starts', 'B/rejoin', 'C/persist-1'],
+      [START, `${START}time.Sleep(3 * time.Millisecond)\n`],
+    ],
+    [
+      'makes a call in Start',
+      ['B/basic-agree', 'B/concurrent-starts'],
+      [
+        START,
+        `${START}r.peers[(r.me+1)%len(r.peers)].Call("Raft.RequestVote", &Request{Term: -1}, &Reply{})\n`,
+      ],
+    ],
+    [
+      'persists its role, and goes on leading after a restart',
+      ['C/persist-1', 'C/persist-3'],
+      ['&r.base, &r.log}', '&r.base, &r.log, &r.isLeader}'],
+      ['encoder.Encode(r.log)', 'encoder.Encode(r.log)\nencoder.Encode(r.isLeader)'],
+      [
+        '\tgo r.tick()',
+        'r.next, r.match = slices.Repeat([]int{r.last() + 1}, len(peers)), make([]int, len(peers))\ngo r.tick()',
+      ],
+    ],
+  ])('passes if it %s', async (_, tests, ...edits) => {
+    expect(outcomes(await rowsOf(tests, ...edits))).toEqual(tests.map(() => 'pass'));
   });
 
-  it('has the line of a panic', async () => {
-    const [row] = await rowsOf(['A/initial-election'], 'own := r.termAt(r.last())', 'own := r.termAt(7)');
+  it('gets only advice for a storm of messages, in a test that demands only safety', async () => {
+    const storm =
+      'for range 2 {\ngo func() {\nfor {\nr.peers[(me+1)%len(peers)].Call("Raft.RequestVote", &Request{Term: -1}, &Reply{})\n}\n}()\n}';
+    const [row] = await rowsOf(['E/first-entry'], ['\tgo r.tick()', `${storm}\ngo r.tick()`]);
+    expect(row).toMatchObject({ verdict: { status: 'pass' }, bounds: [{ name: 'advice: bounded work' }] });
+  });
+});
+
+describe('a planted bug', () => {
+  it.each<[string, string, string, Edit]>([
+    [
+      'forgets its vote',
+      'C/persist-vote',
+      'election safety',
+      ['r.commit, r.applied =', 'r.votedFor = -1; r.commit, r.applied ='],
+    ],
+    [
+      'forgets its term',
+      'C/persist-1',
+      'term monotonicity',
+      ['r.commit, r.applied =', 'r.term = 0; r.commit, r.applied ='],
+    ],
+    [
+      'takes half for a majority',
+      'E/even-cluster',
+      'commitment needs a majority',
+      ['sorted[(len(sorted)-1)/2]', 'sorted[len(sorted)/2]'],
+    ],
+    [
+      "doesn't save new entries",
+      'C/persist-1',
+      'commitment needs a majority',
+      ['request.Entries[i:]...)\n\t\t\tr.save()', 'request.Entries[i:]...)'],
+    ],
+    [
+      'saves without the snapshot',
+      'D/snapshot-init',
+      'apply order',
+      ['snapshot: disk.ReadSnapshot()', 'snapshot: nil'],
+    ],
+    [
+      'never compacts its log',
+      'D/snapshot-basic',
+      'bytes of Raft state on disk',
+      ['if index > r.base {', 'if r.snapshot = data; false {'],
+    ],
+  ])('is found if the Raft %s', async (_, test, property, edit) => {
+    expect(outcomes(await rowsOf([test], edit))).toEqual([property]);
+  });
+
+  it('is found by the pauses before Lock if the Raft checks its vote, unlocks, locks again and votes', async () => {
+    const gap = (lock: string): Edit => [
+      '\t\tr.votedFor, reply.Ok = request.From, true',
+      `r.mu.Unlock()\n${lock}\nr.votedFor, reply.Ok = request.From, true`,
+    ];
+    const tests = seeds('A/many-elections', 12);
+    expect(outcomes(await rowsOf(tests, gap('r.mu.Lock()')))).toContain('election safety');
+    // The source pass doesn't recognize this way to lock.
+    expect(outcomes(await rowsOf(tests, gap('(&r.mu).Lock()')))).toEqual(tests.map(() => 'pass'));
+  });
+});
+
+describe('a failure in Go', () => {
+  it.each<[string, string, string, ...Edit[]]>([
+    ['a panic', 'index out of range', '_ = r.log[len(r.peers)]'],
+    ['log.Fatal', 'exit status 1: no vote', 'log.Fatal("no vote")', ['"bytes"', '"bytes"; "log"']],
+    ['an endless counting loop', 'a loop ran 100000000 times', 'for i := 0; i >= 0; i++ {}'],
+    [
+      'an endless recursion',
+      'stack overflow',
+      'var again func() int; again = func() int { return 1 + again() }; again()',
+    ],
+    [
+      'too much memory',
+      'out of memory',
+      'for kept := [][]byte{}; r.me >= 0; { kept = append(kept, make([]byte, 1<<20)) }',
+    ],
+  ])('has the line of %s', async (_, message, code, ...edits) => {
+    const [row] = await rowsOf(['A/initial-election'], inVote(code), ...edits);
     expect(row?.verdict).toMatchObject({
-      kind: 'crash',
-      stack: expect.stringMatching(/RequestVote \(raft1.raft.go:\d+/),
+      property: 'no crash',
+      message: expect.stringContaining(message),
+      stack: expect.stringContaining(await placeOf(code, inVote(code))),
     });
   });
 
-  it('shows the blocked goroutines if it holds its lock while it applies', async () => {
-    const [row] = await rowsOf(
-      ['D/snapshot-basic'],
-      'r.mu.Unlock()\n\t\tapplyCh <- message\n\t\tr.mu.Lock()',
-      'applyCh <- message',
-    );
+  it('has the line of a busy loop that holds the lock forever', async () => {
+    const edit = inVote('for r.me >= 0 {}');
+    const [row] = await rowsOf(['A/initial-election'], edit);
+    const place = await placeOf('for r.me >= 0', edit);
     expect(row?.verdict).toMatchObject({
-      kind: 'liveness',
-      stack: expect.stringMatching(/chan send\]\n.*deliver/),
+      stack: expect.stringContaining(`[busy loop]\n  at raft1.(*Raft).RequestVote ${place}`),
     });
   });
 
-  it('may wait for another goroutine in a busy loop', async () => {
-    const [row] = await rowsOf(['B/basic-agree'], 'r.committed.Wait()', 'r.mu.Unlock(); r.mu.Lock()');
-    expect(row?.verdict).toEqual({ status: 'pass' });
+  it('shows both sides of the deadlock if the Raft holds its lock while it applies', async () => {
+    const edit: Edit = ['r.mu.Unlock()\n\t\tapplyCh <- message\n\t\tr.mu.Lock()', 'applyCh <- message'];
+    const [row] = await rowsOf(['D/snapshot-basic'], edit);
+    const stack = row?.verdict.status === 'fail' ? row.verdict.stack : '';
+    expect(stack).toContain(
+      `[chan send]\n  at raft1.(*Raft).deliver ${await placeOf('applyCh <- message', edit)}`,
+    );
+    expect(stack).toContain('[sync.Mutex.Lock]\n  at raft1.(*Raft).Snapshot (');
   });
 
-  it("gets Go's own message for a compile error", async () => {
-    expect(await built('r.postpone()', 'r.later()')).toMatchObject({
+  it('is a deadlock if Start never returns', async () => {
+    const [row] = await rowsOf(['B/basic-agree'], [START, `${START}make(chan bool) <- true\n`]);
+    expect(row?.verdict).toMatchObject({
+      message: 'Start() on s0 has been blocked for 15 s',
+      stack: expect.stringContaining('(*Raft).Start'),
+    });
+  });
+
+  it("is Go's own message for a compile error", async () => {
+    expect(await built(['r.postpone()', 'r.later()'])).toMatchObject({
       message: expect.stringMatching(/^raft1.raft.go:\d+:4: r.later undefined/),
     });
   });
+});
 
-  it('is formatted and vetted, like the packages that replace the course’s', () => {
+describe('the package', () => {
+  it('has a rule for each test of the Raft lab', async () => {
+    const [lab] = await discoverLabs('raft');
+    const tests = [...(lab?.parts.flatMap((part) => part.tests) ?? []), ...(lab?.searched ?? [])];
+    expect(tests.length).toBeGreaterThan(60);
+    expect(tests.map(({ id }) => id).filter((id) => ruleOf(id).why === ruleOf('raft/unknown').why)).toEqual(
+      [],
+    );
+  });
+
+  it('has Go code that is formatted, vetted and tested', () => {
     expect(spawnSync('gofmt', ['-l', PACKAGE], { encoding: 'utf8' }).stdout).toBe('');
-    const env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm' };
-    const vetted = spawnSync('go', ['vet', './...'], { cwd: join(PACKAGE, 'guest'), env, encoding: 'utf8' });
+    const [cwd, env] = [join(PACKAGE, 'guest'), { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm' }];
+    const vetted = spawnSync('go', ['vet', './...'], { cwd, env, encoding: 'utf8' });
     expect([vetted.status, vetted.stderr]).toEqual([0, '']);
+    expect(spawnSync('go', ['test', './codec'], { cwd, encoding: 'utf8' })).toMatchObject({ status: 0 });
   });
 });

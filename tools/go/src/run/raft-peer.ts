@@ -13,6 +13,8 @@ export interface Run extends Judged {
   hasMissedStatus: boolean;
   /** The judges have missed the result of a {@link SlowStart}. */
   hasMissedStart: boolean;
+  /** For each server that was the leader as soon as it had booted, its term. */
+  readonly resumed: Map<NodeId, number>;
   /** Set if the latest call of `start` was slow. */
   slowStart?: SlowStart | undefined;
 }
@@ -175,6 +177,7 @@ export class RaftPeer implements Raft {
 
   /** A real `GetState` waits for a save in progress, so a new leader counts only once its saves are durable. */
   #report(term: number, isLeader: boolean): void {
+    if (this.#booted !== undefined && isLeader) this.#setup.run.resumed.set(this.#setup.host.id, term);
     this.#booted?.();
     this.#booted = undefined;
     this.#isAlmostLeader = isLeader && term !== this.#ledTerm;
