@@ -2,13 +2,22 @@
 import type { NodeId, RaftFactory } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
-import type { RaftSeen } from '@lockstep/lab-raft/seen';
-import type { Judge, Lab, ScriptWorld, Test, Violation } from '@lockstep/test-harness/suite';
+import type { RaftSeen, Refused } from '@lockstep/lab-raft/seen';
+import type { BootContext, Judge, Lab, ScriptWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { failing, judged, noCrash, underRule, type GoFailed } from './run/judging.ts';
 import { RaftPeer, type Run, type SlowStart } from './run/raft-peer.ts';
 import { sizeInGob } from './run/state.ts';
 
 type World = ScriptWorld<Driver>;
+
+/** The result of a {@link SlowStart}, in the form in which the lab would have observed it at `sinceMs`. */
+interface Late {
+  readonly kind: 'late';
+  readonly seen: RaftSeen;
+  readonly sinceMs: number;
+}
+
+type Seen = RaftSeen | GoFailed | Late;
 
 /** The state of the current run. A child executes one run at a time. */
 let run: Run;
@@ -19,7 +28,7 @@ const SETTINGS = { isStrict: false, changesData: false, repeatsSnapshots: false,
 const NEEDS_STATUS = /^(?:term monotonicity|leader completeness|election needs a majority)$/;
 
 /** Adapts the lab. */
-export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, RaftSeen | GoFailed> {
+export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, Seen> {
   return {
     ...lab,
     serverName: (index) => `s${index}`,
@@ -54,6 +63,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
       const settings = { ...context.settings, ...(edition === '2020' ? { snapshots: false } : {}) };
       const observe = (seen: RaftSeen): void => {
         if (seen.kind !== 'refused' || run.slowStart === undefined) context.observe(seen);
+        else observeLate(context, seen, run.slowStart);
       };
       return lab.boot({ ...context, observe, settings, exports: { default: factory } });
     },
@@ -61,21 +71,36 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
   };
 }
 
-function lenient(judge: Judge<RaftSeen>): Judge<RaftSeen | GoFailed> {
+/** The lab takes a slow call of `Start` for a rejection. We hold that back, and report the real result later. */
+function observeLate(context: BootContext<Seen>, rejection: Refused, slow: SlowStart): void {
+  const sinceMs = context.worldMs?.() ?? 0;
+  slow.onOver = () => {
+    const { result } = slow;
+    const seen: RaftSeen =
+      result === undefined
+        ? rejection
+        : { ...rejection, ...result, kind: 'proposed', status: { term: result.term, isLeader: true } };
+    context.observe({ kind: 'late', seen, sinceMs });
+  };
+  if (slow.isOver) slow.onOver();
+}
+
+function lenient(judge: Judge<RaftSeen>): Judge<Seen> {
   return {
     ...judge,
     observe(seen, moment) {
+      // The other judges assume that nothing happens between a call of `start` and its result.
+      if (seen.kind === 'late')
+        return judge.property === 'validity'
+          ? judge.observe(seen.seen, { ...moment, atMs: seen.sinceMs })
+          : undefined;
       const violation = seen.kind === 'go failed' ? undefined : judge.observe(seen, moment);
       return violation === undefined || isExcused(violation, judge, seen) ? undefined : violation;
     },
   };
 }
 
-function isExcused(
-  { property, node, events }: Violation,
-  judge: Judge<RaftSeen>,
-  seen: RaftSeen | GoFailed,
-): boolean {
+function isExcused({ property, node, events }: Violation, judge: Judge<RaftSeen>, seen: Seen): boolean {
   // This judge also demands that a leader's indexes have no gaps.
   if (judge.property === 'leader completeness' && property === 'contract') return run.hasMissedStart;
   // The course's disk is synchronous, so a leader that persists its role can safely go on after a restart.

@@ -13,6 +13,7 @@ const outcomes = (rows: readonly Row[]): string[] =>
   rows.map(({ verdict }) => (verdict.status === 'fail' ? verdict.property : verdict.status));
 
 const START = 'func (r *Raft) Start(command any) (int, int, bool) {\n';
+const EMPTY_CALL = 'r.peers[(r.me+1)%len(r.peers)].Call("Raft.RequestVote", &Request{Term: -1}, &Reply{})';
 const VOTE = 'own := r.termAt(r.last())';
 const inVote = (code: string): Edit => [VOTE, `${code}\n${VOTE}`];
 
@@ -39,14 +40,7 @@ describe('a correct Raft in Go', () => {
       ['B/concurrent-starts', 'B/rejoin', 'C/persist-1'],
       [START, `${START}time.Sleep(3 * time.Millisecond)\n`],
     ],
-    [
-      'makes a call in Start',
-      ['B/basic-agree', 'B/concurrent-starts'],
-      [
-        START,
-        `${START}r.peers[(r.me+1)%len(r.peers)].Call("Raft.RequestVote", &Request{Term: -1}, &Reply{})\n`,
-      ],
-    ],
+    ['makes a call in Start', ['B/basic-agree', 'B/concurrent-starts'], [START, `${START}${EMPTY_CALL}\n`]],
     [
       'persists its role, and goes on leading after a restart',
       ['C/persist-1', 'C/persist-3'],
@@ -62,8 +56,7 @@ describe('a correct Raft in Go', () => {
   });
 
   it('gets only advice for a storm of messages, in a test that demands only safety', async () => {
-    const storm =
-      'for range 2 {\ngo func() {\nfor {\nr.peers[(me+1)%len(peers)].Call("Raft.RequestVote", &Request{Term: -1}, &Reply{})\n}\n}()\n}';
+    const storm = `for range 2 { go func() { for { ${EMPTY_CALL} } }() }`;
     const [row] = await rowsOf(['E/first-entry'], ['\tgo r.tick()', `${storm}\ngo r.tick()`]);
     expect(row).toMatchObject({ verdict: { status: 'pass' }, bounds: [{ name: 'advice: bounded work' }] });
   });
@@ -111,15 +104,18 @@ describe('a planted bug', () => {
     expect(outcomes(await rowsOf([test], edit))).toEqual([property]);
   });
 
-  it('is found by the pauses before Lock if the Raft checks its vote, unlocks, locks again and votes', async () => {
-    const gap = (lock: string): Edit => [
-      '\t\tr.votedFor, reply.Ok = request.From, true',
-      `r.mu.Unlock()\n${lock}\nr.votedFor, reply.Ok = request.From, true`,
+  it('is found by the pauses before Lock if Start picks an index, unlocks, locks again and appends', async () => {
+    const gap = (lock: string): Edit[] => [
+      [
+        '\tif r.isLeader {\n\t\tr.log =',
+        `index := r.last() + 1\nr.mu.Unlock()\n${lock}\nif r.isLeader {\nr.log =`,
+      ],
+      ['return r.last(), r.term', 'return index, r.term'],
     ];
-    const tests = seeds('A/many-elections', 12);
-    expect(outcomes(await rowsOf(tests, gap('r.mu.Lock()')))).toContain('election safety');
+    const tests = seeds('C/unreliable-agree', 4);
+    expect(outcomes(await rowsOf(tests, ...gap('r.mu.Lock()')))).toContain('validity');
     // The source pass doesn't recognize this way to lock.
-    expect(outcomes(await rowsOf(tests, gap('(&r.mu).Lock()')))).toEqual(tests.map(() => 'pass'));
+    expect(outcomes(await rowsOf(tests, ...gap('(&r.mu).Lock()')))).toEqual(tests.map(() => 'pass'));
   });
 });
 

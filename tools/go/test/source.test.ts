@@ -24,7 +24,7 @@ describe('the source pass', () => {
 
   it('pauses before Lock, but leaves comments and strings alone', () => {
     expect(hooked('f("for {}") // for {}\nrf.mu.Lock()\n')).toBe(
-      'f("for {}") // for {}\nlockstepGap(); rf.mu.Lock()\n',
+      'f("for {}") // for {}\nlockstepGap(5); rf.mu.Lock()\n',
     );
   });
 });

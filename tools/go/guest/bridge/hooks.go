@@ -25,10 +25,12 @@ var (
 	turns, locks int
 	// The number of calls from the service into the solution that haven't returned.
 	serviceCalls int
-	// One in this many calls of Lock pauses first. 0 means none.
-	gapEvery    int
-	pausesSince time.Time
-	paused      time.Duration
+	// Each call of Lock in the source draws once in each window, and pauses with a chance of one in this many. 0 means never.
+	gapEvery            int
+	drawnAt             [251]time.Duration
+	longestPauses       = [...]time.Duration{time.Millisecond, time.Millisecond, 8 * time.Millisecond}
+	pausesSince, paused time.Duration
+	booted              = time.Now()
 )
 
 // Turn counts an iteration of a loop that should end by itself.
@@ -68,20 +70,24 @@ func (l *Loop) spin() {
 	l.step, l.count = steps, 0
 }
 
-// Gap sometimes pauses before a call of Lock, as a thread does when the operating system runs another one.
-func Gap() {
+// Gap sometimes pauses before a call of Lock, as a thread does when the operating system runs another one. The calls
+// that run rarely, as in an election, pause as often as those in a busy loop.
+func Gap(place int) {
 	locks++
 	// To pause before a step's first Lock would only delay the event, which the network does already.
-	if locks == 1 || gapEvery == 0 || serviceCalls > 0 || rand.IntN(gapEvery) != 0 {
+	if locks == 1 || gapEvery == 0 || serviceCalls > 0 {
 		return
 	}
-	longest := 300 * time.Microsecond
-	if rand.IntN(4) == 0 {
-		longest = 4 * time.Millisecond
+	now, drawn := time.Since(booted), &drawnAt[place%len(drawnAt)]
+	if *drawn != 0 && now-*drawn < pauseWindow {
+		return
 	}
+	if *drawn = now; rand.IntN(gapEvery) != 0 {
+		return
+	}
+	pause := rand.N(longestPauses[rand.IntN(len(longestPauses))])
 	// A goroutine may hold another lock while it pauses. So the pauses must not add up to a timeout.
-	pause, now := rand.N(longest), time.Now()
-	if now.Sub(pausesSince) > pauseWindow {
+	if now-pausesSince > pauseWindow {
 		pausesSince, paused = now, 0
 	}
 	if paused += pause; paused <= mostPaused {
@@ -89,7 +95,7 @@ func Gap() {
 	}
 }
 
-// UseGaps makes one in this many calls of Lock pause.
+// UseGaps sets gapEvery.
 func UseGaps(every int) { gapEvery = every }
 
 // WithoutGaps runs a call that the lab expects to return at once.

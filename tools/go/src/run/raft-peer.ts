@@ -11,7 +11,7 @@ export interface Run extends Judged {
   readonly terms: Map<string, number>;
   /** A call of `GetState` was blocked at the end of an event, so the judges may have missed a term. */
   hasMissedStatus: boolean;
-  /** The judges have missed the result of a {@link SlowStart}. */
+  /** Some judges have missed the result of a {@link SlowStart}. */
   hasMissedStart: boolean;
   /** For each server that was the leader as soon as it had booted, its term. */
   readonly resumed: Map<NodeId, number>;
@@ -21,11 +21,12 @@ export interface Run extends Judged {
 
 /**
  * A call of `Start` whose result the lab's synchronous `start` can't return. Either the call blocked, or the server had
- * left the term by the end of the event. The script waits for the result, and the judges never see it.
+ * left the term by the end of the event. The script waits for the result, and most judges never see it.
  */
 export interface SlowStart {
   isOver: boolean;
   result?: StartResult;
+  onOver?: () => void;
 }
 
 /** What one boot of a Go Raft needs. */
@@ -137,9 +138,11 @@ export class RaftPeer implements Raft {
     this.#starts.delete(name);
     start.deadline?.cancel();
     start.call.isOver = true;
-    if (isLeader !== 1) return;
-    start.call.result = { index, term };
-    this.#setup.run.terms.set(name, term);
+    if (isLeader === 1) {
+      start.call.result = { index, term };
+      this.#setup.run.terms.set(name, term);
+    }
+    start.call.onOver?.();
   }
 
   #restore(given: number | undefined, text: string): void {

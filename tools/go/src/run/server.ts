@@ -26,8 +26,8 @@ const LOOK_NS = 50e6;
  * Go program also sleeps for at least a millisecond.
  */
 const IDLE_NS = 1.05e6;
-/** Each boot draws how many calls of `Lock` there are for each pause. 0 means no pauses. */
-const GAP_EVERY = [0, 0, 4, 16];
+/** Each boot draws its `gapEvery` for guest/bridge/hooks.go. 0 means no pauses before `Lock`. */
+const GAP_EVERY = [0, 2, 2, 4];
 const SNAPSHOT = '(snapshot)';
 
 /** One boot of a Go server on a `Host`: its labrpc, its Persister, its clock and its output. */

@@ -4,14 +4,13 @@ import { closing, type Edit, type Token } from './tokens.ts';
 
 /** Returns the file that declares the hooks in one of the solution's packages. */
 export function hooksFile(name: string): string {
-  const calls = ['Turn', 'Gap', 'Exiting'].map(
-    (hook) => `func lockstep${hook}() { lockstepBridge.${hook}() }`,
-  );
+  const calls = ['Turn', 'Exiting'].map((hook) => `func lockstep${hook}() { lockstepBridge.${hook}() }`);
   return [
     `package ${name}`,
     'import lockstepBridge "lockstep/bridge"',
     'type lockstepLoop = lockstepBridge.Loop',
     'var lockstepEncoding, lockstepRegistering = lockstepBridge.Encoding, lockstepBridge.Registering',
+    'func lockstepGap(place int) { lockstepBridge.Gap(place) }',
     ...calls,
     '',
   ].join('\n');
@@ -48,7 +47,7 @@ function statementHooks(tokens: readonly Token[], from: number): Edit[] {
   while (to < from + LONGEST_STATEMENT && !/^[\n{};]$/.test(tokens[to]?.text ?? '\n')) to++;
   const [text, at] = [textOf(tokens, from, to), tokens[from]?.at ?? 0];
   if (/^(?:defer|go|case|return|func|else|for)$/.test(tokens[from]?.text ?? '')) return [];
-  if (/^[\w.]+\.R?Lock\(\)$/.test(text)) return [{ at, text: 'lockstepGap(); ' }];
+  if (/^[\w.]+\.R?Lock\(\)$/.test(text)) return [{ at, text: `lockstepGap(${from}); ` }];
   if (/^(?:log\.Fatal(?:f|ln)?|os\.Exit)\(/.test(text)) return [{ at, text: 'lockstepExiting(); ' }];
   const names = [...text.matchAll(/\.Encode\(&?(?:\w+\.)*(\w*)/g)].map(([, name]) => `"${name || 'value'}"`);
   const isStatement = tokens[from - 1]?.text !== ':' && tokens[to]?.text !== '}';
