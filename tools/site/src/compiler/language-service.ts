@@ -19,6 +19,29 @@ export interface Completion {
   readonly name: string;
   readonly kind: string;
   readonly rank: number;
+  /** The module to import the name from, if the file doesn't import it yet. */
+  readonly source?: string;
+}
+
+/** A change to the text between two offsets. */
+export interface Edit {
+  readonly from: number;
+  readonly to: number;
+  readonly insert: string;
+}
+
+/** Where a name is declared. */
+export interface Definition {
+  readonly path: string;
+  readonly line: number;
+}
+
+/** The signature of the function whose arguments are being typed, split around the current parameter. */
+export interface ParameterHelp {
+  readonly before: string;
+  readonly parameter: string;
+  readonly after: string;
+  readonly comment: string;
 }
 
 /** A position in the code. Each request includes all files, so the service never works on outdated text. */
@@ -27,6 +50,18 @@ export interface Place {
   readonly path: string;
   readonly offset: number;
 }
+
+const API = '@lockstep/api';
+const PREFERENCES: ts.UserPreferences = {
+  includeCompletionsForModuleExports: true,
+  importModuleSpecifierEnding: 'js',
+  quotePreference: 'single',
+};
+const FORMAT: ts.FormatCodeSettings = {
+  ...ts.getDefaultFormatCodeSettings('\n'),
+  indentSize: 2,
+  semicolons: ts.SemicolonPreference.Insert,
+};
 
 /** TypeScript's language service over files in memory. */
 export class LanguageService {
@@ -40,9 +75,11 @@ export class LanguageService {
     this.#service = ts.createLanguageService({
       getCompilationSettings: () => options,
       getScriptFileNames: () =>
-        [...Object.keys(this.#own).filter((path) => /\.m?ts$/.test(path)), `${API_FOLDER}/globals.d.ts`].map(
-          (path) => `/${path}`,
-        ),
+        [
+          ...Object.keys(this.#own).filter((path) => /\.m?ts$/.test(path)),
+          `${API_FOLDER}/globals.d.ts`,
+          `${API_FOLDER}/index.ts`,
+        ].map((path) => `/${path}`),
       // Use the text itself as the version, so that the version changes exactly when the text does.
       getScriptVersion: (path) => read(path) ?? '',
       getScriptSnapshot: (path) => {
@@ -70,9 +107,59 @@ export class LanguageService {
   }
 
   completions(place: Place): Completion[] {
-    const entries =
-      this.#service.getCompletionsAtPosition(this.#open(place), place.offset, {})?.entries ?? [];
-    return entries.map(({ name, kind, sortText }) => ({ name, kind, rank: Number.parseInt(sortText) || 0 }));
+    return this.#entries(place).map(({ name, kind, sortText, source }) => ({
+      name,
+      kind,
+      rank: Number.parseInt(sortText) || 0,
+      ...(source === undefined ? {} : { source: moduleOf(source) }),
+    }));
+  }
+
+  /** Returns the edits that import the completion called `name`. */
+  imports(place: Place, name: string): Edit[] {
+    const changes = this.#details(place, name)?.codeActions?.[0]?.changes ?? [];
+    return changes
+      .flatMap(({ textChanges }) => textChanges)
+      .map(({ span: { start, length }, newText }) => ({
+        from: start,
+        to: start + length,
+        insert: newText.replace(/(?<=from ')[^']*/, moduleOf),
+      }));
+  }
+
+  /** Finds the declaration of the name at this position. */
+  definition(place: Place): Definition | undefined {
+    const [found] = this.#service.getDefinitionAtPosition(this.#open(place), place.offset) ?? [];
+    const file = found && this.#service.getProgram()?.getSourceFile(found.fileName);
+    if (found === undefined || file === undefined) return undefined;
+    const { line } = file.getLineAndCharacterOfPosition(found.textSpan.start);
+    return { path: found.fileName.slice(1), line: line + 1 };
+  }
+
+  /** Describes the call around this position. */
+  parameters(place: Place): ParameterHelp | undefined {
+    const help = this.#service.getSignatureHelpItems(this.#open(place), place.offset, {
+      triggerReason: { kind: 'retrigger' },
+    });
+    const item = help?.items[help.selectedItemIndex];
+    if (help === undefined || item === undefined) return undefined;
+    const all = item.parameters.map(({ displayParts }) => plain(displayParts));
+    const at = item.isVariadic ? Math.min(help.argumentIndex, all.length - 1) : help.argumentIndex;
+    return {
+      before:
+        plain(item.prefixDisplayParts) +
+        all
+          .slice(0, at)
+          .map((one) => `${one}, `)
+          .join(''),
+      parameter: all[at] ?? '',
+      after:
+        all
+          .slice(at + 1)
+          .map((one) => `, ${one}`)
+          .join('') + plain(item.suffixDisplayParts),
+      comment: prose(item.parameters[at]?.documentation) || prose(item.documentation),
+    };
   }
 
   /** Describes the name at this position, or the completion called `name`. */
@@ -81,19 +168,57 @@ export class LanguageService {
     const found =
       name === undefined
         ? this.#service.getQuickInfoAtPosition(path, place.offset)
-        : this.#service.getCompletionEntryDetails(path, place.offset, name, {}, undefined, {}, undefined);
+        : this.#details(place, name);
     if (found === undefined) return undefined;
     const tags = (found.tags ?? []).map((tag) => `\n@${tag.name} ${plain(tag.text)}`);
     return {
       signature: plain(found.displayParts),
-      comment: plain(found.documentation).replace(/(?<!\n)\n(?![\n-])/g, ' ') + tags.join(''),
+      comment: prose(found.documentation) + tags.join(''),
     };
+  }
+
+  #entries(place: Place): ts.CompletionEntry[] {
+    const found = this.#service.getCompletionsAtPosition(this.#open(place), place.offset, PREFERENCES);
+    // The API's files export some names that its index leaves out.
+    const index = this.#service.getProgram()?.getSourceFile(`/${API_FOLDER}/index.ts`);
+    const checker = this.#service.getProgram()?.getTypeChecker();
+    const api = index && checker?.getSymbolAtLocation(index);
+    return (found?.entries ?? []).filter(
+      ({ name, source }) =>
+        source === undefined ||
+        moduleOf(source) !== API ||
+        (api !== undefined && checker?.tryGetMemberInModuleExports(name, api) !== undefined),
+    );
+  }
+
+  #details(place: Place, name: string): ts.CompletionEntryDetails | undefined {
+    const { source, data } = this.#entries(place).find((entry) => entry.name === name) ?? {};
+    const path = this.#open(place);
+    return this.#service.getCompletionEntryDetails(
+      path,
+      place.offset,
+      name,
+      FORMAT,
+      source,
+      PREFERENCES,
+      data,
+    );
   }
 
   #open({ files, path }: Place): string {
     this.#own = files;
     return `/${path}`;
   }
+}
+
+/** A submission may import the API only by its name. */
+function moduleOf(source: string): string {
+  return source.includes(API_FOLDER) ? API : source;
+}
+
+/** Joins the lines of each paragraph. */
+function prose(parts: readonly ts.SymbolDisplayPart[] = []): string {
+  return plain(parts).replace(/(?<!\n)\n(?![\n-])/g, ' ');
 }
 
 function plain(parts: readonly ts.SymbolDisplayPart[] = []): string {

@@ -5,7 +5,10 @@ import { compile } from './compile.ts';
 import { LanguageService } from './language-service.ts';
 
 /** The methods of the compiler's worker. */
-export interface Compiler extends Pick<LanguageService, 'problems' | 'completions' | 'explain'> {
+export interface Compiler extends Pick<
+  LanguageService,
+  'problems' | 'completions' | 'explain' | 'imports' | 'definition' | 'parameters'
+> {
   compile: typeof compile;
   /** Call this before any request that needs types. */
   useTypes(types: Types): void;
@@ -20,5 +23,8 @@ addEventListener('message', ({ ports: [port] }: MessageEvent) => {
     problems: (place) => service?.problems(place) ?? [],
     completions: (place) => service?.completions(place) ?? [],
     explain: (place, name) => service?.explain(place, name),
+    imports: (place, name) => service?.imports(place, name) ?? [],
+    definition: (place) => service?.definition(place),
+    parameters: (place) => service?.parameters(place),
   });
 });
