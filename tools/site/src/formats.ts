@@ -1,5 +1,6 @@
 import type { CountedCode } from '@lockstep/runner/instrument';
-import type { Verdict } from '@lockstep/simulator/suite';
+import type { Told } from '@lockstep/simulator/failure';
+import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
 import type { RunView } from '@lockstep/viewer/run-view';
 
 export { LOOP_CHECK } from './released/loop-check.ts';
@@ -55,6 +56,8 @@ export interface Outcome {
   readonly traceHash: string;
   /** The situations that this run should have reached but didn't. */
   readonly unreached: readonly string[];
+  /** The values that the test measured, with their limits. */
+  readonly bounds?: readonly BoundResult[];
   /** True if the code hung or ran out of memory. The worker can't be used again. */
   readonly isFatal?: true;
   /** The recording, if it was asked for. */
@@ -101,27 +104,75 @@ export interface ShownRun {
   readonly story?: readonly string[];
 }
 
-/** The action of a button next to a command. */
-export type Action = { readonly show: ShownRun } | { readonly part: string };
+/** Code from a handout that takes the place of some of the starter's code. */
+export interface Paste {
+  readonly path: string;
+  readonly code: string;
+  /** Whole lines of the starter. The code replaces the first text, and the others are deleted. */
+  readonly replaces: readonly string[];
+}
 
-/** A handout or the course page. A button's `data-action` is its index in `actions`. */
+/** The action of a button in a document. */
+export type Action = { readonly show: ShownRun } | { readonly part: string } | { readonly paste: Paste };
+
+/** The course page, or a page of a handout. A button's `data-action` is its index in `actions`. */
 export interface Document {
   readonly html: string;
   readonly actions: readonly Action[];
+}
+
+/** A test, as the page lists it. */
+export interface TestSummary {
+  readonly id: string;
+  readonly title: string;
+  readonly about: string;
+  readonly points: number;
+  /** The situations that a correct design may never reach. */
+  readonly avoidable: readonly string[];
 }
 
 /** A part of a lab. */
 export interface Part {
   readonly id: string;
   readonly title: string;
-  readonly tests: readonly { readonly id: string; readonly title: string; readonly about: string }[];
+  readonly tests: readonly TestSummary[];
+}
+
+/** What a page adds if it's a step. */
+export interface PageStep extends StepSummary {
+  /** Empty if the step only prepares the next one. */
+  readonly tests: readonly string[];
+  /** The HTML that introduces the step's part. */
+  readonly preface: string;
+  readonly hasHints: boolean;
+}
+
+/** One page of a handout: a step, or a section without steps. */
+export interface HandoutPage extends Document {
+  /** The last piece of the page's address. It's the same in all languages. */
+  readonly id: string;
+  readonly title: string;
+  /** The anchors of the handout's headings that lead to this page. */
+  readonly anchors: readonly string[];
+  readonly step?: PageStep;
 }
 
 /** The content of a lab's page, in one language. */
 export interface LabContent {
-  readonly handout: Document;
+  /** The pages in the handout's order. Those after the last step are for reference. */
+  readonly pages: readonly HandoutPage[];
   readonly parts: readonly Part[];
   readonly starter: Files;
+  /** The source files that the handout links to, in {@link LINKED_FOLDER}. */
+  readonly linked: Files;
+}
+
+/** A bug from a lab's catalogue, without its patch. */
+export interface Mistake {
+  readonly title: string;
+  readonly why: string;
+  /** The test that catches it most reliably. */
+  readonly test: string;
 }
 
 /** The settings and declarations that the compiler needs in addition to a student's files. */
@@ -135,6 +186,17 @@ export interface Types {
 /** The folder with the contracts, next to a student's files. It has the same name in a work folder. */
 export const API_FOLDER = '.lockstep-api';
 
+/** The folder in which the editor shows the files that a handout links to. */
+export const LINKED_FOLDER = '.handout';
+
+/** The folder in which the editor shows the reference. */
+export const SOLUTION_FOLDER = '.solution';
+
+/** The name of the asset with a lab's {@link Mistake}s, or with the sources of its reference. A course has neither. */
+export function helpAsset(kind: 'mistakes' | 'solution', lab: string): string {
+  return `${kind}-${lab}.json`;
+}
+
 /** The name of the asset that holds a lab's reference, with or without a bug. */
 export function referenceAsset(lab: string, bug?: string): string {
   return bug === undefined ? `reference-${lab}.json` : `bug-${lab}-${bug}.json`;
@@ -143,6 +205,6 @@ export function referenceAsset(lab: string, bug?: string): string {
 /** Translates the harness's messages about a run. */
 export interface RunTranslator {
   view(view: RunView): RunView;
-  verdict(verdict: Extract<Verdict, { status: 'fail' }>): string;
+  verdict(verdict: Told): string;
   text(text: string): string;
 }

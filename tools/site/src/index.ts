@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { assembleSite, ASSETS, GENERATOR } from './build/assemble.ts';
+export { renderHandout } from './build/handout.ts';
 export { publishedCode } from './build/lower.ts';
 export { renderDocument } from './build/markdown.ts';
 export type { Setting } from './build/markdown.ts';

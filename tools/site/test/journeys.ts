@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Browser, BrowserContext } from 'puppeteer-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { startBrowser, whyNot, type BrowserName } from '../../viewer/test/browser.ts';
+import type { Document, LabContent } from '../src/formats.ts';
 import { linkTo, type SharedRun } from '../src/shared-run.ts';
 import { host, lockstep, sourcesIn, Tab, type Hosted } from './tab.ts';
 
@@ -284,21 +285,27 @@ function hostileCode(): void {
 }
 
 function reading(): void {
-  test('every "Show it here" shows a run, and a failure where the command has a bug', async () => {
-    for (const route of ['course', ...(await discoverLabs()).map(({ id }) => `lab/${id}`)]) {
-      const tab = await open(`#/${route}`);
-      await tab.text('.reading');
-      const buttons = await tab.page.$$('xpath///button[. = "Show it here"]');
-      expect(buttons.length, route).toBeGreaterThan(0);
-      for (const button of buttons) {
-        const command = await button.evaluate((one) => one.previousElementSibling?.textContent ?? '');
-        await button.evaluate((one) => (one as typeof one & { click(): void }).click());
-        const passes = (await (await tab.timeline()).$('.verdict.good')) !== null;
-        expect(passes, command).toBe(command.includes('lockstep view'));
-        await tab.click('Close');
-        await tab.page.waitForSelector('dialog', { hidden: true });
+  test("every button for a command shows a run, and a failure unless it's a plain reference", async () => {
+    for (const name of ['course', ...(await discoverLabs()).map(({ id }) => id)]) {
+      const content = site.asset<LabContent | Document>(`en/${name}.json`);
+      const pages =
+        'pages' in content
+          ? content.pages.map((page) => [`lab/${name}/${page.id}`, page] as const)
+          : [[name, content] as const];
+      const playable = pages.filter(([, { actions }]) => actions.some((action) => 'show' in action));
+      expect(playable.length, name).toBeGreaterThan(0);
+      for (const [route, { actions }] of playable) {
+        const tab = await open(`#/${route}`);
+        for (const [i, action] of actions.entries()) {
+          if (!('show' in action)) continue;
+          await tab.page.locator(`.reading [data-action="${i}"]`).click();
+          const passes = (await (await tab.timeline()).$('.verdict.good')) !== null;
+          expect(passes, `${route} ${i}`).toBe((action.show.bug ?? action.show.title) === undefined);
+          await tab.click('Close');
+          await tab.page.waitForSelector('dialog', { hidden: true });
+        }
+        await tab.page.close();
       }
-      await tab.page.close();
     }
   });
 

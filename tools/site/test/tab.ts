@@ -39,6 +39,11 @@ export async function host(folder: string) {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/2027/`,
     files,
     requests,
+    /** Reads one of the site's JSON files, by the name that the page uses. */
+    asset: <T>(name: string): T => {
+      const [, table = '{}'] = /id="assets">(.*)<\/script>/.exec(files.get('index.html') ?? '') ?? [];
+      return JSON.parse(files.get((JSON.parse(table) as Record<string, string>)[name] ?? '') ?? '') as T;
+    },
     close,
   };
 }
@@ -79,7 +84,7 @@ export class Tab {
   /** Opens files from the disk in a lab's page. */
   async upload(...paths: string[]): Promise<void> {
     await this.text('.cm-content');
-    const saves = 'Object.keys(localStorage).sort().join()';
+    const saves = `Object.keys(localStorage).filter((key) => !key.includes('/note/')).sort().join()`;
     const before = await this.page.evaluate(saves);
     await (await this.page.waitForSelector('input[accept*=zip]'))?.uploadFile(...paths);
     await this.page.waitForFunction(`${saves} !== ${JSON.stringify(before)}`, { polling: 50 });
@@ -102,13 +107,13 @@ export class Tab {
   }
 
   /** Clicks a button, and returns the file that the page offers for download. */
-  async download(label: string): Promise<Buffer> {
+  async download(label: string, within = '//*[@class="code" or @class="shared"]'): Promise<Buffer> {
     await this.page.evaluate(`{
       const create = URL.createObjectURL;
       window.offered = new Promise((resolve) => (URL.createObjectURL = (blob) => (resolve(blob), create(blob))));
       HTMLAnchorElement.prototype.click = () => {};
     }`);
-    await this.click(label, '//*[@class="code" or @class="shared"]');
+    await this.click(label, within);
     const bytes = 'offered.then((blob) => blob.arrayBuffer()).then((buffer) => [...new Uint8Array(buffer)])';
     return Buffer.from((await this.page.evaluate(bytes)) as number[]);
   }
@@ -123,7 +128,8 @@ export class Tab {
   /** The frame that shows a run. */
   async timeline(): Promise<Frame> {
     const frame = await (await this.page.waitForSelector('.viewer iframe'))?.contentFrame();
-    if (frame === undefined) throw new Error('there is no timeline');
+    // The frame isn't attached yet, or the page has just replaced it.
+    if (!frame) return this.timeline();
     await frame.waitForSelector('.verdict');
     return frame;
   }

@@ -7,6 +7,7 @@ import { findLab } from '../shared/choose.ts';
 import { engine } from '../shared/harness.ts';
 import { buildWithBug } from '../shared/load.ts';
 import { textsIn } from './content.ts';
+import { helpFor } from './help.ts';
 import { sitePrograms } from './programs.ts';
 import { bugFile, ShownRuns } from './shown-runs.ts';
 
@@ -24,9 +25,11 @@ export async function buildSite(ids: readonly string[]): Promise<Map<string, str
   );
   const shelf = new ReferenceShelf(engine, all);
   const shown = new ShownRuns(labs);
-  const data = new Map<string, unknown>();
+  const help = new Map(labs.flatMap(helpFor));
+  const data = new Map<string, unknown>(help);
   for (const language of LANGUAGES)
-    for (const [name, content] of textsIn(language, labs, shown)) data.set(`${language}/${name}`, content);
+    for (const [name, content] of textsIn(language, labs, shown, help))
+      data.set(`${language}/${name}`, content);
   for (const { id } of labs.filter(hasReference))
     data.set(referenceAsset(id), await publishedCode(await shelf.bundle(id)));
   for (const [lab, bug] of shown.bugs())

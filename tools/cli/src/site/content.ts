@@ -1,49 +1,61 @@
-import { renderDocument } from '@lockstep/site';
+import { renderDocument, renderHandout, type Setting } from '@lockstep/site';
 import {
   API_FOLDER,
   type Catalogue,
-  type Document,
   type LabContent,
+  type Part,
+  type StepSummary,
   type Types,
 } from '@lockstep/site/formats';
-import { dependencyFolder, IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { dependencyFolder, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import type { Language } from '../language/language.ts';
 import { siteWords, speech } from '../language/translate.ts';
 import { contractFiles, starterFiles } from '../new/new.ts';
 import { said } from '../shared/io.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
+import { findHandout } from '../test/handout-order.ts';
 import type { ShownRuns } from './shown-runs.ts';
 
-/** Returns the site's texts in one language, keyed by file name. */
-export function textsIn(language: Language, labs: readonly LabInfo[], shown: ShownRuns): Map<string, object> {
+/**
+ * Returns the site's texts in one language, keyed by file name.
+ *
+ * @param help the site's lists of mistakes and its solutions, by asset name.
+ */
+export function textsIn(
+  language: Language,
+  labs: readonly LabInfo[],
+  shown: ShownRuns,
+  help: ReadonlyMap<string, unknown> = new Map(),
+): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
   const course = firstThere([language, ''].map((folder) => join(REPO_ROOT, 'docs', folder, 'course.md')));
   const routes = new Map(labs.map(({ id }) => [id, `#/lab/${id}`]));
   if (course !== undefined) routes.set('course', '#/course');
-  const render = (path: string, name: string): Document =>
-    renderDocument(path, {
-      route: routes.get(name) ?? '',
-      routes,
-      say: (text) => siteWords(language)[text] ?? text,
-      actionOf: (command) => shown.actionOf(command, name, say),
-    });
+  const settingOf = (name: string): Setting => ({
+    route: routes.get(name) ?? '',
+    routes,
+    say: (text) => siteWords(language)[text] ?? text,
+    actionOf: (command) => shown.actionOf(command, name, say),
+    hasAsset: (asset) => help.has(asset),
+  });
   const contentOf = (lab: LabInfo): LabContent => {
-    const handout = handoutOf(lab, language);
-    return {
-      handout: handout === undefined ? { html: '', actions: [] } : render(handout, lab.id),
-      parts: [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts].map((part) => ({
-        id: part.id,
-        title: say(part.title),
-        tests: part.tests.map(({ id, title, about }) => ({ id, title: say(title), about: say(about) })),
-      })),
-      starter: starterFiles(io, lab),
-    };
+    const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
+    const [path, original] = [findHandout(lab, language), findHandout(lab)];
+    const handout = { title: say(lab.title), path, original, parts, starter };
+    return { ...renderHandout(handout, settingOf(lab.id)), parts, starter };
   };
+  const contents = new Map(labs.map((lab) => [lab.id, contentOf(lab)]));
   const catalogue: Catalogue = {
-    labs: labs.map(({ id, title, entry, layers }) => ({ id, title: say(title), entry, layers })),
+    labs: labs.map(({ id, title, entry, layers }) => ({
+      id,
+      title: say(title),
+      entry,
+      layers,
+      steps: stepSummaries(contents.get(id)),
+    })),
     demos: shown.demos(say),
     words: siteWords(language),
   };
@@ -55,17 +67,28 @@ export function textsIn(language: Language, labs: readonly LabInfo[], shown: Sho
   return new Map<string, object>([
     ['catalogue.json', catalogue],
     ['types.json', types],
-    ...(course === undefined ? [] : [['course.json', render(course, 'course')] as const]),
-    ...labs.map((lab) => [`${lab.id}.json`, contentOf(lab)] as const),
+    ...(course === undefined ? [] : [['course.json', renderDocument(course, settingOf('course'))] as const]),
+    ...[...contents].map(([id, content]) => [`${id}.json`, content] as const),
   ]);
 }
 
-/** A course's repository has its own copy of each handout, which the teacher may have edited. */
-function handoutOf({ id, folder }: LabInfo, language: Language): string | undefined {
-  const folders = IS_CHECKOUT ? [folder] : [resolve('labs', id), folder];
-  return firstThere(
-    folders.flatMap((one) => [`README.${language}.md`, 'README.md'].map((name) => join(one, name))),
-  );
+function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string): Part[] {
+  return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].map((part) => ({
+    id: part.id,
+    title: say(part.title),
+    tests: part.tests.map(({ id, title, about, points, avoidable = [] }) => ({
+      id,
+      title: say(title),
+      about: say(about),
+      points: part === firstSteps ? 0 : points,
+      avoidable,
+    })),
+  }));
+}
+
+function stepSummaries(content: LabContent | undefined): StepSummary[] {
+  const steps = content?.pages.flatMap(({ step }) => step ?? []) ?? [];
+  return steps.map(({ id, part, points }) => ({ id, part, points }));
 }
 
 function firstThere(paths: readonly string[]): string | undefined {

@@ -2,7 +2,9 @@ import { markup } from '@lockstep/simulator/text';
 import { Marked, Renderer, type RendererObject } from 'marked';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Action, Document } from '../formats.ts';
+import { API_FOLDER, helpAsset, type Action, type Document, type Files } from '../formats.ts';
+import { siteText, withRunnableCommands } from '../handout/site-text.ts';
+import { pasteAfter } from './pastes.ts';
 
 /** The context that is needed to render a document for the site. */
 export interface Setting {
@@ -13,68 +15,149 @@ export interface Setting {
   /** Returns the action for a command's button, if the site can run the command. */
   actionOf(command: string): Action | undefined;
   say(text: string): string;
+  /** Reports whether the site has a lab's mistakes or its solution. */
+  hasAsset?(name: string): boolean;
+}
+
+/** Where a link leads: to an address of the site, or to a file in the editor. */
+export type Target = { readonly route: string } | { readonly file: string };
+
+/** The context of a text within a lab's page. */
+export interface LabSetting extends Setting {
+  readonly starter?: Files;
+  /** Adds the file at this path to the lab's page. */
+  include?(path: string): Target | undefined;
 }
 
 /** Matches the page with a lab's limits in a link. Without the page's name, the link leads to that lab's handout. */
 const LIMITS_PAGE = /\blimits(\.[\w-]+)?\.md/;
 
-/** Reads a document. If it's a handout with a page of limits beside it, that page becomes its last section. */
-function withLimits(path: string): string {
-  const text = readFileSync(path, 'utf8');
+/**
+ * Reads a document as the site shows it. If it's a handout with a page of limits beside it, that page becomes its last
+ * section.
+ */
+export function readDocument(path: string, setting: Setting): string {
   const page = join(dirname(path), basename(path).replace(/^README/, 'limits'));
-  if (page === path || !existsSync(page)) return text;
-  return `${text}\n${readFileSync(page, 'utf8').replace(/^#/gm, '##')}`;
+  const limits = page !== path && existsSync(page) ? readFileSync(page, 'utf8').replace(/^#/gm, '##') : '';
+  const text = siteText(`${readFileSync(path, 'utf8')}\n${limits}`);
+  return withRunnableCommands(text, (command) => setting.actionOf(command) !== undefined);
 }
 
-/** Renders a handout or the course page. Links to pages that aren't on the site become plain text. */
-export function renderDocument(path: string, { route, routes, actionOf, say }: Setting): Document {
-  const actions: Action[] = [];
-  const buttons = (text: string): string =>
-    [...text.matchAll(/npx lockstep ([^\n]*?)(?: -->)?$/gm)]
-      .flatMap(([, command = '']) => actionOf(command) ?? [])
-      .map((action) => {
-        const label = 'show' in action ? say('Show it here') : say('Run it here');
-        const index = actions.push(action) - 1;
-        return ` <button type="button" class="primary" data-action="${index}">${markup(label)}</button>`;
-      })
-      .join('');
+/** Renders a whole document, such as the course page. */
+export function renderDocument(path: string, setting: Setting): Document {
+  return renderText(readDocument(path, setting), path, setting);
+}
+
+/** Returns the anchor that GitHub gives a heading. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{M}\p{N}\p{Pc} -]/gu, '')
+    .trim()
+    .replaceAll(' ', '-');
+}
+
+/** Renders some of the document at `path`. Links to pages that aren't on the site become plain text. */
+export function renderText(
+  text: string,
+  path: string,
+  setting: LabSetting,
+  actions: Action[] = [],
+): Document {
+  let lastParagraph = '';
   const renderer: RendererObject = {
-    heading({ tokens, depth, text }) {
-      // The same anchors as on GitHub.
-      const anchor = text
-        .toLowerCase()
-        .replace(/[^\p{L}\p{M}\p{N}\p{Pc} -]/gu, '')
-        .trim()
-        .replaceAll(' ', '-');
-      return `<h${depth} id="h-${anchor}">${this.parser.parseInline(tokens)}</h${depth}>`;
+    heading({ tokens, depth, text: title }) {
+      return `<h${depth} id="h-${anchorOf(title)}">${this.parser.parseInline(tokens)}</h${depth}>`;
     },
-    codespan: ({ text }) => `<code>${markup(text)}</code>${buttons(text)}`,
-    code: ({ text, lang }) =>
-      `<pre tabindex="0"><code>${markup(text)}</code></pre>${lang === 'sh' ? buttons(text) : ''}`,
-    // The HTML comment above a sample of output contains the command that printed it.
-    html: ({ text }) => (text.startsWith('<!--') ? buttons(text) : text),
+    paragraph(token) {
+      lastParagraph = token.raw;
+      return false;
+    },
+    codespan: ({ text: code }) => codeSpan(code, setting, actions),
+    code({ text: code, lang }) {
+      if (lang !== 'ts') return `<pre tabindex="0"><code>${markup(code)}</code></pre>`;
+      const paste = pasteAfter(lastParagraph, `${code}\n`, setting.starter ?? {});
+      lastParagraph = '';
+      return sample(code, setting, paste && [actions.push({ paste }) - 1, paste.path]);
+    },
+    html: ({ text: html }) => html.replace(/<!--[^]*?-->/g, ''),
     table(token) {
       return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>`;
     },
-    image({ href, text }) {
-      if (!/^[\w./-]+\.svg$/.test(href)) return markup(text);
+    image({ href, text: alt }) {
+      if (!/^[\w./-]+\.svg$/.test(href)) return markup(alt);
       const data = readFileSync(join(dirname(path), href)).toString('base64');
-      return `<img src="data:image/svg+xml;base64,${data}" alt="${markup(text)}">`;
+      return `<img src="data:image/svg+xml;base64,${data}" alt="${markup(alt)}">`;
     },
     link({ href, tokens }) {
-      const label = this.parser.parseInline(tokens);
+      // A button can't hold another button.
+      const label = this.parser.parseInline(tokens).replace(/<\/?button[^>]*>/g, '');
       if (/^https?:/.test(href))
         return `<a href="${markup(href)}" target="_blank" rel="noreferrer">${label}</a>`;
-      const [file = '', anchor] = href.replace(LIMITS_PAGE, '').split('#');
-      const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
-      if (contract !== undefined && route.startsWith('#/lab/'))
-        return `<button type="button" class="link" data-contract="${contract}">${label}</button>`;
-      const [, name = ''] = /([\w-]+)(?:\/README[\w.-]*\.md|\.md|\/)?$/.exec(file) ?? [];
-      const target = file === '' ? route : file.includes('libs/') ? undefined : routes.get(name);
-      return target === undefined
-        ? label
-        : `<a href="${markup(anchor === undefined ? target : `${target}/${anchor}`)}">${label}</a>`;
+      return linked(label, targetOf(href, path, setting));
     },
   };
-  return { html: new Marked({ renderer }).parse(withLimits(path), { async: false }), actions };
+  return { html: new Marked({ renderer }).parse(text, { async: false }), actions };
+}
+
+function linked(label: string, target: Target | undefined): string {
+  if (target === undefined) return label;
+  return 'route' in target
+    ? `<a href="${markup(target.route)}">${label}</a>`
+    : `<button type="button" class="link" data-file="${markup(target.file)}">${label}</button>`;
+}
+
+/** A command becomes a button, and the name of a starter's file opens that file. */
+function codeSpan(code: string, setting: LabSetting, actions: Action[]): string {
+  const { say, starter = {} } = setting;
+  const [, command] = /^(?:npx lockstep |(?=demo ))(.*)/.exec(code) ?? [];
+  const action = command === undefined ? undefined : setting.actionOf(command);
+  if (action !== undefined) {
+    const [, demo] = /^demo (\S+)/.exec(command ?? '') ?? [];
+    const plain = 'show' in action ? say('Show it here') : say('Run it here');
+    const label = demo === undefined ? plain : say('demo {1}').replace('{1}', demo);
+    return `<button type="button" class="play" data-action="${actions.push(action) - 1}">${markup(label)}</button>`;
+  }
+  const name = code.replace(/^work\/[\w-]+\//, '');
+  if (Object.hasOwn(starter, name)) return linked(`<code>${markup(name)}</code>`, { file: name });
+  return `<code>${markup(code)}</code>`;
+}
+
+/** A sample of TypeScript, with its buttons. */
+function sample(code: string, { say }: Setting, paste?: readonly [action: number, path: string]): string {
+  const action = paste === undefined ? '' : ` data-action="${paste[0]}"`;
+  const button = (job: string, label: string): string =>
+    `<button type="button" data-do="${job}"${action}>${markup(label)}</button>`;
+  const buttons =
+    paste === undefined
+      ? [button('copy', say('Copy'))]
+      : [
+          button('find', say('Show where')),
+          button('copy', say('Copy')),
+          button('paste', say('Paste it for me')),
+        ];
+  const indent = /^ */.exec(code)?.[0] ?? '';
+  const shown = code.replace(new RegExp(`^${indent}`, 'gm'), '');
+  return (
+    `<figure class="sample"><figcaption><span>${markup(paste?.[1] ?? '')}</span>${buttons.join('')}</figcaption>` +
+    `<pre tabindex="0"><code data-indent="${indent.length}">${markup(shown)}</code></pre></figure>`
+  );
+}
+
+function targetOf(href: string, path: string, setting: LabSetting): Target | undefined {
+  const { route, routes } = setting;
+  const [file = '', anchor] = href.replace(LIMITS_PAGE, '').split('#');
+  const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
+  if (contract !== undefined && route.startsWith('#/lab/')) return { file: `${API_FOLDER}/${contract}` };
+  const whole = join(dirname(path), file).replaceAll('\\', '/');
+  const [, buggy, solved] = /\/(?:labs\/([\w-]+)\/bugs|libs\/([\w-]+))\/README[\w.-]*\.md$/.exec(whole) ?? [];
+  const [kind, lab = ''] =
+    buggy === undefined ? (['solution', solved] as const) : (['mistakes', buggy] as const);
+  if (routes.has(lab))
+    return setting.hasAsset?.(helpAsset(kind, lab)) === true ? { route: `#/lab/${lab}/${kind}` } : undefined;
+  const [, name = ''] = /([\w-]+)(?:\/README[\w.-]*\.md|\.md|\/)?$/.exec(file) ?? [];
+  const page = file === '' ? route : routes.get(name);
+  if (page !== undefined) return { route: anchor === undefined ? page : `${page}/${anchor}` };
+  // Another lab's handout has a page of its own, or none.
+  return /\/labs\/[\w-]+\/(README[\w.-]*\.md)?$/.test(whole) ? undefined : setting.include?.(whole);
 }

@@ -19,6 +19,7 @@ function script(name: string, path: string, options: Program['options'] = {}): P
 /** The programs that every site needs, keyed by file name. */
 export const SITE_PROGRAMS: Readonly<Record<string, Program>> = {
   'page.js': script('page', 'page/main.tsx', { format: 'esm' }),
+  'lab-page.js': script('lab-page', 'page/lab/main.tsx', { format: 'esm' }),
   'editor.js': script('editor', 'page/editor.ts', { format: 'esm' }),
   'file-formats.js': script('file-formats', 'page/file-formats.ts', { format: 'esm' }),
   'viewer.js': script('viewer', 'page/viewer.ts'),

@@ -1,9 +1,5 @@
 /** The site's style sheet. It builds on the viewer's, which defines the colours for light and dark mode. */
 export const SITE_STYLE = `
-:root { --keyword: #8a2ba8; --string: #14733b; --number: #a05a00; --type: #0b6e7a; --selected: #cfe0fa; }
-@media (prefers-color-scheme: dark) {
-  :root { --keyword: #d9a0f0; --string: #9bd6a5; --number: #f0b45a; --type: #74d0dc; --selected: #2c4166; }
-}
 body { padding: 0; font-size: 15px; }
 #site { height: 100dvh; display: grid; grid-template: auto minmax(0, 1fr) / minmax(0, 1fr); }
 .padded { padding: 1rem; } .bad { color: var(--bad); } .some { color: var(--some); }
@@ -19,18 +15,10 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .top { border-bottom: 1px solid var(--line); gap: .3rem .9rem; } .top a { text-decoration: none; }
 .top .brand { font-weight: 700; font-size: 1.05rem; color: var(--ink); }
 .top [aria-current] { color: var(--ink); font-weight: 600; }
-.tabs { border-bottom: 1px solid var(--line); padding-bottom: 0; }
-.tabs [aria-pressed] { background: none; border: none; border-radius: 0; border-bottom: 2px solid transparent;
-  padding: .2rem .4rem; }
-.tabs [aria-pressed=true] { border-bottom-color: var(--link); font-weight: 600; }
 .notice, .hint { margin: .4rem .75rem; padding: .4rem .7rem; background: var(--panel);
   border-left: 4px solid var(--bad);
   font-size: 14px; }
 .hint { border-left-color: var(--link); }
-@media (min-width: 901px) {
-  .handout { scroll-padding-top: 5.5rem; }
-  .handout .hint { position: sticky; top: 0; margin: 0; font-size: 13px; }
-}
 
 .home { overflow: auto; padding: 1.5rem max(1rem, 50% - 31rem) 3rem; }
 .home h1 { font-size: 1.8rem; line-height: 1.2; } .home h2 { font-size: 1.2rem; margin-top: 1.8rem; }
@@ -57,7 +45,7 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .script { max-height: 15rem; overflow: auto; margin: .3rem 0; font-size: 14px; color: var(--soft); }
 .script li:first-child { color: var(--ink); } .script b { font-weight: 600; }
 
-.reading { line-height: 1.55; } .handout .reading { padding: .5rem 1.2rem 3rem; max-width: 52rem; }
+.reading { line-height: 1.55; }
 .reading h1 { font-size: 1.6rem; } .reading h2 { font-size: 1.2rem; margin-top: 1.6rem; }
 .reading p, .reading details { margin: .7rem 0; } .reading img { max-width: 100%; }
 .reading pre { background: var(--panel); padding: .6rem .8rem; border-radius: .3rem; font-size: 13px;
@@ -65,22 +53,11 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .reading .table { overflow-x: auto; } .reading table { border-collapse: collapse; font-size: 14px; margin: .5rem 0; }
 .reading td, .reading th { border-bottom: 1px solid var(--line); padding: .25rem .6rem .25rem 0; text-align: left;
   vertical-align: top; }
-.reading .primary { font-size: 13px; }
+.reading .play { padding: 0 .6em; border-radius: 1em; border-color: var(--link); background: none; color: var(--link);
+  font-size: .92em; white-space: nowrap; }
+.reading .play::before { content: ""; display: inline-block; margin-right: .4em; border: .33em solid transparent;
+  border-left: .55em solid; border-right: 0; }
 
-.workbench { display: grid; grid-template: "sides code" auto "side code" minmax(0, 1fr) / minmax(0, 1fr) minmax(0,
-  1fr); }
-.sides { grid-area: sides; } .to-code { display: none; }
-.handout, .timeline { grid-area: side; overflow: auto; }
-.side-run .handout, .side-handout .timeline { visibility: hidden; }
-.code { grid-area: code; display: flex; flex-direction: column; min-height: 0; border-left: 1px solid var(--line);
-  background: var(--page); }
-.history { margin: 0; padding: 0 .75rem .3rem; list-style: none; max-height: 25%; overflow: auto; flex: none;
-  font-size: 14px; }
-.history li { margin: .15rem 0; }
-.editor { flex: 1 1 0; min-height: 8rem; } .controls { border-top: 1px solid var(--line); }
-.results { flex: none; height: 28%; overflow: auto; padding: 0 .75rem; font-size: 14px; }
-.results ul { list-style: none; margin: 0; padding: 0; } .results .notice { margin-inline: 0; }
-.results li > p { margin: 0 0 .3rem 1.1rem; } .results pre { margin: .1rem 0; } .stale { opacity: .7; }
 .run-pane { height: 100%; min-height: 0; display: flex; flex-direction: column; }
 .viewer { flex: 1; min-height: 0; } .viewer iframe { display: block; width: 100%; height: 100%; border: 0; }
 .run-dialog[open] { display: flex; flex-direction: column; width: 84rem; height: 100%; padding: .3rem 0 0;
@@ -94,28 +71,8 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .numbered span::before { counter-increment: line; content: counter(line); display: inline-block; width: 4ch;
   color: var(--soft); }
 
-#site .cm-editor { height: 100%; font-size: 13.5px; }
-#site .cm-scroller { font-family: ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace; }
-#site .cm-gutters, #site .cm-panels, #site .cm-tooltip, #site .cm-foldPlaceholder, #site .cm-button,
-  #site .cm-textfield {
-  background: var(--panel); color: var(--ink); border-color: var(--line); }
-#site .cm-gutters { color: var(--soft); } #site .cm-cursor { border-color: var(--ink); }
-#site .cm-activeLine, #site .cm-activeLineGutter { background: #8881; }
-#site .cm-selectionBackground { background: var(--selected); }
-#site .cm-editor .tok-keyword { color: var(--keyword); } #site .cm-editor .tok-comment { color: var(--soft); }
-#site .cm-editor :is(.tok-string, .tok-string2) { color: var(--string); }
-#site .cm-editor :is(.tok-number, .tok-bool, .tok-atom) { color: var(--number); }
-#site .cm-editor :is(.tok-typeName, .tok-className, .tok-namespace) { color: var(--type); }
-#site .cm-editor .tok-definition { color: var(--link); }
-.explanation { max-width: 32rem; max-height: 18rem; overflow: auto; padding: .3rem .5rem; white-space: pre-wrap; }
-.explanation code { display: block; color: var(--link); }
-
 @media (max-width: 900px) {
   .playground { grid-template-columns: minmax(0, 1fr); } .top .lab { display: none; }
-  .workbench { grid-template: "sides" auto "side" minmax(0, 1fr) / minmax(0, 1fr); }
-  .to-code { display: block; } .code { grid-area: side; border: none; visibility: hidden; }
-  .on-code .code { visibility: visible; } .on-code :is(.handout, .timeline) { visibility: hidden; }
-  .on-code .sides :not(.to-code) { border-bottom-color: transparent; font-weight: 400; }
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }
 }
 `;

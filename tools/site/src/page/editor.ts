@@ -1,44 +1,32 @@
-/*
- * The editor is CodeMirror, connected to TypeScript's language service. It's a separate module, so that only lab
- * pages have to load it.
- */
-import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
+/* The editor is CodeMirror. It's a separate module, so that only lab pages have to load it. */
 import { indentWithTab } from '@codemirror/commands';
-import { javascript } from '@codemirror/lang-javascript';
+import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
 import { syntaxHighlighting } from '@codemirror/language';
-import { linter, lintGutter } from '@codemirror/lint';
-import { Annotation, EditorState, Prec, type Extension } from '@codemirror/state';
-import { EditorView, hoverTooltip, keymap } from '@codemirror/view';
-import { classHighlighter } from '@lezer/highlight';
+import { Annotation, EditorState, Prec, type ChangeSpec, type Extension } from '@codemirror/state';
+import { Decoration, EditorView, keymap, type DecorationSet } from '@codemirror/view';
+import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
-import type { Remote } from '../channel.ts';
-import type { Explanation, Place } from '../compiler/language-service.ts';
-import type { Compiler } from '../compiler/main.ts';
-import type { Files } from '../formats.ts';
+import { typeScript, type TypesHost } from './editor-types.ts';
+
+/** The cursor of a file, and the first offset that is in view. */
+export interface Viewpoint {
+  readonly cursor: number;
+  readonly top: number;
+}
 
 /** The editor's link to the page. */
-export interface EditorHost {
-  /** Resolves once the compiler has loaded the types. */
-  readonly compiler: Promise<Remote<Compiler>>;
-  files(): Files;
+export interface EditorHost extends TypesHost {
   onChange(path: string, text: string): void;
   onRun(): void;
+  /** Returns what {@link onMove} last reported for a file, even on an earlier visit. */
+  viewpoint(path: string): Viewpoint | undefined;
+  onMove(path: string, viewpoint: Viewpoint): void;
 }
 
 /** Marks a change that came from the page rather than from typing. It's already saved. */
 const FROM_PAGE = Annotation.define<true>();
 
-/** Maps TypeScript's completion kinds to CodeMirror's, where the names differ. */
-const KINDS: Readonly<Record<string, string>> = {
-  const: 'constant',
-  let: 'variable',
-  var: 'variable',
-  parameter: 'variable',
-  alias: 'type',
-  getter: 'property',
-};
-
-/** Edits one file at a time. Each file keeps its cursor and its undo history. */
+/** Edits one file at a time. Each file keeps its cursor, its scroll position and its undo history. */
 export class Editor {
   readonly #host: EditorHost;
   readonly #view: EditorView;
@@ -48,30 +36,48 @@ export class Editor {
   constructor(parent: Element, host: EditorHost) {
     this.#host = host;
     this.#view = new EditorView({ parent });
+    this.#view.scrollDOM.addEventListener('scroll', () => this.#reportMove());
   }
 
   show(path: string, text: string, isReadOnly: boolean): void {
-    if (path !== this.#path) {
+    const isOther = path !== this.#path;
+    const viewpoint = this.#host.viewpoint(path);
+    if (isOther) {
       if (this.#path !== undefined) this.#states.set(this.#path, this.#view.state);
       this.#path = path;
-      const extensions = [this.#extensions(path), EditorState.readOnly.of(isReadOnly)];
+      const extensions = this.#extensions(path, isReadOnly);
       this.#view.setState(this.#states.get(path) ?? EditorState.create({ doc: text, extensions }));
     }
-    const { doc } = this.#view.state;
-    if (doc.toString() === text.replace(/\r\n?/g, '\n')) return;
+    const changes = difference(this.#view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
+    if (changes !== undefined) this.#view.dispatch({ changes, annotations: FROM_PAGE.of(true) });
+    if (!isOther) return;
+    const within = (offset = 0): number => Math.min(offset, this.#view.state.doc.length);
     this.#view.dispatch({
-      changes: { from: 0, to: doc.length, insert: text },
+      selection: { anchor: within(viewpoint?.cursor) },
+      effects: EditorView.scrollIntoView(within(viewpoint?.top), { y: 'start', yMargin: 0 }),
       annotations: FROM_PAGE.of(true),
     });
   }
 
-  goTo(line: number): void {
+  /** Selects whole lines and scrolls to them. */
+  goTo(line: number, lastLine = line): void {
     const { doc } = this.#view.state;
-    const { from, to } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+    const lineAt = (number: number): { from: number; to: number } =>
+      doc.line(Math.max(1, Math.min(number, doc.lines)));
+    const { from } = lineAt(line);
     this.#view.dispatch({
-      selection: { anchor: to, head: from },
-      effects: EditorView.scrollIntoView(from, { y: 'center' }),
+      selection: { anchor: lineAt(lastLine).to, head: from },
+      effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: this.#view.dom.clientHeight / 3 }),
     });
+  }
+
+  /** Puts the cursor at the end of a line and scrolls to it. Unlike a selection, typing can't destroy anything. */
+  reveal(line: number): void {
+    this.goTo(line);
+    this.#view.dispatch({ selection: { anchor: this.#view.state.selection.main.to } });
+  }
+
+  focus(): void {
     this.#view.focus();
   }
 
@@ -79,73 +85,85 @@ export class Editor {
     this.#view.destroy();
   }
 
-  #extensions(path: string): Extension {
+  #reportMove(): void {
+    const view = this.#view;
+    if (this.#path === undefined || !view.dom.isConnected) return;
+    const { from: top } = view.lineBlockAtHeight(view.scrollDOM.scrollTop + 1);
+    this.#host.onMove(this.#path, { cursor: view.state.selection.main.head, top });
+  }
+
+  #extensions(path: string, isReadOnly: boolean): Extension {
     const host = this.#host;
     const run = (): boolean => (host.onRun(), true);
     return [
-      Prec.highest(
-        keymap.of([
-          { key: 'Mod-Enter', run },
-          { key: 'Mod-s', run },
-        ]),
-      ),
+      Prec.highest(keymap.of(['Mod-Enter', 'Ctrl-Enter', 'Mod-s'].map((key) => ({ key, run })))),
       basicSetup,
+      EditorState.readOnly.of(isReadOnly),
       EditorView.lineWrapping,
+      EditorView.decorations.of(hangingIndents),
+      // Ctrl and Cmd are taken by go-to-definition.
+      EditorView.clickAddsSelectionRange.of(({ altKey }) => altKey),
       keymap.of([indentWithTab]),
+      EditorView.domEventHandlers({ beforeinput: insertLines }),
       javascript({ typescript: true }),
       syntaxHighlighting(classHighlighter),
       EditorView.contentAttributes.of({ 'aria-label': path }),
-      EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-        if (docChanged && !transactions.some((one) => one.annotation(FROM_PAGE)))
-          host.onChange(path, state.doc.toString());
+      EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
+        if (transactions.some((one) => one.annotation(FROM_PAGE))) return;
+        if (docChanged) host.onChange(path, state.doc.toString());
+        if (selectionSet) requestAnimationFrame(() => this.#reportMove());
       }),
-      path.endsWith('.json') ? [] : typeScript(path, host),
+      path.endsWith('.json') ? [] : typeScript(path, host, isReadOnly),
     ];
   }
 }
 
-function typeScript(path: string, host: EditorHost): Extension {
-  const placeOf = (state: EditorState, offset = 0): Place => ({
-    files: { ...host.files(), [path]: state.doc.toString() },
-    path,
-    offset,
-  });
-  const complete = async (context: CompletionContext): Promise<CompletionResult | null> => {
-    const word = context.matchBefore(/[\w$#]*/);
-    if (word === null || (word.text === '' && !context.explicit && context.matchBefore(/\./) === null))
-      return null;
-    const place = placeOf(context.state, context.pos);
-    const compiler = await host.compiler;
-    const options = (await compiler.completions(place)).map(({ name, kind, rank }) => ({
-      label: name,
-      type: KINDS[kind] ?? kind,
-      boost: -rank,
-      info: async () => boxOf(await compiler.explain(place, name)),
-    }));
-    return { from: word.from, options, validFor: /^[\w$#]*$/ };
-  };
-  return [
-    autocompletion({ override: [complete] }),
-    lintGutter(),
-    linter(async ({ state }) =>
-      (await (await host.compiler).problems(placeOf(state))).map((problem) => ({
-        ...problem,
-        severity: 'error',
-      })),
-    ),
-    hoverTooltip(async ({ state }, pos) => {
-      const dom = boxOf(await (await host.compiler).explain(placeOf(state, pos)));
-      return dom === null ? null : { pos, above: true, create: () => ({ dom }) };
-    }),
-  ];
+/** Returns the smallest single change from one text to another, so that the cursor and the view stay where they are. */
+function difference(old: string, text: string): ChangeSpec | undefined {
+  if (old === text) return undefined;
+  const shorter = Math.min(old.length, text.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && old[start] === text[start]) start++;
+  while (end < shorter - start && old.at(-1 - end) === text.at(-1 - end)) end++;
+  return { from: start, to: old.length - end, insert: text.slice(start, text.length - end) };
 }
 
-function boxOf(explanation: Explanation | undefined): HTMLElement | null {
-  if (explanation === undefined) return null;
-  const box = Object.assign(document.createElement('div'), { className: 'explanation' });
-  box.append(
-    Object.assign(document.createElement('code'), { textContent: explanation.signature }),
-    explanation.comment,
+/**
+ * Dictation and a phone's clipboard insert several lines as typed text. If Chromium does that itself, CodeMirror loses
+ * a line break elsewhere in a long file.
+ */
+function insertLines({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== 'insertText' || data?.includes('\n') !== true || view.state.readOnly) return false;
+  view.dispatch(view.state.replaceSelection(data), { scrollIntoView: true, userEvent: 'input.paste' });
+  return true;
+}
+
+/** Makes the rest of a wrapped line start below the line's own text, also after the marks of a comment. */
+function hangingIndents({ state: { doc }, viewport }: EditorView): DecorationSet {
+  const marks = [];
+  for (let number = doc.lineAt(viewport.from).number; number <= doc.lineAt(viewport.to).number; number++) {
+    const { from, text } = doc.line(number);
+    const [, spaces = '', comment = '    '] = /^( *)(\/\/ |\/?\*+ )?/.exec(text) ?? [];
+    const width = Math.min(spaces.length + comment.length, 24);
+    const style = `text-indent: -${width}ch; border-left: ${width}ch solid transparent`;
+    marks.push(Decoration.line({ attributes: { style } }).range(from));
+  }
+  return Decoration.set(marks);
+}
+
+/** Colours a sample of TypeScript. With an indent of 2, the sample is the inside of a class. */
+export function highlight(code: HTMLElement): void {
+  const before = code.dataset['indent'] === '2' ? 'class _ {' : '';
+  const text = before + (code.textContent ?? '');
+  const pieces: (Node | string)[] = [];
+  highlightCode(
+    text,
+    typescriptLanguage.parser.parse(text),
+    classHighlighter,
+    (textContent, className) =>
+      pieces.push(Object.assign(document.createElement('span'), { textContent, className })),
+    () => pieces.push('\n'),
+    before.length,
   );
-  return box;
+  code.replaceChildren(...pieces);
 }

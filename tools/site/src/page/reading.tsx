@@ -7,29 +7,25 @@ import { say } from '@lockstep/viewer/page/words';
 
 interface Props {
   readonly text: Document;
-  /** The heading to scroll to. `start` is the first section, in any language. */
-  readonly anchor: string | undefined;
-  readonly onPart?: (part: string) => void;
-  /** Opens a contract of `@lockstep/api`. */
-  readonly onContract?: (path: string) => void;
+  /** The heading to scroll to. */
+  readonly anchor?: string | undefined;
+  /** Handles the buttons that don't show a run. */
+  readonly onButton?: (button: HTMLButtonElement, action: Action | undefined) => void;
 }
 
-/** A handout or the course page, with the buttons that run its commands. */
-export function Reading({ text, anchor, onPart, onContract }: Props): VNode {
+/** A page of a handout, or the course page, with the buttons that stand for its commands. */
+export function Reading({ text, anchor, onButton }: Props): VNode {
   const { show } = useSite();
   const article = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (anchor === undefined) return;
-    article.current
-      ?.querySelector(anchor === 'start' ? 'h2' : `#${CSS.escape(`h-${anchor}`)}`)
-      ?.scrollIntoView();
+    if (anchor !== undefined)
+      article.current?.querySelector(`#${CSS.escape(`h-${anchor}`)}`)?.scrollIntoView();
   }, [text, anchor]);
   const onClick = ({ target }: MouseEvent): void => {
-    const { action: index, contract } = (target as Element).closest('button')?.dataset ?? {};
-    const action: Action | undefined = text.actions[Number(index)];
-    if (contract !== undefined) onContract?.(contract);
-    else if (action !== undefined && 'show' in action) show(action.show);
-    else if (action !== undefined) onPart?.(action.part);
+    const button = (target as Element).closest('button');
+    const action: Action | undefined = text.actions[Number(button?.dataset['action'])];
+    if (action !== undefined && 'show' in action) show(action.show);
+    else if (button !== null) onButton?.(button, action);
   };
   // The site's own build made this HTML from the course's documents.
   return (

@@ -1,3 +1,4 @@
+import type { FailureView } from '@lockstep/viewer/run-view';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../channel.ts';
 import type { AskedRun, LabSummary, Outcome, Part } from '../formats.ts';
@@ -6,6 +7,8 @@ import { say } from '@lockstep/viewer/page/words';
 
 /** More workers wouldn't be much faster, and each one loads a whole simulator. */
 const MAX_WORKERS = 4;
+/** An explanation needs a second, recorded run. Later failures usually have the same cause. */
+const MAX_EXPLAINED = 4;
 
 /** The state of the tests after the student presses "Run tests". */
 export interface TestRun {
@@ -13,19 +16,31 @@ export interface TestRun {
   readonly subject: Subject;
   readonly parts: readonly Part[];
   readonly seeds: number;
+  /** The only seed, if the student chose one. Otherwise the seeds count from 1. */
+  readonly seed?: string | undefined;
   /** The outcomes so far for each test, in seed order. */
   readonly outcomes: ReadonlyMap<string, readonly Outcome[]>;
+  /** For the first few tests that failed, what the page of the first failing run says. */
+  readonly explanations: ReadonlyMap<string, FailureView>;
   readonly isRunning: boolean;
   readonly tookMs?: number;
   /** Why the tests couldn't run, or stopped early. */
   readonly error?: string;
 }
 
+/** How to run the tests. */
+export interface Order {
+  /** Runs only this seed. */
+  readonly seed?: string | undefined;
+  /** The tests to start with. */
+  readonly first?: readonly string[];
+}
+
 /** Starts and stops tests. */
 export interface Testing {
   readonly run: TestRun | undefined;
   /** Resolves with the finished run, or with `undefined` if a newer one replaced it. */
-  start(subject: Subject, parts: readonly Part[], seeds: number): Promise<TestRun | undefined>;
+  start(subject: Subject, parts: readonly Part[], seeds: number, order?: Order): Promise<TestRun | undefined>;
   stop(): void;
 }
 
@@ -35,34 +50,39 @@ export function useTesting(labs: readonly LabSummary[]): Testing {
   const active = useRef<AbortController>(undefined);
   const stop = (): void => active.current?.abort();
   useEffect(() => stop, []);
-  const start: Testing['start'] = async (subject, parts, seeds) => {
+  const start: Testing['start'] = async (subject, parts, count, { seed, first = [] } = {}) => {
     stop();
     const own = (active.current = new AbortController());
     const began = performance.now();
-    const outcomes = new Map<string, Outcome[]>();
-    let state: TestRun = { subject, parts, seeds, outcomes, isRunning: true };
+    const [outcomes, explanations] = [new Map<string, Outcome[]>(), new Map<string, FailureView>()];
+    const seeds = seed === undefined ? count : 1;
+    let state: TestRun = { subject, parts, seeds, seed, outcomes, explanations, isRunning: true };
     const update = (change: Partial<TestRun> = {}): void => {
       state = { ...state, ...change };
       if (active.current === own) setRun(state);
     };
     update();
-    const waiting = parts.flatMap(({ tests }) => tests.map(({ id }) => id));
+    const waiting = testsIn(parts).sort((a, b) => Number(first.includes(b)) - Number(first.includes(a)));
     const work = async (runner: Runner): Promise<void> => {
       own.signal.addEventListener('abort', () => runner.close());
       for (let test = waiting.shift(); test !== undefined; test = waiting.shift())
-        for (let seed = 1; seed <= seeds; seed++) {
-          const outcome = await runner.run({ test, seed: String(seed) }, false);
+        for (let i = 0; i < seeds; i++) {
+          const asked = { test, seed: seedAt(state, i) };
+          const outcome = await runner.run(asked, false);
           outcomes.set(test, [...(outcomes.get(test) ?? []), outcome]);
           update();
           // The other runs would probably end in the same way, and each would take seconds.
           if (outcome.isFatal === true) throw new Error(say('The remaining runs were skipped.'));
+          if (firstFailure(outcomes.get(test)) !== i || explanations.size >= MAX_EXPLAINED) continue;
+          const failure = (await runner.run(asked, true)).view?.failure;
+          if (failure !== undefined) explanations.set(test, failure);
         }
     };
     try {
       const stack = await stackOf(subject, labs, say('your code'));
       if (own.signal.aborted) throw new Error(say('Stopped.'));
-      const count = Math.min(MAX_WORKERS, navigator.hardwareConcurrency, waiting.length);
-      await Promise.all(Array.from({ length: count }, () => work(new Runner(subject.lab, stack))));
+      const workers = Math.min(MAX_WORKERS, navigator.hardwareConcurrency, waiting.length);
+      await Promise.all(Array.from({ length: workers }, () => work(new Runner(subject.lab, stack))));
     } catch (error) {
       update({ error: messageOf(error) });
     }
@@ -71,6 +91,16 @@ export function useTesting(labs: readonly LabSummary[]): Testing {
     return active.current === own ? state : undefined;
   };
   return { run, start, stop };
+}
+
+/** The ids of the parts' tests. */
+export function testsIn(parts: readonly Part[]): string[] {
+  return parts.flatMap(({ tests }) => tests.map(({ id }) => id));
+}
+
+/** The seed of each test's outcome at this index. */
+export function seedAt({ seed }: Pick<TestRun, 'seed'>, index: number): string {
+  return seed ?? String(index + 1);
 }
 
 /** The index of the first outcome that is a failure, or -1. */
@@ -92,12 +122,12 @@ export function passedParts(run: TestRun): string[] {
  * Returns the first failing run in the handout's order. Returns nothing if the run failed in code that isn't written
  * yet. In that case the handout is more useful than a timeline.
  */
-export function failureToShow({ parts, outcomes }: TestRun): AskedRun | undefined {
+export function failureToShow({ parts, outcomes, seed }: TestRun): AskedRun | undefined {
   for (const { id: test } of parts.flatMap(({ tests }) => tests)) {
     const index = firstFailure(outcomes.get(test));
     const verdict = outcomes.get(test)?.[index]?.verdict;
     if (verdict?.status === 'fail')
-      return verdict.notImplemented === true ? undefined : { test, seed: String(index + 1) };
+      return verdict.notImplemented === true ? undefined : { test, seed: seedAt({ seed }, index) };
   }
   return undefined;
 }

@@ -1,11 +1,10 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { messageOf } from '../channel.ts';
 import type { Files, LabSummary } from '../formats.ts';
-import { isSame } from '../versions.ts';
 import { download, loadFormats } from './assets.ts';
 import { BackupReminder, postponeBackup } from './backup.tsx';
-import { useSite } from './context.ts';
+import { History } from './history.tsx';
 import { say } from '@lockstep/viewer/page/words';
 import { VERSIONS, type Work } from './work.ts';
 
@@ -13,6 +12,10 @@ interface Props {
   readonly lab: LabSummary;
   readonly work: Work;
   readonly starter: Files;
+  /** The start of the bar. */
+  readonly children: ComponentChildren;
+  /** More items for the menu. */
+  readonly more: ComponentChildren;
 }
 
 /** A button that lets the user pick files, or a folder. */
@@ -38,53 +41,61 @@ export function Picker(props: {
   );
 }
 
+/** Offers the work as the archive that `lockstep submit` makes. */
+export async function downloadWork(work: Work): Promise<void> {
+  const { archiveOf } = await loadFormats();
+  download(`${work.lab}-submission.zip`, archiveOf(new Map(Object.entries(work.files()))));
+  postponeBackup(work.lab);
+}
+
+/** Replaces the work with a folder or an archive, or adds single source files to it. */
+async function openWork(work: Work, entry: string, chosen: readonly File[]): Promise<void> {
+  const picked = chosen.map((file) => ({
+    path: file.webkitRelativePath || file.name,
+    size: file.size,
+    read: async () => new Uint8Array(await file.arrayBuffer()),
+  }));
+  const files = await (await loadFormats()).readWork(picked, entry);
+  const areSingle = picked.every(({ path }) => /^[^/]+\.(ts|mts|json)$/i.test(path));
+  if (!areSingle && !Object.hasOwn(files, entry))
+    throw new Error(say('There is no {1} in what you opened. Your code is unchanged.', entry));
+  work.save(areSingle ? { ...work.files(), ...files } : files, true);
+}
+
 /** The menu for downloading and opening a student's work. It also shows whether the work is saved. */
-export function WorkMenu({ lab, work, starter }: Props): VNode {
-  const [error, setError] = useState<string>();
-  const [, setDownloaded] = useState({});
+export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
+  const [{ error }, setOutcome] = useState<{ readonly error?: string }>({});
   const [hasHistory, setHistory] = useState(false);
-  const attempt = (action: () => Promise<void>): void =>
-    void action().then(
-      () => setError(undefined),
-      (thrown: unknown) => setError(messageOf(thrown)),
+  const menu = useRef<HTMLDivElement>(null);
+  const attempt = (action: Promise<void>): void =>
+    void action.then(
+      () => setOutcome({}),
+      (thrown: unknown) => setOutcome({ error: messageOf(thrown) }),
     );
-  const save = async (): Promise<void> =>
-    download(
-      `${lab.id}-submission.zip`,
-      (await loadFormats()).archiveOf(new Map(Object.entries(work.files()))),
-    );
-  const open = async (chosen: readonly File[]): Promise<void> => {
-    const picked = chosen.map((file) => ({
-      path: file.webkitRelativePath || file.name,
-      size: file.size,
-      read: async () => new Uint8Array(await file.arrayBuffer()),
-    }));
-    const files = await (await loadFormats()).readWork(picked, lab.entry);
-    // Single source files are added to the existing files. A folder or an archive replaces them.
-    const areSingle = picked.every(({ path }) => /^[^/]+\.(ts|mts|json)$/i.test(path));
-    if (!areSingle && !Object.hasOwn(files, lab.entry))
-      throw new Error(say('There is no {1} in what you opened. Your code is unchanged.', lab.entry));
-    work.save(areSingle ? { ...work.files(), ...files } : files, true);
-  };
+  const save = (): void => attempt(downloadWork(work));
+  const open = (files: File[]): void => attempt(openWork(work, lab.entry, files));
   const safety = VERSIONS.safety(lab.id);
   return (
     <>
-      <div class="bar">
-        <button type="button" onClick={() => (attempt(save), postponeBackup(lab.id), setDownloaded({}))}>
-          {say('Download')}
-        </button>
-        <Picker
-          label={say('Open files or zip')}
-          accept=".zip,.ts,.mts,.json"
-          onPick={(files) => attempt(() => open(files))}
-        />
-        <Picker label={say('Open folder')} onPick={(files) => attempt(() => open(files))} />
-        <button type="button" aria-expanded={hasHistory} onClick={() => setHistory(!hasHistory)}>
+      <div class="work-menu">
+        {children}
+        {safety === 'stored' && <span class="saved">{say('Saved in this browser')}</span>}
+        <button type="button" onClick={() => setHistory(true)}>
           {say('History')}
         </button>
-        {safety === 'stored' && <span class="soft">{say('Saved in this browser')}</span>}
+        <button type="button" onClick={save}>
+          {say('Download')}
+        </button>
+        <button type="button" popovertarget="file-menu">
+          {say('Files')} ▾
+        </button>
+        <div id="file-menu" popover="auto" ref={menu} onClick={() => menu.current?.hidePopover()}>
+          {more}
+          <Picker label={say('Open files or zip')} accept=".zip,.ts,.mts,.json" onPick={open} />
+          <Picker label={say('Open folder')} onPick={open} />
+        </div>
       </div>
-      {safety === 'stored' && <BackupReminder lab={lab.id} onDownload={() => attempt(save)} />}
+      {safety === 'stored' && <BackupReminder lab={lab.id} onDownload={save} />}
       {safety !== 'stored' && (
         <p class="notice" role="alert">
           {say("This browser's storage is full or blocked. Download your work before you close this tab.")}
@@ -95,36 +106,7 @@ export function WorkMenu({ lab, work, starter }: Props): VNode {
           {error}
         </p>
       )}
-      {hasHistory && <History lab={lab} work={work} starter={starter} />}
+      {hasHistory && <History work={work} starter={starter} onClose={() => setHistory(false)} />}
     </>
-  );
-}
-
-function History({ lab, work, starter }: Props): VNode {
-  const { language } = useSite();
-  const versions = VERSIONS.list(lab.id).map(({ at, files, passed }) => ({
-    files,
-    name: new Date(at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' }),
-    passed,
-  }));
-  return (
-    <ul class="history">
-      {[...versions, { files: starter, name: say('The starter'), passed: [] }].map(
-        ({ files, name, passed }) => (
-          <li>
-            <button
-              type="button"
-              disabled={isSame(files, work.files())}
-              onClick={() => work.save(files, true)}
-            >
-              {say('Restore')}
-            </button>{' '}
-            {name}{' '}
-            <span class="soft">{say('{1} lines', Object.values(files).join('').split('\n').length - 1)}</span>{' '}
-            {passed.length > 0 && <span class="good">✓ {say('passed part {1}', passed.join(', '))}</span>}
-          </li>
-        ),
-      )}
-    </ul>
   );
 }

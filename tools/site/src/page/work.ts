@@ -17,13 +17,16 @@ function stores(): (readonly [Safety, Store])[] {
   }
 }
 
+/** The page's modules each have a copy of this file, but work that fits into no storage must exist only once. */
+const shared = globalThis as { lockstepVersions?: Versions };
+
 /** All saved work. */
-export const VERSIONS = new Versions(
+export const VERSIONS: Versions = (shared.lockstepVersions ??= new Versions(
   stores(),
   Date.now,
   () => crypto.getRandomValues(new Uint32Array(2)).join('-'),
   prefixAt(location.href),
-);
+));
 
 addEventListener('beforeunload', (event) => {
   if (VERSIONS.safety() !== 'stored') event.preventDefault();

@@ -74,6 +74,7 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
     ...(verdict.status === 'fail' ? { headline: headline(verdict) } : {}),
     traceHash,
     unreached,
+    bounds: row.bounds,
     ...(row.trace === undefined ? {} : { view: view(lab, row, about, name) }),
   };
 }

@@ -1,0 +1,103 @@
+import { say } from '@lockstep/viewer/page/words';
+import { structuredPatch } from 'diff';
+import type { VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Files } from '../formats.ts';
+import { isSame } from '../versions.ts';
+import { useSite } from './context.ts';
+import { VERSIONS, type Work } from './work.ts';
+
+/** Comparing takes quadratic time, so the preview gives up on files with more changed lines. */
+const MAX_CHANGES = 3_000;
+
+interface Props {
+  readonly work: Work;
+  readonly starter: Files;
+  readonly onClose: () => void;
+}
+
+/** A dialog with the saved versions. It previews what restoring one would change. */
+export function History({ work, starter, onClose }: Props): VNode {
+  const { language } = useSite();
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => dialog.current?.showModal(), []);
+  const [versions] = useState(() => [
+    ...VERSIONS.list(work.lab).map(({ at, files, passed }) => ({
+      files,
+      name: new Date(at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' }),
+      passed,
+    })),
+    { files: starter, name: say('The starter'), passed: [] },
+  ]);
+  const isCurrent = ({ files }: { readonly files: Files }): boolean => isSame(files, work.files());
+  const [shown, setShown] = useState(() => versions.find((version) => !isCurrent(version)) ?? versions[0]);
+  return (
+    <dialog ref={dialog} class="history" aria-labelledby="history" onClose={onClose}>
+      <form method="dialog" class="bar">
+        <h2 id="history">{say('History')}</h2>
+        <span class="soft">{say('Restoring a version keeps your current code in this list.')}</span>
+        <button class="last">{say('Close')}</button>
+      </form>
+      <ul>
+        {versions.map((version) => (
+          <li class={version === shown ? 'shown' : ''}>
+            <button
+              type="button"
+              class="version"
+              aria-pressed={version === shown}
+              onClick={() => setShown(version)}
+            >
+              {version.name}
+              <small class="soft">
+                {say('{1} lines', Object.values(version.files).join('').split('\n').length - 1)}{' '}
+                {version.passed.length > 0 && (
+                  <span class="good">✓ {say('passed part {1}', version.passed.join(', '))}</span>
+                )}
+              </small>
+            </button>
+            {isCurrent(version) ? (
+              <small class="soft">{say('current')}</small>
+            ) : (
+              <button type="button" onClick={() => (work.save(version.files, true), onClose())}>
+                {say('Restore')}
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <Preview from={work.files()} to={shown?.files ?? starter} />
+    </dialog>
+  );
+}
+
+function Preview({ from, to }: { readonly from: Files; readonly to: Files }): VNode {
+  const changed = Object.keys({ ...from, ...to }).filter((path) => from[path] !== to[path]);
+  return (
+    <div class="preview" tabIndex={0}>
+      <p class="soft">
+        {changed.length === 0
+          ? say('This is your current code.')
+          : say('Restoring this version makes these changes:')}
+      </p>
+      {changed.sort().map((path) => {
+        const options = { context: 3, maxEditLength: MAX_CHANGES, stripTrailingCr: true };
+        const patch = structuredPatch('', '', from[path] ?? '', to[path] ?? '', '', '', options);
+        return (
+          <>
+            <h3>{path}</h3>
+            {patch === undefined && <p>{say('There are too many changes to show.')}</p>}
+            {patch?.hunks.map(({ lines }) => (
+              <pre>
+                {lines
+                  .filter((line) => !line.startsWith('\\'))
+                  .map((line) => (
+                    <span data-change={line[0]}>{line}</span>
+                  ))}
+              </pre>
+            ))}
+          </>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,125 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { SOLUTION_FOLDER, type Files, type Types } from '../../formats.ts';
+import { loadFormats, loadJson, loadModule } from '../assets.ts';
+import { useLoaded, useSite } from '../context.ts';
+import type { Editor, Viewpoint } from '../editor.ts';
+import { Waiting } from '../run-pane.tsx';
+import { loadCompiler } from '../runner.ts';
+import { WorkMenu } from '../work-menu.tsx';
+import { useBench, type Bench } from './bench.ts';
+import { useMemory } from './memory.ts';
+import type { Opened } from './places.ts';
+
+/** The editor with a tab for each file. It also shows the API, linked files and our solution, read-only. */
+export function CodePane({ opened }: { readonly opened: Opened }): VNode {
+  const bench = useBench();
+  const { lab, content, work, solution } = bench;
+  const { language } = useSite();
+  const place = useRef<HTMLDivElement>(null);
+  const latest = useRef({ bench, opened });
+  latest.current = { bench, opened };
+  const viewpoints = useMemory<Record<string, Viewpoint | undefined>>(`viewpoints/${lab.id}`, {});
+  const { value, error } = useLoaded(async (): Promise<readonly [Editor, Types]> => {
+    const [module, types] = await Promise.all([
+      loadModule<typeof import('../editor.ts')>('editor.js'),
+      loadJson<Types>(`${language}/types.json`),
+    ]);
+    const isInSolution = (): boolean => latest.current.opened.path.startsWith(`${SOLUTION_FOLDER}/`);
+    const editor = new module.Editor(place.current ?? document.createElement('div'), {
+      compiler: loadCompiler().then(async (compiler) => (await compiler.useTypes(types), compiler)),
+      files: () => (isInSolution() ? latest.current.bench.solution : undefined) ?? work.files(),
+      onChange: (path, text) => work.save({ ...work.files(), [path]: text }),
+      onRun: () => latest.current.bench.run(),
+      onDefinition: (definition) => latest.current.bench.open(definition),
+      viewpoint: (path) => viewpoints.get()[path],
+      onMove: (path, viewpoint) => viewpoints.note({ [path]: viewpoint }),
+    });
+    return [editor, types];
+  }, []);
+  const [editor, types] = value ?? [];
+  const others = [types?.files, content.linked, solution].find((files = {}) =>
+    Object.hasOwn(files, opened.path),
+  );
+  const isReadOnly = others !== undefined && !Object.hasOwn(work.files(), opened.path);
+  const path = isReadOnly || Object.hasOwn(work.files(), opened.path) ? opened.path : lab.entry;
+  const text = (): string => (isReadOnly ? others : work.files())[path] ?? '';
+  useLayoutEffect(() => editor?.show(path, text(), isReadOnly), [editor, path, text()]);
+  const first = useRef(opened);
+  useEffect(() => {
+    const { line, lastLine, isQuiet = false } = opened;
+    if (line !== undefined && isQuiet) editor?.reveal(line);
+    else if (line !== undefined) editor?.goTo(line, lastLine);
+    if (!isQuiet && opened !== first.current) editor?.focus();
+  }, [editor, opened]);
+  useEffect(() => () => editor?.destroy(), [editor]);
+  return (
+    <>
+      <WorkMenu
+        lab={lab}
+        work={work}
+        starter={content.starter}
+        more={<FileActions path={isReadOnly ? lab.entry : path} />}
+      >
+        <div class="lab-tabs file-tabs">
+          {[...Object.keys(work.files()).sort(), ...(isReadOnly ? [path] : [])].map((name) => (
+            <button
+              type="button"
+              key={name}
+              title={name}
+              aria-pressed={name === path}
+              onClick={() => bench.open({ path: name })}
+            >
+              {name === path && isReadOnly ? <i>{say('{1} (read-only)', name.replace(/.*\//, ''))}</i> : name}
+            </button>
+          ))}
+        </div>
+      </WorkMenu>
+      {value === undefined && <Waiting error={error} />}
+      <div class="editor" ref={place} />
+    </>
+  );
+}
+
+function FileActions({ path }: { readonly path: string }): VNode {
+  const bench = useBench();
+  const { lab, work } = bench;
+  return (
+    <>
+      <button type="button" onClick={() => void rename(bench)}>
+        {say('New file')}
+      </button>
+      {path !== lab.entry && (
+        <>
+          <button type="button" onClick={() => void rename(bench, path)}>
+            {say('Rename')} {path}
+          </button>
+          <button type="button" onClick={() => work.save(without(work.files(), path), true)}>
+            {say('Delete')} {path}
+          </button>
+        </>
+      )}
+    </>
+  );
+}
+
+/** Renames a file. Without an old name, it creates one. */
+async function rename({ work, open }: Bench, old?: string): Promise<void> {
+  const { SOURCE_PATH } = await loadFormats();
+  for (
+    let question = say('File name:');
+    ;
+    question = say('Use a new name that ends in .ts, such as log.ts:')
+  ) {
+    const name = prompt(question, old)?.trim();
+    if (name === undefined || name === old) return;
+    if (!SOURCE_PATH.test(name) || Object.hasOwn(work.files(), name)) continue;
+    work.save({ ...without(work.files(), old), [name]: work.files()[old ?? ''] ?? '' }, true);
+    return open({ path: name });
+  }
+}
+
+function without(files: Files, path: string | undefined): Files {
+  return Object.fromEntries(Object.entries(files).filter(([name]) => name !== path));
+}

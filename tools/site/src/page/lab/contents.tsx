@@ -1,0 +1,127 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import type { HandoutPage, PageStep } from '../../formats.ts';
+import { sumOfPoints } from '../progress.ts';
+import { useBench, type Bench } from './bench.ts';
+import { helpPages } from './help.tsx';
+import { Icon, Mark, sayPart, sayPoints, type State } from './marks.tsx';
+import { partsIn, stepPages } from './outline.ts';
+import type { Panes } from './panes.ts';
+
+/** A step keeps its tick, unless one of its tests has failed since. */
+export function stateOfStep({ trials }: Bench, { id, tests }: PageStep): State {
+  if (tests.some((test) => trials.results[test]?.status === 'fail')) return 'fail';
+  return trials.achieved.steps.includes(id) ? 'pass' : 'unfinished';
+}
+
+/** The bar above the handout: the tabs, the points so far, and a segment for each step. */
+export function Header({ panes }: { readonly panes: Panes }): VNode {
+  const bench = useBench();
+  const { content, trials, current } = bench;
+  const steps = stepPages(content);
+  const tests = partsIn(content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
+  const tried = tests.flatMap(({ id }) => (trials.results[id] ? [{ test: id, ...trials.results[id] }] : []));
+  const shown = tried.find(({ status }) => status === 'fail') ?? tried[0];
+  const toTimeline = (): void =>
+    panes.wanted !== undefined || shown === undefined
+      ? panes.turnTo('run')
+      : bench.showTimeline({ test: shown.test, seed: shown.seed });
+  const tab = (label: ComponentChildren, isOn: boolean, onClick: () => void, more: object = {}): VNode => (
+    <button type="button" aria-pressed={isOn} onClick={onClick} {...more}>
+      {label}
+    </button>
+  );
+  const isOnContents = panes.side === 'contents';
+  const toggleContents = (): void => panes.turnTo(isOnContents && !panes.isOnCode ? 'page' : 'contents');
+  return (
+    <header class="sides">
+      <div class="lab-tabs">
+        {tab([<Icon name="menu" />, <span>{say('Contents')}</span>], isOnContents, toggleContents, {
+          class: 'to-contents',
+          'aria-label': say('Contents'),
+        })}
+        {tab(say('Handout'), panes.side === 'page', () => panes.turnTo('page'))}
+        {tab(say('Code'), panes.isOnCode, () => panes.turnTo('code'), { class: 'to-code' })}
+        {tab(say('Timeline'), panes.side === 'run', toTimeline, {
+          disabled: panes.wanted === undefined && shown === undefined,
+        })}
+        <span class="score">
+          <b key={trials.achieved.points}>{trials.achieved.points}</b> /{' '}
+          {sayPoints(sumOfPoints(steps.map(({ step }) => step)))}
+        </span>
+      </div>
+      <div class="segments" aria-hidden="true">
+        {steps.map(({ id, title, step }, i) => (
+          <a
+            href={bench.href(id)}
+            tabIndex={-1}
+            title={`${step.id}. ${title}`}
+            class={`is-${stateOfStep(bench, step)} ${id === current?.id ? 'current' : ''} ${
+              i > 0 && steps[i - 1]?.step.part !== step.part ? 'apart' : ''
+            }`}
+          />
+        ))}
+      </div>
+    </header>
+  );
+}
+
+/** The list of all pages, with the steps grouped by part. */
+export function Contents({ page, onClose }: { readonly page: string; readonly onClose: () => void }): VNode {
+  const bench = useBench();
+  const { lab, content, trials } = bench;
+  const list = useRef<HTMLElement>(null);
+  useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), []);
+  const steps = stepPages(content).map(({ step }) => step);
+  const left = steps.filter(({ id }) => !trials.achieved.steps.includes(id));
+  const end = content.pages.findLastIndex(({ step }) => step !== undefined) + 1;
+  const link = ({ id, title, step }: Pick<HandoutPage, 'id' | 'title' | 'step'>): VNode => (
+    <a href={bench.href(id)} aria-current={id === page ? 'page' : undefined} onClick={onClose}>
+      {step === undefined ? <span class="mark is-text" /> : <Mark state={stateOfStep(bench, step)} />}
+      {step !== undefined && <span class="number">{step.id}</span>}
+      <span class="name">{id === 'overview' ? say('Overview') : title}</span>
+      {step !== undefined && step.points > 0 && <span class="soft">{sayPoints(step.points)}</span>}
+    </a>
+  );
+  return (
+    <section class="contents" ref={list} onKeyDown={({ key }) => key === 'Escape' && onClose()}>
+      <h1>{lab.title}</h1>
+      <p class="soft">
+        {say('{1} of {2} steps done.', steps.length - left.length, steps.length)}{' '}
+        {left.length > 0 &&
+          say('Points left: {1}.', sumOfPoints([...steps, { points: -trials.achieved.points }]))}
+      </p>
+      {content.pages.slice(0, end).map((one, i, pages) => {
+        const before = pages[i - 1]?.step;
+        if (one.step === undefined)
+          return [before !== undefined && <h2>{say('Before you go on')}</h2>, link(one)];
+        return [
+          before?.part !== one.step.part && <PartHeading id={one.step.part} onClose={onClose} />,
+          link(one),
+        ];
+      })}
+      <h2>{say('Reference and help')}</h2>
+      {[...content.pages.slice(end), ...helpPages(lab.id)].map(link)}
+    </section>
+  );
+}
+
+function PartHeading({ id, onClose }: { readonly id: string; readonly onClose: () => void }): VNode {
+  const { content, trials, href } = useBench();
+  const part = content.parts.find((one) => one.id === id);
+  const { tests = [] } = part ?? {};
+  const earned = sumOfPoints(tests.filter((test) => trials.achieved.tests.includes(test.id)));
+  return (
+    <h2>
+      {part && sayPart(part)}
+      {trials.achieved.parts.includes(id) ? (
+        <a class="good" href={href(`done-${id}`)} onClick={onClose}>
+          {say('Finished')}
+        </a>
+      ) : (
+        sumOfPoints(tests) > 0 && <span>{`${earned} / ${sumOfPoints(tests)}`}</span>
+      )}
+    </h2>
+  );
+}

@@ -1,0 +1,86 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import { referenceAsset } from '../../formats.ts';
+import { hasAsset } from '../assets.ts';
+import { useBench } from './bench.ts';
+import { sayPart, shortcut } from './marks.tsx';
+import { ALL, STEP } from './outline.ts';
+
+const SEEDS = [1, 5, 20, 100];
+const ONE_SEED = 'one';
+
+/** The bar that chooses and runs tests. */
+export function Controls(): VNode {
+  const { lab, content, trials, current, run } = useBench();
+  const { choice } = trials;
+  const isRunning = trials.run?.isRunning === true;
+  const hasReferences = lab.layers.every((id) => hasAsset(referenceAsset(id)));
+  return (
+    <div class="bar controls">
+      <button type="button" class="primary" onClick={() => (isRunning ? trials.stop() : run())}>
+        {isRunning ? say('Stop') : say('Run tests')}
+      </button>
+      <select
+        aria-label={say('Tests to run')}
+        value={choice.scope}
+        onChange={({ currentTarget }) => trials.choose({ scope: currentTarget.value })}
+      >
+        <option value={STEP}>{say('Step {1}: {2}', current?.step.id ?? '', current?.title ?? '')}</option>
+        {content.parts.map((part) => (
+          <option value={part.id}>{sayPart(part)}</option>
+        ))}
+        <option value={ALL}>{say('All graded parts')}</option>
+        <optgroup label={say('One test')}>
+          {content.parts.flatMap(({ tests }) => tests.map(({ id }) => <option>{id}</option>))}
+        </optgroup>
+      </select>
+      <Seeds />
+      {lab.layers.length > 0 && (
+        <label>
+          <input
+            type="checkbox"
+            disabled={!hasReferences}
+            checked={choice.isOnOwn || !hasReferences}
+            onChange={({ currentTarget }) => trials.choose({ isOnOwn: currentTarget.checked })}
+          />{' '}
+          {say('On my own {1}', lab.layers.join(', '))}
+        </label>
+      )}
+      <kbd class="last soft">{shortcut('Enter')}</kbd>
+    </div>
+  );
+}
+
+function Seeds(): VNode {
+  const { trials, run } = useBench();
+  const { seeds, seed } = trials.choice;
+  const choose = (value: string): void =>
+    trials.choose(value === ONE_SEED ? { seed: '1' } : { seed: undefined, seeds: Number(value) });
+  return (
+    <>
+      <label title={say('A seed decides the delays and faults of a run. The same seed gives the same run.')}>
+        {say('Seeds')}{' '}
+        <select
+          value={seed === undefined ? seeds : ONE_SEED}
+          onChange={({ currentTarget }) => choose(currentTarget.value)}
+        >
+          {SEEDS.map((count) => (
+            <option>{count}</option>
+          ))}
+          <option value={ONE_SEED}>{say('only')}</option>
+        </select>
+      </label>
+      {seed !== undefined && (
+        <input
+          class="seed"
+          aria-label={say('Seed')}
+          maxLength={64}
+          placeholder="1"
+          value={seed}
+          onInput={({ currentTarget }) => trials.choose({ seed: currentTarget.value.trim() })}
+          onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && !ctrlKey && !metaKey && run()}
+        />
+      )}
+    </>
+  );
+}

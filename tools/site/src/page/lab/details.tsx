@@ -1,0 +1,95 @@
+import type { BoundResult } from '@lockstep/simulator/suite';
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import type { RunTranslator, TestSummary } from '../../formats.ts';
+import { useBench } from './bench.ts';
+import { stepOfTest } from './outline.ts';
+import type { Result } from './scores.ts';
+
+interface Props {
+  readonly test: TestSummary;
+  readonly result: Result | undefined;
+  readonly translator: RunTranslator;
+  readonly onHints: () => void;
+}
+
+/** What a test does or why it failed, and what the student can do next. */
+export function Details({ test, result, translator, onHints }: Props): VNode {
+  const { content, run, showTimeline, href } = useBench();
+  const { failure, unreached, seed = '1' } = result ?? {};
+  const step = stepOfTest(content, test.id)?.step;
+  const told = (cause: Parameters<RunTranslator['verdict']>[0]): VNode => (
+    <WithPlaces text={translator.verdict(cause)} />
+  );
+  return (
+    <div class={`details ${failure === undefined ? '' : 'failure'}`}>
+      {failure === undefined && <p>{test.about}</p>}
+      {failure?.earlier?.map((cause) => (
+        <p class="cause">{told(cause)}</p>
+      ))}
+      {failure !== undefined && (
+        <p>
+          <b>{translator.text(failure.headline)}</b>: {told(failure)}
+        </p>
+      )}
+      {failure?.stack !== undefined && failure.stack !== '' && (
+        <pre>
+          <WithPlaces text={failure.stack} />
+        </pre>
+      )}
+      {failure?.hints.map((hint) => (
+        <p class="cause">{told(hint)}</p>
+      ))}
+      {failure === undefined && unreached !== undefined && (
+        <p class="some">
+          {say(
+            "Nothing broke, but a run didn't reach the situation that this test is about: {1}",
+            translator.text(unreached),
+          )}
+        </p>
+      )}
+      {result?.bounds.map((bound) => (
+        <p class="soft">{`${translator.text(bound.name)}: ${sayBound(bound)}`}</p>
+      ))}
+      <p class="actions">
+        {result !== undefined && (
+          <button type="button" class="to-timeline" onClick={() => showTimeline({ test: test.id, seed })}>
+            {say('Show the timeline')}
+          </button>
+        )}
+        {failure !== undefined && step !== undefined && (
+          <a href={href(`hints-${step.id}`)} onClick={onHints}>
+            {step.hasHints ? say('Hints for step {1}', step.id) : say('Help for step {1}', step.id)}
+          </a>
+        )}
+        <button type="button" onClick={() => run({ scope: test.id, seed })}>
+          {say('Run only this test, seed {1}', seed)}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+function sayBound({ value, atLeast, atMost }: BoundResult): string {
+  const rounded = (number: number): number => Math.round(number * 100) / 100;
+  const limits = [
+    ...(atLeast === undefined ? [] : [say('at least {1}', rounded(atLeast))]),
+    ...(atMost === undefined ? [] : [say('at most {1}', rounded(atMost))]),
+  ];
+  return `${rounded(value)} (${limits.join(', ')})`;
+}
+
+/** Renders a text, turning each `file.ts:12` of the student's own files into a link to that line. */
+export function WithPlaces({ text }: { readonly text: string }): VNode {
+  const { work, open } = useBench();
+  const pieces = text.split(/((?<![^\s(（：，])[^\s(（：，]+\.(?:m?ts|json):\d+)/).map((piece, i) => {
+    const [path = '', line] = piece.split(':');
+    if (i % 2 === 0 || !Object.hasOwn(work.files(), path)) return piece;
+    return (
+      <button type="button" class="link" onClick={() => open({ path, line: Number(line) })}>
+        {piece}
+      </button>
+    );
+  });
+  return <>{pieces}</>;
+}

@@ -1,0 +1,78 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import type { Part } from '../../formats.ts';
+import { sumOfPoints } from '../progress.ts';
+import { downloadWork } from '../work-menu.tsx';
+import { useBench } from './bench.ts';
+import { Icon, Mark, sayPart } from './marks.tsx';
+import { pageToContinue, stepPages } from './outline.ts';
+
+/** Bits of colour that fly out of their parent's middle, once. */
+export function Confetti({ count }: { readonly count: number }): VNode {
+  return (
+    <span class="confetti" aria-hidden="true">
+      {Array.from({ length: count }, (_, i) => (
+        // Turning by the golden angle spreads any number of bits evenly.
+        <i
+          style={`--turn: ${i * 137.5}deg; --far: ${0.4 + ((i * i * 7) % 13) / 18}; --hue: ${(i * 67) % 360}`}
+        />
+      ))}
+    </span>
+  );
+}
+
+/** The page that follows a finished part. */
+export function Finished({ part, isFinished }: { readonly part: Part; readonly isFinished: boolean }): VNode {
+  const { lab, content, work, trials, href } = useBench();
+  if (!isFinished) return <h1>{say("{1} isn't finished yet", sayPart(part))}</h1>;
+  const { achieved } = trials;
+  const steps = stepPages(content).map(({ step }) => step);
+  const next = pageToContinue(content, achieved.steps);
+  const nextPart = content.parts.find(({ id }) => id === next?.step?.part);
+  const points = sumOfPoints(part.tests);
+  const figures = [
+    points > 0 ? [`+${points}`, say('points')] : [String(part.tests.length), say('tests passed')],
+    [`${achieved.steps.length} / ${steps.length}`, say('steps done')],
+    points > 0 && [`${achieved.points} / ${sumOfPoints(steps)}`, say('points in all')],
+  ].filter((figure) => figure !== false);
+  const title = part.id === '0' ? say('First steps done') : say('Part {1} is done', part.id);
+  return (
+    <div class="finished">
+      <div class="medal burst">
+        <Mark state="pass" />
+        <Confetti count={44} />
+      </div>
+      <h1>{next === undefined ? say('You have finished {1}', lab.title) : title}</h1>
+      <p class="soft">
+        {part.id === '0' ? say('Your code runs. From here on, the tests earn points.') : part.title}
+      </p>
+      <dl>
+        {figures.map(([value, name]) => (
+          <div>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <p class="onward">
+        <a class="button filled" href={next === undefined ? '#/' : href(next.id)}>
+          <span>
+            {next ? say('Next: {1}', nextPart ? sayPart(nextPart) : next.title) : say('Choose another lab')}
+          </span>
+          <Icon name="next" />
+        </a>
+        <button type="button" class="button" onClick={() => void downloadWork(work)}>
+          {say('Download your work')}
+        </button>
+      </p>
+      <h2>{say('Your code has passed')}</h2>
+      <ul>
+        {part.tests.map(({ title: name }) => (
+          <li>
+            <Icon name="pass" /> {name}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,204 @@
+/* The ways out for a student who is stuck: common mistakes, the API's files and our solution. */
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { messageOf } from '../../channel.ts';
+import {
+  API_FOLDER,
+  helpAsset,
+  SOLUTION_FOLDER,
+  type Files,
+  type Mistake,
+  type Types,
+} from '../../formats.ts';
+import { hasAsset, loadJson } from '../assets.ts';
+import { useLoaded, useSite } from '../context.ts';
+import { Waiting } from '../run-pane.tsx';
+import { useBench } from './bench.ts';
+import { shortcut } from './marks.tsx';
+import { stepPages } from './outline.ts';
+
+/** Lists the help pages that this site has for a lab. */
+export function helpPages(lab: string): { readonly id: string; readonly title: string }[] {
+  return [
+    { id: 'api', title: say('The API and the editor') },
+    ...(hasAsset(helpAsset('mistakes', lab)) ? [{ id: 'mistakes', title: say('Common mistakes') }] : []),
+    ...(hasAsset(helpAsset('solution', lab)) ? [{ id: 'solution', title: say('Our solution') }] : []),
+  ];
+}
+
+/** One of the {@link helpPages}. */
+export function HelpPage({ id }: { readonly id: string }): VNode {
+  const { lab } = useBench();
+  const page = helpPages(lab.id).find((one) => one.id === id);
+  if (page === undefined) return <h1>{say("This site doesn't have {1}.", id)}</h1>;
+  return (
+    <>
+      <p class="eyebrow">{lab.title}</p>
+      <h1>{page.title}</h1>
+      {id === 'api' ? <Api /> : id === 'mistakes' ? <AllMistakes /> : <Solution />}
+    </>
+  );
+}
+
+/** The help at the end of a step. */
+export function Stuck({ tests }: { readonly tests: readonly string[] }): VNode {
+  const { lab, content, href } = useBench();
+  const mistakes = useMistakes().filter(({ test }) => tests.includes(test));
+  const pages = [
+    ...content.pages.filter(({ id }) => ['the-contract', 'when-a-test-fails'].includes(id)),
+    ...helpPages(lab.id),
+  ];
+  return (
+    <section class="stuck">
+      <h2>{say('Stuck?')}</h2>
+      {mistakes.length > 0 && (
+        <details class="more">
+          <summary>{say('Mistakes that these tests catch ({1})', mistakes.length)}</summary>
+          <Mistakes mistakes={mistakes} />
+        </details>
+      )}
+      <p>
+        {pages.map(({ id, title }) => (
+          <a href={href(id)}>{title}</a>
+        ))}
+      </p>
+    </section>
+  );
+}
+
+function useMistakes(): readonly Mistake[] {
+  const asset = helpAsset('mistakes', useBench().lab.id);
+  return useLoaded(async () => (hasAsset(asset) ? loadJson<Mistake[]>(asset) : []), []).value ?? [];
+}
+
+function Mistakes({ mistakes }: { readonly mistakes: readonly Mistake[] }): VNode {
+  const { language } = useSite();
+  return (
+    <ul class="mistakes">
+      {language !== 'en' && <li class="soft">{say('This list is only in English.')}</li>}
+      {mistakes.map(({ title, why, test }) => (
+        <li lang="en">
+          <b>{title}</b>
+          <p>{why.split('`').map((piece, i) => (i % 2 === 0 ? piece : <code>{piece}</code>))}</p>
+          <code class="soft">{test}</code>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function AllMistakes(): VNode {
+  const { content } = useBench();
+  const mistakes = useMistakes();
+  return (
+    <>
+      <p>
+        {say(
+          'Each of these mistakes makes a test fail. They are listed under the step that the test belongs to.',
+        )}
+      </p>
+      {stepPages(content).map(({ title, step }) => {
+        const own = mistakes.filter(({ test }) => step.tests.includes(test));
+        return (
+          own.length > 0 && (
+            <details class="more">
+              <summary>{`${step.id}. ${title} (${own.length})`}</summary>
+              <Mistakes mistakes={own} />
+            </details>
+          )
+        );
+      })}
+    </>
+  );
+}
+
+function FileList({ paths, folder }: { readonly paths: readonly string[]; readonly folder: string }): VNode {
+  const { open } = useBench();
+  const own = paths.filter((path) => path.startsWith(`${folder}/`)).sort();
+  return (
+    <p class="files">
+      {own.map((path) => (
+        <button type="button" onClick={() => open({ path })}>
+          <code>{path.slice(folder.length + 1)}</code>
+        </button>
+      ))}
+    </p>
+  );
+}
+
+function Api(): VNode {
+  const { language } = useSite();
+  const { value, error } = useLoaded(() => loadJson<Types>(`${language}/types.json`), []);
+  const keys = [
+    [shortcut('Enter'), say('runs the tests')],
+    [shortcut('E'), say('moves to the editor')],
+    ['Esc, Tab', say('leaves the editor')],
+    [`F12, ${shortcut(say('click'))}`, say('opens the definition of a name')],
+    ['Ctrl+Space', say('completes a name, and imports it if necessary')],
+    [shortcut('F'), say('searches the file')],
+  ];
+  return (
+    <div class="reading">
+      <p>
+        {say(
+          'These files document everything that you can import. ' +
+            'Start with host.ts, which has the clock, the disk and RPCs.',
+        )}
+      </p>
+      {value === undefined ? (
+        <Waiting error={error} />
+      ) : (
+        <FileList paths={Object.keys(value.files)} folder={API_FOLDER} />
+      )}
+      <h2>{say('Keys')}</h2>
+      <table>
+        {keys.map(([key, meaning]) => (
+          <tr>
+            <td>
+              <kbd>{key}</kbd>
+            </td>
+            <td>{meaning}</td>
+          </tr>
+        ))}
+      </table>
+    </div>
+  );
+}
+
+function Solution(): VNode {
+  const { lab, solution, showSolution } = useBench();
+  const [error, setError] = useState<string>();
+  const reveal = async (): Promise<void> => {
+    const files = await loadJson<Files>(helpAsset('solution', lab.id));
+    showSolution(
+      Object.fromEntries(Object.entries(files).map(([path, text]) => [`${SOLUTION_FOLDER}/${path}`, text])),
+    );
+  };
+  if (solution !== undefined)
+    return (
+      <>
+        <p>{say('The files open next to yours, and your code stays as it is.')}</p>
+        <FileList paths={Object.keys(solution)} folder={SOLUTION_FOLDER} />
+      </>
+    );
+  return (
+    <div class="warning">
+      <p>
+        {say(
+          "This is our solution to the whole lab, and you can't unsee it. You'll learn more if you first try the " +
+            'hints and the common mistakes, or come back tomorrow. ' +
+            'If you take this course for a grade, check its rules first.',
+        )}
+      </p>
+      <button
+        type="button"
+        class="button"
+        onClick={() => void reveal().catch((thrown: unknown) => setError(messageOf(thrown)))}
+      >
+        {say('Show the solution anyway')}
+      </button>
+      {error !== undefined && <Waiting error={error} />}
+    </div>
+  );
+}

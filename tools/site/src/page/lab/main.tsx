@@ -1,0 +1,36 @@
+/* The entry point of the module with a lab's page. It has its own copy of Preact, so it renders into its own root. */
+import { setWords } from '@lockstep/viewer/page/words';
+import { render, type VNode } from 'preact';
+import type { LabContent, LabSummary } from '../../formats.ts';
+import { loadJson } from '../assets.ts';
+import { SiteContext, useLoaded, useSite, type Site } from '../context.ts';
+import { Waiting } from '../run-pane.tsx';
+import { LAB_STYLE } from './style.ts';
+import { Workbench } from './workbench.tsx';
+
+document.head.append(Object.assign(document.createElement('style'), { textContent: LAB_STYLE }));
+
+/** Shows a lab in `root`, or moves to another of its pages. */
+export function showLab(root: Element, site: Site, lab: LabSummary, anchor: string | undefined): void {
+  setWords(site.words);
+  render(
+    <SiteContext.Provider value={site}>
+      <Lab lab={lab} anchor={anchor} />
+    </SiteContext.Provider>,
+    root,
+  );
+}
+
+/** Stops the lab's tests, and saves the student's place. */
+export function closeLab(root: Element): void {
+  render(null, root);
+}
+
+function Lab({ lab, anchor }: { readonly lab: LabSummary; readonly anchor: string | undefined }): VNode {
+  const { language } = useSite();
+  const load = (id: string): Promise<LabContent> => loadJson(`${language}/${id}.json`);
+  const { value, error } = useLoaded(() => Promise.all([load(lab.id), ...lab.layers.map(load)]), []);
+  if (value === undefined) return <Waiting error={error} />;
+  const [content, ...below] = value;
+  return <Workbench lab={lab} anchor={anchor} content={content} below={below} />;
+}

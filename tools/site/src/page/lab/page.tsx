@@ -1,0 +1,112 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { RefObject, VNode } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { HandoutPage } from '../../formats.ts';
+import { useBench } from './bench.ts';
+import { Finished } from './finished.tsx';
+import { HelpPage } from './help.tsx';
+import { Icon } from './marks.tsx';
+import { useMemory } from './memory.ts';
+import type { Destination, StepPage } from './outline.ts';
+import { Step, StepFooter } from './step.tsx';
+import { Text } from './text.tsx';
+
+/** The open page of the handout, above the buttons that lead on. */
+export function Page({ destination }: { readonly destination: Destination }): VNode {
+  const { lab, content, trials, current, href } = useBench();
+  const { page: id } = destination;
+  const at = content.pages.findIndex((one) => one.id === id);
+  const page = content.pages[at];
+  const sheet = useRef<HTMLDivElement>(null);
+  const savePlace = usePlace(lab.id, destination, sheet);
+  const part = content.parts.find((one) => id === `done-${one.id}`);
+  const isFinished = part !== undefined && trials.achieved.parts.includes(part.id);
+  const [previous, next] = page === undefined ? [] : [content.pages[at - 1], content.pages[at + 1]];
+  const isAside = page === undefined || at > content.pages.findLastIndex(({ step }) => step !== undefined);
+  const onward = isAside ? current : next;
+  return (
+    <div class="handout">
+      <div class="sheet" key={id} ref={sheet} tabIndex={-1} onScroll={savePlace} onToggleCapture={savePlace}>
+        {page?.step !== undefined && <Step page={page as StepPage} />}
+        {page !== undefined && page.step === undefined && (
+          <>
+            <p class="eyebrow">{id === 'overview' ? say('Overview') : lab.title}</p>
+            <h1>{page.title}</h1>
+            <Text text={page} />
+          </>
+        )}
+        {part !== undefined && <Finished part={part} isFinished={isFinished} />}
+        {page === undefined && part === undefined && <HelpPage id={id} />}
+      </div>
+      {page?.step !== undefined ? (
+        <StepFooter page={page as StepPage} back={<Back page={previous} />} next={next} />
+      ) : (
+        !isFinished && (
+          <footer>
+            <Back page={previous} />
+            {onward !== undefined && (
+              <a class="button filled last" href={href(onward.id)}>
+                <span>{isAside ? say('Back to: {1}', onward.title) : say('Next: {1}', onward.title)}</span>
+                <Icon name="next" />
+              </a>
+            )}
+          </footer>
+        )
+      )}
+    </div>
+  );
+}
+
+function Back({ page }: { readonly page: HandoutPage | undefined }): VNode | null {
+  const { href } = useBench();
+  if (page === undefined) return null;
+  const label = say('Previous: {1}', page.title);
+  return (
+    <a class="button square" href={href(page.id)} aria-label={label} title={label}>
+      <Icon name="back" />
+    </a>
+  );
+}
+
+/** How far a page is scrolled, as a share of its height, and which of its hints are open. */
+interface Place {
+  readonly share: number;
+  readonly open: readonly number[];
+}
+
+/** Scrolls to the destination's target, or else to where the student left the page. Returns how to save that place. */
+function usePlace(
+  lab: string,
+  { page, target }: Destination,
+  sheet: RefObject<HTMLElement | null>,
+): () => void {
+  const places = useMemory<Record<string, Place | undefined>>(`scroll/${lab}`, {});
+  const isFirst = useRef(true);
+  const hints = (): HTMLDetailsElement[] => [...(sheet.current?.querySelectorAll('details') ?? [])];
+  const save = (): void => {
+    const { scrollTop = 0, scrollHeight = 0 } = sheet.current ?? {};
+    const open = hints().flatMap((hint, i) => (hint.open ? [i] : []));
+    if (scrollHeight > 0) places.note({ [page]: { share: scrollTop / scrollHeight, open } });
+  };
+  useLayoutEffect(() => {
+    const { share = 0, open = [] } = places.get()[page] ?? {};
+    hints().forEach((hint, i) => (hint.open ||= open.includes(i)));
+    const element = sheet.current;
+    const scroll = (): void => element?.scrollTo(0, share * element.scrollHeight);
+    scroll();
+    // A picture has no height until it's decoded.
+    for (const picture of element?.querySelectorAll('img') ?? []) if (share > 0) picture.onload = scroll;
+    // The link that had the focus is gone. The arrow keys should scroll the new page.
+    if (!isFirst.current && !document.activeElement?.closest('.code')) element?.focus();
+    isFirst.current = false;
+  }, [page]);
+  useLayoutEffect(() => {
+    if (target === undefined) return;
+    const element = sheet.current?.querySelector(target);
+    if (element instanceof HTMLDetailsElement) element.open = true;
+    if (element) element.scrollIntoView();
+    else sheet.current?.scrollTo(0, 0);
+    save();
+  }, [page, target]);
+  return save;
+}

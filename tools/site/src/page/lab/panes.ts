@@ -1,0 +1,52 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { AskedRun } from '../../formats.ts';
+import type { Wanted } from '../run-pane.tsx';
+import { useMemory } from './memory.ts';
+
+/** What is next to the code. */
+export type Side = 'page' | 'contents' | 'run';
+
+/** Which panes are visible. A wide window shows the side and the code, and a narrow one only one of them. */
+export interface Panes {
+  readonly side: Side;
+  readonly isOnCode: boolean;
+  /** The run in the timeline. */
+  readonly wanted: Wanted | undefined;
+  turnTo(side: Side | 'code'): void;
+  /** Puts a run into the timeline. Without a run, it closes the timeline. */
+  setRun(asked: AskedRun | undefined): void;
+  /** The side at this moment, for code that has waited. */
+  sideNow(): Side;
+}
+
+interface Saved {
+  readonly side: Side;
+  readonly asked: AskedRun | undefined;
+  /** The page that was open. Another page starts without a timeline. */
+  readonly page: string;
+}
+
+/** Keeps track of a lab's panes. Going to another page brings that page to the front. */
+export function usePanes(lab: string, page: string, wantedOf: (asked: AskedRun) => Wanted): Panes {
+  const memory = useMemory<Saved>(`panes/${lab}`, { side: 'page', asked: undefined, page });
+  const [isOnCode, setOnCode] = useState(false);
+  const [wanted, setWanted] = useState(() => {
+    const { side, asked, page: last } = memory.get();
+    if (side === 'run' && asked !== undefined && last === page) return wantedOf(asked);
+    memory.note({ side: 'page' });
+    return undefined;
+  });
+  const turnTo = (to: Side | 'code'): void => {
+    setOnCode(to === 'code');
+    if (to !== 'code') memory.set({ side: to });
+  };
+  useEffect(() => {
+    if (memory.get().page !== page) turnTo('page');
+    memory.note({ page });
+  }, [page]);
+  const setRun = (asked: AskedRun | undefined): void => {
+    setWanted(asked === undefined ? undefined : wantedOf(asked));
+    memory.set({ asked, side: asked === undefined ? 'page' : 'run' });
+  };
+  return { side: memory.get().side, isOnCode, wanted, turnTo, setRun, sideNow: () => memory.get().side };
+}

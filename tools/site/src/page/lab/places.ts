@@ -1,0 +1,63 @@
+/* Finds places in the student's code. */
+import type { Files, HandoutPage, Paste } from '../../formats.ts';
+
+/** A file for the editor to show, and the lines to jump to. */
+export interface Opened {
+  readonly path: string;
+  readonly line?: number;
+  readonly lastLine?: number;
+  /** Only scrolls there, without selecting the lines or taking the focus. */
+  readonly isQuiet?: boolean;
+}
+
+/** Whether a sample can be pasted, is in the code already, or has lost its place to the student's own code. */
+export function stateOfPaste({ path, code, replaces }: Paste, files: Files): 'open' | 'pasted' | 'gone' {
+  const text = textOf(files, path);
+  if (text.includes(code.trim())) return 'pasted';
+  return replaces.every((old) => text.includes(old)) ? 'open' : 'gone';
+}
+
+/** Returns the files with a sample in its place. */
+export function withPaste({ path, code, replaces }: Paste, files: Files): Files {
+  const text = replaces.reduce(
+    (last, old, i) =>
+      i === 0 ? last.replace(old, () => code) : last.replace(`\n${old}`, '').replace(old, ''),
+    textOf(files, path),
+  );
+  return { ...files, [path]: text };
+}
+
+/** Returns the lines that a sample replaces, or the sample's own lines once it's pasted. */
+export function placeOfPaste({ path, code, replaces }: Paste, files: Files): Opened | undefined {
+  const text = textOf(files, path);
+  const [first = '', ...others] = text.includes(code.trim()) ? [code.trim()] : replaces;
+  const start = text.indexOf(first);
+  if (start < 0) return undefined;
+  // Extend the selection over the other methods, as long as only blank lines and comments lie between them.
+  const end = others.reduce((last, old) => {
+    const at = text.indexOf(old, last);
+    return at >= 0 && /^(\s|\/\*[^]*?\*\/|\/\/.*)*$/.test(text.slice(last, at)) ? at + old.length : last;
+  }, start + first.length);
+  return { path, line: lineAt(text, start), lastLine: lineAt(text, end - 1) };
+}
+
+/** Returns where the work of a step starts: at its first open sample, or at a method of its part that isn't written. */
+export function startOfWork({ actions, step }: HandoutPage, files: Files): Opened | undefined {
+  for (const action of actions)
+    if ('paste' in action && stateOfPaste(action.paste, files) === 'open')
+      return placeOfPaste(action.paste, files);
+  const unwritten = new RegExp(`NotImplemented\\(.*\\bpart ${step?.part === '0' ? '[0A]' : step?.part}\\b`);
+  for (const [path, text] of Object.entries(files)) {
+    const at = text.search(unwritten);
+    if (at >= 0) return { path, line: lineAt(text, at) };
+  }
+  return undefined;
+}
+
+function textOf(files: Files, path: string): string {
+  return (files[path] ?? '').replace(/\r\n?/g, '\n');
+}
+
+function lineAt(text: string, offset: number): number {
+  return text.slice(0, offset).split('\n').length;
+}

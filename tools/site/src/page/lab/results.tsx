@@ -1,0 +1,135 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { RunTranslator, TestSummary } from '../../formats.ts';
+import { loadTranslator, useLoaded, useSite } from '../context.ts';
+import { testsIn } from '../testing.ts';
+import { useBench } from './bench.ts';
+import { Details, WithPlaces } from './details.tsx';
+import { Mark, type State } from './marks.tsx';
+import { partsIn, STEP } from './outline.ts';
+import { COUNTING_SEEDS, fingerprint } from './scores.ts';
+import type { Trials } from './trials.ts';
+
+/** The state of a test, or `undefined` if it has never run. */
+export function stateOfTest({ run, results }: Trials, test: string): State | undefined {
+  const status = results[test]?.status;
+  if (run?.isRunning !== true || !testsIn(run.parts).includes(test)) return status;
+  return run.outcomes.has(test) && status !== 'unfinished' ? status : 'running';
+}
+
+/** The chosen tests with their latest results, failures first. */
+export function Results({ onHints }: { readonly onHints: () => void }): VNode {
+  const { content, trials, current } = useBench();
+  const { language } = useSite();
+  const { value: translator } = useLoaded(() => loadTranslator(language), []);
+  const list = useRef<HTMLDivElement>(null);
+  /** The tests that the student has opened or closed since the last run began. */
+  const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
+  const { run } = trials;
+  useEffect(() => (setToggled({}), list.current?.scrollTo(0, 0)), [run?.outcomes]);
+  const tests = partsIn(content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
+  const failed = tests.filter(({ id }) => ['fail', 'void'].includes(stateOfTest(trials, id) ?? ''));
+  return (
+    <div class="results" ref={list}>
+      <Summary tests={tests} />
+      {run?.error !== undefined && (
+        <p class="notice" role="alert">
+          <WithPlaces text={run.error} />
+        </p>
+      )}
+      <ul>
+        {[...failed, ...tests.filter((test) => !failed.includes(test))].map((test) => {
+          const isOpen = toggled[test.id] ?? test === failed[0];
+          const onToggle = (): void => setToggled({ ...toggled, [test.id]: !isOpen });
+          return <Row key={test.id} {...{ test, translator, isOpen, onToggle, onHints }} />;
+        })}
+      </ul>
+      <p class="small-print">
+        {say(
+          'These results are for practice. The grader decides your points: ' +
+            'it uses other seeds, and may have more tests.',
+        )}
+      </p>
+    </div>
+  );
+}
+
+function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
+  const { trials, work, run: start } = useBench();
+  const { run, isConfirming } = trials;
+  if (run?.isRunning === true) {
+    const [done, all] = [[...run.outcomes.values()].flat().length, testsIn(run.parts).length * run.seeds];
+    return (
+      <p class="summary" role="status">
+        {isConfirming ? say('The step has passed. Checking the whole part…') : say('Running…')}
+        <progress value={done} max={all} /> <span aria-hidden="true">{say('{1} of {2}', done, all)}</span>
+      </p>
+    );
+  }
+  const results = tests.flatMap(({ id }) => trials.results[id] ?? []);
+  const count = (status: State): number => results.filter((result) => result.status === status).length;
+  const [passed, failed] = [count('pass'), count('fail')];
+  const isLast =
+    run?.outcomes.size !== 0 && testsIn(run?.parts ?? []).join() === tests.map(({ id }) => id).join();
+  const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
+  const isStale = results.some(({ code }) => code !== fingerprint(work.files()));
+  const isTooFew = passed === tests.length && results.some(({ seeds }) => seeds < COUNTING_SEEDS);
+  return (
+    <p class="summary" role="status">
+      {results.length === 0 && run?.error === undefined && <span class="soft">{say('Not run yet.')}</span>}
+      {results.length > 0 && (
+        <b class={passed === tests.length ? 'good' : failed > 0 ? 'bad' : ''}>
+          {isLast
+            ? say('{1} passed, {2} failed in {3} s.', passed, failed, seconds)
+            : say('{1} passed, {2} failed.', passed, failed)}
+        </b>
+      )}
+      {isConfirming && isLast && failed > 0 && (
+        <span>{say('Your changes have broken an earlier step.')}</span>
+      )}
+      {isStale && <span class="some">{say('The code has changed since.')}</span>}
+      {isTooFew && (
+        <button
+          type="button"
+          class="link"
+          onClick={() =>
+            start({ seed: undefined, seeds: COUNTING_SEEDS, ...(tests.length === 1 ? { scope: STEP } : {}) })
+          }
+        >
+          {say('Run {1} seeds to make it count', COUNTING_SEEDS)}
+        </button>
+      )}
+    </p>
+  );
+}
+
+interface RowProps {
+  readonly test: TestSummary;
+  readonly translator: RunTranslator | undefined;
+  readonly isOpen: boolean;
+  readonly onToggle: () => void;
+  readonly onHints: () => void;
+}
+
+function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
+  const { trials, work } = useBench();
+  const state = stateOfTest(trials, test.id);
+  const isWaiting = state === 'running' && trials.run?.outcomes.has(test.id) !== true;
+  const result = isWaiting ? undefined : trials.results[test.id];
+  const isStale = result !== undefined && result.code !== fingerprint(work.files());
+  return (
+    <li data-test={test.id} data-hashes={result?.hashes.join(' ') ?? ''} class={isStale ? 'stale' : ''}>
+      <button type="button" class="row" aria-expanded={isOpen} onClick={onToggle}>
+        <Mark state={state} />
+        <span class="name">{test.title}</span>
+        {!isOpen && result?.failure !== undefined && (
+          <span class="bad">{translator?.text(result.failure.headline)}</span>
+        )}
+        <code class="soft">{test.id}</code>
+        {result !== undefined && <span class="count">{say('{1} of {2}', result.passes, result.seeds)}</span>}
+      </button>
+      {isOpen && translator !== undefined && <Details {...{ test, result, translator, onHints }} />}
+    </li>
+  );
+}

@@ -1,0 +1,123 @@
+/* Turns runs of tests into results, ticks and points. */
+import type { BoundResult } from '@lockstep/simulator/suite';
+import type { FailureView } from '@lockstep/viewer/run-view';
+import type { Files, LabContent, Outcome, TestSummary } from '../../formats.ts';
+import type { Achieved } from '../progress.ts';
+import type { TestRun } from '../testing.ts';
+import { stepPages } from './outline.ts';
+
+/** A test counts toward a step once it passes this many seeds, as many as `lockstep test` runs. */
+export const COUNTING_SEEDS = 5;
+
+/** The latest result of one test. */
+export interface Result {
+  /** The {@link fingerprint} of the code. */
+  readonly code: string;
+  /** `void`: nothing broke, but a run missed the situation that the test is about. */
+  readonly status: 'pass' | 'fail' | 'void' | 'unfinished';
+  readonly passes: number;
+  readonly seeds: number;
+  /** The first seed that failed, or else the first seed. */
+  readonly seed: string;
+  readonly hashes: readonly string[];
+  readonly failure?: Pick<FailureView, 'headline' | 'message' | 'phrase' | 'earlier' | 'hints' | 'stack'>;
+  /** A situation that a run didn't reach. */
+  readonly unreached?: string | undefined;
+  /** The values that the run with `seed` measured. */
+  readonly bounds: readonly BoundResult[];
+}
+
+/** Results by test id. */
+export type Results = Readonly<Record<string, Result | undefined>>;
+
+const fingerprints = new WeakMap<Files, string>();
+
+/** Tells versions of the code apart, so that a result doesn't have to keep a copy. */
+export function fingerprint(files: Files): string {
+  const known = fingerprints.get(files);
+  if (known !== undefined) return known;
+  const text = JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1)));
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  fingerprints.set(files, `${text.length}-${hash >>> 0}`);
+  return fingerprint(files);
+}
+
+/** Returns the results of the tests that have at least one outcome. */
+export function resultsOf(run: TestRun): Results {
+  const tests = run.parts.flatMap((part) => part.tests).filter(({ id }) => run.outcomes.has(id));
+  return Object.fromEntries(tests.map((test) => [test.id, resultOf(run, test)]));
+}
+
+function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
+  const outcomes = run.outcomes.get(id) ?? [];
+  const missedBy = ({ unreached }: Outcome): string | undefined =>
+    unreached.find((one) => !avoidable.includes(one));
+  const failed = outcomes.find(({ verdict }) => verdict.status === 'fail');
+  const voided = outcomes.find((one) => missedBy(one) !== undefined);
+  const shown = failed ?? voided ?? outcomes[0];
+  const isAvoided = outcomes.every(({ unreached }) => unreached.length > 0);
+  const result: Result = {
+    code: fingerprint(run.subject.files ?? {}),
+    status: failed ? 'fail' : outcomes.length < run.seeds ? 'unfinished' : voided ? 'void' : 'pass',
+    passes: outcomes.filter((one) => one.verdict.status === 'pass' && missedBy(one) === undefined).length,
+    seeds: run.seeds,
+    seed: run.seed ?? String(outcomes.findIndex((one) => one === shown) + 1),
+    hashes: outcomes.slice(0, COUNTING_SEEDS).map(({ traceHash }) => traceHash),
+    unreached: voided ? missedBy(voided) : isAvoided ? shown?.unreached[0] : undefined,
+    bounds: shown?.bounds ?? [],
+  };
+  if (failed?.verdict.status !== 'fail') return result;
+  const plain = { ...failed.verdict, headline: failed.headline ?? '', hints: [] };
+  return { ...result, failure: run.explanations.get(id) ?? plain };
+}
+
+/** Lists the parts whose tests have all passed on this code, with at least so many seeds. */
+export function partsPassedOn(
+  code: string,
+  { parts }: LabContent,
+  results: Results,
+  seeds: number,
+): string[] {
+  const isPassed = ({ id }: TestSummary): boolean => counts(results[id], seeds) && results[id]?.code === code;
+  return parts.filter(({ tests }) => tests.every(isPassed)).map(({ id }) => id);
+}
+
+function counts(result: Result | undefined, seeds: number): boolean {
+  return result?.status === 'pass' && result.seeds >= seeds;
+}
+
+/**
+ * Adds the results to what the student has achieved.
+ *
+ * @param confirmed parts that have passed as a whole, and steps without tests whose run has passed.
+ */
+export function withResults(
+  before: Achieved,
+  content: LabContent,
+  results: Results,
+  confirmed: Pick<Achieved, 'parts' | 'steps'>,
+): Achieved {
+  const parts = content.parts.filter(({ id }) => [...before.parts, ...confirmed.parts].includes(id));
+  const passed = content.parts.flatMap((part) =>
+    part.tests.filter(
+      ({ id }) => parts.includes(part) || before.tests.includes(id) || counts(results[id], COUNTING_SEEDS),
+    ),
+  );
+  const tests = passed.map(({ id }) => id);
+  const all = stepPages(content).map(({ step }) => step);
+  const hasPassed = (own: readonly string[] = []): boolean =>
+    own.length > 0 && own.every((id) => tests.includes(id));
+  // A step without tests is also done once the step that it prepares is done.
+  const steps = all.filter(({ id, tests: own }, i) =>
+    own.length > 0
+      ? hasPassed(own)
+      : [...before.steps, ...confirmed.steps].includes(id) || hasPassed(all[i + 1]?.tests),
+  );
+  return {
+    tests,
+    steps: steps.map(({ id }) => id),
+    parts: parts.map(({ id }) => id),
+    points: Math.round(passed.reduce((sum, { points }) => sum + points, 0) * 100) / 100,
+  };
+}

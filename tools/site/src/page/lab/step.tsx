@@ -1,0 +1,114 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import type { HandoutPage } from '../../formats.ts';
+import { useBench } from './bench.ts';
+import { stateOfStep } from './contents.tsx';
+import { Confetti } from './finished.tsx';
+import { Stuck } from './help.tsx';
+import { Icon, Mark, sayPart, sayPoints, shortcut } from './marks.tsx';
+import { STEP, stepPages, testsOfStep, type StepPage } from './outline.ts';
+import { stateOfTest } from './results.tsx';
+import { COUNTING_SEEDS } from './scores.ts';
+import { Text } from './text.tsx';
+
+/** A step: its text and hints, the tests that it must pass, and where to get more help. */
+export function Step({ page }: { readonly page: StepPage }): VNode {
+  const { content, trials } = useBench();
+  const { step } = page;
+  const part = content.parts.find(({ id }) => id === step.part);
+  const siblings = stepPages(content).filter((one) => one.step.part === step.part);
+  const preface = <Text text={{ html: step.preface, actions: page.actions }} />;
+  const tests = testsOfStep(content, step);
+  return (
+    <>
+      <p class="eyebrow">
+        {part && sayPart(part)} <span>{say('{1} of {2}', siblings.indexOf(page) + 1, siblings.length)}</span>
+      </p>
+      <h1>
+        {step.part !== '0' && <span class="number">{step.id}</span>}
+        {page.title}
+      </h1>
+      {step.preface !== '' && siblings[0] === page && <div class="preface">{preface}</div>}
+      <div class="text">
+        <Text text={page} />
+      </div>
+      <section class="goals">
+        <h2>{step.tests.length > 0 ? say('Tests to pass') : say('Tests that must still pass')}</h2>
+        <ul>
+          {tests.map(({ id, title, about, points }) => (
+            <li key={id}>
+              <Mark
+                state={stateOfTest(trials, id) ?? (trials.achieved.tests.includes(id) ? 'pass' : undefined)}
+              />
+              <b>{title}</b>
+              <span class="soft">{points > 0 && sayPoints(points)}</span>
+              <p class="soft">{about}</p>
+            </li>
+          ))}
+        </ul>
+      </section>
+      {step.preface !== '' && siblings[0] !== page && (
+        <details class="more">
+          <summary>{say('About this part')}</summary>
+          {preface}
+        </details>
+      )}
+      <Stuck tests={step.tests} />
+    </>
+  );
+}
+
+interface FooterProps {
+  readonly page: StepPage;
+  readonly back: VNode;
+  readonly next: HandoutPage | undefined;
+}
+
+/** The bar below a step. It runs the step's tests, and leads on once they pass. */
+export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
+  const bench = useBench();
+  const { content, trials, justDone, href } = bench;
+  const isRunning = trials.run?.isRunning === true;
+  const isDone = stateOfStep(bench, step) === 'pass' && !isRunning;
+  const isNew = isDone && justDone.includes(step.id);
+  const tests = testsOfStep(content, step);
+  const failed = tests.filter(({ id }) => stateOfTest(trials, id) === 'fail').length;
+  const test = (): void =>
+    bench.run({ scope: STEP, seed: undefined, seeds: Math.max(COUNTING_SEEDS, trials.choice.seeds) });
+  return (
+    <footer class={isDone ? `is-done ${isNew ? 'is-new' : ''}` : ''}>
+      {back}
+      <p role="status">
+        {isDone && (
+          <>
+            <span class="burst">
+              <Mark state="pass" />
+              {isNew && <Confetti count={14} />}
+            </span>
+            <span>
+              <b>{say('Step passed')}</b> {step.points > 0 && <small>+{sayPoints(step.points)}</small>}
+            </span>
+          </>
+        )}
+        {failed > 0 && !isRunning && (
+          <span class="bad">{say('{1} of {2} failed', failed, tests.length)}</span>
+        )}
+      </p>
+      <button
+        type="button"
+        class={`button test-step ${isDone ? '' : 'filled'}`}
+        title={shortcut('Enter')}
+        disabled={isRunning}
+        onClick={test}
+      >
+        {isRunning ? say('Running…') : isDone ? say('Test again') : say('Test this step')}
+      </button>
+      {next !== undefined && (
+        <a class={`button next ${isDone ? 'filled' : ''}`} href={href(next.id)} title={next.title}>
+          {say('Next')}
+          <Icon name="next" />
+        </a>
+      )}
+    </footer>
+  );
+}

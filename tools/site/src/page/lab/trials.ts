@@ -1,0 +1,167 @@
+import { say } from '@lockstep/viewer/page/words';
+import { useRef, useState } from 'preact/hooks';
+import {
+  referenceAsset,
+  type AskedRun,
+  type Files,
+  type LabContent,
+  type LabSummary,
+  type PageStep,
+} from '../../formats.ts';
+import { hasAsset } from '../assets.ts';
+import { useSite } from '../context.ts';
+import { achievedIn, saveAchieved, type Achieved } from '../progress.ts';
+import type { Wanted } from '../run-pane.tsx';
+import type { Subject } from '../runner.ts';
+import { passedParts, useTesting, type TestRun } from '../testing.ts';
+import { VERSIONS, type Work } from '../work.ts';
+import { useMemory } from './memory.ts';
+import { partsIn, STEP, type Scope } from './outline.ts';
+import {
+  COUNTING_SEEDS,
+  fingerprint,
+  partsPassedOn,
+  resultsOf,
+  withResults,
+  type Result,
+  type Results,
+} from './scores.ts';
+
+/** The student's choice of what to run. */
+export interface Choice {
+  readonly scope: Scope;
+  readonly seeds: number;
+  /** If set, it's the only seed. */
+  readonly seed: string | undefined;
+  /** Whether to use the student's own lower layers. */
+  readonly isOnOwn: boolean;
+}
+
+/** A finished run, and the steps and parts that it has newly completed. */
+export interface Finished extends Pick<Achieved, 'steps' | 'parts'> {
+  readonly run: TestRun;
+}
+
+/** A lab's tests: what to run, the latest results, and what they have earned. */
+export interface Trials {
+  readonly choice: Choice;
+  readonly run: TestRun | undefined;
+  readonly results: Results;
+  readonly achieved: Achieved;
+  /** True if the page itself chose to run a whole part, because the last of its steps has passed. */
+  readonly isConfirming: boolean;
+  choose(change: Partial<Choice>): void;
+  /** Resolves with `undefined` if a newer run replaced this one. */
+  start(step: PageStep | undefined): Promise<Finished | undefined>;
+  stop(): void;
+  /** Returns a run of the code that a test's latest result is about. */
+  wanted(asked: AskedRun): Wanted;
+}
+
+const NOTHING = { parts: [], steps: [] };
+const FIRST_CHOICE: Choice = { scope: STEP, seeds: COUNTING_SEEDS, seed: undefined, isOnOwn: false };
+
+/** Runs a lab's tests on the student's work, and keeps the results. */
+export function useTrials(
+  lab: LabSummary,
+  content: LabContent,
+  below: readonly LabContent[],
+  work: Work,
+): Trials {
+  const testing = useTesting(useSite().labs);
+  const choice = useMemory(`choice/${lab.id}`, FIRST_CHOICE);
+  const results = useMemory<Results>(`results/${lab.id}`, {});
+  const [isConfirming, setConfirming] = useState(false);
+  const subjects = useRef(new Map<string, Subject>());
+  const earn = (confirmed: Pick<Achieved, 'parts' | 'steps'>): Achieved => {
+    // Read it again, because another tab may have added to it.
+    const now = withResults(achievedIn(lab), content, results.get(), confirmed);
+    saveAchieved(lab.id, now);
+    return now;
+  };
+  const [achieved, setAchieved] = useState(() => earn(NOTHING));
+  const subjectOf = (files = work.files()): Subject => subjectWith(lab, files, below, choice.get());
+  const runOnce = async (subject: Subject, step: PageStep | undefined): Promise<[TestRun, Achieved] | []> => {
+    const { scope, seeds, seed } = choice.get();
+    const first = Object.keys(results.get()).filter((test) => results.get()[test]?.status === 'fail');
+    const run = await testing.start(subject, partsIn(content, scope, step), seeds, {
+      seed: seed === '' ? '1' : seed,
+      first,
+    });
+    if (run === undefined) return [];
+    results.set(resultsOf(run));
+    for (const test of run.outcomes.keys()) subjects.current.set(test, subject);
+    const files = subject.files ?? {};
+    const passedWith = (count: number): string[] =>
+      partsPassedOn(fingerprint(files), content, results.get(), count);
+    if (passedWith(1).length > 0) work.markPassed(files, passedWith(1));
+    const steps = scope === STEP && step !== undefined && isClean(run) ? [step.id] : [];
+    const now = earn({ parts: passedWith(COUNTING_SEEDS), steps });
+    setAchieved(now);
+    return [run, now];
+  };
+  const start: Trials['start'] = async (step) => {
+    const [before, subject] = [achievedIn(lab), subjectOf()];
+    setConfirming(false);
+    let [run, now] = await runOnce(subject, step);
+    const due = run && now && partToConfirm(content, now, run);
+    if (due !== undefined) {
+      setConfirming(true);
+      choice.set({ scope: due });
+      [run, now] = await runOnce(subject, step);
+    }
+    if (run === undefined || now === undefined) return undefined;
+    const steps = now.steps.filter((id) => !before.steps.includes(id));
+    return { run, steps, parts: now.parts.filter((id) => !before.parts.includes(id)) };
+  };
+  const { run, stop } = testing;
+  return {
+    run,
+    stop,
+    start,
+    achieved,
+    isConfirming,
+    wanted: (asked) => {
+      const live = run?.isRunning === true && run.outcomes.has(asked.test) ? run.subject : undefined;
+      const subject =
+        live ?? subjects.current.get(asked.test) ?? subjectOf(savedCode(lab, results.get()[asked.test]));
+      return { subject, runs: [asked], name: say('your code') };
+    },
+    choice: choice.get(),
+    choose: (change) => (choice.set(change), 'scope' in change && setConfirming(false)),
+    results: run?.isRunning === true ? { ...results.get(), ...resultsOf(run) } : results.get(),
+  };
+}
+
+function isClean(run: TestRun): boolean {
+  return run.seeds >= COUNTING_SEEDS && passedParts(run).length === run.parts.length;
+}
+
+/** Returns a part of this run whose tests have all passed, but never on the same code. */
+function partToConfirm({ parts }: LabContent, achieved: Achieved, run: TestRun): string | undefined {
+  return parts.find(
+    ({ id, tests }) =>
+      isClean(run) &&
+      !achieved.parts.includes(id) &&
+      run.parts.some((part) => part.id === id && part.tests.length < tests.length) &&
+      tests.every((test) => achieved.tests.includes(test.id)),
+  )?.id;
+}
+
+/** Returns the code of a result from an earlier visit, if the history still has it. */
+function savedCode({ id }: LabSummary, result: Result | undefined): Files | undefined {
+  return VERSIONS.list(id).find(({ files }) => fingerprint(files) === result?.code)?.files;
+}
+
+/** Adds the student's code for the lower layers, if they chose it or if the site has no reference. */
+function subjectWith(
+  lab: LabSummary,
+  files: Files,
+  below: readonly LabContent[],
+  { isOnOwn }: Choice,
+): Subject {
+  const own = lab.layers
+    .map((id, i) => [id, VERSIONS.list(id)[0]?.files ?? below[i]?.starter ?? {}] as const)
+    .filter(([id]) => isOnOwn || !hasAsset(referenceAsset(id)));
+  return { lab: lab.id, files, layers: own.length === 0 ? undefined : Object.fromEntries(own) };
+}

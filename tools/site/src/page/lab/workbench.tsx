@@ -1,0 +1,187 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Files, LabContent, LabSummary } from '../../formats.ts';
+import { lastPlaceIn, saveLastPlace } from '../progress.ts';
+import { RunPane } from '../run-pane.tsx';
+import { failureToShow, testsIn } from '../testing.ts';
+import { useWork } from '../work.ts';
+import { BenchContext, useBench, type Bench } from './bench.ts';
+import { CodePane } from './code-pane.tsx';
+import { Contents, Header } from './contents.tsx';
+import { Controls } from './controls.tsx';
+import { useMemory } from './memory.ts';
+import { destinationOf, partsIn, STEP, stepPages, type Destination, type StepPage } from './outline.ts';
+import { Page } from './page.tsx';
+import { usePanes, type Panes } from './panes.ts';
+import { startOfWork, type Opened } from './places.ts';
+import { Results } from './results.tsx';
+import { Splitter } from './splitter.tsx';
+import { useTrials, type Choice, type Trials } from './trials.ts';
+
+interface Props {
+  readonly lab: LabSummary;
+  readonly anchor: string | undefined;
+  readonly content: LabContent;
+  /** The content of each lower layer. */
+  readonly below: readonly LabContent[];
+}
+
+/** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
+export function Workbench({ lab, anchor, content, below }: Props): VNode {
+  const work = useWork(lab.id, content.starter);
+  const trials = useTrials(lab, content, below, work);
+  const href = (page: string): string => `#/lab/${lab.id}/${page}`;
+  const destination = destinationOf(content, anchor) ??
+    destinationOf(content, lastPlaceIn(lab.id)?.page) ?? { page: content.pages[0]?.id ?? 'api' };
+  const current = currentStep(lab, content, destination.page, trials);
+  const panes = usePanes(lab.id, destination.page, (asked) => trials.wanted(asked));
+  // The open file, and the last step that the editor and the choice of tests have moved to.
+  const file = useMemory(`file/${lab.id}`, { path: lab.entry, step: '' });
+  const [opened, setOpened] = useState<Opened>({ path: file.get().path });
+  const [justDone, setJustDone] = useState<readonly string[]>([]);
+  const [solution, showSolution] = useState<Files>();
+  const open = (next: Opened): void => {
+    setOpened(next);
+    file.note({ path: next.path });
+    if (next.isQuiet !== true) panes.turnTo('code');
+  };
+  const run = async (change: Partial<Choice> = {}): Promise<void> => {
+    trials.choose(change);
+    panes.turnTo('code');
+    setJustDone([]);
+    const { scope } = { ...trials.choice, ...change };
+    const finished = await trials.start(current?.step);
+    if (finished === undefined) return;
+    setJustDone(finished.steps);
+    // A step's text stays in view, unless the student has the timeline open anyway.
+    const failed = scope !== STEP || panes.sideNow() === 'run' ? failureToShow(finished.run) : undefined;
+    panes.setRun(failed);
+    if (finished.parts.length > 0 && failed === undefined)
+      location.hash = href(`done-${finished.parts.at(-1)}`);
+    else if (finished.steps.length > 0 && failureToShow(finished.run) === undefined) panes.turnTo('page');
+  };
+  useLayoutEffect(() => {
+    saveLastPlace(lab.id, destination.page, current?.step.id);
+    const isEntered = destination.page === current?.id || file.get().step === '';
+    if (isEntered && current !== undefined && file.get().step !== current.id) {
+      file.note({ step: current.id });
+      trials.choose({ scope: STEP, seed: undefined });
+      const start = trials.achieved.steps.includes(current.step.id)
+        ? undefined
+        : startOfWork(current, work.files());
+      if (start !== undefined) open({ ...start, isQuiet: true });
+    }
+    if (anchor === destination.page) return;
+    // A link to a heading or to the hints has done its job. From here on, Back and reload restore the scroll position.
+    if (destination.target !== undefined) panes.turnTo('page');
+    location.replace(href(destination.page));
+  }, [anchor]);
+  const bench: Bench = {
+    lab,
+    content,
+    work,
+    trials,
+    current,
+    justDone,
+    solution,
+    open,
+    showSolution,
+    href,
+    run: (change) => void run(change),
+    showTimeline: (asked) => (panes.setRun(asked), panes.turnTo('run')),
+  };
+  return (
+    <BenchContext.Provider value={bench}>
+      <Layout panes={panes} destination={destination} opened={opened} />
+    </BenchContext.Provider>
+  );
+}
+
+/** Returns the open step. On any other page, it's the last step that was open, or the next one if that is done. */
+function currentStep(
+  lab: LabSummary,
+  content: LabContent,
+  page: string,
+  { achieved }: Trials,
+): StepPage | undefined {
+  const steps = stepPages(content);
+  const left = steps.filter(({ step }) => !achieved.steps.includes(step.id));
+  const last = lastPlaceIn(lab.id)?.step;
+  return (
+    steps.find(({ id }) => id === page) ??
+    left.find(({ step }) => step.id === last) ??
+    left[0] ??
+    steps.at(-1)
+  );
+}
+
+/** The share of the window that each pane has, in percent. A timeline and a failure need more room. */
+const SIZES = { page: 40, run: 56, results: 27, failure: 42 };
+
+function Layout(props: {
+  readonly panes: Panes;
+  readonly destination: Destination;
+  readonly opened: Opened;
+}): VNode {
+  const { panes, destination, opened } = props;
+  const { content, trials, current, run, open } = useBench();
+  const sizes = useMemory('sizes', SIZES);
+  const left = panes.side === 'run' ? 'run' : 'page';
+  const lower = useRef<'results' | 'failure'>('results');
+  const tests = testsIn(partsIn(content, trials.choice.scope, current?.step));
+  // The controls must not move while the tests run.
+  if (trials.run?.isRunning !== true)
+    lower.current = tests.some((test) => trials.results[test]?.status === 'fail') ? 'failure' : 'results';
+  const toEditor = (): void => open({ path: opened.path });
+  useShortcuts({ Enter: () => run(), e: toEditor });
+  return (
+    <main
+      class={`workbench side-${panes.side} ${panes.isOnCode ? 'on-code' : ''}`}
+      style={`--side: ${sizes.get()[left]}%; --results: ${sizes.get()[lower.current]}%`}
+    >
+      <button type="button" class="skip" tabIndex={1} onClick={toEditor}>
+        {say('Skip to the editor')}
+      </button>
+      <Header panes={panes} />
+      <Page destination={destination} />
+      {panes.side === 'contents' && <Contents page={destination.page} onClose={() => panes.turnTo('page')} />}
+      <div class="timeline">
+        {panes.wanted !== undefined && <RunPane key={panes.wanted} wanted={panes.wanted} />}
+      </div>
+      <Splitter
+        label={say('Width of the handout')}
+        along="x"
+        size={sizes.get()[left]}
+        onResize={(size = SIZES[left]) => sizes.set({ [left]: size })}
+      />
+      <div class="code">
+        <CodePane opened={opened} />
+        <Splitter
+          label={say('Height of the results')}
+          along="y"
+          size={sizes.get()[lower.current]}
+          onResize={(size = SIZES[lower.current]) => sizes.set({ [lower.current]: size })}
+        />
+        <Controls />
+        <Results onHints={() => panes.turnTo('page')} />
+      </div>
+    </main>
+  );
+}
+
+/** Handles keys that are pressed with Ctrl or Cmd anywhere on the page, unless the editor has used them. */
+function useShortcuts(actions: Readonly<Record<string, () => void>>): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const action = Object.hasOwn(actions, event.key) ? actions[event.key] : undefined;
+      if (action === undefined || !(event.ctrlKey || event.metaKey) || event.altKey || event.defaultPrevented)
+        return;
+      if (document.querySelector('dialog[open]') !== null) return;
+      event.preventDefault();
+      action();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  });
+}

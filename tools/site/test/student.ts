@@ -1,0 +1,145 @@
+import type { KeyInput } from 'puppeteer-core';
+import type { Tab } from './tab.ts';
+
+/** Text that a student finds in a file, and what they type over it. */
+export type Edit = readonly [path: string, find: string, type: string];
+
+/** What a student writes for Raft's steps, each on top of the one before. The handout has the code for step 0.1. */
+export const RAFT_STEPS: Readonly<Record<'0.2' | '1' | '2' | '3', readonly Edit[]>> = {
+  '0.2': [
+    ['rpc.ts', 'interface RequestVoteArgs {', 'interface RequestVoteArgs {\n  readonly candidateId: string;'],
+    [
+      'raft.ts',
+      'const votes = 1; // its own',
+      `this.role = 'candidate';
+    this.votedFor = this.host.id;
+    const term = this.currentTerm;
+    let votes = 1;
+    for (const peer of this.peers.values())
+      peer.requestVote({ term, candidateId: this.host.id }).then((reply) => {
+        if (!reply.voteGranted || this.role !== 'candidate') return;
+        if (++votes > (this.peers.size + 1) / 2) this.lead();
+      }, () => {});`,
+    ],
+    [
+      'raft.ts',
+      "throw new NotImplemented('Raft part A: RequestVote');",
+      `if (args.term > this.currentTerm)
+      [this.currentTerm, this.role, this.votedFor] = [args.term, 'follower', undefined];
+    const voteGranted = args.term === this.currentTerm && (this.votedFor ?? args.candidateId) === args.candidateId;
+    if (voteGranted) this.votedFor = args.candidateId;
+    return { term: this.currentTerm, voteGranted };`,
+    ],
+  ],
+  '1': [
+    [
+      'raft.ts',
+      'host.clock.after(host.random.integer(300, 600), () => this.standForElection());',
+      'this.wait();',
+    ],
+    [
+      'raft.ts',
+      'this.currentTerm += 1;',
+      "this.wait();\n    if (this.role === 'leader') return;\n    this.currentTerm += 1;",
+    ],
+    [
+      'raft.ts',
+      'if (voteGranted) this.votedFor',
+      'if (voteGranted) this.wait();\n    if (voteGranted) this.votedFor',
+    ],
+    [
+      'raft.ts',
+      'this.options.onLeader?.(this.currentTerm);',
+      `this.options.onLeader?.(this.currentTerm);
+    this.beat(this.currentTerm);
+  }
+
+  timer: { cancel(): void } | undefined;
+
+  wait(): void {
+    this.timer?.cancel();
+    this.timer = this.host.clock.after(this.host.random.integer(300, 600), () => this.standForElection());
+  }
+
+  beat(term: number): void {
+    if (this.role !== 'leader' || this.currentTerm !== term) return;
+    for (const peer of this.peers.values()) peer.appendEntries({ term }).catch(() => {});
+    this.host.clock.after(100, () => this.beat(term));`,
+    ],
+    [
+      'raft.ts',
+      "throw new NotImplemented('Raft part A: AppendEntries, as a heartbeat');",
+      'this.wait(); // a heartbeat\n    return { term: this.currentTerm, success: true };',
+    ],
+  ],
+  '2': [
+    [
+      'raft.ts',
+      'this.wait(); // a heartbeat',
+      `this.see(args);
+    if (args.term < this.currentTerm) return { term: this.currentTerm, success: false };
+    this.role = 'follower';
+    this.wait();`,
+    ],
+    [
+      'raft.ts',
+      'appendEntries({ term }).catch(',
+      'appendEntries({ term }).then((reply) => this.see(reply), ',
+    ],
+    [
+      'raft.ts',
+      'wait(): void {',
+      `see({ term }: { term: number }): void {
+    if (term > this.currentTerm) [this.currentTerm, this.role, this.votedFor] = [term, 'follower', undefined];
+  }
+
+  wait(): void {`,
+    ],
+  ],
+  '3': [
+    [
+      'raft.ts',
+      'if (!reply.voteGranted ||',
+      'this.see(reply);\n        if (term !== this.currentTerm || !reply.voteGranted ||',
+    ],
+  ],
+};
+
+/** Presses a key while holding another. */
+export async function chord({ page }: Tab, held: 'Control' | 'Meta', key: KeyInput): Promise<void> {
+  await page.keyboard.down(held);
+  await page.keyboard.press(key);
+  await page.keyboard.up(held);
+}
+
+/** Selects a text with the editor's search. */
+export async function find(tab: Tab, path: string, text: string): Promise<void> {
+  await tab.click(path, '//*[contains(@class, "file-tabs")]');
+  await tab.page.waitForSelector(`.cm-content[aria-label="${path}"]:focus`);
+  await chord(tab, 'Control', 'f');
+  await tab.page.waitForSelector('.cm-search input:focus');
+  await tab.page.keyboard.sendCharacter(text);
+  // The search field reads its text when a key goes up.
+  for (const key of ['End', 'Enter', 'Escape'] as const) await tab.page.keyboard.press(key);
+}
+
+/** Makes the edits in the editor. */
+export async function write(tab: Tab, edits: readonly Edit[]): Promise<void> {
+  for (const [path, old, text] of edits) {
+    await find(tab, path, old);
+    await tab.page.keyboard.sendCharacter(text);
+  }
+}
+
+/** Presses the step's own button, and returns the results once the tests have ended. */
+export async function testStep(tab: Tab): Promise<string> {
+  await tab.page.click('.test-step');
+  await tab.page.waitForSelector('.results progress');
+  return ended(tab);
+}
+
+/** Waits until no tests are running, and returns the results. */
+export async function ended(tab: Tab): Promise<string> {
+  await tab.page.waitForFunction(`!document.querySelector('.results progress')`);
+  return String(await tab.page.evaluate(`document.querySelector('.results').textContent`));
+}
