@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { vocabulary as paxos } from '../../../labs/paxos/src/vocabulary.ts';
 import { RAFT } from '../../../labs/raft/src/words.ts';
 import { vocabulary as zab } from '../../../labs/zab/src/vocabulary.ts';
+import { vocabulary as go } from '../../go/src/run/vocabulary.ts';
 import { translate } from '../src/language/translate.ts';
 
 describe.each([
@@ -20,4 +21,17 @@ describe.each([
     const sentence = inVocabulary(RAFT.say('becomes leader', { term: 3 }), vocabulary);
     expect(translate(sentence, 'zh-CN')).toBe(chinese);
   });
+});
+
+it('messages about a Go solution have no names from TypeScript', () => {
+  // Our adapter keeps these parts of the contract for the solution.
+  const ofAdapter = /onLeader|^no (?:Raft|method)$|^apply in apply$|^shared object$/;
+  const left = Object.entries(RAFT.english).filter(([id, words]) => {
+    const text = reword(words, go.words);
+    return (
+      !ofAdapter.test(id) &&
+      /\b(?:start|status|snapshot)\(\)|await\b|promise|onLeader|factory|apply (?:got|was)/.test(text)
+    );
+  });
+  expect(left).toEqual([]);
 });

@@ -7,6 +7,7 @@ import type { BootContext, Judge, Lab, ScriptWorld, Test, Violation } from '@loc
 import { failing, judged, noCrash, underRule, type GoFailed } from './run/judging.ts';
 import { RaftPeer, type Run, type SlowStart } from './run/raft-peer.ts';
 import { sizeInGob } from './run/state.ts';
+import { vocabulary } from './run/vocabulary.ts';
 
 type World = ScriptWorld<Driver>;
 
@@ -31,6 +32,7 @@ const NEEDS_STATUS = /^(?:term monotonicity|leader completeness|election needs a
 export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, Seen> {
   return {
     ...lab,
+    traceHints: { ...lab.traceHints, vocabulary },
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     scenarios: (lab.scenarios ?? []).map(adaptTest),
@@ -59,6 +61,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
           apply,
           ignoresOld,
           fail,
+          show: context.show,
         }).boot();
       const settings = { ...context.settings, ...(edition === '2020' ? { snapshots: false } : {}) };
       const observe = (seen: RaftSeen): void => {

@@ -8,7 +8,7 @@ export const leaderFailure = defineTest<Cluster>({
   title: 'Failure of leaders',
   about:
     'The leader is disconnected, and the other two servers continue. Then the second leader is ' +
-    'disconnected too. From then on, nothing may be committed, even if start() accepts a command (Raft ' +
+    'disconnected too. From then on, nothing may be committed, even if a leader accepts a command (Raft ' +
     '§5.3, §5.4).',
   points: 2,
   servers: 3,

@@ -31,7 +31,7 @@ const SCRIPTED: ReadonlySet<TraceKind> = new Set(['boot', 'control', 'fault', 'n
 
 /** Matches the parts of a node's state that the harness tracks itself. */
 const OF_HARNESS =
-  /^(timers|writing|disk|network|machine|operations|message|applied|inspect|confirmed|returned)\//;
+  /^(timers|writing|disk|network|machine|operations|message|applied|inspect|fields|entries|confirmed|returned)\//;
 
 /** Groups a trace into work items, and links each work item to its cause. */
 export class Works {

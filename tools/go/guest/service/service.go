@@ -38,7 +38,8 @@ func watch(raft Stateful) {
 		default:
 		}
 	}
-	bridge.Emit(bridge.OutBooted, 0, 0, 0, "", nil)
+	address, typ := bridge.Addresses(raft)
+	bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
 	look := func() {
 		term, isLeader := raft.GetState()
 		bridge.Emit(bridge.OutStatus, term, bridge.Bit(isLeader), 0, "", nil)

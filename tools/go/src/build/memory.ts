@@ -1,3 +1,5 @@
+import { Unbuildable } from '../source/workspace.ts';
+
 const MEMORY_SECTION = 5;
 const PAGES_PER_MIB = 16;
 
@@ -8,6 +10,10 @@ export function withMemoryLimit(module: Buffer, mib: number): Buffer {
     if (module[at] === MEMORY_SECTION) {
       // The section has the number of memories, a flag for a maximum, and the initial size.
       const [initial] = readNumber(module, from + 2);
+      if (initial >= mib * PAGES_PER_MIB)
+        throw new Unbuildable(
+          `The global variables need more than the ${mib} MiB of memory that a server has.`,
+        );
       const body = [1, 1, ...writeNumber(initial), ...writeNumber(mib * PAGES_PER_MIB)];
       const section = Buffer.from([MEMORY_SECTION, body.length, ...body]);
       return Buffer.concat([module.subarray(0, at), section, module.subarray(from + size)]);

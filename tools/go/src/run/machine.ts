@@ -5,6 +5,7 @@ interface Exports {
   readonly memory: { readonly buffer: ArrayBuffer };
   _initialize(): void;
   step(): void;
+  describe(type: number): void;
 }
 
 declare const WebAssembly: {
@@ -86,6 +87,16 @@ export class Machine {
   /** The size of the memory, in bytes. */
   get size(): number {
     return this.#memory.length;
+  }
+
+  /** The memory, for reading between two steps. */
+  get bytes(): Buffer {
+    return this.#memory;
+  }
+
+  /** Makes the program emit the layout of the type at this address. */
+  describe(type: number): void {
+    this.#go.describe(type);
   }
 
   /** Starts Go's runtime and runs the `init` functions. */

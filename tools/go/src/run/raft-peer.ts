@@ -1,6 +1,7 @@
 import type { Apply, ApplyMessage, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
 import type { RaftStatus, StartResult, Timer } from '@lockstep/api';
 import type { Judged } from './judging.ts';
+import type { Show } from './fields.ts';
 import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { GoServer } from './server.ts';
 import { Watchdog, type Fail } from './watchdog.ts';
@@ -39,6 +40,7 @@ export interface PeerSetup extends RaftOptions {
   /** The tester of 2021 ignores commands and snapshots that its service already has. */
   readonly ignoresOld: boolean;
   readonly fail: Fail;
+  readonly show: Show | undefined;
 }
 
 /** What `Snapshot` gets. The service needs the index and the term at boot, and a Go Raft doesn't deliver them then. */
@@ -69,6 +71,7 @@ export class RaftPeer implements Raft {
     this.#setup = setup;
     this.#watchdog = new Watchdog(host, setup.fail, () => this.#go.blocked());
     this.#go = new GoServer(program, host, servers, {
+      show: setup.show,
       output: (message) => this.#output(message),
       stepped: (isLooking) => this.#stepped(isLooking),
       crashed: (error, frames) => this.#watchdog.crashed(error, frames),

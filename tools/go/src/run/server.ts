@@ -1,4 +1,5 @@
 import type { Host, NodeId, RpcError, Timer } from '@lockstep/api';
+import { Fields, type Show } from './fields.ts';
 import { Exit, Machine } from './machine.ts';
 import { INPUT, MEMORY_MIB, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { blockedGoroutines, ownFrames } from './stacks.ts';
@@ -13,6 +14,8 @@ export interface Listener {
   crashed(error: string, frames: readonly string[]): void;
   /** Returns the scope for an RPC such as `Raft.RequestVote`. The default is the server's own `Host`. */
   hostFor?(method: string): Host;
+  /** Puts the fields of the solution's struct on the page of a recorded run. */
+  readonly show?: Show | undefined;
 }
 
 type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: number }) => Promise<unknown>>;
@@ -38,6 +41,7 @@ export class GoServer {
   readonly #servers: readonly NodeId[];
   readonly #listener: Listener;
   readonly #go: Machine;
+  readonly #fields: Fields | undefined;
   readonly #services = new Map<Host, Service>();
   readonly #replies = new Map<number, (reply: unknown) => void>();
   /** Output commit: whatever the program emits after a save waits until that save is durable. */
@@ -62,6 +66,7 @@ export class GoServer {
     // Shrinking may set every draw to zero, and even then all boots of all machines must differ.
     const own = Number.parseInt(host.id, 36) + Math.round(host.clock.now() * 1000) * 2 ** 16;
     this.#random = (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(own, 0x9e3779b9)) | 1;
+    this.#fields = listener.show && new Fields(program, listener.show);
     this.#go = Machine.for(program, host.id, {
       output: (message) => this.#output(message),
       wantsLook: () => this.#wantsLook(),
@@ -127,7 +132,7 @@ export class GoServer {
     if (go.isInside || this.#dump !== undefined) return;
     const worldNs = Math.round(clock.now() * 1e6) + 1e6;
     go.nowNs = Math.max(go.nowNs, worldNs);
-    if (!this.#guarded(() => go.step())) return;
+    if (!this.#guarded(() => this.#stepAndShow())) return;
     const earliestNs = this.#isIdle ? go.nowNs + IDLE_NS : 0;
     this.#print();
     this.#write();
@@ -144,6 +149,15 @@ export class GoServer {
     };
     this.#timer =
       dueNs === Infinity ? undefined : { dueNs, timer: clock.after((dueNs - worldNs) / 1e6, fire) };
+  }
+
+  /** The fields matter most after a panic. */
+  #stepAndShow(): void {
+    try {
+      this.#go.step();
+    } finally {
+      this.#fields?.show(this.#go.bytes);
+    }
   }
 
   /** Returns false if the program has ended. */
@@ -205,6 +219,7 @@ export class GoServer {
       case OUTPUT.dropped:
         return this.#host.log.warn(`labgob drops the field ${name}, because its name isn't capitalized`);
       default:
+        if (kind === OUTPUT.booted) this.#fields?.watch(a, message.b);
         if (kind === OUTPUT.booted) for (const [host, service] of this.#services) host.serve(service);
         return this.#listener.output(message);
     }

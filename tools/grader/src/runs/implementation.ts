@@ -130,8 +130,8 @@ export class ReferenceShelf {
     return layers;
   }
 
-  /** Loads the lab's reference on top of reference layers. */
-  async load(lab: LabInfo): Promise<Loaded> {
+  /** Loads the lab's reference on top of reference layers. It's in TypeScript, whatever the submission's language. */
+  async load({ dialect: _, ...lab }: LabInfo): Promise<Loaded> {
     const [bundle, layers] = [await this.bundle(lab.id), await this.layersOf(lab)];
     return { lab, source: { kind: 'reference' }, bundle, layers, suites: [] };
   }

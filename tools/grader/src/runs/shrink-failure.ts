@@ -57,6 +57,8 @@ export async function shrinkFailure(
 
 /** Returns the same lab and suites, but with the reference implementations. The students' edition has no reference. */
 async function withReferences(loaded: Loaded): Promise<Loaded | undefined> {
+  // In another language, the servers have other names, so the reference couldn't follow the same choices.
+  if (loaded.lab.dialect !== undefined) return undefined;
   const built = await buildReference(loaded.lab);
   if (!built.ok) return undefined;
   const layers = Object.entries(loaded.layers).map(

@@ -23,6 +23,8 @@ const TITLES: Readonly<Record<string, string>> = {
   operations: 'Waits for',
   log: 'Log',
   inspect: 'From inspect()',
+  fields: 'Fields',
+  entries: 'Elements',
   applied: 'Applied entries',
   confirmed: 'Last confirmed write',
   returned: 'Last read',
@@ -51,6 +53,8 @@ function byNumber(a: string, b: string): number {
 /** These groups come after the lab's own, in this order. */
 const LAST = [
   'inspect',
+  'fields',
+  'entries',
   'log',
   'applied',
   'confirmed',
@@ -220,7 +224,7 @@ interface GroupProps extends Pick<CardProps, 'held' | 'before' | 'atUs'> {
 function Group({ group, names, held, before, atUs }: GroupProps): VNode {
   const sorted = [...names].sort(byNumber);
   const [showsAll, setShowsAll] = useState(false);
-  const hidden = showsAll ? 0 : Math.max(0, sorted.length - MAX_VALUES);
+  const hidden = showsAll || group === 'fields' ? 0 : Math.max(0, sorted.length - MAX_VALUES);
   const title = TITLES[group];
   return (
     <>

@@ -8,8 +8,20 @@ const PROMISES = {
   投票: '作出承诺',
 };
 
-/** The Paxos and Zab terms that replace Raft's terms. */
+/** The terms of Paxos, Zab and MIT's lab in Go that replace those of the Raft lab. */
 export const VOCABULARIES: Translations['vocabularies'] = {
+  go: {
+    'start()': 'Start()',
+    'status()': 'GetState()',
+    'snapshot()': 'Snapshot()',
+    apply: 'applyCh',
+    '调用 apply 时': '发送到 applyCh 的消息中，',
+    '，Raft 只需通过 onLeader 告知新的任期': '',
+    工厂函数: 'Make ',
+    '之后的任何一次 await 期间': '每次释放锁之后，',
+    '每次 await 之后': '每次重新获得锁之后',
+    'promise 一直没有完成': 'goroutine 一直被阻塞',
+  },
   paxos: {
     ...PROMISES,
     '一个任期最多只有一个领导者，所以服务器在同一任期内不能投两次票，重启后也不行。':

@@ -1,0 +1,60 @@
+package bridge
+
+import (
+	"reflect"
+	"unsafe"
+
+	"lockstep/codec"
+)
+
+// The host shows a solution's fields by reading the instance's memory, so looking can't change a run. It asks a separate
+// instance for the layouts of the types, which have the same addresses in every instance. See fields.ts.
+
+type layout struct {
+	Kind, Name, Package string
+	Size, Element       uintptr
+	Length              int
+	Fields              []fieldLayout
+}
+
+type fieldLayout struct {
+	Name         string
+	Offset, Type uintptr
+}
+
+// Addresses returns the address that a pointer holds, and the address of the type that it points to.
+func Addresses(pointer any) (value, typ int) {
+	v := reflect.ValueOf(pointer)
+	if v.Kind() != reflect.Pointer {
+		return 0, 0
+	}
+	return int(v.Pointer()), int(addressOf(v.Type().Elem()))
+}
+
+func addressOf(t reflect.Type) uintptr { return reflect.ValueOf(t).Pointer() }
+
+//go:wasmexport describe
+func describe(address uint32) {
+	// An interface starts with the address of its type.
+	var holder any
+	*(*uintptr)(unsafe.Pointer(&holder)) = uintptr(address)
+	t := reflect.TypeOf(holder)
+	described := layout{Kind: t.Kind().String(), Name: t.String(), Package: t.PkgPath(), Size: t.Size()}
+	switch t.Kind() {
+	case reflect.Array:
+		described.Element, described.Length = addressOf(t.Elem()), t.Len()
+	case reflect.Pointer, reflect.Slice:
+		described.Element = addressOf(t.Elem())
+	case reflect.Map:
+		described.Element = uintptr(address)
+	case reflect.Interface:
+		described.Length = t.NumMethod()
+	case reflect.Struct:
+		for i := range t.NumField() {
+			f := t.Field(i)
+			described.Fields = append(described.Fields, fieldLayout{f.Name, f.Offset, addressOf(f.Type)})
+		}
+	}
+	text, _ := codec.Append(nil, described)
+	Emit(OutText, 0, 0, 0, "", text)
+}

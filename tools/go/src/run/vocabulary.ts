@@ -1,0 +1,19 @@
+import type { Vocabulary } from '@lockstep/test-harness/suite';
+
+/** Replaces the names of the TypeScript contract in messages with those of MIT's lab. */
+export const vocabulary: Vocabulary = {
+  name: 'go',
+  words: {
+    'start()': 'Start()',
+    'status()': 'GetState()',
+    'snapshot()': 'Snapshot()',
+    'apply was called with': 'applyCh received',
+    'apply got': 'applyCh received',
+    'snapshot to apply first': 'snapshot to applyCh first',
+    'the factory must not wait for apply': 'Make must not wait for applyCh',
+    ' when onLeader is called': '',
+    'during any later await': 'whenever you release the lock',
+    'after each await': 'each time you take the lock',
+    'promise that never settled': 'goroutine that is blocked',
+  },
+};

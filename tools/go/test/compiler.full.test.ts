@@ -1,0 +1,109 @@
+import { MissingCompiler, type BuildOutcome } from '@lockstep/test-harness/runner';
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { compile, CompilerStopped } from '../src/build/compile.ts';
+import { askGo, findToolchain } from '../src/build/toolchain.ts';
+import { go } from '../src/index.ts';
+import { exampleFiles, hasGo, sourcesOf } from './example.ts';
+
+const FIRST_BUILD = { timeout: 300_000 };
+
+function buildWith(files: Readonly<Record<string, string>>): Promise<BuildOutcome> {
+  return go.build(sourcesOf({ ...exampleFiles(), ...files }), { id: 'raft' });
+}
+
+const extra = (text: string): Record<string, string> => ({ 'raft1/extra.go': `package raft\n${text}\n` });
+
+describe('the compiler', FIRST_BUILD, () => {
+  beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
+
+  it.each([
+    ['cgo', extra('// int one() { return 1; }\nimport "C"'), 'raft1/extra.go uses cgo'],
+    ['assembly', extra('func sum(a, b int) int'), "can't be written in assembly"],
+    ['a download', extra('import _ "example.org/zap"'), 'run "go mod vendor" first'],
+    [
+      'a module outside the folder',
+      {
+        ...extra('import _ "example.org/zap"'),
+        'go.mod': 'module example\ngo 1.22\nreplace example.org/zap => ../zap\n',
+      },
+      'follows no "replace" out of the folder',
+    ],
+    [
+      'an embedded file',
+      extra('import _ "embed"\n//go:embed ../../notes.txt\nvar notes string'),
+      "raft1/extra.go:3: Lockstep doesn't allow //go:embed",
+    ],
+    ['a function of the host', extra('//go:wasmimport env now\nfunc now() int64'), 'allow //go:wasmimport'],
+    [
+      'a function of the runtime',
+      extra('import _ "unsafe"\n//go:linkname now runtime.nanotime\nfunc now() int64'),
+      'allow //go:linkname',
+    ],
+    ["one of Lockstep's packages", extra('import _ "lockstep/bridge"'), "which isn't in the folder"],
+    ['an internal package', extra('import _ "internal/abi"'), 'use of internal package'],
+    [
+      'more data than a server has memory',
+      extra('var table [200 << 20]byte\nfunc init() { table[len(table)/2]++ }'),
+      'MiB',
+    ],
+  ])('refuses %s', async (_, files, message) => {
+    expect(await buildWith(files)).toEqual({
+      ok: false,
+      code: 'syntax',
+      message: expect.stringContaining(message),
+    });
+  });
+
+  it('uses a vendor folder, but runs no generator and switches to no other toolchain', async () => {
+    const mark = join(mkdtempSync(join(tmpdir(), 'lockstep-go-test-')), 'generated');
+    const outcome = await buildWith({
+      ...extra(`import "example.org/zap"\n//go:generate touch ${mark}\nvar _ = zap.Level`),
+      'go.mod': 'module example\ngo 1.99\ntoolchain go1.99.0\nrequire example.org/zap v1.0.0\n',
+      'vendor/example.org/zap/zap.go': 'package zap\nconst Level = 1\n',
+    });
+    expect([outcome.ok, existsSync(mark)]).toEqual([true, false]);
+  });
+
+  it.skipIf(!existsSync('/usr/bin/prlimit')).each([
+    ['CPU time', { dataMb: 4096, cpuSeconds: 1 }],
+    ['memory', { dataMb: 200, cpuSeconds: 20 }],
+  ])('is stopped at its limit of %s', async (_, limits) => {
+    const lines = Array.from(
+      { length: 60_000 },
+      (__, i) => `func f${i}(a []int) { for i := range a { a[i] += ${i} } }`,
+    );
+    const workspace = new Map([
+      ['go.mod', 'module big\ngo 1.24\n'],
+      ['main.go', `package main\nfunc main() {}\n${lines.join('\n')}\n`],
+    ]);
+    const error: unknown = await compile(workspace, findToolchain(), { ...limits, fileMb: 256 }).catch(
+      (thrown: unknown) => thrown,
+    );
+    expect(error).toEqual(
+      new CompilerStopped(
+        `The compiler was stopped. It may use ${limits.cpuSeconds} s of CPU time and ${limits.dataMb} MiB of memory.`,
+      ),
+    );
+  });
+
+  it("doesn't blame a solution if the installation has no compiler", async () => {
+    const root = mkdtempSync(join(tmpdir(), 'lockstep-go-test-'));
+    await expect(compile(new Map(), { ...findToolchain(), root })).rejects.toThrow(MissingCompiler);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('an unusable Go', () => {
+  it.each([
+    ['echo go1.21.5; echo /go', 'The "go" on the PATH is go1.21.5.'],
+    ['echo; echo /go', 'is go1.15 or older.'],
+    ['echo "cannot find GOROOT" >&2; exit 2', '"go env" failed: cannot find GOROOT'],
+    ['echo go1.25.0; echo /nowhere', 'The standard library is missing from /nowhere.'],
+  ])('that does "%s" is named as the cause', (script, cause) => {
+    const folder = mkdtempSync(join(tmpdir(), 'lockstep-go-test-'));
+    writeFileSync(join(folder, 'go'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    expect(() => askGo({ PATH: folder })).toThrow(cause);
+  });
+});
