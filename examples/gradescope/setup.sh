@@ -2,12 +2,19 @@
 # Gradescope runs this once, when it builds the autograder's image.
 set -euo pipefail
 root=${AUTOGRADER:-/autograder}
+# To accept Go submissions, name a release from https://go.dev/dl here, such as go1.26.3.
+go_release=
 
 if ! node -e 'process.exit(process.versions.node.split(".")[0] >= 20 ? 0 : 1)' 2>/dev/null; then
   apt-get update
   apt-get install -y --no-install-recommends npm
   npm install --global node@20.20.2
   hash -r
+fi
+
+if [ -n "$go_release" ]; then
+  curl -fsSL "https://go.dev/dl/$go_release.linux-$(dpkg --print-architecture).tar.gz" | tar -xz -C /usr/local
+  ln -sf /usr/local/go/bin/go /usr/local/bin/go
 fi
 
 mkdir -p "$root/lockstep"
@@ -19,3 +26,5 @@ trial=$(mktemp -d)
 cp -R labs/*/starter/. "$trial"
 npx lockstep grade "$trial" --config "$root/source/grading.yaml" --seeds 1 --jobs 1 --out "$trial/graded"
 rm -r "$trial"
+# The first build compiles Go's standard library.
+if [ -n "$go_release" ]; then npx lockstep test raft --impl tools/go/example --test raft/A/initial-election --seeds 1; fi

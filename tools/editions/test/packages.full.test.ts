@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -16,6 +17,15 @@ import {
   run,
   stateOf,
 } from './installed.ts';
+
+const GO_EXAMPLE = join(REPO_ROOT, 'tools/go/example');
+const hasGo = spawnSync('go', ['version']).status === 0;
+
+async function expectGoToPass(project: string): Promise<void> {
+  const one = ['--test', 'raft/A/initial-election', '--seeds', '1'];
+  const { output } = await lockstep(project, 'test', 'raft', '--impl', GO_EXAMPLE, ...one);
+  expect(output).toContain('1 of 1 test passed');
+}
 
 let tarball = '';
 
@@ -63,6 +73,16 @@ describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, (
     expect(stateOf(join(project, 'node_modules/lockstep'))).toEqual(before);
   });
 
+  it("tests a solution in Go, and so does the students' edition", async (context) => {
+    context.skip(!hasGo, "Go isn't installed");
+    const teacher = await projectWith(tarball);
+    await expectGoToPass(teacher);
+    await lockstep(teacher, 'course', 'course', '--labs', 'raft');
+    const course = join(teacher, 'course');
+    await install(course);
+    await expectGoToPass(course);
+  });
+
   // npm first installs all dependencies of a checkout, which takes longer than everything else here.
   it('works the same when installed from the git URL, including in scripts', async () => {
     const project = await projectWith(`git+file://${REPO_ROOT}`);
@@ -71,6 +91,7 @@ describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, (
     writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', scripts: { test } }));
     expect(await run(project, 'npm', ['test'])).toMatchObject({ status: 0 });
     expect(Object.keys(hashesIn(join(project, 'results.json')))).toContain('raft/A/re-election');
+    if (hasGo) await expectGoToPass(project);
     expect(await run(project, 'npx', ['--no-install', 'lockstep-cli', '--version'])).toMatchObject({
       status: 0,
     });

@@ -3,6 +3,7 @@ import type { KvImplementation } from '@lockstep/api';
 import type original from '@lockstep/lab-kv';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { BootContext, DrawnWorld, Test } from '@lockstep/test-harness/suite';
+import { vocabulary } from './run/vocabulary.ts';
 import { noCrash, underRule } from './run/judging.ts';
 import { Clerks } from './store/clerks.ts';
 import { CourseCluster, withoutCopies } from './store/cluster.ts';
@@ -20,6 +21,7 @@ let run = freshRun();
 export function adapt(lab: KvLab): KvLab {
   return {
     ...lab,
+    traceHints: { ...lab.traceHints, vocabulary },
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     searched: (lab.searched ?? []).map(adaptTest),

@@ -22,6 +22,8 @@ export interface OtherLanguage extends Pick<Loaded, 'lab' | 'bundle'> {
 export interface LanguageOptions {
   /** Prints what was recognized before the compiler starts, which can take a while. */
   readonly announce?: (sentence: string) => void;
+  /** Builds only from the submission's files, as the grader does. */
+  readonly isForGrader?: boolean;
   /** Set if the command supports only TypeScript. */
   readonly refusal?: UsageError | undefined;
 }
@@ -55,7 +57,7 @@ export async function loadOtherLanguage(
   lab: LabInfo,
   whole: LabInfo,
   impl: string,
-  { announce, refusal }: LanguageOptions = {},
+  { announce, refusal, isForGrader = false }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
   if (existsSync(join(impl, lab.entry))) return undefined;
   const path = withModule(impl);
@@ -70,7 +72,7 @@ export async function loadOtherLanguage(
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources)];
     for (const sentence of found) announce?.(visibleText(sentence));
-    const built = await language.build(read.sources, lab, { isOwn: true });
+    const built = await language.build(read.sources, lab, { isOwn: !isForGrader });
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));

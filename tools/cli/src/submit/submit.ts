@@ -28,7 +28,7 @@ export async function submit(
 ): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
   const path = resolve(folder ?? ownWork(lab));
-  const other = await loadOtherLanguage(lab, lab, path).catch((error: unknown) => {
+  const other = await loadOtherLanguage(lab, lab, path, { isForGrader: true }).catch((error: unknown) => {
     if (error instanceof BrokenWork) return error;
     throw error;
   });

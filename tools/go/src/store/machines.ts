@@ -26,6 +26,7 @@ export function programOn(
   const [raft, store] = [host.scope(RAFT_SCOPE), host.scope(STORE_SCOPE)];
   const watchdog = new Watchdog(host, failing(run, context), () => go.blocked());
   const go: GoServer = new GoServer(exports['program'] as string, raft, servers, {
+    show: context.show,
     output,
     stepped: (isLooking) => watchdog.stepped(isLooking),
     crashed: (error, frames) => watchdog.crashed(error, frames),

@@ -1,5 +1,6 @@
-import type { Job, Row, RunJobOptions } from '@lockstep/test-harness/runner';
+import type { Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
 import type { Engine, EngineOutcome } from './engine.ts';
+import { jobBase, ReferenceShelf } from './implementation.ts';
 
 /*
  * A run that loses its process may be the fault of the submission, or of the machine: a memory limit that is too low, a
@@ -37,7 +38,7 @@ function failed({ rows }: EngineOutcome, internalError: string): EngineOutcome {
 /** Repeats a run with the references. Returns what went wrong, if anything did. */
 async function controlRun(
   engine: Engine,
-  { lab, layers, references, suites, limits }: Job,
+  { lab: { dialect, ...lab }, layers, references, suites, limits }: Job,
   { test, seed }: Row,
   { signal }: RunJobOptions,
 ): Promise<string | undefined> {
@@ -49,7 +50,7 @@ async function controlRun(
   const control: Job = {
     lab,
     implementation: built.bundle,
-    layers: { ...layers, ...references },
+    layers: dialect === undefined ? { ...layers, ...references } : await referenceLayers(engine, lab),
     runs: [{ test, seed }],
     limits: ofOneRun,
     ...(suites === undefined ? {} : { suites }),
@@ -59,4 +60,9 @@ async function controlRun(
   const verdict = rows.find(hasNoTrace)?.verdict;
   if (verdict?.status !== 'fail') return isOfRun === true ? undefined : internalError;
   return `This machine can't run ${test}, even with the reference solution: ${verdict.message}`;
+}
+
+/** A submission in another language includes its lower layers, but the reference needs its own. */
+async function referenceLayers(engine: Engine, lab: LabInfo): Promise<Job['layers']> {
+  return jobBase(await new ReferenceShelf(engine, await engine.discoverLabs()).load(lab)).layers;
 }
