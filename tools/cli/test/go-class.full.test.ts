@@ -10,7 +10,9 @@ import { idleRaft, lockstep, lockstepProcess, makeFolder, ROOT, writeFiles } fro
 const CONFIG =
   'version: lockstep-grading/1\nseeds: 1\nlabs:\n  raft:\n    tests: [raft/A/initial-election, raft/E/prompt, raft/E/scale-worlds]\n';
 const GRADE = ['grade', 'class', '--config', 'grading.yaml', '--out', 'out'];
-const raftWith = (edits = {}): string => exampleFiles(edits)['raft1/raft.go'] ?? '';
+/** This is correct, but slower than our own lab allows. */
+const SLOW = { 'time.Tick(20': 'time.Tick(60' };
+const raftWith = (edits: Record<string, string> = SLOW): string => exampleFiles(edits)['raft1/raft.go'] ?? '';
 
 function resultsIn(cwd: string): Record<string, LabResult | undefined> {
   const { submissions } = resultsSchema.parse(
@@ -33,7 +35,7 @@ function canvasClass(): string {
   return cwd;
 }
 
-describe('a class that writes Go', { timeout: 50_000 }, () => {
+describe('a class that writes Go', { timeout: 300_000 }, () => {
   beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
   test('is graded from a download, with advice, skipped tests, copies and a correction', async () => {

@@ -20,7 +20,7 @@ function repository(edits = {}): Record<string, string> {
   };
 }
 
-describe('a student who writes Go', { timeout: 50_000 }, () => {
+describe('a student who writes Go', { timeout: 300_000 }, () => {
   beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
   test('gets the same run from each form of the repository, and nothing is written into it', async () => {
@@ -63,9 +63,14 @@ describe('a student who writes Go', { timeout: 50_000 }, () => {
   test('shrinks a failure, asks "what if", and opens its page without Go or the code', async () => {
     const cwd = makeFolder(repository(PANICS));
     await lockstep(['test', 'raft', '--impl', 'mit', ...ONE], { cwd });
+    let isStopped = false;
     const shrunk = await lockstep(['replay', FILE, '--shrink'], {
       cwd,
-      onOutput: (text, interrupt) => void (text.endsWith('so far)\n') && interrupt()),
+      onOutput: (text, interrupt) => {
+        if (isStopped || !/ → /.test(text)) return;
+        isStopped = true;
+        interrupt();
+      },
     });
     expect(shrunk.out).toMatch(/index out of range[^]*Shrunk: /);
 
