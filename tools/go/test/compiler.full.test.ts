@@ -67,10 +67,11 @@ describe('the compiler', FIRST_BUILD, () => {
     expect([outcome.ok, existsSync(mark)]).toEqual([true, false]);
   });
 
-  it.skipIf(!existsSync('/usr/bin/prlimit')).each([
+  it.for([
     ['CPU time', { dataMb: 4096, cpuSeconds: 1 }],
     ['memory', { dataMb: 200, cpuSeconds: 20 }],
-  ])('is stopped at its limit of %s', async (_, limits) => {
+  ] as const)('is stopped at its limit of %s', async ([, limits], context) => {
+    context.skip(!existsSync('/usr/bin/prlimit'), "prlimit isn't installed");
     const lines = Array.from(
       { length: 60_000 },
       (__, i) => `func f${i}(a []int) { for i := range a { a[i] += ${i} } }`,
@@ -95,7 +96,7 @@ describe('the compiler', FIRST_BUILD, () => {
   });
 });
 
-describe.skipIf(process.platform === 'win32')('an unusable Go', () => {
+describe('an unusable Go', () => {
   it.each([
     ['echo go1.21.5; echo /go', 'The "go" on the PATH is go1.21.5.'],
     ['echo; echo /go', 'is go1.15 or older.'],

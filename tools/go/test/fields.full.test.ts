@@ -18,7 +18,8 @@ const MORE_FIELDS = {
 type Raft struct {
 	more *extras`,
   'r.postpone()': `r.postpone()
-	r.more = &extras{owner: r, name: "né", wait: 1500 * time.Microsecond, seen: map[int]bool{2: true, -1: false}, last: Entry{3, 4}}
+	r.more = &extras{owner: r, name: "né", wait: 1500 * time.Microsecond, last: Entry{3, 4}}
+	r.more.seen = map[int]bool{2: true, -1: false}
 	r.more.dead.Store(-7)`,
 };
 

@@ -131,7 +131,8 @@ export class ReferenceShelf {
   }
 
   /** Loads the lab's reference on top of reference layers. It's in TypeScript, whatever the submission's language. */
-  async load({ dialect: _, ...lab }: LabInfo): Promise<Loaded> {
+  async load(adapted: LabInfo): Promise<Loaded> {
+    const { dialect: _, ...lab } = adapted;
     const [bundle, layers] = [await this.bundle(lab.id), await this.layersOf(lab)];
     return { lab, source: { kind: 'reference' }, bundle, layers, suites: [] };
   }
