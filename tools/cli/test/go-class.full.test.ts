@@ -3,7 +3,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { exampleFiles, hasGo, PANICS } from '../../go/test/example.ts';
+import { exampleFiles, PANICS } from '../../go/test/example-files.ts';
+import { hasGo } from '../../go/test/example.ts';
 import { RedisServer } from '../../queue/test/redis-server.ts';
 import { idleRaft, lockstep, lockstepProcess, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 

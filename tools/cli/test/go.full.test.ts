@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { exampleFiles, hasGo, PANICS } from '../../go/test/example.ts';
+import { exampleFiles, PANICS } from '../../go/test/example-files.ts';
+import { hasGo } from '../../go/test/example.ts';
 import { lockstep, lockstepProcess, makeFolder, writeFiles } from './run-cli.ts';
 
 const ONE = ['--test', 'raft/A/initial-election', '--seed', '1'];

@@ -6,7 +6,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { compile, CompilerStopped } from '../src/build/compile.ts';
 import { askGo, findToolchain } from '../src/build/toolchain.ts';
 import { go } from '../src/index.ts';
-import { exampleFiles, hasGo, sourcesOf } from './example.ts';
+import { exampleFiles, sourcesOf } from './example-files.ts';
+import { hasGo } from './example.ts';
 
 const FIRST_BUILD = { timeout: 300_000 };
 

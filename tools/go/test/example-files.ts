@@ -1,11 +1,7 @@
 import type { Sources } from '@lockstep/test-harness/load';
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-
-/** Tests that compile are skipped without Go. */
-export const hasGo = spawnSync('go', ['version']).status === 0;
 
 const read = (path: string): string => readFileSync(join(import.meta.dirname, '../example', path), 'utf8');
 

@@ -1,7 +1,8 @@
 import { discoverLabs, runJob, type Row } from '@lockstep/test-harness/runner';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { go } from '../src/index.ts';
-import { exampleFiles, hasGo, sourcesOf } from './example.ts';
+import { exampleFiles, sourcesOf } from './example-files.ts';
+import { hasGo } from './example.ts';
 
 const MORE_FIELDS = {
   '"sync"': '"sync"\n\t"sync/atomic"',
