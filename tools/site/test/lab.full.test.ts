@@ -115,13 +115,27 @@ describe.runIf(whyNot() === '')(`a lab in the browser${whyNot()}`, { timeout: 30
     await context.close();
     expect(tabs.splice(0).flatMap(({ errors }) => errors)).toEqual([]);
   });
-  describe('steps', () => steps());
-  describe('samples and ticks', () => samples());
-  describe('running tests', () => running());
-  describe('help', () => help());
-  describe('the editor', () => editor());
-  describe('places', () => places());
-  describe('layout', () => layout());
+  describe('steps', () => {
+    steps();
+  });
+  describe('samples and ticks', () => {
+    samples();
+  });
+  describe('running tests', () => {
+    running();
+  });
+  describe('help', () => {
+    help();
+  });
+  describe('the editor', () => {
+    editor();
+  });
+  describe('places', () => {
+    places();
+  });
+  describe('layout', () => {
+    layout();
+  });
 });
 
 function steps(): void {

@@ -9,7 +9,8 @@ export const GO: Translation<typeof ENGLISH> = {
   'no deadlock/Start': '{node} 的 Start() 已经阻塞了 {seconds} s',
   'contract/error': '{node} 上的 {operation} 返回了错误 {error}，clerk 不能把这种错误交给调用者',
   'contract/ErrMaybe':
-    '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的版本是 {found}。clerk 必须一直重试到有服务器回复为止，只有重试得到 ErrVersion 时才能返回 ErrMaybe。',
+    '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的版本是 {found}。' +
+    'clerk 必须一直重试到有服务器回复为止，只有重试得到 ErrVersion 时才能返回 ErrMaybe。',
   'contract/not OK': '既没有故障，也没有别的 clerk，带着当前版本的 Put 却没有返回 OK',
   'speed/slow':
     '每次 Put 平均耗时 {ms} ms，上限是 {limit} ms。请检查 Start() 是否不等下一次心跳就发送条目，以及从提交到回复之间有没有休眠。',

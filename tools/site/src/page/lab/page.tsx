@@ -26,7 +26,7 @@ export function Page({ destination }: { readonly destination: Destination }): VN
   const onward = isAside ? current : next;
   return (
     <div class="handout">
-      <div class="sheet" key={id} ref={sheet} tabIndex={-1} onScroll={savePlace} onToggleCapture={savePlace}>
+      <div class="sheet" key={id} ref={sheet} tabIndex={-1} onScroll={savePlace}>
         {page?.step !== undefined && <Step page={page as StepPage} />}
         {page !== undefined && page.step === undefined && (
           <>
@@ -99,6 +99,9 @@ function usePlace(
     // The link that had the focus is gone. The arrow keys should scroll the new page.
     if (!isFirst.current && !document.activeElement?.closest('.code')) element?.focus();
     isFirst.current = false;
+    // The event doesn't bubble.
+    element?.addEventListener('toggle', save, true);
+    return () => element?.removeEventListener('toggle', save, true);
   }, [page]);
   useLayoutEffect(() => {
     if (target === undefined) return;
