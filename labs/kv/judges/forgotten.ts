@@ -65,7 +65,9 @@ export function explainEvicted(
   const { lead, property } = violation;
   if (lead?.kind !== 'repeated' || maxClerks === undefined) return violation;
   const writes = writesOf(history);
-  const write = writes.find(({ input }) => input.op !== 'get' && lead.texts.includes(input.value));
+  const write = writes.find(
+    ({ input }) => input.op !== 'get' && (lead['texts'] as string[]).includes(input.value),
+  );
   if (write === undefined) return violation;
   const count = countOthers(writes, write.clerk, write.callMs, write.endMs ?? Infinity);
   if (count < maxClerks) return violation;

@@ -25,7 +25,7 @@ describe('linearizable reads', () => {
     const own = [status('n1', 2, { isLeader: true }), applied('n1', 1, 'a#1', { term: ownTerm })];
     const rows = [...own, applied('n2', 2, 'b#1', { term: laterTerm }), reading('n1'), read('n1', 1)];
     const { lead } = verdictOf(linearizableReads(), rows) ?? {};
-    expect(lead?.kind === 'stale read' && String(lead.rule).toLowerCase()).toContain(rule);
+    expect(lead?.kind === 'stale read' && String(lead['rule']).toLowerCase()).toContain(rule);
   });
 
   it('may return an uncommitted index, but not one that no command has', () => {

@@ -1,7 +1,7 @@
 import {
   causesOf,
   emptyReplies,
-  headline,
+  summaryOf,
   nodesOf,
   Phrases,
   roleOf,
@@ -77,7 +77,7 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
   const { before, after } = causesOf(failure);
   const hints = [...after, emptyReplies(verdict.kind, trace)];
   return {
-    headline: headline(verdict),
+    headline: summaryOf(verdict),
     message,
     ...(phrase === undefined ? {} : { phrase }),
     ...(traceHash === '' && node === undefined ? {} : { atMs }),

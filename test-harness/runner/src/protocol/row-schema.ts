@@ -30,7 +30,15 @@ const verdictSchema = z.discriminatedUnion('status', [
     ...verdictBase,
     stack: text.exactOptional(),
     notImplemented: z.literal(true).exactOptional(),
-    explanation: z.strictObject({ ...verdictBase, event: z.int().exactOptional() }).exactOptional(),
+    explanation: z
+      .strictObject({
+        ...verdictBase,
+        event: z.int().exactOptional(),
+        details: z
+          .array(z.strictObject({ message: text, phrase: phraseSchema.exactOptional() }))
+          .exactOptional(),
+      })
+      .exactOptional(),
   }),
 ]);
 

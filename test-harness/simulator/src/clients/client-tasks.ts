@@ -1,7 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { ScriptWorld } from '../suite/types.ts';
-import { Interrupted, type Lead } from '../suite/verdict.ts';
+import { Interrupted } from '../suite/verdict.ts';
+import type { Lead } from '../evidence/leads.ts';
 import { broken, textOf } from '../suite/words.ts';
 import type { ClientMachine, Task } from './client-machine.ts';
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Lead, Occurrence } from '../suite/verdict.ts';
+import type { Lead, Occurrence } from './leads.ts';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { inVocabulary, Sentence, type Vocabulary } from '@lockstep/sentences';
 import type { Observation } from '../suite/types.ts';
-import type { Lead } from '../suite/verdict.ts';
+import type { Lead } from './leads.ts';
 import { detailOf } from '../trace/detail.ts';
 import { CallHistory, type CallHeader, type MessageText, type RecordedCall } from './call-history.ts';
 import { explainConsensus } from './consensus/index.ts';

@@ -1,4 +1,4 @@
-import type { Lead } from '../suite/verdict.ts';
+import type { Lead } from './leads.ts';
 import { formatMs } from '../text/index.ts';
 import { quote, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';

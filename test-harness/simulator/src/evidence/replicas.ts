@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Lead, Replicated } from '../suite/verdict.ts';
+import type { Lead, Replicated } from './leads.ts';
 import { formatMs } from '../text/index.ts';
 import { cut } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Campaign, Lead } from '../suite/verdict.ts';
+import type { Campaign, Lead } from './leads.ts';
 import { formatMs } from '../text/index.ts';
 import { detailOf } from '../trace/detail.ts';
 import { quote, type Exchange } from './call-history.ts';

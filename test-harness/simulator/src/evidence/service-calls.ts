@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Lead, Occurrence } from '../suite/verdict.ts';
+import type { Lead, Occurrence } from './leads.ts';
 import type { CallHistory, Exchange } from './call-history.ts';
 
 /** Matches a numeric field, or a string that is long enough to be an id. */

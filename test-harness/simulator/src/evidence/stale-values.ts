@@ -1,5 +1,5 @@
 import type { Sentence } from '@lockstep/sentences';
-import type { Lead } from '../suite/verdict.ts';
+import type { Lead } from './leads.ts';
 import { formatMs } from '../text/index.ts';
 import { detailOf } from '../trace/detail.ts';
 import { describeMove, findingOf, holdersAfter, type Finding, type Move } from './disk-history.ts';

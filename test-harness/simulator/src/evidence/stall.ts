@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Lead } from '../suite/verdict.ts';
+import type { Lead } from './leads.ts';
 import { formatMs } from '../text/index.ts';
 import { cut } from '../trace/bounded.ts';
 import { quote, type Exchange } from './call-history.ts';

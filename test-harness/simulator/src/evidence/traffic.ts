@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Unit } from '../suite/verdict.ts';
+import type { Unit } from './leads.ts';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { describeByNode, folderOfKey, groupBy, MAX_KINDS, NAMED_PARTS, nameOfKeys } from './footprint.ts';

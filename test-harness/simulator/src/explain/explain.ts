@@ -1,36 +1,96 @@
-import { inVocabulary, type Sentence } from '@lockstep/sentences';
-import type { FailedRun, Finding } from '../suite/explainer.ts';
+import { inVocabulary, worded, type Sentence } from '@lockstep/sentences';
+import type { Explainer, FailedRun, Finding } from '../suite/explainer.ts';
 import type { RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
-import { boundedViolation } from '../suite/verdict.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { Explanation, Told } from '../suite/verdict.ts';
+import { cut, cutPhrase } from '../trace/bounded.ts';
+import { contradictedBy, type TraceEvent } from '../trace/event.ts';
+import { formatMs } from '../text/index.ts';
+import { lostValue } from './copies.ts';
+import { diskSpace } from './disk-space.ts';
+import { firstException } from './exceptions.ts';
+import { stateOfTheWorld } from './outages.ts';
+import { lateReplies, pendingTimers, stalledCalls } from './stalls.ts';
+import { traffic } from './traffic.ts';
+import { say } from './words.ts';
 
-/** Adds an explanation to the result of a failed run. */
+/** The maximum number of paragraphs after the first. */
+const MAX_DETAILS = 8;
+
+/**
+ * Adds an explanation to the result of a failed run. It opens with the first thing that went wrong, which is a finding
+ * or an advisory judge's violation. The findings that are only background follow in order.
+ */
 export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult {
   const { verdict, trace = [] } = result;
   if (verdict.status === 'pass' || verdict.notImplemented === true) return result;
-  const findings = (lab.explainers ?? []).flatMap((explainer) => [...explainer(run as FailedRun<never>)]);
-  const [first] = findings
-    .flatMap(({ wrong, ...finding }) => (wrong === undefined ? [] : [{ ...finding, ...wrong }]))
-    .sort((a, b) => a.at.atMs - b.at.atMs);
-  const known = verdict.explanation;
-  if (first === undefined || (known !== undefined && known.atMs < first.at.atMs)) return result;
   const { vocabulary } = lab.traceHints ?? {};
-  const phrase: Sentence =
-    vocabulary === undefined ? first.sentence : inVocabulary(first.sentence, vocabulary);
-  const { node, atMs, event } = first.at;
-  const told = { kind: verdict.kind, property: first.title, message: String(phrase), phrase, node };
-  const explanation = { ...boundedViolation(told), atMs, event };
+  const tell = (sentence: Sentence): Told => {
+    const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
+    return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
+  };
+  const findings = findingsOf(run, lab);
+  const { kind, property, atMs, explanation: advisory } = verdict;
+  const mistakes = findings.flatMap(({ sentence, wrong }): Explanation[] => {
+    if (wrong === undefined) return [];
+    const { node, atMs: thenMs, event } = wrong.at;
+    return [
+      {
+        kind,
+        property: wrong.title,
+        ...tell(sentence),
+        ...(node === '' ? {} : { node }),
+        atMs: thenMs,
+        event,
+      },
+    ];
+  });
+  const [first, next] = [...mistakes, ...(advisory === undefined ? [] : [advisory])].sort(
+    (a, b) => a.atMs - b.atMs,
+  );
+  const details = [
+    // The first mistake may have been harmless. Any after the second are most likely consequences.
+    ...(next === undefined
+      ? []
+      : [say('then', { at: formatMs(next.atMs), what: worded(next.message, next.phrase) })]),
+    ...findings.filter(({ wrong }) => wrong === undefined).map(({ sentence }) => sentence),
+  ].map(tell);
+  const opening = first ?? details.shift();
+  if (opening === undefined) return result;
+  const more = details.length === 0 ? {} : { details: details.slice(0, MAX_DETAILS) };
+  const explanation = { kind, property, atMs, ...opening, ...more };
   return { ...result, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
+}
+
+function findingsOf(run: FailedRun, { explainers = [] }: Lab): Finding[] {
+  const ask = (explainer: Explainer<never>): Finding[] => {
+    try {
+      return [...explainer(run as FailedRun<never>)];
+    } catch (error) {
+      // A bug in an explainer must not cost the user the report.
+      return [{ sentence: say('no explanation', { error: String(error) }) }];
+    }
+  };
+  if (explainers.length === 0) return ask(firstException).filter(({ wrong }) => wrong !== undefined);
+  const own = explainers.flatMap(ask);
+  return [
+    ...[firstException, traffic, diskSpace].flatMap(ask),
+    // A lab knows better which calls and which copies matter.
+    ...(own.length > 0 ? own : [stalledCalls, lostValue].flatMap(ask)),
+    ...[lateReplies, pendingTimers, stateOfTheWorld].flatMap(ask),
+  ];
 }
 
 /** Adds the events of the findings to the violation's event, so that the timeline shows them. */
 function pointingAt(trace: readonly TraceEvent[], findings: readonly Finding[]): readonly TraceEvent[] {
   const end = trace.findLastIndex(({ kind }) => kind === 'violation');
   const violation = trace[end];
-  if (violation === undefined) return trace;
-  const events = findings
-    .flatMap(({ wrong, events: others = [] }) => (wrong === undefined ? others : [wrong.at, ...others]))
-    .map(({ node = '', atMs }) => ({ ...(node === '' ? {} : { node }), atUs: Math.round(atMs * 1000) }));
-  return trace.with(end, { ...violation, contradicts: [...(violation.contradicts ?? []), ...events] });
+  const events = findings.flatMap(({ wrong, events: others = [] }) =>
+    wrong === undefined ? others : [wrong.at, ...others],
+  );
+  if (violation === undefined || events.length === 0) return trace;
+  return trace.with(end, {
+    ...violation,
+    contradicts: [...(violation.contradicts ?? []), ...events.map(contradictedBy)],
+  });
 }

@@ -1,7 +1,16 @@
 import { worded, type Sentence } from '@lockstep/sentences';
 import { say, textOf } from '../suite/words.ts';
 import { formatMs, visibleText } from '../text/index.ts';
-import type { Failure } from './failure-file.ts';
+import { EXPLAIN } from '../explain/words.ts';
+import type { Explanation, Told } from '../suite/verdict.ts';
+import { headline, type Failure } from './failure-file.ts';
+
+/** A verdict, or a grader's summary of one. */
+interface Explained {
+  readonly property: string;
+  readonly atMs?: number | undefined;
+  readonly explanation?: Explanation | undefined;
+}
 
 /** Describes the violation, with its time and node. */
 export function failedAt({ verdict, traceHash }: Pick<Failure, 'verdict' | 'traceHash'>): string | Sentence {
@@ -13,8 +22,8 @@ export function failedAt({ verdict, traceHash }: Pick<Failure, 'verdict' | 'trac
   return traceHash === '' ? what : say('failed at', { at, what: textOf(what) });
 }
 
-/** Describes the first internal invariant that broke before the failure. */
-export function firstBroken(explanation: NonNullable<Failure['verdict']['explanation']>): Sentence {
+/** Describes the first thing that went wrong. */
+export function firstBroken(explanation: Explanation): Sentence {
   const { atMs, property, message, phrase } = explanation;
   return say('first broken', {
     at: formatMs(atMs),
@@ -23,13 +32,31 @@ export function firstBroken(explanation: NonNullable<Failure['verdict']['explana
   });
 }
 
-/** Describes a failure's explanation: an earlier broken invariant, or the cause that the harness found. */
-export function describeExplanation(
-  failure: { readonly property: string; readonly atMs?: number | undefined },
-  explanation: NonNullable<Failure['verdict']['explanation']>,
-): Sentence {
-  const isFinding = explanation.property === failure.property && explanation.atMs === failure.atMs;
-  return isFinding ? textOf(worded(explanation.message, explanation.phrase)) : firstBroken(explanation);
+/** Returns the first thing that went wrong, unless that is the violation itself. */
+export function firstMistake({ property, atMs, explanation }: Explained): Explanation | undefined {
+  return explanation?.property === property && explanation.atMs === atMs ? undefined : explanation;
+}
+
+/** Names a failure in one line: the first thing that went wrong, and the check that failed. */
+export function summaryOf(verdict: Explained & Parameters<typeof headline>[0]): string {
+  const [failed, first] = [headline(verdict), firstMistake(verdict)?.property];
+  return first === undefined || first === verdict.property
+    ? failed
+    : `${visibleText(first)} (failed: ${failed})`;
+}
+
+/** Returns a failure's whole explanation as one paragraph. */
+export function describeExplanation({ property, atMs }: Explained, explanation: Explanation): Sentence {
+  const isMistake = firstMistake({ property, atMs, explanation }) !== undefined;
+  const opening = isMistake ? firstBroken(explanation) : sentenceOf(explanation);
+  const { details = [] } = explanation;
+  return details.length === 0
+    ? opening
+    : EXPLAIN.say('sentences', { parts: [opening, ...details.map(sentenceOf)] });
+}
+
+function sentenceOf({ message, phrase }: Told): Sentence {
+  return textOf(worded(message, phrase));
 }
 
 /**
@@ -45,12 +72,12 @@ export function causesOf({
   readonly after: readonly Sentence[];
 } {
   const { explanation } = verdict;
-  const thrown = threw === undefined ? undefined : handlersThrew({ threw });
+  const isTold = threw?.atMs === explanation?.atMs && threw?.node === explanation?.node;
+  const thrown = threw === undefined || isTold ? undefined : handlersThrew({ threw });
   const before = thrown === undefined ? [] : [thrown];
-  const after = circumstances.map(({ message, phrase }) => textOf(worded(message, phrase)));
+  const after = [...(explanation?.details ?? []), ...circumstances].map(sentenceOf);
   if (explanation === undefined) return { before, after };
-  if (explanation.property === verdict.property && explanation.atMs === verdict.atMs)
-    return { before, after: [textOf(worded(explanation.message, explanation.phrase)), ...after] };
+  if (firstMistake(verdict) === undefined) return { before, after: [sentenceOf(explanation), ...after] };
   const isFirst = explanation.atMs <= (threw?.atMs ?? Infinity);
   return { before: before.toSpliced(isFirst ? 0 : 1, 0, firstBroken(explanation)), after };
 }

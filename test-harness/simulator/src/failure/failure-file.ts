@@ -52,7 +52,12 @@ const event = z.strictObject({
 
 const kind = z.enum(['safety', 'liveness', 'budget', 'crash', 'hang']);
 
-/** Validates the first internal invariant that broke, found by inspecting the implementation. */
+const told = z.strictObject({
+  message: z.string().describe('The sentence in English.'),
+  phrase: phraseSchema.exactOptional(),
+});
+
+/** Validates the explanation of a failure. */
 export const explanationSchema = z.strictObject({
   kind,
   property: z.string(),
@@ -61,6 +66,7 @@ export const explanationSchema = z.strictObject({
   node: z.string().exactOptional(),
   atMs: z.number(),
   event: z.int().exactOptional().describe('The sequence number of the deciding event in the trace.'),
+  details: z.array(told).exactOptional().describe('Further paragraphs.'),
 });
 
 /** The handlers that threw. An exception is rarely the violation itself, but it's often the cause. */
@@ -85,8 +91,8 @@ export const failureVerdictSchema = z.strictObject({
   explanation: explanationSchema
     .exactOptional()
     .describe(
-      'The first internal invariant that broke. It usually breaks before the reported violation, and is ' +
-        'closer to the cause.',
+      "The first thing that went wrong. If it has the verdict's property and time, it only describes the " +
+        'circumstances.',
     ),
 });
 
@@ -164,12 +170,7 @@ export const failureSchema = z.strictObject({
     .exactOptional()
     .describe('The handlers that threw before the failure. Their callers got an error.'),
   circumstances: z
-    .array(
-      z.strictObject({
-        message: z.string().describe('The sentence in English.'),
-        phrase: phraseSchema.exactOptional(),
-      }),
-    )
+    .array(told)
     .exactOptional()
     .describe(
       'Facts that may explain the failure: a recent restart, or the random sizes that the test chose.',

@@ -17,6 +17,8 @@ export {
   failedAt,
   describeExplanation,
   firstBroken,
+  firstMistake,
+  summaryOf,
   handlersThrew,
   threwSentence,
 } from './describe.ts';

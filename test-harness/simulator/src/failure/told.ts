@@ -1,8 +1,7 @@
 import type { Phrase, Sentence } from '@lockstep/sentences';
-import type { Violation } from '../suite/verdict.ts';
+import type { Told } from '../suite/verdict.ts';
 
-/** A sentence as files and pages store it: in English and as data. */
-export type Told = Pick<Violation, 'message' | 'phrase'>;
+export type { Told };
 
 /** Converts a sentence for a file or a page. */
 export function toldBy(sentence: Sentence): Told {

@@ -10,6 +10,8 @@ export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
   /** When the run failed, in virtual ms. */
   readonly endMs: number;
   readonly servers: readonly NodeId[];
+  /** See `TraceHints.replicationScopes`. */
+  readonly replicationScopes?: readonly string[];
   /** The test's `settings`, or an empty object. */
   readonly settings: Readonly<Record<string, unknown>>;
 }

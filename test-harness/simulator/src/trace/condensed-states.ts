@@ -1,4 +1,4 @@
-import { groupBy } from '../evidence/footprint.ts';
+import { groupBy } from './group-by.ts';
 import type { TraceEvent } from './event.ts';
 import { shortenOldValues, type StateChange } from './states.ts';
 

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
+import type { Occurrence } from '../suite/verdict.ts';
 
 /** The kinds of trace events. */
 export const TRACE_KINDS = [
@@ -33,6 +34,16 @@ export interface Contradicted {
   readonly atUs: number;
   /** This node should have waited for `from` to acknowledge the event at `sinceUs`. */
   readonly needed?: { readonly from: NodeId; readonly sinceUs: number };
+}
+
+/** Converts an event that a violation or a finding mentions. */
+export function contradictedBy({ node = '', atMs, needed }: Occurrence): Contradicted {
+  const us = (ms: number): number => Math.round(ms * 1000);
+  return {
+    ...(node === '' ? {} : { node }),
+    atUs: us(atMs),
+    ...(needed === undefined ? {} : { needed: { from: needed.from, sinceUs: us(needed.sinceMs) } }),
+  };
 }
 
 /** One event of a recorded run. */

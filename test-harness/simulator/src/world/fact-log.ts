@@ -123,6 +123,11 @@ export class FactLog {
     if (call !== undefined) this.#addMessage({ kind: 'failed', ...this.#stamp(call.node), call });
   }
 
+  /** The Host refuses a request or a reply that isn't plain data. */
+  unsendable(node: NodeId, method: string, error: string): void {
+    this.add(node, { kind: 'threw', where: 'call', method, error, stack: () => '' });
+  }
+
   /** The values must be the disk's own copies, which never change. */
   wrote(node: NodeId, scope: string, batch: Wrote['entries'], bytes: number): Wrote {
     const isKept = bytes <= SMALL_BYTES || this.#items.writes < MAX_ITEMS;

@@ -10,7 +10,7 @@ import type {
   Random,
   Timer,
 } from '@lockstep/api';
-import { LONG_TIMER_MS } from '../evidence/timers.ts';
+import { LONG_TIMER_MS } from './fact-log.ts';
 import { broken } from '../suite/words.ts';
 import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
@@ -166,6 +166,7 @@ function startCall(
     // Record the reason in the trace. Otherwise the reason would be invisible if the code treats every failed call as
     // lost.
     world.trace('note', node.id, say('refused', { method: to.method, why }));
+    world.facts?.unsendable(node.id, to.method, why);
     return rejected(new RpcError('invalid-argument', `${to.method}: ${why}`));
   }
   const { bytes, hash } = lastCopy;
@@ -226,9 +227,10 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
   }
   world.schedule(dueUs, node.index, work);
   world.states?.set(node.id, work.stateName, String(dueUs));
-  if (world.evidence !== undefined && ms >= LONG_TIMER_MS) {
+  if (world.facts !== undefined && ms >= LONG_TIMER_MS) {
     const where = new Error('a timer');
-    world.evidence.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
+    world.facts.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
+    world.evidence?.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
   }
   return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
@@ -266,6 +268,7 @@ class TimerWork extends NodeWork {
     if (this.#run === undefined) return;
     this.#run = undefined;
     this.#owner.pendingTimers--;
+    this.#owner.world.facts?.timerEnded(this);
     this.#owner.world.evidence?.timerEnded(this);
     if (this.#owner.alive) this.#owner.world.states?.set(this.node.id, this.stateName, undefined);
   }

@@ -60,14 +60,3 @@ export function endedByRejection(
     states: states.filter(([at]) => at <= sequence),
   };
 }
-
-/** Makes an earlier uncaught exception the explanation of a failure. */
-export function withException(
-  result: RunResult,
-  exception: (Violation & { readonly atMs: number }) | undefined,
-): RunResult {
-  const { verdict } = result;
-  if (verdict.status === 'pass' || verdict.notImplemented === true || exception === undefined) return result;
-  const isFirst = exception.atMs <= (verdict.explanation?.atMs ?? verdict.atMs);
-  return isFirst ? { ...result, verdict: { ...verdict, explanation: exception } } : result;
-}

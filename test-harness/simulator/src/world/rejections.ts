@@ -1,8 +1,7 @@
-import { say } from '../evidence/words.ts';
 import type { RejectionListener } from './engine.ts';
 import type { Incarnation } from './node.ts';
 import { boundedViolation } from '../suite/verdict.ts';
-import type { Violation } from '../suite/verdict.ts';
+import type { Threw } from '../trace/record.ts';
 import { describeThrown } from './thrown.ts';
 import { Scheduled } from './world.ts';
 import type { Failure, World } from './world.ts';
@@ -25,6 +24,7 @@ interface Uncaught {
   readonly incarnation: Incarnation;
   readonly reason: unknown;
   readonly atMs: number;
+  readonly event: number;
   /** True if the grace period has passed, and the node is still up but hasn't handled the rejection. */
   isOverdue: boolean;
 }
@@ -58,23 +58,22 @@ export class Rejections implements RejectionListener {
    * The first exception that was still uncaught when the run ended. It may not have failed the run by itself, if its
    * node crashed or the run ended within the grace period. Even so, it's the likely cause of the failure.
    */
-  firstUncaught(): (Violation & { readonly atMs: number }) | undefined {
+  firstUncaught(): Threw | undefined {
     if (this.#world === undefined) return undefined;
-    for (const { incarnation, reason, atMs, isOverdue } of this.#uncaught.values()) {
+    for (const { incarnation, reason, atMs, event, isOverdue } of this.#uncaught.values()) {
       const { text: error } = describeThrown(reason, this.#world.isProxy);
       if (!isOverdue && ROUTINE.test(error)) continue;
-      const { id: node } = incarnation.node;
-      const [frame] = incarnation.crashOf(reason, 'rejected').stack?.split('\n') ?? [];
-      const place = frame === undefined ? '' : say('place', { frame: frame.trim() });
-      const phrase = say('uncaught', { node, error, place });
-      const violation = {
-        kind: 'crash',
-        property: 'uncaught exception',
-        message: String(phrase),
-        phrase,
-        node,
-      } as const;
-      return { ...boundedViolation(violation), atMs };
+      const stack = (): string => incarnation.crashOf(reason, 'rejected').stack ?? '';
+      return {
+        kind: 'threw',
+        where: 'uncaught',
+        node: incarnation.node.id,
+        atMs,
+        event,
+        method: '',
+        error,
+        stack,
+      };
     }
     return undefined;
   }
@@ -87,8 +86,8 @@ export class Rejections implements RejectionListener {
       return;
     }
     this.#open.set(promise, incarnation);
-    const uncaught = { incarnation, reason, atMs: world.nowUs / 1000, isOverdue: false };
-    if (world.evidence !== undefined && world.ending === undefined) this.#uncaught.set(promise, uncaught);
+    const uncaught = { incarnation, reason, atMs: world.nowUs / 1000, event: world.cause, isOverdue: false };
+    if (world.facts !== undefined && world.ending === undefined) this.#uncaught.set(promise, uncaught);
     const place = { atUs: world.nowUs, sequence: world.recorder?.sequence ?? 0, cause: world.cause };
     const when = world.sequence === incarnation.bootSequence ? 'rejected at its start' : 'rejected';
     const check = new GraceEnd(() => {

@@ -345,7 +345,9 @@ function reply(world: World, incarnation: Incarnation, { call, fact }: Request, 
   try {
     content = copyPlain(outcome.ok ? outcome.value : outcome.message, RESULT);
   } catch (thrown) {
-    const message = `${call.name}: ${describeRefusal(thrown, world.isProxy)}`;
+    const why = describeRefusal(thrown, world.isProxy);
+    world.facts?.unsendable(incarnation.node.id, call.method, why);
+    const message = `${call.name}: ${why}`;
     content = copyPlain(message, RESULT);
     error = { ok: false, code: 'handler-failed', message };
   }

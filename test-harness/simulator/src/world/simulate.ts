@@ -31,7 +31,7 @@ import { makeHost, previewOf } from './host.ts';
 import { Incarnation, SimNode } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
-import { endedByRejection, mayHideCrash, toVerdict, withException } from './outcome.ts';
+import { endedByRejection, mayHideCrash, toVerdict } from './outcome.ts';
 import { reworded, rewordedViolation } from './reworded.ts';
 import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
@@ -148,7 +148,7 @@ class Simulation {
       this.#isVerdictFinal = !mayHideCrash(this.#result.verdict) && this.#rejections.crash === undefined;
     }
     const { verdict } = this.#result;
-    const explains = world.evidence !== undefined && verdict.status === 'fail' && verdict.kind === 'safety';
+    const explains = world.facts !== undefined && verdict.status === 'fail' && verdict.kind === 'safety';
     return (mayHideCrash(verdict) || explains) && this.#rejections.areOpen;
   }
 
@@ -168,8 +168,7 @@ class Simulation {
     const result = this.#result;
     if (result === undefined) throw new Error('the simulation has not been run');
     const { crash } = this.#rejections;
-    if (crash === undefined || this.#isVerdictFinal)
-      return withException(result, this.#rejections.firstUncaught());
+    if (crash === undefined || this.#isVerdictFinal) return result;
     return endedByRejection(result, crash, this.#explanation);
   }
 
@@ -178,9 +177,16 @@ class Simulation {
     const record = this.#record;
     if (record === undefined || verdict.status === 'pass') return undefined;
     const reported = this.#world?.ending?.reported;
+    const facts = record.facts.filter(({ atMs }) => atMs <= verdict.atMs);
+    // Only now do we know that nothing caught it. A rejection that is the verdict needs no second mention.
+    const isVerdict = this.#rejections.crash !== undefined && !this.#isVerdictFinal;
+    const uncaught = isVerdict ? undefined : this.#rejections.firstUncaught();
+    if (uncaught !== undefined)
+      facts.splice(facts.findLastIndex(({ atMs }) => atMs <= uncaught.atMs) + 1, 0, uncaught);
     return {
       ...record,
-      facts: record.facts.filter(({ atMs }) => atMs <= verdict.atMs),
+      facts,
+      replicationScopes: this.#lab.traceHints?.replicationScopes ?? this.#lab.layers,
       violation: reported?.property === verdict.property ? reported : verdict,
       endMs: verdict.atMs,
       servers: this.#servers,
@@ -215,7 +221,9 @@ class Simulation {
       chooser: this.#chooser,
       engine: this.#engine,
       recorder: this.#options.record === true ? new Recorder() : undefined,
-      makeEvidence: this.#options.inspect === true ? this.#makeEvidence : undefined,
+      makeEvidence:
+        this.#options.inspect === true && !this.#lab.explainers?.length ? this.#makeEvidence : undefined,
+      keepsFacts: this.#options.inspect === true && this.#makeEvidence !== undefined,
       limits: this.#limits(),
       vocabulary: this.#lab.traceHints?.vocabulary,
       onNodeEvent: this.#options.onNodeEvent,

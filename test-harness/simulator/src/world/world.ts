@@ -4,7 +4,7 @@ import type { Evidence } from '../evidence/evidence.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';
 import { cut } from '../trace/bounded.ts';
-import type { TraceEvent, TraceKind } from '../trace/event.ts';
+import { contradictedBy, type TraceEvent, type TraceKind } from '../trace/event.ts';
 import { violationText } from '../trace/phrases.ts';
 import type { WhatIf } from './what-if.ts';
 import { TraceHash } from '../trace/hash.ts';
@@ -170,6 +170,7 @@ export class World {
     recorder?: Recorder | undefined;
     /** Only a recorded run collects evidence. */
     makeEvidence?: MakeEvidence | undefined;
+    keepsFacts?: boolean;
     limits: WorldLimits;
     vocabulary?: Vocabulary | undefined;
     onNodeEvent?: ((node: NodeId, atMs: number) => void) | undefined;
@@ -183,7 +184,8 @@ export class World {
     this.states =
       options.recorder === undefined ? undefined : new StateRecorder(options.recorder, () => this.nowUs);
     this.evidence = options.recorder && options.makeEvidence?.(this);
-    this.facts = this.evidence && new FactLog(this);
+    this.facts =
+      options.recorder !== undefined && options.keepsFacts === true ? new FactLog(this) : undefined;
     this.limits = options.limits;
     this.onNodeEvent = options.onNodeEvent;
     this.onNodeLook = options.onNodeLook;
@@ -279,21 +281,15 @@ export class World {
   fail(seen: Failure): void {
     if (this.ending !== undefined) return;
     const violation = boundedViolation(rewordedViolation(seen, this.vocabulary));
-    const finding = seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead, seen.node);
+    const finding =
+      seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead as never, seen.node);
     this.ending = {
       violation,
       reported: seen,
       ...(finding === undefined ? {} : { finding: finding.sentence }),
     };
     const { node } = violation;
-    const us = (ms: number): number => Math.round(ms * 1000);
-    const contradicts = [...(seen.events ?? []), ...(finding?.events ?? [])].map(
-      ({ node: where, atMs, needed }) => ({
-        ...(where === undefined ? {} : { node: where }),
-        atUs: us(atMs),
-        ...(needed === undefined ? {} : { needed: { from: needed.from, sinceUs: us(needed.sinceMs) } }),
-      }),
-    );
+    const contradicts = [...(seen.events ?? []), ...(finding?.events ?? [])].map(contradictedBy);
     this.recorder?.add({
       atUs: this.nowUs,
       kind: 'violation',

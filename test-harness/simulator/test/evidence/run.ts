@@ -117,7 +117,7 @@ export class Run {
   }
 
   explain(lead: Lead, node?: string): string | undefined {
-    return this.#evidence.follow(lead, node)?.sentence.toString();
+    return this.#evidence.follow(lead as never, node)?.sentence.toString();
   }
 
   #send(line: string, request: unknown, fate: Fate = {}): { call: RecordedCall; header: CallHeader } {

@@ -10,6 +10,7 @@ export type Tables = Translations['tables'];
 /** The files with English tables, apart from those of the labs. */
 const FILES = {
   evidence: 'test-harness/simulator/src/evidence/words.ts',
+  explain: 'test-harness/simulator/src/explain/words.ts',
   history: 'libs/linearizability/src/words.ts',
   go: 'tools/go/src/run/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',

@@ -3,7 +3,7 @@ import {
   causesOf,
   emptyReplies,
   failedAt,
-  headline,
+  summaryOf,
   nodesOf,
   Phrases,
   visibleText,
@@ -48,7 +48,7 @@ export function showFailure(io: Io, failure: Failure, options: FailureViewOption
   io.out(
     colors.bold(
       colors.red(
-        `✗ ${said(io, `${test.id}, seed ${visibleText(failure.seed)}: `)}${said(io, headline(verdict))}`,
+        `✗ ${said(io, `${test.id}, seed ${visibleText(failure.seed)}: `)}${said(io, summaryOf(verdict))}`,
       ),
     ),
   );

@@ -1,5 +1,6 @@
 import {
   displayWidth,
+  firstMistake,
   fit,
   headline,
   textShape,
@@ -12,7 +13,6 @@ import { replayCommand } from '../shared/failure-view.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import { count } from '../shared/table.ts';
 import type { WrittenFailure } from './failures.ts';
-import { earlierException } from './pick-failure.ts';
 
 const HEAD = '  ';
 const MESSAGE = '    ';
@@ -33,7 +33,7 @@ export function showFurther(io: Io, failures: readonly WrittenFailure[]): void {
   }
   const groups = new Map<string, WrittenFailure[]>();
   for (const one of failures) {
-    const head = earlierException(one.failure)?.property ?? headline(one.failure.verdict);
+    const head = firstMistake(one.failure.verdict)?.property ?? headline(one.failure.verdict);
     groups.set(head, [...(groups.get(head) ?? []), one]);
   }
   for (const [head, group] of groups) showGroup(io, head, group);
@@ -43,10 +43,12 @@ export function showFurther(io: Io, failures: readonly WrittenFailure[]): void {
 function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void {
   const { colors, columns } = io;
   const tests = said(io, ` (${count(group.length, 'test')})`);
-  io.out(`${HEAD}${colors.red(fit(said(io, head), columns - HEAD.length - tests.length))}${tests}`);
+  io.out(
+    `${HEAD}${colors.red(fit(visibleText(said(io, head)), columns - HEAD.length - tests.length))}${tests}`,
+  );
   const shown = new Set<string>();
   const [first, ...others] = group.map(({ failure }) =>
-    visibleText(saidVerdict(io, earlierException(failure) ?? failure.verdict)),
+    visibleText(saidVerdict(io, firstMistake(failure.verdict) ?? failure.verdict)),
   );
   if (first !== undefined) {
     shown.add(textShape(first));

@@ -38,11 +38,6 @@ export function pickFailure<T extends { readonly failure: Failure }>(
   return { shown, which: `Showing the first of ${failures.length} failed tests, in the handout's order.` };
 }
 
-/** Returns the uncaught exception that came before a run's violation, if there was one. */
-export function earlierException({ verdict: { explanation } }: Failure): Failure['verdict']['explanation'] {
-  return explanation?.property === 'uncaught exception' ? explanation : undefined;
-}
-
 /** True if the run failed because the code threw `NotImplemented`. */
 export function isNotImplemented({ verdict }: Row): boolean {
   return verdict.status === 'fail' && verdict.notImplemented === true;

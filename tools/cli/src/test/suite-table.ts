@@ -1,10 +1,9 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { plainName } from '@lockstep/test-harness/text';
-import { displayWidth, fit, headline, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
+import { displayWidth, fit, summaryOf, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
-import { earlierException } from './pick-failure.ts';
 import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
@@ -84,10 +83,8 @@ function testRow(
   hasRoom: boolean,
   failure: Failure | undefined,
 ): string[] {
-  const hasThrown = failure !== undefined && earlierException(failure) !== undefined;
   const isUnwritten = unwrittenIn(io, test) !== undefined;
-  const outcome = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, room, failure);
-  const result = hasThrown ? said(io, `uncaught exception, then ${outcome}`) : outcome;
+  const result = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, room, failure);
   return [...cellsOf(io, test), wrap(result, room).join('\n')].map((cell, i) =>
     i > 0 && test.status === 'pass' ? io.colors.dim(cell) : cell,
   );
@@ -112,7 +109,7 @@ function resultOf(io: Io, test: TestReport, room: number, failure: Failure | und
   if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
   const verdict = verdictOf(test);
   if (verdict === undefined) return fit(boundsOf(io, test), Math.min(room, WIDEST_BOUNDS));
-  return unwrittenIn(io, test) ?? said(io, headline(failure?.verdict ?? verdict));
+  return unwrittenIn(io, test) ?? said(io, summaryOf(failure?.verdict ?? verdict));
 }
 
 /** Returns a test's first failing verdict. */

@@ -120,6 +120,7 @@ function explainShown(result: TestResult): string {
           failure.explanation.property === failure.property
             ? failure.explanation.message
             : `First: ${failure.explanation.property}: ${failure.explanation.message}`,
+          ...(failure.explanation.details ?? []).map(({ message }) => message),
         ]),
     ...(failure === undefined || isSearch(result.id) ? [] : [`${passed} of ${runs + skipped} seeds passed.`]),
     ...(failure?.stack === undefined ? [] : [failure.stack]),

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Lead } from '../../suite/verdict.ts';
+import type { Lead } from '../leads.ts';
 import type { Finding } from '../disk-history.ts';
 import { describeLeadership } from '../leadership.ts';
 import type { Records } from '../records.ts';

@@ -27,6 +27,7 @@ import texts from './texts.json';
 import titles from './titles.json';
 import { DYNAMO } from './dynamo.ts';
 import { EVIDENCE } from './evidence.ts';
+import { EXPLAIN } from './explain.ts';
 import { GO } from './go.ts';
 import { HISTORY } from './history.ts';
 import { KV } from './kv.ts';
@@ -43,6 +44,7 @@ import { WORLD } from './world.ts';
 const TABLES = {
   dynamo: DYNAMO,
   evidence: EVIDENCE,
+  explain: EXPLAIN,
   go: GO,
   history: HISTORY,
   kv: KV,
@@ -95,6 +97,7 @@ export const CHINESE: Translations = {
   counted: new Map(Object.entries(counted)),
   // General patterns come last, because they would also match more specific sentences.
   sentences: Object.entries({
+    '{1} (failed: {2})': '{1}，未通过的检查：{2}',
     ...classLists,
     ...commands,
     ...report,

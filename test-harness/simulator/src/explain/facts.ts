@@ -1,0 +1,111 @@
+import type { NodeId } from '@lockstep/api';
+import type { FailedRun } from '../suite/explainer.ts';
+import type { Lead } from '../suite/verdict.ts';
+import { groupBy } from '../trace/group-by.ts';
+import type { Fact, Observed, Received, Returned, RunRecord, Stamp } from '../trace/record.ts';
+
+/** The part of a run that most queries need. */
+export type Facts<Seen = unknown> = Pick<RunRecord<Seen>, 'facts'>;
+
+/** A server's term and role in a replicated log, from the time of the stamp. */
+export interface Role extends Stamp {
+  readonly term: number;
+  readonly isLeader: boolean;
+}
+
+/** Caches a query for each record. A record can have half a million facts. */
+export function perRun<T>(query: (run: Facts) => T): (run: Facts) => T {
+  const results = new WeakMap<object, T>();
+  return (run) => {
+    const result = results.get(run.facts) ?? query(run);
+    results.set(run.facts, result);
+    return result;
+  };
+}
+
+const byKind = perRun(({ facts }) => groupBy(facts, ({ kind }) => kind));
+
+/** Returns the facts of one kind, in order. */
+export function factsOf<Seen, Kind extends Fact['kind']>(
+  run: Facts<Seen>,
+  kind: Kind,
+): readonly (Fact<Seen> & { readonly kind: Kind })[] {
+  const facts = byKind(run).find(([first]) => first.kind === kind) ?? [];
+  return facts as (Fact<Seen> & { readonly kind: Kind })[];
+}
+
+/** Returns the lab's observations of one kind, in order. */
+export function observationsOf<Seen extends { readonly kind: string }, Kind extends Seen['kind']>(
+  run: Facts<Seen>,
+  kind: Kind,
+): Observed<Seen & { readonly kind: Kind }>[] {
+  const all: readonly Observed<Seen>[] = factsOf(run, 'seen');
+  return all.filter((fact): fact is Observed<Seen & { readonly kind: Kind }> => fact.seen.kind === kind);
+}
+
+/** Returns the violation's lead if it's of this kind. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the kind stands for the type
+export function leadOf<L extends Lead>(
+  { violation }: Pick<FailedRun, 'violation'>,
+  kind: L['kind'],
+): L | undefined {
+  return violation.lead?.kind === kind ? (violation.lead as L) : undefined;
+}
+
+/** Returns the message that reached a node at this instant. */
+export function messageAt(run: Facts, node: NodeId, atMs: number): Received | Returned | undefined {
+  const isThen = (fact: Stamp): boolean => fact.atMs === atMs && fact.node === node;
+  return (
+    factsOf(run, 'received').findLast(isThen) ??
+    factsOf(run, 'returned').findLast((fact) => fact.isInTime && isThen(fact))
+  );
+}
+
+/** Returns a node's last restart after `fromMs` and up to `toMs`. */
+export function restartOf(run: Facts, node: NodeId, fromMs = 0, toMs = Infinity): Stamp | undefined {
+  const restarts = factsOf(run, 'boot')
+    .filter((boot) => boot.node === node)
+    .slice(1);
+  return restarts.findLast(({ atMs }) => atMs > fromMs && atMs <= toMs);
+}
+
+/** Returns each server's changes of term or role, from its `status` observations. A crash ends a leadership. */
+export const rolesOf: (run: Facts) => ReadonlyMap<NodeId, readonly Role[]> = perRun(({ facts }) => {
+  const roles = new Map<NodeId, Role[]>();
+  for (const fact of facts) {
+    if (fact.kind !== 'seen' && fact.kind !== 'crash') continue;
+    const { node, atMs, event } = fact;
+    const own = roles.get(node) ?? [];
+    const last = own.at(-1);
+    const { term, isLeader } =
+      fact.kind === 'seen' ? (fact.seen as Partial<Role>) : { ...last, isLeader: false };
+    if (term === undefined || isLeader === undefined) continue;
+    if (last?.term !== term || last.isLeader !== isLeader) own.push({ node, atMs, event, term, isLeader });
+    roles.set(node, own);
+  }
+  return roles;
+});
+
+/** Returns a server's role after its events at `atMs`. */
+export function roleAt(run: Facts, node: NodeId, atMs = Infinity): Role | undefined {
+  return rolesOf(run)
+    .get(node)
+    ?.findLast((role) => role.atMs <= atMs);
+}
+
+/** Returns the groups of servers that have called each other in these scopes, such as the replicas of each log. */
+export function groupsOf(run: Facts, scopes: readonly string[]): NodeId[][] {
+  const groups = new Map<NodeId, NodeId[]>();
+  for (const { node, to, scope } of factsOf(run, 'sent')) {
+    if (!scopes.includes(scope) || groups.get(node)?.includes(to) === true) continue;
+    const merged = listNodes([node, to].flatMap((one) => groups.get(one) ?? one));
+    for (const member of merged) groups.set(member, merged);
+  }
+  return [...new Set(groups.values())];
+}
+
+/** Removes duplicates and sorts the nodes for a sentence, so that c2 comes before c10. */
+export function listNodes(nodes: readonly NodeId[]): NodeId[] {
+  const padded = (node: NodeId): string => node.replace(/\d+/g, (digits) => digits.padStart(6, '0'));
+  return [...new Set(nodes)].sort((a, b) => (padded(a) < padded(b) ? -1 : 1));
+}

@@ -1,0 +1,50 @@
+import type { Sentence } from '@lockstep/sentences';
+import { cut } from '../trace/bounded.ts';
+import { groupBy } from '../trace/group-by.ts';
+import { say } from './words.ts';
+
+/** How many of the largest shares a sentence lists. */
+const MAX_SHARES = 3;
+
+/** If a folder has more kinds of keys than this, they count as one kind. */
+const MAX_KINDS = 6;
+
+/** The maximum length of a key or a field name in a sentence. */
+export const MAX_KEY = 60;
+
+/** Groups items by key, with the heaviest group first. */
+export function largestFirst<T>(
+  items: readonly T[],
+  keyOf: (item: T) => unknown,
+  weigh: (item: T) => number = () => 1,
+): [T, ...T[]][] {
+  const groups = groupBy(items, keyOf).map((group) => ({ group, amount: sumOf(group, weigh) }));
+  return groups.sort((a, b) => b.amount - a.amount).map(({ group }) => group);
+}
+
+/** Describes the first few groups, and sums up the rest. */
+export function sharesOf<T>(
+  groups: readonly [T, ...T[]][],
+  weigh: (item: T) => number,
+  describe: (group: [T, ...T[]], amount: number) => Sentence,
+): Sentence[] {
+  const named = groups.slice(0, MAX_SHARES).map((group) => describe(group, sumOf(group, weigh)));
+  const amount = sumOf(groups.slice(MAX_SHARES).flat(), weigh);
+  return amount === 0 ? named : [...named, say('rest', { amount })];
+}
+
+/** Returns a function that gives similar disk keys one name: `log/#` for numbered keys, or `cart/*` for a folder. */
+export function kindsOfKeys(keys: readonly string[]): (key: string) => string {
+  const kindOf = (key: string): string => cut(key.replace(/\d+/g, '#'), MAX_KEY);
+  const folderOf = (kind: string): string => `${kind.slice(0, kind.lastIndexOf('/') + 1)}*`;
+  const crowded = new Set(
+    groupBy([...new Set(keys.map(kindOf))], folderOf)
+      .filter(({ length }) => length > MAX_KINDS)
+      .flat(),
+  );
+  return (key) => (crowded.has(kindOf(key)) ? folderOf(kindOf(key)) : kindOf(key));
+}
+
+function sumOf<T>(items: readonly T[], weigh: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + weigh(item), 0);
+}
