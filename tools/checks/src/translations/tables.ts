@@ -12,6 +12,7 @@ const FILES = {
   evidence: 'test-harness/simulator/src/evidence/words.ts',
   explain: 'test-harness/simulator/src/explain/words.ts',
   history: 'libs/linearizability/src/words.ts',
+  'figure-2': 'labs/raft/explain/figure-2/words.ts',
   go: 'tools/go/src/run/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',
   trace: 'test-harness/simulator/src/trace/words.ts',

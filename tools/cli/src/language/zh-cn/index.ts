@@ -28,6 +28,7 @@ import titles from './titles.json';
 import { DYNAMO } from './dynamo.ts';
 import { EVIDENCE } from './evidence.ts';
 import { EXPLAIN } from './explain.ts';
+import { FIGURE_2 } from './figure-2.ts';
 import { GO } from './go.ts';
 import { HISTORY } from './history.ts';
 import { KV } from './kv.ts';
@@ -45,6 +46,7 @@ const TABLES = {
   dynamo: DYNAMO,
   evidence: EVIDENCE,
   explain: EXPLAIN,
+  'figure-2': FIGURE_2,
   go: GO,
   history: HISTORY,
   kv: KV,

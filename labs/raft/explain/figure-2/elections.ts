@@ -1,0 +1,132 @@
+/* Figure 2's rules for RequestVote and for candidates. */
+import type { Replied, Sent, Stamp } from '@lockstep/test-harness/explain';
+import { MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS } from '../../suite/shared/limits.ts';
+import { isAhead, START } from './log-tree.ts';
+import type { Reply, Request } from './messages.ts';
+import { msOf, type Handling, type Leadership, type Model, type Server } from './model.ts';
+import { describePromise, describeReplies } from './promises.ts';
+import { say } from './words.ts';
+
+/** Checks a RequestVote as it's sent. */
+export function campaigns(model: Model, server: Server, { term, last }: Request, at: Sent): void {
+  if (server.candidacies.has(term)) return;
+  server.candidacies.set(term, { last, voters: new Set([server.id]) });
+  // The request may have waited for the disk while a leader changed the log.
+  if (last === undefined || !model.knowsLogs || Math.max(server.offeredTerm + 1, server.term) > term) return;
+  if (model.leaderships.get(last.term)?.leader === server.id && model.tree.has(last, last))
+    model.allow(server, last);
+  const values = { node: server.id, term, last: model.show(last) };
+  if (!model.mayHave(server, last)) {
+    const logs = server.atMost.map((log) => model.show(log));
+    const sentence = say('claims too much', {
+      ...values,
+      logs,
+      crash: server.crashSince(server.acknowledged),
+    });
+    model.report({ title: 'wrong last entry', at, sentence, events: [server.acknowledged] });
+  } else if (!model.tree.has(last, server.atLeast)) {
+    const { sentence: promise, events } = describePromise(model, server, last);
+    const sentence = say('claims too little', { ...values, promise });
+    model.report({ title: 'wrong last entry', at, sentence, events });
+  } else if (server.handling.size === 0) server.exactly = server.atLeast = last;
+}
+
+/** Checks that a server which acts as the leader of `term` has won it. */
+export function leads(model: Model, server: Server, term: number, at: Stamp): Leadership | undefined {
+  const { id: node } = server;
+  const known = model.leaderships.get(term);
+  if (known?.leader === node) return known;
+  const { voters, last = START } = server.candidacies.get(term) ?? {};
+  if (voters === undefined || !model.isMajority(voters.size)) {
+    const { sentence: reply, events } = describeReplies(model, server, true);
+    const sentence =
+      voters === undefined
+        ? say('never campaigned', { node, term, reply })
+        : say('too few votes', { node, term, voters: [...voters], count: model.servers.size, reply });
+    return void model.report({ title: 'leader without a majority', at, sentence, events });
+  }
+  castVote(model, server, term, node, at);
+  const peers = [...model.servers.keys()].filter((id) => id !== node);
+  const followers = new Map(peers.map((id) => [id, { match: 0, sent: at }]));
+  server.led = { leader: node, term, last, followers, announced: 0 };
+  server.exactly = undefined;
+  model.allow(server, last);
+  model.leaderships.set(term, server.led);
+  model.tree.fork(term, last);
+  return server.led;
+}
+
+/** Checks a granted vote. */
+export function grants(model: Model, server: Server, handling: Handling, at: Replied): void {
+  const { term, last } = handling.request;
+  const { node: candidate } = at.call;
+  const own = model.tree.common(handling.atLeast, server.atLeast);
+  // A duplicate request may get the same vote again, even if the log has grown since.
+  if (model.knowsLogs && last !== undefined && !server.votes.has(term) && isAhead(own, last)) {
+    const { sentence: promise, events } = describePromise(model, server, last);
+    const doubt = events.slice(1).some(Boolean) ? say('lost or miscompared', {}) : '';
+    const sentence = say('outdated', {
+      node: server.id,
+      candidate,
+      term,
+      last: model.show(last),
+      promise,
+      doubt,
+    });
+    model.report({ title: 'vote for an outdated log', at, sentence, events });
+  }
+  castVote(model, server, term, candidate, at);
+  server.restartTimer(at);
+}
+
+/** Checks a denied vote. */
+export function denies(model: Model, server: Server, handling: Handling, reply: Reply, at: Replied): void {
+  const { term, last } = handling.request;
+  // A server may ignore candidates while it believes in a leader (Raft §6).
+  const quietMs = server.steadyMs(server.accepted?.atMs ?? 0, at.received.atMs);
+  if (reply.term > term || handling.term >= term || server.isLeader || quietMs < MAX_TIMEOUT_MS) return;
+  if (last === undefined || !model.knowsLogs) return;
+  const { exactly, led, crash } = server;
+  const logs = exactly === undefined ? server.atMost : [exactly];
+  if (exactly === undefined && led !== undefined && led.term >= last.term) return;
+  if ([...logs, ...(exactly ? [] : handling.atMost)].some((log) => isAhead(log, last))) return;
+  const { size } = model.leaderships;
+  const [earlierTerm = 0, earlier] = [...server.votes].at(-1) ?? [];
+  const sentence = say('denied', {
+    node: server.id,
+    candidate: at.call.node,
+    term,
+    own: handling.term,
+    last: model.show(last),
+    logs: logs.map((log) => model.show(log)),
+    earlier: earlier === undefined ? '' : say('earlier vote', { candidate: earlier.to, term: earlierTerm }),
+  });
+  // A vote for itself or for a rival shows only once it's on disk.
+  const hasVoted = (): boolean =>
+    server.votes.has(term) || server.candidacies.has(term) || server.crash !== crash;
+  const isOver = (): boolean => model.leaderships.size > size || hasVoted();
+  model.report({
+    title: 'vote wrongly denied',
+    at,
+    sentence,
+    onlyDelays: true,
+    isOver,
+    graceMs: MAX_HEARTBEAT_MS,
+  });
+}
+
+function castVote(model: Model, server: Server, term: number, to: string, at: Stamp): void {
+  const first = server.votes.get(term) ?? { to, at };
+  server.votes.set(term, first);
+  if (first.to === to) return;
+  const crash = server.crashSince(first.at);
+  const sentence = say('two votes', {
+    node: server.id,
+    term,
+    to,
+    first: first.to,
+    ms: msOf(first.at),
+    crash,
+  });
+  model.report({ title: 'two votes in one term', at, sentence, events: [first.at] });
+}

@@ -1,0 +1,79 @@
+/* Figure 2's rules for the receiver of AppendEntries, and Figure 13's for InstallSnapshot. */
+import type { Replied } from '@lockstep/test-harness/explain';
+import type { Request } from './messages.ts';
+import type { Handling, Model, Server } from './model.ts';
+import { describePromise } from './promises.ts';
+import { say } from './words.ts';
+
+/** Widens a server's bounds when a current leader's request arrives. */
+export function mayAccept(model: Model, server: Server, { kind, term, commit = 0, last }: Request): void {
+  // A follower may drop what this leader lacks, even before a request conflicts with it.
+  const leaders = { index: Infinity, term };
+  server.atLeast = model.tree.common(server.atLeast, leaders);
+  server.durable = model.tree.common(server.durable, leaders);
+  server.exactly = undefined;
+  server.settled = Math.max(
+    server.settled,
+    Math.min(kind === 'snapshot' ? Infinity : commit, last?.index ?? 0),
+  );
+  // Waiting requests may be handled in any order.
+  const waiting = [...server.handling.values()].map(({ request }) => request);
+  for (const { prev, last: end } of waiting.sort((a, b) => (a.prev?.index ?? 0) - (b.prev?.index ?? 0)))
+    if (prev && end && model.mayHave(server, prev)) model.allow(server, end);
+}
+
+/** Checks an accepted request, and narrows the server's bounds. */
+export function accepts(model: Model, server: Server, handling: Handling, at: Replied): void {
+  const { tree } = model;
+  const { term, prev, last, isPiece } = handling.request;
+  if (prev === undefined || last === undefined || isPiece === true) return;
+  if (!model.mayHave(handling, prev) && !model.mayHave(server, prev)) {
+    const sentence = say('accepted', {
+      ...describeRequest(model, handling.request, at),
+      own: server.atMost.map((log) =>
+        log.index < prev.index
+          ? say('ends', { last: model.show(log) })
+          : say('has another term', { term: tree.at(log, prev.index).term }),
+      ),
+    });
+    // Some solutions don't check heartbeats, and don't act on them either.
+    const isOver = (): boolean => model.mayHave(server, prev);
+    const title = 'consistency check skipped';
+    return model.report({ title, at, sentence, ...(last.index === prev.index && { isOver }) });
+  }
+  // A later leader may have replaced these entries before the reply left.
+  if (server.offeredTerm > term) return;
+  server.atMost = server.atMost.filter((log) => tree.has(log, last));
+  model.allow(server, last);
+  if (last.index > server.atLeast.index) server.atLeast = last;
+  if (last.index >= server.durable.index) {
+    if (last.index > server.durable.index || server.shorter || server.crashSince(server.acknowledged))
+      server.acknowledged = at;
+    [server.durable, server.shorter] = [last, undefined];
+  } else if (last.index < (server.shorter?.index ?? Infinity)) server.shorter = { at, index: last.index };
+}
+
+/** Checks a rejected request of the current term. */
+export function rejects(model: Model, server: Server, handling: Handling, at: Replied): void {
+  const { tree } = model;
+  const { kind, term, prev } = handling.request;
+  if (kind !== 'append' || prev === undefined || server.offeredTerm > term) return;
+  // Some solutions reject a request that a newer one has overtaken.
+  if (prev.index < server.settled || (server.accepted?.call.event ?? 0) >= at.call.event) return;
+  if (!tree.has(handling.atLeast, prev) || !tree.has(server.atLeast, prev)) return;
+  const { sentence: promise, events } = describePromise(model, server, tree.at(prev, prev.index - 1));
+  const values = describeRequest(model, handling.request, at);
+  const sentence =
+    prev.index === 0 ? say('rejected the start', values) : say('rejected', { ...values, promise });
+  const isOver = (): boolean => server.shorter === undefined && (server.accepted?.atMs ?? 0) > at.atMs;
+  model.report({ title: 'matching request rejected', at, sentence, events, isOver });
+}
+
+function describeRequest(
+  { origin }: Model,
+  { prev, last }: Request,
+  { node, call }: Replied,
+): Record<'node' | 'leader' | 'index' | 'term' | 'count', string | number> {
+  const { index = 0, term = 0 } = prev ?? {};
+  return { node, leader: call.node, index: index + origin, term, count: (last?.index ?? 0) - index };
+}

@@ -1,0 +1,176 @@
+/* What the messages of a run prove about its servers. */
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
+import type { Received, Stamp } from '@lockstep/test-harness/explain';
+import { LogTree, START, type EntryId } from './log-tree.ts';
+import type { Request } from './messages.ts';
+import { say } from './words.ts';
+
+/** A step that Figure 2 doesn't allow. */
+export interface Breach {
+  readonly title: string;
+  readonly at: Stamp;
+  readonly sentence: Sentence;
+  readonly events?: readonly (Stamp | undefined)[];
+  /** The step can delay the cluster, but can't explain a safety violation. */
+  readonly onlyDelays?: true;
+  /** Whether the cluster has recovered from the step. A step without this ends the check. */
+  readonly isOver?: () => boolean;
+  /** The step counts only if the server has run for this long afterwards. */
+  readonly graceMs?: number;
+}
+
+/** A request takes effect between its arrival and its reply. This has the server's bounds at the arrival. */
+export interface Handling extends Pick<Server, 'term' | 'atLeast' | 'atMost'> {
+  readonly request: Request;
+}
+
+/** What a leader has sent to one follower, and what it got back. */
+export interface Progress {
+  match: number;
+  sent: Stamp;
+  /** The kind and position of the latest request, and when they last changed. */
+  shape?: string;
+  variedMs?: number;
+  /** The first of the latest replies that all had the same outcome for the same request. */
+  repeated?: { readonly key: string; readonly at: Stamp; count: number };
+}
+
+/** A term that a server has won. */
+export interface Leadership {
+  readonly leader: NodeId;
+  readonly term: number;
+  /** The last entry that we know it has. It may append entries that we never see. */
+  last: EntryId;
+  readonly followers: Map<NodeId, Progress>;
+  /** The highest `leaderCommit` that it has sent. */
+  announced: number;
+  /** The oldest commit that it hasn't announced. */
+  due?: { readonly index: number; readonly at: Stamp } | undefined;
+}
+
+/** A reply, as its caller got it. */
+export interface Answer {
+  readonly at: Stamp;
+  readonly from: NodeId;
+  readonly request: Request;
+}
+
+/** Bounds on one server's state. A rule reports a step only if it's wrong for every state within them. */
+export class Server {
+  /** A lower bound on its term. */
+  term = 0;
+  /** The highest term of a leader that has reached it. */
+  offeredTerm = 0;
+  isLeader = false;
+  /** Its log contains this entry. */
+  atLeast = START;
+  /** Its disk contains this entry, because it has acknowledged it. */
+  durable = START;
+  /** Its log is a prefix of one of these logs, apart from entries that it has appended as a leader and never sent. */
+  atMost: readonly EntryId[] = [START];
+  /** Its log as its latest RequestVote described it, unless the log may have changed since. */
+  exactly: EntryId | undefined;
+  /** It may ignore requests about entries before this index, which are committed or compacted. */
+  settled = 0;
+  readonly handling = new Map<Received, Handling>();
+  readonly votes = new Map<number, { readonly to: NodeId; readonly at: Stamp }>();
+  readonly candidacies = new Map<number, { last: EntryId | undefined; readonly voters: Set<NodeId> }>();
+  led: Leadership | undefined;
+  /** The reply that last raised `durable`, and a later accepted request that ended before it. */
+  acknowledged: Stamp | undefined;
+  shorter: { readonly at: Stamp; readonly index: number } | undefined;
+  /** The latest reply that it got, if that was positive. */
+  latestYes: Answer | undefined;
+  /** The latest positive reply to a request of an earlier term, and the term in which it arrived. */
+  staleYes: (Answer & { readonly term: number }) | undefined;
+  /** The latest request that it has accepted from a leader. */
+  accepted: Received | undefined;
+  crash: Stamp | undefined;
+  /** Since when it has run with no pause, slow disk or wrong clock. Rules about time apply only then. */
+  steadySinceMs = Infinity;
+  hasWrongClock = false;
+  /** The latest reason to restart its election timer, and the requests that it has rejected since. */
+  timer: { readonly since: Stamp; readonly rejected: Stamp[] } | undefined;
+
+  readonly id: NodeId;
+
+  constructor(id: NodeId) {
+    this.id = id;
+  }
+
+  restartTimer(since: Stamp): void {
+    this.timer = { since, rejected: [] };
+  }
+
+  /** How much of a period it has run undisturbed. */
+  steadyMs(fromMs: number, toMs: number): number {
+    return this.hasWrongClock ? -1 : toMs - Math.max(fromMs, this.steadySinceMs);
+  }
+
+  /** Mentions a crash after `earlier`, if there was one. */
+  crashSince(earlier: Stamp | undefined): Sentence | '' {
+    const { crash, id: node } = this;
+    return crash && earlier && crash.atMs >= earlier.atMs ? say('crashed', { node, ms: msOf(crash) }) : '';
+  }
+}
+
+/** The state of the check. */
+export class Model {
+  readonly servers: ReadonlyMap<NodeId, Server>;
+  readonly tree = new LogTree();
+  readonly leaderships = new Map<number, Leadership>();
+  /** The last entry that a leader has had the right to commit. */
+  committed = START;
+  /** False once a request has left out its log positions. Only the rules about terms and timers apply then. */
+  knowsLogs = true;
+  /** The index that stands for an empty log in messages: 0, or -1. */
+  origin = 0;
+  isStopped = false;
+  readonly #breaches = new Map<string, Breach>();
+
+  constructor(ids: readonly NodeId[]) {
+    this.servers = new Map(ids.map((id) => [id, new Server(id)]));
+  }
+
+  /** The steps from which the cluster hasn't recovered, oldest first. */
+  breachesAt(endMs: number): Breach[] {
+    return [...this.#breaches.values()]
+      .filter(({ isOver }) => isOver?.() !== true)
+      .filter(
+        ({ at, graceMs }) => !graceMs || (this.servers.get(at.node)?.steadyMs(at.atMs, endMs) ?? 0) > graceMs,
+      )
+      .sort((a, b) => a.at.atMs - b.at.atMs);
+  }
+
+  report(breach: Breach): void {
+    const key = `${breach.at.node} ${breach.title}`;
+    const known = this.#breaches.get(key);
+    if (known === undefined || known.isOver?.() === true) this.#breaches.set(key, breach);
+    if (breach.isOver === undefined) this.isStopped = true;
+  }
+
+  isMajority(count: number): boolean {
+    return 2 * count > this.servers.size;
+  }
+
+  /** Notes that a server may now have this log. */
+  allow(server: Server, log: EntryId): void {
+    if (this.mayHave(server, log)) return;
+    server.atMost = [...server.atMost.filter((old) => !this.tree.has(log, old)), log];
+  }
+
+  mayHave({ atMost }: Pick<Server, 'atMost'>, entry: EntryId): boolean {
+    return atMost.some((log) => this.tree.has(log, entry));
+  }
+
+  /** Names an entry with the index that the messages use. */
+  show({ index, term }: EntryId): Sentence {
+    return say('entry', { index: index + this.origin, term });
+  }
+}
+
+/** Formats the time of a step. */
+export function msOf({ atMs }: Pick<Stamp, 'atMs'>): string {
+  return atMs.toFixed(1);
+}
