@@ -1,6 +1,7 @@
 import type { CountedCode } from '@lockstep/runner/instrument';
 import type { Told } from '@lockstep/simulator/failure';
 import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
+import type { LineTable } from '@lockstep/simulator/trace';
 import type { RunView } from '@lockstep/viewer/run-view';
 
 export { LOOP_CHECK } from './released/loop-check.ts';
@@ -19,6 +20,8 @@ export interface Module {
   readonly counted?: CountedCode & {
     /** The source map of the text without its inserted calls, as JSON. */
     readonly map: string;
+    /** Set if the module reports its lines; see `instrumentLines`. */
+    readonly enterName?: string;
   };
   /** Maps each relative import to the path of its module. */
   readonly imports?: Readonly<Record<string, string>>;
@@ -29,6 +32,10 @@ export interface Code {
   readonly name: string;
   readonly entry: string;
   readonly modules: Readonly<Record<string, Module>>;
+  /** A student's sources. References have none. */
+  readonly files?: Files;
+  /** Set if the modules report their lines. */
+  readonly lines?: LineTable;
 }
 
 /** All code that a lab's runs need. */

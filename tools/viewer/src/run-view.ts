@@ -1,5 +1,12 @@
 import type { Told } from '@lockstep/simulator/failure';
-import type { PhraseOfText, Role, StateChange, TraceEvent, WhyStep } from '@lockstep/simulator/trace';
+import type {
+  PhraseOfText,
+  Role,
+  SourceLines,
+  StateChange,
+  TraceEvent,
+  WhyStep,
+} from '@lockstep/simulator/trace';
 
 /** The data for one run's page. */
 export interface RunView {
@@ -18,6 +25,8 @@ export interface RunView {
   readonly phrases?: readonly PhraseOfText[];
   /** Maps the text of each `/role` state to its role. */
   readonly roles?: Readonly<Record<string, Role>>;
+  /** The student's code behind the events. */
+  readonly lines?: SourceLines;
   /** The events that led to the failure. */
   readonly why: readonly WhyStep[];
   /** Suggested next steps, each with its command. */
@@ -44,6 +53,8 @@ export interface FailureView extends Told {
   /** Absent if the process died, because then the time is unknown. */
   readonly atMs?: number;
   readonly node?: string;
+  /** The sequence number of the event that decided the failure, if that isn't the violation. */
+  readonly event?: number;
   /** Problems that came before the violation. The page shows them first. */
   readonly earlier?: readonly Told[];
   /** More sentences that help to explain the failure. */

@@ -86,5 +86,27 @@ summary { cursor: pointer; color: var(--soft); }
 .node ul { margin: 0; padding: 0; list-style: none; font-size: .88em; }
 .node .link { display: block; max-width: 100%; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .changed { background: var(--news); }
+.source { min-width: 0; margin-top: .5rem; } .source p { font-size: .82em; }
+.source .tools { margin-top: .2rem; max-height: 4rem; overflow: auto; }
+.actions { margin: 0; padding: 0; list-style: none; font-size: .9em; height: 6em; overflow: auto; }
+.listing { position: relative; max-height: 22rem; overflow: auto; border: 1px solid var(--line); border-radius: .3rem;
+  font-size: 13px; }
+.listing > div { display: flex; align-items: baseline; gap: .5rem; border-left: 3px solid transparent; }
+.listing code { flex: 1; min-width: 0; white-space: pre-wrap; overflow-wrap: anywhere;
+  padding-left: var(--indent); text-indent: calc(-1 * var(--indent)); }
+.source .step { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+.listing button { flex: none; width: 2.3rem; padding: 0; border: none; background: none; color: var(--soft);
+  text-align: right; font-variant-numeric: tabular-nums; user-select: none; }
+.listing button:hover { color: var(--link); text-decoration: underline; }
+.source .ran { background: var(--news); } .listing > .ran { border-left-color: var(--some); }
+.listing > [aria-current] { outline: 1px solid var(--link); outline-offset: -1px; }
+.tag { max-width: 30%; padding-right: .4rem; color: var(--link); font-size: .85em; user-select: none; }
+@media (min-width: 1200px) {
+  .beside { display: grid; grid-template: auto auto 1fr / minmax(0, 1fr) min(40%, 52rem); column-gap: 1.2rem; }
+  .beside .source { grid-area: 1 / 2 / 4; align-self: start; position: sticky; top: .5rem; margin: 0; }
+  .beside .actions { height: 7.5em; } .beside .listing { max-height: max(12rem, 100vh - 15.5rem); }
+  .beside .panels { grid-template-columns: minmax(18rem, 2fr) 3fr; }
+  .beside .nodes { grid-template-columns: repeat(auto-fill, minmax(13.5rem, 1fr)); }
+}
 @media (prefers-reduced-motion: no-preference) { .cursor { transition: left .08s; } }
 `;

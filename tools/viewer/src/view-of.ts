@@ -8,6 +8,7 @@ import {
   toldBy,
   type Failure,
   type PhraseOfText,
+  type SourceLines,
   type StateChange,
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
@@ -18,15 +19,17 @@ export interface RecordedRun {
   readonly trace?: readonly TraceEvent[];
   readonly states?: readonly StateChange[];
   readonly phrases?: readonly PhraseOfText[];
+  readonly lines?: SourceLines | undefined;
 }
 
 /** Makes a page from a failure file alone, without running the test again. It shows the events that the file kept. */
 export function viewOfFailure(failure: Failure, commands: RunView['commands']): RunView {
-  const { lab, test, seed, implementation, trace, states } = failure;
+  const { lab, test, seed, implementation, trace, states, lines } = failure;
   const facts = { lab, test, seed, implementation: implementation.name, commands };
   const recorded = {
     ...(trace === null ? {} : { trace: trace.events }),
     ...(states === undefined ? {} : { states }),
+    lines,
   };
   const view = viewOf(recorded, facts, failure);
   const left = (trace?.total ?? 0) - (trace?.events.length ?? 0);
@@ -43,7 +46,7 @@ type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' 
 
 /** Makes the page of a run. */
 export function viewOf(
-  { trace = [], states = [], phrases = [] }: RecordedRun,
+  { trace = [], states = [], phrases = [], lines }: RecordedRun,
   facts: ViewFacts,
   failure?: ShownFailure,
 ): RunView {
@@ -60,6 +63,7 @@ export function viewOf(
     states,
     phrases: known.entries(),
     roles: Object.fromEntries([...roles].map((text) => [text, roleOf(known.of(text))])),
+    ...(lines === undefined ? {} : { lines }),
     why: failure?.why ?? [],
     notes: [
       ...(trace.length === 0 ? ['The run crashed its process, so there is no recording.'] : []),
@@ -82,6 +86,7 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
     ...(phrase === undefined ? {} : { phrase }),
     ...(traceHash === '' && node === undefined ? {} : { atMs }),
     ...(node === undefined ? {} : { node }),
+    ...(verdict.explanation?.event === undefined ? {} : { event: verdict.explanation.event }),
     earlier: before.map(toldBy),
     hints: hints.flatMap((hint) => (hint === undefined ? [] : [toldBy(hint)])),
     ...(stack === undefined ? {} : { stack }),

@@ -26,7 +26,8 @@ export async function buildSources(
   lab: Pick<LabInfo, 'entry'>,
   options: BuildFolderOptions = {},
 ): Promise<BuildOutcome> {
-  return bundleSources(sources, lab.entry, { name: sources.name, ...options, debug: options.debug === true });
+  const debug = options.debug === true;
+  return bundleSources(sources, lab.entry, { name: sources.name, ...options, debug, keepsSources: true });
 }
 
 /** Reads and bundles the user's own folder or archive. */

@@ -17,6 +17,7 @@ import {
   type BuildRequest,
 } from './build-request.ts';
 import { show, digestSources, type BuildFailureCode, type Sources } from '../submission/sources.ts';
+import { mapWithSources } from './map-sources.ts';
 import { BUILD_PROGRAM } from './programs.ts';
 import { dependencyFolder } from '../repo.ts';
 
@@ -42,6 +43,8 @@ export interface BundleOptions {
   readonly debug: boolean;
   /** Keeps unused code in the bundle. */
   readonly isWhole?: boolean;
+  /** Puts the sources in the source map, so that failures can show their lines. */
+  readonly keepsSources?: boolean;
 }
 
 /** esbuild isn't bundled into the child's script. It's a native program, in a separate package for each platform. */
@@ -103,7 +106,8 @@ function outcomeOf(reply: BuildReply, sources: Sources, options: BundleOptions):
     const content = sources.files.get(path);
     return content === undefined ? [] : [[path, content]];
   });
-  const map = options.debug ? mapForDebugger(reply.map, sources) : reply.map;
+  const plain = options.keepsSources === true ? mapWithSources(reply.map, sources.files) : reply.map;
+  const map = options.debug ? mapForDebugger(reply.map, sources) : plain;
   return { ok: true, bundle: { name: options.name, hash: digestSources(reached), js: reply.js, map } };
 }
 

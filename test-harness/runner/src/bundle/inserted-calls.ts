@@ -1,6 +1,16 @@
 import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
-import { BRACKETS, placeCall, STEP_KIND, STEP_KINDS, STEP_NAME, STOP } from '../compartment/inserted-text.ts';
+import {
+  BRACKETS,
+  placeCall,
+  STEP_KIND,
+  STEP_KINDS,
+  STEP_NAME,
+  STOP,
+  unusedName,
+} from '../compartment/inserted-text.ts';
+
+export { instrumentLines, type LineAt } from './line-calls.ts';
 
 /** A node of the syntax tree. */
 export interface Part {
@@ -31,12 +41,7 @@ export interface CountedCode {
  * Code that can't be parsed is returned unchanged, and only the limit on CPU time applies to it.
  */
 export function instrumentSteps(js: string, sourceType: SourceType = 'script'): CountedCode {
-  // If the code could name the function, it could replace it. The bundler has already resolved escapes in names.
-  const longest = (js.match(new RegExp(`${STEP_NAME}_*`, 'g')) ?? []).reduce(
-    (most, name) => Math.max(most, name.length),
-    0,
-  );
-  const stepName = STEP_NAME.padEnd(longest + 1, '_');
+  const stepName = unusedName(STEP_NAME, js);
   const visitors: Visitors = (insert) => {
     const before = (part: Part, kind: keyof typeof STEP_KIND): void => {
       const call = `${stepName}(${part.start * STEP_KINDS + STEP_KIND[kind]})`;

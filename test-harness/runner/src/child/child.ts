@@ -6,7 +6,7 @@ import '../compartment/lockdown.ts';
 import * as api from '@lockstep/api';
 import { defineLab, type Lab, type Part, type Implementation } from '@lockstep/simulator/suite';
 import { makeImplementation } from '../compartment/compartment.ts';
-import { cut } from '@lockstep/simulator/trace';
+import { CallStack, cut } from '@lockstep/simulator/trace';
 import { runSimulation } from '@lockstep/simulator/node';
 import { PLACE_NAME, STOP_NAME } from '../compartment/inserted-text.ts';
 import { DebuggerStop, CoverageRecorder } from './watchers.ts';
@@ -99,7 +99,7 @@ function loadCode(request: RunRequest, stop: DebuggerStop | undefined): LoadedCo
   const isWatched = stop !== undefined;
   const loaded = new Map<string, Implementation>();
   const load = (code: CodeRequest, label: string, own?: CoverageRecorder): Implementation => {
-    const key = [label, code.isOneForAll, code.name, code.map, code.js].join('\n');
+    const key = [label, code.isOneForAll, code.lines?.enterName, code.name, code.map, code.js].join('\n');
     const implementation = (isWatched ? undefined : known.get(key)) ?? make(code, label, own);
     if (!isWatched) loaded.set(key, implementation);
     return implementation;
@@ -108,13 +108,15 @@ function loadCode(request: RunRequest, stop: DebuggerStop | undefined): LoadedCo
     const debug = stop === undefined ? {} : { debug: true, onLoaded: () => stop.codeLoaded() };
     // If the code is loaded once for all runs, leave its top-level statements out of the first run's coverage.
     const forAll = own !== undefined && code.isOneForAll ? { onLoaded: () => void own.take() } : {};
+    const traced = code.lines && { name: code.lines.enterName, stack: new CallStack(code.lines) };
     const inserted = (describe: (error: unknown) => string): Record<string, (place: number) => unknown> => ({
       ...(code.stepName === undefined ? {} : { [code.stepName]: watchdog.counter.hook(describe) }),
       ...(stop === undefined ? {} : { [STOP_NAME]: () => stop.isDue() }),
       ...(own === undefined ? {} : { [PLACE_NAME]: own.caller() }),
+      ...(traced === undefined ? {} : { [traced.name]: traced.stack.enter }),
     });
-    const calls = code.stepName === undefined && stop === undefined && own === undefined ? {} : { inserted };
-    return makeImplementation(
+    const calls = (code.stepName ?? stop ?? own ?? traced) === undefined ? {} : { inserted };
+    const made = makeImplementation(
       { ...code, hash: '' },
       {
         api,
@@ -125,6 +127,7 @@ function loadCode(request: RunRequest, stop: DebuggerStop | undefined): LoadedCo
         ...calls,
       },
     );
+    return traced === undefined ? made : { ...made, calls: traced.stack };
   };
   const loadAll = (codes: RunRequest['layers']): Layers =>
     Object.fromEntries(Object.entries(codes).map(([id, code]) => [id, load(code, `layer-${id}`)]));

@@ -25,6 +25,24 @@ export const STOP_NAME = '__lockstepStop';
 /** Code instrumented for coverage calls this function with the number of each place that it reaches. */
 export const PLACE_NAME = '__lockstepPlace';
 
+/** Code that reports its lines calls a function with this name, perhaps with underscores, as each function starts. */
+export const ENTER_NAME = '__lockstepEnter';
+
+/** The comments around each insertion in such code. */
+export const LINE_MARKS = ['/*[*/', '/*]*/'] as const;
+
+/**
+ * Adds underscores to a name until no name in the code starts with it. If the code could name an inserted function, it
+ * could replace it. The bundler has already resolved escapes in names.
+ */
+export function unusedName(name: string, js: string): string {
+  const longest = (js.match(new RegExp(`${name}_*`, 'g')) ?? []).reduce(
+    (most, { length }) => Math.max(most, length),
+    0,
+  );
+  return name.padEnd(longest + 1, '_');
+}
+
 /** A shared reference calls this function with its top-level values, to freeze them. */
 export const HARDEN_NAME = '__lockstepHarden';
 
@@ -50,6 +68,7 @@ const ANY_INSERTED = new RegExp(
   [
     ...[STOP, ...BRACKETS.block, ...BRACKETS.value].map((text) => text.replace(/[(){}*]/g, String.raw`\$&`)),
     String.raw`(?:${PLACE_NAME}|${STEP_NAME}_*)\(\d+\)[,;]`,
+    String.raw`/\*\[\*/.*?(?:/\*\]\*/|$)`,
   ].join('|'),
   'g',
 );

@@ -35,6 +35,8 @@ export interface Job {
   readonly untilFailure?: boolean;
   /** Records full traces, for replays and failure files. */
   readonly record?: boolean;
+  /** With `record`, links the events to a submission's lines. Lower layers and references never have lines. */
+  readonly recordLines?: boolean;
   /** These runs are known to kill their process, so don't retry them to confirm it. */
   readonly areLost?: boolean;
   /** Counts steps from the start, for runs that are expected to hang. This saves time and changes no result. */

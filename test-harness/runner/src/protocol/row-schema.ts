@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { contradictsSchema, phraseSchema, quickPhraseSchema } from '@lockstep/simulator/failure';
+import { contradictsSchema, linesSchema, phraseSchema, quickPhraseSchema } from '@lockstep/simulator/failure';
 import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
 import { TRACE_KINDS, withMessageText } from '@lockstep/simulator/trace';
 import { MAX_PLACES } from '../compartment/inserted-text.ts';
@@ -107,6 +107,7 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
   trace: traceSchema.exactOptional(),
   states: longListOf(stateSchema).exactOptional(),
   phrases: phrasesSchema.exactOptional(),
+  lines: z.lazy(() => z.compile(linesSchema)).exactOptional(),
   hints: z
     .strictObject({
       replicationScopes: z.array(name).exactOptional(),

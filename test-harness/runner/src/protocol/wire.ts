@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Overrun, StepBudget } from '../child/step-counter.ts';
 import type { AskedRun } from './job.ts';
-import type { PhraseOfText, TraceEvent } from '@lockstep/simulator/trace';
+import type { LineTable, PhraseOfText, TraceEvent } from '@lockstep/simulator/trace';
 import type { RunResult } from '@lockstep/simulator/suite';
 
 /*
@@ -19,6 +19,8 @@ export interface CodeRequest {
   readonly isOneForAll: boolean;
   /** Set if the code counts its steps; see `instrumentSteps`. */
   readonly stepName?: string;
+  /** Set if the code reports its lines; see `instrumentLines`. */
+  readonly lines?: LineTable & { readonly enterName: string };
 }
 
 /** A request to execute runs. */

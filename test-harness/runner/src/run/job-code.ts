@@ -34,6 +34,10 @@ export async function codeOf(job: Job, isCounted: boolean): Promise<JobCode> {
 async function implementationCode(job: Job, isTrusted: boolean): Promise<CodeRequest> {
   const { name, js, map } = job.implementation;
   if (job.debug !== undefined) return debuggedCode(job.implementation);
+  if (job.recordLines === true && !isTrusted) {
+    const { traceBundle } = await import('../bundle/traced-bundle.ts');
+    return { name, map, ...traceBundle(job.implementation), isOneForAll: false };
+  }
   if (job.tellPlaces !== true) return { name, js, map, isOneForAll: isTrusted };
   const { instrumentCoverage } = await import('../bundle/inserted-calls.ts');
   // Coverage of a module's top-level code needs a fresh instance for each boot. Searches don't need that coverage.

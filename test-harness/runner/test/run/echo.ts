@@ -36,7 +36,11 @@ export async function build(code: string | Readonly<Record<string, string>>): Pr
 export async function bundle(code: string | Readonly<Record<string, string>>): Promise<Bundle> {
   const files = new Map(Object.entries(typeof code === 'string' ? { 'echo.ts': code } : code));
   const sources = { name: 'echo', root: '/', files, unread: new Map<string, string>() };
-  const outcome = await bundleOwnSources(sources, 'echo.ts', { name: 'echo', debug: false });
+  const outcome = await bundleOwnSources(sources, 'echo.ts', {
+    name: 'echo',
+    debug: false,
+    keepsSources: true,
+  });
   if (!outcome.ok) throw new Error(outcome.message);
   return outcome.bundle;
 }

@@ -1,6 +1,8 @@
 import * as z from 'zod';
 import { TRACE_KINDS } from '../trace/event.ts';
 import { circumstancesOf } from './circumstances.ts';
+import { linesSchema } from './lines-schema.ts';
+import { linesOfEvents } from '../trace/source-lines.ts';
 import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
 import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from '../released/upgrade-failure.ts';
 import type { TraceEvent, WhyStep } from '../trace/event.ts';
@@ -200,6 +202,11 @@ export const failureSchema = z.strictObject({
     .array(z.tuple([z.string(), phraseSchemaOf(MAX_OLD_DEPTH)]).readonly())
     .exactOptional()
     .describe('The descriptions of steps and states, each paired with a structured form for translation.'),
+  lines: linesSchema
+    .exactOptional()
+    .describe(
+      "The submission's lines behind the events. Absent for a reference, for a hang, and in older files.",
+    ),
   trace: z
     .strictObject({
       nodes: z.array(z.string()).describe('All nodes that took part.'),
@@ -270,15 +277,17 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
 
 /** Keeps the most relevant events and the events that led to the failure, along with the nodes' states at each one. */
 function recordingOf(
-  { trace, states = [], verdict }: RunResult,
+  { trace, states = [], verdict, lines }: RunResult,
   why: readonly WhyStep[],
   phrases: Phrases,
-): Pick<Failure, 'trace' | 'states' | 'phrases'> {
+): Pick<Failure, 'trace' | 'states' | 'phrases' | 'lines'> {
   if (trace === undefined) return { trace: null };
   const chosen = new Set([...selectNews(trace), ...why].map(({ sequence }) => sequence));
   const isChosen = ({ sequence }: TraceEvent): boolean => chosen.has(sequence);
   if (verdict.status === 'fail' && verdict.kind === 'liveness')
     for (const { sequence } of clearingEvents(trace, trace.filter(isChosen))) chosen.add(sequence);
+  if (verdict.status === 'fail' && verdict.explanation?.event !== undefined)
+    chosen.add(verdict.explanation.event);
   const events = trace.filter(isChosen);
   // If no node detected the violation, the page opens at the step before it.
   const opening = why.at(verdict.status === 'fail' && verdict.node === undefined ? -2 : -1)?.sequence;
@@ -287,6 +296,7 @@ function recordingOf(
     trace: { nodes: nodesOf(trace), total: trace.length, events },
     ...(held.length === 0 ? {} : { states: held }),
     phrases: phrases.entries(shownTexts([], held, why)),
+    ...(lines === undefined ? {} : { lines: linesOfEvents(lines, chosen) }),
   };
 }
 

@@ -26,3 +26,4 @@ export { toldBy } from './told.ts';
 export type { Told } from './told.ts';
 export { labelOf } from '../suite/verdict.ts';
 export { SHARED_DEVICE_SITES } from '../world/chooser.ts';
+export { linesSchema } from './lines-schema.ts';

@@ -4,6 +4,8 @@ import type { Counters } from './counters.ts';
 import type { Lab } from './types.ts';
 import type { Verdict } from './verdict.ts';
 import type { Choice } from '../world/chooser.ts';
+import type { CallStack } from '../trace/call-stack.ts';
+import type { SourceLines } from '../trace/source-lines.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { TraceHints } from '../trace/hints.ts';
 import type { PhraseOfText } from '../trace/phrases.ts';
@@ -22,6 +24,8 @@ export interface Implementation {
   readonly describeStack: (error: unknown) => string;
   /** Explains an error whose own message is misleading. */
   readonly explain?: (error: unknown) => Sentence | undefined;
+  /** Present if the code reports its lines. A recording then links its events to them. */
+  readonly calls?: CallStack;
 }
 
 /** The inputs of a run. A run is a pure function of them. */
@@ -98,6 +102,8 @@ export interface RunResult {
   readonly phrases?: readonly PhraseOfText[];
   /** With `record`: what the lab declares about its system. */
   readonly hints?: TraceHints;
+  /** With `record`, if the code reports its lines. */
+  readonly lines?: SourceLines;
   /** With `explore`. */
   readonly exploration?: Exploration;
   /** With `recordChoices`: each choice made, in order. */

@@ -2,6 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
+import type { SourcePlace } from '../trace/source-lines.ts';
 import type { TraceHints } from '../trace/hints.ts';
 import type { Bound, LabWords } from './bounds.ts';
 import type { Causality } from './causality.ts';
@@ -122,6 +123,11 @@ export interface BootContext<Seen extends Observation = Observation> {
    * affect the trace hash or the counters. It is present if the run is recorded and uses `inspect`.
    */
   readonly show?: (name: string, value: unknown, news?: string | Sentence) => void;
+  /**
+   * For code in another language: attributes the messages and writes of `act` to a line and its callers. It is present
+   * if the run records lines.
+   */
+  readonly fromLines?: ((stack: readonly SourcePlace[], act: () => void) => void) | undefined;
 }
 
 /** A fact that a lab's judges may need. `kind` names it, and `text` is its optional line in the timeline. */

@@ -25,3 +25,6 @@ export type { Role } from './roles.ts';
 export type { Rpc } from './rpc.ts';
 export { readMessage, withMessageText, withoutMessageText } from './message-event.ts';
 export type { MessagePart } from './message-event.ts';
+export { CallStack, type LineTable, type Statement } from './call-stack.ts';
+export { LineIndex, LINES_PER_FILE, MAX_SOURCE_CHARS } from './source-lines.ts';
+export type { Action, SourceFile, SourceLines, SourcePlace, StepLines } from './source-lines.ts';

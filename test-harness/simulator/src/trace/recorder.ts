@@ -3,6 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import { cut, cutPhrase } from './bounded.ts';
 import { ContentTexts } from './content-texts.ts';
 import type { TraceEvent } from './event.ts';
+import type { LineRecorder } from './line-recorder.ts';
 import { Phrases } from './phrases.ts';
 
 /** How many events a recording keeps. It keeps the last ones, because a failure is at the end. */
@@ -17,8 +18,14 @@ export class Recorder {
   readonly phrases = new Phrases();
   /** The texts of recent messages. */
   readonly contents = new ContentTexts();
+  /** Present if the code reports its lines. */
+  readonly lines: LineRecorder | undefined;
   #events: TraceEvent[] = [];
   #sequence = 0;
+
+  constructor(lines?: LineRecorder) {
+    this.lines = lines;
+  }
 
   /**
    * Adds an event and returns its sequence number. Later events use that number as their `parent`. If the event has a
@@ -52,7 +59,11 @@ export class Recorder {
         ...(property === undefined ? {} : { property }),
         ...(contradicts === undefined ? {} : { contradicts }),
       });
-    if (this.#events.length > CAPACITY + SLACK) this.#events = this.#events.slice(-CAPACITY);
+    this.lines?.event(sequence, kind, node);
+    if (this.#events.length > CAPACITY + SLACK) {
+      this.#events = this.#events.slice(-CAPACITY);
+      this.lines?.dropBefore(this.#events[0]?.sequence ?? 0);
+    }
     return sequence;
   }
 

@@ -3,6 +3,7 @@ import type { Phrase } from '@lockstep/sentences';
 import type { TraceEvent, TraceKind, WhyStep } from './event.ts';
 import { nodesOf } from './news.ts';
 import { Phrases } from './phrases.ts';
+import { LineIndex, type SourceLines } from './source-lines.ts';
 import { sayRow, timelineRows, type Row, type RowKind } from './timeline-rows.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
 
@@ -151,7 +152,7 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
 /** Draws the steps that led to a failure as a timeline. */
 export function renderWhy(
   steps: readonly WhyStep[],
-  options: Omit<TimelineOptions, 'rows' | 'toEnd'> = {},
+  options: Omit<TimelineOptions, 'rows' | 'toEnd'> & { readonly lines?: SourceLines | undefined } = {},
 ): string[] {
   const { phrases = new Phrases() } = options;
   const rows = steps.map((step) => rowOf(step, phrases));
@@ -161,7 +162,12 @@ export function renderWhy(
     rows,
     { ...options, phrases },
   );
-  return [canvas.header(), ...rows.flatMap((row) => canvas.row(row))];
+  const index = new LineIndex(options.lines);
+  const placeOf = ({ sequence, kind }: Row): string | undefined => {
+    const line = kind === 'violation' ? undefined : index.lineOf(sequence);
+    return line === undefined ? undefined : visibleText(index.nameOf(line));
+  };
+  return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, placeOf(row)))];
 }
 
 function rowOf({ kind, text, ...place }: WhyStep, phrases: Phrases): Row {
@@ -256,7 +262,8 @@ class Canvas {
     return this.#paint('time', `${'ms'.padStart(this.#timeColumns - 2)}  ${names}`.trimEnd());
   }
 
-  row(row: Row): string[] {
+  /** @param place the line of code to name after the text. */
+  row(row: Row, place?: string): string[] {
     // A node that acts is up, even if its boot isn't shown. But a message sent before a crash can arrive after it.
     const actor = row.from ?? row.node;
     const downSince = actor === undefined ? undefined : this.#down.get(actor);
@@ -269,11 +276,15 @@ class Canvas {
     if (row.kind === 'crash' && row.node !== undefined) this.#down.set(row.node, row.atUs);
     const time = timeOf(row);
     const lines = this.#describe(row);
+    if (place !== undefined && displayWidth(`${lines.at(-1) ?? ''}  ${place}`) > this.#textColumns)
+      lines.push('');
     const rest = this.#blankLanes();
     return lines.map((line, i) => {
       const stamp = this.#paint('time', (i === 0 ? time : '').padStart(this.#timeColumns - 2));
       const text = this.#paint(STYLES[row.kind], line);
-      return `${stamp}  ${i === 0 ? lanes : rest} ${text}`.trimEnd();
+      const isPlaced = place !== undefined && i === lines.length - 1;
+      const after = isPlaced ? `${line === '' ? '' : '  '}${this.#paint('time', place)}` : '';
+      return `${stamp}  ${i === 0 ? lanes : rest} ${text}${after}`.trimEnd();
     });
   }
 

@@ -13,6 +13,7 @@ import type {
 import { LONG_TIMER_MS } from './fact-log.ts';
 import { broken } from '../suite/words.ts';
 import { preview } from '../trace/preview.ts';
+import type { Action } from '../trace/source-lines.ts';
 import { say } from '../trace/words.ts';
 import { SITE } from './chooser.ts';
 import { copyPlain, copyValue, lastCopy } from './copy.ts';
@@ -248,6 +249,7 @@ class TimerWork extends NodeWork {
   readonly #number: number;
   readonly #ms: number;
   readonly #setAtUs: number;
+  readonly #setBy: Action | undefined;
   #run: (() => void) | undefined;
 
   constructor(incarnation: Incarnation, run: () => void, ms: number) {
@@ -256,6 +258,7 @@ class TimerWork extends NodeWork {
     this.#run = run;
     this.#ms = ms;
     this.#setAtUs = incarnation.world.nowUs;
+    this.#setBy = incarnation.world.recorder?.lines?.timerSet();
     this.#number = incarnation.node.account.timers;
   }
 
@@ -283,6 +286,7 @@ class TimerWork extends NodeWork {
     this.cancel();
     if (world.recorder !== undefined) {
       const text = say('timer', { ms: round(this.#ms), at: round(this.#setAtUs / 1000) });
+      world.recorder.lines?.timerFires(this.#setBy);
       world.cause = world.trace('timer', this.node.id, text);
     }
     run();

@@ -212,6 +212,7 @@ export class Incarnation {
   sample(): void {
     if (!this.isBooted || this.lab.sample === undefined || this.context === undefined) return;
     this.world.onNodeLook?.();
+    this.world.recorder?.lines?.look();
     this.muted = true;
     try {
       this.lab.sample(this.driver, this.context);
@@ -403,6 +404,7 @@ export class SimNode {
     if (awaited?.isHeld === true) return awaited.notify();
     world.begin(work.code, this.index, work.detail, work.parent);
     world.running = incarnation;
+    world.recorder?.lines?.begin(this.id);
     this.account.events++;
     this.orderHash?.add(work.code, work.detail, 0);
     this.freeAtUs = world.nowUs + EVENT_COST_US * this.slowness;
@@ -420,6 +422,7 @@ export class SimNode {
     world.drain();
     if (incarnation.alive) incarnation.sample();
     else if (this.incarnation === incarnation) this.crash('crash in an event');
+    world.recorder?.lines?.end();
     // Ignore timers. In code that polls, they would outnumber all other overlaps.
     if (isOverlap && work.code !== CODE.timer)
       for (const { notify } of world.overlaps?.over(this.id, 'arrival') ?? []) {

@@ -4,6 +4,7 @@ import { cut } from '../trace/bounded.ts';
 import type { Sentence } from '@lockstep/sentences';
 import { describeMessage } from '../trace/message-event.ts';
 import type { ContentText } from '../trace/content-texts.ts';
+import type { HandledRequest } from '../trace/line-recorder.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { Received, Replied } from '../trace/record.ts';
 import { sayRpc, type Loss, type Rpc } from '../trace/rpc.ts';
@@ -218,6 +219,8 @@ class Request extends Message {
   readonly isRequest = true;
   /** This delivery, in a run that keeps a record. */
   fact: Received | undefined = undefined;
+  /** The student's handler, in a run that records lines. */
+  handled: HandledRequest | undefined = undefined;
 
   constructor(call: Call, content: unknown, size: number, hash: number) {
     super(call.callee, undefined, call, content, size, hash);
@@ -263,6 +266,10 @@ class Request extends Message {
       );
     }
     this.markReceived(world);
+    const lines = world.recorder?.lines;
+    // A lower layer's handler may call the student's code, but that code doesn't make the reply.
+    if (lines !== undefined && !incarnation.lab.layers.includes(call.scope.split('/')[0] ?? ''))
+      this.handled = lines.handlerStarts();
     let result: unknown;
     let isLater: boolean;
     try {
@@ -338,7 +345,12 @@ function firstLine(text: string): string {
   return end < 0 ? text : text.slice(0, end);
 }
 
-function reply(world: World, incarnation: Incarnation, { call, fact }: Request, outcome: Outcome): void {
+function reply(
+  world: World,
+  incarnation: Incarnation,
+  { call, fact, handled }: Request,
+  outcome: Outcome,
+): void {
   if (!incarnation.effect()) return;
   let content: unknown;
   let error = outcome.ok ? undefined : outcome;
@@ -354,6 +366,7 @@ function reply(world: World, incarnation: Incarnation, { call, fact }: Request, 
   const { node } = incarnation;
   const message = new Reply(call, content, lastCopy.bytes, lastCopy.hash, error);
   message.received = fact;
+  if (handled !== undefined) world.recorder?.lines?.handlerEnded(handled, outcome.ok);
   transmit(world, node, call.caller.node, call, message, node.scopeAccount(call.scope));
   incarnation.afterEffect();
 }

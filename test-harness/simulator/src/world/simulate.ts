@@ -12,6 +12,7 @@ import { labrpc } from '../faults/labrpc.ts';
 import { promptDisk } from '../faults/disk.ts';
 import { cutPhrase } from '../trace/bounded.ts';
 import { TraceHash } from '../trace/hash.ts';
+import { LineRecorder } from '../trace/line-recorder.ts';
 import type { RunRecord } from '../trace/record.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { say } from '../trace/words.ts';
@@ -217,10 +218,11 @@ class Simulation {
   }
 
   #build(): World {
+    const { calls } = this.#options.implementation;
     const world = new World({
       chooser: this.#chooser,
       engine: this.#engine,
-      recorder: this.#options.record === true ? new Recorder() : undefined,
+      recorder: this.#options.record === true ? new Recorder(calls && new LineRecorder(calls)) : undefined,
       makeEvidence:
         this.#options.inspect === true && !this.#lab.explainers?.length ? this.#makeEvidence : undefined,
       keepsFacts: this.#options.inspect === true && this.#makeEvidence !== undefined,
@@ -355,6 +357,7 @@ class Simulation {
         return layer.instantiate(host.scope(id));
       },
       deps,
+      fromLines: world.recorder?.lines?.fromLines,
       observe: crossing(world.crossings, (seen: Observation) => this.#observe(world, incarnation, seen)),
       copy: crossing(world.crossings, copyOf) as BootContext['copy'],
       reached: crossing(world.crossings, (situation: string) => reach(world, this.#situations, situation)),
@@ -454,11 +457,18 @@ function showState(
 function recordingOf(
   { recorder, states }: World,
   lab: Lab,
-): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints'> {
+): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints' | 'lines'> {
   if (recorder === undefined || states === undefined) return {};
   const trace = recorder.events;
   const { vocabulary: _, ...hints } = { replicationScopes: lab.layers, ...lab.traceHints };
-  return { trace, states: [...states.changesSince(trace)], phrases: recorder.phrases.entries(), hints };
+  const lines = recorder.lines && { lines: recorder.lines.recorded };
+  return {
+    ...lines,
+    trace,
+    states: [...states.changesSince(trace)],
+    phrases: recorder.phrases.entries(),
+    hints,
+  };
 }
 
 function explorationOf(world: World, drawn: readonly Choice[]): Exploration {

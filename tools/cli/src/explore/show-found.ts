@@ -16,10 +16,15 @@ export async function showFound(
   asked: AskedRun,
   result: Pick<Row, 'trace'> & Parameters<typeof makeFailure>[0],
 ): Promise<void> {
-  const { rows } = await runJob(
-    { ...jobBase(loaded), runs: [asked], record: true, inspect: true },
-    () => undefined,
-  );
+  const record = async (recordLines: boolean): Promise<readonly Row[]> =>
+    (
+      await runJob(
+        { ...jobBase(loaded), runs: [asked], record: true, inspect: true, recordLines },
+        () => undefined,
+      )
+    ).rows;
+  const traced = result.traceHash === '' ? [] : await record(true);
+  const rows = traced[0]?.traceHash === result.traceHash ? traced : await record(false);
   // A recorded run gets more memory and time, so it may pass. The original failure still has to be shown.
   const row = rows.find(({ verdict }) => verdict.status === 'fail') ?? result;
   const context = {

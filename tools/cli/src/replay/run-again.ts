@@ -1,5 +1,5 @@
 import { changedByLooks, jobBase, type Loaded } from '@lockstep/grader';
-import { runJob, type AskedRun, type Row } from '@lockstep/test-harness/runner';
+import { runJob, type AskedRun, type Job, type Row } from '@lockstep/test-harness/runner';
 import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
 import { asInternalError } from '../shared/internal-error.ts';
 
@@ -25,30 +25,54 @@ export async function runAgain(
   loaded: Loaded,
   options: RunAgainOptions = {},
 ): Promise<Row | undefined> {
-  const tellLoops = failure.verdict.kind === 'hang' && options.debug === undefined;
-  const row = await runOnce(askedRun(failure), loaded, { ...options, tellLoops }, true);
-  if (row === undefined || row.traceHash === failure.traceHash || options.debug !== undefined) return row;
-  const unseen = await runOnce(askedRun(failure), loaded, options, false);
+  const asked = askedRun(failure);
+  if (options.debug !== undefined) return runOnce(asked, loaded, options, { inspect: true });
+  const isSameCode = loaded.bundle.hash === failure.implementation.hash;
+  const isHang = failure.verdict.kind === 'hang';
+  const row = isHang
+    ? await runOnce(asked, loaded, options, { inspect: true, tellLoops: true })
+    : await runWithLines(asked, loaded, options, isSameCode ? failure.traceHash : undefined);
+  if (row === undefined || row.traceHash === failure.traceHash) return row;
+  const unseen = await runOnce(asked, loaded, options, {});
   return unseen?.traceHash === failure.traceHash ? changedByLooks(unseen) : row;
 }
 
 /** Executes one run with full recording. Returns `undefined` if interrupted. */
 export function runRecorded(loaded: Loaded, asked: AskedRun, signal?: AbortSignal): Promise<Row | undefined> {
-  return runOnce(asked, loaded, signal === undefined ? {} : { signal }, true);
+  return runWithLines(asked, loaded, signal === undefined ? {} : { signal });
 }
+
+/** Records a run with its source lines, unless the inserted calls change the run. */
+async function runWithLines(
+  asked: AskedRun,
+  loaded: Loaded,
+  options: RunAgainOptions,
+  expectedHash?: string,
+): Promise<Row | undefined> {
+  const run = (settings?: Settings): Promise<Row | undefined> =>
+    runOnce(asked, loaded, options, { inspect: true, ...settings });
+  if (loaded.source.kind === 'reference') return run();
+  const hash = expectedHash ?? (await run({ record: false }))?.traceHash;
+  // A run without a hash kills its process. With the inserted calls, an endless loop would take much longer to stop.
+  const traced = hash === '' ? undefined : await run({ recordLines: true });
+  if (traced?.traceHash === hash) return traced;
+  const plain = await run();
+  return plain?.traceHash === traced?.traceHash ? traced : plain;
+}
+
+type Settings = Pick<Job, 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;
 
 async function runOnce(
   asked: AskedRun,
   loaded: Loaded,
-  { signal, debug, tellLoops = false }: RunAgainOptions & { readonly tellLoops?: boolean },
-  inspect: boolean,
+  { signal, debug }: RunAgainOptions,
+  settings: Settings,
 ): Promise<Row | undefined> {
   const job = {
     ...jobBase(loaded),
     runs: [asked],
     record: true,
-    inspect,
-    tellLoops,
+    ...settings,
     ...(debug === undefined ? {} : { debug }),
   };
   const { rows, internalError } = await runJob(job, () => undefined, signal === undefined ? {} : { signal });

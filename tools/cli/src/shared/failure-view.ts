@@ -11,6 +11,7 @@ import {
   type Failure,
   type Sentence,
 } from '@lockstep/test-harness/trace';
+import { showDecidingLines } from './deciding-lines.ts';
 import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
 import { showListing, showWhy, showWindow, type Window } from './listing.ts';
@@ -57,6 +58,7 @@ export function showFailure(io: Io, failure: Failure, options: FailureViewOption
   for (const line of verdict.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
   const empty = emptyReplies(verdict.kind, options.recorded?.trace ?? failure.trace?.events);
   for (const sentence of [...after, ...(empty === undefined ? [] : [empty])]) paragraph(io, sentence);
+  showDecidingLines(io, failure);
   showTimeline(io, failure, options);
   showWhatNext(io, failure, options);
 }
@@ -72,7 +74,7 @@ function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: Fail
   const { why = [] } = failure;
   const phrases = new Phrases([...(recorded?.phrases ?? []), ...(failure.phrases ?? [])]);
   if (window !== undefined) showWindow(io, events, window, { nodes, phrases });
-  else if (rows === undefined && why.length > 1) showWhy(io, why, { nodes, phrases });
+  else if (rows === undefined && why.length > 1) showWhy(io, why, { nodes, phrases, lines: failure.lines });
   else showListing(io, events, { nodes, phrases, rows: rows ?? ROWS, toEnd: rows !== undefined });
 }
 

@@ -120,8 +120,13 @@ async function* recordEach(
   try {
     for (let i = 0; i < rows.length; i += BATCH) {
       const batch = rows.slice(i, i + BATCH);
-      const recorded = await record(engine, loaded, batch, { signal, keeper });
-      for (const row of batch) yield [row, recorded.find((one) => keyOf(one) === keyOf(row))];
+      const recorded = await record(engine, loaded, batch, { signal, keeper }, { recordLines: true });
+      for (const row of batch) {
+        const traced = recorded.find((one) => keyOf(one) === keyOf(row));
+        // Code can notice the inserted calls, for example by printing a function. Then we do without its lines.
+        const isSame = traced === undefined || traced.traceHash === row.traceHash;
+        yield [row, isSame ? traced : (await record(engine, loaded, [row], { signal, keeper }))[0]];
+      }
     }
   } finally {
     await keeper.close();
@@ -164,7 +169,7 @@ async function record(
   loaded: Loaded,
   runs: readonly AskedRun[],
   options: RunJobOptions,
-  settings: Pick<Job, 'areLost' | 'inspect' | 'limits'> = {},
+  settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'recordLines'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
   const requests = runs.map(({ test, seed, overrides }) =>

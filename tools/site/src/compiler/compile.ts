@@ -1,5 +1,7 @@
+import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { hasOldDecorators, resolveImport } from '@lockstep/runner/browser';
-import { instrumentSteps } from '@lockstep/runner/instrument';
+import { instrumentLines, instrumentSteps, type LineAt } from '@lockstep/runner/instrument';
+import { LINES_PER_FILE, type SourceFile, type Statement } from '@lockstep/simulator/trace';
 import ts from 'typescript';
 import { type Code, type Files, type Module } from '../formats.ts';
 
@@ -31,19 +33,45 @@ const FILE_NAME = 'module.ts';
 /**
  * Compiles an entry file and its imports, following the grader's rules for imports. Type errors are ignored.
  *
+ * @param hasLines makes the code report its lines, which slows it down.
  * @throws {@link CompileError}
  */
-export function compile(name: string, files: Files, entry: string): Code {
+export function compile(name: string, files: Files, entry: string, hasLines = false): Code {
   const sources = new Map(Object.entries(files));
   if (!sources.has(entry)) throw new CompileError(`There is no ${entry}.`);
   const modules = new Map<string, Module>();
+  const lines: Lines | undefined = hasLines ? { files: [], statements: [] } : undefined;
   const paths = new Set([entry]);
   for (const path of paths) {
-    const module = path.endsWith('.json') ? compileJson(path, sources) : compileModule(path, sources);
+    const module = path.endsWith('.json') ? compileJson(path, sources) : compileModule(path, sources, lines);
     modules.set(path, module);
     for (const target of Object.values(module.imports ?? {})) paths.add(target);
   }
-  return { name, entry, modules: Object.fromEntries(modules) };
+  return {
+    name,
+    entry,
+    modules: Object.fromEntries(modules),
+    ...(lines === undefined ? { files } : { lines }),
+  };
+}
+
+/** A `LineTable` that grows with each module. */
+interface Lines {
+  readonly files: SourceFile[];
+  readonly statements: Statement[];
+}
+
+function withLines(
+  plain: ts.TranspileOutput,
+  file: SourceFile,
+  { files, statements }: Lines,
+): ReturnType<typeof instrumentLines> {
+  const [index, map] = [files.push(file) - 1, new TraceMap(plain.sourceMapText ?? '')];
+  const lineAt: LineAt = (position) => {
+    const { line } = originalPositionFor(map, position);
+    return line === null ? undefined : index * LINES_PER_FILE + line;
+  };
+  return instrumentLines(textOf(plain), lineAt, statements, 'module');
 }
 
 function compileJson(path: string, sources: ReadonlyMap<string, string>): Module {
@@ -56,7 +84,7 @@ function compileJson(path: string, sources: ReadonlyMap<string, string>): Module
   return { js: `module.exports = JSON.parse(${JSON.stringify(text)});` };
 }
 
-function compileModule(path: string, sources: ReadonlyMap<string, string>): Module {
+function compileModule(path: string, sources: ReadonlyMap<string, string>, lines: Lines | undefined): Module {
   const text = (sources.get(path) ?? '').replace(/^#![^\r\n]*/, '');
   const refuse = (position: number, why: string): never => {
     throw new CompileError(`${path}:${text.slice(0, position).split('\n').length}: ${why}.`);
@@ -84,7 +112,12 @@ function compileModule(path: string, sources: ReadonlyMap<string, string>): Modu
   const error = plain.diagnostics?.find(({ file }) => file !== undefined);
   if (error !== undefined)
     refuse(error.start ?? 0, ts.flattenDiagnosticMessageText(error.messageText, ' ').replace(/\.$/, ''));
-  const counted = { ...instrumentSteps(textOf(plain), 'module'), map: plain.sourceMapText ?? '' };
+  const traced = lines && withLines(plain, { path, text: sources.get(path) ?? '' }, lines);
+  const counted = {
+    ...traced,
+    ...instrumentSteps(traced?.js ?? textOf(plain), 'module'),
+    map: plain.sourceMapText ?? '',
+  };
   const lowered = ts.transpileModule(counted.js, {
     fileName: FILE_NAME,
     compilerOptions: WITHOUT_ASYNC,

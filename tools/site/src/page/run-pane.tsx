@@ -37,7 +37,7 @@ export function RunPane({ wanted }: { readonly wanted: Wanted }): VNode {
     const asked = await firstFailing(runner, wanted.runs);
     const record = async (changes: AskedRun['overrides']): Promise<Outcome & { view: RunView }> => {
       const changed = { ...asked, overrides: { ...asked.overrides, ...changes } };
-      const { view, ...outcome } = await runner.run(changed, true);
+      const { view, ...outcome } = await runner.recordWithLines(changed);
       if (view === undefined) throw new Error(say('The run left no recording.'));
       if (outcome.isFatal !== true || changes === undefined)
         setCurrent({ ...changed, traceHash: String(outcome.traceHash) });

@@ -84,6 +84,7 @@ export class Runner {
   /** Runs only while the worker is silent. */
   #silence: WorkClock | undefined;
   #isClosed = false;
+  #traced: Promise<Code> | undefined;
 
   constructor(lab: string, stack: Stack) {
     this.#lab = lab;
@@ -91,10 +92,20 @@ export class Runner {
   }
 
   /** Rejects if the worker stops responding, or if the runner is closed during the run. */
-  run(asked: AskedRun, record: boolean): Promise<Outcome> {
-    const running = this.#queue.then(() => this.#runNow(asked, record));
+  run(asked: AskedRun, record: boolean, traced?: Code): Promise<Outcome> {
+    const running = this.#queue.then(() => this.#runNow(asked, record, traced));
     this.#queue = running.catch(() => undefined);
     return running;
+  }
+
+  /** Records a run with the student's lines, unless the run hangs or the inserted calls change it. */
+  async recordWithLines(asked: AskedRun): Promise<Outcome> {
+    const { name, files, entry } = this.#stack.implementation;
+    if (files === undefined) return this.run(asked, true);
+    this.#traced ??= loadCompiler().then((loaded) => loaded.compile(name, files, entry, true));
+    const [plain, code] = await Promise.all([this.run(asked, false), this.#traced]);
+    const traced = plain.isFatal === true ? undefined : await this.run(asked, true, code);
+    return traced?.traceHash === plain.traceHash ? traced : this.run(asked, true);
   }
 
   close(): void {
@@ -102,7 +113,7 @@ export class Runner {
     this.#end(say('Stopped.'));
   }
 
-  async #runNow(asked: AskedRun, record: boolean): Promise<Outcome> {
+  async #runNow(asked: AskedRun, record: boolean, traced: Code | undefined): Promise<Outcome> {
     const program = await loadText(`lab-${this.#lab}.js`);
     if (this.#isClosed) throw new Error(say('Stopped.'));
     this.#silence = undefined;
@@ -119,7 +130,7 @@ export class Runner {
     try {
       const aborted = new Promise<never>((_, reject) => (this.#abort = reject));
       const outcome = await Promise.race([
-        (this.#worker ??= this.#start(program)).run(asked, record),
+        (this.#worker ??= this.#start(program)).run(asked, record, traced),
         aborted,
       ]);
       if (outcome.isFatal === true) this.#end('');

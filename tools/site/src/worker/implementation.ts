@@ -2,6 +2,7 @@ import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import * as api from '@lockstep/api';
 import { makeGlobals, positionWithout } from '@lockstep/runner/browser';
 import type { Implementation } from '@lockstep/simulator/suite';
+import { CallStack } from '@lockstep/simulator/trace';
 import type { Code } from '../formats.ts';
 import { HELPERS } from './helpers.ts';
 import { LANGUAGE } from './platform.ts';
@@ -40,7 +41,8 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
   const compiled = new Map<string, Evaluate>();
   const compile = (path: string): Evaluate => {
     const { js = '', counted } = code.modules[path] ?? {};
-    const text = `(function(${parameters},${counted?.stepName ?? ''}){"use strict";${js}\n})`;
+    const inserted = [counted?.stepName ?? [], counted?.enterName ?? []].flat().join(',');
+    const text = `(function(${parameters},${inserted}){"use strict";${js}\n})`;
     const made = compiled.get(path) ?? (evaluate(`${text}\n//# sourceURL=${urlOf(label, path)}`) as Evaluate);
     compiled.set(path, made);
     return made;
@@ -50,7 +52,9 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
   const steps = new Map(
     Object.keys(code.modules).map((path) => [path, watchdog.counter.hook((error) => describeStack(error))]),
   );
+  const calls = code.lines && new CallStack(code.lines);
   return {
+    ...(calls === undefined ? {} : { calls }),
     name: code.name,
     describeStack,
     instantiate: (host) => {
@@ -67,7 +71,7 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
           const target = code.modules[path]?.imports?.[specifier];
           return target === undefined ? api : load(target);
         };
-        compile(path).call(HELPERS, module.exports, module, require, ...given, steps.get(path));
+        compile(path).call(HELPERS, module.exports, module, require, ...given, steps.get(path), calls?.enter);
         return module.exports;
       };
       return { ...load(code.entry) };

@@ -14,7 +14,8 @@ import { Watchdog } from './watchdog.ts';
 export interface LabWorker {
   /** Sets the code for all later runs. */
   load(stack: Stack): void;
-  run(asked: AskedRun, record: boolean): Outcome;
+  /** @param traced the same implementation, compiled to report its lines. */
+  run(asked: AskedRun, record: boolean, traced?: Code): Outcome;
 }
 
 /** Handles requests to run a lab's tests, and any extra parts such as its demos. */
@@ -30,10 +31,11 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
     );
     const answerNow = serve<LabWorker>(calls, {
       load: (stack) => void (loaded = loadStack(stack, watchdog)),
-      run: (asked, record) => {
+      run: (asked, record, traced) => {
         if (loaded === undefined) throw new Error('no code is loaded');
         const { test, seed, overrides, plan } = asked;
-        const { implementation } = loaded;
+        const implementation =
+          traced === undefined ? loaded.implementation : implementationOf(traced, 'traced', watchdog);
         const run = {
           lab,
           test,

@@ -1,24 +1,35 @@
-import type { VNode } from 'preact';
-import { useCallback, useEffect, useMemo, useState } from 'preact/hooks';
+import type { SourcePlace } from '@lockstep/simulator/trace';
+import type { Ref, VNode } from 'preact';
+import { useCallback, useEffect, useImperativeHandle, useMemo, useState } from 'preact/hooks';
 import type { Rerunner } from '../what-if.ts';
 import { cursorAtStep, cursorAtTime, neighbour, isTyping, type Cursor } from './cursor.ts';
 import { Head } from './head.tsx';
 import { Moment } from './moment.tsx';
 import type { Run } from './run.ts';
+import { Source } from './source.tsx';
+import { stepsOfLine, type Editor } from './step-code.ts';
 import { States } from './states.tsx';
 import { Timeline } from './timeline.tsx';
 import { WhatIf } from './what-if.tsx';
 import { Why } from './why.tsx';
+
+/** What an editor can ask of a page. */
+export interface Viewer {
+  /** Selects the next step that ran a line, or the first one after the last. Returns the number of such steps. */
+  selectLine(place: SourcePlace): number;
+}
 
 interface Props {
   /** The run without any "what if" changes. */
   readonly original: Run;
   /** If this is absent, the page has no "what if" panel. */
   readonly rerunner?: Rerunner | undefined;
+  readonly editor?: Editor | undefined;
+  readonly handle?: Ref<Viewer>;
 }
 
 /** The whole page. All its parts show the same run at the same cursor position. */
-export function App({ original, rerunner }: Props): VNode {
+export function App({ original, rerunner, editor, handle = null }: Props): VNode {
   const [{ run, partsAtUs }, setShown] = useState<{ run: Run; partsAtUs?: number | undefined }>({
     run: original,
   });
@@ -30,11 +41,21 @@ export function App({ original, rerunner }: Props): VNode {
     setShown({ run: next, partsAtUs: parting });
     setCursor(cursorAtTime(next, parting ?? cursor.atUs));
   };
+  const goToLine = (id: number): number => {
+    const steps = stepsOfLine(run, id);
+    const [first] = steps;
+    if (first !== undefined)
+      setCursor((now) => cursorAtStep(run, steps.find((step) => step > now.step) ?? first));
+    return steps.length;
+  };
+  useImperativeHandle(handle, () => ({ selectLine: (place) => goToLine(run.lines.idOf(place)) }), [run]);
+  const hasSource = run.lines.files.length > 0;
   if (run.steps.length === 0) return <Head run={run} />;
   return (
-    <>
+    <div class={hasSource && editor === undefined ? 'beside' : undefined}>
       <Head run={run} />
       <Timeline run={run} path={path} cursor={cursor} onMove={setCursor} partsAtUs={partsAtUs} />
+      {hasSource && <Source run={run} step={cursor.step} editor={editor} onLine={goToLine} />}
       <main class="panels">
         <div class="column">
           {path.length > 0 && <Why run={run} path={path} cursor={cursor} onPick={goTo} />}
@@ -45,16 +66,20 @@ export function App({ original, rerunner }: Props): VNode {
         </div>
         <States run={run} cursor={cursor} onPick={goTo} />
       </main>
-    </>
+    </div>
   );
 }
 
 /**
- * Returns the step to show first: the violation, or the step before it if the violation was only detected at the end.
+ * Returns the step to show first: the one that decided the failure, or else the violation. If the violation was only
+ * detected at the end, it's the step before.
  */
-function beginning({ view: { failure }, steps }: Run, path: readonly number[]): number {
+function beginning(run: Run, path: readonly number[]): number {
+  const { failure } = run.view;
+  const decided = run.stepOf(failure?.event);
+  if (decided >= 0) return decided;
   const isFoundLater = failure !== undefined && failure.node === undefined;
-  return path.at(isFoundLater ? -2 : -1) ?? path.at(-1) ?? steps.length - 1;
+  return path.at(isFoundLater ? -2 : -1) ?? path.at(-1) ?? run.steps.length - 1;
 }
 
 /**

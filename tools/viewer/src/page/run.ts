@@ -1,4 +1,5 @@
 import {
+  LineIndex,
   messageOf,
   readMessage,
   roleOf,
@@ -43,6 +44,7 @@ export class Run {
   readonly view: RunView;
   /** The steps of all nodes and of the test, in order. Each step is one simulator event. */
   readonly steps: readonly Work[];
+  readonly lines: LineIndex;
   readonly history: History;
   readonly messages: readonly Message[];
   readonly roles: readonly Span[];
@@ -69,6 +71,7 @@ export class Run {
       if (effects === undefined) this.#effects.set(cause, [i]);
       else effects.push(i);
     }
+    this.lines = new LineIndex(view.lines);
     this.history = new History(view.states);
     this.messages = this.#findMessages();
     this.roles = this.#spansOf((name) => name.endsWith('/role'));

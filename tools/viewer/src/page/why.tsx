@@ -28,11 +28,15 @@ export function Why({ run, path, cursor, onPick }: Props): VNode {
             >
               <span class="time">{formatTime(atUs, 1_000)}</span>{' '}
               <strong>{visibleText([from, node].filter((one) => one !== undefined).join(' → '))}</strong>{' '}
-              {visibleText(say(text))}
+              {visibleText(say(text))} <Place run={run} line={run.lines.lineOf(sequence)} />
             </button>
           </li>
         ))}
       </ol>
     </section>
   );
+}
+
+function Place({ run, line }: { readonly run: Run; readonly line: number | undefined }): VNode | null {
+  return line === undefined ? null : <code class="soft">{visibleText(run.lines.nameOf(line))}</code>;
 }

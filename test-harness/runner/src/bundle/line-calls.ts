@@ -1,0 +1,151 @@
+import type { Statement } from '@lockstep/simulator/trace';
+import { parse, type AnyNode, type Function as FunctionNode } from 'acorn';
+import { ENTER_NAME, LINE_MARKS, unusedName } from '../compartment/inserted-text.ts';
+
+/** Returns the id of the student's line for a position in the code, if it has one. The column starts at 0. */
+export type LineAt = (position: { readonly line: number; readonly column: number }) => number | undefined;
+
+/** Code that reports its lines. */
+export interface TracedCode {
+  readonly js: string;
+  /** The name under which it expects `CallStack.enter`. */
+  readonly enterName: string;
+}
+
+/**
+ * Makes each function report its statements to a `Frame`. Line numbers don't change. Calls stay as they are, because
+ * engines quote them in error messages, and those can become part of a run. Code that can't be parsed is returned
+ * unchanged.
+ *
+ * @param statements receives the statements that the code refers to. Several modules can share the list.
+ */
+export function instrumentLines(
+  js: string,
+  lineAt: LineAt,
+  statements: Statement[],
+  sourceType: 'script' | 'module' = 'script',
+): TracedCode {
+  const enterName = unusedName(ENTER_NAME, js);
+  const walker = new Walker(enterName, lineAt, statements);
+  try {
+    const tree = parse(js, { ecmaVersion: 2025, sourceType, locations: true, preserveParens: true });
+    walker.visit(tree, tree, false);
+  } catch {
+    return { js, enterName };
+  }
+  let [result, from] = ['', 0];
+  // The sort is stable, so insertions at one position stay nested.
+  for (const [at, text] of walker.insertions.sort(([a], [b]) => a - b)) {
+    result += `${js.slice(from, at)}${LINE_MARKS[0]}${text}${LINE_MARKS[1]}`;
+    from = at;
+  }
+  return { js: result + js.slice(from), enterName };
+}
+
+/** The text to put before and after a node. */
+type Wrapping = readonly [before: string, after: string];
+
+const LISTS: ReadonlySet<string> = new Set(['BlockStatement', 'StaticBlock', 'SwitchCase']);
+const LOOPS: ReadonlySet<string> = new Set(['ForStatement', 'WhileStatement', 'DoWhileStatement']);
+
+class Walker {
+  readonly insertions: (readonly [at: number, text: string])[] = [];
+  readonly #enter: string;
+  readonly #frame: string;
+  readonly #lineAt: LineAt;
+  readonly #statements: Statement[];
+  readonly #branches = new Set<AnyNode | null | undefined>();
+
+  constructor(enterName: string, lineAt: LineAt, statements: Statement[]) {
+    this.#enter = enterName;
+    this.#frame = `${enterName}Frame`;
+    this.#lineAt = lineAt;
+    this.#statements = statements;
+  }
+
+  /** @param hasFrame false at the top level, and in the bundler's own helpers. */
+  visit(node: AnyNode, parent: AnyNode, hasFrame: boolean): void {
+    const wrappings = hasFrame ? [...this.#pauses(node, parent), ...this.#reports(node, parent)] : [];
+    if (node.type === 'IfStatement')
+      for (const branch of [node.consequent, node.alternate])
+        this.#branches.add(branch?.type === 'BlockStatement' ? branch.body[0] : branch);
+    for (const [before] of wrappings) this.#insert(node.start, before);
+    if ('params' in node) this.#function(node, parent);
+    else for (const child of Object.values(node).flat()) if (isNode(child)) this.visit(child, node, hasFrame);
+    for (const [, after] of wrappings.toReversed()) this.#insert(node.end, after);
+  }
+
+  #insert(at: number, text: string): void {
+    if (text !== '') this.insertions.push([at, text]);
+  }
+
+  #function(node: AnyNode & FunctionNode, parent: AnyNode): void {
+    const { body, params } = node;
+    for (const parameter of params) this.visit(parameter, node, false);
+    const isBlock = body.type === 'BlockStatement';
+    const name = nameOf(node.id ?? ('key' in parent ? parent.key : 'id' in parent ? parent.id : undefined));
+    const facts = { ...(name === '' ? {} : { name }), ...(isBlock ? {} : { returns: calleeOf(body) }) };
+    const index = this.#add(isBlock ? node : body, facts);
+    if (index === undefined) return this.visit(body, node, false);
+    const open = `const ${this.#frame}=${this.#enter}(${index});try{`;
+    const close = `}finally{${this.#frame}.exit()}`;
+    this.#insert(isBlock ? body.start + 1 : body.start, isBlock ? open : `{${open}return `);
+    this.visit(body, node, true);
+    this.#insert(isBlock ? body.end - 1 : body.end, isBlock ? close : `${close}}`);
+  }
+
+  /** Takes the frame off the stack wherever the function is suspended. */
+  #pauses(node: AnyNode, parent: AnyNode): Wrapping[] {
+    const pause = `${this.#frame}.pause(`;
+    const isInLoop = parent.type === 'ForOfStatement' && parent.await;
+    const wrappings: Wrapping[] = [];
+    if (
+      parent.type === 'AwaitExpression' ||
+      parent.type === 'YieldExpression' ||
+      (isInLoop && node === parent.right)
+    )
+      wrappings.push([pause, ')']);
+    if (isInLoop && node === parent.body) wrappings.push(['try{', `}finally{${pause})}`]);
+    if (node.type === 'YieldExpression' && node.argument === null) wrappings.push(['', `${pause})`]);
+    return wrappings;
+  }
+
+  /** Reports a statement, or a loop's condition or update, which run again after the body. */
+  #reports(node: AnyNode, parent: AnyNode): Wrapping[] {
+    if ('init' in parent && node === parent.init) return [];
+    if ('left' in parent && node === parent.left) return [];
+    if (node.type === 'BlockStatement' || parent.type === 'LabeledStatement') return [];
+    const isStatement = node.type.endsWith('Statement') || node.type === 'VariableDeclaration';
+    if (!isStatement && !LOOPS.has(parent.type)) return [];
+    // Source maps have no entry for the `if` of an `else if`.
+    const mapped = node.type === 'IfStatement' && parent.type === 'IfStatement' ? node.test : node;
+    const index = this.#add(mapped, {
+      ...(this.#branches.has(node) ? { isBranch: true } : {}),
+      ...(node.type === 'ReturnStatement' ? { returns: calleeOf(node.argument) } : {}),
+    });
+    if (index === undefined) return [];
+    const call = `${this.#frame}.at(${index})`;
+    if (!isStatement) return [[`${call},`, '']];
+    return [LISTS.has(parent.type) ? [`${call};`, ''] : [`{${call};`, '}']];
+  }
+
+  #add({ loc }: AnyNode, facts: Omit<Statement, 'line'>): number | undefined {
+    const line = loc === null || loc === undefined ? undefined : this.#lineAt(loc.start);
+    return line === undefined ? undefined : this.#statements.push({ line, ...facts }) - 1;
+  }
+}
+
+function isNode(value: unknown): value is AnyNode {
+  return typeof value === 'object' && value !== null && 'type' in value;
+}
+
+function nameOf(node: AnyNode | null | undefined): string {
+  if (node?.type === 'MemberExpression') return nameOf(node.property);
+  return node?.type === 'Identifier' || node?.type === 'PrivateIdentifier' ? node.name : '';
+}
+
+/** Returns the name of the function that an expression calls last, or an empty string if it isn't a call. */
+function calleeOf(node: AnyNode | null | undefined): string {
+  if (node?.type === 'AwaitExpression') return calleeOf(node.argument);
+  return node?.type === 'CallExpression' ? nameOf(node.callee) : '';
+}

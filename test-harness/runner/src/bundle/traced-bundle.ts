@@ -1,0 +1,26 @@
+import { LINES_PER_FILE, type Statement } from '@lockstep/simulator/trace';
+import { SourceMap, type SourceMapPayload } from 'node:module';
+import type { CodeRequest } from '../protocol/wire.ts';
+import type { Bundle } from './build-request.ts';
+import { instrumentLines, type LineAt } from './line-calls.ts';
+
+/** Makes a bundle report its lines. A bundle without its sources, such as a reference, stays as it is. */
+export function traceBundle({ js, map }: Bundle): Pick<CodeRequest, 'js' | 'lines'> {
+  const payload = JSON.parse(map) as SourceMapPayload;
+  const { sourcesContent = [] }: { readonly sourcesContent?: readonly (string | null)[] } = payload;
+  const files = sourcesContent.flatMap((text, i) =>
+    text === null ? [] : [{ path: payload.sources[i] ?? '', text }],
+  );
+  if (files.length === 0) return { js };
+  const indexes = new Map(files.map(({ path }, index) => [path, index]));
+  const positions = new SourceMap(payload);
+  const lineAt: LineAt = ({ line, column }) => {
+    const entry = positions.findEntry(line - 1, column);
+    if (!('originalSource' in entry) || entry.generatedLine !== line - 1) return undefined;
+    const index = indexes.get(entry.originalSource);
+    return index === undefined ? undefined : index * LINES_PER_FILE + entry.originalLine + 1;
+  };
+  const statements: Statement[] = [];
+  const traced = instrumentLines(js, lineAt, statements);
+  return { js: traced.js, lines: { enterName: traced.enterName, files, statements } };
+}

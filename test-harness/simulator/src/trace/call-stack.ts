@@ -1,0 +1,126 @@
+import type { SourceFile } from './source-lines.ts';
+
+/*
+ * Instrumented code keeps its own call stack here. The engine's stack traces wouldn't do: they are slow, they differ
+ * between browsers, and a handler has already returned when its reply is sent.
+ */
+
+/** A statement, or the start of a function. */
+export interface Statement {
+  /** The line's id; see `LINES_PER_FILE`. */
+  readonly line: number;
+  /** Set for the first statement in a branch of an `if`. */
+  readonly isBranch?: true;
+  /** For a `return`: the name of the function whose result it returns, or an empty string. */
+  readonly returns?: string;
+  /** For the start of a function: its name. */
+  readonly name?: string;
+}
+
+/** The sources of instrumented code. The code refers to a statement by its index. */
+export interface LineTable {
+  readonly files: readonly SourceFile[];
+  readonly statements: readonly Statement[];
+}
+
+/** The work on one request, which may take several steps. */
+export interface Handling {
+  readonly ran: Set<number>;
+  /** The handler's own call. */
+  frame?: Frame;
+}
+
+/** The most lines in one stack. */
+export const MAX_DEPTH = 6;
+
+/** Follows the calls of one implementation. All nodes share it, since only one of them runs at a time. */
+export class CallStack {
+  readonly table: LineTable;
+  top: Frame | undefined = undefined;
+  /** Collects the statements of the current step. */
+  ran: Set<number> | undefined = undefined;
+  /** The request whose handler is the next function to start. */
+  expected: Handling | undefined = undefined;
+
+  constructor(table: LineTable) {
+    this.table = table;
+  }
+
+  /** Instrumented code calls this at the start of each function. */
+  readonly enter = (statement: number): Frame => new Frame(this, statement);
+}
+
+/** One call of a function. Instrumented code calls `at`, `pause` and `exit`. */
+export class Frame {
+  readonly #stack: CallStack;
+  readonly #handling: Handling | undefined;
+  #caller: Frame | undefined;
+  #statement: number;
+  #isPaused = false;
+  /** The `return` that has begun, and the call whose result it passes on. */
+  #return: Statement | undefined = undefined;
+  #delegate: Frame | undefined = undefined;
+
+  constructor(stack: CallStack, statement: number) {
+    const { top: caller, expected, table } = stack;
+    this.#stack = stack;
+    this.#caller = caller;
+    this.#statement = statement;
+    this.#handling = caller === undefined ? expected : caller.#handling;
+    if (expected !== undefined) expected.frame = this;
+    stack.expected = undefined;
+    const name = table.statements[statement]?.name;
+    if (caller !== undefined && name !== undefined && table.statements[caller.#statement]?.returns === name)
+      caller.#delegate = this;
+    this.at(statement);
+  }
+
+  /** A statement begins. */
+  at(statement: number): void {
+    const stack = this.#stack;
+    if (this.#isPaused) this.#resume();
+    stack.top = this;
+    this.#statement = statement;
+    stack.ran?.add(statement);
+    this.#handling?.ran.add(statement);
+    const begun = stack.table.statements[statement];
+    if (begun?.returns === undefined) return;
+    this.#return = begun;
+    this.#delegate = undefined;
+  }
+
+  /** The function is about to await or yield this value. */
+  pause<T>(value: T): T {
+    this.exit();
+    this.#isPaused = true;
+    return value;
+  }
+
+  /** The function returns or throws. */
+  exit(): void {
+    if (this.#isPaused) this.#resume();
+    this.#stack.top = this.#caller;
+    this.#caller = undefined;
+  }
+
+  /** The current line and the lines of the callers, innermost first. */
+  lines(depth: number = MAX_DEPTH): number[] {
+    return depth === 0 ? [] : [this.#line, ...(this.#caller?.lines(depth - 1) ?? [])];
+  }
+
+  /** The line at which the function ended. After `return helper()`, the helper's line comes first. */
+  returnLines(depth: number = MAX_DEPTH): number[] {
+    if (depth === 0) return [];
+    return [...(this.#delegate?.returnLines(depth - 1) ?? []), this.#return?.line ?? this.#line];
+  }
+
+  get #line(): number {
+    return this.#stack.table.statements[this.#statement]?.line ?? 0;
+  }
+
+  #resume(): void {
+    this.#isPaused = false;
+    this.#caller = this.#stack.top;
+    this.#stack.ran?.add(this.#statement);
+  }
+}

@@ -1,0 +1,204 @@
+import type { NodeId } from '@lockstep/api';
+import { MAX_DEPTH, type CallStack, type Handling } from './call-stack.ts';
+import type { TraceKind } from './event.ts';
+import {
+  LINES_PER_FILE,
+  type Action,
+  type SourceLines,
+  type SourcePlace,
+  type StepLines,
+} from './source-lines.ts';
+
+/** The events that code causes by a call. */
+const ACTION_OF: Partial<Readonly<Record<TraceKind, Action['kind']>>> = {
+  send: 'send',
+  'disk-write': 'write',
+  log: 'log',
+  observe: 'report',
+  violation: 'report',
+};
+
+/** The most different actions that a step keeps. */
+const MAX_ACTIONS = 40;
+/** If the different steps need more characters than this, we forget them and start again. A failure is at the end. */
+const MAX_CHARS = 4_000_000;
+
+/** A step with statements in place of lines. */
+interface Step {
+  readonly ran: Set<number>;
+  readonly actions: Action[];
+}
+
+/** Refers to a step. A late reply changes the step of its request, and then all of that step's events follow. */
+interface Slot {
+  step: Step;
+}
+
+interface Entry {
+  readonly sequence: number;
+  readonly slot: Slot;
+  action: number;
+}
+
+/** A request whose handler has started. */
+export interface HandledRequest extends Handling {
+  readonly delivery: Entry | undefined;
+}
+
+/** Records which of the student's lines are behind each event. It only watches, so the run doesn't change. */
+export class LineRecorder {
+  readonly #stack: CallStack;
+  /** Most steps repeat an earlier one, so equal steps are stored once. */
+  readonly #known = new Map<string, Step>();
+  #chars = 0;
+  #entries: Entry[] = [];
+  #node: NodeId | undefined = undefined;
+  #slot: Slot | undefined = undefined;
+  /** The action of the next event, if the call stack doesn't show it. */
+  #next: Action | undefined = undefined;
+  #given: readonly number[] | undefined = undefined;
+
+  constructor(stack: CallStack) {
+    this.#stack = stack;
+  }
+
+  /** A node's step begins. */
+  begin(node: NodeId): void {
+    this.#node = node;
+    this.#slot = { step: { ran: new Set(), actions: [] } };
+    this.#stack.top = undefined;
+    this.#stack.ran = this.#slot.step.ran;
+  }
+
+  /** The lab is about to call `status()` and `inspect()`, whose lines aren't part of the step. */
+  look(): void {
+    this.#stack.ran = undefined;
+  }
+
+  end(): void {
+    if (this.#slot !== undefined) this.#slot.step = this.#shared(this.#slot.step);
+    this.#slot = this.#next = this.#stack.ran = this.#stack.expected = undefined;
+  }
+
+  /** The trace has a new event. */
+  event(sequence: number, kind: TraceKind, node: NodeId | undefined): void {
+    const slot = this.#slot;
+    if (slot === undefined || node !== this.#node || kind === 'crash') return;
+    const isAnnounced = kind === 'send' || kind === 'timer';
+    const action = (isAnnounced ? this.#next : undefined) ?? this.#here(ACTION_OF[kind]);
+    if (isAnnounced) this.#next = undefined;
+    this.#entries.push({ sequence, slot, action: addAction(slot.step, action) });
+  }
+
+  /** The code sets a timer. Pass the result to {@link timerFires}. */
+  timerSet(): Action | undefined {
+    const action = this.#here('timer');
+    if (this.#slot !== undefined) addAction(this.#slot.step, action);
+    return action;
+  }
+
+  timerFires(set: Action | undefined): void {
+    this.#next = set && { kind: 'fired', stack: set.stack };
+  }
+
+  /** Call this between the delivery of a request and the call of its handler. */
+  handlerStarts(): HandledRequest {
+    const last = this.#entries.at(-1);
+    const request = { ran: new Set<number>(), delivery: last?.slot === this.#slot ? last : undefined };
+    this.#stack.expected = request;
+    return request;
+  }
+
+  /** Call this before a reply is sent. Its step and the request's both get all of the handler's lines. */
+  handlerEnded({ frame, ran, delivery }: HandledRequest, hasReturned: boolean): void {
+    if (frame === undefined || this.#slot === undefined) return;
+    this.#next = hasReturned ? { kind: 'reply', stack: [...new Set(frame.returnLines())] } : undefined;
+    for (const statement of ran) this.#slot.step.ran.add(statement);
+    if (delivery === undefined) return;
+    const { slot } = delivery;
+    const isEarlier = slot !== this.#slot;
+    const step = isEarlier
+      ? { ran: new Set([...slot.step.ran, ...ran]), actions: [...slot.step.actions] }
+      : slot.step;
+    delivery.action = addAction(step, this.#next);
+    if (isEarlier) slot.step = this.#shared(step);
+  }
+
+  /** See `BootContext.fromLines`. */
+  readonly fromLines = (stack: readonly SourcePlace[], act: () => void): void => {
+    const ids = stack.flatMap(({ file, line }) => {
+      const index = this.#stack.table.files.findIndex(({ path }) => path === file);
+      return index >= 0 && line >= 1 && line < LINES_PER_FILE ? [index * LINES_PER_FILE + line] : [];
+    });
+    this.#given = ids.slice(0, MAX_DEPTH);
+    try {
+      act();
+    } finally {
+      this.#given = undefined;
+    }
+  };
+
+  /** Forgets the events that the trace has dropped. */
+  dropBefore(first: number): void {
+    this.#entries = this.#entries.filter(({ sequence }) => sequence >= first);
+  }
+
+  get recorded(): SourceLines {
+    const { files, statements } = this.#stack.table;
+    const indexes = new Map<Step, number>();
+    const events = this.#entries
+      .filter(({ slot: { step } }) => step.ran.size + step.actions.length > 0)
+      .map(({ sequence, slot: { step }, action }) => {
+        const index = indexes.get(step) ?? indexes.size;
+        indexes.set(step, index);
+        return [sequence, index, action] as const;
+      });
+    const branches = new Map<number, number>();
+    for (const { line, isBranch } of statements)
+      if (isBranch) branches.set(line, (branches.get(line) ?? 0) + 1);
+    return { files, steps: [...indexes.keys()].map((step) => this.#linesOf(step, branches)), events };
+  }
+
+  /** @param branches the number of branches on each line. */
+  #linesOf({ ran, actions }: Step, branches: ReadonlyMap<number, number>): StepLines {
+    const taken = new Map<number, number>();
+    for (const index of ran) {
+      const { line = 0, isBranch = false } = this.#stack.table.statements[index] ?? {};
+      taken.set(line, (taken.get(line) ?? 0) + Number(isBranch));
+    }
+    const partly = [...taken].flatMap(([line, count]) => (count < (branches.get(line) ?? 0) ? [line] : []));
+    return { ran: [...taken.keys()], partly, actions };
+  }
+
+  #here(kind: Action['kind'] | undefined): Action | undefined {
+    if (kind === undefined) return undefined;
+    const stack = this.#given ?? this.#stack.top?.lines() ?? [];
+    return stack.length === 0 ? undefined : { kind, stack: stack.filter((line, i) => line !== stack[i - 1]) };
+  }
+
+  #shared(step: Step): Step {
+    let key = [...step.ran].join();
+    for (const { kind, stack } of step.actions) key += `${kind}${stack.join()}`;
+    const known = this.#known.get(key);
+    if (known !== undefined) return known;
+    if ((this.#chars += key.length) > MAX_CHARS) {
+      this.#known.clear();
+      this.#chars = 0;
+      this.#entries = this.#entries.filter(({ slot }) => slot === this.#slot);
+    }
+    this.#known.set(key, step);
+    return step;
+  }
+}
+
+/** Returns the action's index in the step, or -1. */
+function addAction({ actions }: Step, action: Action | undefined): number {
+  if (action === undefined) return -1;
+  const known = actions.findIndex(
+    ({ kind, stack }) =>
+      kind === action.kind &&
+      stack.length === action.stack.length &&
+      stack.every((line, i) => line === action.stack[i]),
+  );
+  return known >= 0 || actions.length === MAX_ACTIONS ? known : actions.push(action) - 1;
+}

@@ -1,0 +1,32 @@
+import type { Action, SourcePlace, StepLines } from '@lockstep/simulator/trace';
+import type { Run } from './run.ts';
+
+/** An editor next to an embedded page. */
+export interface Editor {
+  /** Called at first and whenever another step is selected, with the step's main line and all lines that ran. */
+  readonly onSelect?: (place: SourcePlace | undefined, ran: readonly SourcePlace[]) => void;
+  /** Called when the user clicks a place such as `raft.ts:212`. */
+  readonly onOpen?: (place: SourcePlace) => void;
+}
+
+/** The code behind a step of the page. */
+export interface StepCode extends StepLines {
+  /** The line to show first. */
+  readonly main: number | undefined;
+}
+
+/** Returns what the student's code did in a step. The lists are empty if none of it ran. */
+export function codeOf({ steps, lines }: Run, step: number): StepCode {
+  const { sequence = 0 } =
+    steps[step]?.events.find((event) => lines.stepOf(event.sequence) !== undefined) ?? {};
+  return { ran: [], partly: [], actions: [], ...lines.stepOf(sequence), main: lines.lineOf(sequence) };
+}
+
+/** Returns the steps that ran a line, in order. */
+export function stepsOfLine(run: Run, id: number): number[] {
+  const isHere = ({ kind, stack }: Action): boolean => kind !== 'fired' && stack.includes(id);
+  return [...run.steps.keys()].filter((step) => {
+    const { ran, actions } = codeOf(run, step);
+    return ran.includes(id) || actions.some(isHere);
+  });
+}
