@@ -19,11 +19,20 @@ class Server extends Object {
 export default (host: Host) => new Server(host).run();`;
 
 test('code that is compiled for a browser knows its lines after an await', async () => {
-  const { modules, lines = { files: [], statements: [] } } = compile('mine', { 'a.ts': SOURCE }, 'a.ts', true);
+  const { modules, lines = { files: [], statements: [] } } = compile(
+    'mine',
+    { 'a.ts': SOURCE },
+    'a.ts',
+    true,
+  );
   const { js = '', counted } = modules['a.ts'] ?? {};
   const [stack, index] = [new CallStack(lines), new LineIndex({ ...lines, steps: [], events: [] })];
   const exports: { default?: (host: object) => Promise<void> } = {};
-  compileFunction(js, ['exports', counted?.stepName ?? '', counted?.enterName ?? ''])(exports, () => 0, stack.enter);
+  compileFunction(js, ['exports', counted?.stepName ?? '', counted?.enterName ?? ''])(
+    exports,
+    () => 0,
+    stack.enter,
+  );
   const seen: unknown[] = [];
   await exports.default?.({ send: () => seen.push(stack.top?.lines().map((id) => index.nameOf(id))) });
   expect(seen).toEqual([['a.ts:12', 'a.ts:10']]);
