@@ -1,2 +1,2 @@
 export * from '@lockstep/runner/submission';
-export { bundleSources } from '@lockstep/runner/bundle';
+export { bundleSources, mapWithSources } from '@lockstep/runner/bundle';

@@ -4,7 +4,7 @@
  *
  * @packageDocumentation
  */
-import { digestSources, type Sources } from '@lockstep/test-harness/load';
+import { digestSources, mapWithSources, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -77,6 +77,9 @@ async function build({ name, files, unread }: Sources, solution: Solution): Prom
   });
   const program = gzipSync(withMemoryLimit(module, MEMORY_MIB), { level: 1 }).toString('base64');
   const js = `var __lockstepExports = ${JSON.stringify({ edition: solution.edition, program })};`;
-  const map = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
+  const sources = [...files.keys()].filter(
+    (path) => path.endsWith('.go') && workspace.has(`solution/${path}`),
+  );
+  const map = mapWithSources(JSON.stringify({ version: 3, sources, names: [], mappings: '' }), files);
   return { ok: true, bundle: { name, hash: digestSources(workspace), js, map } };
 }

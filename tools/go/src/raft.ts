@@ -62,6 +62,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
           ignoresOld,
           fail,
           show: context.show,
+          fromLines: context.fromLines,
         }).boot();
       const settings = { ...context.settings, ...(edition === '2020' ? { snapshots: false } : {}) };
       const observe = (seen: RaftSeen): void => {

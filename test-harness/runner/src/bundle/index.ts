@@ -14,3 +14,4 @@ export type { BuildOutcome, Bundle } from './build-request.ts';
 export { replaceFile } from './kept-output.mjs';
 export { bundleOf } from './program-cache.ts';
 export type { Program } from './program-cache.ts';
+export { mapWithSources } from './map-sources.ts';

@@ -82,7 +82,7 @@ func Emit(kind, a, b, c int, name string, data []byte) {
 
 // Save passes the contents of the Persister to the host.
 func Save(state, snapshot []byte) {
-	Emit(OutSave, 0, 0, 0, unsafe.String(unsafe.SliceData(snapshot), len(snapshot)), state)
+	emitWithCallers(OutSave, 0, 0, unsafe.String(unsafe.SliceData(snapshot), len(snapshot)), state)
 }
 
 // Bit converts a truth value for Emit.

@@ -47,7 +47,7 @@ func Call(server int, method string, args, reply any) bool {
 	id := lastCall
 	calls[id] = done
 	callsMu.Unlock()
-	Emit(OutCall, id, server, 0, method, data)
+	emitWithCallers(OutCall, id, server, method, data)
 	buffer = data
 	answer := <-done
 	if answer.Kind == InNoReply {

@@ -18,12 +18,27 @@ export interface Layout {
 /** Returns the layout of the type at an address. */
 export type LayoutOf = (type: number) => Layout;
 
-let latest: { readonly program: string; readonly layoutOf: LayoutOf } | undefined;
+interface Symbols {
+  readonly program: string;
+  readonly layoutOf: LayoutOf;
+  readonly locate: (address: number) => string;
+}
 
-/** Returns the layouts of a program's types. An instance that takes no part in any run describes them. */
+let latest: Symbols | undefined;
+
+/** Returns the layouts of a program's types. */
 export function layoutsOf(program: string): LayoutOf {
-  if (latest?.program === program) return latest.layoutOf;
-  const known = new Map<number, Layout>();
+  return symbolsOf(program).layoutOf;
+}
+
+/** Returns a function that finds the `file:line` of a return address in a program. */
+export function locatorOf(program: string): Symbols['locate'] {
+  return symbolsOf(program).locate;
+}
+
+/** The answers come from an instance that takes no part in any run. */
+function symbolsOf(program: string): Symbols {
+  if (latest?.program === program) return latest;
   let [text, draws] = ['', 0];
   const machine = Machine.for(program, '(types)', {
     output: ({ kind, data }) => void (kind === OUTPUT.text && (text = data)),
@@ -32,14 +47,16 @@ export function layoutsOf(program: string): LayoutOf {
   });
   machine.nowNs = 1e6;
   machine.initialize();
-  const layoutOf = (type: number): Layout => {
-    let layout = known.get(type);
-    if (layout === undefined) {
-      machine.describe(type);
-      known.set(type, (layout = JSON.parse(text) as Layout));
-    }
-    return layout;
+  const layoutOf = cached((type) => (machine.describe(type), JSON.parse(text) as Layout));
+  const locate = cached((address) => (machine.locate(address), Buffer.from(text, 'latin1').toString()));
+  return (latest = { program, layoutOf, locate });
+}
+
+function cached<T>(ask: (address: number) => T): (address: number) => T {
+  const known = new Map<number, T>();
+  return (address) => {
+    let answer = known.get(address);
+    if (answer === undefined) known.set(address, (answer = ask(address)));
+    return answer;
   };
-  latest = { program, layoutOf };
-  return layoutOf;
 }

@@ -6,6 +6,7 @@ interface Exports {
   _initialize(): void;
   step(): void;
   describe(type: number): void;
+  locate(address: number): void;
 }
 
 declare const WebAssembly: {
@@ -97,6 +98,11 @@ export class Machine {
   /** Makes the program emit the layout of the type at this address. */
   describe(type: number): void {
     this.#go.describe(type);
+  }
+
+  /** Makes the program emit the file and the line of a return address. */
+  locate(address: number): void {
+    this.#go.locate(address);
   }
 
   /** Starts Go's runtime and runs the `init` functions. */

@@ -3,7 +3,7 @@ import type { RaftStatus, StartResult, Timer } from '@lockstep/api';
 import type { Judged } from './judging.ts';
 import type { Show } from './fields.ts';
 import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
-import { GoServer } from './server.ts';
+import { GoServer, type Listener } from './server.ts';
 import { Watchdog, type Fail } from './watchdog.ts';
 
 /** What the servers of one run share with the test. The solution can't reach it. */
@@ -41,6 +41,7 @@ export interface PeerSetup extends RaftOptions {
   readonly ignoresOld: boolean;
   readonly fail: Fail;
   readonly show: Show | undefined;
+  readonly fromLines: Listener['fromLines'];
 }
 
 /** What `Snapshot` gets. The service needs the index and the term at boot, and a Go Raft doesn't deliver them then. */
@@ -72,6 +73,7 @@ export class RaftPeer implements Raft {
     this.#watchdog = new Watchdog(host, setup.fail, () => this.#go.blocked());
     this.#go = new GoServer(program, host, servers, {
       show: setup.show,
+      fromLines: setup.fromLines,
       output: (message) => this.#output(message),
       stepped: (isLooking) => this.#stepped(isLooking),
       crashed: (error, frames) => this.#watchdog.crashed(error, frames),

@@ -1,4 +1,6 @@
 import type { Host, NodeId, RpcError, Timer } from '@lockstep/api';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import { callersAt } from './callers.ts';
 import { Fields, type Show } from './fields.ts';
 import { Exit, Machine } from './machine.ts';
 import { INPUT, MEMORY_MIB, OUTPUT, toAscii, type Message } from './protocol.ts';
@@ -16,6 +18,7 @@ export interface Listener {
   hostFor?(method: string): Host;
   /** Puts the fields of the solution's struct on the page of a recorded run. */
   readonly show?: Show | undefined;
+  readonly fromLines?: BootContext['fromLines'];
 }
 
 type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: number }) => Promise<unknown>>;
@@ -40,6 +43,7 @@ export class GoServer {
   readonly #host: Host;
   readonly #servers: readonly NodeId[];
   readonly #listener: Listener;
+  readonly #program: string;
   readonly #go: Machine;
   readonly #fields: Fields | undefined;
   readonly #services = new Map<Host, Service>();
@@ -48,6 +52,8 @@ export class GoServer {
   readonly #held: { readonly save: number; readonly act: () => void }[] = [];
   readonly #stored = new StoredState();
   #storedSnapshot = '';
+  /** Attributes a write to the latest save. */
+  #fromSave = directly;
   #saves = 0;
   #durable = 0;
   #isWriting = false;
@@ -62,7 +68,7 @@ export class GoServer {
   #dump: string | undefined;
 
   constructor(program: string, host: Host, servers: readonly NodeId[], listener: Listener) {
-    [this.#host, this.#servers, this.#listener] = [host, servers, listener];
+    [this.#program, this.#host, this.#servers, this.#listener] = [program, host, servers, listener];
     // Shrinking may set every draw to zero, and even then all boots of all machines must differ.
     const own = Number.parseInt(host.id, 36) + Math.round(host.clock.now() * 1000) * 2 ** 16;
     this.#random = (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(own, 0x9e3779b9)) | 1;
@@ -199,8 +205,10 @@ export class GoServer {
     else this.#wake();
     this.#print();
     switch (kind) {
-      case OUTPUT.call:
-        return this.hold(() => this.#call(message));
+      case OUTPUT.call: {
+        const fromCall = this.#fromCallers(message);
+        return this.hold(() => fromCall(() => this.#call(message)));
+      }
       case OUTPUT.reply:
         return this.hold(() => {
           this.#replies.get(a)?.(JSON.parse(data));
@@ -209,7 +217,9 @@ export class GoServer {
       case OUTPUT.serve:
         return this.#serve(name);
       case OUTPUT.save:
-        if (data !== this.saved.state || name !== this.saved.snapshot) this.#saves++;
+        if (data === this.saved.state && name === this.saved.snapshot) return;
+        this.#saves++;
+        this.#fromSave = this.#fromCallers(message);
         return void Object.assign(this.saved, { state: data, snapshot: name });
       case OUTPUT.exit:
         return void (this.#exitTrace = data);
@@ -223,6 +233,14 @@ export class GoServer {
         if (kind === OUTPUT.booted) for (const [host, service] of this.#services) host.serve(service);
         return this.#listener.output(message);
     }
+  }
+
+  /** Returns a function that attributes an action to the lines that emit this output, even if it's held back. */
+  #fromCallers({ c }: Required<Message>): typeof directly {
+    const { fromLines } = this.#listener;
+    if (fromLines === undefined) return directly;
+    const stack = callersAt(this.#program, this.#go.bytes, c);
+    return (act) => fromLines(stack, act);
   }
 
   #call({ a, b, name, data }: Required<Message>): void {
@@ -263,8 +281,12 @@ export class GoServer {
     };
     // The course's disk never rejects a write.
     const write = (): void => void this.#host.disk.write(batch).then(written, write);
-    write();
+    this.#fromSave(write);
   }
+}
+
+function directly(act: () => void): void {
+  act();
 }
 
 function methodOf(name: string): string {

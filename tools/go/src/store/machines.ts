@@ -27,6 +27,7 @@ export function programOn(
   const watchdog = new Watchdog(host, failing(run, context), () => go.blocked());
   const go: GoServer = new GoServer(exports['program'] as string, raft, servers, {
     show: context.show,
+    fromLines: context.fromLines,
     output,
     stepped: (isLooking) => watchdog.stepped(isLooking),
     crashed: (error, frames) => watchdog.crashed(error, frames),

@@ -1,0 +1,20 @@
+import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { locatorOf } from './layouts.ts';
+
+/** The length of `callers` in guest/bridge/callers.go. */
+const CALLERS = 6;
+
+/** Returns the solution's lines that are sending or saving, innermost first. It only reads the instance's memory. */
+export function callersAt(program: string, memory: Buffer, address: number): SourcePlace[] {
+  try {
+    return Array.from({ length: CALLERS }, (_, i) => memory.readUIntLE(address + 8 * i, 6))
+      .map(locatorOf(program))
+      .flatMap((text) => {
+        const [, file, line] = /^solution(?:@v0\.0\.0)?\/(.+):(\d+)$/.exec(text) ?? [];
+        return file === undefined ? [] : [{ file, line: Number(line) }];
+      });
+  } catch {
+    // A solution that uses `unsafe` can mislead us. That must not change its run.
+    return [];
+  }
+}
