@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { WrittenFailure } from '../src/test/failures.ts';
 import { pickFailure, shortestFailures } from '../src/test/pick-failure.ts';
 import { inHandoutOrder } from '../src/test/handout-order.ts';
+import { earlyReport, LastFailures } from '../src/test/last-failures.ts';
 import { firstUnwritten } from '../src/test/unwritten.ts';
 import { showFurther } from '../src/test/further-failures.ts';
 import type { SuiteReport } from '../src/test/suite-report.ts';
@@ -270,4 +271,41 @@ test('the table names the property of the run that is described below it', () =>
   const { io, said } = quietIo();
   showSuite(io, LAB, report, [written(shortest).failure]);
   expect(said.at(-1)).toMatch(/raft\/A\/one .* validity$/);
+});
+
+describe('after a save with --watch', () => {
+  const requests = ['1', '2'].flatMap((seed) => PARTS.A.map(({ id }) => ({ test: id, seed })));
+  const orderAfter = (...rows: readonly Row[]): string => {
+    const last = new LastFailures();
+    for (const row of rows) last.note(row);
+    return last
+      .first(requests, PARTS.A)
+      .map((run) => `${run.test.slice(7)}${run.seed}`)
+      .join(' ');
+  };
+
+  test('the runs of the last report come first, and then the other failed runs', () => {
+    const rows = [
+      failing('raft/A/two', '1', 90),
+      failing('raft/A/two', '2', 10),
+      failing('raft/A/one', '2', 50),
+    ];
+    expect(orderAfter(...rows)).toBe('one2 two2 two1 one1');
+  });
+
+  test('a run keeps its place if it has passed since, or if it killed its process', () => {
+    const fixed = failing('raft/A/two', '2', 10);
+    expect(orderAfter(fixed, { ...fixed, verdict: { status: 'pass' } }, failing('raft/A/one', '2'))).toBe(
+      'one1 two1 one2 two2',
+    );
+  });
+
+  test("a failure is reported early, unless the code isn't written yet", () => {
+    const { io } = quietIo();
+    expect(earlyReport(io, failing('raft/A/one', '2', 5))).toEqual([
+      '✗ raft/A/one, seed 2: agreement',
+      '  no',
+    ]);
+    expect(earlyReport(io, failing('raft/A/one', '2', 5, { notImplemented: true }))).toEqual([]);
+  });
 });

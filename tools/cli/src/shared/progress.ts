@@ -6,6 +6,8 @@ import { outOf } from './table.ts';
 /** The interval between progress lines when there is no terminal for a bar. */
 const LINE_EVERY_MS = 10_000;
 
+const ERASE_LINE = '\r\u001b[2K';
+
 /**
  * Shows a command's progress: a bar on a terminal, and an occasional line otherwise. Control characters are made
  * visible, because names and notes may come from submissions.
@@ -64,6 +66,11 @@ export class Progress {
   /** Prints a line, unless a progress bar is showing. */
   line(text: string): void {
     if (this.#bar === undefined) this.#io.err(visibleText(text));
+  }
+
+  /** Prints a line that is already escaped. The bar continues below it. */
+  above(text: string): void {
+    this.#io.err(this.#bar === undefined ? text : `${ERASE_LINE}${text}`);
   }
 
   end(): void {

@@ -41,6 +41,7 @@ import { writeFailures, type WrittenFailure } from './failures.ts';
 import { showFurther } from './further-failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
+import { earlyReport, LastFailures } from './last-failures.ts';
 import { showNextStep } from './next-step.ts';
 import { pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
 import type { LabOutcome, LabRuns } from './run-together.ts';
@@ -101,6 +102,7 @@ export async function test(
   const range = chooseSeeds(options);
   const keepers = await early;
   const announce = (sentence: string): void => io.err(said(io, sentence));
+  const last = new LastFailures();
   const once = async (signal: AbortSignal): Promise<number> => {
     const suite = await prepareSuite(labs, lab, { ...options, announce }, range);
     const settings = {
@@ -109,8 +111,16 @@ export async function test(
       keepers,
       signal,
     };
+    const requests =
+      options.watch === true
+        ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
+        : suite.requests;
     const awaitRuns: AwaitRuns = (onRow) =>
-      runMany(engine, suite.base, suite.requests, { ...settings, costs: readCosts(lab.id), onRow });
+      runMany(engine, suite.base, requests, {
+        ...settings,
+        costs: readCosts(lab.id),
+        onRow: (row) => (last.note(row), onRow(row)),
+      });
     return (await testOnce(io, suite, awaitRuns, signal)).status;
   };
   if (options.watch !== true) return interruptible(once);
@@ -233,7 +243,7 @@ function showUnwritten(io: Io, { part, later }: Unwritten): void {
 
 async function withProgress(
   io: Io,
-  { loaded, tests, seeds, requests }: SuiteRun,
+  { loaded, options, tests, seeds, requests }: SuiteRun,
   awaitRuns: AwaitRuns,
 ): Promise<LabOutcome> {
   const [{ id: lab }, { name }] = [loaded.lab, loaded.bundle];
@@ -241,7 +251,13 @@ async function withProgress(
   progress.line(said(io, `${lab} on ${name}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   progress.planned(requests.length);
   try {
-    const outcome = await awaitRuns(({ test: id }) => progress.tick(id));
+    let isFailureDue = options.watch === true && requests.length > 1;
+    const outcome = await awaitRuns((row) => {
+      const report = isFailureDue ? earlyReport(io, row) : [];
+      isFailureDue &&= report.length === 0;
+      for (const line of report) progress.above(line);
+      progress.tick(row.test);
+    });
     keepCosts(loaded.lab.id, outcome.rows);
     return outcome;
   } finally {

@@ -1,0 +1,42 @@
+import { keyOf, type RunRequest } from '@lockstep/grader/runs/run-many';
+import type { Row, TestInfo } from '@lockstep/test-harness/runner';
+import { visibleText } from '@lockstep/test-harness/text';
+import { headline, wrap } from '@lockstep/test-harness/trace';
+import { said, saidVerdict, type Io } from '../shared/io.ts';
+import { isNotImplemented, shortestFailures } from './pick-failure.ts';
+
+/** Remembers failed runs from one save to the next. A run that wasn't repeated keeps its old result. */
+export class LastFailures {
+  readonly #failed = new Map<string, Row>();
+
+  note(row: Row): void {
+    // After a few runs have killed their process, tests without a pass are skipped. So such runs must keep their place.
+    if (row.verdict.status === 'fail' && row.traceHash !== '') this.#failed.set(keyOf(row), row);
+    else this.#failed.delete(keyOf(row));
+  }
+
+  /**
+   * Moves the failed runs to the front, starting with the ones that the report showed.
+   *
+   * @param tests in the handout's order.
+   */
+  first(requests: readonly RunRequest[], tests: readonly TestInfo[]): RunRequest[] {
+    const failed = [...this.#failed.values()];
+    const keys = new Set([...shortestFailures(tests, failed), ...failed].map(keyOf));
+    const ranks = new Map([...keys].map((key, rank) => [key, rank]));
+    const rankOf = (request: RunRequest): number => ranks.get(keyOf(request)) ?? ranks.size;
+    return requests.toSorted((a, b) => rankOf(a) - rankOf(b));
+  }
+}
+
+/** Describes a failed run before it has been recorded. The result is empty for a pass, and for unwritten code. */
+export function earlyReport(io: Io, row: Row): string[] {
+  const { test, seed, verdict } = row;
+  if (verdict.status === 'pass' || isNotImplemented(row)) return [];
+  const title = `✗ ${said(io, `${test}, seed ${visibleText(seed)}: `)}${said(io, headline(verdict))}`;
+  const text = `${saidVerdict(io, verdict)} ${verdict.stack?.split('\n')[0] ?? ''}`;
+  return [
+    io.errColors.red(title),
+    ...wrap(visibleText(text.trim()), io.columns - 2).map((line) => `  ${line}`),
+  ];
+}
