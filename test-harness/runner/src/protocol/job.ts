@@ -12,6 +12,8 @@ export interface AskedRun {
   readonly plan?: unknown;
   /** The run fails if it exceeds this number of events. */
   readonly maxEvents?: number;
+  /** See `RunOptions`. */
+  readonly thinUntil?: number;
 }
 
 /** A list of runs to execute in order, and the code to test. */

@@ -289,11 +289,13 @@ function recordingOf(
   if (verdict.status === 'fail' && verdict.explanation?.event !== undefined)
     chosen.add(verdict.explanation.event);
   const events = trace.filter(isChosen);
+  // A thin recording has gaps.
+  const total = (trace.at(-1)?.sequence ?? 0) - (trace[0]?.sequence ?? 1) + 1;
   // If no node detected the violation, the page opens at the step before it.
   const opening = why.at(verdict.status === 'fail' && verdict.node === undefined ? -2 : -1)?.sequence;
   const held = condensedStates(states, events, opening).map((change) => [...change] as StateRow);
   return {
-    trace: { nodes: nodesOf(trace), total: trace.length, events },
+    trace: { nodes: nodesOf(trace), total, events },
     ...(held.length === 0 ? {} : { states: held }),
     phrases: phrases.entries(shownTexts([], held, why)),
     ...(lines === undefined ? {} : { lines: linesOfEvents(lines, chosen) }),

@@ -45,6 +45,8 @@ export interface RunOptions {
   readonly maxEvents?: number;
   /** Records a full trace. The hash is always computed. */
   readonly record?: boolean;
+  /** Until this many events have run, the recording leaves out most messages and timers of a storm. */
+  readonly thinUntil?: number;
   /** Calls `inspect()` on implementations that have it. */
   readonly inspect?: boolean;
   /** Collects the data that exploration needs. See `RunResult.exploration`. */

@@ -76,7 +76,8 @@ export class LineRecorder {
   }
 
   end(): void {
-    if (this.#slot !== undefined) this.#slot.step = this.#shared(this.#slot.step);
+    const slot = this.#entries.at(-1)?.slot;
+    if (slot !== undefined && slot === this.#slot) slot.step = this.#shared(slot.step);
     this.#slot = this.#next = this.#stack.ran = this.#stack.expected = undefined;
   }
 
@@ -88,6 +89,11 @@ export class LineRecorder {
     const action = (isAnnounced ? this.#next : undefined) ?? this.#here(ACTION_OF[kind]);
     if (isAnnounced) this.#next = undefined;
     this.#entries.push({ sequence, slot, action: addAction(slot.step, action) });
+  }
+
+  /** The trace has left out an event. */
+  omitted(): void {
+    this.#next = undefined;
   }
 
   /** The code sets a timer. Pass the result to {@link timerFires}. */

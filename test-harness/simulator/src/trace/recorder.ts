@@ -3,8 +3,10 @@ import type { Sentence } from '@lockstep/sentences';
 import { cut, cutPhrase } from './bounded.ts';
 import { ContentTexts } from './content-texts.ts';
 import type { TraceEvent } from './event.ts';
-import type { LineRecorder } from './line-recorder.ts';
+import type { CallStack } from './call-stack.ts';
+import { LineRecorder } from './line-recorder.ts';
 import { Phrases } from './phrases.ts';
+import { StormFilter } from './storm-filter.ts';
 
 /** How many events a recording keeps. It keeps the last ones, because a failure is at the end. */
 const CAPACITY = 200_000;
@@ -20,11 +22,20 @@ export class Recorder {
   readonly contents = new ContentTexts();
   /** Present if the code reports its lines. */
   readonly lines: LineRecorder | undefined;
+  /** Present if the recording is thin. */
+  readonly storms: StormFilter | undefined;
   #events: TraceEvent[] = [];
   #sequence = 0;
 
-  constructor(lines?: LineRecorder) {
-    this.lines = lines;
+  constructor(calls?: CallStack, thinUntil?: number) {
+    this.lines = calls && new LineRecorder(calls);
+    this.storms = thinUntil === undefined ? undefined : new StormFilter(thinUntil);
+  }
+
+  /** Numbers an event without keeping it, so that the other events have the same numbers as in a full recording. */
+  omit(): number {
+    this.lines?.omitted();
+    return ++this.#sequence;
   }
 
   /**

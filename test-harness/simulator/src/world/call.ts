@@ -23,6 +23,8 @@ export class Call {
   readonly promise: Promise<unknown>;
   /** The request's number on its link. */
   number = 0;
+  /** True if a thin recording leaves out this call's messages. */
+  isOmitted = false;
   done = false;
   /** Set only in a run that collects evidence. */
   exchange: Exchange | undefined = undefined;

@@ -227,7 +227,8 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
     world.fail(broken('bounded timers/pending', values, { kind: 'budget' }));
   }
   world.schedule(dueUs, node.index, work);
-  world.states?.set(node.id, work.stateName, String(dueUs));
+  if (world.recorder?.storms?.omits(`${node.id} sets`, world) !== true)
+    world.states?.set(node.id, work.stateName, String(dueUs));
   if (world.facts !== undefined && ms >= LONG_TIMER_MS) {
     const where = new Error('a timer');
     world.facts.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
@@ -284,7 +285,9 @@ class TimerWork extends NodeWork {
     const run = this.#run;
     if (run === undefined) return;
     this.cancel();
-    if (world.recorder !== undefined) {
+    if (world.recorder?.storms?.omits(`${this.node.id} ${Math.round(this.#ms)}`, world) === true)
+      world.cause = world.recorder.omit();
+    else if (world.recorder !== undefined) {
       const text = say('timer', { ms: round(this.#ms), at: round(this.#setAtUs / 1000) });
       world.recorder.lines?.timerFires(this.#setBy);
       world.cause = world.trace('timer', this.node.id, text);

@@ -29,6 +29,8 @@ export function sendRequest(world: World, call: Call, args: unknown, bytes: numb
   const from = call.caller.node;
   from.account.calls++;
   call.account.calls++;
+  call.isOmitted =
+    world.recorder?.storms?.omits(`${from.id} ${call.callee.id} ${call.method}`, world) === true;
   transmit(world, from, call.callee, call, new Request(call, args, bytes, hash), call.account);
 }
 
@@ -190,7 +192,13 @@ abstract class Message extends NodeWork {
     if (world.recorder === undefined) return;
     world.cause = this.record(world, 'deliver');
     world.evidence?.received(this.call, this.from.id, this.isRequest);
-    world.states?.received(this.node.id, this.content, this.textIn(world.recorder));
+    if (!this.isOmitted(world))
+      world.states?.received(this.node.id, this.content, this.textIn(world.recorder));
+  }
+
+  /** A storm's messages may wait in a long queue, but the end of the run is always recorded in full. */
+  isOmitted({ recorder, sequence }: World): boolean {
+    return this.call.isOmitted && sequence < (recorder?.storms?.until ?? 0);
   }
 
   /** Returns the content as a recording shows it. */
@@ -199,8 +207,10 @@ abstract class Message extends NodeWork {
   }
 
   /** Adds an event for this message to the recording, if there is one, and returns its sequence number. */
-  record({ recorder, nowUs, cause }: World, kind: 'send' | 'deliver' | 'lost', loss?: Loss): number {
+  record(world: World, kind: 'send' | 'deliver' | 'lost', loss?: Loss): number {
+    const { recorder, nowUs, cause } = world;
     if (recorder === undefined) return 0;
+    if (this.isOmitted(world)) return recorder.omit();
     const ends = { from: this.from.id, to: this.node.id };
     // The send and the delivery share one sentence, which saves time and memory.
     const rpc = this.described?.rpc ?? this.describe(this.textIn(recorder).preview);

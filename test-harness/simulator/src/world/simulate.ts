@@ -12,7 +12,6 @@ import { labrpc } from '../faults/labrpc.ts';
 import { promptDisk } from '../faults/disk.ts';
 import { cutPhrase } from '../trace/bounded.ts';
 import { TraceHash } from '../trace/hash.ts';
-import { LineRecorder } from '../trace/line-recorder.ts';
 import type { RunRecord } from '../trace/record.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { say } from '../trace/words.ts';
@@ -222,7 +221,7 @@ class Simulation {
     const world = new World({
       chooser: this.#chooser,
       engine: this.#engine,
-      recorder: this.#options.record === true ? new Recorder(calls && new LineRecorder(calls)) : undefined,
+      recorder: this.#options.record === true ? new Recorder(calls, this.#options.thinUntil) : undefined,
       makeEvidence:
         this.#options.inspect === true && !this.#lab.explainers?.length ? this.#makeEvidence : undefined,
       keepsFacts: this.#options.inspect === true && this.#makeEvidence !== undefined,

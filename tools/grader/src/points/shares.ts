@@ -18,7 +18,7 @@ export type Aspect = keyof typeof SHARES;
 export type Costs = NonNullable<LabInfo['costs']>;
 
 /** The simulator's limits that stop a run that is busy but makes no progress. */
-const RUNAWAY: readonly string[] = ['bounded work', 'bounded traffic', 'bounded timers'];
+export const RUNAWAY: readonly string[] = ['bounded work', 'bounded traffic', 'bounded timers'];
 
 /**
  * Returns the first share of the points that a run forfeits, or `undefined` if the run passed. The shares are safety,

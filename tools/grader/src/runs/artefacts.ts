@@ -7,6 +7,7 @@ import {
   type FailureContext,
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
+import { RUNAWAY } from '../points/shares.ts';
 import type { Engine } from './engine.ts';
 import { keyOf } from './run-many.ts';
 import { failureContext, jobBase, type Loaded } from './implementation.ts';
@@ -20,6 +21,9 @@ const BATCH = 4;
  * hang.
  */
 const RETRACE_MS = 15_000;
+
+/** A storm is recorded thinly, except for this many events at its end. */
+const LAST_EVENTS = 1000;
 
 /** The result of {@link recordFailures}. */
 export interface Recordings {
@@ -167,14 +171,20 @@ function withRecording(row: Row, { trace, phrases = [], verdict }: Row): Row {
 async function record(
   engine: Engine,
   loaded: Loaded,
-  runs: readonly AskedRun[],
+  runs: readonly FailingRow[],
   options: RunJobOptions,
   settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'recordLines'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
-  const requests = runs.map(({ test, seed, overrides }) =>
-    overrides === undefined ? { test, seed } : { test, seed, overrides },
-  );
+  const requests = runs.map(({ test, seed, overrides, verdict, counters }): AskedRun => {
+    const isStorm = verdict.status === 'fail' && RUNAWAY.includes(verdict.property);
+    return {
+      test,
+      seed,
+      ...(overrides && { overrides }),
+      ...(isStorm && { thinUntil: counters.events - LAST_EVENTS }),
+    };
+  });
   // Calling `inspect()` takes time and doesn't affect verdicts, so only recorded runs do it.
   const job = { ...jobBase(loaded), inspect: true, ...settings, runs: requests, record: true };
   await engine.runJob(job, (row) => rows.push(row), options);
