@@ -95,7 +95,7 @@ export async function attempt(
     if (sendsCompiled) keepCompiled(script, data);
   };
   const reader = new MessageReader(job, runs, token, { onRow, onCpu, compiled });
-  const code = await codeOf(job, isCounted);
+  const code = await codeOf(job, isCounted && lab.dialect === undefined);
   const budget = budgetOf(job);
   const end = await keeper.ask(child, {
     input: () =>

@@ -18,8 +18,6 @@ const SPARE_TIME = 1.25;
 const MAX_INTERRUPT_MS = 24 * 3_600_000;
 /** The job gives up after this many children in a row die before their first run. */
 const MAX_INFRASTRUCTURE_FAILURES = 3;
-/** The slice limit for code in another language, in ms. */
-const DIALECT_SLICE_MS = 30_000;
 
 /**
  * Executes a job's runs in order in a child process. A run that kills its child still gets a row, and the remaining
@@ -33,9 +31,7 @@ export async function runJob(
   options: RunJobOptions = {},
 ): Promise<JobOutcome> {
   if (job.search !== undefined) return searchJob(job, job.search, runJob, onRow, options);
-  // Code in another language is slower, and stops its own endless loops by counting.
-  const limits = { sliceMs: DIALECT_SLICE_MS, ...job.limits };
-  const driver = new JobDriver(job.lab.dialect === undefined ? job : { ...job, limits }, onRow, options);
+  const driver = new JobDriver(job, onRow, options);
   try {
     return await driver.run();
   } catch (error) {
@@ -111,7 +107,9 @@ class JobDriver {
   }
 
   get #countsAll(): boolean {
-    const { tellLoops, debug } = this.#job;
+    const { tellLoops, debug, lab } = this.#job;
+    // Code in another language always counts its own steps, so repeating a slow run would tell us nothing.
+    if (lab.dialect !== undefined) return true;
     return (
       debug === undefined && (tellLoops === true || this.#losses.areAny || this.#suspicions >= MAX_SUSPICIONS)
     );
