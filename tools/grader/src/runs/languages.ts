@@ -57,12 +57,7 @@ export function inDialect(
     };
   });
   const searched = lab.searched === undefined ? {} : { searched: kept(lab.searched) };
-  const skipped = [
-    ...testsOf(lab),
-    ...lab.scenarios,
-    ...(lab.searched ?? []),
-    ...(lab.replaced ?? []),
-  ].flatMap(({ id }) => {
+  const skipped = [...testsOf(lab), ...lab.scenarios, ...(lab.searched ?? [])].flatMap(({ id }) => {
     const reason = isAdded(id) ? undefined : language.whySkipped(id, dialect);
     return reason === undefined ? [] : [{ id, reason }];
   });
