@@ -146,6 +146,7 @@ describe('a course', { timeout: TIMEOUT_MS }, () => {
     );
     expect(published.filter((name) => /^(lab|reference|bug|tours)/.test(name))).toEqual([
       'lab-kv',
+      'lab-page',
       'lab-raft',
       'tours',
     ]);
