@@ -6,6 +6,7 @@ import { CallStack } from '@lockstep/simulator/trace';
 import type { Code } from '../formats.ts';
 import { HELPERS } from './helpers.ts';
 import { LANGUAGE } from './platform.ts';
+import { evaluateAs, framesOf } from './scripts.ts';
 import type { Watchdog } from './watchdog.ts';
 
 type Exports = Readonly<Record<string, unknown>>;
@@ -15,10 +16,6 @@ type Evaluate = (...globals: readonly unknown[]) => void;
 type Position = Parameters<typeof positionWithout>[0];
 
 const MAX_FRAMES = 12;
-
-/** Calling `eval` indirectly hides our local variables from the code. */
-// oxlint-disable-next-line no-eval -- this worker exists to evaluate code
-const evaluate: (text: string) => unknown = globalThis.eval;
 
 /**
  * Prepares code for runs. Each module is compiled once but evaluated at every boot, so nodes share no variables.
@@ -43,7 +40,7 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
     const { js = '', counted } = code.modules[path] ?? {};
     const inserted = [counted?.stepName ?? [], counted?.enterName ?? []].flat().join(',');
     const text = `(function(${parameters},${inserted}){"use strict";${js}\n})`;
-    const made = compiled.get(path) ?? (evaluate(`${text}\n//# sourceURL=${urlOf(label, path)}`) as Evaluate);
+    const made = compiled.get(path) ?? (evaluateAs(urlOf(label, path), text) as Evaluate);
     compiled.set(path, made);
     return made;
   };
@@ -107,6 +104,5 @@ function frameReader(code: Code, label: string): (error: unknown) => { name: str
     const shown = /^(Object\.)?eval$|<anonymous>|\.eval$/.test(name) ? '' : name.replace(/[/<]+$/, '');
     return [{ name: shown, place: `${path}:${found.line}:${found.column}` }];
   };
-  return (error) =>
-    error instanceof Error ? (error.stack ?? '').split('\n').flatMap(read).slice(0, MAX_FRAMES) : [];
+  return (error) => (error instanceof Error ? framesOf(error).flatMap(read).slice(0, MAX_FRAMES) : []);
 }
