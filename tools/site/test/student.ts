@@ -143,3 +143,22 @@ export async function ended(tab: Tab): Promise<string> {
   await tab.page.waitForFunction(`!document.querySelector('.results progress')`);
   return String(await tab.page.evaluate(`document.querySelector('.results').textContent`));
 }
+
+/** Follows the button that leads on, and waits for the page with this title. */
+export async function next(tab: Tab, title: string): Promise<void> {
+  await tab.page.click('.handout footer a:last-child, .onward a');
+  await tab.text('.sheet h1', title);
+}
+
+/** Pastes all of the step's samples into the code. */
+export async function pasteAll({ page }: Tab): Promise<void> {
+  for (const button of await page.$$('[data-do=paste]')) await button.click();
+  await page.waitForSelector('.sample[data-state=open]', { hidden: true });
+}
+
+/** Example submissions that hang or crash, and what the results must say. */
+export const CRASHES = [
+  ['never-yields', /hang.*within 1,000,000,000 steps.*raft\.ts:44/s],
+  ['memory-hog', /ran out of memory.*tick \(raft\.ts:\d+/s],
+  ['throws-on-start', /TypeError.*restoreTerm \(raft\.ts:\d+/s],
+] as const;

@@ -7,6 +7,11 @@ import type { Browser, BrowserContext, Frame, Page } from 'puppeteer-core';
 import { click, textOf } from '../../viewer/test/browser.ts';
 import { serveSite } from '../src/index.ts';
 
+/** How long a test waits for a page. Set LOCKSTEP_PATIENCE to see a failure sooner. */
+export const PATIENCE_MS = Number(
+  process.env['LOCKSTEP_PATIENCE'] ?? (process.env['LOCKSTEP_FULL'] === '1' ? 600_000 : 50_000),
+);
+
 /** Runs the command line in a folder. */
 export function lockstep(cwd: string, ...args: string[]): Promise<{ status: unknown; out: string }> {
   const binary = join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs');
@@ -37,6 +42,7 @@ export async function host(folder: string) {
   const close = () => server.close().closeAllConnections();
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/2027/`,
+    server,
     files,
     requests,
     /** Reads one of the site's JSON files, by the name that the page uses. */
@@ -64,7 +70,7 @@ export class Tab {
     this.page = page;
     // Firefox reports a request that the policy has blocked as an error.
     page.on('pageerror', (error) => String(error).includes('leak.js') || this.errors.push(error));
-    page.setDefaultTimeout(process.env['LOCKSTEP_FULL'] === '1' ? 600_000 : 50_000);
+    page.setDefaultTimeout(PATIENCE_MS);
   }
 
   static async open(browser: Browser | BrowserContext, url: string): Promise<Tab> {
@@ -79,6 +85,16 @@ export class Tab {
 
   text(selector: string, wanted = '', place: Page | Frame = this.page): Promise<string> {
     return textOf(place, selector, wanted);
+  }
+
+  /** Evaluates an expression in the page. */
+  async read<T>(expression: string): Promise<T> {
+    return (await this.page.evaluate(expression)) as T;
+  }
+
+  /** Waits until an expression is true in the page. */
+  async until(expression: string): Promise<void> {
+    await this.page.waitForFunction(expression, { polling: 50 });
   }
 
   /** Opens files from the disk in a lab's page. */

@@ -16,15 +16,17 @@ const BROWSERS = {
     ],
   },
   firefox: { variable: 'LOCKSTEP_FIREFOX', names: ['firefox-esr', 'firefox'] },
+  webkit: { variable: 'LOCKSTEP_WEBKIT', names: ['WebKitWebDriver'] },
 };
 
-export type BrowserName = keyof typeof BROWSERS;
+/** The browsers that Puppeteer can drive. */
+export type BrowserName = 'chromium' | 'firefox';
 
 /**
  * Returns the browser that its environment variable names, or the first one on the PATH, or `undefined` if there is
  * none.
  */
-function findBrowser(browser: BrowserName): string | undefined {
+export function findBrowser(browser: keyof typeof BROWSERS): string | undefined {
   const { variable, names } = BROWSERS[browser];
   const { [variable]: own, PATH = '' } = process.env;
   if (own !== undefined && own !== '') return own;
@@ -40,7 +42,7 @@ function findBrowser(browser: BrowserName): string | undefined {
 }
 
 /** The end of a test's name. It is empty unless the browser is missing. */
-export function whyNot(browser: BrowserName = 'chromium'): string {
+export function whyNot(browser: keyof typeof BROWSERS = 'chromium'): string {
   return findBrowser(browser) === undefined
     ? ` (skipped: no ${browser} here; ${BROWSERS[browser].variable} can name it)`
     : '';

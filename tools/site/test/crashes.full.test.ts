@@ -1,0 +1,15 @@
+import { expect } from 'vitest';
+import { CRASHES } from './student.ts';
+import { sourcesIn } from './tab.ts';
+import { RAFTS, testIn } from './visit.ts';
+
+const test = testIn('chromium', 'firefox');
+
+for (const [example, shown] of CRASHES)
+  test(`${example} is reported with its line, and the page keeps working`, async ({ openLab }) => {
+    const tab = await openLab('#/lab/raft', example);
+    expect(await tab.run('A')).toMatch(shown);
+    await tab.timeline();
+    await tab.upload(...sourcesIn(`${RAFTS}/async-loops`));
+    expect(await tab.run('A')).toContain('3 passed');
+  });

@@ -1,3 +1,0 @@
-import { describeSite } from './journeys.ts';
-
-describeSite('firefox', true);

@@ -1,0 +1,75 @@
+import { expect } from 'vitest';
+import { textsOf } from '../../viewer/test/browser.ts';
+import { chord, ended, pasteAll, RAFT_STEPS, testStep, write } from './student.ts';
+import { sourcesIn } from './tab.ts';
+import { RAFTS, testIn } from './visit.ts';
+
+const test = testIn('chromium');
+
+test('a failure leads to its timeline and its hints, and runs again alone with any one seed', async ({
+  openLab,
+}) => {
+  const tab = await openLab('#/lab/raft/step-3', 'any-answer');
+  await testStep(tab);
+  await tab.click('Show the timeline');
+  await tab.text('h1', 'raft/A/many-elections', await tab.timeline());
+  await tab.click('Hints for step 3');
+  await tab.page.waitForSelector('.text details[open]', { visible: true });
+  const [, , third] = (await tab.hashes())['raft/A/many-elections']?.split(' ') ?? [];
+  await tab.click('Run only this test');
+  await tab.text('.results .count', 'of 1');
+  await ended(tab);
+  await tab.page.locator('.seed').fill('3');
+  await tab.page.keyboard.press('Enter');
+  await tab.page.waitForSelector(`[data-hashes="${third}"]`);
+  await tab.click('Timeline');
+  await tab.text('h1', 'seed 3', await tab.timeline());
+});
+
+test('one seed earns no tick, and a passed test shows its limits', async ({ openLab }) => {
+  const tab = await openLab('#/lab/raft/step-6', 'async-loops');
+  await tab.run('raft/B/count');
+  expect(await tab.text('.score')).toContain('0 / 100');
+  await tab.page.click('.results .row');
+  await tab.text('.details', 'at most');
+  await tab.click('make it count');
+  await tab.text('.handout footer', 'Step passed');
+});
+
+test('an exception in a handler is shown with a link to its line', async ({ openLab }) => {
+  const tab = await openLab('#/lab/raft/start');
+  await pasteAll(tab);
+  await write(tab, RAFT_STEPS['0.2']);
+  await write(tab, [['raft.ts', 'const voteGranted =', "JSON.parse('{');\n    const voteGranted ="]]);
+  expect(await tab.run('raft/0/three-servers')).toContain('SyntaxError');
+  await tab.click('raft.ts:', '//*[@class="results"]');
+  await tab.text('.cm-activeLine', 'JSON.parse');
+});
+
+test('failed tests run and are listed first, under a count of all runs, until "Stop"', async ({
+  openLab,
+}) => {
+  const tab = await openLab('#/lab/raft/step-4');
+  await tab.run('raft/E/swarm');
+  await tab.upload(...sourcesIn(`${RAFTS}/async-loops`));
+  await tab.page.select('.controls > select', '*');
+  expect((await textsOf(tab.page, '.results code'))[0]).toBe('raft/E/swarm');
+  await tab.page.select('.controls label select', '100');
+  await tab.click('Run tests');
+  await tab.text('[data-test="raft/E/swarm"] .count', 'of 100');
+  expect((await textsOf(tab.page, '.results .count')).length).toBeLessThan(10);
+  expect(await tab.text('.summary')).toMatch(/\d+ of \d\d00/);
+  await tab.click('Stop');
+  expect(await ended(tab)).toContain('Stopped.');
+});
+
+for (const held of ['Control', 'Meta'] as const)
+  test(`${held}+Enter runs the tests from the handout and the editor`, async ({ openLab }) => {
+    const tab = await openLab('#/lab/raft/start');
+    for (const place of ['.sheet h1', '.cm-line']) {
+      await tab.page.click(place);
+      await chord(tab, held, 'Enter');
+      await tab.page.waitForSelector('.results progress');
+      expect(await ended(tab)).toContain('1 failed');
+    }
+  });

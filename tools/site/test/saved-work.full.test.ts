@@ -1,0 +1,38 @@
+import { expect } from 'vitest';
+import { testIn } from './visit.ts';
+
+const test = testIn('chromium', 'firefox');
+
+test('edits survive a closed tab and reach a second tab, and the passing version can be restored', async ({
+  open,
+  openLab,
+}) => {
+  const [first, second] = [await openLab('#/lab/raft', 'async-loops'), await open('#/lab/raft')];
+  await first.page.bringToFront();
+  await first.run('A');
+  await (await first.page.waitForSelector('.cm-content'))?.click();
+  await first.control('a');
+  await first.page.keyboard.type('// gone');
+  await first.page.close();
+  await second.page.bringToFront();
+  expect(await second.text('.cm-content', '// gone')).toBe('// gone');
+  const third = await open('#/lab/raft');
+  await third.click('History');
+  await third.click('Restore', '//li[contains(., "passed part A")]');
+  expect(await third.run('A')).toContain('3 passed');
+});
+
+test('a full storage is reported, and the work survives a reload', async ({ open }) => {
+  const tab = await open('#/lab/raft');
+  await tab.page.evaluate(
+    `for (let size = 1 << 22, i = 0; size > 0; )
+        try { localStorage['x' + i++] = 'x'.repeat(size); } catch { size >>= 1; }`,
+  );
+  await (await tab.page.waitForSelector('.cm-content'))?.click();
+  await tab.control('a');
+  await tab.page.keyboard.type('// kept');
+  await tab.text('.notice', 'storage is full');
+  tab.page.on('dialog', (dialog) => void dialog.accept().catch(() => undefined));
+  await tab.page.reload();
+  await tab.text('.cm-content', '// kept');
+});

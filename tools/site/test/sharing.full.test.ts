@@ -1,0 +1,56 @@
+import { expect } from 'vitest';
+import { linkTo, type SharedRun } from '../src/shared-run.ts';
+import { lockstep } from './tab.ts';
+import { testIn } from './visit.ts';
+
+const test = testIn('chromium', 'firefox');
+
+test('a failure shows its timeline, and a "what if" run opens from a link and replays in a terminal', async ({
+  open,
+  openLab,
+  folder,
+}) => {
+  const tab = await openLab('#/lab/raft', 'any-answer');
+  expect(await tab.run('A')).toContain('0 passed, 3 failed');
+  const timeline = await tab.timeline();
+  const original = await tab.text('.run-pane .bar');
+  await (await timeline.waitForSelector('.options button'))?.click();
+  await timeline.waitForSelector('.what-if li');
+  const [hash = ''] = /\w{16}/.exec(await tab.text('.run-pane .bar')) ?? [];
+  expect(original).not.toContain(hash);
+  await tab.click('Copy a link to this run');
+  const link = String(
+    await (await tab.page.waitForSelector('.run-pane input'))?.evaluate((input) => input.value),
+  );
+  const [reader, replayed] = await Promise.all([open(link), lockstep(folder, 'replay', link)]);
+  await reader.text('.run-pane .bar', hash);
+  expect(await reader.text('aside')).toContain('class Server implements Raft');
+  expect(replayed.out).toContain(`${hash}, the same as in the browser`);
+  expect(replayed.status).toBe(1);
+});
+
+test('shared code has no origin and no network, and its output is escaped', async ({ open, site }) => {
+  const source = `
+      const outside = (() => {}).constructor('return globalThis')();
+      const names = ['fetch', 'indexedDB', 'localStorage', 'importScripts', 'WebSocket', 'postMessage', 'Worker'];
+      (() => {}).constructor('return imp' + 'ort("${site.url}leak.js").catch(() => {})')();
+      throw new Error('<b id=bold>found [' + names.filter((name) => name in outside) + ']');`;
+  const run: SharedRun = {
+    version: 'lockstep-run/1',
+    lab: 'raft',
+    test: 'raft/A/initial-election',
+    seed: '1',
+    files: { 'raft.ts': source },
+  };
+  const tab = await open(linkTo(site.url, run));
+  const timeline = await tab.timeline();
+  expect(await tab.text('.verdict', '', timeline)).toContain('<b id=bold>found []');
+  const origins = await Promise.all(
+    tab.page
+      .mainFrame()
+      .childFrames()
+      .map((frame) => frame.evaluate('origin')),
+  );
+  expect(origins).toEqual(['null', 'null']);
+  expect([await tab.page.$('#bold'), site.requests.includes('leak.js')]).toEqual([null, false]);
+});
