@@ -73,3 +73,18 @@ for (const held of ['Control', 'Meta'] as const)
       expect(await ended(tab)).toContain('1 failed');
     }
   });
+
+test("`.map(Promise.resolve)` throws as in the grader, and the stack has none of the compiler's names", async ({
+  openLab,
+}) => {
+  const tab = await openLab('#/lab/raft/start');
+  await pasteAll(tab);
+  const call =
+    "({ ...this.status(), ['on' + 1]: 1, check: () => [1].map(Promise.resolve) } as any)?.check?.();";
+  await write(tab, [['raft.ts', 'this.currentTerm += 1;', call]]);
+  await testStep(tab);
+  await tab.text('.failure', 'TypeError');
+  expect(await tab.text('.failure pre')).toMatch(
+    /^at check \(raft.ts:\d+:\d+\)\nat RaftServer.standForElection /,
+  );
+});

@@ -36,3 +36,12 @@ test('a full storage is reported, and the work survives a reload', async ({ open
   await tab.page.reload();
   await tab.text('.cm-content', '// kept');
 });
+
+test('the first edit brings a reminder to keep a copy, and a download ends it', async ({ openLab }) => {
+  const tab = await openLab('#/lab/raft/start');
+  expect(await tab.page.$('.backup')).toBeNull();
+  await tab.click('Paste it for me');
+  await tab.text('.backup', 'Safari');
+  expect((await tab.download('Keep a copy')).subarray(0, 2).toString()).toBe('PK');
+  await tab.page.waitForSelector('.backup', { hidden: true });
+});

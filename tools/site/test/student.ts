@@ -106,7 +106,7 @@ export const RAFT_STEPS: Readonly<Record<'0.2' | '1' | '2' | '3', readonly Edit[
 };
 
 /** Presses a key while holding another. */
-export async function chord({ page }: Tab, held: 'Control' | 'Meta', key: KeyInput): Promise<void> {
+export async function chord({ page }: Tab, held: 'Control' | 'Meta' | 'Alt', key: KeyInput): Promise<void> {
   await page.keyboard.down(held);
   await page.keyboard.press(key);
   await page.keyboard.up(held);

@@ -24,8 +24,13 @@ type Journey = (visit: Visit) => Promise<void>;
 
 let built: Promise<string> | undefined;
 
-/** Serves the site, which is built once per process. Each lab takes seconds to build, so a quick run has only Raft. */
+/**
+ * Serves the site, which is built once per process unless LOCKSTEP_SITE names a folder that has it. Each lab takes
+ * seconds to build, so a quick run has only Raft.
+ */
 export async function hostSite(): Promise<Hosted> {
+  const ready = process.env['LOCKSTEP_SITE'];
+  if (ready !== undefined) return host(ready);
   built ??= build(process.env['LOCKSTEP_FULL'] === '1' ? [] : ['--labs', 'raft']);
   return host(await built);
 }

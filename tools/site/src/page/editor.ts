@@ -6,6 +6,7 @@ import { Annotation, EditorState, Prec, type ChangeSpec, type Extension } from '
 import { Decoration, EditorView, keymap, type DecorationSet } from '@codemirror/view';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
+import { MARK_RUN, runMarks, type RunMarks } from './editor-run.ts';
 import { typeScript, type TypesHost } from './editor-types.ts';
 
 /** The cursor of a file, and the first offset that is in view. */
@@ -18,6 +19,8 @@ export interface Viewpoint {
 export interface EditorHost extends TypesHost {
   onChange(path: string, text: string): void;
   onRun(): void;
+  /** The student asks for the events of a line. */
+  onLine(path: string, line: number): void;
   /** Returns what {@link onMove} last reported for a file, even on an earlier visit. */
   viewpoint(path: string): Viewpoint | undefined;
   onMove(path: string, viewpoint: Viewpoint): void;
@@ -77,6 +80,11 @@ export class Editor {
     this.#view.dispatch({ selection: { anchor: this.#view.state.selection.main.to } });
   }
 
+  /** Marks a run's lines in the open file. Without an argument, it removes the marks. */
+  markRun(marks: RunMarks = { linked: [], ran: [], main: [] }): void {
+    this.#view.dispatch({ effects: MARK_RUN.of(marks) });
+  }
+
   focus(): void {
     this.#view.focus();
   }
@@ -98,6 +106,7 @@ export class Editor {
     return [
       Prec.highest(keymap.of(['Mod-Enter', 'Ctrl-Enter', 'Mod-s'].map((key) => ({ key, run })))),
       basicSetup,
+      runMarks((line) => host.onLine(path, line)),
       EditorState.readOnly.of(isReadOnly),
       EditorView.lineWrapping,
       EditorView.decorations.of(hangingIndents),
@@ -142,11 +151,14 @@ function insertLines({ inputType, data }: InputEvent, view: EditorView): boolean
 function hangingIndents({ state: { doc }, viewport }: EditorView): DecorationSet {
   const marks = [];
   for (let number = doc.lineAt(viewport.from).number; number <= doc.lineAt(viewport.to).number; number++) {
-    const { from, text } = doc.line(number);
+    const { from, to, text } = doc.line(number);
     const [, spaces = '', comment = '    '] = /^( *)(\/\/ |\/?\*+ )?/.exec(text) ?? [];
     const width = Math.min(spaces.length + comment.length, 24);
     const style = `text-indent: -${width}ch; border-left: ${width}ch solid transparent`;
     marks.push(Decoration.line({ attributes: { style } }).range(from));
+    // The dashes after a heading are cut off at the edge instead.
+    const [, dashes] = /^ *\/\/.* (-{8,})$/.exec(text) ?? [];
+    if (dashes !== undefined) marks.push(Decoration.mark({ class: 'dashes' }).range(to - dashes.length, to));
   }
   return Decoration.set(marks);
 }

@@ -1,3 +1,4 @@
+import type { SourceLines } from '@lockstep/simulator/trace';
 import type { RunView } from '@lockstep/viewer/run-view';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -8,7 +9,7 @@ import { download, loadFormats, loadText } from './assets.ts';
 import { loadTranslator, useLoaded, useSite } from './context.ts';
 import { Runner, stackOf, type Subject } from './runner.ts';
 import { startSandbox } from './sandbox.ts';
-import type { ViewerFrame, ViewerHost } from './viewer.ts';
+import type { ViewerEvents, ViewerFrame, ViewerHost } from './viewer.ts';
 import { say } from '@lockstep/viewer/page/words';
 
 /** The runs to choose from. The pane shows the first that fails, or the first one if all pass. */
@@ -21,11 +22,23 @@ export interface Wanted {
   readonly traceHash?: string | undefined;
 }
 
+/** The editor next to a run. */
+export interface EditorLink extends ViewerEvents {
+  /** Called for each recording that has the student's lines. */
+  readonly onLines: (lines: SourceLines, selectLine: ViewerFrame['selectLine']) => void;
+}
+
 /** A run as it is on the screen, with all "what if" changes. */
 type Current = AskedRun & { readonly traceHash: string };
 
 /** Records a run and shows its page, with controls for "what if" changes and for sharing. */
-export function RunPane({ wanted }: { readonly wanted: Wanted }): VNode {
+export function RunPane({
+  wanted,
+  editor,
+}: {
+  readonly wanted: Wanted;
+  readonly editor?: EditorLink;
+}): VNode {
   const { labs } = useSite();
   const [current, setCurrent] = useState<Current>();
   const closing = useRef(new AbortController());
@@ -43,14 +56,20 @@ export function RunPane({ wanted }: { readonly wanted: Wanted }): VNode {
         setCurrent({ ...changed, traceHash: String(outcome.traceHash) });
       return { ...outcome, view };
     };
-    const { view, traceHash } = await record(undefined);
+    // WebKit allows copying only during the click itself, so "Copy a link" must not have to wait for its module.
+    const [{ view, traceHash }, formats] = await Promise.all([record(undefined), loadFormats()]);
     const isChanged = (wanted.traceHash ?? traceHash) !== traceHash;
-    return { view, isChanged, rerun: async (changes: AskedRun['overrides']) => (await record(changes)).view };
+    return {
+      view,
+      formats,
+      isChanged,
+      rerun: async (changes: AskedRun['overrides']) => (await record(changes)).view,
+    };
   }, []);
   if (value === undefined) return <Waiting error={error} />;
   return (
     <div class="run-pane">
-      {current !== undefined && <Share subject={wanted.subject} current={current} />}
+      {current !== undefined && <Share subject={wanted.subject} current={current} formats={value.formats} />}
       {value.isChanged && (
         <p class="notice">
           {say(
@@ -58,7 +77,7 @@ export function RunPane({ wanted }: { readonly wanted: Wanted }): VNode {
           )}
         </p>
       )}
-      <Viewer view={value.view} rerun={value.rerun} />
+      <Viewer view={value.view} rerun={value.rerun} editor={editor} />
     </div>
   );
 }
@@ -84,12 +103,16 @@ export function Waiting({ error }: { readonly error?: string | undefined }): VNo
 export function Viewer({
   view,
   rerun,
+  editor,
 }: {
   readonly view: RunView;
   readonly rerun?: ViewerHost['rerun'];
+  readonly editor?: EditorLink | undefined;
 }): VNode {
   const { language } = useSite();
   const place = useRef<HTMLDivElement>(null);
+  const link = useRef(editor);
+  link.current = editor;
   const { value, error } = useLoaded(
     () => Promise.all([loadText('viewer.js'), loadTranslator(language)]),
     [],
@@ -101,22 +124,35 @@ export function Viewer({
       parent: place.current,
       title: say('Timeline of the run'),
     });
-    if (rerun !== undefined)
-      serve<ViewerHost>(ports[1], { rerun: async (changes) => translator.view(await rerun(changes)) });
-    void remote<ViewerFrame>(ports[0]).show(translator.view(view), rerun !== undefined);
+    const frame = remote<ViewerFrame>(ports[0]);
+    const prepare = (next: RunView): RunView => {
+      if (next.lines !== undefined) link.current?.onLines(next.lines, (line) => void frame.selectLine(line));
+      return translator.view(next);
+    };
+    serve<ViewerHost>(ports[1], {
+      rerun: async (changes) => prepare((await rerun?.(changes)) ?? view),
+      onSelect: (line, ran) => link.current?.onSelect(line, ran),
+      onOpen: (line) => link.current?.onOpen(line),
+      onShortcut: (key) => link.current?.onShortcut(key),
+    });
+    void frame.show(prepare(view), rerun !== undefined, editor !== undefined);
     return close;
   }, [value, view]);
   return error === undefined ? <div class="viewer" ref={place} /> : <Waiting error={error} />;
 }
 
-function Share({ subject, current }: { readonly subject: Subject; readonly current: Current }): VNode {
+interface ShareProps {
+  readonly subject: Subject;
+  readonly current: Current;
+  readonly formats: Awaited<ReturnType<typeof loadFormats>>;
+}
+
+function Share({ subject, current, formats }: ShareProps): VNode {
   const [link, setLink] = useState('');
   const [status, setStatus] = useState('');
   useEffect(() => (setLink(''), setStatus('')), [current]);
-  // WebKit allows copying only during the click itself, so the click must not wait for this module.
-  const { value: formats } = useLoaded(loadFormats, []);
   const share = async (asFile: boolean): Promise<void> => {
-    const { linkTo, SHARED_RUN_VERSION: version } = formats ?? (await loadFormats());
+    const { linkTo, SHARED_RUN_VERSION: version } = formats;
     const run: SharedRun = { version, ...subject, ...current };
     if (asFile)
       return download(`${run.test}-${run.seed}.run.json`.replace(/[^\w.-]+/g, '-'), JSON.stringify(run));

@@ -3,7 +3,7 @@
  * too.
  */
 import { pack } from '@lockstep/viewer/columns';
-import { mount } from '@lockstep/viewer/mount';
+import { mount, type Editor, type SourcePlace, type Viewer } from '@lockstep/viewer/mount';
 import type { RunView } from '@lockstep/viewer/run-view';
 import { STYLE } from '@lockstep/viewer/style';
 import type { Overrides } from '@lockstep/viewer/what-if';
@@ -11,11 +11,18 @@ import { remote, serve } from '../channel.ts';
 
 /** The methods of the frame. */
 export interface ViewerFrame {
-  show(view: RunView, canRerun: boolean): void;
+  show(view: RunView, canRerun: boolean, hasEditor: boolean): void;
+  selectLine(place: SourcePlace): void;
+}
+
+/** What the frame reports to a page with an editor. */
+export interface ViewerEvents extends Required<Editor> {
+  /** Ctrl+Enter or Ctrl+E was pressed. The page doesn't receive a frame's keys. */
+  readonly onShortcut: (key: 'Enter' | 'e') => void;
 }
 
 /** The methods that the page offers the frame. */
-export interface ViewerHost {
+export interface ViewerHost extends ViewerEvents {
   rerun(overrides: Overrides): Promise<RunView>;
 }
 
@@ -24,13 +31,31 @@ addEventListener('connect', (event) => {
   if (calls === undefined || questions === undefined) return;
   const host = remote<ViewerHost>(questions);
   document.head.append(Object.assign(document.createElement('style'), { textContent: STYLE }));
+  const editor: Editor = {
+    onSelect: (place, ran) => void host.onSelect(place, ran),
+    onOpen: (place) => void host.onOpen(place),
+  };
+  const onKey = (press: KeyboardEvent): void => {
+    if (!(press.ctrlKey || press.metaKey) || press.altKey || (press.key !== 'Enter' && press.key !== 'e'))
+      return;
+    press.preventDefault();
+    void host.onShortcut(press.key);
+  };
+  let viewer: Viewer | undefined;
   serve<ViewerFrame>(calls, {
-    show: (view, canRerun) => {
+    selectLine: (place) => void viewer?.selectLine(place),
+    show: (view, canRerun, hasEditor) => {
       document.documentElement.lang = view.language?.tag ?? 'en';
       const run = async (overrides: Overrides): Promise<{ run: ReturnType<typeof pack> }> => ({
         run: pack(await host.rerun(overrides)),
       });
-      mount(document.body, pack({ ...view, links: [] }), canRerun ? { run } : undefined);
+      if (hasEditor) addEventListener('keydown', onKey);
+      viewer = mount(
+        document.body,
+        pack({ ...view, links: [] }),
+        canRerun ? { run } : undefined,
+        hasEditor ? editor : undefined,
+      );
     },
   });
 });

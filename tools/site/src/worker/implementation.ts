@@ -76,6 +76,12 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
   };
 }
 
+/** Leaves out what an engine has made up for a function without a name, such as the compiler's variable `_a`. */
+function ownName(name: string): string {
+  if (/(^|\.)(eval|_[a-z])$|<anonymous>/.test(name)) return '';
+  return name.replace(/^Object\.|\b_[a-z]\.|[/<]+$/g, '');
+}
+
 function urlOf(label: string, path: string): string {
   return `lockstep:${label}/${encodeURIComponent(path).replace(/['()]/g, escape)}`;
 }
@@ -101,8 +107,7 @@ function frameReader(code: Code, label: string): (error: unknown) => { name: str
     const inCounted = before(map, { line: Number(line), column: Number(column) });
     const found = inCounted && before(counted.map, positionWithout(inCounted, counted.js));
     if (found === undefined) return [];
-    const shown = /^(Object\.)?eval$|<anonymous>|\.eval$/.test(name) ? '' : name.replace(/[/<]+$/, '');
-    return [{ name: shown, place: `${path}:${found.line}:${found.column}` }];
+    return [{ name: ownName(name), place: `${path}:${found.line}:${found.column}` }];
   };
   return (error) => (error instanceof Error ? framesOf(error).flatMap(read).slice(0, MAX_FRAMES) : []);
 }

@@ -11,15 +11,16 @@ import { WorkMenu } from '../work-menu.tsx';
 import { useBench, type Bench } from './bench.ts';
 import { useMemory } from './memory.ts';
 import type { Opened } from './places.ts';
+import type { RunLines } from './run-lines.ts';
 
 /** The editor with a tab for each file. It also shows the API, linked files and our solution, read-only. */
-export function CodePane({ opened }: { readonly opened: Opened }): VNode {
+export function CodePane({ opened, lines }: { readonly opened: Opened; readonly lines: RunLines }): VNode {
   const bench = useBench();
   const { lab, content, work, solution } = bench;
   const { language } = useSite();
   const place = useRef<HTMLDivElement>(null);
-  const latest = useRef({ bench, opened });
-  latest.current = { bench, opened };
+  const latest = useRef({ bench, opened, lines });
+  latest.current = { bench, opened, lines };
   const viewpoints = useMemory<Record<string, Viewpoint | undefined>>(`viewpoints/${lab.id}`, {});
   const { value, error } = useLoaded(async (): Promise<readonly [Editor, Types]> => {
     const [module, types] = await Promise.all([
@@ -32,6 +33,7 @@ export function CodePane({ opened }: { readonly opened: Opened }): VNode {
       files: () => (isInSolution() ? latest.current.bench.solution : undefined) ?? work.files(),
       onChange: (path, text) => work.save({ ...work.files(), [path]: text }),
       onRun: () => latest.current.bench.run(),
+      onLine: (path, line) => latest.current.lines.goToEvent(path, line),
       onDefinition: (definition) => latest.current.bench.open(definition),
       viewpoint: (path) => viewpoints.get()[path],
       onMove: (path, viewpoint) => viewpoints.note({ [path]: viewpoint }),
@@ -46,6 +48,8 @@ export function CodePane({ opened }: { readonly opened: Opened }): VNode {
   const path = isReadOnly || Object.hasOwn(work.files(), opened.path) ? opened.path : lab.entry;
   const text = (): string => (isReadOnly ? others : work.files())[path] ?? '';
   useLayoutEffect(() => editor?.show(path, text(), isReadOnly), [editor, path, text()]);
+  const marks = lines.marksIn(path);
+  useLayoutEffect(() => editor?.markRun(marks), [editor, path, text(), JSON.stringify(marks)]);
   const first = useRef(opened);
   useEffect(() => {
     const { line, lastLine, isQuiet = false } = opened;
@@ -62,23 +66,35 @@ export function CodePane({ opened }: { readonly opened: Opened }): VNode {
         starter={content.starter}
         more={<FileActions path={isReadOnly ? lab.entry : path} />}
       >
-        <div class="lab-tabs file-tabs">
-          {[...Object.keys(work.files()).sort(), ...(isReadOnly ? [path] : [])].map((name) => (
-            <button
-              type="button"
-              key={name}
-              title={name}
-              aria-pressed={name === path}
-              onClick={() => bench.open({ path: name })}
-            >
-              {name === path && isReadOnly ? <i>{say('{1} (read-only)', name.replace(/.*\//, ''))}</i> : name}
-            </button>
-          ))}
-        </div>
+        <FileTabs path={path} isReadOnly={isReadOnly} />
       </WorkMenu>
       {value === undefined && <Waiting error={error} />}
       <div class="editor" ref={place} />
+      {marks !== undefined && (
+        <p class="run-legend">
+          {say('Marked lines ran in the selected event. A blue number leads to its next event.')}
+        </p>
+      )}
     </>
+  );
+}
+
+function FileTabs({ path, isReadOnly }: { readonly path: string; readonly isReadOnly: boolean }): VNode {
+  const { work, open } = useBench();
+  return (
+    <div class="lab-tabs file-tabs">
+      {[...Object.keys(work.files()).sort(), ...(isReadOnly ? [path] : [])].map((name) => (
+        <button
+          type="button"
+          key={name}
+          title={name}
+          aria-pressed={name === path}
+          onClick={() => open({ path: name })}
+        >
+          {name === path && isReadOnly ? <i>{say('{1} (read-only)', name.replace(/.*\//, ''))}</i> : name}
+        </button>
+      ))}
+    </div>
   );
 }
 

@@ -57,7 +57,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
       <p class="onward">
         <a class="button filled" href={next === undefined ? '#/' : href(next.id)}>
           <span>
-            {next ? say('Next: {1}', nextPart ? sayPart(nextPart) : next.title) : say('Choose another lab')}
+            {nextPart ? sayPart(nextPart) : next ? say('Next: {1}', next.title) : say('Choose another lab')}
           </span>
           <Icon name="next" />
         </a>

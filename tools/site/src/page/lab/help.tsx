@@ -136,6 +136,7 @@ function Api(): VNode {
     ['Esc, Tab', say('leaves the editor')],
     [`F12, ${shortcut(say('click'))}`, say('opens the definition of a name')],
     ['Ctrl+Space', say('completes a name, and imports it if necessary')],
+    ['Alt+Enter', say("moves the open timeline to this line's next event")],
     [shortcut('F'), say('searches the file')],
   ];
   return (

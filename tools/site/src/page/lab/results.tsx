@@ -56,7 +56,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
 }
 
 function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
-  const { trials, work, run: start } = useBench();
+  const { trials, work, run: start, showTimeline } = useBench();
   const { run, isConfirming } = trials;
   if (run?.isRunning === true) {
     const [done, all] = [[...run.outcomes.values()].flat().length, testsIn(run.parts).length * run.seeds];
@@ -74,6 +74,7 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
     run?.outcomes.size !== 0 && testsIn(run?.parts ?? []).join() === tests.map(({ id }) => id).join();
   const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
   const isStale = results.some(({ code }) => code !== fingerprint(work.files()));
+  const watched = passed === tests.length ? tests.at(-1)?.id : undefined;
   const isTooFew = passed === tests.length && results.some(({ seeds }) => seeds < COUNTING_SEEDS);
   return (
     <p class="summary" role="status">
@@ -89,6 +90,15 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
         <span>{say('Your changes have broken an earlier step.')}</span>
       )}
       {isStale && <span class="some">{say('The code has changed since.')}</span>}
+      {watched !== undefined && (
+        <button
+          type="button"
+          class="link"
+          onClick={() => showTimeline({ test: watched, seed: trials.results[watched]?.seed ?? '1' })}
+        >
+          {say('Watch a run')}
+        </button>
+      )}
       {isTooFew && (
         <button
           type="button"
@@ -127,7 +137,9 @@ function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
           <span class="bad">{translator?.text(result.failure.headline)}</span>
         )}
         <code class="soft">{test.id}</code>
-        {result !== undefined && <span class="count">{say('{1} of {2}', result.passes, result.seeds)}</span>}
+        {result !== undefined && (
+          <span class="count">{say('seeds: {1} of {2}', result.passes, result.seeds)}</span>
+        )}
       </button>
       {isOpen && translator !== undefined && <Details {...{ test, result, translator, onHints }} />}
     </li>

@@ -235,6 +235,13 @@ const CODE = `
 #site .cm-lineNumbers { padding-left: .4rem; font-size: 12px; line-height: 19.5px; }
 #site .cm-cursor { border-color: var(--ink); } #site :is(.cm-activeLine, .cm-activeLineGutter) { background: #8882; }
 #site .cm-selectionBackground { background: var(--selected); }
+#site .cm-line:has(.dashes) { overflow-x: clip; }
+#site .dashes { display: inline-block; width: 0; text-indent: 0; white-space: pre; }
+#site .cm-lineNumbers .has-events { color: var(--link); font-weight: 700; cursor: pointer; }
+#site .cm-lineNumbers .has-events:hover { text-decoration: underline; }
+#site .cm-line.has-run { background: color-mix(in srgb, var(--link) 11%, transparent); }
+#site .cm-line.is-event { background: color-mix(in srgb, var(--link) 24%, transparent); }
+.run-legend { margin: 0; padding: .2rem .9rem; background: var(--link-tint); color: var(--soft); font-size: 12px; }
 #site .tok-keyword { color: var(--keyword); } #site .tok-comment { color: var(--soft); }
 #site :is(.tok-string, .tok-string2) { color: var(--string); }
 #site :is(.tok-number, .tok-bool, .tok-atom) { color: var(--number); }
@@ -249,7 +256,7 @@ const CODE = `
 const NARROW = `
 @media (min-width: 901px) { .side-page .controls .primary { background: var(--page); color: var(--link); } }
 @media (max-width: 1200px) { .saved, .controls kbd { display: none; } }
-.side-run :is(.saved, .controls kbd) { display: none; }
+.side-run :is(.saved, .backup, .controls kbd) { display: none; }
 @media (max-width: 900px) {
   .workbench { grid-template: "sides" auto "side" minmax(0, 1fr) / minmax(0, 1fr); }
   .along-x, .to-contents span, .on-code .segments, .results .row code { display: none; }
@@ -261,9 +268,8 @@ const NARROW = `
   .contents { padding-inline: .5rem; }
   .handout footer { gap: .4rem; padding-inline: .6rem; } .handout footer .button:not(.square) { padding: 0 .7rem; }
   .handout .is-done .square { display: none; }
-  .results { height: calc(var(--results) + 2rem); } .results .row .name { flex: 1; }
+  .results { height: calc(var(--results) * 1.3); } .results .row .name { flex: 1; }
   .results .details { margin-left: 0; }
-  .results .actions { flex-wrap: nowrap; overflow-x: auto; white-space: nowrap; }
   #site .cm-editor { font-size: 12px; } #site .cm-lineNumbers { padding: 0; line-height: 18px; }
   #site .cm-gutter.cm-foldGutter { display: none !important; }
   .history[open] { grid-template: auto minmax(0, 2fr) minmax(0, 3fr) / minmax(0, 1fr); }

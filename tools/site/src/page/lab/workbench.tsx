@@ -16,6 +16,7 @@ import { Page } from './page.tsx';
 import { usePanes, type Panes } from './panes.ts';
 import { startOfWork, type Opened } from './places.ts';
 import { Results } from './results.tsx';
+import { useRunLines } from './run-lines.ts';
 import { Splitter } from './splitter.tsx';
 import { useTrials, type Choice, type Trials } from './trials.ts';
 
@@ -117,7 +118,7 @@ function currentStep(
 }
 
 /** The share of the window that each pane has, in percent. A timeline and a failure need more room. */
-const SIZES = { page: 40, run: 56, results: 27, failure: 42 };
+const SIZES = { page: 40, run: 56, results: 27, failure: 46 };
 
 function Layout(props: {
   readonly panes: Panes;
@@ -130,11 +131,13 @@ function Layout(props: {
   const left = panes.side === 'run' ? 'run' : 'page';
   const lower = useRef<'results' | 'failure'>('results');
   const tests = testsIn(partsIn(content, trials.choice.scope, current?.step));
-  // The controls must not move while the tests run.
-  if (trials.run?.isRunning !== true)
-    lower.current = tests.some((test) => trials.results[test]?.status === 'fail') ? 'failure' : 'results';
+  const hasFailed = tests.some((test) => trials.results[test]?.status === 'fail');
+  // The controls must not move while the tests run. An open timeline explains the failure, so the code gets the room.
+  if (trials.run?.isRunning !== true) lower.current = hasFailed && left === 'page' ? 'failure' : 'results';
   const toEditor = (): void => open({ path: opened.path });
-  useShortcuts({ Enter: () => run(), e: toEditor });
+  const shortcuts = { Enter: () => run(), e: toEditor };
+  useShortcuts(shortcuts);
+  const lines = useRunLines(panes);
   return (
     <main
       class={`workbench side-${panes.side} ${panes.isOnCode ? 'on-code' : ''}`}
@@ -147,7 +150,13 @@ function Layout(props: {
       <Page destination={destination} />
       {panes.side === 'contents' && <Contents page={destination.page} onClose={() => panes.turnTo('page')} />}
       <div class="timeline">
-        {panes.wanted !== undefined && <RunPane key={panes.wanted} wanted={panes.wanted} />}
+        {panes.wanted !== undefined && (
+          <RunPane
+            key={panes.wanted}
+            wanted={panes.wanted}
+            editor={{ ...lines, onShortcut: (key) => shortcuts[key]() }}
+          />
+        )}
       </div>
       <Splitter
         label={say('Width of the handout')}
@@ -156,7 +165,7 @@ function Layout(props: {
         onResize={(size = SIZES[left]) => sizes.set({ [left]: size })}
       />
       <div class="code">
-        <CodePane opened={opened} />
+        <CodePane opened={opened} lines={lines} />
         <Splitter
           label={say('Height of the results')}
           along="y"

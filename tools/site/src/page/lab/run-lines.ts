@@ -1,0 +1,75 @@
+import { LineIndex, type SourceLines, type SourcePlace } from '@lockstep/simulator/trace';
+import { useRef, useState } from 'preact/hooks';
+import type { RunMarks } from '../editor-run.ts';
+import type { EditorLink } from '../run-pane.tsx';
+import { useBench } from './bench.ts';
+import { movedLines } from './moved-lines.ts';
+import type { Panes } from './panes.ts';
+
+/** Links the timeline's events and the editor's lines, even if the student has edited the code since the run. */
+export interface RunLines extends Omit<EditorLink, 'onShortcut'> {
+  /** Returns nothing unless a timeline with this file's lines is open. */
+  marksIn(path: string): RunMarks | undefined;
+  /** Moves the timeline to the next event that ran a line. */
+  goToEvent(path: string, line: number): void;
+}
+
+/** The run in the timeline. */
+interface Shown {
+  readonly wanted: Panes['wanted'];
+  readonly files: SourceLines['files'];
+  readonly linked: readonly SourcePlace[];
+  readonly selectLine: (place: SourcePlace) => void;
+}
+
+/** Keeps the editor and the timeline on the same line. */
+export function useRunLines(panes: Panes): RunLines {
+  const { work, open } = useBench();
+  const shown = useRef<Shown>(undefined);
+  const [selected, setSelected] = useState<Record<'main' | 'ran', readonly SourcePlace[]>>();
+  const now = (): Shown | undefined => (shown.current?.wanted === panes.wanted ? shown.current : undefined);
+  const movedIn = (path: string): Map<number, number> | undefined => {
+    const old = now()?.files.find((file) => file.path === path);
+    if (old === undefined || panes.side !== 'run' || !Object.hasOwn(work.files(), path)) return undefined;
+    return movedLines(old.text, work.files()[path] ?? '');
+  };
+  const show = ({ file: path, line }: SourcePlace, isQuiet: boolean): void => {
+    const moved = movedIn(path);
+    if (moved === undefined) return;
+    // For a line that has changed, count from the last one that hasn't.
+    const [from, to] = [...moved].findLast(([old]) => old <= line) ?? [0, 0];
+    open({ path, line: to + line - from, isQuiet });
+  };
+  return {
+    onLines: (lines, selectLine) => {
+      // Undoing a "what if" change brings back the first run, so its lines stay linked.
+      const linked = [...(now()?.linked ?? []), ...placesIn(lines)];
+      shown.current = { wanted: panes.wanted, files: lines.files, linked, selectLine };
+    },
+    onSelect: (place, ran) => {
+      setSelected({ main: place === undefined ? [] : [place], ran });
+      // Never move the cursor of someone who may be typing.
+      if (place !== undefined && !document.activeElement?.closest('.editor')) show(place, true);
+    },
+    onOpen: (place) => show(place, false),
+    marksIn: (path) => {
+      const moved = movedIn(path);
+      const here = (places: readonly SourcePlace[] = []): number[] =>
+        places.flatMap(({ file, line }) => (file === path ? (moved?.get(line) ?? []) : []));
+      return moved && { linked: here(now()?.linked), ran: here(selected?.ran), main: here(selected?.main) };
+    },
+    goToEvent: (path, picked) => {
+      const moved = movedIn(path);
+      const place = now()?.linked.find(({ file, line }) => file === path && moved?.get(line) === picked);
+      if (place === undefined) return;
+      now()?.selectLine(place);
+      panes.turnTo('run');
+    },
+  };
+}
+
+function placesIn(lines: SourceLines): SourcePlace[] {
+  const index = new LineIndex(lines);
+  const ids = lines.steps.flatMap(({ ran, actions }) => [...ran, ...actions.flatMap(({ stack }) => stack)]);
+  return [...new Set(ids)].map((id) => index.placeOf(id));
+}
