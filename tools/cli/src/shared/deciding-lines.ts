@@ -10,10 +10,9 @@ const MAX_GAP = 10;
 /** Prints the student's line at the step that decided a failure, its callers, and the lines that ran in that step. */
 export function showDecidingLines(io: Io, { verdict, trace, lines }: Failure): void {
   const index = new LineIndex(lines);
-  const decided = verdict.explanation?.event;
-  const event = trace?.events.findLast(({ sequence, kind }) =>
-    decided === undefined ? kind === 'violation' : sequence === decided,
-  );
+  // A thin recording may lack the explanation's event.
+  const decided = trace?.events.find(({ sequence }) => sequence === verdict.explanation?.event);
+  const event = decided ?? trace?.events.findLast(({ kind }) => kind === 'violation');
   const line = event && index.lineOf(event.sequence);
   // An exception's own stack is more exact.
   if (event?.node === undefined || line === undefined || (decided === undefined && verdict.kind === 'crash'))

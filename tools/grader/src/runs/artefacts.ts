@@ -22,6 +22,9 @@ const BATCH = 4;
  */
 const RETRACE_MS = 15_000;
 
+/** The watchdog would stop the recording of a longer run, and start it again with counted steps. */
+const LONG_RUN_MS = 2000;
+
 /** A storm is recorded thinly, except for this many events at its end. */
 const LAST_EVENTS = 1000;
 
@@ -124,7 +127,14 @@ async function* recordEach(
   try {
     for (let i = 0; i < rows.length; i += BATCH) {
       const batch = rows.slice(i, i + BATCH);
-      const recorded = await record(engine, loaded, batch, { signal, keeper }, { recordLines: true });
+      const tellLoops = batch.some(({ wallMs }) => wallMs > LONG_RUN_MS);
+      const recorded = await record(
+        engine,
+        loaded,
+        batch,
+        { signal, keeper },
+        { recordLines: true, tellLoops },
+      );
       for (const row of batch) {
         const traced = recorded.find((one) => keyOf(one) === keyOf(row));
         // Code can notice the inserted calls, for example by printing a function. Then we do without its lines.
@@ -173,7 +183,7 @@ async function record(
   loaded: Loaded,
   runs: readonly FailingRow[],
   options: RunJobOptions,
-  settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'recordLines'> = {},
+  settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'recordLines' | 'tellLoops'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
   const requests = runs.map(({ test, seed, overrides, verdict, counters }): AskedRun => {
