@@ -1,6 +1,7 @@
 import { KV_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Test } from '@lockstep/test-harness/suite';
+import { explainStore } from './explain/index.ts';
 import { judges } from './judges/index.ts';
 import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
@@ -46,5 +47,6 @@ export default defineLab<Driver, Cluster, KvSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
+  explainers: [explainStore],
   script: (world) => new Cluster(world),
 });

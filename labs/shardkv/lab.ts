@@ -1,6 +1,7 @@
 import { SHARDKV_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, NodeSpec, Test } from '@lockstep/test-harness/suite';
+import { explainShards } from './explain/index.ts';
 import { judges } from './judges/index.ts';
 import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
@@ -56,5 +57,6 @@ export default defineLab<Driver, Cluster, ShardSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
+  explainers: [explainShards],
   script: (world) => new Cluster(world),
 });

@@ -1,6 +1,6 @@
 import { store } from '@lockstep/linearizability';
-import { exactlyOnce, linearizable } from '@lockstep/test-harness/judges';
-import type { AppendEvent, HistoryEvent } from '@lockstep/test-harness/judges';
+import { exactlyOnce, linearizable, mutualExclusion } from '@lockstep/test-harness/judges';
+import type { AppendEvent, HistoryEvent, LockEvent } from '@lockstep/test-harness/judges';
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import { historyEventOf } from '@lockstep/test-harness/services';
 import type { Called, Returned } from '@lockstep/test-harness/services';
@@ -8,9 +8,6 @@ import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { KvSeen } from '../src/seen.ts';
 import type { KvSettings } from '../src/settings.ts';
 import { contract } from './contract.ts';
-import { explainEvicted, explainForgotten } from './forgotten.ts';
-import { explained } from './history.ts';
-import { locks } from './locks.ts';
 import { majorities } from './majorities.ts';
 import { reads } from './reads.ts';
 
@@ -18,13 +15,11 @@ import { reads } from './reads.ts';
 export function judges(
   world: Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'settings'>>,
 ): readonly Judge<KvSeen>[] {
-  const { isDrawn, reads: way, maxClerks }: KvSettings = world.settings ?? {};
+  const { isDrawn, reads: way }: KvSettings = world.settings ?? {};
   return [
-    explained(contract(), (violation, history) => explainForgotten(violation, history, maxClerks)),
-    locks(),
-    explained(exactlyOnce(appendEventOf), (violation, history) =>
-      explainEvicted(violation, history, maxClerks),
-    ),
+    contract(),
+    mutualExclusion(lockEventOf),
+    exactlyOnce(appendEventOf),
     linearizable(store, historyOf),
     majorities(world),
     ...(isDrawn === true && way !== 'lease' ? [reads(world)] : []),
@@ -34,6 +29,12 @@ export function judges(
 /** An operation with an unknown outcome counts as one that never returned: it may still take effect. */
 function historyOf(seen: KvSeen): HistoryEvent<StoreInput, StoreOutput> | undefined {
   return seen.kind === 'called' || seen.kind === 'returned' ? historyEventOf(seen) : undefined;
+}
+
+function lockEventOf(seen: KvSeen): LockEvent | undefined {
+  return seen.kind === 'acquired' || seen.kind === 'releasing'
+    ? { kind: seen.kind, lock: seen.lock, holder: seen.holder }
+    : undefined;
 }
 
 function appendEventOf(seen: KvSeen): AppendEvent | undefined {

@@ -66,6 +66,7 @@ async function bootServer(context: BootContext<KvSeen>, { server }: KvImplementa
   const peers = servers.filter((id) => id !== host.id);
   const disk = host.scope(SAVED).disk;
   const saved = isAlone === true ? await disk.read(SAVED) : undefined;
+  if (saved !== undefined) below.record({ kind: 'snapshot restored', index: 0, data: saved });
   const usage = new RaftUsage(below, options);
   const deps = {
     ...(isAlone === true ? {} : { raft: isScaled === true ? usage.start : below.start }),

@@ -58,6 +58,9 @@ export class Client extends ClientMachine {
     return new Locker(lock, name, holder, (seen) => this.#context.observe(seen));
   }
 
+  /** Notes that the test makes a write to `key` throw `OutcomeUnknown`. */
+  readonly doubted = (key: string): void => this.#context.peek?.({ kind: 'doubted', key });
+
   /** Reports a breach of the contract, which ends the run. */
   misused(what: string | Sentence): void {
     this.#context.observe({ kind: 'misused', what });
@@ -76,6 +79,8 @@ export class Client extends ClientMachine {
       return await this.#recorder.record(client, input, ask);
     } catch (error) {
       if (!(error instanceof OutcomeUnknown)) throw error;
+      for (const [id, open] of this.#recorder.open)
+        if (open === input) this.#context.peek?.({ kind: 'abandoned', id });
       this.#context.observe({ kind: 'unknown', text: say('its outcome', { operation: describe(input) }) });
       const { maxClerks }: KvSettings = this.#context.settings;
       if (maxClerks === undefined) this.misused(say('unknown outcome', { operation: describe(input) }));

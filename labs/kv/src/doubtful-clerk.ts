@@ -18,8 +18,15 @@ export class DoubtfulClerk implements KvClerk {
   readonly #clerk: KvClerk;
   readonly #random: Lcg;
   readonly #sleep: (ms: number) => Promise<void>;
+  readonly #onDoubt: ((key: string) => void) | undefined;
 
-  constructor(clerk: KvClerk, random: Lcg, sleep: (ms: number) => Promise<void>) {
+  constructor(
+    clerk: KvClerk,
+    random: Lcg,
+    sleep: (ms: number) => Promise<void>,
+    onDoubt?: (key: string) => void,
+  ) {
+    this.#onDoubt = onDoubt;
     this.#clerk = clerk;
     this.#random = random;
     this.#sleep = sleep;
@@ -30,23 +37,24 @@ export class DoubtfulClerk implements KvClerk {
   }
 
   put(key: string, value: string): Promise<number> {
-    return this.#doubt(() => this.#clerk.put(key, value));
+    return this.#doubt(key, () => this.#clerk.put(key, value));
   }
 
   append(key: string, value: string): Promise<number> {
-    return this.#doubt(() => this.#clerk.append(key, value));
+    return this.#doubt(key, () => this.#clerk.append(key, value));
   }
 
   putIf(key: string, value: string, version: number): Promise<number | undefined> {
-    return this.#doubt(() => this.#clerk.putIf(key, value, version));
+    return this.#doubt(key, () => this.#clerk.putIf(key, value, version));
   }
 
-  async #doubt<T>(write: () => Promise<T>): Promise<T> {
+  async #doubt<T>(key: string, write: () => Promise<T>): Promise<T> {
     const fate = this.#random.below(8);
     if (fate > 3) return write();
     if (fate === 1) await write();
     if (fate > 1) void this.#late(write);
     await this.#sleep(this.#random.below(TIMEOUT_MS));
+    this.#onDoubt?.(key);
     throw new OutcomeUnknown('nobody knows what became of this write');
   }
 

@@ -1,9 +1,24 @@
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
+import type { Abandoned } from '@lockstep/test-harness/explain';
 import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
 
 /** What this lab's judges observe: clients' requests and answers, but no internal state. */
-export type KvSeen = Called<StoreInput> | Returned<StoreOutput> | Unknown | Locked | StatusChanged | Misused;
+export type KvSeen =
+  | Called<StoreInput>
+  | Returned<StoreOutput>
+  | Unknown
+  | Locked
+  | StatusChanged
+  | Misused
+  | Abandoned
+  | Doubted;
+
+/** The test has made a lock's write throw `OutcomeUnknown`. Only explanations see this. */
+export interface Doubted {
+  readonly kind: 'doubted';
+  readonly key: string;
+}
 
 /** An operation threw `OutcomeUnknown`. The judges treat it as still running: it may take effect later. */
 export interface Unknown {

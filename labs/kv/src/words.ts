@@ -11,53 +11,7 @@ const ENGLISH = {
   'progress/not saved': "{server} didn't finish saving its state",
   'progress/stalled': [
     '{clients, } made no progress for {limit} s, although the store was reachable. The test was at the step ',
-    '"{what}".{advice}',
-  ],
-  'lock stuck': [
-    ' No client got the lock in that time. If its key still names a holder, either a release gave up before its write ',
-    "took effect, or an acquire didn't notice that its own write had succeeded.",
-  ],
-  'mutual exclusion/last writes': '{what}. The last writes to the lock: {parts; }.{unearned}',
-  write: '{client} called {operation} at {at} ms, which made version {version}',
-  'unanswered write': '{client} called {operation} at {at} ms and has no answer yet',
-  'unknown write': '{client} called {operation} at {at} ms, which threw OutcomeUnknown',
-  unearned: [
-    " {client}'s acquire() returned at {at} ms, although {client} hadn't made the latest write to the lock. If a ",
-    'write throws OutcomeUnknown, read the key to find out whether the write took effect.',
-  ],
-  // Forgotten clerks.
-  'contract/forgotten': '{what}. {parts }',
-  threw: 'Clerk {clerk} called {operation} at {at} ms and got OutcomeUnknown.',
-  'first write': [
-    "That was the clerk's first write. Check that a new clerk can't end up with a session that the servers have ",
-    'already forgotten.',
-  ],
-  'threw before': [
-    'Its previous write had also thrown OutcomeUnknown, at {at} ms. After that error, a clerk must start a new ',
-    'session.',
-  ],
-  'wrote before': 'Its previous write had returned at {at} ms, and {others} had written since.',
-  'no other clerk': 'no other clerk',
-  'one other clerk': '1 other clerk',
-  'other clerks': '{count} other clerks',
-  overtaken: [
-    'A later write from the same clerk had already returned. Check that neither the clerk nor the servers treat a ',
-    'write as finished just because a later one is.',
-  ],
-  'forget the same': [
-    "Every server must forget the clerk whose latest write is oldest in the log. Don't choose by a clerk's first ",
-    'write, by a clock, or at random.',
-  ],
-  'forgotten for nothing': [
-    "So the servers had no reason to forget it. Check that sessions don't expire with time, and that every server ",
-    'has the same sessions, even after it restores a snapshot.',
-  ],
-  'forget nobody':
-    'Without maxClerks, servers must not limit the number of clerks or how long they remember them.',
-  'exactly once/evicted': [
-    '{what} While that append was pending, {count} other clerks wrote. With maxClerks = {maxClerks}, the servers may ',
-    'have forgotten {clerk}. They must then reject its retry, and the clerk must not resend the write in a new ',
-    'session.',
+    '"{what}".',
   ],
   'smaller drift':
     'the server passed the clockDriftBound {passed} to Raft, although it was configured with {given}',
@@ -119,10 +73,8 @@ const ENGLISH = {
     'The snapshot holds {value} bytes for each client that has finished. The limit is {limit}.',
   'bound/too much stored data/bytes kept of a past client':
     'The server keeps {value} bytes for each client that has finished. The limit is {limit}.',
-  'bound/too much stored data/bytes added to the saved state': [
-    'The saved state grew by {value} bytes in this step. The limit is {limit}. Look for something that accumulates, ',
-    'such as acknowledged results, extra sessions for one clerk, or entries for keys that were never written.',
-  ],
+  'bound/too much stored data/bytes added to the saved state':
+    'The saved state grew by {value} bytes in this step. The limit is {limit}.',
   'bound/too much stored data/bytes of Raft state on disk': [
     "Raft's log takes up {value} bytes on one server. The limit is {limit}. Take a snapshot whenever the log's size ",
     'in bytes reaches maxLogBytes.',
@@ -139,6 +91,30 @@ const ENGLISH = {
     'A client made {value} calls while it waited one second for a lock. The limit is {limit}.',
   'bound/too many timers/timers per second on an idle server':
     'An idle server started {value} timers per second. The limit is {limit}.',
+  // Explanations.
+  'got no outcome': '{operation}, called at {at}, threw OutcomeUnknown.',
+  'later write returned': 'A later write from the same clerk had already returned.',
+  'no earlier write': "That clerk hadn't finished any write before.",
+  'no outcome before': 'Its previous write had thrown the same error, at {at}.',
+  'others since': [
+    'Its previous write had returned at {at}. Other clerks that wrote since that write: {count}. Since its ',
+    'first write: {total}.',
+  ],
+  'who is remembered': 'The servers must remember the {maxClerks} clerks that wrote most recently.',
+  'clerk gave up': "The clerk wasn't handling a reply when it threw.",
+  evictable: [
+    '{count} other clerks wrote between those copies. With maxClerks = {maxClerks}, the servers were allowed ',
+    'to forget {clerk}, but not to execute its write again.',
+  ],
+  'lock steps': 'The last steps on the lock {lock}: {parts; }.',
+  step: 'at {at}, {what}',
+  'acquire returned': 'acquire() returned on {node}',
+  'release called': '{node} called release()',
+  doubted: 'the lock on {node} got OutcomeUnknown for its write',
+  made: '{operation} created version {version}',
+  'was rejected': '{operation} returned a version mismatch',
+  'had no outcome': '{operation} threw OutcomeUnknown',
+  'last poll': 'The store still answers: {operation} last returned {read}.',
 } as const;
 
 /** This lab's sentences for violations and timelines. */

@@ -93,8 +93,7 @@ class History {
       return broken('configurations/later than asked', { asked, number });
     const isLatest = asked === undefined || number < asked;
     if (isLatest && number < floor) {
-      const lead = { kind: 'reply', returned: moment } as const;
-      return broken('configurations/not the latest', { asked: asked ?? '', number, before: floor }, { lead });
+      return broken('configurations/not the latest', { asked: asked ?? '', number, before: floor });
     }
     const known = this.#known.get(number);
     this.#known.set(number, known ?? found);
@@ -117,10 +116,7 @@ class History {
     const later = leak === undefined ? '' : say('later groups', { group: leak.group, joined: leak.joined });
     const events = [this.#returned.get(number), leak?.returned, moment].filter((one) => one !== undefined);
     const values = { number, one: describe(known), other: describe(found), later };
-    return broken('configurations/two contents', values, {
-      events,
-      ...this.#compare(number, number, moment),
-    });
+    return broken('configurations/two contents', values, { events });
   }
 
   /**
@@ -138,24 +134,11 @@ class History {
     if (complaint === undefined) return undefined;
     const owners = { before: describeOwners(before), after: describeOwners(after) };
     const values = { number, complaint, operation: nameOf(made.change), ...owners };
-    const facts = this.#compare(number - 1, number, this.#returned.get(number));
-    return broken('configurations/wrong', values, { events: [made.returned], ...facts });
-  }
+    const events = [made.returned, this.#returned.get(number - 1), this.#returned.get(number)].filter((one) => one !== undefined);
+return broken('configurations/wrong', values, { events });
+}
 
-  /** Tells the report to name the servers that returned these two configurations. */
-  #compare(before: number, after: number, second: Moment | undefined): Pick<Violation, 'lead'> {
-    const first = this.#returned.get(before);
-    if (first === undefined || second === undefined) return {};
-    return {
-      lead: {
-        kind: 'answers',
-        first: { ...first, name: say('configuration', { number: before }) },
-        second: { ...second, name: say('configuration', { number: after }) },
-      },
-    };
-  }
-
-  /** Checks at the end of the run that every configuration was created by an operation, either finished or pending. */
+/** Checks at the end of the run that every configuration was created by an operation, either finished or pending. */
   finish(): Violation | undefined {
     const unfinished = [...this.#pending.values()].flatMap(({ input }) =>
       input.op === 'query' ? [] : [input],

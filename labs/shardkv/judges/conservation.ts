@@ -45,11 +45,7 @@ export function conservation(): Judge<ShardSeen> {
       const half = writers.halfSeen(ACCOUNTS, entries, calledMs);
       const why = half?.why ?? changes(entries, before);
       const events = [{ node, atMs: calledMs }, { node, atMs }, ...(half?.events ?? [])];
-      return broken(
-        'atomicity/sum',
-        { client, span, sum, total: TOTAL, why },
-        { events, ...(half && { lead: half.lead }) },
-      );
+      return broken('atomicity/sum', { client, span, sum, total: TOTAL, why }, { events });
     }
     before = { client, span, values: entries.map(({ value }) => value) };
     return undefined;

@@ -3,7 +3,7 @@ import { spanOf } from '@lockstep/linearizability';
 import type { Transact, TransactionsOutput, Versioned } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import type { Called } from '@lockstep/test-harness/services';
-import type { Moment, Occurrence, Violation } from '@lockstep/test-harness/suite';
+import type { Moment, Occurrence } from '@lockstep/test-harness/suite';
 import { say } from '../src/words.ts';
 
 /** A transaction that writes. */
@@ -20,7 +20,6 @@ interface Writer {
 interface HalfSeen {
   readonly why: Sentence;
   readonly events: readonly Occurrence[];
-  readonly lead: NonNullable<Violation['lead']>;
 }
 
 /** Records who wrote what, so that we can find a transaction that a read saw only part of. */
@@ -53,13 +52,11 @@ export class Writers {
       const span = spanOf(writer.calledMs, writer.returnedMs);
       const unseenWrite = { missing: missing.key, unseen: missing.value };
       const isAfter = (writer.returnedMs ?? Infinity) < readMs;
-      const advice = isAfter ? say('seen after it', { missing: missing.key }) : say('seen during it', {});
+      const advice = isAfter ? say('seen after it', {}) : say('seen during it', {});
       const values = { advice, key, value: entry?.value ?? '', ...unseenWrite, client: writer.client, span };
       const { node, calledMs, returnedMs = calledMs } = writer;
       const events = [calledMs, returnedMs].map((atMs) => ({ node, atMs }));
-      const texts = [missing.key, missing.value].map((text) => JSON.stringify(text));
-      const lead = { kind: 'partial', texts, call: { node, atMs: calledMs } } as const;
-      return { why: say('half seen', values), events, lead };
+      return { why: say('half seen', values), events };
     }
     return undefined;
   }

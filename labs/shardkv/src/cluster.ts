@@ -2,7 +2,6 @@ import type { NodeId, ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { crashAtWork, mend, nodeAt, StoreCluster } from '@lockstep/test-harness/services';
 import type { Begun as BegunOn, RaftBelow, Task as TaskOf } from '@lockstep/test-harness/services';
-import { textOf } from '@lockstep/test-harness/suite';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { Server } from './boot.ts';
 import type { Driver } from './boot.ts';
@@ -12,7 +11,6 @@ import type { RecordedAdministrator } from './recorded-administrator.ts';
 import { topologyOf } from './settings.ts';
 import type { Group, Topology } from './settings.ts';
 import type { ShardSettings } from './settings.ts';
-import { needsOf, unanswered, type Answer } from './unanswered.ts';
 import { broken, say } from './words.ts';
 
 /** A piece of work for a client machine. */
@@ -85,34 +83,13 @@ export class Cluster extends StoreCluster<Driver, Client> {
   }
 
   ended(tasks: readonly Begun[], why: string | Sentence, withinMs: number = N.SETTLE_MS): Promise<void> {
-    return this.tasks.ended(
-      tasks,
-      Math.max(withinMs, this.#leastWaitMs),
-      (machines) =>
-        unanswered(
-          textOf(why),
-          machines.flatMap(({ open }) => open),
-          (key) => this.#answersFor(key),
-        ),
-      (machines) =>
-        needsOf(
-          machines.flatMap(({ open }) => open),
-          (key) => this.#answersFor(key),
-        ),
-    );
-  }
-
-  #answersFor(key: string): Answer[] {
-    return this.clients.flatMap((client) => {
-      const driver = this.world.driver(client);
-      return driver?.role === 'client' ? driver.lastReturned(key) : [];
-    });
+    return this.tasks.ended(tasks, Math.max(withinMs, this.#leastWaitMs), why);
   }
 
   /** Runs one task, with the time limit of an ordinary operation. */
   async run(client: NodeId, what: string, task: Task, withinMs: number = N.SETTLE_MS): Promise<void> {
     const begun = await this.begin(client, what, task);
-    await this.ended([begun], say('all in reach', {}), withinMs);
+    await this.ended([begun], say('must be served', {}), withinMs);
   }
 
   stopAdministrators(): Promise<void> {

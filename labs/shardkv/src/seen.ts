@@ -9,7 +9,15 @@ export type ShardSeen =
   | Returned<TransactionsOutput>
   | Asked
   | Told
-  | StatusChanged;
+  | StatusChanged
+  | Inspected;
+
+/** A field of a server's `inspect()` has changed. Only explanations see this. */
+export interface Inspected {
+  readonly kind: 'inspected';
+  readonly name: string;
+  readonly shown: string | undefined;
+}
 
 /** An administrator's request to a controller. */
 export type Administration =

@@ -7,7 +7,6 @@ const ENGLISH = {
     'A server answered for shard {shards, }, which should have been unavailable: {why}',
   'answers need a majority/cut off':
     '{leader} answered while it was cut off from the other controller servers',
-  'all in reach': 'all the necessary servers were reachable',
   'knows its groups': 'only the controller was unreachable, and the clerk had already used every shard',
   'knows these shards': [
     'only the controller and one server of each group were unavailable, and the clerk had already used these ',
@@ -15,43 +14,21 @@ const ENGLISH = {
   ],
   'one server isolated': 'only one server of each group and of the controller was cut off from its peers',
   'behind a stalled handover': [
-    'only group 3 was down, and this shard was moving between groups 1 and 2. Earlier configurations assigned other ',
-    "shards to group 3. A group must apply later configurations, even if it can't hand those shards over yet",
+    'only group 3 was down, and this shard was moving between groups 1 and 2. A group that is down may block ',
+    'only its own shards, even if earlier configurations assigned other shards to it',
   ],
   'behind other operations': [
     "only group {group} was unreachable, and these operations don't need it. The same clerk had {count} other ",
     "operations waiting for that group. A clerk's operations must not wait for each other",
   ],
   'transactions know their groups': [
-    'only the controller was down, and the clerk had already used every shard. A server that coordinates a ',
-    "transaction must find the other groups in its own group's configuration",
+    'only the controller was down, and the clerk had already used every shard. Such transactions must work ',
+    'without the controller',
   ],
   'progress/needs the controller': [
     '{client} finished operations on other groups only once it could reach the controller again. It already knew ',
     'where those shards were. An operation that waits for the controller must not hold up the others.',
   ],
-  unanswered: '{why}. One of the pending operations is {operation} on {shards, }{before}',
-  'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
-  'lock holder': [
-    '. A key may still be locked by a transaction from {client}, which ended at {at} ms without writing that ',
-    'key: {answer}. A transaction must also release its locks if it aborts or only reads.',
-  ],
-  'reading lock holder': [
-    '. A key may still be locked by a read-only transaction from {client}, which ended at {at} ms: {answer}. ',
-    'The client sees "committed", but there is nothing to apply, so your servers may end it like an aborted ',
-    'transaction. Check that they release the locks both on an abort and when there are no writes.',
-  ],
-  'not arrived': [
-    'If the group is waiting for the shard, check that all groups apply every configuration in order. Each transfer ',
-    'must be resent until it is committed, must not wait for other transfers, and must not be mistaken for an old one.',
-  ],
-  'missed decision': ' A shard that is prepared but gets no decision must ask the coordinator for it.',
-  'no time to vote': [
-    'If the transaction keeps being aborted and retried, check that an attempt has time to get all votes over ',
-    'slow links.',
-  ],
-  shard: 'shard {shard}',
-  shards: 'shards {shards, }',
   told: 'gets an answer ({what})',
   // Answers that the contract forbids.
   'no number': '{operation}() returned {given}; expected a configuration number, an integer from 1',
@@ -59,27 +36,18 @@ const ENGLISH = {
     'query() must return a configuration with its number, an owner for each of the {shards} shards, and the groups',
   'no servers': "query() returned a group {group} whose servers aren't a list of names",
   // Configurations.
-  'configurations/too many': [
-    'Configuration {number} exists, but only {changes} changes were requested, so a change was applied twice. The ',
-    'controller must recognize a retry, even after a leader change or a restart from a snapshot.',
-  ],
+  'configurations/too many': 'Configuration {number} exists, but only {changes} changes were requested.',
   'configurations/known before':
     'A {operation} returned configuration {number}, but configuration {before} already existed before the call',
   'configurations/made twice': 'Two operations both claim to have created configuration {number}',
-  'configurations/later than asked': [
-    'query({asked}) returned configuration {number} instead of configuration {asked}. The controller must keep every ',
-    'configuration, however old it is.',
-  ],
-  'configurations/not the latest': [
-    'query({asked}) returned configuration {number} as the latest, but configuration {before} already existed. A ',
-    "server's own copy may be out of date, so it must answer through the log or confirm that it is the leader.",
-  ],
+  'configurations/later than asked':
+    'query({asked}) returned configuration {number} instead of configuration {asked}.',
+  'configurations/not the latest':
+    'query({asked}) returned configuration {number} as the latest, but configuration {before} already existed.',
   'configurations/two contents':
     'Two queries disagree about configuration {number}. In the first answer, {one}. In the second, {other}.{later}',
-  'later groups': [
-    ' Group {group} joined only in configuration {joined}, so check that a change never modifies an object that an ',
-    'older configuration uses.',
-  ],
+  'later groups':
+    ' Group {group} joined only in configuration {joined}, so that join changed an older configuration.',
   'no groups': 'there are no groups',
   members: 'the groups are {parts, }',
   member: '{group} ({servers })',
@@ -109,13 +77,8 @@ const ENGLISH = {
     'the read saw {key} = {value} but not {missing} = {unseen}, although {client} wrote both values in one ',
     'transaction {span}. {advice}',
   ],
-  'seen after it': [
-    'That transaction had returned before the read began. So the shard of {missing} either never applied the commit, ',
-    "or didn't make the read wait for it. A coordinator must keep and resend its decision until every shard has ",
-    'acknowledged it.',
-  ],
-  'seen during it':
-    'The two transactions overlapped, so check that each keeps all its keys locked until it has been decided.',
+  'seen after it': 'That transaction had returned before the read began.',
+  'seen during it': 'The two transactions overlapped.',
   'changed since they were opened':
     'the following balances have changed since the accounts were opened: {changes, }',
   'changed since':
@@ -136,8 +99,8 @@ const ENGLISH = {
   'bound/too slow/ms for an operation on a shard that does not move':
     "An operation took {value} ms, although its shard wasn't moving. The limit is {limit} ms.",
   'bound/too many calls/calls a second of a server, while a group is down': [
-    "While a group was down, a server made {value} calls per second, not counting Raft's. The limit is {limit}. Look ",
-    "for a loop that doesn't pause, or for many handovers or transactions that each retry on their own timer.",
+    "While a group was down, a server made {value} calls per second, not counting Raft's. The limit is ",
+    '{limit}, however many handovers and transactions are waiting.',
   ],
   'bound/too many calls/calls a second of a server, with everything in place': [
     "With no shards left to move, a server made {value} calls per second, not counting Raft's. ",
@@ -145,6 +108,59 @@ const ENGLISH = {
   ],
   'bound/too many calls/calls of a server in a second at rest':
     "An idle server made {value} calls per second, not counting Raft's. The limit is {limit}.",
+  // Explanations.
+  'must be served': 'the contract requires an answer in that time',
+  group: 'group {id}',
+  'no group': 'no group',
+  skipped:
+    "Group {id}'s log has configuration {number} at index {index}, without configuration {previous} before it.",
+  'shard log': "The last entries about shard {shard} in group {id}'s log: {parts; }.",
+  'log line': 'index {index} ({at}) {what}',
+  assigns: 'configuration {number}, which assigns it to {owner}',
+  'that write': 'that write',
+  command: '{command}{notes}',
+  'same as': ', a copy of index {index}',
+  'with the value': ', with the missing value',
+  'without the value': ', without the missing value',
+  'not the owner': [
+    '{node} served {key} at {at}, although its log already had configuration {number} (index {index}), which ',
+    'assigns shard {shard} to {owner}.',
+  ],
+  'arrived before': 'The request had arrived at {at}, before that configuration was applied.',
+  arrived: "Shard {shard} had reached group {id}'s log with {value}, at index {index} ({at}).",
+  'arrived too late': [
+    'Group {id} answered before it had that data: shard {shard} reached its log with {value} only at index ',
+    '{index} ({at}).',
+  ],
+  'its data': 'That entry is {data}.',
+  'never arrived': 'Group {id} answered for shard {shard}, but no entry in its log contains {value}.',
+  'last transfer': 'At {at}, {node} had sent {data} to {to}{note}.',
+  'owners of a key': '{key} is in shard {shard}, which went {parts, then }.',
+  'owner since': 'to {owner} in configuration {number}',
+  'outdated client':
+    'The last configuration that {node} received is number {number}. It last called the controller at {at}.',
+  'all current': "Every group's log has the latest configuration, {latest}.",
+  lagging: 'The controller has reached configuration {latest}, but {parts; }.',
+  'no configuration yet': "group {id}'s log has no configuration",
+  'stuck at': "group {id}'s log has none after {number} (logged at {at})",
+  'stuck at a move': "group {id}'s log has none after {number} (logged at {at}), which moves {moves and }",
+  move: 'shard {shards, } from {from} to {to}',
+  'group leader': '{node} has led group {id} since {at}.',
+  inspected: 'inspect() on {node} shows {fields, }.',
+  'calls between groups': 'Calls from the groups since {at}: {parts; }.',
+  'no calls between groups': 'No group has called another since {at}.',
+  'keeps calling': '{node} sent {method} {request}: {outcomes, }',
+  'last call': 'The last call about this shard was at {at}, when {call}.',
+  'from a time': 'from {at}, {call}',
+  'transaction calls': 'Calls to and from group {id} about that transaction: {parts; }.',
+  'not in the snapshot':
+    "That snapshot replaces index {index}, but doesn't contain that entry's value {value}.",
+  'last committed': 'The last operation that finished on {key} was {operation}, which committed at {at}.',
+  'last aborted': 'The last operation that finished on {key} was {operation}, which aborted at {at}.',
+  sources: 'Who answered: {parts; }.',
+  source: '{node} (up since {boot}) returned configuration {number} at {at}',
+  'last changes': "The last changes in the controller's log: {parts; }.",
+  'change twice': "The controller's log has the same change at indexes {first} and {again}: {command}.",
 } as const;
 
 /** This lab's sentences for violations and timelines. */

@@ -136,7 +136,6 @@ export class Stage {
     what: string,
     withinMs: number = SEQUENCE_MS,
     progress: () => number = () => this.cluster.answers,
-    advice: string | Sentence = '',
   ): Promise<void> {
     const { cluster } = this;
     const waiting = (): NodeId[] =>
@@ -153,7 +152,7 @@ export class Stage {
           const lead = { kind: 'stall', sinceMs, waiting: clients } as const;
           return broken(
             'progress/stalled',
-            { clients, limit: withinMs / 1000, what, advice },
+            { clients, limit: withinMs / 1000, what },
             { kind: 'liveness', lead },
           );
         },

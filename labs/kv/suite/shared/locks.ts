@@ -34,7 +34,10 @@ export function takeTurns(
     const own = machine.makeClerk();
     const random = new Lcg(seed);
     const sleep = (ms: number): Promise<void> => machine.sleep(ms);
-    const lock = machine.makeLock(isDoubtful ? new DoubtfulClerk(own, random, sleep) : own, name);
+    const lock = machine.makeLock(
+      isDoubtful ? new DoubtfulClerk(own, random, sleep, machine.doubted) : own,
+      name,
+    );
     while (!machine.isStopping) {
       await lock.acquire();
       turns.count++;

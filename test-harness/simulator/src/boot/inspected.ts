@@ -8,13 +8,20 @@ const MAX_FIELDS = 24;
  * Returns a function that puts the fields of `subject.inspect()` on the page of a run. Call it from the lab's `sample`.
  * It does nothing if the run isn't recorded or the subject has no `inspect()`.
  */
-export function inspector(subject: unknown, show: BootContext['show']): () => void {
+export function inspector(
+  subject: unknown,
+  show: BootContext['show'],
+  onChange?: (name: string, text: string | undefined) => void,
+): () => void {
   if (show === undefined || typeof subject !== 'object' || subject === null) return () => undefined;
   let shown: ReadonlyMap<string, string> = new Map();
   return () => {
     const fields = fieldsOf(subject);
     for (const name of new Set([...shown.keys(), ...fields.keys()]))
-      if (fields.get(name) !== shown.get(name)) show(`inspect/${name}`, fields.get(name));
+      if (fields.get(name) !== shown.get(name)) {
+        show(`inspect/${name}`, fields.get(name));
+        onChange?.(name, fields.get(name));
+      }
     shown = fields;
   };
 }

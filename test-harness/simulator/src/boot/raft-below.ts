@@ -17,8 +17,19 @@ export interface StatusChanged extends Observation {
   readonly leaderHint?: NodeId;
 }
 
+/** How a service uses its Raft. Only the record of a failed run has these observations. */
+export type RaftUse =
+  | { readonly kind: 'started'; readonly index: number; readonly term: number }
+  | { readonly kind: 'read index' }
+  | { readonly kind: 'snapshot taken' | 'snapshot restored'; readonly index: number; readonly data: unknown };
+
+/** How many bytes of snapshots one boot adds to the record. Replicas usually diverge soon after a boot. */
+const RECORDED_BYTES = 200_000;
+
 /** The part of a server's boot context that {@link RaftBelow} needs. */
-export type RaftContext = Pick<BootContext<StatusChanged>, 'copy' | 'host' | 'layer' | 'observe' | 'show'>;
+export type RaftContext = Pick<BootContext<StatusChanged>, 'copy' | 'host' | 'layer' | 'observe' | 'show'> & {
+  peek?(seen: Observation): void;
+};
 
 /** Wraps and observes the Raft instance under one boot of a replicated service. */
 export class RaftBelow {
@@ -39,6 +50,7 @@ export class RaftBelow {
    */
   applyLagMs = 0;
   #commands = 0;
+  #recordedBytes = 0;
   #late = 0;
   #lastLate = Promise.resolve();
 
@@ -64,22 +76,42 @@ export class RaftBelow {
     const raft = await factory(host.scope(RAFT_SCOPE), this.#peers, watched, options);
     this.#raft = raft;
     return Object.freeze({
-      start: (command: unknown) => raft.start(command),
+      start: (command: unknown) => {
+        const started = raft.start(command);
+        if (
+          this.#context.peek !== undefined &&
+          typeof started?.index === 'number' &&
+          typeof started.term === 'number'
+        )
+          this.record({ kind: 'started', index: started.index, term: started.term });
+        return started;
+      },
       status: () => raft.status(),
       snapshot: (index: number, data: unknown) => {
         // Measure the same copy that Raft gets, because a value that isn't plain data may differ on each read.
         const copied = this.#context.copy(data, 'the snapshot');
         this.taken++;
         this.snapshotBytes = sizeOf(copied);
+        this.#recordedBytes += this.snapshotBytes;
+        if (this.#recordedBytes <= RECORDED_BYTES && typeof index === 'number')
+          this.record({ kind: 'snapshot taken', index, data: copied });
         raft.snapshot(index, copied);
       },
-      ...(raft.readIndex === undefined ? {} : { readIndex: () => raft.readIndex?.() ?? lacking() }),
+      ...(raft.readIndex === undefined
+        ? {}
+        : {
+            readIndex: () => {
+              this.record({ kind: 'read index' });
+              return raft.readIndex?.() ?? lacking();
+            },
+          }),
       ...(raft.leaseReadIndex === undefined
         ? {}
         : {
             leaseReadIndex: () => {
               const index = raft.leaseReadIndex?.();
               this.#states?.lease(index);
+              if (index !== undefined) this.record({ kind: 'read index' });
               return index;
             },
           }),
@@ -111,6 +143,13 @@ export class RaftBelow {
     this.snapshotBytes = sizeOf(message.data, 'the snapshot');
     this.#states?.restored(message.index);
     if (this.#commands > 0) this.installed++;
+    const data = this.snapshotBytes <= RECORDED_BYTES ? message.data : undefined;
+    this.record({ kind: 'snapshot restored', index: message.index, data });
+  }
+
+  /** Adds a fact to the record of a failed run. */
+  record(use: RaftUse): void {
+    this.#context.peek?.(use);
   }
 
   /** Samples Raft's status after each event of the server. */

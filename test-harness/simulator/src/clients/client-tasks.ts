@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { ScriptWorld } from '../suite/types.ts';
 import { Interrupted } from '../suite/verdict.ts';
-import type { Lead } from '../evidence/leads.ts';
 import { broken, textOf } from '../suite/words.ts';
 import type { ClientMachine, Task } from './client-machine.ts';
 
@@ -13,8 +12,12 @@ export interface Begun<Machine> {
   readonly number: number;
 }
 
-/** What the waiting machines need, so that a report can concentrate on it. */
-export type Needs = Pick<Extract<Lead, { readonly kind: 'stall' }>, 'text' | 'key' | 'ifRejected'>;
+/** @deprecated Reports now find these details in the record of the run. */
+export interface Needs {
+  readonly text?: string | undefined;
+  readonly key?: string | undefined;
+  readonly ifRejected?: Sentence | undefined;
+}
 
 /** Lets a script start tasks on client machines and wait for them. */
 export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
@@ -47,13 +50,13 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
    * Waits until each task has finished or its machine has crashed.
    *
    * @param why the reason why the tasks should have finished. A function can add details about the waiting machines.
-   * @param needs returns a value that these machines are waiting for, so that the report can say where it went.
+   * @param _needs is ignored. Suites for earlier releases may pass it.
    */
   async ended(
     tasks: readonly Begun<Machine>[],
     withinMs: number,
     why: string | Sentence | ((waiting: readonly Machine[]) => string | Sentence),
-    needs: (waiting: readonly Machine[]) => string | Needs | undefined = () => undefined,
+    _needs?: (waiting: readonly Machine[]) => string | Needs | undefined,
   ): Promise<void> {
     const from = this.#world.now;
     await this.#world.until(() => tasks.every((task) => this.isOver(task)), {
@@ -65,9 +68,7 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
         const waited = Math.round(this.#world.now - from);
         const machines = [...new Set(waiting.map(({ driver }) => driver))];
         const said = textOf(typeof why === 'function' ? why(machines) : why);
-        const needed = needs(machines);
-        const details = typeof needed === 'string' ? { text: needed } : needed;
-        const lead = { kind: 'stall', sinceMs: from, waiting: clients, ...details } as const;
+        const lead = { kind: 'stall', sinceMs: from, waiting: clients } as const;
         return broken('progress/no answer', { waited, clients, why: said }, { kind: 'liveness', lead });
       },
     });

@@ -50,3 +50,4 @@ export { largestFirst } from './shares.ts';
 export { stalledCalls } from './stalls.ts';
 export { measurementOf } from './traffic.ts';
 export { contains, fieldsOf, quote, shapeOf } from './values.ts';
+export * from './store/index.ts';

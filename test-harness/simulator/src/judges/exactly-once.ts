@@ -143,7 +143,7 @@ function misplaced(
     if (found.has(token)) {
       const named = append === undefined ? say('exactly once/some append', {}) : nameOf(append);
       const own = append === undefined ? [] : momentsOf(append);
-      const facts = { events: [...events, ...own], lead: { kind: 'repeated', texts: [token] } } as const;
+      const facts = { events: [...events, ...own] };
       return broken('exactly once/twice', { ...read, token, append: named }, facts);
     }
     found.add(token);
@@ -170,8 +170,7 @@ function lacking(
   const append = returned.find(({ token }) => !found.has(token));
   if (append === undefined) return undefined;
   const values = { ...read, token: append.token, append: nameOf(append) };
-  const lead = { kind: 'unseen', text: append.token, read: events.at(-1) ?? { atMs: 0 } } as const;
-  return broken('exactly once/lacking', values, { events: [...events, ...momentsOf(append)], lead });
+  return broken('exactly once/lacking', values, { events: [...events, ...momentsOf(append)] });
 }
 
 /** When an append was called, and when it returned. */

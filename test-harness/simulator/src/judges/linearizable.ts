@@ -10,13 +10,11 @@ import {
   explainTornRead,
   explainTruncated,
   findLongestPrefix,
-  findSuspects,
-  firstSkew,
 } from '@lockstep/linearizability';
-import type { Clock, Model, Operation, Suspects } from '@lockstep/linearizability';
+import type { Clock, Model, Operation } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Observation } from '../suite/types.ts';
-import type { Lead, Occurrence, Violation } from '../suite/verdict.ts';
+import type { Occurrence, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 import type { HistoryEvent } from './history.ts';
 
@@ -102,16 +100,7 @@ function judge<State, Input, Output>(
     explainTruncated(model, history, { msAt }) ??
     inGeneral() ??
     say('linearizability/no order', {});
-  const values = { key: verdict.partition, why };
-  const suspects = findSuspects(model, history);
-  const lead =
-    suspects === undefined
-      ? leadToTorn(firstSkew(model, history)?.witness, moments)
-      : leadOf(suspects, moments);
-  return broken('linearizability/broken', values, {
-    events: [...events],
-    ...(lead === undefined ? {} : { lead }),
-  });
+  return broken('linearizability/broken', { key: verdict.partition, why }, { events: [...events] });
 }
 
 function isLarge({ input, output }: Operation<unknown, unknown>): boolean {
@@ -121,31 +110,4 @@ function isLarge({ input, output }: Operation<unknown, unknown>): boolean {
     // A lab's model may use operations that aren't plain data. They can't be measured.
     return false;
   }
-}
-
-function leadToTorn(
-  witness: Operation<unknown, unknown> | undefined,
-  moments: readonly Occurrence[],
-): Lead | undefined {
-  const [call, ret] = [moments[(witness?.call ?? 0) - 1], moments[(witness?.ret ?? 0) - 1]];
-  return call === undefined || ret === undefined ? undefined : { kind: 'torn', call, returnedMs: ret.atMs };
-}
-
-/**
- * Only a unique token can be traced through messages and disks. Other values, such as "100", occur in many places.
- */
-function leadOf<Input, Output>(
-  suspects: Suspects<Input, Output>,
-  moments: readonly Occurrence[],
-): Lead | undefined {
-  // A test may pad a token to make a large value.
-  const tokenOf = (value: string): string[] => /^<[^<>]+>(?=[^<>]*$)/.exec(value) ?? [];
-  const texts = suspects.values.flatMap(tokenOf);
-  const rejected = (suspects.rejected ?? []).flatMap(({ value, ret }) =>
-    tokenOf(value).map((text) => ({ text, atMs: moments[ret - 1]?.atMs ?? 0 })),
-  );
-  if (suspects.kind === 'surplus') return { kind: 'repeated', texts, rejected };
-  const [text] = texts;
-  const read = moments[(suspects.witness.ret ?? 0) - 1];
-  return read === undefined || text === undefined ? undefined : { kind: 'unseen', text, read };
 }

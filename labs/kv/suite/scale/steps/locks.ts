@@ -27,7 +27,7 @@ async function takeTurns(
     begun.push(
       await stage.cluster.begin(client, what, (machine) => task(machine, place, () => void turns++)),
     );
-  await stage.finish(begun, what, SEQUENCE_MS, () => turns, say('lock stuck', {}));
+  await stage.finish(begun, what, SEQUENCE_MS, () => turns);
 }
 
 async function hold(machine: Client, lock: Locker, ms: number, acquired: () => void): Promise<void> {

@@ -37,6 +37,7 @@ import { PRIMARY_BACKUP } from './primary-backup.ts';
 import { RAFT } from './raft.ts';
 import { RUNNER } from './runner.ts';
 import { SHARDKV } from './shardkv.ts';
+import { STORE } from './store.ts';
 import { TRACE } from './trace.ts';
 import { VOCABULARIES } from './vocabularies.ts';
 import { WORLD } from './world.ts';
@@ -55,6 +56,7 @@ const TABLES = {
   raft: RAFT,
   runner: RUNNER,
   shardkv: SHARDKV,
+  store: STORE,
   trace: TRACE,
   world: WORLD,
 };

@@ -10,35 +10,7 @@ export const KV: Translation<typeof ENGLISH> = {
   'leader election/neither': '{limit} s 内，{servers 和 } 都没有成为领导者',
   'progress/not saved': '{server} 没有保存完状态',
   'progress/stalled':
-    '存储服务可以连上，但 {clients、} 在 {limit} s 内毫无进展。测试当时所在的步骤是“{what}”。{advice}',
-  'lock stuck':
-    '在此期间没有客户端拿到锁。如果锁的键里仍记着持有者，那么要么是释放锁的写入还没生效就放弃了，要么是获取锁时没有发现自己的写入已经成功。',
-  'mutual exclusion/last writes': '{what}。对这把锁的最后几次写入：{parts；}。{unearned}',
-  write: '{client} 在 {at} ms 调用 {operation}，产生了版本 {version}',
-  'unanswered write': '{client} 在 {at} ms 调用 {operation}，尚未收到回复',
-  'unknown write': '{client} 在 {at} ms 调用 {operation}，抛出了 OutcomeUnknown',
-  unearned:
-    '{client} 的 acquire() 在 {at} ms 返回，但对这把锁的最近一次写入并非来自 {client}。写入抛出 OutcomeUnknown 时，请读取这个键，确认写入是否生效。',
-  'contract/forgotten': '{what}。{parts}',
-  threw: 'clerk {clerk} 在 {at} ms 调用 {operation}，得到了 OutcomeUnknown。',
-  'first write': '这是该 clerk 的第一次写入。请检查新的 clerk 会不会拿到服务器已经遗忘的会话。',
-  'threw before':
-    '它的上一次写入也在 {at} ms 抛出了 OutcomeUnknown。出现这个错误后，clerk 必须开启新的会话。',
-  'wrote before': '它的上一次写入在 {at} ms 返回，此后{others}写入过。',
-  'no other clerk': '没有其他 clerk ',
-  'one other clerk': '另有 1 个 clerk ',
-  'other clerks': '另有 {count} 个 clerk ',
-  overtaken:
-    '同一个 clerk 更晚发起的一次写入已经先返回了。请检查 clerk 或服务器是否因为后面的写入已完成，就认为前面的写入也已完成。',
-  'forget the same':
-    '每台服务器都必须按日志顺序，遗忘最久没有写入的 clerk。不要按首次写入的先后或时钟来选，也不要随机选。',
-  'forgotten for nothing':
-    '可见服务器没有理由忘记它。请检查会话是否会随时间过期，以及各服务器的会话是否一致，从快照恢复之后也不例外。',
-  'forget nobody': '没有设置 maxClerks 时，服务器不能限制记住的 clerk 数量，也不能限制记住多久。',
-  'exactly once/evicted': [
-    '{what}这次追加等待回复期间，另有 {count} 个 clerk 写入。maxClerks = {maxClerks}，所以服务器可能已经遗忘了 {clerk}。',
-    '这时服务器必须拒绝它的重试，clerk 也不能在新会话中重发这次写入。',
-  ],
+    '虽然存储可以访问，{clients, } 在 {limit} s 内没有任何进展。测试当时处于“{what}”这一步。',
   'smaller drift': '服务器传给 Raft 的 clockDriftBound 是 {passed}，但服务器选项中的值是 {given}',
   'unknown outcome': '{operation} 抛出了 OutcomeUnknown，但本测试不允许服务器遗忘任何 clerk',
   'not remembered': '服务器遗忘了一个必须记住的 clerk（maxClerks = {count}）',
@@ -90,7 +62,7 @@ export const KV: Translation<typeof ENGLISH> = {
   'bound/too much stored data/bytes kept of a past client':
     '服务器为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes added to the saved state':
-    '在这一步中，保存的状态增加了 {value} 字节。上限是 {limit}。请查找不断累积的数据，例如已确认的结果、同一个 clerk 的多余会话，或从未写入过的键的记录。',
+    '保存的状态在这一步增长了 {value} 字节，上限是 {limit}。',
   'bound/too much stored data/bytes of Raft state on disk':
     '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。日志的字节数一达到 maxLogBytes，就应当生成快照。',
   'bound/too much stored data/bytes taken over a planned restart':
@@ -103,4 +75,28 @@ export const KV: Translation<typeof ENGLISH> = {
     '客户端在等锁的一秒内发起了 {value} 次调用。上限是 {limit}。',
   'bound/too many timers/timers per second on an idle server':
     '空闲的服务器每秒启动 {value} 个定时器。上限是 {limit}。',
+  // Explanations.
+  'got no outcome': '{operation}（{at} 调用）抛出了 OutcomeUnknown。',
+  'later write returned': '同一客户端较晚发起的写入此前已经返回。',
+  'no earlier write': '该客户端此前没有完成过写入。',
+  'no outcome before': '它的上一个写入在 {at} 抛出过同样的错误。',
+  'others since': [
+    '它的上一个写入在 {at} 返回。那次写入以来，有 {count} 个其他客户端写入过；它的第一次写入以来，',
+    '有 {total} 个。',
+  ],
+  'who is remembered': '服务器必须记住最近写入过的 {maxClerks} 个客户端。',
+  'clerk gave up': '客户端抛出错误时并没有在处理回复。',
+  evictable: [
+    '这几份请求之间有 {count} 个其他客户端写入过。maxClerks = {maxClerks} 时，',
+    '服务器可以忘记 {clerk}，但不能再次执行它的写入。',
+  ],
+  'lock steps': '锁 {lock} 上最后的几步：{parts; }。',
+  step: '{at} 时，{what}',
+  'acquire returned': '{node} 上的 acquire() 返回',
+  'release called': '{node} 调用 release()',
+  doubted: '{node} 上的锁在写入时得到 OutcomeUnknown',
+  made: '{operation} 产生了版本 {version}',
+  'was rejected': '{operation} 返回“版本不符”',
+  'had no outcome': '{operation} 抛出 OutcomeUnknown',
+  'last poll': '存储仍在应答：{operation} 最近一次返回 {read}。',
 };

@@ -1,0 +1,61 @@
+import { hasString, keysOf, nameOf, outline, paragraph } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding, Observed, Operation, StoreRun } from '@lockstep/test-harness/explain';
+import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
+import type { KvSeen, Locked } from '../src/seen.ts';
+import { say } from '../src/words.ts';
+
+/** Enough steps for an acquire, a wrong release and another acquire. */
+const LISTED = 7;
+
+/** Lists the last steps of a lock that has two holders, or that nobody can get. */
+export function explainLock({ operations }: StoreRun, { facts, violation }: FailedRun<KvSeen>): Finding[] {
+  const changes = facts.filter((one): one is Observed<Locked> => one.kind === 'seen' && 'lock' in one.seen);
+  const poll =
+    violation.kind === 'liveness'
+      ? operations.findLast(({ input, output }) => input.op === 'get' && output !== undefined)
+      : undefined;
+  const lock = poll === undefined ? changes.at(-1)?.seen.lock : keysOf(poll.input)[0];
+  const own = operations.filter(({ input }) =>
+    keysOf(input).some((key) => key === lock || key.startsWith(`${lock}/`)),
+  );
+  const doubts = facts.filter(
+    (one) => one.kind === 'seen' && one.seen.kind === 'doubted' && one.seen.key === lock,
+  );
+  if (changes.length + doubts.length === 0) return [];
+  const holders = changes.filter(({ seen }) => seen.lock === lock);
+  const read = outline(poll?.output);
+  // Most rejections are those of clients that go on waiting.
+  const matters = ({ input, output, returned }: Operation): boolean =>
+    output !== false ||
+    holders.some(({ node, atMs }) => node === returned?.node && atMs === returned.atMs) ||
+    ('value' in input && hasString(poll?.output, input.value));
+  const writes = own.filter((one) => one.input.op !== 'get' && one.returned !== undefined && matters(one));
+  const nodes = new Set(
+    [...holders.slice(-3), ...writes.slice(-2).map(({ called }) => called)].map(({ node }) => node),
+  );
+  const steps = new Map<unknown, Sentence>([
+    ...writes.map((write) => [write.returned, describeWrite(write)] as const),
+    ...holders.map(
+      (one) =>
+        [
+          one,
+          say(one.seen.kind === 'acquired' ? 'acquire returned' : 'release called', { node: one.node }),
+        ] as const,
+    ),
+    ...doubts
+      .filter(({ node }) => nodes.has(node))
+      .map((one) => [one, say('doubted', { node: one.node })] as const),
+  ]);
+  const last = facts.filter((fact) => steps.has(fact)).slice(-LISTED);
+  const parts = last.map((fact) => say('step', { at: formatMs(fact.atMs), what: steps.get(fact) ?? '' }));
+  const state = poll === undefined ? [] : [say('last poll', { operation: nameOf(poll), read })];
+  return parts.length === 0
+    ? []
+    : paragraph([say('lock steps', { lock: outline(lock), parts }), ...state], last);
+}
+
+function describeWrite(write: Operation): Sentence {
+  const [operation, { output }] = [nameOf(write), write];
+  if (typeof output === 'number') return say('made', { operation, version: output });
+  return say(output === false ? 'was rejected' : 'had no outcome', { operation });
+}

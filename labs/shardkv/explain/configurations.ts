@@ -1,0 +1,116 @@
+import { SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
+import { findPart, StoreRun, type Applied, type FailedRun } from '@lockstep/test-harness/explain';
+import type { Sentence } from '@lockstep/test-harness/suite';
+import type { ShardSeen } from '../src/seen.ts';
+import { topologyOf, type Group } from '../src/settings.ts';
+import { say } from '../src/words.ts';
+
+/** A log entry that contains a configuration. */
+export interface Logged {
+  readonly entry: Applied;
+  readonly configuration: ShardConfiguration;
+}
+
+/** Finds a configuration in a message or a command. Its fields are those of the contract. */
+export function configurationIn(data: unknown): ShardConfiguration | undefined {
+  return findPart(data, (part) => {
+    const { number, shards, groups } = (part ?? {}) as Partial<ShardConfiguration>;
+    return (
+      typeof number === 'number' &&
+      groups !== undefined &&
+      Array.isArray(shards) &&
+      shards.length === SHARDS &&
+      shards.every(Number.isInteger)
+    );
+  })?.value as ShardConfiguration | undefined;
+}
+
+/** A store's run, with its groups and configurations. */
+export class ShardRun extends StoreRun {
+  readonly shardGroups: readonly Group[];
+  readonly controllers: readonly NodeId[];
+  /** The configurations that the controller has sent to anyone, by ascending number. */
+  readonly configurations: readonly ShardConfiguration[];
+
+  readonly #facts: FailedRun<ShardSeen>['facts'];
+
+  constructor(run: FailedRun<ShardSeen>) {
+    const { controllers, otherControllers, groups } = topologyOf(run.servers, run.settings);
+    super(run, [controllers, otherControllers, ...groups.map(({ servers }) => servers)]);
+    this.shardGroups = groups;
+    this.#facts = run.facts;
+    this.controllers = controllers;
+    const sent = this.replies.flatMap(({ node, value }) =>
+      controllers.includes(node) ? (configurationIn(value) ?? []) : [],
+    );
+    this.configurations = [...new Map(sent.map((one) => [one.number, one])).values()].sort(
+      (a, b) => a.number - b.number,
+    );
+  }
+
+  /** Returns a server's group. The controller's servers have none. */
+  groupWith(node: NodeId | undefined): Group | undefined {
+    return this.shardGroups.find(({ servers }) => node !== undefined && servers.includes(node));
+  }
+
+  /** Returns the groups that have owned a shard, in order, each with the configuration that assigned it. */
+  ownersOf(
+    shard: number,
+  ): { readonly number: number; readonly id: number; readonly group: Group | undefined }[] {
+    return this.configurations
+      .map(({ number, shards }) => ({
+        number,
+        id: shards[shard] ?? 0,
+        group: this.shardGroups.find(({ id }) => id === shards[shard]),
+      }))
+      .filter(({ id }, i, all) => id !== (all[i - 1]?.id ?? 0));
+  }
+
+  /** Returns the short fields of a server's last `inspect()`. */
+  inspected(node: NodeId): Map<string, string> {
+    const fields = new Map<string, string>();
+    for (const fact of this.#facts) {
+      if (fact.node !== node || fact.kind !== 'seen' || fact.seen.kind !== 'inspected') continue;
+      const { name, shown } = fact.seen;
+      if (shown === undefined || shown.length > 200) fields.delete(name);
+      else fields.set(name, shown);
+    }
+    return fields;
+  }
+
+  /** Returns the configurations in a group's log. */
+  loggedBy({ servers: [server = ''] }: Group): Logged[] {
+    return this.logOf(server).flatMap((entry) => {
+      const configuration = configurationIn(entry.command);
+      return configuration === undefined ? [] : [{ entry, configuration }];
+    });
+  }
+}
+
+/** Names a shard's owner. */
+export function ownerName(id: number | undefined): Sentence {
+  return id === undefined || id === 0 ? say('no group', {}) : say('group', { id });
+}
+
+/** Reports the first place where one of these groups' logs leaves out a configuration. */
+export function describeSkip(store: ShardRun, groups: readonly Group[], untilMs: number): Sentence[] {
+  for (const group of groups) {
+    const logged = store.loggedBy(group).filter(({ entry }) => entry.atMs <= untilMs);
+    for (const [
+      i,
+      {
+        entry,
+        configuration: { number },
+      },
+    ] of logged.entries()) {
+      // One entry may hold several configurations.
+      const isPrevious = (part: unknown): boolean => configurationIn(part)?.number === number - 1;
+      if (
+        number > 1 &&
+        logged.slice(0, i + 1).findLast((one) => findPart(one.entry.command, isPrevious)) === undefined
+      )
+        return [say('skipped', { id: group.id, index: entry.index, number, previous: number - 1 })];
+    }
+  }
+  return [];
+}

@@ -1,0 +1,169 @@
+/* Explains an operation that never returned: who owns its shard, and what the groups are waiting for. */
+import { shardOf } from '@lockstep/api';
+import {
+  addTo,
+  describeOutcomes,
+  describePending,
+  describeRestore,
+  keysOf,
+  outline,
+  paragraph,
+  pendingOperations,
+  recentMs,
+  restoresOf,
+} from '@lockstep/test-harness/explain';
+import type { Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
+import type { Group } from '../src/settings.ts';
+import { say } from '../src/words.ts';
+import { configurationIn, describeSkip, ownerName, type ShardRun } from './configurations.ts';
+import { describeShardLog, isAbout } from './shard-log.ts';
+import { describeLastTransaction } from './transactions.ts';
+
+/** Explains one of the operations that the test was waiting for. */
+export function* explainStall(store: ShardRun): Iterable<Finding> {
+  const { endMs } = store.run;
+  const ownerOf = (key: string): Group | undefined => store.ownersOf(shardOf(key)).at(-1)?.group;
+  // A test starts the operations that are meant to block first, and those need a group that is down.
+  const pending = pendingOperations(store);
+  const operation =
+    pending.findLast(({ input }) =>
+      keysOf(input).every((key) => store.leaderOf(ownerOf(key)?.servers ?? [], endMs)),
+    ) ?? pending.at(-1);
+  if (operation === undefined) return;
+  const keys = keysOf(operation.input);
+  const calls = store.calls.filter(
+    ({ node, to, atMs }) =>
+      atMs >= recentMs(store) &&
+      store.groupWith(node) !== undefined &&
+      store.groupWith(node) !== store.groupWith(to),
+  );
+  const key = keys.find((one) => calls.some(({ value }) => isAbout(value, one))) ?? keys[0] ?? '';
+  const owner = ownerOf(key);
+  const last = store.callsOf(operation).at(-1);
+  yield* paragraph(describePending(store, operation, keys.length === 1 ? (owner?.servers ?? []) : []), [
+    last?.reply,
+  ]);
+  const moves = store.ownersOf(shardOf(key)).slice(-3);
+  if (moves.length === 0) return;
+  const parts = moves.map(({ number, id }) => say('owner since', { number, owner: ownerName(id) }));
+  const owners = say('owners of a key', { key: outline(key), shard: shardOf(key), parts });
+  const outdated = describeOutdated(store, operation, key);
+  yield* paragraph([
+    owners,
+    ...outdated,
+    ...describeProgress(store),
+    ...describeSkip(store, store.shardGroups, endMs),
+  ]);
+  if (outdated.length > 0 || last === undefined) return;
+  yield* paragraph(describeLastTransaction(store, key));
+  const groups = new Set(moves.slice(-2).flatMap(({ group }) => group ?? []));
+  for (const group of groups)
+    yield* paragraph([
+      ...describeShardLog(store, group, { key, untilMs: endMs }),
+      ...describeLeader(store, group),
+    ]);
+  yield* paragraph(describeCalls(store, calls, key));
+}
+
+/** Says so if no configuration that reached the client names the shard's current owner. */
+function describeOutdated(store: ShardRun, { called: { node } }: Operation, key: string): Sentence[] {
+  const asked = store.calls.filter((call) => call.node === node && store.controllers.includes(call.to));
+  const known = asked.map(({ returned }) => configurationIn(returned?.reply.value)).findLast(Boolean);
+  const shard = shardOf(key);
+  if (known === undefined || known.shards[shard] === store.configurations.at(-1)?.shards[shard]) return [];
+  return [say('outdated client', { node, number: known.number, at: formatMs(asked.at(-1)?.atMs ?? 0) })];
+}
+
+function describeProgress(store: ShardRun): Sentence[] {
+  const latest = store.configurations.at(-1)?.number ?? 0;
+  const reached = store.shardGroups.map((group) => ({
+    id: group.id,
+    last: store.loggedBy(group).sort((a, b) => b.configuration.number - a.configuration.number)[0],
+  }));
+  if (reached.every(({ last }) => last === undefined)) return [];
+  const parts = reached.flatMap(({ id, last }) => {
+    if (last === undefined) return [say('no configuration yet', { id })];
+    const { number, shards } = last.configuration;
+    if (number >= latest) return [];
+    const before = store.configurations.find((one) => one.number === number - 1)?.shards ?? shards;
+    const moved = new Map<string, number[]>();
+    for (const [shard, to] of shards.entries())
+      if (before[shard] !== to && [before[shard], to].includes(id))
+        addTo(moved, `${before[shard]} ${to}`, shard);
+    const moves = [...moved.values()].map((same) =>
+      say('move', {
+        shards: same,
+        from: ownerName(before[same[0] ?? 0]),
+        to: ownerName(shards[same[0] ?? 0]),
+      }),
+    );
+    return [
+      say(moves.length === 0 ? 'stuck at' : 'stuck at a move', {
+        id,
+        number,
+        at: formatMs(last.entry.atMs),
+        moves,
+      }),
+    ];
+  });
+  return parts.length === 0
+    ? [say('all current', { latest })]
+    : [say('lagging', { latest, parts: parts.slice(0, 3) })];
+}
+
+/** Shows the leader's own view, and where its state came from if that wasn't the log. */
+function describeLeader(store: ShardRun, group: Group): Sentence[] {
+  const { endMs: atMs } = store.run;
+  const leader = store.leaderOf(group.servers, atMs);
+  if (leader === undefined) return [];
+  const { node } = leader;
+  const fields = [...store.inspected(node)].map(([name, text]) => `${name}: ${text}`);
+  const restored = restoresOf(store, { node, atMs })
+    .slice(-1)
+    .map((snapshot) => describeRestore(store, snapshot));
+  return [
+    say('group leader', { node, id: group.id, at: formatMs(leader.atMs) }),
+    ...restored,
+    ...(fields.length === 0 ? [] : [say('inspected', { node, fields: fields.slice(0, 5) })]),
+  ];
+}
+
+/** Lists the calls that groups keep making to each other, or to a controller that doesn't answer. */
+function describeCalls(store: ShardRun, calls: readonly Sent[], key: string): Sentence[] {
+  const kinds = new Map<string, Sent[]>();
+  for (const call of calls)
+    addTo(kinds, `${store.groupWith(call.node)?.id} ${store.groupWith(call.to)?.id} ${call.method}`, call);
+  const all = [...kinds.values()].filter((same) =>
+    same.every(({ to, returned }) => store.groupWith(to) !== undefined || returned?.isInTime !== true),
+  );
+  const parts = all
+    .sort((a, b) => b.length - a.length)
+    .slice(0, 3)
+    .flatMap((same) => {
+      const last = same.findLast(({ value }) => isAbout(value, key)) ?? same.at(-1);
+      return last === undefined
+        ? []
+        : [
+            say('keeps calling', {
+              node: last.node,
+              method: last.method,
+              request: outline(last.value, 120),
+              outcomes: describeOutcomes(same),
+            }),
+          ];
+    });
+  const at = formatMs(recentMs(store));
+  if (parts.length > 0) return [say('calls between groups', { at, parts })];
+  const last = store.calls.findLast(
+    ({ node, to, value }) => store.groupWith(node) && store.groupWith(to) && isAbout(value, key),
+  );
+  if (last === undefined) return [say('no calls between groups', { at })];
+  const call = say('keeps calling', {
+    node: last.node,
+    method: last.method,
+    request: outline(last.value, 120),
+    outcomes: describeOutcomes([last]),
+  });
+  return [say('no calls between groups', { at }), say('last call', { at: formatMs(last.atMs), call })];
+}

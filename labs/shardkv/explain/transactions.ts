@@ -1,0 +1,102 @@
+/* Follows one transaction through the groups' logs and calls. */
+import {
+  addTo,
+  describeOutcomes,
+  describeRestore,
+  findPart,
+  findText,
+  fingerprint,
+  hasString,
+  keysOf,
+  nameOf,
+  outline,
+  paragraph,
+  restoresOf,
+  valueOf,
+} from '@lockstep/test-harness/explain';
+import type { Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
+import { say } from '../src/words.ts';
+import type { ShardRun } from './configurations.ts';
+import { describeShardLog } from './shard-log.ts';
+
+/** Says what the owner of `key` learned about a transaction before `witness` missed its write to that key. */
+export function* explainTransaction(
+  store: ShardRun,
+  transaction: Operation,
+  key: string,
+  witness: Operation,
+): Iterable<Finding> {
+  const [fromMs, untilMs] = [transaction.called.atMs, witness.returned?.atMs ?? store.run.endMs];
+  const value = valueOf(transaction, key);
+  const between = store.calls.filter(
+    ({ to, atMs }) => atMs >= fromMs && atMs <= untilMs && store.groupWith(to) !== undefined,
+  );
+  const carriers = between.filter((call) => hasString(call.value, key) && hasString(call.value, value));
+  const first = carriers.find(({ node }) => store.groupWith(node) !== undefined) ?? carriers[0];
+  // Later messages name the transaction only by an id, which its first message must have too.
+  const id = findPart(first?.value, (_, name) => /^(?:id|tid|tx\w*|transaction\w*)$/i.test(name));
+  const print = fingerprint(id?.value);
+  const answer = store.answerAt(witness.returned);
+  const group = store.groupWith(witness.input.op === 'transact' ? first?.to : answer?.node);
+  if (group === undefined) return;
+  yield* paragraph(describeShardLog(store, group, { key, untilMs, value }));
+  const kinds = new Map<string, Sent[]>();
+  for (const call of between) {
+    const isOwn = group.servers.includes(call.to) || group.servers.includes(call.node);
+    if (
+      isOwn &&
+      id !== undefined &&
+      store.groupWith(call.node) !== undefined &&
+      findPart(call.value, (part) => fingerprint(part) === print)
+    )
+      addTo(kinds, `${call.method} ${fingerprint(call.value)}`, call);
+  }
+  const parts = [...kinds.values()]
+    .slice(-4)
+    .flatMap((same) =>
+      same
+        .slice(0, 1)
+        .map(({ node, method, value: request, atMs }) =>
+          say('from a time', {
+            at: formatMs(atMs),
+            call: say('keeps calling', {
+              node,
+              method,
+              request: outline(request, 110),
+              outcomes: describeOutcomes(same),
+            }),
+          }),
+        ),
+    );
+  yield* paragraph(parts.length === 0 ? [] : [say('transaction calls', { id: group.id, parts })]);
+  for (const servers of new Set([group.servers, store.groupOf(first?.node ?? '')])) {
+    const node = store.leaderOf(servers, untilMs)?.node ?? '';
+    const snapshot = restoresOf(store, { node, atMs: untilMs }).findLast(({ atMs }) => atMs > fromMs);
+    if (snapshot === undefined) continue;
+    const entry = store.logOf(node).find(({ atMs, command }) => atMs >= fromMs && hasString(command, value));
+    const isLost =
+      servers === group.servers &&
+      snapshot.seen.data !== undefined &&
+      entry !== undefined &&
+      entry.index <= snapshot.seen.index &&
+      !findText(snapshot.seen.data, value);
+    yield* paragraph(
+      [
+        describeRestore(store, snapshot),
+        ...(isLost ? [say('not in the snapshot', { index: entry.index, value: outline(value) })] : []),
+      ],
+      [snapshot],
+    );
+  }
+}
+
+/** Names the last operation that finished on a key, if it was a transaction. */
+export function describeLastTransaction({ operations }: ShardRun, key: string): Sentence[] {
+  const [last] = operations
+    .filter(({ input, returned }) => returned !== undefined && keysOf(input).includes(key))
+    .sort((a, b) => (b.returned?.atMs ?? 0) - (a.returned?.atMs ?? 0));
+  if (typeof last?.output !== 'object' || !('hasCommitted' in last.output)) return [];
+  const values = { key: outline(key), operation: nameOf(last), at: formatMs(last.returned?.atMs ?? 0) };
+  return [say(last.output.hasCommitted ? 'last committed' : 'last aborted', values)];
+}

@@ -1,0 +1,113 @@
+/* Students design their own messages, commands and snapshots. These functions search such data by value. */
+import { cut } from '../../trace/bounded.ts';
+import { detailOf } from '../../trace/detail.ts';
+
+/** How many characters of a value a sentence quotes. */
+const QUOTED = 170;
+
+/** A part of a larger value, with the field names and positions that lead to it. */
+export interface Part {
+  readonly path: readonly (string | number)[];
+  readonly value: unknown;
+}
+
+/** Returns the fields of an object or the items of an array, and nothing for any other value. */
+export function membersOf(value: unknown): (readonly [string | number, unknown])[] {
+  if (Array.isArray(value)) return [...value.entries()];
+  return isNested(value) ? Object.entries(value) : [];
+}
+
+function isNested(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
+}
+
+/** Returns the first part that passes a test, outermost first. The test also gets the part's field name. */
+export function findPart(
+  value: unknown,
+  test: (part: unknown, name: string) => boolean,
+  name = '',
+): Part | undefined {
+  if (test(value, name)) return { path: [], value };
+  for (const [step, member] of membersOf(value)) {
+    const found = findPart(member, test, typeof step === 'string' ? step : '');
+    if (found !== undefined) return { ...found, path: [step, ...found.path] };
+  }
+  return undefined;
+}
+
+/** Returns the parts that have no parts of their own. */
+export function leavesOf(value: unknown, path: Part['path'] = []): Part[] {
+  if (!isNested(value)) return [{ path, value }];
+  return membersOf(value).flatMap(([step, member]) => leavesOf(member, [...path, step]));
+}
+
+/** True if a string or a field name in the data equals `text`. */
+export function hasString(data: unknown, text: string): boolean {
+  return findPart(data, (part, name) => part === text || (name === text && text !== '')) !== undefined;
+}
+
+/** Finds a string or a field name that contains `text`, or a number that equals it. */
+export function findText(data: unknown, text: string): Part | undefined {
+  return findPart(
+    data,
+    (part, name) =>
+      name.includes(text) || (typeof part === 'string' ? part.includes(text) : part === Number(text)),
+  );
+}
+
+/** Returns the part at a path. */
+export function partAt(data: unknown, path: Part['path']): unknown {
+  return path.reduce((part, step) => membersOf(part).find(([name]) => name === step)?.[1], data);
+}
+
+/** Formats a path as in JavaScript. */
+export function showPath(path: Part['path']): string {
+  return path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${cut(step, 30)}`)).join('') || '.';
+}
+
+/** Formats data for a sentence. If it's long, the innermost parts go first, so that all outer fields stay visible. */
+export function outline(data: unknown, characters = QUOTED): string {
+  const write = (value: unknown, depth: number): string => {
+    if (typeof value === 'string' && value.length > 44)
+      return JSON.stringify(`${value.slice(0, 18)}…${value.slice(-18)}`);
+    if (!isNested(value)) return typeof value === 'symbol' ? '…' : detailOf(value);
+    const members = membersOf(value);
+    const limit = depth === 0 ? 0 : Array.isArray(value) && value.some(isNested) ? Math.min(depth, 3) : 16;
+    const shown = members
+      .slice(0, limit)
+      .map(
+        ([name, member]) => (typeof name === 'string' ? `${cut(name, 30)}: ` : '') + write(member, depth - 1),
+      );
+    const inside = [...shown, ...(members.length > limit ? ['…'] : [])].join(', ');
+    return Array.isArray(value) ? `[${inside}]` : `{${inside}}`;
+  };
+  for (let depth = 6; depth > 1; depth--) {
+    const text = write(data, depth);
+    if (text.length <= characters) return text;
+  }
+  return cut(write(data, 1), characters);
+}
+
+/** Returns a text that is equal for equal data. It ignores the order of fields, and of lists that may come from a Map. */
+export function fingerprint(data: unknown): string {
+  if (!isNested(data)) return typeof data === 'string' ? JSON.stringify(data) : String(data);
+  if (!Array.isArray(data))
+    return `{${membersOf(data)
+      .map(([name, member]) => `${name}:${fingerprint(member)}`)
+      .sort()
+      .join()}}`;
+  const items = data.map(fingerprint);
+  return `[${(data.every(isNested) ? items.sort() : items).join()}]`;
+}
+
+/** Returns the path to the first place where two values differ. */
+export function firstDifference(one: unknown, other: unknown): Part['path'] | undefined {
+  if (fingerprint(one) === fingerprint(other)) return undefined;
+  const [own, theirs] = [new Map(membersOf(one)), new Map(membersOf(other))];
+  if (own.size === 0 || theirs.size === 0 || (Array.isArray(one) && own.size !== theirs.size)) return [];
+  for (const step of new Set([...own.keys(), ...theirs.keys()])) {
+    const rest = firstDifference(own.get(step), theirs.get(step));
+    if (rest !== undefined) return [step, ...rest];
+  }
+  return [];
+}

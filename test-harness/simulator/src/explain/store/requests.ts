@@ -1,0 +1,209 @@
+/* Describes operations, and the requests that were sent for them. */
+import { transactions } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
+import type { Finding } from '../../suite/explainer.ts';
+import { formatMs } from '../../text/index.ts';
+import { cut } from '../../trace/bounded.ts';
+import type { Sent, Stamp } from '../../trace/record.ts';
+import { findText, hasString, leavesOf, outline, partAt, showPath } from './data.ts';
+import { addTo, keysOf, seenIn, writesOf, type Operation, type StoreRun } from './store-run.ts';
+import { say } from './words.ts';
+
+/** Joins sentences into one finding, or none if there are no sentences. */
+export function paragraph(
+  parts: readonly Sentence[],
+  events: readonly (Stamp | undefined)[] = [],
+): Finding[] {
+  return parts.length === 0
+    ? []
+    : [{ sentence: say('sentences', { parts }), events: events.filter((one) => one !== undefined) }];
+}
+
+/** Names an operation and its clerk. */
+export function nameOf({ clerk, input }: Operation): Sentence {
+  if (input.op === 'transact')
+    return say('operation', { clerk, call: cut(String(transactions.describe?.(input, undefined)), 140) });
+  const rest = input.op === 'get' ? [] : input.op === 'put-if' ? [input.value, input.version] : [input.value];
+  return say('operation', {
+    clerk,
+    call: `${input.op === 'put-if' ? 'putIf' : input.op}(${[input.key, ...rest].map((one) => outline(one)).join(', ')})`,
+  });
+}
+
+/** Counts calls by their outcome, and lists the latest outcomes. */
+export function describeOutcomes(calls: readonly Sent[]): Sentence[] {
+  const outcomeOf = ({ received, reply, returned }: Sent): Sentence => {
+    if (reply === undefined) return say(received === undefined ? 'not delivered' : 'no reply', {});
+    return say(returned === undefined ? 'lost reply' : returned.isInTime ? 'reply' : 'late reply', {
+      reply: outline(reply.value, 100),
+    });
+  };
+  const alike = new Map<string, Sent[]>();
+  for (const call of calls.toReversed()) addTo(alike, String(outcomeOf(call)), call);
+  return [...alike.values()].slice(0, 4).flatMap((same) => {
+    const nodes = [...new Set(same.map(({ to }) => to))].sort();
+    return same
+      .slice(0, 1)
+      .map((last) => say('outcome', { count: same.length, nodes, outcome: outcomeOf(last) }));
+  });
+}
+
+/** Says what a snapshot or a shard holds about a write's clerk. It needs a random id that only this clerk sends. */
+export function describeSession(store: StoreRun, write: Operation, data: unknown): Sentence[] {
+  const [call] = store.callsOf(write);
+  const id = leavesOf(call?.value).find(({ value }) => {
+    if (typeof value === 'number') return value > 1e6;
+    if (typeof value !== 'string' || value.length < 5 || !/\d/.test(value) || hasString(write.input, value))
+      return false;
+    return store.calls.every(
+      (other) =>
+        other.node === call?.node || store.groupOf(other.node).length > 0 || !hasString(other.value, value),
+    );
+  });
+  if (id === undefined || data === undefined) return [];
+  const named = { field: showPath(id.path), id: outline(id.value) };
+  const found = findText(data, String(id.value));
+  if (found === undefined) return [say('no session', named)];
+  const path = found.value === id.value ? found.path.slice(0, -1) : found.path;
+  return [say('session', { ...named, path: showPath(path), data: outline(partAt(data, path)) })];
+}
+
+/** Compares a write's requests with each other. */
+export function describeRetries(store: StoreRun, write: Operation): Sentence[] {
+  const calls = store.callsOf(write).filter(({ received }) => received !== undefined);
+  const [first, last] = [calls[0], calls.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const request = outline(first.value);
+  if (first === last) return [say('sent once', { request })];
+  const changes = leavesOf(last.value).flatMap(({ path, value }) => {
+    const before = partAt(first.value, path);
+    return before === value
+      ? []
+      : [say('change', { field: showPath(path), before: outline(before), after: outline(value) })];
+  });
+  return [changes.length === 0 ? say('same retry', { request }) : say('changed retry', { request, changes })];
+}
+
+/** Finds an earlier write that a server could confuse with this one: it has the same ids, or it overtook this one. */
+export function describeLookalike(store: StoreRun, write: Operation): Sentence[] {
+  const idsOf = (one: Operation): string | undefined => {
+    const [copy] = one.copies;
+    if (copy === undefined) return undefined;
+    const own: unknown[] = [...keysOf(one.input), ...writesOf(one.input).map(({ value }) => value)];
+    const ids = leavesOf(copy.kind === 'applied' ? copy.command : copy.call.value).map(({ value }) => value);
+    return ids.filter((value) => !own.includes(value) && /\d/.test(String(value))).join();
+  };
+  const [ids, atMs] = [idsOf(write), write.copies[0]?.atMs ?? 0];
+  const earlier = store.operations.filter(
+    (one) => one !== write && (one.copies[0]?.atMs ?? Infinity) <= atMs,
+  );
+  const twin = ids === '' ? undefined : earlier.findLast((one) => idsOf(one) === ids);
+  const later = store.operations.slice(store.operations.indexOf(write) + 1);
+  const other =
+    twin ??
+    later.findLast(
+      (one) => one.clerk === write.clerk && (one.copies[0]?.atMs ?? Infinity) <= atMs && isBefore(one, write),
+    );
+  const [call] = other === undefined ? [] : store.callsOf(other);
+  if (other === undefined || call === undefined) return [];
+  return [
+    say(twin === undefined ? 'overtaken' : 'same ids', { clerk: other.clerk, request: outline(call.value) }),
+  ];
+}
+
+function isBefore({ copies: [one] }: Operation, { copies: [other] }: Operation): boolean {
+  return (
+    one?.kind !== 'applied' ||
+    other?.kind !== 'applied' ||
+    (one.node === other.node && one.index < other.index)
+  );
+}
+
+/** Describes the requests of an operation that never returned, and whether they reached the leader of `group`. */
+export function describePending(store: StoreRun, operation: Operation, group: readonly string[]): Sentence[] {
+  const { called } = operation;
+  const { endMs, facts } = store.run;
+  const head = say('pending', { operation: nameOf(operation), at: formatMs(called.atMs) });
+  const all = store.callsOf(operation);
+  const last = all.at(-1);
+  const sinceMs = Math.max(called.atMs, recentMs(store));
+  const own = store.calls.filter(({ node, atMs }) => node === called.node && atMs >= sinceMs);
+  const other = own.at(-1);
+  const instead =
+    other === undefined
+      ? []
+      : [
+          say('other calls', {
+            node: called.node,
+            request: outline(other.value),
+            outcomes: describeOutcomes(own),
+          }),
+        ];
+  if (last === undefined)
+    return facts.some(({ kind }) => kind === 'gap') ? [head] : [head, say('never sent', {}), ...instead];
+  const request = outline(last.value);
+  const calls = all.filter(({ atMs }) => atMs >= sinceMs);
+  if (calls.length === 0)
+    return [
+      head,
+      say('stopped', { request, at: formatMs(last.atMs), outcomes: describeOutcomes([last]) }),
+      ...instead,
+    ];
+  const parts = [head, say('retries', { request, at: formatMs(sinceMs), outcomes: describeOutcomes(calls) })];
+  const leader = store.leaderOf(group, endMs);
+  if (leader === undefined) return parts;
+  const values = { node: leader.node, at: formatMs(leader.atMs) };
+  return [
+    ...parts,
+    say(calls.some(({ to }) => to === leader.node) ? 'leader' : 'leader not asked', values),
+    ...describeStuckHandler(store, calls),
+  ];
+}
+
+/** Says how far a server's log got after it accepted a request that it never answered. */
+function describeStuckHandler(store: StoreRun, calls: readonly Sent[]): Sentence[] {
+  const received = calls.find(
+    (call) => call.received !== undefined && call.reply === undefined && call.deadlineMs <= store.run.endMs,
+  )?.received;
+  if (received === undefined) return [];
+  const { node } = received;
+  const facts = store.sinceBoot({ node, atMs: store.run.endMs });
+  const index = seenIn(facts.slice(facts.indexOf(received)), 'started').find(
+    ({ atMs }) => atMs === received.atMs,
+  )?.seen.index;
+  if (index === undefined) return [];
+  const applied = facts.find((one) => one.kind === 'applied' && one.index >= index);
+  return [
+    say(applied === undefined ? 'never applied' : 'applied, no reply', {
+      node,
+      index,
+      at: formatMs((applied ?? received).atMs),
+    }),
+  ];
+}
+
+/** Returns the start of the second half of the wait that timed out. By then, the effects of earlier faults have passed. */
+export function recentMs({
+  run: {
+    violation: { lead },
+    endMs,
+  },
+}: StoreRun): number {
+  return ((lead?.kind === 'stall' ? lead.sinceMs : 0) + endMs) / 2;
+}
+
+/** Returns the unanswered operations of the clients that the test was waiting for, oldest first. */
+export function pendingOperations(store: StoreRun): Operation[] {
+  const {
+    violation: { lead },
+    endMs,
+  } = store.run;
+  if (lead?.kind !== 'stall') return [];
+  const boots = new Map(lead.waiting?.map((node) => [node, store.sinceBoot({ node, atMs: endMs })[0]?.atMs]));
+  return store.operations.filter(
+    ({ called, returned }) =>
+      returned === undefined &&
+      called.atMs >= (boots.get(called.node) ?? Infinity) &&
+      called.atMs <= recentMs(store),
+  );
+}

@@ -1,0 +1,193 @@
+/* Explains a wrong result of a key/value store. */
+import type { Sentence } from '@lockstep/sentences';
+import type { Finding } from '../../suite/explainer.ts';
+import { formatMs } from '../../text/index.ts';
+import type { Applied, Received, Replied } from '../../trace/record.ts';
+import { namedOperations, valueOf, type Anomaly } from './anomaly.ts';
+import { findText, hasString, outline } from './data.ts';
+import type { Mismatch } from './replay.ts';
+import {
+  describeLookalike,
+  describeOutcomes,
+  describeRetries,
+  describeSession,
+  nameOf,
+  paragraph,
+} from './requests.ts';
+import { describeAnswer, describeRestore, lastApplied, restoresOf } from './servers.ts';
+import { seenIn, type Operation, type StoreRun } from './store-run.ts';
+import { say } from './words.ts';
+
+/** Says which result was the first wrong one, who sent it, and what became of the write that it gets wrong. */
+export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Finding> {
+  const { key, operation, mismatch, repeated, missed } = anomaly;
+  const answer = store.answerAt(operation.returned);
+  const source = repeated !== undefined && answer !== undefined ? [] : describeSource(store, operation);
+  yield* paragraph(
+    [...(mismatch === undefined ? [] : [describeMismatch(store, mismatch)]), ...source],
+    [answer, operation.returned],
+  );
+  if (repeated !== undefined) {
+    yield* paragraph(describeRepeated(store, repeated, anomaly), repeated.copies.slice(0, 2));
+    return;
+  }
+  if (answer === undefined) return;
+  const isIgnored = mismatch !== undefined && hasLeftNoTrace(store, operation, key);
+  const lookalike = isIgnored ? describeLookalike(store, operation) : [];
+  if (lookalike.length > 0) yield* paragraph(lookalike);
+  else if (missed !== undefined)
+    yield* paragraph(describeMissed(store, missed, key, answer), [missed.returned]);
+}
+
+/** True for a write whose value no later read contains. */
+function hasLeftNoTrace({ operations }: StoreRun, write: Operation, key: string): boolean {
+  return (
+    write.input.op !== 'get' &&
+    operations.every(({ output }) => findText(output, valueOf(write, key)) === undefined)
+  );
+}
+
+/** Says where the last result that a violation names came from. Use it if there is no {@link Anomaly}. */
+export function explainNamed(store: StoreRun): Finding[] {
+  const last = namedOperations(store)
+    .sort((a, b) => (a.returned?.atMs ?? 0) - (b.returned?.atMs ?? 0))
+    .at(-1);
+  return last === undefined ? [] : paragraph(describeSource(store, last));
+}
+
+function describeSource(store: StoreRun, operation: Operation): Sentence[] {
+  const answer = store.answerAt(operation.returned);
+  if (answer !== undefined) return describeAnswer(store, answer);
+  const outcomes = describeOutcomes(store.callsOf(operation));
+  return outcomes.length === 0 ? [] : [say('no answer', { operation: nameOf(operation), outcomes })];
+}
+
+function describeMismatch({ isAlone }: StoreRun, { operation, expected }: Mismatch): Sentence {
+  const show = (result: Operation['output']): Sentence => {
+    if (typeof result === 'number') return say('version', { version: result });
+    return typeof result === 'object' && 'value' in result
+      ? say('entry', { value: outline(result.value), version: result.version })
+      : say('rejection', {});
+  };
+  const results = [...new Map(expected.map(show).map((one) => [String(one), one])).values()].slice(0, 3);
+  const due =
+    results.length === 0
+      ? say(isAlone ? 'not received' : 'not in the log', {})
+      : say(isAlone ? 'by arrival' : 'by the log', { results });
+  return say('first wrong', {
+    operation: nameOf(operation),
+    result: show(operation.output),
+    at: formatMs(operation.returned?.atMs ?? 0),
+    due,
+  });
+}
+
+function describeCopies(
+  store: StoreRun,
+  write: Operation,
+  copies: readonly (Applied | Received)[],
+): Sentence[] {
+  const operation = nameOf(write);
+  const places = copies.toSpliced(2, Math.max(0, copies.length - 4)).map((copy) => {
+    const { node, atMs } = copy;
+    if (copy.kind === 'applied') return say('at an index', { index: copy.index, node, at: formatMs(atMs) });
+    const reply = store.replies.find(({ received }) => received === copy);
+    return say('at a server', {
+      node,
+      at: formatMs(atMs),
+      outcome: reply === undefined ? say('no reply', {}) : say('reply', { reply: outline(reply.value, 80) }),
+    });
+  });
+  if (copies.length === 0) return [];
+  const id = copies[0]?.kind === 'applied' ? 'logged' : 'delivered';
+  return [say(copies.length === 1 ? `${id} once` : id, { operation, count: copies.length, places })];
+}
+
+function describeRepeated(store: StoreRun, write: Operation, { key, operation }: Anomaly): Sentence[] {
+  const answer = store.answerAt(operation.returned);
+  const all =
+    write.copies.length > 0 ? write.copies : store.callsOf(write).flatMap(({ received }) => received ?? []);
+  const copies = all.filter(({ atMs }) => atMs <= (operation.returned?.atMs ?? 0));
+  const [first, last] = [copies[0], copies.at(-1)];
+  if (first === undefined || last === undefined || answer === undefined) return [];
+  const parts = describeCopies(store, write, copies);
+  const restores = restoresOf(store, answer);
+  if (first === last) {
+    const early = restores.findLast(
+      ({ seen }) =>
+        first.kind === 'applied' && seen.index < first.index && findText(seen.data, valueOf(write, key)),
+    );
+    return [
+      ...parts,
+      ...(early === undefined
+        ? describeAnswer(store, answer)
+        : [describeRestore(store, early), say('value too early', {})]),
+    ];
+  }
+  parts.push(...describeRetries(store, write));
+  const { returned } = write;
+  if (returned !== undefined && returned.atMs < last.atMs)
+    parts.push(say('late copy', { at: formatMs(returned.atMs) }));
+  if (store.groupOf(first.node) !== store.groupOf(last.node)) return parts;
+  const between = restores.find(({ atMs, seen: { index } }) =>
+    first.kind === 'applied' && last.kind === 'applied'
+      ? first.index <= index && index < last.index
+      : first.atMs < atMs && atMs <= last.atMs,
+  );
+  if (between !== undefined)
+    return [...parts, describeRestore(store, between), ...describeSession(store, write, between.seen.data)];
+  if (last.kind !== 'applied') return [...parts, ...describeRestart(store, answer, first.atMs)];
+  const isInFlight = seenIn(store.factsOf(last.node), 'started').some(
+    ({ seen, atMs }) =>
+      seen.index === last.index && lastApplied(store, { ...last, atMs }) < (first as Applied).index,
+  );
+  return [
+    ...parts,
+    ...(isInFlight ? [say('both in flight', { node: last.node })] : []),
+    say('answered by', { node: answer.node }),
+  ];
+}
+
+function describeMissed(store: StoreRun, write: Operation, key: string, answer: Replied): Sentence[] {
+  const { node } = answer;
+  const copies = write.copies.filter(({ atMs }) => atMs <= answer.atMs);
+  const acknowledged = store.answerAt(write.returned);
+  const parts = describeCopies(store, write, copies);
+  if (parts.length === 0 && acknowledged !== undefined)
+    parts.push(say('missed', { operation: nameOf(write) }), ...describeAnswer(store, acknowledged));
+  const entry = copies.findLast(({ atMs }) => atMs <= (write.returned?.atMs ?? Infinity));
+  if (entry !== undefined && store.groupOf(entry.node) !== store.groupOf(node)) return parts;
+  const applied = lastApplied(store, answer);
+  if (entry?.kind === 'applied' && applied < entry.index) return [...parts, say('behind', { node, applied })];
+  if (write.input.op === 'transact') return parts;
+  const covering = restoresOf(store, answer).filter(({ seen, atMs }) =>
+    entry?.kind === 'applied' ? seen.index >= entry.index : atMs > write.called.atMs,
+  );
+  const value = valueOf(write, key);
+  const has = (data: unknown): boolean =>
+    value === '' ? hasString(data, key) : findText(data, value) !== undefined;
+  const snapshot = covering.find(({ seen }) => !has(seen.data)) ?? covering.at(-1);
+  if (snapshot === undefined)
+    return [
+      ...parts,
+      ...(entry?.kind === 'applied'
+        ? [say('was applied', { node })]
+        : describeRestart(store, answer, write.called.atMs)),
+    ];
+  const { data } = snapshot.seen;
+  const isReadable = typeof data === 'object' && !(data instanceof Uint8Array);
+  return [
+    ...parts,
+    describeRestore(store, snapshot),
+    ...(isReadable
+      ? [say(has(data) ? 'has the value' : 'lacks the value', { value: outline(value || key) })]
+      : []),
+  ];
+}
+
+function describeRestart(store: StoreRun, answer: Replied, sinceMs: number): Sentence[] {
+  const [boot] = store.sinceBoot(answer);
+  return boot === undefined || boot.atMs <= sinceMs
+    ? []
+    : [say('restarted', { node: answer.node, at: formatMs(boot.atMs) })];
+}

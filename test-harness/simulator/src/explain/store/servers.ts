@@ -1,0 +1,120 @@
+/* What a server knew and did when it answered. */
+import type { Sentence } from '@lockstep/sentences';
+import { formatMs } from '../../text/index.ts';
+import type { Applied, Replied, Stamp } from '../../trace/record.ts';
+import { firstDifference, outline, partAt, showPath } from './data.ts';
+import { seenIn, type StoreRun } from './store-run.ts';
+import { say } from './words.ts';
+
+/** A snapshot that a server took or restored. The data is missing if it's very large. */
+export interface Snapshot extends Stamp {
+  readonly seen: { readonly index: number; readonly data: unknown };
+}
+
+/** Quotes a reply, and says whether its server was the leader and had waited for the log. */
+export function describeAnswer(store: StoreRun, answer: Replied): Sentence[] {
+  const { node, atMs, call, value } = answer;
+  const quoted = say('answered', {
+    node,
+    at: formatMs(atMs),
+    request: outline(call.value),
+    reply: outline(value),
+  });
+  return [quoted, ...describeRole(store, answer), ...describeWait(store, answer)];
+}
+
+function describeRole(store: StoreRun, answer: Replied): Sentence[] {
+  const { node, atMs } = answer;
+  const own = seenIn(store.sinceBoot(answer), 'status').at(-1)?.seen;
+  if (own === undefined) return [];
+  if (!own.isLeader) return [say('not the leader', { node })];
+  const leader = store.leaderOf(store.groupOf(node), atMs);
+  if (leader === undefined || leader.node === node) return [];
+  return [
+    say('deposed', {
+      node,
+      term: own.term,
+      other: leader.node,
+      later: leader.seen.term,
+      at: formatMs(leader.atMs),
+    }),
+  ];
+}
+
+function describeWait(store: StoreRun, answer: Replied): Sentence[] {
+  const { node, received } = answer;
+  const facts = store.sinceBoot(answer);
+  const during = facts.slice(facts.indexOf(received) + 1);
+  const next = during.findIndex(({ kind, atMs }) => kind === 'received' || atMs > received.atMs);
+  const [started] = seenIn(next < 0 ? during : during.slice(0, next), 'started');
+  if (started === undefined) {
+    if (seenIn(during, 'read index').length > 0) return [say('with a read index', {})];
+    // We can't see inside a Go server, so the absence of a call proves nothing there.
+    const isVisible = seenIn(store.run.facts, 'started').length > 0;
+    return !store.isAlone && received.atMs === answer.atMs
+      ? [say(isVisible ? 'from memory' : 'at once', {})]
+      : [];
+  }
+  const { index, term } = started.seen;
+  const applied = lastApplied(store, answer);
+  if (applied < index) return [say('before its entry', { node, index, applied })];
+  const rival = store
+    .groupOf(node)
+    .flatMap((one) => seenIn(store.factsOf(one), 'started'))
+    .some(({ seen }) => seen.index === index && seen.term > term);
+  const entry = store.logOf(node).find((one) => one.index === index);
+  return rival && entry !== undefined
+    ? [say('another entry', { index, term, command: outline(entry.command) })]
+    : [];
+}
+
+/** Returns the last index that a server had been given at some point. */
+export function lastApplied(store: StoreRun, at: Stamp): number {
+  return store.sinceBoot(at).findLast((one): one is Applied => one.kind === 'applied')?.index ?? 0;
+}
+
+/** Returns the snapshots that a server had restored by some time, in any boot. */
+export function restoresOf(store: StoreRun, { node, atMs }: Pick<Stamp, 'node' | 'atMs'>): Snapshot[] {
+  return seenIn(store.factsOf(node), 'snapshot restored').filter((one) => one.atMs <= atMs);
+}
+
+/** Says when a server was given a snapshot, and outlines its contents. */
+export function describeRestore(store: StoreRun, snapshot: Snapshot): Sentence {
+  const { node, atMs, seen } = snapshot;
+  const isAtBoot = store.sinceBoot(snapshot).every(({ kind }) => kind !== 'received');
+  const values = {
+    node,
+    at: formatMs(atMs),
+    index: seen.index,
+    data: seen.data === undefined ? '…' : outline(seen.data, 220),
+  };
+  return say(
+    store.isAlone ? 'restarted from save' : isAtBoot ? 'restarted from a snapshot' : 'got a snapshot',
+    values,
+  );
+}
+
+/** Finds the first index at which two replicas took different snapshots. */
+export function describeDivergence(store: StoreRun): Sentence[] {
+  const known = new Map<string, Snapshot>();
+  for (const second of seenIn(store.run.facts, 'snapshot taken')) {
+    const { index } = second.seen;
+    const id = `${store.groupOf(second.node).join()} ${index}`;
+    const first = known.get(id) ?? second;
+    known.set(id, first);
+    const path = first === second ? undefined : firstDifference(first.seen.data, second.seen.data);
+    if (path === undefined) continue;
+    const sides = [first, second].map((snapshot) => {
+      const facts = store.sinceBoot(snapshot);
+      const restored = seenIn(facts, 'snapshot restored').at(-1)?.seen.index;
+      const hasLed = seenIn(facts, 'status').some(({ seen }) => seen.isLeader);
+      const past = [
+        say(hasLed ? 'has led' : 'has not led', {}),
+        ...(restored === undefined ? [] : [say('has restored', { index: restored })]),
+      ];
+      return say('side', { node: snapshot.node, data: outline(partAt(snapshot.seen.data, path), 110), past });
+    });
+    return [say('diverged', { index, at: formatMs(second.atMs), path: showPath(path), sides })];
+  }
+  return [];
+}

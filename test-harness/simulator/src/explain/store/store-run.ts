@@ -1,0 +1,212 @@
+import type { NodeId } from '@lockstep/api';
+import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
+import { RAFT_SCOPE, type RaftUse, type StatusChanged } from '../../boot/raft-below.ts';
+import type { Called, Returned as Result } from '../../clients/recorder.ts';
+import type { FailedRun } from '../../suite/explainer.ts';
+import type {
+  Applied,
+  Fact,
+  Observed,
+  Received,
+  Replied,
+  Returned,
+  Sent,
+  Stamp,
+} from '../../trace/record.ts';
+import { findPart, hasString } from './data.ts';
+
+/** An operation has thrown `OutcomeUnknown`. Labs report this with `peek`. */
+export interface Abandoned {
+  readonly kind: 'abandoned';
+  readonly id: string;
+}
+
+type Seen = Called<TransactionsInput> | Result<TransactionsOutput> | Abandoned | StatusChanged | RaftUse;
+
+/** A client's operation. */
+export interface Operation {
+  readonly clerk: string;
+  readonly input: TransactionsInput;
+  readonly called: Stamp;
+  returned?: Stamp;
+  /** Absent if the operation never returned, or if its outcome is unknown. */
+  output?: TransactionsOutput;
+  /** For a write of a unique value: its log entries. On a server without a log, the deliveries of its request. */
+  readonly copies: (Applied | Received)[];
+}
+
+/** The record of a key/value store's run, indexed by operation and by log. */
+export class StoreRun {
+  readonly run: FailedRun<Seen>;
+  readonly groups: readonly (readonly NodeId[])[];
+  readonly operations: Operation[] = [];
+  /** The operation that a fact calls, ends or is a copy of. A batch of writes has several. */
+  readonly operationsAt = new Map<Stamp, Operation[]>();
+  /** All calls except Raft's, and all replies to them. */
+  readonly calls: Sent[] = [];
+  readonly replies: Replied[] = [];
+  /** The committed entries of all groups, each where and when it was first applied. */
+  readonly entries: Applied[] = [];
+  /** True if the store is one server without Raft. */
+  readonly isAlone: boolean;
+  readonly #byNode = new Map<NodeId, Fact<Seen>[]>();
+  readonly #writes = new Map<unknown, Operation[]>();
+
+  /** @param groups the sets of servers that share a log. */
+  constructor(run: FailedRun, groups: readonly (readonly NodeId[])[]) {
+    this.run = run as FailedRun<Seen>;
+    this.groups = groups;
+    this.isAlone =
+      groups.flat().length === 1 &&
+      !this.run.facts.some((one) => one.kind === 'seen' && one.seen.kind === 'status');
+    const byId = new Map<string, Operation>();
+    const indexes = new Set<string>();
+    const places = new Map<Operation, string>();
+    for (const fact of this.run.facts) {
+      addTo(this.#byNode, fact.node, fact);
+      if (fact.kind === 'seen') this.#observe(fact, byId);
+      else if (fact.kind === 'sent' && fact.scope !== RAFT_SCOPE) this.calls.push(fact);
+      else if (fact.kind === 'replied' && fact.call.scope !== RAFT_SCOPE) this.replies.push(fact);
+      else if (fact.kind === 'received' && this.isAlone) this.#match(fact, fact.call.value, places);
+      else if (fact.kind === 'applied' && !fact.isSnapshot) {
+        const id = `${this.groupOf(fact.node).join()} ${fact.index}`;
+        if (indexes.has(id)) continue;
+        indexes.add(id);
+        this.entries.push(fact);
+        this.#match(fact, fact.command, places);
+      }
+    }
+  }
+
+  /** Returns the servers that share a node's log. A client has none. */
+  groupOf(node: NodeId): readonly NodeId[] {
+    return this.groups.find((group) => group.includes(node)) ?? [];
+  }
+
+  /** Returns the committed entries of a server's group. */
+  logOf(node: NodeId): Applied[] {
+    const group = this.groupOf(node);
+    return this.entries.filter((entry) => group.includes(entry.node));
+  }
+
+  /** Returns a node's facts, in order. */
+  factsOf(node: NodeId): readonly Fact<Seen>[] {
+    return this.#byNode.get(node) ?? [];
+  }
+
+  /** Returns what happened on a node from its last boot up to a fact or a time. */
+  sinceBoot(at: Pick<Stamp, 'node' | 'atMs'>): Fact<Seen>[] {
+    const all = this.factsOf(at.node);
+    const position = all.indexOf(at as Fact<Seen>);
+    const before = position < 0 ? all.filter(({ atMs }) => atMs <= at.atMs) : all.slice(0, position);
+    return before.slice(
+      Math.max(
+        0,
+        before.findLastIndex(({ kind }) => kind === 'boot' || kind === 'crash'),
+      ),
+    );
+  }
+
+  /** Returns the election of the server that leads the group's highest term at a time. */
+  leaderOf(group: readonly NodeId[], atMs: number): Observed<StatusChanged> | undefined {
+    return group
+      .flatMap((node) => seenIn(this.sinceBoot({ node, atMs }), 'status').slice(-1))
+      .filter(({ seen }) => seen.isLeader)
+      .sort((a, b) => b.seen.term - a.seen.term)[0];
+  }
+
+  /** Returns the reply that a client was handling when it reported a result. */
+  answerAt(result: Pick<Stamp, 'node' | 'atMs'> | undefined): Replied | undefined {
+    const last = result && this.sinceBoot(result).findLast((one): one is Returned => one.kind === 'returned');
+    return last?.atMs === result?.atMs && last?.isInTime === true ? last.reply : undefined;
+  }
+
+  /** Returns the client's requests for an operation. Concurrent reads of one key share theirs. */
+  callsOf({ input, called, returned }: Operation): Sent[] {
+    const texts = [...keysOf(input), ...writesOf(input).map(({ value }) => value)];
+    const isWrite = (data: unknown): boolean =>
+      findPart(data, (part) => part !== '' && this.#writes.has(part)) !== undefined;
+    return this.calls.filter(
+      ({ node, atMs, value }) =>
+        node === called.node &&
+        atMs >= called.atMs &&
+        atMs < (returned?.atMs ?? Infinity) &&
+        texts.every((text) => hasString(value, text)) &&
+        (input.op !== 'get' || !isWrite(value)),
+    );
+  }
+
+  #observe(fact: Observed<Seen>, byId: Map<string, Operation>): void {
+    const { seen } = fact;
+    if (seen.kind === 'called') {
+      const operation = { clerk: seen.client, input: seen.input, called: fact, copies: [] };
+      byId.set(seen.id, operation);
+      this.operations.push(operation);
+      addTo(this.operationsAt, fact, operation);
+      if ('value' in seen.input) addTo(this.#writes, seen.input.value, operation);
+    } else if (seen.kind === 'returned' || seen.kind === 'abandoned') {
+      const operation = byId.get(seen.id);
+      if (operation === undefined) return;
+      operation.returned = fact;
+      // A Go clerk reports an unknown outcome as a string.
+      if (seen.kind === 'returned' && typeof (seen.output as unknown) !== 'string')
+        operation.output = seen.output;
+      addTo(this.operationsAt, fact, operation);
+    }
+  }
+
+  /** A moving shard contains written values too, but not in the field where the write's first entry had them. */
+  #match(copy: Applied | Received, data: unknown, places: Map<Operation, string>): void {
+    const values = new Set<unknown>();
+    findPart(data, (part) => {
+      if (part !== '' && this.#writes.has(part)) values.add(part);
+      return values.size > MAX_BATCH;
+    });
+    for (const value of values) {
+      const [write, twin] = (this.#writes.get(value) ?? []).filter(({ input }) =>
+        keysOf(input).every((key) => hasString(data, key)),
+      );
+      if (write === undefined || twin !== undefined) continue;
+      const { path = [] } = findPart(data, (part) => part === value) ?? {};
+      const place = path.map((step) => (typeof step === 'number' ? '' : step)).join();
+      if ((places.get(write) ?? place) !== place) continue;
+      places.set(write, place);
+      write.copies.push(copy);
+      addTo(this.operationsAt, copy, write);
+    }
+  }
+}
+
+/** How many writes we look for in one entry. The search is quadratic, and a shard can have thousands of values. */
+const MAX_BATCH = 200;
+
+/** Returns the observations of one kind. */
+export function seenIn<Kind extends Seen['kind']>(
+  facts: readonly Fact<Seen>[],
+  kind: Kind,
+): Observed<Seen & { kind: Kind }>[] {
+  return facts.filter(
+    (one): one is Observed<Seen & { kind: Kind }> => one.kind === 'seen' && one.seen.kind === kind,
+  );
+}
+
+/** Returns the keys that an operation reads or writes. */
+export function keysOf(input: TransactionsInput): string[] {
+  return input.op === 'transact'
+    ? [...new Set([...input.reads, ...input.writes.map(({ key }) => key)])]
+    : [input.key];
+}
+
+/** Returns what an operation asks to write. */
+export function writesOf(
+  input: TransactionsInput,
+): readonly { readonly key: string; readonly value: string; readonly version?: number }[] {
+  return input.op === 'transact' ? input.writes : input.op === 'get' ? [] : [input];
+}
+
+/** Adds an item to the list under a key. */
+export function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}
