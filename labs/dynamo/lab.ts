@@ -1,5 +1,6 @@
 import { DYNAMO_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
+import { explainers } from './explain/index.ts';
 import { judges } from './judges/index.ts';
 import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
@@ -31,5 +32,6 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
+  explainers,
   script: (world) => new Cluster(world),
 });

@@ -1,6 +1,7 @@
 import { PRIMARY_BACKUP_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Part } from '@lockstep/test-harness/suite';
+import { oldReply, overtakenRequest, silence } from './explain/channel.ts';
 import { judges, witnessOf } from './judges/index.ts';
 import { boot } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -42,6 +43,7 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
+  explainers: [overtakenRequest, silence, oldReply],
   script(world) {
     const witness = witnessOf(world);
     const cluster = new Cluster(world, witness);

@@ -74,7 +74,7 @@ function explainCount(
     (group) => subtotalOf(group) === missing,
   );
   if (nodes !== undefined) return [say('subtotals missing', { nodes })];
-  return [...(isLarge ? [say('large amounts', {})] : []), say('counted twice or lost', {})];
+  return isLarge ? [say('large amounts', {})] : [];
 }
 
 /** A member must be present if it was inserted after every erase of it had finished. */

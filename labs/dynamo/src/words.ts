@@ -32,61 +32,33 @@ const ENGLISH = {
     'must reflect it.',
   ],
   'counter/wrong': '{node} returned {count} for the counter {key}, but the increments add up to {expected}.',
-  'counted twice or lost':
-    "Check whether an increment is counted in two subtotals, or whether one server's update overwrites another's.",
-  'subtotals missing': [
-    'The result is what you get without the increments that were made on {nodes, }. Check that a read adds up ',
-    'the subtotals of all servers, including those that are down or no longer members.',
-  ],
-  'large amounts': "Some increments don't fit in 32 bits, so check for bitwise operators and integer arrays.",
-  'off by 32 bits':
-    'The error is a multiple of 2³², so a subtotal may have overflowed. Look for 32-bit arithmetic.',
+  'subtotals missing': 'The result is what you get without the increments that were made on {nodes, }.',
+  'large amounts': "Some increments don't fit in 32 bits.",
+  'off by 32 bits': 'The error is a multiple of 2³².',
   'never inserted': 'No client ever inserted that member.',
   'erased after all inserts': 'A client erased that member on {node}, which had seen all of its inserts.',
-  'other erases':
-    'Clients erased only other members, so check that an erase cancels just the inserts of its own member.',
-  'assigned later': [
-    'A client assigned the old value on {first}, and later assigned "{value}" on {second}. Check that an ',
-    'assignment replaces every value that its server has seen, regardless of clocks and server names.',
-  ],
-  'large value':
-    'The value is {length} characters long, so check for a limit on the size of messages or writes.',
-  'long wait':
-    "The request had been waiting for {seconds} s. Check that a request doesn't give up waiting for its quorum.",
+  'other erases': 'Clients erased only other members.',
+  'assigned later': 'A client assigned the old value on {first}, and later assigned "{value}" on {second}.',
+  'large value': 'The value is {length} characters long.',
+  'long wait': 'The request had been waiting for {seconds} s.',
   'few members at first':
     'At first, the cluster was too small for that many copies (members: {count}), but it has grown since.',
-  'use stand-ins': [
-    "If a key's own servers don't respond, a server must ask the others to stand in. It doesn't have time to wait ",
-    'for their timeouts one after another.',
-  ],
+  'use stand-ins': "Any server can stand in for a key's own servers, and counts toward the quorum.",
   'membership changes': 'The last membership changes were: {parts; }.',
-  'change not stored': [
-    '{node} returned from {call} without writing anything to disk, although this was the newest change. Check how ',
-    'a server compares the numbers of two changes, and that it stores the change with the higher number.',
-  ],
+  'change not stored':
+    '{node} returned from {call} without writing anything to disk, although this change had the highest number.',
   'membership call': 'setMembers([{members, }], {change})',
   'membership change': 'setMembers([{members, }], {change}) on {node}',
-  'only one server':
-    "This cluster has only one server. Check that the cleanup runs without peers, and that reads don't postpone it.",
-  'reads during cleanup':
-    'Common causes: a server never learns that all the others have the tombstone, or a read postpones the cleanup.',
+  'only one server': 'This cluster has only one server.',
   'unknown keys':
     'The keys with "unknown" in their names were never written, only removed. They must disappear too.',
-  'spread the keys':
-    'Check that each server has many positions on the ring, and that your hash spreads similar keys evenly.',
   sentences: '{parts }',
-  'copies on disk': [
-    'The current values take {size} bytes, and each belongs on {copies} of the servers. Common causes: a server ',
-    'keeps its copy after handing it off, servers disagree about where a key belongs, or replaced versions stay.',
-  ],
-  'announced to one server': [
-    'There are two usual causes. First, the test announced the change only to {node}. If {node} fails to pass it ',
-    'on, the servers keep sending each other keys. Second, the placement may move too many keys, as a hash modulo ',
-    'the number of servers does. With consistent hashing, keys move only to the new server.',
-  ],
+  'copies on disk': 'The current values take {size} bytes, and each belongs on {copies} of the servers.',
+  'announced to one server':
+    'The test announced the change only to {node}. Only the keys that the new server takes over need to move.',
   'quiet during an outage': [
     'The total traffic was {all} bytes, but only the messages among {servers} count. These servers should be ',
-    'in sync by now. Check whether they keep sending each other hints or tombstones meant for an absent server.',
+    'in sync by now.',
   ],
   range: '{least} to {most}',
   'set/lacking':
@@ -158,10 +130,8 @@ const ENGLISH = {
   ],
   'bound/too much stored data/bytes on disk for a counter, a register and a set':
     'A counter, a register and a set take {value} bytes on one disk. The limit is {limit}.',
-  'bound/too many disk writes/disk writes during reads': [
-    'A server wrote to its disk {value} times while clients were only reading. The limit is {limit}. Check that ',
-    'a read writes to disk only if it has changed something.',
-  ],
+  'bound/too many disk writes/disk writes during reads':
+    'A server wrote to its disk {value} times while clients were only reading. The limit is {limit}.',
   'bound/too many disk writes/disk writes during an outage':
     'An idle server wrote to its disk {value} times during an outage. The limit is {limit}.',
   'bound/uneven load/fullest disk, by the mean of all':
@@ -182,7 +152,7 @@ export const broken: typeof DYNAMO.broken = (id, values, facts) => {
   return DYNAMO.broken(id, typeof key === 'string' ? { ...values, key: shortKey(key) } : values, facts);
 };
 
-/** Adds sentences about the likely cause to a violation's message. */
+/** Adds further facts to a violation's message. */
 export function withHints(violation: Violation, hints: readonly Sentence[]): Violation {
   if (violation.phrase === undefined || hints.length === 0) return violation;
   const phrase = say('sentences', { parts: [violation.phrase, ...hints] });

@@ -10,7 +10,7 @@ function explain(...changes: readonly (readonly [change: number, isUnwritten: bo
     change,
     isUnwritten,
   }));
-  return describeChanges(calls, [say('reads during cleanup', {})]).join(' ');
+  return describeChanges(calls, [say('only one server', {})]).join(' ');
 }
 
 it('reports that the newest membership change was not stored, instead of the usual causes', () => {

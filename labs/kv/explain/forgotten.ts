@@ -1,6 +1,7 @@
 import {
   describeAnswer,
   describeRestore,
+  explainNamed,
   nameOf,
   paragraph,
   restoresOf,
@@ -8,14 +9,14 @@ import {
 import type { Finding, Operation, StoreRun } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { KvSettings } from '../src/settings.ts';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 
 /** Explains a forbidden `OutcomeUnknown`: when the clerk had last written, and how many clerks had written since. */
 export function explainForgotten(store: StoreRun): Finding[] {
   const write = store.operations.findLast(
     ({ returned, output }) => output === undefined && returned?.atMs === store.run.endMs,
   );
-  if (write === undefined) return [];
+  if (write === undefined) return explainNamed(store);
   const own = store.operations.filter(({ clerk, input }) => clerk === write.clerk && input.op !== 'get');
   const previous = own.findLast(
     (one) => one !== write && (one.returned?.atMs ?? Infinity) <= write.called.atMs,

@@ -2,7 +2,7 @@ import { hasString, keysOf, nameOf, outline, paragraph } from '@lockstep/test-ha
 import type { FailedRun, Finding, Observed, Operation, StoreRun } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { KvSeen, Locked } from '../src/seen.ts';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 
 /** Enough steps for an acquire, a wrong release and another acquire. */
 const LISTED = 7;

@@ -33,7 +33,7 @@ export function completion(isWhole: boolean): Judge<Seen> {
       }
       if (seen.kind === 'file-changed' && seen.how === 'rename') committed.add(seen.path);
       if (seen.kind === 'worker-finished' && !isOver) {
-        return broken('completion/early exit', { node }, { lead: { kind: 'unprovoked', node, atMs } });
+        return broken('completion/early exit', { node });
       }
       if (seen.kind !== 'progressed') return undefined;
       const { state, reduce } = seen.progress;

@@ -1,5 +1,5 @@
 import type { Judge } from '@lockstep/test-harness/suite';
-import { whyCountedLess, whyCountedTwice, whyTruncated } from '../src/causes.ts';
+import { whyCountedLess, whyCountedTwice, whyTruncated } from '../explain/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
 import { broken } from '../src/words.ts';

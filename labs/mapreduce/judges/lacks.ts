@@ -1,5 +1,5 @@
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
-import { describeSources, quoted } from '../src/causes.ts';
+import { describeSources, quoted } from '../explain/causes.ts';
 import type { FileChanged, JobPosted } from '../src/seen.ts';
 import { hashOf } from '../src/sequential.ts';
 import type { Watch } from '../src/watch.ts';

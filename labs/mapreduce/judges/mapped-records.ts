@@ -1,5 +1,5 @@
 import type { Violation } from '@lockstep/test-harness/suite';
-import { quoted } from '../src/causes.ts';
+import { quoted } from '../explain/causes.ts';
 import type { FileChanged, JobPosted, Mapping } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 

@@ -1,6 +1,6 @@
 import { outputPath } from '@lockstep/api';
 import type { Judge, Sentence, Value, Violation } from '@lockstep/test-harness/suite';
-import { quoted, wherePairsWent, whyMisplaced } from '../src/causes.ts';
+import { quoted, wherePairsWent, whyMisplaced } from '../explain/causes.ts';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
 import { broken, say } from '../src/words.ts';
@@ -161,7 +161,7 @@ function difference(
   const counts = { lines: lines.length - 1, expected: wanted.length - 1 };
   const key = watch.facts?.keyOf(other);
   const hasCombiner = watch.facts?.app.combine !== undefined;
-  const combiner = hasCombiner && key !== undefined ? [say('check the combiner', { key: quoted(key) })] : [];
+  const combiner = hasCombiner && key !== undefined ? [say('check the combiner', {})] : [];
   const isInOrder = actual !== '' && hasKeysInOrder(lines, wanted);
   const lost = isInOrder ? [...missingKeys(actual, expected), ...wherePairsWent(watch, file.path)] : [];
   const why = say('sentences', { parts: [...lost, ...combiner] });

@@ -1,5 +1,5 @@
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import { missingMapOutput, whyCountedTwice, whyValuesLost } from '../src/causes.ts';
+import { missingMapOutput, whyCountedTwice, whyValuesLost } from '../explain/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
 import { broken } from '../src/words.ts';

@@ -6,7 +6,7 @@ import { textOf } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { COORDINATOR } from './boot.ts';
-import { whyMappedAgain } from './causes.ts';
+import { whyMappedAgain } from '../explain/causes.ts';
 import type { Driver } from './driver.ts';
 import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
@@ -17,7 +17,7 @@ import type { LabDevices } from './lab-devices.ts';
 import * as N from './numbers.ts';
 import { recordsOf, runSequentially } from './sequential.ts';
 import type { Input, Sequential } from './sequential.ts';
-import { whyUnfinished } from './unfinished.ts';
+import { whyUnfinished } from '../explain/unfinished.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
 

@@ -63,26 +63,17 @@ const ENGLISH = {
     '{expected}). All of its keys belong in that file and are in the right order. {why}',
   ],
   'keys missing': 'It lacks {count} of its {total} keys, such as {key}.',
-  'check the combiner': [
-    'This job has a combiner. Check that every value of the key {key} reaches either the combiner or reduce, ',
-    'including the results of earlier combiner calls.',
-  ],
+  'check the combiner': 'This job has a combiner.',
   'output/repeated key': '{path} has {count} lines for the key "{key}", but a sequential run has one. {why }',
-  'shared file': [
-    'The correct line appears more than once, so two attempts probably appended to the same temporary file. ',
-    'Each attempt needs its own file name, even after the coordinator or a worker restarts.',
-  ],
-  'not grouped': [
-    'Reduce must get all values of a key in one call. Check that each run of pairs is sorted, and that you ',
-    'group equal keys across all runs.',
-  ],
+  'shared file': 'The file has the correct line, but more than once.',
+  'not grouped': 'Reduce must get all values of a key in one call.',
   'own order': 'This application has a compare function, which both the sort and the merge must use.',
   'output/unmapped': [
     '{path} was committed, but map was never called for "{record}", which is {where} of {file}. Records that ',
     "weren't mapped: {count}. {why}",
   ],
   'check the splits':
-    'Check how a split finds its first and last line, and that reduce waits for all map tasks.',
+    'Each line belongs to the split in which it starts, and must be mapped before reduce runs.',
   'skip one record': [
     "The map call for {record}, in the same file, didn't return normally. If you skip a bad record, you must ",
     'still map the rest of its split (§4.6).',
@@ -93,14 +84,11 @@ const ENGLISH = {
   ],
   'reduce attempts/futile': [
     'the coordinator has started {count} reduce attempts since {since}, and no worker has called map or ',
-    'reduce in that time. Check that each attempt gets exactly one location for each map task, and that ',
-    'this location is current. If that output is gone, the map task must run again (§3.3).',
+    'reduce in that time.',
   ],
-  'values lost': [
-    'Some pairs never reached reduce. Check that a map task reports every run that it writes, and that ',
-    "the merge keeps reading a key's values at the end of a block or a run.",
-  ],
-  'other partition': 'Also check that all workers put a key in the same partition.',
+  'values lost': "Some pairs that map emitted didn't reach reduce.",
+  'other partition':
+    "The other partitions haven't all been committed yet, so those pairs may be in one of them.",
   sources: 'Values that map emitted for this key: {parts, }.',
   'values from': '{count} from {file}',
   'maps not done': [
@@ -111,10 +99,7 @@ const ENGLISH = {
     '{node} had lost its disk after running map, and no map task had run again, but the coordinator counted ',
     'all {total} map tasks as done. A task whose output is lost must stop counting as done (§3.3).',
   ],
-  'nothing ran twice': [
-    'No record was mapped twice, so check for a report, a reduce task or a piece of map output that counts ',
-    'twice.',
-  ],
+  'nothing ran twice': 'No record was mapped twice.',
   'ran twice': [
     'The first map task to run twice reads {path}: {first} ran it at {firstAt}, and {second} ran it again at ',
     '{secondAt}.',
@@ -134,10 +119,8 @@ const ENGLISH = {
   'own partition': 'This application has a partition function, which replaces the default (§4.1).',
   'own partition, empty key':
     "The key is the empty string. The application's partition function applies to it too (§4.1).",
-  'default partition': [
-    'Check your default partition function against the contract. It must give the same result on every ',
-    'worker.',
-  ],
+  'default partition':
+    'This job uses the default partition function, which the contract defines for all workers.',
   'default partition, bytes':
     "The key isn't plain ASCII. The default partition function hashes its UTF-8 bytes, not its characters.",
   'output/mixed': [
@@ -148,29 +131,22 @@ const ENGLISH = {
     'the output for the key {key} is missing from {path} and from every other file. Missing lines: {lacking} ',
     'of {lines}. {why }',
   ],
-  'empty key':
-    'Reduce was never called for it. The empty string is a valid key, so look for a test such as `if (key)`.',
+  'empty key': 'Reduce was never called for it. The empty string is a valid key.',
   'never reduced': 'Reduce was never called for it.',
   'store before reporting': "A map task must store all its pairs before it reports that it's done.",
-  'reduced, not written': [
-    'Reduce was called for it, so check that it got all values, and that you write all its lines before the ',
-    'rename.',
-  ],
+  'reduced, not written': 'Reduce was called for it.',
   'hashes below 0':
     'The missing keys are exactly those with a negative hash. The default partition function ignores the sign.',
   nothing: 'nothing',
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
   'whole records/cut': 'map was called with "{line}", which isn\'t a line of {path}{cause}',
-  'cut to nothing':
-    '. The worker probably started reading at a line break, or took the end of the file for a line.',
+  'cut to nothing': '. That text is empty.',
   'cut at the start':
     '. That text is the end of a line. If a split starts inside a line, that line belongs to the previous split.',
   'cut at the end':
     '. That text is the start of a line. Read past the end of the split or block until the line ends.',
-  'cut in the middle': [
-    ". That text has {given} characters. It's a line of {length} characters with a piece missing from ",
-    'the middle. Check how you join the blocks of a long line.',
-  ],
+  'cut in the middle':
+    ". That text has {given} characters. It's a line of {length} characters with a piece missing from the middle.",
   // Failures that the tests report.
   'map calls beyond one for each record/again': [
     '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
@@ -185,19 +161,15 @@ const ENGLISH = {
   'none crashed': 'No machine crashed.',
   'workers dropped': "At {at}, the coordinator's count of live workers dropped from {from} to {to}.",
   'maps dropped': "At {at}, the coordinator's count of finished map tasks dropped from {from} to {to}.",
-  'check the timeout': [
-    'A worker counts as failed only after {timeoutMs} ms without any message (job.workerTimeoutMs). Check ',
-    'that the coordinator waits that long, and that a worker sends several messages in that time, even while ',
-    'it backs off.',
-  ],
+  'check the timeout':
+    'A worker counts as failed only after {timeoutMs} ms without any message (job.workerTimeoutMs).',
   'check the fetch': [
-    'The output was still on disk, so a reduce task may have given up too soon. It should keep waiting for a ',
-    'fetch, and retry a failed one, for {timeoutMs} ms (job.workerTimeoutMs).',
+    'The output was still on disk. It counts as lost only if fetches keep failing for {timeoutMs} ms ',
+    '(job.workerTimeoutMs).',
   ],
   'check the assignment': [
-    "The coordinator hadn't reported the loss of a worker or a task. Check that a duplicate request doesn't ",
-    'get a second task, that backup tasks start only for slow tasks, and that a worker has {timeoutMs} ms to ',
-    'send a message.',
+    "The coordinator hadn't reported the loss of a worker or a task. A worker has {timeoutMs} ms to send a ",
+    'message.',
   ],
   held: [
     'On {node}, map emitted {pairs} pairs, but the worker wrote none of them to deps.local. The latest pairs ',
@@ -221,10 +193,8 @@ const ENGLISH = {
   progress: '{phases; }; known workers: {workers}.{stuck}',
   stuck:
     ' {node} called {phase} for "{of}" at {at} ms. That call never returned, and no worker has repeated it.',
-  'idle workers': [
-    ' No running worker has called map or reduce since its last restart. Check that a worker still gets tasks, ',
-    'however often it restarts. During this job: {parts; }.{recent}',
-  ],
+  'idle workers':
+    ' No running worker has called map or reduce since its last restart. During this job: {parts; }.{recent}',
   'recent restarts': ' Restarts since the coordinator last booted: {counts, }.',
   'restarts of': '{count} on {node}',
   'last worked': '{node} last ran a task at {at} ms, before restart {next} of {count}',
@@ -233,10 +203,7 @@ const ENGLISH = {
     ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has repeated that call. ',
     'The coordinator must reassign the running tasks of a worker that stays silent (§3.3).',
   ],
-  'nothing assigned': [
-    ' No task is running, although these workers are up: {up, }. Check why the coordinator gives them none of ',
-    'the remaining tasks.',
-  ],
+  'nothing assigned': ' No task is running, although these workers are up: {up, }.',
   'keeps throwing': ' None of the last {count} calls of {phase} for {item} returned normally. {rule}',
   'must skip': [
     'This job sets skipBadRecords, so skip a record or key after it has thrown twice, however long that ',
@@ -252,11 +219,8 @@ const ENGLISH = {
     " Map tasks keep starting over. The coordinator's count of live workers dropped {count} times, ",
     'although no worker restarted. {check}',
   ],
-  'running in name only': [
-    ' No worker has called map or reduce since {at}, although the coordinator counts tasks as running. If a ',
-    'reply that assigns a task is lost, the coordinator must assign that task again. Also check for a worker ',
-    'that waits forever.',
-  ],
+  'running in name only':
+    ' No worker has called map or reduce since {at}, although the coordinator counts tasks as running.',
   phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',
   // Timeline events.
   job: '{job}: {app}, {maps} map tasks, {reduces} reduce tasks',
@@ -283,10 +247,8 @@ const ENGLISH = {
     " Reduce tasks keep starting over, but no map task has run twice. If a reducer can't fetch a map task's ",
     'output, the coordinator must run that map task again (§3.3).',
   ],
-  'reduce still repeats': [
-    ' Reduce tasks keep starting over without calling reduce, although map tasks have run again. Check that ',
-    'each new attempt gets the current locations of all map outputs (§3.3).',
-  ],
+  'reduce still repeats':
+    ' Reduce tasks keep starting over without calling reduce, although map tasks have run again.',
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/too much buffered data/bytes of intermediate data in memory between two writes':
     'A worker held {value} bytes of intermediate data in memory. The limit is {limit}.',

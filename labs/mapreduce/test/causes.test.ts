@@ -11,11 +11,11 @@ import {
   whyMisplaced,
   whyTruncated,
   whyValuesLost,
-} from '../src/causes.ts';
+} from '../explain/causes.ts';
 import { JobFacts } from '../src/job-facts.ts';
 import type { Seen } from '../src/seen.ts';
 import { runSequentially } from '../src/sequential.ts';
-import { whyUnfinished } from '../src/unfinished.ts';
+import { whyUnfinished } from '../explain/unfinished.ts';
 import { Watch } from '../src/watch.ts';
 
 const INPUTS = [

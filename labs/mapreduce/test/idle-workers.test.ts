@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeIdle } from '../src/idle-workers.ts';
+import { describeIdle } from '../explain/idle-workers.ts';
 import { Watch } from '../src/watch.ts';
 
 it('lists the restarts of the workers only if none has run a task since its last restart', () => {

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Causality, Mark, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { Cause, DeviceCauses } from '../src/causes.ts';
+import type { Cause, DeviceCauses } from '../explain/causes.ts';
 import type { OutputMade } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';

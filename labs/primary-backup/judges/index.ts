@@ -2,7 +2,7 @@ import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
 import { clients } from './clients.ts';
-import { rejectedInputs } from './missing-input.ts';
+import { rejectedInputs } from '../explain/missing-input.ts';
 import { outputRule } from './output-rule.ts';
 import { Witness } from './witness.ts';
 

@@ -1,5 +1,5 @@
 import type { Causality, Judge, Moment, Sentence, Violation, WorldView } from '@lockstep/test-harness/suite';
-import type { Cause, DeviceCauses, MachineCauses } from '../src/causes.ts';
+import type { Cause, DeviceCauses, MachineCauses } from '../explain/causes.ts';
 import { shortHex } from '../src/hex.ts';
 import { IN_DOUBT_MS, SETTLED_MS } from '../src/numbers.ts';
 import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
@@ -8,7 +8,7 @@ import { broken } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
 import { Departures, sentTwice, unacknowledged, whyNeverSent } from './departures.ts';
 import { replayLineage } from './lineage.ts';
-import { otherState, skippedInput, whyBehind, wrongInput } from './missing-input.ts';
+import { otherState, skippedInput, whyBehind, wrongInput } from '../explain/missing-input.ts';
 import { MachineRecord, requestKey } from './record.ts';
 import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';

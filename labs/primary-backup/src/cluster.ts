@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { BaseCluster, crashAtWork } from '@lockstep/test-harness/services';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
-import type { DeviceCauses, MachineCauses } from './causes.ts';
+import type { DeviceCauses, MachineCauses } from '../explain/causes.ts';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
@@ -11,7 +11,7 @@ import { FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
 import type { Storage } from './storage.ts';
 import { describeSuccessors } from './successors.ts';
 import type { Switch } from './switch.ts';
-import { whyNoAnswer } from './unfinished.ts';
+import { whyNoAnswer } from '../explain/unfinished.ts';
 import { broken, say } from './words.ts';
 
 /** What a server can be cut off from. */

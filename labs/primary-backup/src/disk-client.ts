@@ -5,7 +5,7 @@ import type { Driver } from './driver.ts';
 import { NoAnswer } from './kv-clients.ts';
 import { FAILOVER_MS } from './numbers.ts';
 import type { Switch } from './switch.ts';
-import { whyNoAnswer } from './unfinished.ts';
+import { whyNoAnswer } from '../explain/unfinished.ts';
 import { broken } from './words.ts';
 
 /** A reply holds the client, the request's number, the count of wrong words, and a checksum. */

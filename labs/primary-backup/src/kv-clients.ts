@@ -2,7 +2,7 @@ import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
 import type { KvReply, KvRequest } from '@lockstep/guest-machine';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { FAILOVER_MS } from './numbers.ts';
-import type { Cause } from './causes.ts';
+import type { Cause } from '../explain/causes.ts';
 import type { Switch } from './switch.ts';
 import { broken, say } from './words.ts';
 

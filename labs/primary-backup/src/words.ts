@@ -29,14 +29,8 @@ const ENGLISH = {
     "It's the right input, but too early. Run the machine up to an entry's instruction count before you ",
     'inject it.',
   ],
-  'injected twice': [
-    '{node} had already injected the same input as input {number}. Check that it ignores log entries that ',
-    'arrive twice.',
-  ],
-  'from an old log': [
-    '{former} got that input as the primary of another epoch. Check that a backup accepts entries only from ',
-    'the primary of its own epoch.',
-  ],
+  'injected twice': '{node} had already injected the same input as input {number}.',
+  'from an old log': '{former} got that input as the primary of another epoch.',
   'ran past': [
     '{node} ran its guest past instruction {at} without {what}, which {primary} had injected there at ',
     '{time}. A backup may run its guest up to an instruction only if it has every log entry up to that point.',
@@ -81,8 +75,7 @@ const ENGLISH = {
   'first sent': 'The first copy had gone out at {at}, and there was no failover in between.',
   'made during the copy': [
     'The guest produced that packet at {made}, after the snapshot that {node} restored was taken ({saved}), ',
-    'so the replay produces it again. Check that a copy includes only the packets that were unsent at the ',
-    'time of the snapshot.',
+    'so the replay produces it again.',
   ],
   'no packet twice/late': [
     '{node} sent packet {number} again, although it had gone out {age} ms before {node} went live. A primary ',
@@ -217,7 +210,7 @@ const ENGLISH = {
     'the primary reached instruction {primary}, but 0.5 s later the backup is only at {backup}. {why}',
   'timers/key': [
     'a key that should expire after {ttl} ms still exists {waited} ms after the failover. The guest deletes ',
-    "it when its timer fires, so check that a new primary arms the guest's timer (machine.timer).",
+    'it when its timer (machine.timer) fires.',
   ],
   'redundancy/not copied': 'the machine was never copied to {server}',
   'availability/stalled': 'the service has made no progress for {waited} ms: {why}',
@@ -246,8 +239,8 @@ const ENGLISH = {
   ],
   'packets unsent': "{live} hasn't sent {count} of the guest's packets. {fate}",
   'packets untaken': [
-    "{live} isn't taking packets from the network switch ({count} waiting), although its guest is idle. ",
-    'Check the condition under which it calls network.receive.',
+    "{live} isn't taking packets from the switch with network.receive ({count} waiting), although its guest ",
+    'is idle.',
   ],
   'packets ungiven': '{live} took {count} packets from its network card, but never gave them to its guest',
   'disk pending': 'the guest on {live} is still waiting for its disk. {fates }',
@@ -259,18 +252,11 @@ const ENGLISH = {
   'nothing restored':
     'Other servers that are up: {servers, }. None of them restored a copy of the machine in that time.',
   'waiting since': '{server} booted at {at}, and reports the role {role}.',
-  'copy hints': [
-    'Possible causes: {live} has stopped asking some peers, the spare rejects the copy, or the copy ',
-    'times out.',
-  ],
   'copied in vain': [
     "{server} restored a snapshot at {at} (restores since it booted: {times}), but didn't keep up with ",
     'the primary afterward.',
   ],
-  'restored again': [
-    'In {repeats} of those restores, the snapshot was the same as the one before. Check that a duplicate ',
-    "message can't roll the machine back to its snapshot.",
-  ],
+  'restored again': 'In {repeats} of those restores, the snapshot was the same as the one before.',
   'timers/late': 'a key that should expire after {ttl} ms still exists {waited} ms after it was due',
   // Why a server is stuck.
   'deterministic replay/skipped':
@@ -286,9 +272,8 @@ const ENGLISH = {
   ],
   'not run further': "The guest on {node} has had every input so far, but {node} doesn't run it any further.",
   'stopped before': [
-    'The guest on {node} has stopped at instruction {count}. Its next input should be {what}, which the ',
-    "guest on {primary} got at instruction {at}. Check that {primary} resends every log entry until it's ",
-    'acknowledged, and that {node} keeps replaying.',
+    'The guest on {node} has stopped at instruction {count}. Its next input should be {what}, which the guest ',
+    'on {primary} got at instruction {at}.',
   ],
   'a completion': 'the completion of disk request {id}',
   'an input: packet': 'the packet {value}',
@@ -342,7 +327,7 @@ const ENGLISH = {
   'guest traffic':
     'During these requests, the guest received {inputs} bytes of input and sent {outputs} bytes in packets.',
   'outputs in the log':
-    "{traffic} The backup's guest produces the same packets, so check that the log doesn't contain them (§2.1).",
+    "{traffic} The backup's guest produces the same packets, so the log doesn't need them (§2.1).",
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/too much buffered data/packets off the card that the guest did not have': [
     'The primary took {value} packets from its network card without delivering them to the guest, but ',

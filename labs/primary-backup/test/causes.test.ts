@@ -2,10 +2,10 @@ import type { DiskRequest, Input } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { sentTwice, whyNeverSent } from '../judges/departures.ts';
 import { GenuineInputs } from '../judges/genuine-inputs.ts';
-import { otherState, rejectedInputs, skippedInput, whyBehind, wrongInput } from '../judges/missing-input.ts';
+import { otherState, rejectedInputs, skippedInput, whyBehind, wrongInput } from '../explain/missing-input.ts';
 import { MachineRecord } from '../judges/record.ts';
 import { SharedDisk } from '../judges/shared-disk.ts';
-import { describeRestores } from '../src/unfinished.ts';
+import { describeRestores } from '../explain/unfinished.ts';
 
 const machineOn = (node: string): MachineRecord =>
   new MachineRecord(`${node}.1`, { kind: 'machine-on', guest: 'disk', maxLag: 1 });

@@ -3,7 +3,7 @@ import { findPart, StoreRun, type Applied, type FailedRun } from '@lockstep/test
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
 import { topologyOf, type Group } from '../src/settings.ts';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 
 /** A log entry that contains a configuration. */
 export interface Logged {

@@ -10,7 +10,7 @@ import {
 import type { FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { ShardSeen, Told } from '../src/seen.ts';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
 
 /** Says where a wrong answer of the controller came from. */

@@ -11,7 +11,7 @@ import {
 import type { Anomaly, Finding, Operation, Replied } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 import { describeSkip, ownerName, type ShardRun } from './configurations.ts';
 import { describeShardLog, entriesAbout, isAbout } from './shard-log.ts';
 

@@ -9,7 +9,7 @@ import {
 } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 import { configurationIn, ownerName, type ShardRun } from './configurations.ts';
 
 /** How many entries of one log a report lists. */

@@ -15,7 +15,7 @@ import {
 import type { Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 import { configurationIn, describeSkip, ownerName, type ShardRun } from './configurations.ts';
 import { describeShardLog, isAbout } from './shard-log.ts';
 import { describeLastTransaction } from './transactions.ts';

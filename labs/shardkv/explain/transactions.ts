@@ -16,7 +16,7 @@ import {
 } from '@lockstep/test-harness/explain';
 import type { Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
-import { say } from '../src/words.ts';
+import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
 import { describeShardLog } from './shard-log.ts';
 
@@ -52,23 +52,19 @@ export function* explainTransaction(
     )
       addTo(kinds, `${call.method} ${fingerprint(call.value)}`, call);
   }
-  const parts = [...kinds.values()]
-    .slice(-4)
-    .flatMap((same) =>
-      same
-        .slice(0, 1)
-        .map(({ node, method, value: request, atMs }) =>
-          say('from a time', {
-            at: formatMs(atMs),
-            call: say('keeps calling', {
-              node,
-              method,
-              request: outline(request, 110),
-              outcomes: describeOutcomes(same),
-            }),
-          }),
-        ),
-    );
+  const parts = [...kinds.values()].slice(-4).flatMap((same) =>
+    same.slice(0, 1).map(({ node, method, value: request, atMs }) =>
+      say('from a time', {
+        at: formatMs(atMs),
+        call: say('keeps calling', {
+          node,
+          method,
+          request: outline(request, 110),
+          outcomes: describeOutcomes(same),
+        }),
+      }),
+    ),
+  );
   yield* paragraph(parts.length === 0 ? [] : [say('transaction calls', { id: group.id, parts })]);
   for (const servers of new Set([group.servers, store.groupOf(first?.node ?? '')])) {
     const node = store.leaderOf(servers, untilMs)?.node ?? '';

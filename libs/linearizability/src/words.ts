@@ -78,14 +78,12 @@ const ENGLISH = {
   // Versions of two keys that never existed together.
   'torn read': [
     'A read saw only part of a transaction: it got the new value of {one}, but an older value of {other}. The read ',
-    'was {witness}. The transaction was {write}. Check that each reader keeps its keys locked until it has read ',
-    'them all.',
+    'was {witness}. The transaction was {write}.',
   ],
   skew: [
     'A transaction read {one} and {other} in a state that never existed. The transaction was {witness}. It saw ',
     '{write}, but missed {next}, which had returned before that write started. So {one} changed while the ',
-    'transaction was running. Check that writes wait for read locks, and that a retry never reuses the reads of an ',
-    'aborted attempt.',
+    'transaction was running.',
   ],
   // More versions than writes.
   surplus: joined(
@@ -115,7 +113,7 @@ const ENGLISH = {
   // One version from two writes.
   'same version': [
     'Two writes to {key} both returned version {version}, but each write must create a new version. The writes were ',
-    '{first} and {second}. If one of them was retried, check that the retry gets the result of the first execution.',
+    '{first} and {second}.',
   ],
 } as const;
 

@@ -218,7 +218,6 @@ export function boundBalance({ cluster: { world, servers }, copies }: Stage, key
   world.bound('fullest disk, by the mean of all', Math.round(share * 100) / 100, {
     atMost: FULLEST_SHARE_AT_SCALE,
     of: 'disk',
-    why: say('spread the keys', {}),
   });
 }
 
@@ -235,7 +234,7 @@ export function boundRemaining(
   const isAlone = cluster.world.servers.length === 1;
   const hints = [
     ...(isAlone ? [say('only one server', {})] : []),
-    ...(isAlone || step.traffic === 'none' ? [] : [say('reads during cleanup', {})]),
+
     ...(fullest < markerBytes ? [say('unknown keys', {})] : []),
   ];
   boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining), hints);

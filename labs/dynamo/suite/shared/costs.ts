@@ -75,7 +75,6 @@ export function boundShares(cluster: Cluster): void {
   cluster.world.bound('fullest disk, by the mean of all', round(share), {
     atMost: FULLEST_SHARE,
     of: 'disk',
-    why: say('spread the keys', {}),
   });
 }
 

@@ -1,5 +1,4 @@
 import { OutcomeUnknown } from '@lockstep/api';
-import type { Sentence } from '@lockstep/sentences';
 import type { KvClerk, NodeId } from '@lockstep/api';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';

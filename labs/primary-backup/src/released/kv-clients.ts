@@ -1,5 +1,5 @@
 import type { ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
-import type { Cause } from '../causes.ts';
+import type { Cause } from '../../explain/causes.ts';
 import { KvClients as CurrentClients } from '../kv-clients.ts';
 import type { Switch } from '../switch.ts';
 import { say } from '../words.ts';

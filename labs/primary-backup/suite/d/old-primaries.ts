@@ -2,7 +2,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { MAX_WAITING_PACKETS } from '../../src/numbers.ts';
-import { whyNoAnswer } from '../../src/unfinished.ts';
+import { whyNoAnswer } from '../../explain/unfinished.ts';
 import { broken } from '../../src/words.ts';
 import { REDUNDANT_MS } from '../shared/limits.ts';
 import { failOver, REPAIR_MS } from '../shared/redundancy.ts';

@@ -7,7 +7,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import type { MachineBoundary } from '../../src/machine.ts';
 import { INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
 import { firstBackup } from '../../src/settings.ts';
-import { unfinishedWork } from '../../src/unfinished.ts';
+import { unfinishedWork } from '../../explain/unfinished.ts';
 import { broken, say } from '../../src/words.ts';
 import { FAILOVER_MS, GONE_MS } from '../shared/limits.ts';
 import { LIFETIME_MS, SMALL, WORKLOADS } from './requests.ts';

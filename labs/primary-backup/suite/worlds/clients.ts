@@ -1,7 +1,7 @@
 import type { Cluster } from '../../src/cluster.ts';
 import { NoAnswer } from '../../src/kv-clients.ts';
 import { INSTRUCTIONS_PER_MS, MAX_WAITING_PACKETS } from '../../src/numbers.ts';
-import { whyNoAnswer } from '../../src/unfinished.ts';
+import { whyNoAnswer } from '../../explain/unfinished.ts';
 import { broken } from '../../src/words.ts';
 
 /** How long a client of the gauge guest waits before it resends its packet, in ms. */

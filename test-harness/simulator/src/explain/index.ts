@@ -51,3 +51,4 @@ export { stalledCalls } from './stalls.ts';
 export { measurementOf } from './traffic.ts';
 export { contains, fieldsOf, quote, shapeOf } from './values.ts';
 export * from './store/index.ts';
+export { detailOf } from '../trace/detail.ts';

@@ -4,7 +4,6 @@ import { compose, labrpc, slowLinks } from '@lockstep/test-harness/faults';
 import type { Client } from '../../../src/client.ts';
 import type { Locker } from '../../../src/locker.ts';
 import { STORE_SCOPE } from '../../../src/scopes.ts';
-import { say } from '../../../src/words.ts';
 import { POLLS_PER_SECOND, SEQUENCE_MS } from '../../shared/limits.ts';
 import { inParallel, QUIET_MS } from '../stage.ts';
 import type { Faults, Stage, Step } from '../stage.ts';
@@ -107,13 +106,14 @@ class Doubts {
   isPrompt = false;
   readonly #late: (() => Promise<unknown>)[] = [];
 
-  constructor(clerk: KvClerk, progressed: () => void) {
+  constructor(clerk: KvClerk, progressed: () => void, onDoubt: () => void) {
     const doubt = async <T>(write: () => Promise<T>): Promise<T> => {
       if (this.left === 0) return write();
       this.left--;
       progressed();
       if (this.isPrompt) await write();
       else this.#late.push(write);
+      onDoubt();
       throw new OutcomeUnknown('nobody knows what became of this write');
     };
     this.clerk = {
@@ -140,7 +140,7 @@ class Doubts {
 async function compete(stage: Stage, name: string, turns: number, streak: number): Promise<void> {
   const holdMs = turns > 20 ? 0.3 : 30;
   await takeTurns(stage, `${turns} turns with a lock`, async (machine, place, acquired) => {
-    const doubts = new Doubts(stage.clerk(machine), acquired);
+    const doubts = new Doubts(stage.clerk(machine), acquired, () => machine.doubted(name));
     const lock = machine.makeLock(doubts.clerk, name);
     // The second client takes the lock only a few times, spread over the first client's run.
     for (let turn = 0; turn < (place === 0 ? turns : Math.min(turns, 12)); turn++) {

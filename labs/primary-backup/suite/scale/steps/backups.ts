@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Violation } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../../src/cluster.ts';
-import { describeSpares } from '../../../src/unfinished.ts';
+import { describeSpares } from '../../../explain/unfinished.ts';
 import { broken } from '../../../src/words.ts';
 import { CATCH_UP_MS, CONFIRMED_MS, PER_SERVER_MS } from '../../shared/limits.ts';
 import { REPAIR_MS } from '../../shared/redundancy.ts';

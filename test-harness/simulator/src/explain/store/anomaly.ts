@@ -8,6 +8,8 @@ export interface Anomaly {
   readonly operation: Operation;
   readonly mismatch?: Mismatch;
   readonly repeated?: Operation | undefined;
+  /** True if a read proves that the repeated write took effect only once. */
+  readonly isOnce?: boolean;
   readonly missed?: Operation | undefined;
 }
 
@@ -36,7 +38,10 @@ export function findAnomaly(store: StoreRun): Anomaly | undefined {
         (write) => entry?.value !== '' && valueOf(write, key) === entry?.value,
       );
       if (source?.output === false && twin === undefined) return { key, operation: source, repeated: source };
-      const repeated = writes.find((write) => isTwiceIn(write, entry));
+      const twice = writes.filter((write) => isTwiceIn(write, entry));
+      const repeated =
+        twice.find((write) => valueOf(write, key) === store.run.violation.phrase?.values['token']) ??
+        twice[0];
       const missed =
         repeated === undefined
           ? (missedBy(operation, key, writes) ?? uncounted(operation, key, writes))
@@ -75,16 +80,18 @@ function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
         .filter(({ called }) => called.atMs >= endMs)
         .map((one) => entryOf(one, key))
         .find(Boolean);
-    // An append that a read shows only once is innocent, however often it is in the log.
-    const isCleared = ({ input }: Operation): boolean =>
-      input.op === 'append' && later?.value.includes(input.value) === true;
-    const suspects = copied.filter(
-      (write) => write === operation || (!isCleared(write) && write.input.op !== 'put-if'),
-    );
-    return {
-      ...found,
-      repeated: [...copied, ...writes].find((write) => isTwiceIn(write, later)) ?? suspects[0],
-    };
+    const isBack = (write: Operation): boolean =>
+      entry?.value.startsWith(valueOf(write, key)) === true && !state.value.includes(valueOf(write, key));
+    const proven =
+      [...copied, ...writes].find((write) => isTwiceIn(write, later)) ??
+      copied.find((write) => write === operation || isBack(write));
+    // Otherwise we name a duplicate only if no other has come since the last correct version.
+    const checkedMs =
+      writes.findLast((write) => typeof write.output === 'number' && (write.returned?.atMs ?? endMs) < endMs)
+        ?.called.atMs ?? 0;
+    const [only, rival] = copied.filter((write) => lastCopyMs(write) >= checkedMs);
+    const isOnce = proven?.input.op === 'append' && later?.value.split(proven.input.value).length === 2;
+    return { ...found, repeated: proven ?? (rival === undefined ? only : undefined), isOnce };
   }
   const made = statesSince(state, 0)
     .filter(({ result, write }) => typeof result === 'number' && write !== operation)

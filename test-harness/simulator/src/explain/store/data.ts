@@ -1,6 +1,7 @@
 /* Students design their own messages, commands and snapshots. These functions search such data by value. */
 import { cut } from '../../trace/bounded.ts';
 import { detailOf } from '../../trace/detail.ts';
+import { OMITTED } from '../../trace/record.ts';
 
 /** How many characters of a value a sentence quotes. */
 const QUOTED = 170;
@@ -100,14 +101,25 @@ export function fingerprint(data: unknown): string {
   return `[${(data.every(isNested) ? items.sort() : items).join()}]`;
 }
 
-/** Returns the path to the first place where two values differ. */
-export function firstDifference(one: unknown, other: unknown): Part['path'] | undefined {
-  if (fingerprint(one) === fingerprint(other)) return undefined;
-  const [own, theirs] = [new Map(membersOf(one)), new Map(membersOf(other))];
-  if (own.size === 0 || theirs.size === 0 || (Array.isArray(one) && own.size !== theirs.size)) return [];
-  for (const step of new Set([...own.keys(), ...theirs.keys()])) {
-    const rest = firstDifference(own.get(step), theirs.get(step));
-    if (rest !== undefined) return [step, ...rest];
+/** Returns one difference for each field in which two values differ. */
+export function differences(
+  one: unknown,
+  other: unknown,
+): { path: Part['path']; one: unknown; other: unknown }[] {
+  if (fingerprint(one) === fingerprint(other)) return [];
+  if (!isNested(one) || !isNested(other)) return [{ path: [], one, other }];
+  if (Array.isArray(one) && Array.isArray(other) && one.length !== other.length) {
+    const onlyIn = (items: unknown[], others: unknown[]): unknown[] => {
+      const prints = new Set(others.map(fingerprint));
+      const own = items.filter((item) => !prints.has(fingerprint(item))).slice(0, 1);
+      return own.length < items.length ? [...own, OMITTED] : own;
+    };
+    return [{ path: [], one: onlyIn(one, other), other: onlyIn(other, one) }];
   }
-  return [];
+  const [own, theirs] = [new Map(membersOf(one)), new Map(membersOf(other))];
+  return [...new Set([...own.keys(), ...theirs.keys()])].flatMap((step) =>
+    differences(own.get(step), theirs.get(step))
+      .slice(0, 1)
+      .map((found) => ({ ...found, path: [step, ...found.path] })),
+  );
 }

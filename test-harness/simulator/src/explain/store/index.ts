@@ -6,7 +6,6 @@ export {
   describePending,
   describeSession,
   nameOf,
-  paragraph,
   pendingOperations,
   recentMs,
 } from './requests.ts';

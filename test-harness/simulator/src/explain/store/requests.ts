@@ -1,23 +1,16 @@
 /* Describes operations, and the requests that were sent for them. */
 import { transactions } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
-import type { Finding } from '../../suite/explainer.ts';
+import type { Stall } from '../../suite/verdict.ts';
+import { IN_FLIGHT_MS } from '../calls.ts';
+import { leadOf } from '../facts.ts';
 import { formatMs } from '../../text/index.ts';
 import { cut } from '../../trace/bounded.ts';
-import type { Sent, Stamp } from '../../trace/record.ts';
+import type { Sent } from '../../trace/record.ts';
+import { shapeOf } from '../values.ts';
 import { findText, hasString, leavesOf, outline, partAt, showPath } from './data.ts';
 import { addTo, keysOf, seenIn, writesOf, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
-
-/** Joins sentences into one finding, or none if there are no sentences. */
-export function paragraph(
-  parts: readonly Sentence[],
-  events: readonly (Stamp | undefined)[] = [],
-): Finding[] {
-  return parts.length === 0
-    ? []
-    : [{ sentence: say('sentences', { parts }), events: events.filter((one) => one !== undefined) }];
-}
 
 /** Names an operation and its clerk. */
 export function nameOf({ clerk, input }: Operation): Sentence {
@@ -39,7 +32,14 @@ export function describeOutcomes(calls: readonly Sent[]): Sentence[] {
     });
   };
   const alike = new Map<string, Sent[]>();
-  for (const call of calls.toReversed()) addTo(alike, String(outcomeOf(call)), call);
+  // The latest calls may simply be in flight.
+  const lastMs = calls.at(-1)?.atMs ?? 0;
+  const isLong = lastMs - (calls[0]?.atMs ?? 0) > 2 * IN_FLIGHT_MS;
+  const settled = calls.filter(
+    ({ atMs, returned }) => !isLong || returned !== undefined || atMs < lastMs - IN_FLIGHT_MS,
+  );
+  for (const call of settled.toReversed())
+    addTo(alike, `${outcomeOf(call).id} ${shapeOf(call.reply?.value)}`, call);
   return [...alike.values()].slice(0, 4).flatMap((same) => {
     const nodes = [...new Set(same.map(({ to }) => to))].sort();
     return same
@@ -183,22 +183,14 @@ function describeStuckHandler(store: StoreRun, calls: readonly Sent[]): Sentence
 }
 
 /** Returns the start of the second half of the wait that timed out. By then, the effects of earlier faults have passed. */
-export function recentMs({
-  run: {
-    violation: { lead },
-    endMs,
-  },
-}: StoreRun): number {
-  return ((lead?.kind === 'stall' ? lead.sinceMs : 0) + endMs) / 2;
+export function recentMs({ run }: StoreRun): number {
+  return ((leadOf<Stall>(run, 'stall')?.sinceMs ?? 0) + run.endMs) / 2;
 }
 
 /** Returns the unanswered operations of the clients that the test was waiting for, oldest first. */
 export function pendingOperations(store: StoreRun): Operation[] {
-  const {
-    violation: { lead },
-    endMs,
-  } = store.run;
-  if (lead?.kind !== 'stall') return [];
+  const [lead, { endMs }] = [leadOf<Stall>(store.run, 'stall'), store.run];
+  if (lead === undefined) return [];
   const boots = new Map(lead.waiting?.map((node) => [node, store.sinceBoot({ node, atMs: endMs })[0]?.atMs]));
   return store.operations.filter(
     ({ called, returned }) =>

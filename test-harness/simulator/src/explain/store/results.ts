@@ -3,17 +3,13 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Applied, Received, Replied } from '../../trace/record.ts';
+import { factsOf } from '../facts.ts';
+import { paragraph } from '../paragraph.ts';
+import { contains } from '../values.ts';
 import { namedOperations, valueOf, type Anomaly } from './anomaly.ts';
 import { findText, hasString, outline } from './data.ts';
 import type { Mismatch } from './replay.ts';
-import {
-  describeLookalike,
-  describeOutcomes,
-  describeRetries,
-  describeSession,
-  nameOf,
-  paragraph,
-} from './requests.ts';
+import { describeLookalike, describeOutcomes, describeRetries, describeSession, nameOf } from './requests.ts';
 import { describeAnswer, describeRestore, lastApplied, restoresOf } from './servers.ts';
 import { seenIn, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
@@ -22,13 +18,20 @@ import { say } from './words.ts';
 export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Finding> {
   const { key, operation, mismatch, repeated, missed } = anomaly;
   const answer = store.answerAt(operation.returned);
+  // A judge's violation already says that a result is wrong, but a timeout or an exception doesn't.
+  const isHidden = store.run.violation.kind !== 'safety' || factsOf(store.run, 'threw').length > 0;
+  const at = answer ?? operation.returned;
   const source = repeated !== undefined && answer !== undefined ? [] : describeSource(store, operation);
   yield* paragraph(
     [...(mismatch === undefined ? [] : [describeMismatch(store, mismatch)]), ...source],
     [answer, operation.returned],
+    isHidden && mismatch !== undefined && at !== undefined ? { title: 'wrong result', at } : undefined,
   );
   if (repeated !== undefined) {
-    yield* paragraph(describeRepeated(store, repeated, anomaly), repeated.copies.slice(0, 2));
+    yield* paragraph(
+      [...describeRepeated(store, repeated, anomaly), anomaly.isOnce === true && say('only once', {})],
+      repeated.copies.slice(0, 2),
+    );
     return;
   }
   if (answer === undefined) return;
@@ -49,10 +52,19 @@ function hasLeftNoTrace({ operations }: StoreRun, write: Operation, key: string)
 
 /** Says where the last result that a violation names came from. Use it if there is no {@link Anomaly}. */
 export function explainNamed(store: StoreRun): Finding[] {
-  const last = namedOperations(store)
+  const {
+    violation: { node = '', phrase },
+    endMs,
+  } = store.run;
+  const answer = store.answerAt({ node, atMs: endMs });
+  if (answer !== undefined) return paragraph(describeAnswer(store, answer));
+  const own = store.operations.filter(
+    ({ returned }) => returned !== undefined && returned.node === phrase?.values['client'],
+  );
+  const last = [...namedOperations(store), ...own]
     .sort((a, b) => (a.returned?.atMs ?? 0) - (b.returned?.atMs ?? 0))
     .at(-1);
-  return last === undefined ? [] : paragraph(describeSource(store, last));
+  return last === undefined ? [] : paragraph(describeSource(store, last), [last.returned]);
 }
 
 function describeSource(store: StoreRun, operation: Operation): Sentence[] {
@@ -62,7 +74,7 @@ function describeSource(store: StoreRun, operation: Operation): Sentence[] {
   return outcomes.length === 0 ? [] : [say('no answer', { operation: nameOf(operation), outcomes })];
 }
 
-function describeMismatch({ isAlone }: StoreRun, { operation, expected }: Mismatch): Sentence {
+function describeMismatch({ isAlone }: StoreRun, { key, operation, expected }: Mismatch): Sentence {
   const show = (result: Operation['output']): Sentence => {
     if (typeof result === 'number') return say('version', { version: result });
     return typeof result === 'object' && 'value' in result
@@ -75,6 +87,7 @@ function describeMismatch({ isAlone }: StoreRun, { operation, expected }: Mismat
       ? say(isAlone ? 'not received' : 'not in the log', {})
       : say(isAlone ? 'by arrival' : 'by the log', { results });
   return say('first wrong', {
+    key: outline(key),
     operation: nameOf(operation),
     result: show(operation.output),
     at: formatMs(operation.returned?.atMs ?? 0),
@@ -100,7 +113,13 @@ function describeCopies(
   });
   if (copies.length === 0) return [];
   const id = copies[0]?.kind === 'applied' ? 'logged' : 'delivered';
-  return [say(copies.length === 1 ? `${id} once` : id, { operation, count: copies.length, places })];
+  return [
+    say(copies.length === 1 ? `${id} once` : id, {
+      operation,
+      count: copies.length,
+      places: copies.length > 4 ? [places.slice(0, 2), '…', places.slice(2)] : places,
+    }),
+  ];
 }
 
 function describeRepeated(store: StoreRun, write: Operation, { key, operation }: Anomaly): Sentence[] {
@@ -166,7 +185,8 @@ function describeMissed(store: StoreRun, write: Operation, key: string, answer: 
   const value = valueOf(write, key);
   const has = (data: unknown): boolean =>
     value === '' ? hasString(data, key) : findText(data, value) !== undefined;
-  const snapshot = covering.find(({ seen }) => !has(seen.data)) ?? covering.at(-1);
+  // Later snapshots may be the server's own, and then they only repeat its mistake.
+  const [snapshot] = covering;
   if (snapshot === undefined)
     return [
       ...parts,

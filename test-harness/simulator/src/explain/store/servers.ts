@@ -2,7 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../../text/index.ts';
 import type { Applied, Replied, Stamp } from '../../trace/record.ts';
-import { firstDifference, outline, partAt, showPath } from './data.ts';
+import { differences, outline, showPath } from './data.ts';
 import { seenIn, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
@@ -27,6 +27,8 @@ function describeRole(store: StoreRun, answer: Replied): Sentence[] {
   const { node, atMs } = answer;
   const own = seenIn(store.sinceBoot(answer), 'status').at(-1)?.seen;
   if (own === undefined) return [];
+  // A leader that steps down may still answer the requests that it had accepted.
+  if (seenIn(store.sinceBoot(answer), 'started').some((one) => one.atMs === answer.received.atMs)) return [];
   if (!own.isLeader) return [say('not the leader', { node })];
   const leader = store.leaderOf(store.groupOf(node), atMs);
   if (leader === undefined || leader.node === node) return [];
@@ -102,8 +104,8 @@ export function describeDivergence(store: StoreRun): Sentence[] {
     const id = `${store.groupOf(second.node).join()} ${index}`;
     const first = known.get(id) ?? second;
     known.set(id, first);
-    const path = first === second ? undefined : firstDifference(first.seen.data, second.seen.data);
-    if (path === undefined) continue;
+    const found = first === second ? [] : differences(first.seen.data, second.seen.data);
+    if (found.length === 0) continue;
     const sides = [first, second].map((snapshot) => {
       const facts = store.sinceBoot(snapshot);
       const restored = seenIn(facts, 'snapshot restored').at(-1)?.seen.index;
@@ -112,9 +114,20 @@ export function describeDivergence(store: StoreRun): Sentence[] {
         say(hasLed ? 'has led' : 'has not led', {}),
         ...(restored === undefined ? [] : [say('has restored', { index: restored })]),
       ];
-      return say('side', { node: snapshot.node, data: outline(partAt(snapshot.seen.data, path), 110), past });
+      return say('side', { node: snapshot.node, past });
     });
-    return [say('diverged', { index, at: formatMs(second.atMs), path: showPath(path), sides })];
+    const parts = found
+      .slice(0, 3)
+      .map(({ path, one, other }) =>
+        say('difference', {
+          path: showPath(path),
+          one: outline(one, 90),
+          other: outline(other, 90),
+          first: first.node,
+          second: second.node,
+        }),
+      );
+    return [say('diverged', { index, at: formatMs(second.atMs), parts, sides })];
   }
   return [];
 }

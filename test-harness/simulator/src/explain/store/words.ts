@@ -2,10 +2,9 @@ import { sentences } from '@lockstep/sentences';
 
 /** The sentences that explain the failure of a key/value store. */
 export const STORE = sentences('store', {
-  sentences: '{parts }',
   operation: "{clerk}'s {call}",
   // The replay.
-  'first wrong': 'The first wrong result for this key came at {at}: {operation} returned {result}. {due}',
+  'first wrong': 'The first wrong result for {key} came at {at}: {operation} returned {result}. {due}',
   'by the log': 'Applying each write once, in log order, gives {results or }.',
   'by arrival': 'Applying each write once, in order of arrival, gives {results or }.',
   'not in the log': 'No server had applied an entry with that value.',
@@ -44,6 +43,7 @@ export const STORE = sentences('store', {
   'same retry': 'The clerk retried with the same request: {request}.',
   'changed retry': 'The clerk first sent {request}, and its retry changed {changes, }.',
   change: '{field} from {before} to {after}',
+  'only once': "A later read contains that value only once, so the write itself wasn't repeated.",
   'late copy': 'The last copy came after the operation had returned, at {at}.',
   'both in flight': '{node} passed the last copy to start() before it had applied the first.',
   'same ids': [
@@ -64,8 +64,9 @@ export const STORE = sentences('store', {
   'no session': "The request's {field}, {id}, appears nowhere in that data.",
   session: "For the request's {field}, that data has {data} at {path}.",
   diverged:
-    'The same log led to different states. In the snapshots for index {index} ({at}), {path} is {sides, but }.',
-  side: '{data} on {node} (which {past and })',
+    'The same log led to different states. The snapshots for index {index} ({at}) differ: {parts; }. {sides }',
+  difference: '{path} is {one} on {first}, but {other} on {second}',
+  side: '{node} {past and }.',
   'has led': 'had been the leader',
   'has not led': 'had only been a follower since it booted',
   'has restored': 'had restored a snapshot up to index {index}',

@@ -19,38 +19,28 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '有的副本可能还没有收到它，但任何一组达到法定人数的副本中都至少有一个副本已经收到，所以两次读取都必须反映这次写入。',
   ],
   'counter/wrong': '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。',
-  'counted twice or lost': '请检查是否有增量被两台服务器重复计入，或者两台服务器的更新互相覆盖了。',
-  'subtotals missing':
-    '去掉在 {nodes、} 上做的增量，正好得到这个结果。请检查读取时是否累加了所有服务器的小计，包括已停机和已退出集群的服务器。',
-  'large amounts': '有些增量超出了 32 位的范围，请检查代码是否用了位运算或整数数组。',
-  'off by 32 bits': '误差是 2³² 的整数倍，可能是某个小计溢出了。请检查代码是否用了位运算或整数数组。',
+  'subtotals missing': '这个结果正好少了在 {nodes, } 上所做的增量。',
+  'large amounts': '有些增量超出了 32 位。',
+  'off by 32 bits': '误差是 2³² 的整数倍。',
   'set/foreign': '{node} 上的集合 {key} 包含 "{member}"，但这个元素不应存在。',
   'never inserted': '从来没有客户端插入过这个元素。',
   'erased after all inserts': '客户端在 {node} 上删除了这个元素，而 {node} 当时已经知道它的每一次插入。',
-  'other erases': '客户端删除的都是其他元素，请检查删除是否只撤销了对应元素的插入。',
-  'assigned later':
-    '旧值是在 {first} 上赋的，之后客户端在 {second} 上赋了 "{value}"。赋值必须取代这台服务器见过的所有值，与时钟和服务器名称无关。',
-  'large value': '这个值长 {length} 个字符，请检查代码是否限制了消息或写入的大小。',
-  'long wait': '这个请求已经等了 {seconds} s。请确保请求在达到法定人数之前不会放弃等待。',
-  'use stand-ins': '键所属的服务器没有响应时，必须请其他服务器代存。逐个等它们超时是来不及的。',
+  'other erases': '客户端只删除过其他成员。',
+  'assigned later': '客户端先在 {first} 上赋了旧值，之后在 {second} 上赋值为“{value}”。',
+  'large value': '该值长 {length} 个字符。',
+  'long wait': '该请求已等待 {seconds} s。',
+  'use stand-ins': '任何服务器都可以代替键本来的服务器，并计入法定人数。',
   'membership changes': '最近几次成员变更是：{parts；}。',
-  'change not stored':
-    '{call} 是最新的一次变更，但 {node} 没有写磁盘就返回了。请检查服务器如何比较两次变更的编号，以及是否保存了编号较大的那次变更。',
+  'change not stored': '{call} 是编号最大的变更，但 {node} 没有写盘就返回了。',
   'membership call': 'setMembers([{members, }], {change})',
   'few members at first': '集群起初的成员数（{count}）少于副本数，后来才扩容。',
   'no resurrection/outdated':
     '{node} 读 {key} 仍然返回 {value}。已确认的写入 {successor} 取代了这个值，但 {node} 上没有这次写入。',
   'membership change': '{node} 上的 setMembers([{members, }], {change})',
-  'only one server':
-    '这个集群只有一台服务器，请检查没有其他服务器时是否也会执行清理，以及读取是否推迟了清理。',
-  'reads during cleanup': '常见原因：某台服务器始终不知道其他服务器都已收到墓碑，或者读取推迟了清理。',
+  'only one server': '这个集群只有一台服务器。',
   'unknown keys': '名字里带 "unknown" 的键从未写入过，只被删除过。它们同样不能留下痕迹。',
-  'spread the keys': '请检查每台服务器在环上是否有很多个位置，以及哈希函数能否把相似的键均匀打散。',
   sentences: '{parts}',
-  'announced to one server': [
-    '常见原因有两个。一是测试只向 {node} 通知了成员变更，如果它没有转告其他服务器，键就会被反复传来传去。',
-    '二是放置算法迁移的键太多，比如用哈希值对服务器数量取模。使用一致性哈希时，键只会迁往新服务器。',
-  ],
+  'announced to one server': '测试只把变更通知了 {node}。只有新服务器接管的键才需要迁移。',
   'bound/too much traffic/bytes sent when a sixth server joins':
     '第六台服务器加入时，服务器发送了 {value} 字节。上限是 {limit}。',
   'bound/too much traffic/bytes sent during an outage':
@@ -67,15 +57,11 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'bound/too much stored data/bytes on disk for a counter, a register and a set':
     '一个计数器、一个寄存器和一个集合在一块磁盘上占用了 {value} 字节。上限是 {limit}。',
   'bound/too many disk writes/disk writes during reads':
-    '客户端只在读取，一台服务器却写了 {value} 次盘。上限是 {limit}。请确保读操作只在数据有变化时才写盘。',
+    '客户端只在读取时，某台服务器写盘 {value} 次，上限是 {limit}。',
   'bound/too many disk writes/disk writes during an outage':
     '部分服务器失联期间，一台空闲的服务器写了 {value} 次盘。上限是 {limit}。',
-  'copies on disk':
-    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。常见原因：服务器交还数据后仍保留副本，各服务器对键的归属看法不一，或者被取代的版本没有删除。',
-  'quiet during an outage': [
-    '总流量为 {all} 字节，其中只有 {servers} 之间的消息计入上限。这些服务器此时应当已经一致。',
-    '请检查它们是否在反复互发本应交给失联服务器的代存键或墓碑。',
-  ],
+  'copies on disk': '当前的值共 {size} 字节，每个值应存于 {copies} 台服务器。',
+  'quiet during an outage': '总流量为 {all} 字节，但只计算 {servers} 之间的消息。这些服务器此时应已同步。',
   range: '{least} 到 {most}',
   'set/lacking': '{node} 上的集合 {key} 缺少 "{member}"，但该元素插入之后没有再被删除过。',
   'register/empty': '{node} 上的寄存器 {key} 是空的，但客户端给它赋过值。',

@@ -50,12 +50,12 @@ export const HISTORY: Translation<typeof ENGLISH> = {
   'true condition':
     '有一次写入被拒绝了，但它自己的结果表明所有条件都成立：{key} 的版本正是所要求的 {required}。这个操作是 {operation}。',
   'torn read':
-    '有一次读取只看到了某个事务的一部分：它读到了 {one} 的新值，却读到了 {other} 的旧值。这次读取是 {witness}。这个事务是 {write}。请检查每个读者是否在读完所有键之前一直持有这些键的锁。',
+    '有一次读取只看到了某个事务的一部分：它读到了 {one} 的新值，却读到了 {other} 的旧值。这次读取是 {witness}。这个事务是 {write}。',
   'missed a transaction':
     '{sentence}那次写入是一个事务，可见要么提交始终没有在这个键上生效，要么这次操作没有等待提交。',
   skew: [
     '有一个事务读取了 {one} 和 {other}，但读到的两个值从未同时存在过。这个事务是 {witness}。它看到了 {write}，',
-    '却漏掉了在那次写入开始之前就已返回的 {next}。可见 {one} 在事务执行期间被修改了。请检查写入是否会等待读锁，以及重试时是否沿用了已中止的尝试读到的值。',
+    '却漏掉了在那次写入开始之前就已返回的 {next}。可见 {one} 在事务执行期间被修改了。',
   ],
   surplus:
     '有一个操作看到 {key} 的版本是 {version}，但此前客户端只发起过{writes}。这个操作是 {witness}。可见{excess}',
@@ -66,7 +66,7 @@ export const HISTORY: Translation<typeof ENGLISH> = {
   truncated:
     '一次读取得到了 {key} 的版本 {version}，但值的末尾缺失了：长度是 {count}，而不是 {total}。这次读取是 {witness}。对应的写入是 {write}。',
   'same version':
-    '对 {key} 的两次写入都返回了版本 {version}，但每次写入都应产生新的版本。这两次写入是 {first}和 {second}。如果其中一次重试过，请检查重试得到的是不是第一次执行的结果。',
+    '对 {key} 的两次写入都返回了版本 {version}，但每次写入都应产生新的版本。这两次写入是 {first}和 {second}。',
   'one write': ' 1 次写入',
   writes: ' {count} 次写入',
   'it twice': '那次写入生效了两次{doubt}。这次写入是 {writes}。',

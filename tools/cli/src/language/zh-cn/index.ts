@@ -38,6 +38,10 @@ import { RAFT } from './raft.ts';
 import { RUNNER } from './runner.ts';
 import { SHARDKV } from './shardkv.ts';
 import { STORE } from './store.ts';
+import { KV_EXPLAIN } from './kv-explain.ts';
+import { SHARDKV_EXPLAIN } from './shardkv-explain.ts';
+import { DYNAMO_EXPLAIN } from './dynamo-explain.ts';
+import { PRIMARY_BACKUP_EXPLAIN } from './primary-backup-explain.ts';
 import { TRACE } from './trace.ts';
 import { VOCABULARIES } from './vocabularies.ts';
 import { WORLD } from './world.ts';
@@ -57,6 +61,10 @@ const TABLES = {
   runner: RUNNER,
   shardkv: SHARDKV,
   store: STORE,
+  'kv-explain': KV_EXPLAIN,
+  'shardkv-explain': SHARDKV_EXPLAIN,
+  'dynamo-explain': DYNAMO_EXPLAIN,
+  'primary-backup-explain': PRIMARY_BACKUP_EXPLAIN,
   trace: TRACE,
   world: WORLD,
 };

@@ -46,19 +46,16 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '已有的键所在的文件和顺序都对。{why}',
   ],
   'keys missing': '它应有 {total} 个键，缺了 {count} 个，例如 {key}。',
-  'check the combiner':
-    '这个作业有 combiner。请检查键 {key} 的每个值（包括之前合并得到的结果）是否都交给了 combiner 或 reduce。',
+  'check the combiner': '这个作业有 combiner。',
   'output/repeated key': '{path} 里键 "{key}" 有 {count} 行，顺序执行只会写一行。{why}',
-  'shared file':
-    '正确的那一行出现了不止一次，多半是两次执行写入了同一个临时文件。每次执行都要用不同的文件名，协调者或 worker 重启之后也不例外。',
-  'not grouped':
-    '同一个键的所有值必须一次性交给 reduce。请检查每一段键值对是否都排好了序，以及相同的键是否跨所有段合并成了一组。',
+  'shared file': '文件中有正确的那一行，但出现了不止一次。',
+  'not grouped': '一个键的所有值必须在一次 reduce 调用中给出。',
   'own order': '这个应用程序提供了 compare 函数，排序和归并都必须使用它。',
   'output/unmapped': [
     '{path} 已经提交，但 {file} 的{where} "{record}" 从未传给 map。这样的记录共有 {count} 条。',
     '{why}',
   ],
-  'check the splits': '请检查输入分片的首行和末行是否正确，以及 reduce 是否在所有 map 任务完成之后才开始。',
+  'check the splits': '每一行属于其起始位置所在的分片，并且必须在 reduce 运行之前经过 map。',
   'skip one record':
     '同一文件中对 {record} 的 map 调用没有正常返回。跳过坏记录之后，仍须处理分片中的其余记录（§4.6）。',
   'reduce input/count': [
@@ -66,15 +63,11 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '{where}',
   ],
   'reduce attempts/futile': [
-    '从 {since} 起，协调者启动了 {count} 次 reduce 执行，其间却没有 worker 调用过 map 或 reduce。',
-    '请检查每次执行是否对每个 map 任务都恰好拿到一个位置，而且是最新的位置。如果那份输出已经丢失，',
-    '就必须重新运行该 map 任务（§3.3）。',
+    '从 {since} 起，协调者已启动 {count} 次 reduce 尝试，',
+    '其间没有任何 worker 调用过 map 或 reduce。',
   ],
-  'values lost': [
-    '有些键值对没有交给 reduce。请检查 map 任务是否上报了写出的每一段，',
-    '以及归并读到数据块或一段的末尾时是否继续读取同一个键的值。',
-  ],
-  'other partition': '另请检查所有 worker 是否把同一个键放进同一个分区。',
+  'values lost': 'map 输出的一些键值对没有到达 reduce。',
+  'other partition': '其他分区尚未全部提交，这些键值对可能在其中某个分区里。',
   sources: 'map 为这个键产生的值：{parts，}。',
   'values from': '{file} {count} 个',
   'maps not done':
@@ -83,8 +76,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '{node} 执行过 map 之后丢失了磁盘，此后没有任何 map 任务重做过，协调者却认为 {total} 个 map 任务都已完成。',
     '输出丢失的任务不能再算作已完成（§3.3）。',
   ],
-  'nothing ran twice':
-    '没有记录被 map 处理过两次，请检查是否有报告、reduce 任务或某段 map 输出被计算了两次。',
+  'nothing ran twice': '没有任何记录被 map 处理两次。',
   'ran twice': [
     '最先重复执行的 map 任务来自 {path}：{first} 在 {firstAt} 执行过，',
     '{second} 在 {secondAt} 又执行了一次。',
@@ -100,7 +92,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'output/key misplaced': '{path} 中出现了键 "{key}"，但这个键应当在 {home} 中。{why}',
   'own partition': '这个应用程序提供了 partition 函数，必须用它代替默认的分区函数（§4.1）。',
   'own partition, empty key': '这个键是空字符串。应用程序的 partition 函数同样适用于它（§4.1）。',
-  'default partition': '请对照契约检查默认的分区函数。它在每个 worker 上都必须给出相同的结果。',
+  'default partition': '这个作业使用默认的分区函数，契约为所有 worker 规定了该函数。',
   'default partition, bytes': '这个键含有非 ASCII 字符。默认的分区函数对 UTF-8 字节求哈希，而不是对字符。',
   'output/mixed': [
     '{file} 的第 {record} 条记录执行过两次 map，{path} 混用了两次的结果。',
@@ -108,24 +100,20 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   ],
   'output/key missing':
     '{path} 缺少键 {key} 的输出，其他文件里也没有。作业的 {lines} 行输出共缺 {lacking} 行。{why}',
-  'empty key': '从未对它调用过 reduce。空字符串也是合法的键，请查找 `if (key)` 之类的判断。',
+  'empty key': '从未对它调用 reduce。空字符串也是合法的键。',
   'never reduced': '从未对它调用过 reduce。',
   'store before reporting': 'map 任务必须先存好全部键值对，才能报告完成。',
-  'reduced, not written':
-    '已经对它调用过 reduce，请检查这次调用是否拿到了所有的值，以及它写出的每一行是否都在 rename 之前写入了文件。',
+  'reduced, not written': '已经对它调用过 reduce。',
   'output/nowhere': '{path} 缺少 "{line}"，其他输出里也没有。作业的 {lines} 行输出共缺 {lacking} 行。{why}',
   'hashes below 0': '缺少的恰好都是哈希值为负数的键。默认的分区函数会忽略哈希值的符号位。',
   'mapped from': '这个键是 map 处理 {files、} 时产生的。map 任务必须先存好全部键值对，才能报告完成。',
   nothing: '空',
   'whole records/foreign': '对 {path} 调用了 map，但它不是作业的输入',
   'whole records/cut': '传给 map 的 "{line}" 不是 {path} 中的一行{cause}',
-  'cut to nothing': '。worker 可能是从换行符开始读的，或者把文件末尾当成了一行。',
+  'cut to nothing': '。这段文本是空的。',
   'cut at the start': '。这只是某一行的后半段：如果分片从行中间开始，这一行属于前一个分片。',
   'cut at the end': '。这只是某一行的前半段：应当越过分片或数据块的末尾，一直读到行尾。',
-  'cut in the middle': [
-    '。这段文本有 {given} 个字符，是一个 {length} 个字符的行缺了中间一段。',
-    '请检查长行的各个数据块是如何拼接的。',
-  ],
+  'cut in the middle': '。这段文本有 {given} 个字符，它是一行 {length} 个字符的文本，中间少了一段。',
   'map calls beyond one for each record/again': [
     '{second} 在 {secondMs} ms 开始执行 {path} 的一个 map 任务，但 {first} 早在 {firstMs} ms 就开始执行该任务了。',
     '所有 worker 都没有故障，也没有变慢，却有 {count} 条记录被重复处理（§3.6）。',
@@ -136,18 +124,9 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'none crashed': '没有机器崩溃过。',
   'workers dropped': '在 {at}，协调者统计的存活 worker 数从 {from} 降到了 {to}。',
   'maps dropped': '在 {at}，协调者统计的已完成 map 任务数从 {from} 降到了 {to}。',
-  'check the timeout': [
-    '只有连续 {timeoutMs} ms（job.workerTimeoutMs）没有消息，worker 才算故障。',
-    '请检查协调者是否等了这么久，以及 worker 是否在这段时间内发送多条消息，退避期间也不例外。',
-  ],
-  'check the fetch': [
-    '输出其实还在磁盘上，所以可能是 reduce 任务放弃得太早。',
-    '在 {timeoutMs} ms（job.workerTimeoutMs）之内，它应当继续等待取数据的调用，失败了就重试。',
-  ],
-  'check the assignment': [
-    '协调者此前没有报告过丢失 worker 或任务。请检查重复的请求是否会再领到一个任务，备份任务是否只针对慢任务启动，',
-    '以及 worker 是否有 {timeoutMs} ms 的时间发送消息。',
-  ],
+  'check the timeout': 'worker 连续 {timeoutMs} ms（job.workerTimeoutMs）没有任何消息，才算失效。',
+  'check the fetch': '输出仍在磁盘上。只有持续 {timeoutMs} ms（job.workerTimeoutMs）都取不到，它才算丢失。',
+  'check the assignment': '协调者没有报告过 worker 或任务丢失。worker 有 {timeoutMs} ms 的时间发送消息。',
   held: [
     '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
     '缓冲区一达到 deps.memoryBytes（这里是 {memoryBytes}）就应该写盘。',
@@ -165,8 +144,10 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'no answer': '协调者没有在运行。',
   progress: '{phases；}；已知的 worker：{workers}。{stuck}',
   stuck: '{node} 在 {at} ms 对 "{of}" 调用了 {phase}。这次调用一直没有返回，也没有其他 worker 重做该任务。',
-  'idle workers':
-    '所有正在运行的 worker 在最近一次重启后都没有调用过 map 或 reduce。请检查 worker 无论重启多少次都仍能分到任务。本次作业期间：{parts；}。{recent}',
+  'idle workers': [
+    '运行中的 worker 自上次重启后都没有调用过 map 或 reduce。本次作业期间：{parts; }。',
+    '{recent}',
+  ],
   'recent restarts': '协调者最近一次启动以来的重启次数：{counts，}。',
   'restarts of': '{node} {count} 次',
   'last worked': '{node} 已重启 {count} 次，最后一次执行任务是在第 {next} 次重启之前（{at} ms）',
@@ -175,8 +156,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '{node} 在 {at} ms 对 "{of}" 调用了 {phase}，随后崩溃。没有其他 worker 重做这次调用。',
     'worker 长时间没有消息时，协调者必须重新分配它正在执行的任务（§3.3）。',
   ],
-  'nothing assigned':
-    '这些 worker 都在运行：{up、}，却没有任何任务在执行。请检查协调者为什么不把剩余的任务分给它们。',
+  'nothing assigned': '没有任务在运行，但这些 worker 是正常的：{up, }。',
   'keeps throwing': '最近 {count} 次对 {item} 调用 {phase} 都没有正常返回。{rule}',
   'must skip':
     '这个作业设置了 skipBadRecords，所以一条记录或一个键抛出两次异常后就应跳过，不论两次相隔多久（§4.6）。',
@@ -188,10 +168,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   ],
   'workers keep dropping':
     'map 任务不断重新开始。没有 worker 重启过，但协调者统计的存活 worker 数下降了 {count} 次。{check}',
-  'running in name only': [
-    '协调者认为有任务在运行，但从 {at} 起就没有 worker 调用过 map 或 reduce。如果分配任务的回复丢失了，',
-    '协调者必须重新分配该任务。也请检查是否有 worker 一直在等待。',
-  ],
+  'running in name only': '协调者认为有任务在运行，但从 {at} 起没有 worker 调用过 map 或 reduce。',
   'bad record':
     '{node} 在 {at} 第一次对 "{record}" 调用 map。只失败一次可能是机器的问题，所以应在第二次失败后跳过这条记录（§4.6）。',
   'two jobs': [
@@ -200,10 +177,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   ],
   'reduce repeats':
     'reduce 任务不断重新开始，却没有任何 map 任务重新执行过。如果 reduce 取不到某个 map 任务的输出，协调者必须重新执行该 map 任务（§3.3）。',
-  'reduce still repeats': [
-    'map 任务已经重做过，reduce 任务却不断重新开始，始终没有调用 reduce。',
-    '请检查每次新的执行是否都拿到了所有 map 输出的最新位置（§3.3）。',
-  ],
+  'reduce still repeats': 'map 任务已经重新运行，但 reduce 任务仍不断重来，始终没有调用 reduce。',
   phase: '{total} 个 {phase} 任务中 {done} 个已完成，{running} 个在运行（共执行 {attempts} 次）',
   'another contract': 'mapreduce.ts 导出的契约不对，这个实验要求 "{contract}"',
   'no function': 'mapreduce.ts 的默认导出里没有函数 {role}',

@@ -23,10 +23,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'deterministic replay/state': '在第 {at} 条指令处，{node} 的状态与主节点不同。{why}',
   'two inputs': '客户程序在主节点上得到的是{other}，在 {node} 上得到的却是{own}。',
   'injected early': '输入本身没错，但注入得太早。请先让虚拟机运行到条目记录的指令数，再注入。',
-  'injected twice':
-    '{node} 已经注入过同一个输入（第 {number} 个输入）。请检查它是否会忽略重复到达的日志条目。',
-  'from an old log':
-    '{former} 担任另一个纪元的主节点时得到过这个输入。请检查备节点是否只接受本纪元主节点的条目。',
+  'injected twice': '{node} 已经把同一个输入作为第 {number} 个输入注入过。',
+  'from an old log': '这个输入是 {former} 在另一个纪元担任主节点时得到的。',
   'ran past': [
     '{primary} 在 {time} 于第 {at} 条指令处注入了{what}，{node} 却没有注入它就越过了这条指令。',
     '备节点只能运行到日志条目齐全的位置。',
@@ -62,10 +60,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'bounded lag/ahead': '{node} 领先备节点 {ahead} 条指令，上限是 {limit}',
   'no packet twice/again': '{node} 重复发送了数据包 {number}。{why}',
   'first sent': '这个包在 {at} 已经发出过一次，其间没有发生故障转移。',
-  'made during the copy': [
-    '{node} 恢复的快照生成于 {saved}，客户程序在 {made} 才产生这个包，所以重放时还会再产生一次。',
-    '请检查副本是否只包含生成快照那一刻尚未发出的包。',
-  ],
+  'made during the copy':
+    '客户程序在 {made} 产生该数据包，晚于 {node} 所恢复的快照（{saved}），所以重放会再次产生它。',
   'no packet twice/late': [
     '{node} 不应重发数据包 {number}：在它接管服务的 {age} ms 之前，这个包就已经发出了。',
     '主节点必须告诉备节点哪些包已经发出，以便备节点丢弃它们。',
@@ -101,7 +97,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '{why}。{live} 在 {won} 赢得纪元，{gap} 后接管了服务地址，此时客户程序才执行到第 {count} 条指令',
   'most waiting': '{live} 上积压的包在 {at} 达到这个数量。达到上限后，应把其余的包留在网卡上。',
   'guest traffic': '在这些请求期间，客户程序收到了 {inputs} 字节的输入，发出了 {outputs} 字节的包。',
-  'outputs in the log': '{traffic}备节点的客户程序会产生同样的包，所以请检查日志里是否包含了这些包（§2.1）。',
+  'outputs in the log': '{traffic}备节点的客户程序会产生相同的数据包，所以日志不必包含它们（§2.1）。',
   'did not wait': [
     '{live} 凭虚拟机的副本接管了服务，而 {from} 发这个包时没有得到 {live} 的确认。',
     '要么 {from} 本应等待确认（§2.2），要么 {live} 还不是备节点，不应接管服务（§3.1）',
@@ -166,8 +162,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'disk requests/waits': '{server} 上的客户程序还在等待磁盘，所以没有响应。{fates }',
   'replay/behind': '主节点已运行到第 {primary} 条指令，半秒后备节点才到第 {backup} 条。{why}',
   'timers/key': [
-    '有个键本应在 {ttl} ms 后过期，但故障转移 {waited} ms 后仍然存在。客户程序在定时器触发时才删除它，',
-    '请检查新的主节点是否设置了客户程序的定时器（machine.timer）。',
+    '一个应在 {ttl} ms 后过期的键，在故障转移 {waited} ms 后仍然存在。',
+    '客户程序要等定时器（machine.timer）触发才会删除它。',
   ],
   'redundancy/not copied': '虚拟机一直没有复制到 {server}',
   'availability/stalled': '服务已经 {waited} ms 没有进展：{why}',
@@ -195,7 +191,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   ],
   'packets unsent': '{live} 还积压着客户程序的 {count} 个数据包。{fate}',
   'packets untaken':
-    '客户程序空闲，交换机上却还有 {count} 个数据包等着 {live} 取走。请检查它在什么条件下调用 network.receive。',
+    '{live} 的客户程序空闲，但它没有用 network.receive 从交换机取数据包（{count} 个在等待）。',
   'packets ungiven': '{live} 从网卡取出了 {count} 个数据包，却一直没有交给客户程序',
   'disk pending': '{live} 上的客户程序还在等待磁盘。{fates }',
   'guest stopped': '客户程序还有工作要做，{live} 却没有运行它。',
@@ -204,9 +200,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'redundancy/none': '候补节点已经可用了至少 {waited} ms，{live} 却仍然没有备节点。{why}',
   'nothing restored': '其他正在运行的服务器：{servers、}。这段时间里，它们都没有恢复过快照。',
   'waiting since': '{server} 在 {at} 启动，自报的角色是{role}。',
-  'copy hints': '可能的原因：{live} 不再询问某些服务器，候补节点拒绝了副本，或者复制超时。',
   'copied in vain': '{server} 在 {at} 恢复了快照（启动以来共恢复 {times} 次），之后却没有跟上主节点。',
-  'restored again': '其中 {repeats} 次恢复的快照与前一次相同。请检查重复的消息是否会让虚拟机回退到快照。',
+  'restored again': '其中 {repeats} 次恢复的快照与前一次相同。',
   'timers/late': '有个键本应在 {ttl} ms 后过期，但到期 {waited} ms 后仍然存在',
   'deterministic replay/skipped':
     '{node} 跳过了一个输入，在第 {at} 条指令处注入了后面的输入（{input}）。{why}',
@@ -218,9 +213,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   ],
   'not run further': '{node} 上的客户程序已得到此前的所有输入，但 {node} 没有让它继续运行。',
   'stopped before': [
-    '{node} 上的客户程序停在了第 {count} 条指令。它的下一个输入应当是{what}，',
-    '{primary} 上的客户程序在第 {at} 条指令处得到了这个输入。请检查 {primary} 是否一直重发未确认的日志条目，',
-    '以及 {node} 是否在继续重放。',
+    '{node} 上的客户程序停在第 {count} 条指令。它的下一个输入应是{what}，',
+    '{primary} 上的客户程序在第 {at} 条指令处得到了该输入。',
   ],
   'a completion': '磁盘请求 {id} 的完成通知',
   'an input: packet': '数据包 {value}',

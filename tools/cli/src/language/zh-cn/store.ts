@@ -3,9 +3,8 @@ import type { STORE as ENGLISH } from '../../../../../test-harness/simulator/src
 
 /** The sentences that explain the failure of a key/value store. */
 export const STORE: Translation<typeof ENGLISH> = {
-  sentences: '{parts}',
   operation: '{clerk} 的 {call}',
-  'first wrong': '这个键的第一个错误结果出现在 {at}：{operation} 返回了{result}。{due}',
+  'first wrong': '{key} 的第一个错误结果出现在 {at}：{operation} 返回了{result}。{due}',
   'by the log': '按日志顺序把每个写入应用一次，应得到{results 或}。',
   'by arrival': '按到达顺序把每个写入应用一次，应得到{results 或}。',
   'not in the log': '当时还没有服务器应用过含有该值的条目。',
@@ -39,6 +38,7 @@ export const STORE: Translation<typeof ENGLISH> = {
   'same retry': '客户端用相同的请求重试：{request}。',
   'changed retry': '客户端最初发送 {request}，重试时有变化：{changes, }。',
   change: '{field} 从 {before} 变为 {after}',
+  'only once': '之后的读取中该值只出现一次，可见写入本身没有重复执行。',
   'late copy': '该操作已在 {at} 返回，最后一份请求在此之后才到。',
   'both in flight': '{node} 把最后一份交给 start() 时，还没有应用第一份。',
   'same ids': '没有任何读取返回过该值。{clerk} 更早的另一个写入带有相同的标识和编号：{request}。',
@@ -52,8 +52,9 @@ export const STORE: Translation<typeof ENGLISH> = {
   'value too early': '该快照的索引低于这个写入的索引，却已含有该值。',
   'no session': '这份数据中找不到请求的 {field}（{id}）。',
   session: '对于请求的 {field}，这份数据在 {path} 处有 {data}。',
-  diverged: '相同的日志产生了不同的状态。在索引 {index} 的快照中（{at}），{path} {sides, 而}。',
-  side: '在 {node} 上是 {data}（它{past, }）',
+  diverged: '相同的日志产生了不同的状态。索引 {index} 的快照（{at}）不一致：{parts; }。{sides}',
+  difference: '{path} 在 {first} 上是 {one}，在 {second} 上却是 {other}',
+  side: '{node} {past, }。',
   'has led': '当过领导者',
   'has not led': '启动后只当过跟随者',
   'has restored': '恢复过截至索引 {index} 的快照',

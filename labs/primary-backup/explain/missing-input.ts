@@ -2,11 +2,11 @@ import type { Input } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
-import type { Cause } from '../src/causes.ts';
+import type { Cause } from './causes.ts';
 import { shortHex, toHex } from '../src/hex.ts';
 import type { Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
-import type { MachineRecord, Recorded } from './record.ts';
+import type { MachineRecord, Recorded } from '../judges/record.ts';
 
 /**
  * Explains why a backup's machine lags behind the machine that it replays. Either it lacks an input, or its server

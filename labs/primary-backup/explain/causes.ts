@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
-import type { Caller } from './call-log.ts';
+import type { Caller } from '../src/call-log.ts';
 
 /** Why something went wrong, and where the harness should look for more evidence. */
 export interface Cause extends Pick<Violation, 'lead'> {

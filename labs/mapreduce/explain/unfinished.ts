@@ -4,9 +4,9 @@ import { formatMs } from '@lockstep/test-harness/suite';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { quoted } from './causes.ts';
 import { describeIdle } from './idle-workers.ts';
-import { PER_FAILURE_MS } from './numbers.ts';
-import type { Watch } from './watch.ts';
-import { say } from './words.ts';
+import { PER_FAILURE_MS } from '../src/numbers.ts';
+import type { Watch } from '../src/watch.ts';
+import { say } from '../src/words.ts';
 
 /** Backup tasks and a few crashes can't explain this many attempts per task. */
 const MANY_ATTEMPTS = 3;

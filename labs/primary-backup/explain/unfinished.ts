@@ -1,10 +1,10 @@
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Cause } from './causes.ts';
-import type { Cluster } from './cluster.ts';
-import type { MachineBoundary } from './machine.ts';
-import { FAILOVER_MS } from './numbers.ts';
-import { say } from './words.ts';
+import type { Cluster } from '../src/cluster.ts';
+import type { MachineBoundary } from '../src/machine.ts';
+import { FAILOVER_MS } from '../src/numbers.ts';
+import { say } from '../src/words.ts';
 
 /** Returns what the live server has left to do, if anything. That server must be up. */
 export function unfinishedWork(cluster: Cluster): Sentence | undefined {
@@ -75,7 +75,6 @@ export function describeSpares({ live, world }: Cluster, sinceMs: number): Sente
   return [
     say('nothing restored', { servers }),
     say('waiting since', { server, role: say(role, {}), at: formatMs(driver.bootedMs) }),
-    say('copy hints', { live }),
   ];
 }
 

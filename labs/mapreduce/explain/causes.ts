@@ -1,7 +1,7 @@
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Sentence } from '@lockstep/test-harness/suite';
-import type { Watch } from './watch.ts';
-import { say } from './words.ts';
+import type { Watch } from '../src/watch.ts';
+import { say } from '../src/words.ts';
 
 /* Explanations of wrong results, from what `Watch` has seen. */
 

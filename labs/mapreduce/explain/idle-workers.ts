@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/test-harness/suite';
-import type { Watch } from './watch.ts';
-import { say } from './words.ts';
+import type { Watch } from '../src/watch.ts';
+import { say } from '../src/words.ts';
 
 /** How many workers a message names. */
 const MAX_WORKERS = 5;
