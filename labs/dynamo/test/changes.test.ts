@@ -16,9 +16,9 @@ function explain(...changes: readonly (readonly [change: number, isUnwritten: bo
 it('reports that the newest membership change was not stored, instead of the usual causes', () => {
   const text = explain([9, false], [10, true]);
   expect(text).toContain('n2 returned from setMembers([n1, n2], 10) without writing anything to disk');
-  expect(text).not.toContain('Common causes');
+  expect(text).not.toContain('This cluster');
 });
 
 it("doesn't blame a server for ignoring an older or repeated change", () => {
-  expect(explain([10, false], [9, true], [10, true])).toMatch(/^Common causes.* The last membership changes/);
+  expect(explain([10, false], [9, true], [10, true])).toMatch(/^This cluster.* The last membership changes/);
 });

@@ -25,13 +25,13 @@ describe('a wrong counter', () => {
   it.each([
     [101, 'without the increments that were made on n2.'],
     [1, 'without the increments that were made on n2, n3.'],
-    [112, 'add up to 111. Check whether an increment is counted in two subtotals'],
+    [112, 'add up to 111.'],
   ])('of %d is explained with "%s"', (count, sentence) => {
     expect(judge(adds(1, 10, 100), { count })).toContain(sentence);
   });
 
   it('that is off by a multiple of 2³² is explained as an overflow', () => {
-    expect(judge(adds(2 ** 32 + 5, 0.5), { count: 5.5 })).toContain('a subtotal may have overflowed');
+    expect(judge(adds(2 ** 32 + 5, 0.5), { count: 5.5 })).toContain('a multiple of 2³²');
   });
 
   it('may have overflowed if an increment needs more than 32 bits', () => {

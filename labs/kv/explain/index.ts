@@ -28,5 +28,5 @@ export function* explainStore(run: FailedRun<KvSeen>): Iterable<Finding> {
   if (pending !== undefined)
     yield* paragraph(describePending(store, pending, run.servers), [store.callsOf(pending).at(-1)?.received]);
   else if (kind === 'liveness' || property === 'mutual exclusion') yield* explainLock(store, run);
-  yield* paragraph(describeDivergence(store));
+  yield* paragraph(describeDivergence(store, anomaly?.operation.returned?.atMs));
 }

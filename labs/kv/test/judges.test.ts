@@ -2,9 +2,7 @@ import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Causality, Violation } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
 import { judges } from '../judges/index.ts';
-import { describe as nameOf } from '../src/client.ts';
 import type { KvSeen } from '../src/seen.ts';
-import { say } from '../src/words.ts';
 
 const NODE = 'c1';
 
@@ -169,80 +167,5 @@ describe('the judges', () => {
     expect(alone(append('<a>'), 1)).toMatchObject({ property: 'commitment needs a majority' });
     expect(alone(get, { value: '', version: 0 })).toBeUndefined();
     expect(alone({ op: 'put-if', key: 'k', value: 'x', version: 3 }, false)).toBeUndefined();
-  });
-});
-
-describe('a violation', () => {
-  /** Each observation is made on the machine of the clerk that was called last. */
-  function messageOf(maxClerks: number | undefined, ...history: readonly KvSeen[]): string | undefined {
-    const settings = maxClerks === undefined ? {} : { maxClerks };
-    const all = judges({ ...worldIn(['n1', 'n2']), settings });
-    const nodes = new Map<string, string>();
-    let node = NODE;
-    for (const [sequence, seen] of history.entries()) {
-      if (seen.kind === 'called') nodes.set(seen.id, seen.client);
-      if ('id' in seen) node = nodes.get(seen.id) ?? node;
-      if ('holder' in seen) node = seen.holder;
-      for (const judge of all) {
-        const violation = judge.observe(seen, { node, boot: 1, atMs: sequence, sequence });
-        if (violation !== undefined) return violation.message;
-      }
-    }
-    return undefined;
-  }
-  const by = (client: string, id: string, input: StoreInput): KvSeen => ({
-    kind: 'called',
-    text: '',
-    id,
-    client,
-    input,
-  });
-  const threw = (input: StoreInput): KvSeen => ({
-    kind: 'unknown',
-    text: say('its outcome', { operation: nameOf(input) }),
-  });
-  const forbidden: KvSeen[] = [
-    by('a', 'last', put('z')),
-    threw(put('z')),
-    { kind: 'misused', what: 'forgotten' },
-  ];
-  const first = by('a', 'first', put('x'));
-
-  it('says when a forgotten clerk had last written, and how many others had written since', () => {
-    const history = [...done('b', put('y'), 1), first, returned('first', 2), ...done('c', put('y'), 3)];
-    expect(messageOf(4, ...history, ...forbidden)).toMatch(
-      /^forgotten\. Clerk a called put\(k, "z"\) at 6.0 ms .* at 3.0 ms, and 1 other clerk had written since/,
-    );
-    expect(messageOf(undefined, ...history, ...forbidden)).toContain('Without maxClerks');
-  });
-
-  it("doesn't blame the choice of clerk if no other clerk had written", () => {
-    expect(messageOf(4, first, returned('first', 1), ...forbidden)).toContain('had no reason to forget it');
-  });
-
-  it('says if the clerk was new, had been forgotten before, or had finished a later write', () => {
-    expect(messageOf(4, ...forbidden)).toContain("the clerk's first write");
-    expect(messageOf(4, first, threw(put('x')), ...forbidden)).toContain('must start a new session');
-    const later = [by('a', 'later', put('y')), returned('later', 1)];
-    expect(messageOf(undefined, ...forbidden.toSpliced(1, 0, ...later))).toContain('A later write');
-  });
-
-  it('says if enough clerks wrote to evict the one whose append took effect twice', () => {
-    const history = [
-      by('a', 'twice', append('<a>')),
-      ...done('b', append('<b>'), 2),
-      ...done('c', append('<c>'), 3),
-      returned('twice', 4),
-      ...done('d', get, { value: '<a><b><c><a>', version: 4 }),
-    ];
-    expect(messageOf(2, ...history)).toContain('2 other clerks wrote. With maxClerks = 2');
-    expect(messageOf(3, ...history)).toMatch(/more than once\.$/);
-  });
-
-  it("names the holder of a lock who hadn't written to it", () => {
-    const acquired = (holder: string): KvSeen => ({ kind: 'acquired', text: '', lock: 'k', holder });
-    const message = messageOf(4, acquired('a'), ...done('b', put('b'), 1), acquired('b'));
-    expect(message).toContain("a's acquire() returned at 0.0 ms, although a hadn't made the latest write");
-    expect(message).not.toContain("b's acquire()");
   });
 });

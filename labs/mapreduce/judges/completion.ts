@@ -25,7 +25,7 @@ export function completion(isWhole: boolean): Judge<Seen> {
 
   return {
     property: 'completion',
-    observe(seen, { node = '', atMs }) {
+    observe(seen, { node = '' }) {
       if (seen.kind === 'job-posted') {
         job = seen;
         isOver = false;

@@ -92,7 +92,7 @@ describe('a wrong output', () => {
   });
 
   it('tells a line that was written twice from a key that was reduced in pieces', () => {
-    expect(new Run().commit('cat 3\ncat 3\ndog 1\n')).toContain('the same temporary file');
+    expect(new Run().commit('cat 3\ncat 3\ndog 1\n')).toContain('more than once');
     expect(new Run().commit('cat 2\ndog 1\ncat 1\n')).toContain('group equal keys');
   });
 
@@ -111,7 +111,7 @@ describe('a wrong output', () => {
     expect(why()).toBe('');
     watch.reduceInput.expect(new Map([['cat', 3]]));
     watch.reduceInput.observe({ kind: 'reduce-input', key: 'cat', count: 2 }, { node: 'n1' });
-    expect(why()).toMatch(/never reached reduce.*same partition/);
+    expect(why()).toMatch(/reach reduce.*other partitions/);
     watch.committed.add('out/part-00001');
     expect(why()).toMatch(/never reached reduce.*a run\.$/);
   });
@@ -151,10 +151,10 @@ describe('a wrong output', () => {
 
 it.for<{ after: Parameters<Run['report']>; crashed: string[]; why: string }>([
   { after: [{ workers: 1 }], crashed: [], why: 'live workers dropped from 2 to 1' },
-  { after: [{ map: { done: 1 } }], crashed: [], why: 'given up too soon' },
+  { after: [{ map: { done: 1 } }], crashed: [], why: 'still on disk' },
   { after: [{ map: { done: 0 } }], crashed: ['n3'], why: "from 2 to 0. n1 didn't crash" },
   { after: [{ map: { done: 1 } }], crashed: ['n1'], why: 'may have been necessary' },
-  { after: [{}], crashed: [], why: 'a duplicate request' },
+  { after: [{}], crashed: [], why: 'reported the loss' },
   { after: [{ workers: 0 }, 2], crashed: [], why: "hadn't reported the loss" },
 ])('a map task that ran again is explained: $why', ({ after, crashed, why }) => {
   const { watch } = new Run()
@@ -182,7 +182,7 @@ describe("a job that doesn't end", () => {
   it("says whether map tasks ran again for reduce tasks that don't get their input", () => {
     const reduce = { ...running, attempts: 9 };
     expect(why(new Run().map('n1'), { reduce })).toContain('no map task has run twice');
-    expect(why(new Run().map('n1').map('n2'), { reduce })).toContain('current locations');
+    expect(why(new Run().map('n1').map('n2'), { reduce })).toContain('have run again');
   });
 
   it('tells tasks that nobody runs from tasks that nobody gets or that start over', () => {

@@ -41,6 +41,7 @@ export function* explainHandover(
       ? []
       : describeTransfer(store, key, write, answer, write === repeated);
   yield* paragraph([...describeSkip(store, groups, untilMs), ...strangers, ...transfer]);
+  if (strangers.length > 0 || (repeated !== undefined && (transfer.length > 0 || !hasMoved))) return;
   const excerpt = {
     key,
     untilMs,

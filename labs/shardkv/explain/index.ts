@@ -15,7 +15,7 @@ import { explainController } from './controller.ts';
 import { describeOwner, explainHandover } from './handovers.ts';
 import { describeShardLog } from './shard-log.ts';
 import { explainStall } from './stalls.ts';
-import { explainTransaction } from './transactions.ts';
+import { explainConflict, explainTransaction } from './transactions.ts';
 
 /** Explains a failure of the sharded store. */
 export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
@@ -23,17 +23,17 @@ export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   if (kind !== 'safety' && kind !== 'liveness') return;
   const store = new ShardRun(run);
   const anomaly = findAnomaly(store);
+  yield* paragraph(describeDivergence(store, anomaly?.operation.returned?.atMs));
+  const conflict = anomaly === undefined ? explainConflict(store) : [];
   if (property === 'configurations') yield* explainController(store, run);
-  else if (anomaly !== undefined) {
-    const { key, missed, operation } = anomaly;
-    yield* explainAnomaly(store, anomaly);
-    yield* missed?.input.op === 'transact'
-      ? explainTransaction(store, missed, key, operation)
-      : explainHandover(store, anomaly);
-  } else if (property === 'only the owner serves') yield* explainServed(store);
+  else if (conflict.length > 0) yield* conflict;
+  else if (anomaly?.missed?.input.op === 'transact')
+    yield* explainTransaction(store, anomaly.missed, anomaly.key, anomaly.operation);
+  else if (anomaly !== undefined)
+    yield* [...explainAnomaly(store, anomaly), ...explainHandover(store, anomaly)];
+  else if (property === 'only the owner serves') yield* explainServed(store);
   else if (kind === 'safety') yield* explainNamed(store);
   yield* explainStall(store);
-  yield* paragraph(describeDivergence(store));
 }
 
 /** Says who answered for a shard that should have been unavailable. */

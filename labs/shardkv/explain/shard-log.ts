@@ -13,7 +13,7 @@ import { say } from './words.ts';
 import { configurationIn, ownerName, type ShardRun } from './configurations.ts';
 
 /** How many entries of one log a report lists. */
-const LISTED = 5;
+const LISTED = 4;
 
 /** Selects the entries to list. */
 export interface Excerpt {
@@ -23,6 +23,8 @@ export interface Excerpt {
   readonly copies?: readonly unknown[] | undefined;
   /** The listing says whether each entry with the key has this value. */
   readonly value?: string | undefined;
+  /** Selects among the entries that mention the shard. */
+  readonly only?: (entry: Applied) => boolean;
 }
 
 /** True if data contains a key, or has the number of its shard in a field that is named after shards. */
@@ -52,7 +54,7 @@ export function entriesAbout(store: ShardRun, { servers: [server = ''] }: Group,
 export function describeShardLog(
   store: ShardRun,
   group: Group,
-  { key, untilMs, copies = [], value }: Excerpt,
+  { key, untilMs, copies = [], value, only = () => true }: Excerpt,
 ): Sentence[] {
   const shard = shardOf(key);
   const lines = new Map<Applied, Sentence | string>();
@@ -68,7 +70,8 @@ export function describeShardLog(
       lines.set(entry, say('assigns', { number, owner: ownerName(next) }));
     [owner, highest] = [next, Math.max(highest, number)];
   }
-  const others = new Set(entriesAbout(store, group, key));
+  const others = new Set(entriesAbout(store, group, key).filter(only));
+  const writtenMs = store.entries.find((entry) => copies.includes(entry))?.atMs ?? Infinity;
   const firsts = new Map<string, number>();
   let previous = '';
   for (const entry of store.logOf(group.servers[0] ?? '')) {
@@ -79,11 +82,11 @@ export function describeShardLog(
     const index = firsts.get(print);
     const notes = [
       ...(index === undefined ? [] : [say('same as', { index })]),
-      ...(value === undefined || !hasString(entry.command, key)
+      ...(value === undefined || entry.atMs < writtenMs || !hasString(entry.command, key)
         ? []
         : [say(findText(entry.command, value) ? 'with the value' : 'without the value', {})]),
     ];
-    lines.set(entry, say('command', { command: outline(entry.command, 120), notes }));
+    lines.set(entry, say('command', { command: outline(entry.command, 150), notes }));
     firsts.set((previous = print), index ?? entry.index);
   }
   const all = [...lines].filter(([{ atMs }]) => atMs <= untilMs).sort(([a], [b]) => a.index - b.index);

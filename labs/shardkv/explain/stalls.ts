@@ -33,10 +33,7 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   if (operation === undefined) return;
   const keys = keysOf(operation.input);
   const calls = store.calls.filter(
-    ({ node, to, atMs }) =>
-      atMs >= recentMs(store) &&
-      store.groupWith(node) !== undefined &&
-      store.groupWith(node) !== store.groupWith(to),
+    ({ node, to, atMs }) => atMs >= recentMs(store) && store.groupWith(node) !== undefined && node !== to,
   );
   const key = keys.find((one) => calls.some(({ value }) => isAbout(value, one))) ?? keys[0] ?? '';
   const owner = ownerOf(key);
@@ -56,13 +53,25 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
     ...describeSkip(store, store.shardGroups, endMs),
   ]);
   if (outdated.length > 0 || last === undefined) return;
-  yield* paragraph(describeLastTransaction(store, key));
-  const groups = new Set(moves.slice(-2).flatMap(({ group }) => group ?? []));
-  for (const group of groups)
-    yield* paragraph([
-      ...describeShardLog(store, group, { key, untilMs: endMs }),
-      ...describeLeader(store, group),
-    ]);
+  const reached = (group: Group): number =>
+    store.loggedBy(group).reduce((most, { configuration }) => Math.max(most, configuration.number), 0);
+  const groups = [...new Set(moves.slice(-2).flatMap(({ group }) => group ?? []))];
+  const transaction = describeLastTransaction(store, key);
+  if (groups.some((group) => reached(group) > 0 && reached(group) < (moves.at(-1)?.number ?? 0))) {
+    // The shard is waiting for an earlier configuration, so its own entries say nothing.
+    const slowest = store.shardGroups
+      .toSorted((a, b) => reached(a) - reached(b))
+      .map((group) => describeLeader(store, group));
+    yield* slowest.flatMap((sentences) => paragraph(sentences)).slice(0, 2);
+  } else {
+    yield* paragraph(transaction);
+    const untilMs = transaction.length > 0 && moves.length === 1 ? operation.called.atMs : endMs;
+    for (const group of groups)
+      yield* paragraph([
+        ...describeShardLog(store, group, { key, untilMs }),
+        ...describeLeader(store, group),
+      ]);
+  }
   yield* paragraph(describeCalls(store, calls, key));
 }
 
@@ -156,9 +165,11 @@ function describeCalls(store: ShardRun, calls: readonly Sent[], key: string): Se
   const at = formatMs(recentMs(store));
   if (parts.length > 0) return [say('calls between groups', { at, parts })];
   const last = store.calls.findLast(
-    ({ node, to, value }) => store.groupWith(node) && store.groupWith(to) && isAbout(value, key),
+    ({ node, to, value }) =>
+      node !== to && store.groupWith(node) && store.groupWith(to) && isAbout(value, key),
   );
-  if (last === undefined) return [say('no calls between groups', { at })];
+  if (last === undefined)
+    return store.ownersOf(shardOf(key)).length > 1 ? [say('no calls between groups', { at })] : [];
   const call = say('keeps calling', {
     node: last.node,
     method: last.method,

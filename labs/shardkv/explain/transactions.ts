@@ -1,6 +1,9 @@
 /* Follows one transaction through the groups' logs and calls. */
 import {
   addTo,
+  describeAnswer,
+  showPath,
+  versionMade,
   describeOutcomes,
   describeRestore,
   findPart,
@@ -14,7 +17,7 @@ import {
   restoresOf,
   valueOf,
 } from '@lockstep/test-harness/explain';
-import type { Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import type { Applied, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
@@ -40,19 +43,25 @@ export function* explainTransaction(
   const answer = store.answerAt(witness.returned);
   const group = store.groupWith(witness.input.op === 'transact' ? first?.to : answer?.node);
   if (group === undefined) return;
-  yield* paragraph(describeShardLog(store, group, { key, untilMs, value }));
+  const hasId = (data: unknown): boolean =>
+    id !== undefined && findPart(data, (part) => fingerprint(part) === print) !== undefined;
+  const rival = valueOf(witness, key);
+  const only = ({ atMs, command }: Applied): boolean =>
+    atMs >= fromMs &&
+    (id === undefined ||
+      hasId(command) ||
+      (hasString(command, key) && (atMs < witness.called.atMs || rival === '' || hasString(command, rival))));
+  const read = witness.input.op === 'transact' || answer === undefined ? [] : describeAnswer(store, answer);
+  yield* paragraph([...read, ...describeShardLog(store, group, { key, untilMs, only })]);
   const kinds = new Map<string, Sent[]>();
   for (const call of between) {
-    const isOwn = group.servers.includes(call.to) || group.servers.includes(call.node);
-    if (
-      isOwn &&
-      id !== undefined &&
-      store.groupWith(call.node) !== undefined &&
-      findPart(call.value, (part) => fingerprint(part) === print)
-    )
+    const isOwn =
+      group.servers.includes(call.to) ||
+      (group.servers.includes(call.node) && group !== store.groupWith(first?.node));
+    if (isOwn && store.groupWith(call.node) !== undefined && hasId(call.value))
       addTo(kinds, `${call.method} ${fingerprint(call.value)}`, call);
   }
-  const parts = [...kinds.values()].slice(-4).flatMap((same) =>
+  const parts = [...kinds.values()].slice(-3).flatMap((same) =>
     same.slice(0, 1).map(({ node, method, value: request, atMs }) =>
       say('from a time', {
         at: formatMs(atMs),
@@ -71,20 +80,47 @@ export function* explainTransaction(
     const snapshot = restoresOf(store, { node, atMs: untilMs }).findLast(({ atMs }) => atMs > fromMs);
     if (snapshot === undefined) continue;
     const entry = store.logOf(node).find(({ atMs, command }) => atMs >= fromMs && hasString(command, value));
-    const isLost =
+    const isCovered =
       servers === group.servers &&
       snapshot.seen.data !== undefined &&
       entry !== undefined &&
-      entry.index <= snapshot.seen.index &&
-      !findText(snapshot.seen.data, value);
-    yield* paragraph(
-      [
-        describeRestore(store, snapshot),
-        ...(isLost ? [say('not in the snapshot', { index: entry.index, value: outline(value) })] : []),
-      ],
-      [snapshot],
-    );
+      entry.index <= snapshot.seen.index;
+    const place = findText(snapshot.seen.data, value);
+    const contents =
+      isCovered &&
+      say(place === undefined ? 'not in the snapshot' : 'in the snapshot', {
+        index: entry.index,
+        value: outline(value),
+        path: showPath(place?.path ?? []),
+      });
+    yield* paragraph([describeRestore(store, snapshot), contents], [snapshot]);
   }
+}
+
+/** Finds a transaction and another write that both succeeded in replacing the same version of a key. */
+export function explainConflict(store: ShardRun): Finding[] {
+  const makers = new Map<string, Operation>();
+  for (const second of store.operations.filter(({ output }) => output !== undefined))
+    for (const key of keysOf(second.input).filter((one) => valueOf(second, one) !== '')) {
+      const version = versionMade(second, key);
+      if (version === undefined) continue;
+      const first = makers.get(`${version} ${key}`);
+      makers.set(`${version} ${key}`, second);
+      if (first === undefined) continue;
+      const [transaction, other] = first.input.op === 'transact' ? [first, second] : [second, first];
+      if (transaction.input.op !== 'transact') continue;
+      const both = say('conflict', {
+        key: outline(key),
+        version: version - 1,
+        first: nameOf(first),
+        second: nameOf(second),
+      });
+      return [
+        ...paragraph([both], [first.returned, second.returned]),
+        ...explainTransaction(store, transaction, key, other),
+      ];
+    }
+  return [];
 }
 
 /** Names the last operation that finished on a key, if it was a transaction. */

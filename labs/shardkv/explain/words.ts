@@ -53,6 +53,8 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   source: '{node} (up since {boot}) returned configuration {number} at {at}',
   'last changes': "The last changes in the controller's log: {parts; }.",
   'change twice': "The controller's log has the same change at indexes {first} and {again}: {command}.",
+  'in the snapshot': "That snapshot replaces index {index}, and has that entry's value at {path}.",
+  conflict: 'Two writes both replaced version {version} of {key}: {first} and {second}.',
 });
 
 export const { say } = SHARDKV_EXPLAIN;

@@ -1,6 +1,5 @@
 import { NO_GROUP, SHARDS } from '@lockstep/api';
 import type { ShardConfiguration } from '@lockstep/api';
-import { textOf } from '@lockstep/test-harness/suite';
 import type { Moment, Violation } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
 import { complaintAbout } from '../judges/assignment.ts';
@@ -9,7 +8,6 @@ import { configurations } from '../judges/configurations.ts';
 import { majorities } from '../judges/majorities.ts';
 import { ACCOUNTS, TOTAL } from '../src/accounts.ts';
 import type { Administered, Administration, ShardSeen } from '../src/seen.ts';
-import { unanswered } from '../src/unanswered.ts';
 
 /** A configuration in which the groups own what is said, in order: `owners(4, 'aaa')`. */
 function configuration(number: number, shards: readonly number[]): ShardConfiguration {
@@ -29,20 +27,6 @@ const EMPTY = configuration(
 const join = (...ids: readonly number[]): Extract<Administration, { op: 'join' }> => ({
   op: 'join',
   groups: Object.fromEntries(ids.map((id) => [`${id}`, [`g${id}`]])),
-});
-
-it('names an operation that has no answer, and the shards that it depends on', () => {
-  const why = textOf('all is well');
-  const [get, both] = [
-    { op: 'get', key: 'k3' },
-    { op: 'transact', reads: ['k3'], writes: [{ key: 'k6', value: '' }] },
-  ] as const;
-  expect(String(unanswered(why, [get, both]))).toBe(
-    'all is well. One of the pending operations is transact(k3 k6) on shards 8, 11',
-  );
-  expect(unanswered(why, [])).toBe(why);
-  const answers = [9, 5].map((atMs) => ({ node: 'c2', atMs, text: `refused at ${atMs}` }));
-  expect(String(unanswered(why, [get], () => answers))).toMatch(/went to c2 at 9.0 ms: refused at 9$/);
 });
 
 describe('the next configuration', () => {

@@ -55,8 +55,8 @@ const ENGLISH = {
     "didn't wait for the commit.",
   ],
   'shortfall of a write': [
-    'A write created version {version} of {key}, but {writes} had already returned by then, so an earlier write ',
-    'was lost. The write was {witness}. The write before it was {last}.',
+    'A write created version {version} of {key}, but {writes} had already returned by then. ',
+    'The write was {witness}. The write before it was {last}.',
   ],
   shortfall: [
     'An operation saw {key} at version {version}, but {writes} had returned before it started. ',

@@ -149,7 +149,8 @@ function hasSucceeded({ output }: Operation): boolean {
   );
 }
 
-function versionMade(write: Operation, key: string): number | undefined {
+/** Returns the version of a key that a write created, if its arguments or its result show that. */
+export function versionMade(write: Operation, key: string): number | undefined {
   const { input, output } = write;
   if (input.op !== 'transact') return versionIn(output);
   if (output !== undefined && !hasSucceeded(write)) return undefined;

@@ -178,13 +178,12 @@ function describeMissed(store: StoreRun, write: Operation, key: string, answer: 
   if (entry !== undefined && store.groupOf(entry.node) !== store.groupOf(node)) return parts;
   const applied = lastApplied(store, answer);
   if (entry?.kind === 'applied' && applied < entry.index) return [...parts, say('behind', { node, applied })];
-  if (write.input.op === 'transact') return parts;
+
   const covering = restoresOf(store, answer).filter(({ seen, atMs }) =>
     entry?.kind === 'applied' ? seen.index >= entry.index : atMs > write.called.atMs,
   );
   const value = valueOf(write, key);
-  const has = (data: unknown): boolean =>
-    value === '' ? hasString(data, key) : findText(data, value) !== undefined;
+  const has = (data: unknown): boolean => (value === '' ? hasString(data, key) : contains(data, value));
   // Later snapshots may be the server's own, and then they only repeat its mistake.
   const [snapshot] = covering;
   if (snapshot === undefined)

@@ -96,10 +96,11 @@ export function describeRestore(store: StoreRun, snapshot: Snapshot): Sentence {
   );
 }
 
-/** Finds the first index at which two replicas took different snapshots. */
-export function describeDivergence(store: StoreRun): Sentence[] {
+/** Finds the first index at which two replicas took different snapshots. After a wrong result, that is no news. */
+export function describeDivergence(store: StoreRun, untilMs = Infinity): Sentence[] {
   const known = new Map<string, Snapshot>();
   for (const second of seenIn(store.run.facts, 'snapshot taken')) {
+    if (second.atMs > untilMs) break;
     const { index } = second.seen;
     const id = `${store.groupOf(second.node).join()} ${index}`;
     const first = known.get(id) ?? second;
@@ -116,17 +117,15 @@ export function describeDivergence(store: StoreRun): Sentence[] {
       ];
       return say('side', { node: snapshot.node, past });
     });
-    const parts = found
-      .slice(0, 3)
-      .map(({ path, one, other }) =>
-        say('difference', {
-          path: showPath(path),
-          one: outline(one, 90),
-          other: outline(other, 90),
-          first: first.node,
-          second: second.node,
-        }),
-      );
+    const parts = found.slice(0, 3).map(({ path, one, other }) =>
+      say('difference', {
+        path: showPath(path),
+        one: outline(one, 90),
+        other: outline(other, 90),
+        first: first.node,
+        second: second.node,
+      }),
+    );
     return [say('diverged', { index, at: formatMs(second.atMs), parts, sides })];
   }
   return [];

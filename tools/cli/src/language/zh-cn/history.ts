@@ -40,7 +40,7 @@ export const HISTORY: Translation<typeof ENGLISH> = {
   'last change': '该操作开始前，最后完成的写入是 {operation}。',
   'changes under way': '与它并发的写入：{operations、}。',
   'shortfall of a write':
-    '有一次写入产生了 {key} 的版本 {version}，但在它开始之前，这个键已经完成了{writes}，可见之前有写入丢失了。这次写入是 {witness}。它的前一次写入是 {last}。',
+    '有一次写入产生了 {key} 的版本 {version}，但在它开始之前，这个键已经完成了{writes}。这次写入是 {witness}。它的前一次写入是 {last}。',
   shortfall:
     '有一个操作读到 {key} 的版本是 {version}，但在该操作开始之前，这个键已经完成了{writes}。这个操作是 {witness}。最后一次写入是 {last}。',
   'false condition':

@@ -51,4 +51,6 @@ export const SHARDKV_EXPLAIN: Translation<typeof ENGLISH> = {
   source: '{node}（{boot} 启动）在 {at} 返回配置 {number}',
   'last changes': '控制器日志中最后的几次变更：{parts; }。',
   'change twice': '控制器的日志在索引 {first} 和 {again} 处有同一个变更：{command}。',
+  'in the snapshot': '该快照取代了索引 {index}，那个条目中的值位于 {path}。',
+  conflict: '两个写入都替换了 {key} 的版本 {version}：{first} 和 {second}。',
 };
