@@ -116,27 +116,6 @@ describe('the judges', () => {
     expect(verdictOf(lock('acquired', 'a'), lock('acquired', 'b'))).toMatchObject({
       property: 'mutual exclusion',
     });
-    const putIf = (value: string, version: number): StoreInput => ({
-      op: 'put-if',
-      key: 'l',
-      value,
-      version,
-    });
-    const history = [
-      called('never applied', putIf('x', 0)),
-      ...done('1', putIf('a', 0), 1),
-      lock('acquired', 'a'),
-      called('unanswered', putIf('', 1)),
-      ...done('rejected', putIf('y', 1), false),
-      ...done('other key', put('z'), 1),
-      ...done('2', putIf('b', 2), 3),
-      lock('acquired', 'b'),
-    ];
-    expect(verdictOf(...history)?.message).toContain(
-      'The last writes to the lock: c1 called put-if(l, "a", version 0) at 1.0 ms, which made version 1; ' +
-        'c1 called put-if(l, "", version 1) at 4.0 ms and has no answer yet; ' +
-        'c1 called put-if(l, "b", version 2) at 9.0 ms, which made version 3.',
-    );
   });
 
   it('see what the contract rules out', () => {

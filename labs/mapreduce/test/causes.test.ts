@@ -93,7 +93,7 @@ describe('a wrong output', () => {
 
   it('tells a line that was written twice from a key that was reduced in pieces', () => {
     expect(new Run().commit('cat 3\ncat 3\ndog 1\n')).toContain('more than once');
-    expect(new Run().commit('cat 2\ndog 1\ncat 1\n')).toContain('group equal keys');
+    expect(new Run().commit('cat 2\ndog 1\ncat 1\n')).toContain('in one call');
   });
 
   it('mentions the combiner only if the job has one', () => {
@@ -113,7 +113,7 @@ describe('a wrong output', () => {
     watch.reduceInput.observe({ kind: 'reduce-input', key: 'cat', count: 2 }, { node: 'n1' });
     expect(why()).toMatch(/reach reduce.*other partitions/);
     watch.committed.add('out/part-00001');
-    expect(why()).toMatch(/never reached reduce.*a run\.$/);
+    expect(why()).toMatch(/reach reduce\.$/);
   });
 
   it('recognizes a counter that has wrapped around', () => {

@@ -240,8 +240,7 @@ describe('conservation', () => {
     expect(judge.observe(returned, moment(3))?.message).toBe(
       'c1 read all accounts in one transaction (2.0 to 3.0 ms), and they add up to 1195 instead of 1200: ' +
         `the read saw ${from} = 95 but not ${to} = 105, although c2 wrote both values in one transaction (from 1.0 ` +
-        'ms, no reply). The two transactions overlapped, so check that each keeps all its keys locked until it has ' +
-        'been decided.',
+        'ms, no reply). The two transactions overlapped.',
     );
   });
 

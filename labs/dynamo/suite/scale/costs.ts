@@ -226,7 +226,7 @@ export function boundBalance({ cluster: { world, servers }, copies }: Stage, key
  * @param markerBytes if a disk holds fewer bytes than this, it has no tombstones left for keys that once had a value.
  */
 export function boundRemaining(
-  { cluster, step }: Stage,
+  { cluster }: Stage,
   remaining: readonly Contents[],
   markerBytes: number,
 ): void {
@@ -234,7 +234,6 @@ export function boundRemaining(
   const isAlone = cluster.world.servers.length === 1;
   const hints = [
     ...(isAlone ? [say('only one server', {})] : []),
-
     ...(fullest < markerBytes ? [say('unknown keys', {})] : []),
   ];
   boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining), hints);

@@ -151,7 +151,7 @@ export function describePending(store: StoreRun, operation: Operation, group: re
     ];
   const parts = [head, say('retries', { request, at: formatMs(sinceMs), outcomes: describeOutcomes(calls) })];
   const leader = store.leaderOf(group, endMs);
-  if (leader === undefined) return parts;
+  if (leader === undefined) return group.length > 1 ? [...parts, say('no leader', { nodes: group })] : parts;
   const values = { node: leader.node, at: formatMs(leader.atMs) };
   return [
     ...parts,

@@ -115,10 +115,14 @@ export class StoreRun {
       .sort((a, b) => b.seen.term - a.seen.term)[0];
   }
 
-  /** Returns the reply that a client was handling when it reported a result. */
+  /** Returns the reply after which a client reported a result. */
   answerAt(result: Pick<Stamp, 'node' | 'atMs'> | undefined): Replied | undefined {
     const last = result && this.sinceBoot(result).findLast((one): one is Returned => one.kind === 'returned');
-    return last?.atMs === result?.atMs && last?.isInTime === true ? last.reply : undefined;
+    if (last?.atMs === result?.atMs && last?.isInTime === true) return last.reply;
+    // A Go clerk may wait for a mutex before it returns.
+    const [operation] = this.operationsAt.get(result as Stamp) ?? [];
+    const returned = operation && this.callsOf(operation).at(-1)?.returned;
+    return returned?.isInTime === true && returned.atMs <= (result?.atMs ?? 0) ? returned.reply : undefined;
   }
 
   /** Returns the client's requests for an operation. Concurrent reads of one key share theirs. */

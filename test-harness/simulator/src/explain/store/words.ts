@@ -76,6 +76,7 @@ export const STORE = sentences('store', {
   stopped: "Its last request was {request}, at {at}: {outcomes}. The clerk hasn't resent it since.",
   'other calls': '{node} is sending other requests, most recently {request}: {outcomes; }.',
   retries: 'Its latest request is {request}. Requests since {at}: {outcomes; }.',
+  'no leader': 'None of {nodes, } is the leader now.',
   leader: '{node} has been the leader since {at}.',
   'leader not asked': 'None of them went to {node}, which has been the leader since {at}.',
   'never applied': [

@@ -63,6 +63,7 @@ export const STORE: Translation<typeof ENGLISH> = {
   stopped: '它的最后一个请求是 {at} 发出的 {request}：{outcomes}。此后客户端没有再重发。',
   'other calls': '{node} 在发送其他请求，最近的是 {request}：{outcomes; }。',
   retries: '它最近的请求是 {request}。{at} 以来的请求：{outcomes; }。',
+  'no leader': '{nodes, } 中现在没有领导者。',
   leader: '{node} 从 {at} 起是领导者。',
   'leader not asked': '{node} 从 {at} 起是领导者，但这些请求都没有发给它。',
   'never applied': [
