@@ -1,9 +1,42 @@
-import type { Explainer } from '@lockstep/test-harness/explain';
+import { stalledCalls, type Explainer, type Finding } from '@lockstep/test-harness/explain';
 import type { RaftSeen } from '../src/seen.ts';
 import { figure2 } from './figure-2/index.ts';
+import { laggard } from './laggard.ts';
+import { leaderless, needlessElection } from './leaderless.ts';
+import type { LogRun } from './leads.ts';
+import { lostEntry } from './lost-entry.ts';
+import { describeRestart, failedRecovery } from './restarts.ts';
+import { rivals } from './rivals.ts';
+import { senders } from './senders.ts';
+import { staleRead } from './stale-read.ts';
+import { trigger } from './trigger.ts';
 
 /** The explainers for any replicated log. They know only the contract, so the Paxos and Zab labs use them too. */
-export const logExplainers: readonly Explainer<RaftSeen>[] = [];
+export const logExplainers: readonly Explainer<RaftSeen>[] = [fromContract];
 
-/** The Raft lab's explainers. Those that read Raft's own messages come first. */
-export const explainers: readonly Explainer<RaftSeen>[] = [figure2, ...logExplainers];
+/** The Raft lab's explainers. */
+export const explainers: readonly Explainer<RaftSeen>[] = [fromFigure2];
+
+function fromContract(run: LogRun): Finding[] {
+  const leaders = leaderless(run);
+  // Without a leader, it's no surprise that a server is behind.
+  if (leaders.length > 0) return leaders;
+  const found = [laggard, lostEntry, rivals, needlessElection, staleRead, senders].flatMap((explainer) =>
+    explainer(run),
+  );
+  return [...(found.length > 0 ? found : [...trigger(run), ...stalledCalls(run)]), ...failedRecovery(run)];
+}
+
+/** A step that Figure 2 forbids is closer to the cause than anything that the contract shows, so we add little. */
+function fromFigure2(run: LogRun): Finding[] {
+  const [breach] = figure2(run);
+  if (breach?.wrong === undefined) return fromContract(run);
+  const { node, atMs } = breach.wrong.at;
+  const sinceMs = Math.min(atMs, ...(breach.events ?? []).map((event) => event.atMs));
+  const leaders = leaderless(run).slice(0, 1);
+  return [
+    breach,
+    ...describeRestart(run, node, sinceMs, atMs),
+    ...(leaders.length > 0 ? leaders : laggard(run).slice(-1)),
+  ];
+}

@@ -23,7 +23,7 @@ export function applyOrder(): Judge<RaftSeen> {
     const { index } = seen;
     if (seen.kind === 'restored') return checkRestored(index, last, node);
     if (index <= last.index) {
-      const facts = { events: [last], lead: { kind: 'triggered', node } } as const;
+      const facts = { events: [last] };
       if (last.isSnapshot === true)
         return broken('apply order/behind a snapshot', { node, index, last: last.index }, facts);
       return index === last.index
@@ -67,6 +67,6 @@ export function applyOrder(): Judge<RaftSeen> {
 
 function checkRestored(index: number, last: Progress, node: NodeId): Violation | undefined {
   if (index >= last.index) return undefined;
-  const facts = { events: [last], lead: { kind: 'triggered', node } } as const;
+  const facts = { events: [last] };
   return broken('apply order/restored', { node, index, last: last.index }, facts);
 }

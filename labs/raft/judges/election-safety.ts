@@ -1,11 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
+import type { Rivals } from '../explain/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
-
-/** Long enough for a round of votes. */
-const RECENT_MS = 150;
 
 /**
  * Election safety (Raft, Figure 3): at most one leader can be elected in a given term.
@@ -19,13 +17,12 @@ export function electionSafety(): Judge<RaftSeen> {
   /** For each server that last reported being the leader, the term that it reported. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
   const restarts = new Restarts();
-  const starts = new Starts();
 
   function claim(term: number, { node, boot, atMs }: Moment, before?: number): Violation | undefined {
     if (node === undefined) return undefined;
     const first = leaders.get(term);
     if (first === undefined) {
-      leaders.set(term, { node, boot, atMs, sinceMs: starts.of(node, term, atMs), before });
+      leaders.set(term, { node, boot, atMs, before });
       return undefined;
     }
     if (first.node === node && first.boot === boot) return undefined;
@@ -39,10 +36,7 @@ export function electionSafety(): Judge<RaftSeen> {
       ? broken(
           'election safety/two leaders',
           { node, term, leader, since, cause: restarts.blame(term) },
-          {
-            events,
-            lead: { kind: 'rivals', first, second: { node, atMs, sinceMs: starts.of(node, term, atMs) } },
-          },
+          { events, lead: { kind: 'rivals', winners: [first, { node, atMs }] } satisfies Rivals },
         )
       : broken(
           'election safety/kept',
@@ -55,7 +49,6 @@ export function electionSafety(): Judge<RaftSeen> {
     const { node = '', boot } = moment;
     const last = leading.get(node);
     restarts.note(term, node, boot);
-    starts.note(term, node, moment.atMs);
     if (!isLeader) {
       leading.delete(node);
       return undefined;
@@ -99,29 +92,11 @@ class Restarts {
   }
 }
 
-/** Finds the time at which a server started its election. */
-class Starts {
-  /** Each server's latest term, and when it entered that term. */
-  readonly #entered = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
-
-  note(term: number, node: NodeId, atMs: number): void {
-    if (this.#entered.get(node)?.term !== term) this.#entered.set(node, { term, atMs });
-  }
-
-  /** A server needn't report a term before it wins it. In that case, its election began a moment ago. */
-  of(node: NodeId, term: number, wonAtMs: number): number {
-    const entry = this.#entered.get(node);
-    return entry?.term === term && entry.atMs < wonAtMs ? entry.atMs : wonAtMs - RECENT_MS;
-  }
-}
-
 /** The first claim to lead a term. */
 interface Claim {
   readonly node: NodeId;
   readonly boot: number;
   readonly atMs: number;
-  /** When it started its election. */
-  readonly sinceMs: number;
   /** The previous term that the server led, if it hasn't stepped down since. */
   readonly before: number | undefined;
 }

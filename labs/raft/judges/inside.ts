@@ -30,9 +30,12 @@ export function logMatching(): Judge<RaftSeen> {
       if (known === undefined) entries.set(key, { command, previous, node });
       else if (known.command !== command) {
         const commands = { command: show(command), before: show(known.command) };
+        if (known.node === node) return broken('log matching/changed', { node, ...commands, index, term });
         return broken('log matching/commands', { node, other: known.node, ...commands, index, term });
       } else if (known.previous !== previous) {
         const terms = { own: previous, theirs: known.previous };
+        if (known.node === node)
+          return broken('log matching/term changed', { node, index: index - 1, ...terms });
         return broken('log matching/before', { node, other: known.node, index, term, ...terms });
       }
     }
@@ -82,18 +85,22 @@ export function ownState(): Judge<RaftSeen> {
     before.set(node, { seen, boot });
     if (seen.commitIndex > seen.lastIndex) {
       const values = { node, index: seen.commitIndex, last: seen.lastIndex };
-      return broken('persistent state/committed too far', values);
+      return broken('persistent state/committed too far', values, { property: 'wrong commit index' });
     }
     if (known === undefined) return undefined;
     const { seen: old } = known;
     const isSameTerm = old.currentTerm === seen.currentTerm;
     if (isSameTerm && old.votedFor !== undefined && old.votedFor !== seen.votedFor && known.boot === boot) {
       const votes = { before: old.votedFor, now: seen.votedFor ?? say('nobody', {}) };
-      return broken('persistent state/voted twice', { node, term: seen.currentTerm, ...votes });
+      return broken(
+        'persistent state/voted twice',
+        { node, term: seen.currentTerm, ...votes },
+        { property: 'changed vote' },
+      );
     }
     if (known.boot === boot && seen.commitIndex < old.commitIndex) {
       const values = { node, before: old.commitIndex, index: seen.commitIndex };
-      return broken('persistent state/commit index', values);
+      return broken('persistent state/commit index', values, { property: 'wrong commit index' });
     }
     return undefined;
   });

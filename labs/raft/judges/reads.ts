@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence } from '@lockstep/test-harness/suite';
+import type { StaleRead } from '../explain/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
@@ -42,7 +43,7 @@ export function linearizableReads(): Judge<RaftSeen> {
       const term = terms.get(node) ?? 0;
       const isDeposed = before.term > term;
       const rule = ruleOf(method, isDeposed, appliedTerms.get(node) === term);
-      const lead = { kind: 'stale read', node, sinceMs, rule: rule && say(rule, { node }) } as const;
+      const lead: StaleRead = { kind: 'stale read', node, sinceMs, rule: rule && say(rule, { node }) };
       return broken('linearizable reads/stale', values, { events: [before], lead });
     },
   };

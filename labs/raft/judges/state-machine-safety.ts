@@ -29,16 +29,15 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
     const values = { node, ...entries, since: rounded(first.atMs) };
     const events = { events: [first] };
     if (first.command !== command) {
-      const moved = shifted(terms, { node, index, term, command, boot: moment.boot }, snapshots.get(node));
+      const moved = shifted(terms, { node, index, term, command }, snapshots.get(node));
       if (moved !== undefined) return moved;
       const restarted = since(first, boots);
       const cause = command === CHANGED ? say('shared object', {}) : terms.blameOldTerm(first);
-      const leftover = term < first.term ? say('leftover', { node }) : undefined;
       const both = { ...values, term, first: first.term, restarted, cause };
       return broken(
         'state machine safety/different',
         both,
-        command === CHANGED ? events : terms.factsOfLoss(first, node, command, leftover),
+        command === CHANGED ? events : terms.factsOfLoss(first, node, command),
       );
     }
     return broken('state machine safety/term', { ...values, term, first: first.term }, events);
@@ -108,26 +107,15 @@ function since({ node, boot }: FirstApplied, boots: ReadonlyMap<NodeId, number>)
  */
 function shifted(
   terms: Terms,
-  {
-    node,
-    boot,
-    index,
-    term,
-    command,
-  }: { node: NodeId; boot: number; index: number; term: number; command: Command },
+  { node, index, term, command }: { node: NodeId; index: number; term: number; command: Command },
   last = 0,
 ): Violation | undefined {
   const place = terms.indexOf(command, term);
   const home = terms.at(place);
   if (home === undefined) return undefined;
-  const restart = say(boot > 1 ? 'read back' : 'stored out of place', { node });
   const expected = say('expected command', { index, command: terms.nameOf(terms.at(index)?.command ?? '') });
-  const covered = [say('behind a snapshot', { node, last }), boot > 1 ? say('old log', { node }) : ''];
-  const cause = place <= last ? covered : [expected, restart];
+  const cause = place <= last ? say('inside the snapshot', { node, last }) : expected;
   const name = terms.nameOf(command);
   const values = { node, command: name, index, place, other: home.node, since: rounded(home.atMs), cause };
-  return broken('state machine safety/shifted', values, {
-    events: [home],
-    lead: { kind: 'misplaced', text: command, name },
-  });
+  return broken('state machine safety/shifted', values, { events: [home] });
 }

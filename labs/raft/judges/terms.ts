@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence, Value } from '@lockstep/sentences';
+import type { Value } from '@lockstep/sentences';
 import type { Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
+import type { LostEntry } from '../explain/leads.ts';
 import { showAmong } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
@@ -57,30 +58,20 @@ export class Terms {
     return showAmong(command, [rival, ...this.#applied.flatMap((entry) => entry.command)]);
   }
 
-  /**
-   * Returns the evidence for a lost entry: when it was first applied, and the election of `node`'s current leader.
-   *
-   * @param leftover the advice to give if `node` is a follower, and the other servers still have the entry.
-   */
+  /** Returns the facts about a lost entry: when it was first applied, and the election of `node`'s current leader. */
   factsOfLoss(
     entry: FirstApplied,
     node: NodeId,
     rival?: Command,
-    leftover?: Sentence,
   ): Required<Pick<Violation, 'events' | 'lead'>> {
     const election = this.#elections.get(this.#current.get(node) ?? 0);
-    const lead = {
+    const name = this.nameOf(entry.command, rival);
+    const lead: LostEntry = {
       kind: 'lost',
       text: entry.command,
-      name: this.nameOf(entry.command, rival),
-      isInOneLog: true,
-      leftover: election?.node === node ? undefined : leftover,
-      // If the entry should never have been committed, the election isn't to blame.
-      rule:
-        this.blameOldTerm(entry) === ''
-          ? say(this.#isRaft ? 'rule of votes' : 'rule of recovery', {})
-          : undefined,
-    } as const;
+      name,
+      isInDoubt: this.blameOldTerm(entry) !== '',
+    };
     if (election === undefined) return { events: [entry], lead };
     // Don't blame an election from before the entry was applied. The leader that won it wasn't required to have the
     // entry.

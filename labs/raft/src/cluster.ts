@@ -8,8 +8,8 @@ import { RAFT_SCOPE } from './boot.ts';
 import { asCommand, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
 import type { Driver } from './driver.ts';
-import { explainLag } from './lag.ts';
-import type { ServerProgress } from './lag.ts';
+import { explainLag } from '../explain/lag.ts';
+import type { ServerProgress } from '../explain/lag.ts';
 import * as N from './numbers.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
 import type { ServerChange, ServerReport } from './report.ts';
@@ -407,7 +407,7 @@ export class Cluster extends ServerCluster<Driver> {
       awaited: textOf(awaited),
       servers: this.reports(),
     };
-    const facts = { kind: 'liveness', property, lead: { kind: 'leaderless', sinceMs: from } } as const;
+    const facts = { kind: 'liveness', property, lead: { kind: 'stall', sinceMs: from } } as const;
     const wait = { sinceMs: from, needed };
     const lag = property === 'agreement' ? explainLag(this.#progress(), wait) : undefined;
     if (lag === undefined) return broken('waited', values, facts);
@@ -419,15 +419,13 @@ export class Cluster extends ServerCluster<Driver> {
     return this.connected.flatMap((node) => {
       const driver = this.world.driver(node);
       if (driver === undefined) return [];
-      const { status, accepted, appliedAtMs, lastTermChange, service } = driver;
+      const { status, accepted, appliedAtMs, service } = driver;
       const crash = this.#crashes.get(node);
       const appliedBefore = crash?.boot === service.boot.number - 1 ? crash.applied : undefined;
       const past = {
         boot: service.boot,
         appliedBefore,
-        snapshotIndex: service.snapshotIndex,
         reconnectedMs: this.#reconnectedMs.get(node),
-        lastTermChange,
       };
       return [{ node, status, accepted, commands: service.commands, appliedAtMs, ...past }];
     });

@@ -28,7 +28,12 @@ export function describeServers(reports: readonly ServerReport[]): readonly Sent
 function describeServer({ state, isConnected, status, applied = 0 }: ServerReport): Sentence {
   const link = isConnected ? '' : say('cut off', {});
   if (state !== 'up' || status === undefined) return say(state === 'down' ? 'crashed' : 'booting', { link });
-  return say('up', { role: describeRole(status), index: applied, link });
+  // Without a hint, we can't tell whether the server knows of a leader.
+  const role =
+    status.isLeader || status.leaderHint !== undefined
+      ? describeRole(status)
+      : say('in term', { term: status.term });
+  return say('up', { role, index: applied, link });
 }
 
 /** A server's move to a later term. */

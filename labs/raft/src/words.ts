@@ -12,10 +12,7 @@ const ENGLISH = {
   'contract/two leaders': '{node} claims to be the leader of term {term}, but its leaderHint names {leader}',
   'contract/no onLeader':
     "{node} claims to be the leader of term {term}, but hasn't called options.onLeader for that term",
-  'contract/wrong hint': [
-    '{node} gave {hint} as its leaderHint in term {term}, but {leader} leads that term. Clear the hint when ',
-    "the term changes, and check that two servers can't both lead the same term.",
-  ],
+  'contract/wrong hint': '{node} gave {hint} as its leaderHint in term {term}, but {leader} leads that term.',
   'contract/early onLeader': [
     '{node} called onLeader({term}) and then rejected a command, although it accepted a later command in that ',
     "term. Don't call onLeader until start() is ready to accept commands.",
@@ -105,40 +102,17 @@ const ENGLISH = {
     '{node} applied {command} at index {index}, but that entry belongs at index {place}, where {other} applied it ',
     'at {since} ms.{cause}',
   ],
-  'behind a snapshot': [
-    " {node}'s snapshot ends at index {last}, so it already covered the entry. Skip such entries in a request, and ",
-    'check how you convert an index to a position in the log.',
-  ],
-  'old log':
-    " {node} has restarted, so also check that a crash can't leave a new snapshot on disk with the old log.",
-  'read back':
-    ' {node} has restarted, so check that it reads its log back from disk complete, unchanged and in order.',
-  'stored out of place': [
-    ' Check that {node} stores the entries of a request in order and at their own indexes, and that it leaves no ',
-    'gap before them.',
-  ],
+  'inside the snapshot': " {node}'s snapshot ends at index {last}, so it already covered the entry.",
   'expected command': ' The command at index {index} should be {command}.',
   'shared object': [
     " The test changes a command's object after passing it to start(), and after receiving it in apply. Keep your ",
     'own copy in the log, and pass another copy to apply.',
   ],
-  leftover: [
-    '{node} applied an old entry that a later leader had replaced. A follower must replace such entries, and ',
-    "may apply only entries that it knows to match the current leader's.",
-  ],
-  'rule of votes': [
-    "A server must reject a candidate whose log is behind its own: compare the last entries' terms first, and ",
-    "then their indexes. Check that comparison, and check that the request describes the candidate's current log.",
-  ],
-  'rule of recovery': [
-    'A new leader must take over the most recent entries that a majority has. Check that it receives all of them, ',
-    'however many there are, and check how it chooses among them.',
-  ],
   'rule of reads':
     'Before it answers a read, a leader must confirm with a majority that it is still the leader.',
   'rule of leases': [
-    'A lease must expire before another leader can be elected. Check that the leader shortens it to allow for ',
-    'clock drift, and that followers refuse to vote until it has expired, for every value of clockDriftBound.',
+    'A lease must expire on the leader before its followers will vote for another server, however the clocks ',
+    'drift within clockDriftBound.',
   ],
   'rule of first reads': [
     "{node} hadn't applied an entry of its own term yet. A new leader must commit one before it answers reads, ",
@@ -167,11 +141,11 @@ const ENGLISH = {
     '{node} applied {command} at index {index}, although start() on {other} had rejected it',
   'validity/elsewhere': [
     '{node} applied {command} at index {index} (term {term}), but start() on {other} returned index ',
-    '{answered} and term {before}. A command must never move. If an earlier command is lost, drop this one too.',
+    '{answered} and term {before}. A command must never move.',
   ],
   'validity/other term': [
     '{node} applied {command} at index {index} (term {term}), but start() on {other} returned term {before}. ',
-    'Append the entry before start() returns, because the term can change during any later await.',
+    'An entry must keep the term that start() returned.',
   ],
   'validity/before others': [
     '{node} applied {command} at index {index} before any other server could have stored it; {other} accepted ',
@@ -197,6 +171,9 @@ const ENGLISH = {
   // Violations that only inspect() reveals.
   'log matching/commands':
     'at index {index}, {node} has {command} but {other} has {before}, although both entries have term {term}',
+  'log matching/changed': "{node}'s entry at index {index} (term {term}) changed from {before} to {command}",
+  'log matching/term changed':
+    "the term at index {index} of {node}'s log changed from {theirs} to {own}, although the next entry stayed",
   'log matching/before': [
     '{node} and {other} have the same entry at index {index} (term {term}), but their preceding entries have ',
     'different terms ({own} and {theirs})',
@@ -243,12 +220,11 @@ const ENGLISH = {
   standstill: 'No connected server has advanced past index {index} since {at}.',
   'nothing applied': 'No connected server has applied anything.',
   'accepted more': 'The leader, {node}, has accepted commands up to index {index}.',
-  'may need a snapshot': '{leader} has a snapshot up to index {index}, so {node} may need it to catch up.',
   'nobody leads': 'None of them claims to be leader.',
   'restarted at': '{node} restarted at {at}.',
   'restarted behind': '{node} restarted at {at}, and had applied up to index {index} before it crashed.',
   'reconnected at': '{node} was reconnected at {at}.',
-  'entered at': '{node} entered term {term} at {at}.',
+  'in term': 'in term {term}',
   server: '{id, }: {state}',
   crashed: 'crashed{link}',
   booting: 'still booting{link}',
@@ -308,19 +284,13 @@ const ENGLISH = {
     "At {at} ms, {node} started term {term} while it was leader. A leader doesn't start elections, and steps ",
     'down only when it sees a later term.',
   ],
-  'follower began a term': [
-    'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough. Each heartbeat must reset ',
-    'the election timer, and make a candidate step down. Granting a vote must reset the timer too.',
-  ],
+  'follower began a term': 'At {at} ms, {node} started term {term}.',
   'with traffic': [
     "The test kept sending reads, and commands for followers to reject. Lease reads and rejected commands shouldn't ",
     'cause calls or disk writes.',
   ],
   'with lease reads': "The test kept calling leaseReadIndex(), which shouldn't cause calls or disk writes.",
-  'slower than before': [
-    'Commands were fast enough before the faults. Check that the leader sends each command at once to every ',
-    "follower, including one that was away, and doesn't wait for the next heartbeat.",
-  ],
+  'slower than before': 'Commands were fast enough before the faults.',
   'without the snapshot': "The service's latest snapshot doesn't count toward this limit.",
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',

@@ -127,8 +127,7 @@ describe('state machine safety (Raft, Figure 3)', () => {
     const rows = [applied('n1', 1, 'a#1', { atMs: 5 }), applied('n1', 2, 'b#2')];
     expect(verdict(...rows, applied('n2', 2, 'a#1'))?.message).toBe(
       'n2 applied "a" at index 2, but that entry belongs at index 1, where n1 applied it at 5 ms. ' +
-        'The command at index 2 should be "b". Check that ' +
-        'n2 stores the entries of a request in order and at their own indexes, and that it leaves no gap before them.',
+        'The command at index 2 should be "b".',
     );
     expect(verdict(...rows, applied('n2', 2, 'a#1', { boot: 2 }))?.message).toContain('n2 has restarted');
     expect(verdict(...rows, restored('n2', 1, ['a#1']), applied('n2', 2, 'a#1'))?.message).toContain(

@@ -320,7 +320,7 @@ describe('reports', () => {
     expect(String(describeNextTerm([follower, leader]))).toMatch(
       /^At 812.3 ms, n1 started term 3 while it was leader/,
     );
-    expect(String(describeNextTerm([follower]))).toMatch(/^At 900.0 ms, n2 started term 3\. Heartbeats/);
+    expect(String(describeNextTerm([follower]))).toMatch(/^At 900.0 ms, n2 started term 3\.$/);
   });
 
   it('point to the server that started a term, not to the first one that followed it', () => {

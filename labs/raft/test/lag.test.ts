@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { explainLag } from '../src/lag.ts';
-import type { ServerProgress } from '../src/lag.ts';
+import { explainLag } from '../explain/lag.ts';
+import type { ServerProgress } from '../explain/lag.ts';
 import { describeServers } from '../src/report.ts';
 
 const LOG = ['a#1', 'b#1', 'c#1', 'd#1'];
@@ -15,7 +15,7 @@ describe('a wait for agreement that timed out', () => {
   const leader = server('n1', 4);
   const wait = { sinceMs: 900 };
 
-  it('names the server that is behind, how far and since when, and points to the commands that it needs', () => {
+  it('names the server that is behind, how far and since when, and points to the command that it needs', () => {
     const lag = explainLag([leader, server('n2', 1, { reconnectedMs: 700 }), server('n3', 4)], wait);
     expect(lag?.sentences.join(' ')).toBe(
       'n2 is behind: it has been at index 1 since 500.0 ms, while n1 has applied up to index 4. ' +
@@ -23,17 +23,17 @@ describe('a wait for agreement that timed out', () => {
     );
     expect(lag).toMatchObject({
       node: 'n2',
-      lead: { kind: 'behind', first: 2, previous: 'a#1', entries: LOG.slice(1) },
+      lead: { behind: { index: 2, command: 'b#1' } },
     });
   });
 
-  it('mentions a restart, and passes on how far the server had got before it', () => {
+  it('mentions a restart, and how far the server had got before it', () => {
     const lag = explainLag(
       [leader, server('n2', 0, { boot: { number: 2, atMs: 800 }, appliedBefore: 3 })],
       wait,
     );
     expect(lag?.sentences.join(' ')).toContain('n2 restarted at 800.0 ms, and had applied up to index 3');
-    expect(lag?.lead).toMatchObject({ first: 1, appliedBefore: 3 });
+    expect(lag?.lead).toMatchObject({ behind: { index: 1 } });
   });
 
   it('blames a server in another term only if the test waited for it', () => {
@@ -49,16 +49,13 @@ describe('a wait for agreement that timed out', () => {
     const accepted = { command: 'z#1', index: 9, term: 2 };
     const lag = explainLag([{ ...leader, accepted }, server('n2', 4)], wait);
     expect(lag?.sentences.join(' ')).toContain('The leader, n1, has accepted commands up to index 9.');
-    expect(lag?.lead).toMatchObject({ node: 'n2', first: 9, entries: ['z#1'] });
+    expect(lag?.lead).toMatchObject({ behind: { node: 'n2', index: 9, command: 'z#1' } });
   });
 
-  it("picks the follower that is furthest behind, and says that it may need the leader's snapshot", () => {
-    const ahead = { ...leader, snapshotIndex: 3, accepted: { command: 'z#1', index: 9, term: 2 } };
+  it('picks the follower that is furthest behind', () => {
+    const ahead = { ...leader, accepted: { command: 'z#1', index: 9, term: 2 } };
     const lag = explainLag([ahead, server('n2', 4), server('n3', 2)], { ...wait, needed: ['n2'] });
-    expect(lag?.sentences.join(' ')).toContain(
-      'n1 has a snapshot up to index 3, so n3 may need it to catch up.',
-    );
-    expect(lag?.lead).toMatchObject({ node: 'n3' });
+    expect(lag?.lead).toMatchObject({ behind: { node: 'n3' } });
   });
 
   it('lists servers in the same state together', () => {

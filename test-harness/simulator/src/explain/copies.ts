@@ -53,10 +53,16 @@ export function holdersAt(moves: readonly Move[], atMs = Infinity): NodeId[] {
 
 /** Returns the requests and replies that brought a value to a node's code, in order. */
 export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Received | Returned)[] {
+  // A storm repeats a few large messages, which share their copies.
+  const known = new Map<unknown, boolean>();
+  const carries = ({ value }: { readonly value: unknown }): boolean => {
+    if (!known.has(value)) known.set(value, contains(value, text));
+    return known.get(value) === true;
+  };
   return facts.filter((fact): fact is Received | Returned => {
     if (fact.node !== node) return false;
-    if (fact.kind === 'received') return contains(fact.call.value, text);
-    return fact.kind === 'returned' && fact.isInTime && contains(fact.reply.value, text);
+    if (fact.kind === 'received') return carries(fact.call);
+    return fact.kind === 'returned' && fact.isInTime && carries(fact.reply);
   });
 }
 

@@ -24,8 +24,13 @@ export function firstException(run: FailedRun<unknown>): Finding[] {
     return paragraph([message && describeMessage(message)]);
   }
   const { node, atMs, where, method, error } = first;
-  const [frame = ''] = first.stack().split('\n');
-  const place = frame === '' ? '' : say('place', { frame: frame.trim() });
+  // The innermost frame is often a helper that got a bad argument.
+  const frame = first
+    .stack()
+    .split('\n', 2)
+    .map((line) => line.trim())
+    .join(', ');
+  const place = frame === '' ? '' : say('place', { frame });
   const message = messageAt(run, node, atMs);
   const sentences = [
     say(`threw/${where}`, { node, method, error, place }),

@@ -3,6 +3,7 @@ import type { Explainer, FailedRun, Finding } from '../suite/explainer.ts';
 import type { RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
 import type { Explanation, Told } from '../suite/verdict.ts';
+import { textOf } from '../suite/words.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
 import { formatMs } from '../text/index.ts';
@@ -39,9 +40,8 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
         kind,
         property: wrong.title,
         ...tell(sentence),
-        ...(node === '' ? {} : { node }),
+        ...(node === '' ? {} : { node, event }),
         atMs: thenMs,
-        event,
       },
     ];
   });
@@ -50,9 +50,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   );
   const details = [
     // The first mistake may have been harmless. Any after the second are most likely consequences.
-    ...(next === undefined
-      ? []
-      : [say('then', { at: formatMs(next.atMs), what: worded(next.message, next.phrase) })]),
+    ...(next === undefined ? [] : [describeNext(next, atMs)]),
     ...findings.filter(({ wrong }) => wrong === undefined).map(({ sentence }) => sentence),
   ].map(tell);
   const opening = first ?? details.shift();
@@ -60,6 +58,11 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const more = details.length === 0 ? {} : { details: details.slice(0, MAX_DETAILS) };
   const explanation = { kind, property, atMs, ...opening, ...more };
   return { ...result, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
+}
+
+function describeNext({ message, phrase, atMs }: Explanation, endMs: number): Sentence {
+  const what = textOf(worded(message, phrase));
+  return atMs < endMs ? say('then', { at: formatMs(atMs), what }) : what;
 }
 
 function findingsOf(run: FailedRun, { explainers = [] }: Lab): Finding[] {

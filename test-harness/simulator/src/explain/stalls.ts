@@ -37,7 +37,9 @@ export function stalledCalls(run: FailedRun<unknown>): Finding[] {
   const matters = ({ atMs, to, received, reply }: Sent): boolean =>
     atMs >= halfwayMs || (received !== undefined && reply === undefined && connectedSince(run, [to]) <= atMs);
   const kinds = kindsOfCalls(settled).filter((calls) => calls.some(matters));
-  return paragraph(kinds.slice(0, MAX_LISTED).map(describeCalls));
+  // Lost requests say least about the code.
+  kinds.sort(([a], [b]) => Number(a.received === undefined) - Number(b.received === undefined));
+  return kinds.slice(0, MAX_LISTED).flatMap((calls) => paragraph([describeCalls(calls)]));
 }
 
 /** Reports a timeout that is shorter than the round trip, so that the caller never sees a reply. */
@@ -88,15 +90,13 @@ export function pendingTimers(run: FailedRun<unknown>): Finding[] {
   // A timer without a frame belongs to the test or to a lower layer.
   byFrame.delete('');
   return paragraph(
-    [...byFrame]
-      .slice(-MAX_LISTED)
-      .map(([frame, { node, ms, atMs }]) =>
-        say('pending timer', {
-          node,
-          ms: Math.round(ms),
-          at: formatMs(atMs),
-          frame: frame.replace(/^at /, ''),
-        }),
-      ),
+    [...byFrame].slice(-MAX_LISTED).map(([frame, { node, ms, atMs }]) =>
+      say('pending timer', {
+        node,
+        ms: Math.round(ms),
+        at: formatMs(atMs),
+        frame: frame.replace(/^at /, ''),
+      }),
+    ),
   );
 }

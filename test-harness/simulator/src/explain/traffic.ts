@@ -2,7 +2,6 @@ import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../suite/explainer.ts';
 import type { Amount, Unit } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
-import { groupBy } from '../trace/group-by.ts';
 import { OMITTED, type Fact, type Replied, type Sent, type Wrote } from '../trace/record.ts';
 import { describeCall, describeMessage, methodOf } from './calls.ts';
 import { describeWrite } from './copies.ts';
@@ -120,17 +119,29 @@ function describeTypical(
   );
   const isTypical = weigh(same[0]) > 1 || 4 * same.length >= link.length;
   const middle = (link.length - 1) >> 1;
-  const shown = isTypical ? [same[0]] : link.slice(middle, middle + 2);
+  const shown = isTypical
+    ? [same[0], ...(same.length > 1 ? [] : link.slice(link.indexOf(same[0]) + 1).slice(0, 1))]
+    : link.slice(middle, middle + 2);
   const [first = same[0]] = shown;
-  const trigger = messageAt(run, first.node, first.atMs);
-  const instants = groupBy(same, ({ atMs }) => atMs).length;
+  // The first of many heartbeats follows an election, which says nothing about the others.
+  const isReaction =
+    weigh(first) > 1 || !isTypical || messageAt(run, first.node, same.at(-1)?.atMs ?? 0) !== undefined;
+  const trigger = isReaction && first.kind !== 'replied' ? messageAt(run, first.node, first.atMs) : undefined;
+  const reply =
+    first.kind === 'sent' && weigh(first) > 1
+      ? factsOf(run, 'returned').findLast(
+          ({ node, call, atMs }) => node === first.node && call.to === first.to && atMs < first.atMs,
+        )
+      : undefined;
   const time = formatMs((same.at(-1) ?? first).atMs - first.atMs);
   return paragraph(
     [
       say('example', { what: describe(first) }),
-      first.kind !== 'replied' && trigger && describeMessage(trigger),
+      isTypical && same.length > 1 && say('repeated', { node: first.node, count: same.length, time }),
+      trigger
+        ? describeMessage(trigger)
+        : reply && say('reply before', { at: formatMs(reply.atMs), call: describeCall(reply.call) }),
       ...shown.slice(1).map(describe),
-      isTypical && instants > 1 && say('repeated', { node: first.node, count: same.length, time }),
     ],
     [first],
   );

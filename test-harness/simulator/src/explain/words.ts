@@ -3,7 +3,7 @@ import { sentences } from '@lockstep/sentences';
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN = sentences('explain', {
   sentences: '{parts }',
-  then: 'Next, at {at}: {what}',
+  then: 'Before that, at {at}: {what}',
   'no explanation': 'Part of this report is missing because of a bug in Lockstep or the suite: {error}',
   // Exceptions.
   'threw/uncaught': '{node} threw {error}, and nothing caught it{place}.',
@@ -13,8 +13,8 @@ export const EXPLAIN = sentences('explain', {
   // Calls.
   call: 'At {at}, {from} sent {request} to {to}{outcome}.',
   'calls alike': [
-    'Since {since}, {count} {method} calls from {from, } to {to, } have ended the same way. At {at}, the request ',
-    'was {request}{outcome}.',
+    'Since {since}, {count} {method} calls from {from, } to {to, } have had the same kind of outcome. At {at}, the ',
+    'request was {request}{outcome}.',
   ],
   'calls lost': "Since {since}, {count} {method} requests from {from, } to {to, } haven't arrived.",
   answered: ', and {to} replied {reply}',
@@ -69,6 +69,7 @@ export const EXPLAIN = sentences('explain', {
   replies: '{method} reply',
   rest: '{amount} in the rest',
   example: 'An example: {what}',
+  'reply before': 'The last reply before that had arrived at {at}, for this call: {call}',
   repeated: '{node} sent that same request {count} times in {time}.',
   'in a key': '{bytes} bytes in "{key}"{part}',
   'in keys': '{bytes} bytes in {count} keys such as "{key}"',

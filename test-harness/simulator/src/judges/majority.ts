@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Causality, Mark } from '../suite/causality.ts';
 import type { Judge, Observation, WorldView } from '../suite/types.ts';
-import type { Lead, Violation } from '../suite/verdict.ts';
+import type { Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 
 /** An observation in the form that {@link majority} needs. It describes the node that reported it. */
@@ -120,8 +120,7 @@ class MajorityWatch {
       return !this.#hasReportedTerm(server) && this.#hasHeard(node, server, own);
     });
     if (isMajority(voters, among)) return undefined;
-    const lead = { kind: 'miscounted', node, term } as const;
-    return broken('election needs a majority/few', { node, term, few: onlyThese(voters, among) }, { lead });
+    return broken('election needs a majority/few', { node, term, few: onlyThese(voters, among) });
   }
 
   #checkCopies(
@@ -141,14 +140,12 @@ class MajorityWatch {
       if (holders.length <= most) continue;
       most = holders.length;
       const values = { node, what, few: onlyThese(holders, group) };
-      const lead = { kind: 'miscounted', node, text: id } as const;
       violation = isMajority(heard, group)
         ? this.#tooEarly(
             values,
-            lead,
             heard.filter((server) => server !== node && !holders.includes(server)),
           )
-        : broken('commitment needs a majority/few', values, { lead });
+        : broken('commitment needs a majority/few', values);
     }
     return violation;
   }
@@ -156,14 +153,12 @@ class MajorityWatch {
   /** @param servers the other servers that had sent a message, but hadn't written the value to disk. */
   #tooEarly(
     values: { readonly node: NodeId; readonly what: string | Sentence; readonly few: Sentence },
-    lead: Lead & { readonly kind: 'miscounted' },
     servers: readonly NodeId[],
   ): Violation {
     const writing = servers.filter((server) => this.#world.isWriting?.(server) ?? true);
     const isUnwritten = servers.length > 0 && writing.length === 0;
     const culprit = isUnwritten ? say('not written', { servers }) : blameEarly(values.node, writing);
-    const facts = { lead: { ...lead, isUnwritten } };
-    return broken('commitment needs a majority/too early', { ...values, culprit }, facts);
+    return broken('commitment needs a majority/too early', { ...values, culprit });
   }
 
   #hasHeard(node: NodeId, server: NodeId, since: Mark | undefined): boolean {

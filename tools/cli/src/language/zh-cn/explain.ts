@@ -4,7 +4,7 @@ import type { EXPLAIN as ENGLISH } from '../../../../../test-harness/simulator/s
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN: Translation<typeof ENGLISH> = {
   sentences: '{parts}',
-  then: '随后在 {at}：{what}',
+  then: '在此之前，{at}：{what}',
   'no explanation': 'Lockstep 或测试套件本身有 bug，因此这份报告不完整：{error}',
   'threw/uncaught': '{node} 抛出了 {error}，没有代码捕获它{place}。',
   'threw/handler': '{node} 上 {method} 的处理函数抛出了 {error}{place}，调用方因此收到错误。',
@@ -12,7 +12,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   place: '（{frame}）',
   call: '在 {at}，{from} 向 {to} 发送了 {request}{outcome}。',
   'calls alike':
-    '从 {since} 起，{from、} 发给 {to、} 的 {count} 次 {method} 调用结果都相同。在 {at}，请求是 {request}{outcome}。',
+    '从 {since} 起，{from、} 发给 {to、} 的 {count} 次 {method} 调用结果都属于同一类。在 {at}，请求是 {request}{outcome}。',
   'calls lost': '从 {since} 起，{from、} 发给 {to、} 的 {count} 个 {method} 请求没有送达。',
   answered: '，{to} 回复了 {reply}',
   'answered late': '，{to} 回复了 {reply}，但回复到达时调用已经结束',
@@ -60,6 +60,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   replies: '{method} 的回复',
   rest: '其余共 {amount}',
   example: '例如：{what}',
+  'reply before': '在此之前的最后一个回复于 {at} 到达，对应这次调用：{call}',
   repeated: '{node} 在 {time} 内把同一个请求发送了 {count} 次。',
   'in a key': '"{key}" 占 {bytes} 字节{part}',
   'in keys': '"{key}" 等 {count} 个键占 {bytes} 字节',

@@ -34,6 +34,7 @@ import { HISTORY } from './history.ts';
 import { KV } from './kv.ts';
 import { MAPREDUCE } from './mapreduce.ts';
 import { PRIMARY_BACKUP } from './primary-backup.ts';
+import { RAFT_EXPLAIN } from './raft-explain.ts';
 import { RAFT } from './raft.ts';
 import { RUNNER } from './runner.ts';
 import { SHARDKV } from './shardkv.ts';
@@ -58,6 +59,7 @@ const TABLES = {
   mapreduce: MAPREDUCE,
   'primary-backup': PRIMARY_BACKUP,
   raft: RAFT,
+  'raft-explain': RAFT_EXPLAIN,
   runner: RUNNER,
   shardkv: SHARDKV,
   store: STORE,

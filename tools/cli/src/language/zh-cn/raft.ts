@@ -9,8 +9,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'contract/accepts as no leader':
     '{node} 在任期 {term} 接受了 {command}，但它的 status() 显示自己处于任期 {other}，且不是领导者',
   'contract/two leaders': '{node} 自称任期 {term} 的领导者，leaderHint 却指向 {leader}',
-  'contract/wrong hint':
-    '{node} 在任期 {term} 给出的 leaderHint 是 {hint}，但该任期的领导者是 {leader}。任期变化时应清除这个提示，并检查是否可能有两台服务器领导同一个任期。',
+  'contract/wrong hint': '{node} 在任期 {term} 给出的 leaderHint 是 {hint}，但该任期的领导者是 {leader}。',
   'contract/early onLeader':
     '{node} 调用 onLeader({term}) 之后拒绝了一条命令，随后又在同一任期接受了另一条。应等到 start() 能接受命令时再调用 onLeader。',
   'linearizable reads/stale':
@@ -82,25 +81,14 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'state machine safety/shifted':
     '{node} 在索引 {index} 应用了 {command}，但这个条目的索引应当是 {place}。{other} 在 {since} ms 就是按索引 {place} 应用它的。{cause}',
-  'behind a snapshot':
-    '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
-  'old log': '{node} 重启过，还请检查崩溃是否会让磁盘上同时留下新的快照和旧的日志。',
-  'read back': '{node} 重启过，请检查它是否从磁盘完整、原样、按顺序地读回了日志。',
+  'inside the snapshot': '{node} 的快照到索引 {last} 为止，已经包含了这个条目。',
   'apply order/behind a snapshot':
     '{node} 恢复了到索引 {last} 为止的快照，之后却应用了索引 {index}。恢复快照后，应从快照之后的条目继续应用。',
-  'stored out of place': '请检查 {node} 是否按顺序把请求中的条目存到各自的索引处，并且前面没有留下空洞。',
-  leftover:
-    '{node} 应用了一个旧条目，而后来的领导者已经替换了它。跟随者必须替换这类条目，并且只能应用已确认与当前领导者一致的条目。',
-  'rule of votes':
-    '候选人的日志比自己的旧时，服务器必须拒绝它：先比较最后一个条目的任期，再比较索引。请检查这个比较，并检查请求描述的是不是候选人当前的日志。',
-  'rule of recovery':
-    '新领导者必须接手多数派中最新的条目。请检查它是否收到了全部条目（无论有多少），以及它如何从中选择。',
   'rule of reads': '回答读请求之前，领导者必须向多数派确认自己仍是领导者。',
   'rule of leases':
-    '租约必须在其他领导者可能当选之前到期。请检查领导者是否为时钟漂移缩短了租约，以及无论 clockDriftBound 取何值，跟随者是否都在租约到期前拒绝投票。',
+    '只要时钟漂移不超过 clockDriftBound，领导者的租约就必须在跟随者愿意投票给其他服务器之前到期。',
   'rule of first reads':
     '{node} 当时还没有应用过本任期的条目。新领导者必须先提交一个本任期的条目才能回答读请求，因为在此之前它不知道哪些条目已经提交。',
-  'may need a snapshot': '{leader} 有一个到索引 {index} 为止的快照，{node} 可能需要它才能追上。',
   'old term': [
     '该条目属于任期 {term}，而 {node} 是在任期 {inTerm} 应用它的。当时还没有服务器应用过任期 {inTerm} 的条目。',
     '领导者不能通过统计副本数来提交之前任期的条目（图 8，§5.4.2）。',
@@ -122,21 +110,18 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 在索引 {index} 应用了 {command}，但没有客户端提出过这条命令。Raft 不能自行添加条目。',
   'validity/refused': '{node} 在索引 {index} 应用了 {command}，但 {other} 的 start() 已经拒绝了这条命令',
   'validity/elsewhere': [
-    '{node} 在索引 {index}（任期 {term}）应用了 {command}，',
-    '但 {other} 的 start() 返回的是索引 {answered}、任期 {before}。命令的位置不能变。如果前面的命令丢失了，这条命令也必须丢弃。',
+    '{node} 在索引 {index} 应用了 {command}（任期 {term}），但 {other} 的 start() 返回的是索引 {answered}、任期 {before}。',
+    '命令的位置不能改变。',
   ],
-  'validity/other term': [
-    '{node} 在索引 {index}（任期 {term}）应用了 {command}，但 {other} 的 start() 返回的是任期 {before}。',
-    '请在 start() 返回之前追加条目，因为之后的任何一次 await 期间任期都可能改变。',
-  ],
+  'validity/other term':
+    '{node} 在索引 {index} 应用了 {command}（任期 {term}），但 {other} 的 start() 返回的是任期 {before}。条目的任期必须与之相同。',
   'expected command': '索引 {index} 处的命令应当是 {command}。',
   'shared object':
     '测试把命令对象传给 start() 之后，以及从 apply 收到它之后，都会修改这个对象。请在日志里保存自己的副本，传给 apply 的也要是另一份副本。',
   'with traffic':
     '测试一直在发送读请求，以及应被跟随者拒绝的命令。租约读和被拒绝的命令不应引起调用或写磁盘。',
   'with lease reads': '测试一直在调用 leaseReadIndex()，而它不应引起调用或写磁盘。',
-  'slower than before':
-    '故障发生之前，命令的速度是够快的。请检查领导者是否立即把每条命令发给所有跟随者（包括曾经离线的），而不是等到下一次心跳。',
+  'slower than before': '发生故障之前，命令的速度是够快的。',
   'validity/before others':
     '{node} 过早地在索引 {index} 应用了 {command}。{other} 刚刚才接受这条命令，其他服务器还来不及保存',
   'validity/before it heard':
@@ -144,6 +129,9 @@ export const RAFT: Translation<typeof ENGLISH> = {
   applies: '在索引 {index} 处应用 {command}',
   'log matching/commands':
     '在索引 {index}，{node} 的条目是 {command}，{other} 的是 {before}，两者都属于任期 {term}',
+  'log matching/changed': '{node} 在索引 {index} 的条目（任期 {term}）从 {before} 变成了 {command}',
+  'log matching/term changed':
+    '{node} 的日志中索引 {index} 的任期从 {theirs} 变成了 {own}，而下一个条目没有变',
   'log matching/before':
     '{node} 和 {other} 在索引 {index} 的条目相同（任期 {term}），但前一个条目的任期分别是 {own} 和 {theirs}',
   'leader completeness/elected without':
@@ -175,7 +163,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'restarted at': '{node} 在 {at} 重启过。',
   'restarted behind': '{node} 在 {at} 重启过，崩溃前已应用到索引 {index}。',
   'reconnected at': '{node} 在 {at} 恢复了连接。',
-  'entered at': '{node} 在 {at} 进入任期 {term}。',
+  'in term': '处于任期 {term}',
   server: '{id、}：{state}',
   crashed: '已崩溃{link}',
   booting: '还在启动{link}',
@@ -215,8 +203,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'only an old message': '旧任期的消息不应引发选举',
   'leader began a term':
     '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更新的任期时退位。',
-  'follower began a term':
-    '在 {at} ms，{node} 发起了任期 {term} 的选举。领导者的心跳必须足够频繁。服务器每次收到心跳都要重置选举定时器，候选人还要转为跟随者。投出选票时，也要重置定时器。',
+  'follower began a term': '在 {at} ms，{node} 开始了任期 {term}。',
   'without the snapshot': '上层服务的最新快照不计入这个上限。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
   takes: '在任期 {term} 接受 {command}，索引为 {index}',

@@ -10,7 +10,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'a handler threw': '{node} 的处理函数在 {at} ms 抛出了异常：{error}',
   'handlers threw': '处理函数抛出了 {times} 次异常，第一次发生在 {at} ms，节点为 {node}：{error}',
   'threw here': '{node} 本次启动后的第一个异常发生在 {at}：{error}',
-  'soon after a restart': '{node} 在 {age} 前刚重启过。请检查磁盘和快照中是否保存了所需的全部状态。',
+  'soon after a restart': '{node} 在 {age} 之前刚重启过。',
   scales: '本阶段的随机参数：{values、}。',
   'usual scales': '本阶段的随机参数中没有极端值。',
   'empty replies': '{methods、} 每次都返回 undefined。如果本该有返回值，可能是处理函数漏写了 return。',

@@ -1,0 +1,57 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
+import {
+  describeCall,
+  factsOf,
+  groupBy,
+  listNodes,
+  methodOf,
+  quote,
+  restartOf,
+  roleAt,
+  rolesOf,
+  type Sent,
+} from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
+import type { LogRun } from './leads.ts';
+import { say } from './words.ts';
+
+/** Long enough for a round of votes. */
+const ROUND_MS = 150;
+
+/** Returns the calls that a server made in order to win the election that it won at `atMs`. */
+export function campaignOf(run: LogRun, node: NodeId, atMs: number): Sent[] {
+  const own = rolesOf(run).get(node) ?? [];
+  const entered = own.findLast((role) => role.atMs < atMs);
+  // A server needn't report a term before it wins it.
+  const isReported = entered !== undefined && entered.term === roleAt(run, node, atMs)?.term;
+  const sinceMs = isReported ? entered.atMs : atMs - ROUND_MS;
+  return factsOf(run, 'sent').filter(
+    (call) => call.node === node && call.atMs >= sinceMs && call.atMs < atMs,
+  );
+}
+
+/** Describes a request that a server sent to its peers, with the last reply that it had from each by `untilMs`. */
+export function describeRound(calls: readonly [Sent, ...Sent[]], untilMs: number): Sentence {
+  const [first] = calls;
+  const answered = calls.filter(({ returned }) => returned?.isInTime === true && returned.atMs <= untilMs);
+  const latest = [...new Map(answered.map(({ to, reply }) => [to, quote(reply?.value)]))];
+  const replies = groupBy(latest, ([, reply]) => reply).map((same) =>
+    say('replied', { nodes: listNodes(same.map(([node]) => node)), reply: same[0][1] }),
+  );
+  const values = {
+    node: first.node,
+    at: formatMs(first.atMs),
+    method: methodOf(first),
+    request: quote(first.value),
+  };
+  if (replies.length > 0) return say('round', { ...values, replies });
+  const late = calls.find(({ returned }) => returned?.isInTime === false);
+  return late === undefined ? say('round without replies', values) : describeCall(late);
+}
+
+/** Counts the elections that a server has won since it booted. */
+export function timesLed(run: LogRun, node: NodeId): number {
+  const bootMs = restartOf(run, node)?.atMs ?? 0;
+  return (rolesOf(run).get(node) ?? []).filter(({ isLeader, atMs }) => isLeader && atMs >= bootMs).length;
+}

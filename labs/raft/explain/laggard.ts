@@ -1,0 +1,151 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
+import {
+  deliveriesOf,
+  describeCall,
+  describeCalls,
+  describeMessage,
+  describeMove,
+  messageAt,
+  factsOf,
+  fieldsOf,
+  holdersAt,
+  IN_FLIGHT_MS,
+  kindsOfCalls,
+} from '@lockstep/test-harness/explain';
+import {
+  leadOf,
+  movesOf,
+  observationsOf,
+  paragraph,
+  restartOf,
+  roleAt,
+  withMajority,
+} from '@lockstep/test-harness/explain';
+import type { Finding, Observed, Sent } from '@lockstep/test-harness/explain';
+import type { Inspected } from '../src/seen.ts';
+import type { LogRun, LogStall } from './leads.ts';
+import { say } from './words.ts';
+
+/** A number must take this many values before we call it a trend. */
+const MIN_STEPS = 8;
+
+/** A server that applies nothing for this long counts as stuck. */
+const STUCK_MS = 1_000;
+
+/** How many kinds of calls a report shows. */
+const MAX_KINDS = 2;
+
+/** Shows how far the entry got that a server is waiting for: sent, stored, committed or applied. */
+export function laggard(run: LogRun): Finding[] {
+  const { behind, sinceMs = 0 } = leadOf<LogStall>(run, 'stall') ?? {};
+  if (behind === undefined) return [];
+  const { node, index, command } = behind;
+  const [leader] = withMajority(run, run.servers)
+    .flatMap((server) => roleAt(run, server) ?? [])
+    .filter(({ isLeader }) => isLeader)
+    .sort((a, b) => b.term - a.term);
+  const involved = [...new Set([node, leader?.node ?? node])];
+  const states = involved.flatMap((server) => statesOf(run, server).slice(-1)).map(describeState);
+  const [stuck] = involved.flatMap((server) => unapplied(run, server));
+  if (stuck !== undefined) return [stuck, ...paragraph(states)];
+  const entry = command === undefined ? [] : followEntry(run, node, index, command);
+  if (leader === undefined) return [...paragraph(states), ...entry];
+  const sent = factsOf(run, 'sent').filter(
+    (call) =>
+      call.node === leader.node && call.atMs >= leader.atMs && (call.to === node || call.node === node),
+  );
+  return [...paragraph(states), ...entry, ...describeLink(run, sent, sinceMs)];
+}
+
+/** Returns what `inspect()` has shown since a server booted. */
+function statesOf(run: LogRun, node: NodeId): Observed<Inspected>[] {
+  const bootMs = restartOf(run, node)?.atMs ?? 0;
+  return observationsOf(run, 'inspected').filter((one) => one.node === node && one.atMs >= bootMs);
+}
+
+function describeState({ node, seen }: Observed<Inspected>): Sentence {
+  const { lastIndex, commitIndex, lastIncludedIndex: index } = seen;
+  return say('state', {
+    node,
+    lastIndex,
+    commitIndex,
+    snapshot: index > 0 ? say('snapshot', { index }) : '',
+  });
+}
+
+/** Reports a server that has long known that its next entry is committed, and has applied nothing since. */
+function unapplied(run: LogRun, node: NodeId): Finding[] {
+  const statuses = observationsOf(run, 'status').filter((one) => one.node === node);
+  const applied = statuses.at(-1)?.seen.applied ?? 0;
+  const at = statesOf(run, node).find(({ seen }) => seen.commitIndex > applied);
+  const isMoving = statuses.some(({ atMs, seen }) => seen.applied !== applied && atMs > run.endMs - STUCK_MS);
+  if (at === undefined || at.atMs > run.endMs - STUCK_MS || isMoving) return [];
+  const message = messageAt(run, node, at.atMs);
+  const what = say('not applied', { node, commitIndex: at.seen.commitIndex, index: applied + 1 });
+  return paragraph([what, message && describeMessage(message)], [], {
+    title: 'committed entry not applied',
+    at,
+  });
+}
+
+function followEntry(run: LogRun, node: NodeId, index: number, command: string): Finding[] {
+  const moves = movesOf(run, command);
+  const drop = moves.findLast((move) => move.node === node);
+  if (drop?.isDrop === true) return paragraph([describeMove(drop, say('entry', { index }))], [drop]);
+  const nodes = holdersAt(moves);
+  if (nodes.includes(node)) return paragraph([say('on disks', { index, nodes })]);
+  const delivery = deliveriesOf(run, command, node).at(-1);
+  // If no message shows the command, the code may use an encoding of its own.
+  const isVisible =
+    factsOf(run, 'gap').length === 0 &&
+    run.servers.some((server) => deliveriesOf(run, command, server).length > 0);
+  return paragraph([
+    nodes.length > 0 && say('not on its disk', { index, nodes, node }),
+    delivery === undefined
+      ? isVisible && say('never received', { node, index })
+      : say('last received', { node, index, call: describeCall(delivery.call) }),
+  ]);
+}
+
+/** Describes what the leader kept sending during the wait, or else the last thing that it sent. */
+function describeLink(run: LogRun, sent: readonly Sent[], sinceMs: number): Finding[] {
+  const last = sent.at(-1);
+  if (last === undefined) return [];
+  const isLate = ({ atMs }: Sent): boolean => 2 * atMs >= sinceMs + run.endMs;
+  if (!isLate(last))
+    return paragraph([describeCall(last), say('nothing since', { node: last.node, to: last.to })]);
+  const settled = sent.filter(
+    ({ atMs, reply }) => atMs >= sinceMs && (reply !== undefined || atMs < run.endMs - IN_FLIGHT_MS),
+  );
+  const arrived = settled.filter(({ received }) => received !== undefined);
+  const kinds = kindsOfCalls(arrived.some(isLate) ? arrived : settled)
+    .filter((calls) => calls.some(isLate))
+    .slice(0, MAX_KINDS);
+  // A transfer that has stopped, such as a snapshot's, matters more than the heartbeats after it.
+  const other = sent.findLast(({ method }) => kinds.every(([first]) => first.method !== method));
+  return paragraph(
+    [other && describeCall(other), ...kinds.flatMap((calls) => [describeCalls(calls), describeTrend(calls)])],
+    [arrived.findLast(isLate)?.received],
+  );
+}
+
+/** Reports a number in the requests that keeps falling, or that rises and keeps starting over. */
+function describeTrend(calls: readonly [Sent, ...Sent[]]): Sentence | undefined {
+  const requests = calls.filter(({ to }) => to === calls[0].to).map(({ value }) => new Map(fieldsOf(value)));
+  for (const field of requests[0]?.keys() ?? []) {
+    const series = requests.map((request) => request.get(field)).filter((value) => typeof value === 'number');
+    const [start = 0, end = 0] = [series[0], series.at(-1)];
+    const falls = series.filter((value, i) => value < (series[i - 1] ?? value));
+    const rises = series.filter((value, i) => value > (series[i - 1] ?? value));
+    if (falls.length >= MIN_STEPS && rises.length === 0)
+      return say('counting down', { field, start, end, count: falls.length });
+    if (falls.length > 2 && falls.every((value) => value === 0))
+      return say('starting over', {
+        field,
+        end: rises.reduce((a, b) => Math.max(a, b)),
+        count: falls.length,
+      });
+  }
+  return undefined;
+}

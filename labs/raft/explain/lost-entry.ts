@@ -1,0 +1,114 @@
+import type { NodeId } from '@lockstep/api';
+import {
+  contains,
+  deliveriesOf,
+  describeCall,
+  describeMove,
+  fieldsOf,
+  groupBy,
+  roleAt,
+  holdersAt,
+  leadOf,
+  listNodes,
+} from '@lockstep/test-harness/explain';
+import {
+  lostValue,
+  methodOf,
+  movesOf,
+  paragraph,
+  type Finding,
+  type Move,
+} from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
+import { campaignOf, describeRound } from './campaigns.ts';
+import type { LogRun, LostEntry } from './leads.ts';
+import { describeRestart } from './restarts.ts';
+import { describeTerms, trigger } from './trigger.ts';
+import { say } from './words.ts';
+
+/** How many phases of an election a report shows, such as `prepare` and `accept`. */
+const MAX_PHASES = 3;
+
+/**
+ * Shows where an applied entry first went missing: in a write that dropped it, in the election of a leader without
+ * it, or on a server that never stored it.
+ */
+export function lostEntry(run: LogRun): Finding[] {
+  const lead = leadOf<LostEntry>(run, 'lost');
+  if (lead === undefined) return [];
+  const { text, name: value = text, election, isInDoubt } = lead;
+  const moves = movesOf(run, text);
+  const drop = moves.find((move) => move.isDrop && move === moves.findLast(({ node }) => node === move.node));
+  const { node: leader = '', atMs: wonMs = 0 } = election ?? {};
+  const campaign = campaignOf(run, leader, wonMs);
+  // A new leader may overwrite entries while it recovers, before it reports that it leads.
+  const ranMs = campaign[0]?.atMs ?? wonMs;
+  const nodes = holdersAt(moves, ranMs);
+  if (campaign.length > 0 && ranMs <= (drop?.atMs ?? Infinity) && !holdersAt(moves, wonMs).includes(leader)) {
+    const carriers = campaign.filter(
+      ({ returned }) => (returned?.atMs ?? Infinity) <= wonMs && contains(returned?.reply.value, text),
+    );
+    const sentences = [
+      nodes.length > 0 && say('elected without', { node: leader, value, nodes, at: formatMs(wonMs) }),
+      carriers.length > 0 &&
+        say('in the replies', { node: leader, value, nodes: listNodes(carriers.map(({ to }) => to)) }),
+      ...groupBy(campaign, methodOf)
+        .slice(0, MAX_PHASES)
+        .map((calls) => describeRound(calls, wonMs)),
+    ];
+    const answered = campaign.filter(
+      ({ method, returned }) => method === campaign[0]?.method && (returned?.atMs ?? Infinity) <= wonMs,
+    );
+    const isOnMajority = 2 * nodes.length > run.servers.length;
+    return [
+      ...(isOnMajority || isInDoubt ? [] : unstored(run, lead, moves, run.servers)),
+      ...paragraph(
+        sentences,
+        answered.map(({ received }) => received),
+      ),
+    ];
+  }
+  if (drop !== undefined) {
+    const { during } = drop.write;
+    const storedMs = moves.findLast(({ node, isDrop }) => node === drop.node && !isDrop)?.atMs ?? 0;
+    const stored = {
+      node: drop.node,
+      value,
+      time: formatMs(drop.atMs - storedMs),
+      term: roleAt(run, drop.node, storedMs)?.term ?? 0,
+    };
+    const sentences = [
+      describeMove(drop, value),
+      during && describeTerms(run, during),
+      say('stored earlier', stored),
+    ];
+    return [
+      ...paragraph(sentences, [drop]),
+      ...(during?.kind === 'received' ? [] : describeRestart(run, drop.node, storedMs, drop.atMs)),
+    ];
+  }
+  const ignored = unstored(run, lead, moves, [run.violation.node ?? '']);
+  const isTrigger = ignored[0]?.events?.[0]?.atMs === run.endMs;
+  return [...ignored, ...(isTrigger ? [] : trigger(run)), ...lostValue(run)];
+}
+
+/** Shows a request with the entry that one of these servers neither rejected nor stored. */
+function unstored(
+  run: LogRun,
+  { text, name: value = text }: LostEntry,
+  moves: readonly Move[],
+  nodes: readonly NodeId[],
+): Finding[] {
+  const last = nodes
+    .filter((node) => moves.length > 0 && !moves.some((move) => move.node === node))
+    .flatMap((node) => deliveriesOf(run, text, node))
+    .findLast(
+      ({ kind, call }) =>
+        kind === 'received' &&
+        call.reply?.error === undefined &&
+        !fieldsOf(call.reply?.value).some(([, field]) => field === false),
+    );
+  return last === undefined
+    ? []
+    : paragraph([say('never stored', { node: last.node, value }), describeCall(last.call)], [last]);
+}

@@ -1,0 +1,75 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
+import {
+  describeWrite,
+  factsOf,
+  groupBy,
+  observationsOf,
+  paragraph,
+  restartOf,
+  type Finding,
+  type Stamp,
+} from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
+import type { LogRun } from './leads.ts';
+import { say } from './words.ts';
+
+/** The fields of `inspect()` that must survive a crash. */
+const PERSISTENT = ['currentTerm', 'votedFor', 'lastIndex', 'lastIncludedIndex', 'lastIncludedTerm'] as const;
+
+/** How many writes before a crash a report shows. */
+const MAX_WRITES = 2;
+
+/**
+ * Describes a server's last restart in a period: how its state differed afterwards, and its last writes before. That
+ * shows whether the state was never written or never read back.
+ */
+export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = Infinity): Finding[] {
+  const boot = restartOf(run, node, fromMs, toMs);
+  if (boot === undefined) return [];
+  const changes = changesAt(run, boot) ?? [];
+  const isReady = observationsOf(run, 'status').some(
+    (one) => one.node === node && one.atMs >= boot.atMs && one.atMs <= toMs,
+  );
+  const writes = factsOf(run, 'wrote').filter((write) => write.node === node && write.atMs < boot.atMs);
+  const latest = groupBy(writes.toReversed(), ({ entries }) =>
+    [...new Set(entries.map(([key]) => key.replace(/\d+/g, '')))].join(),
+  );
+  const shown = latest
+    .slice(0, MAX_WRITES)
+    .map(([write]) => describeWrite(write))
+    .reverse();
+  const values = { node, at: formatMs(boot.atMs), changes };
+  return paragraph([
+    say(changes.length === 0 ? 'restarted' : 'restarted with changes', values),
+    !isReady && toMs < Infinity && say('still booting', { at: formatMs(toMs) }),
+    shown.length === 0 ? say('no writes', {}) : say('last writes', { writes: shown }),
+  ]);
+}
+
+/** Describes the restart of a failing server that hasn't got past what it had applied before it crashed. */
+export function failedRecovery(run: LogRun): Finding[] {
+  const { node = '', kind } = run.violation;
+  const boot = restartOf(run, node);
+  if (boot === undefined || kind === 'budget' || (kind === 'liveness' && changesAt(run, boot)?.length === 0))
+    return [];
+  const statuses = observationsOf(run, 'status').filter((one) => one.node === node);
+  const before = statuses.findLast(({ atMs }) => atMs < boot.atMs)?.seen.applied ?? 0;
+  const hasRecovered = statuses.some(
+    ({ atMs, seen }) => atMs >= boot.atMs && atMs < run.endMs && seen.applied >= before,
+  );
+  return hasRecovered ? [] : describeRestart(run, node);
+}
+
+/** Compares `inspect()` before and after a restart. Returns `undefined` if either is unknown. */
+function changesAt(run: LogRun, { node, atMs }: Stamp): Sentence[] | undefined {
+  const states = observationsOf(run, 'inspected').filter((one) => one.node === node);
+  const [before, after] = [states.findLast((one) => one.atMs < atMs), states.find((one) => one.atMs >= atMs)];
+  // A later term shows that the server has moved on since it read its state.
+  if (before === undefined || after === undefined || after.seen.currentTerm > before.seen.currentTerm)
+    return undefined;
+  return PERSISTENT.flatMap((field) => {
+    const [old, now] = [String(before.seen[field]), String(after.seen[field])];
+    return old === now ? [] : [say('changed', { field, old, now })];
+  });
+}

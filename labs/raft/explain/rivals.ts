@@ -1,0 +1,42 @@
+import {
+  groupBy,
+  leadOf,
+  listNodes,
+  methodOf,
+  paragraph,
+  shapeOf,
+  type Finding,
+} from '@lockstep/test-harness/explain';
+import { campaignOf, describeRound } from './campaigns.ts';
+import type { LogRun, Rivals } from './leads.ts';
+import { describeRestart } from './restarts.ts';
+import { say } from './words.ts';
+
+/** Shows the replies with which two servers won the same term, and the restart of a server that answered both. */
+export function rivals(run: LogRun): Finding[] {
+  const { winners = [] } = leadOf<Rivals>(run, 'rivals') ?? {};
+  const campaigns = winners.map(({ node, atMs }) => {
+    const phases = groupBy(campaignOf(run, node, atMs), methodOf).slice(0, 2);
+    const replies = phases
+      .flat()
+      .flatMap(({ returned }) => (returned !== undefined && returned.atMs <= atMs ? returned.reply : []));
+    return { replies, sentences: phases.map((calls) => describeRound(calls, atMs)) };
+  });
+  const [early = [], late = []] = campaigns.map(({ replies }) => replies);
+  const both = early.flatMap((one) =>
+    late
+      .filter(({ node, value }) => node === one.node && shapeOf(value) === shapeOf(one.value))
+      .map((two) => ({ one, two })),
+  );
+  const nodes = listNodes(both.map(({ one }) => one.node));
+  const restarts = both.flatMap(({ one, two }) =>
+    describeRestart(run, one.node, Math.min(one.atMs, two.atMs), Math.max(one.atMs, two.atMs)),
+  );
+  return [
+    ...campaigns.flatMap(({ sentences }) => paragraph(sentences)),
+    ...paragraph([
+      nodes.length > 0 && say(restarts.length > 0 ? 'answered both' : 'answered both in one boot', { nodes }),
+    ]),
+    ...restarts.slice(0, 1),
+  ];
+}

@@ -1,0 +1,71 @@
+import { sentences } from '@lockstep/sentences';
+
+/** The sentences that explain the failures of a replicated log. */
+export const RAFT_EXPLAIN = sentences('raft-explain', {
+  // Elections.
+  'no leader': 'A majority ({nodes, }) has been up and connected for {time} without a leader.',
+  'same term': 'The highest term stayed at {last}.',
+  'terms rose': 'The term rose from {first} to {last}.',
+  'never ran': '{nodes, } sent no request in that time.',
+  'gave up': 'None of them has sent a request since {at}.',
+  'replies too slow':
+    '{count} of {all} replies arrived after their candidate had moved to another term. The last one took {time}.',
+  'split votes':
+    'In {count} of {all} terms, several servers started their elections within {ms} ms of each other.',
+  round: 'At {at}, {node} sent {method} {request}: {replies; }.',
+  'round without replies': 'At {at}, {node} sent {method} {request}, and got no reply in time.',
+  replied: '{nodes, } replied {reply}',
+  'short leaders':
+    '{count} leaders stepped down while the test waited. The last one, {node}, led term {term} for {time}.',
+  'no message': "{node} wasn't handling a message when it stepped down.",
+  'last request': '{node} started a new term at {at}, {time} after it had received its last request.',
+  'requests missed': "Later requests from {from} that hadn't arrived by then: {count}.",
+  'no request ever': '{node} had received no request by then.',
+  'cut-off leader': [
+    "{node} can't reach a majority, but still claims to lead term {term}, and {nodes, } stayed in that term with ",
+    'it.',
+  ],
+  'old leader': '{node} still claims to lead term {term}, although {other} reached term {later} at {at}.',
+  'answered both': '{nodes, } gave both winners the same kind of reply.',
+  'answered both in one boot':
+    '{nodes, } gave both winners the same kind of reply, with no restart in between.',
+  // A server that is behind.
+  state: "{node}'s log ends at index {lastIndex}{snapshot}, and its commit index is {commitIndex}.",
+  snapshot: ' (with a snapshot up to {index})',
+  'not applied': "{node}'s commit index reached {commitIndex}, but its service never got index {index}.",
+  entry: 'the entry for index {index}',
+  'on disks': 'The entry for index {index} is on disk on {nodes, }.',
+  'not on its disk': 'The entry for index {index} is on disk on {nodes, }, but not on {node}.',
+  'never received': 'No message with the entry for index {index} has reached {node}.',
+  'last received': '{node} last received the entry for index {index} in this call: {call}',
+  'nothing since': '{node} has sent {to} nothing since.',
+  'counting down': 'In those requests, {field} took {count} steps to go down from {start} to {end}.',
+  'starting over': 'In those requests, {field} went back to zero {count} times, and never got past {end}.',
+  // A lost entry.
+  'elected without':
+    '{node} became leader at {at} without {value} on its disk. When that election began, {nodes, } had it on disk.',
+  'in the replies': "{node} had received {value} in the replies from {nodes, }, but didn't keep it.",
+  'never stored': "{node} received {value}, but hasn't written it to disk.",
+  'stored earlier': '{node} had stored {value} {time} earlier, in term {term}.',
+  'earlier term': '{from} had sent that request in term {term}, but {node} was already in term {later}.',
+  'took a snapshot': '{node} had taken a snapshot up to index {index} at {at}.',
+  'old reply': "At {at}, {node} had also received {from}'s reply to a request from an earlier term.",
+  'same peer': 'The last {count} such replies to {node} all came from {from}.',
+  // Restarts.
+  restarted: '{node} restarted at {at}.',
+  'restarted with changes': '{node} restarted at {at}, and came back with {changes, }.',
+  changed: '{field} {now} instead of {old}',
+  'still booting': "At {at}, it hadn't finished booting yet.",
+  'no writes': 'It had written nothing to disk.',
+  'last writes': 'Its last writes before that: {writes }',
+  // Reads and costs.
+  deposed: '{node} still acted as the leader of term {term}, but {other} had won term {later} at {at}.',
+  unconfirmed:
+    'The last calls from {node} that a majority had answered were sent {time} before the read began.',
+  'led often': '{node} has become leader {times} times since it booted.',
+  'sent as another': "{node} made {count} of the {method} calls while it wasn't the leader.",
+  'sent as a former leader':
+    "{node} made {count} of the {method} calls while it wasn't the leader, although it has led another term.",
+});
+
+export const { say } = RAFT_EXPLAIN;
