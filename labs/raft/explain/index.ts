@@ -1,4 +1,11 @@
-import { stalledCalls, type Explainer, type Finding } from '@lockstep/test-harness/explain';
+import {
+  describeMessage,
+  messageAt,
+  paragraph,
+  stalledCalls,
+  type Explainer,
+  type Finding,
+} from '@lockstep/test-harness/explain';
 import type { RaftSeen } from '../src/seen.ts';
 import { figure2 } from './figure-2/index.ts';
 import { laggard } from './laggard.ts';
@@ -24,7 +31,10 @@ function fromContract(run: LogRun): Finding[] {
   const found = [laggard, lostEntry, rivals, needlessElection, staleRead, senders].flatMap((explainer) =>
     explainer(run),
   );
-  return [...(found.length > 0 ? found : [...trigger(run), ...stalledCalls(run)]), ...failedRecovery(run)];
+  return [
+    ...(found.length > 0 ? found : [...trigger(run), ...stalledCalls(run)]),
+    ...failedRecovery(run, found.length === 0),
+  ];
 }
 
 /** A step that Figure 2 forbids is closer to the cause than anything that the contract shows, so we add little. */
@@ -33,9 +43,11 @@ function fromFigure2(run: LogRun): Finding[] {
   if (breach?.wrong === undefined) return fromContract(run);
   const { node, atMs } = breach.wrong.at;
   const sinceMs = Math.min(atMs, ...(breach.events ?? []).map((event) => event.atMs));
+  const message = atMs === run.endMs ? messageAt(run, node, atMs) : undefined;
   const leaders = leaderless(run).slice(0, 1);
   return [
     breach,
+    ...paragraph([message && describeMessage(message)]),
     ...describeRestart(run, node, sinceMs, atMs),
     ...(leaders.length > 0 ? leaders : laggard(run).slice(-1)),
   ];

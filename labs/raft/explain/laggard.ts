@@ -7,6 +7,7 @@ import {
   describeMessage,
   describeMove,
   messageAt,
+  outagesOf,
   factsOf,
   fieldsOf,
   holdersAt,
@@ -23,6 +24,7 @@ import {
   withMajority,
 } from '@lockstep/test-harness/explain';
 import type { Finding, Observed, Sent } from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
 import type { Inspected } from '../src/seen.ts';
 import type { LogRun, LogStall } from './leads.ts';
 import { say } from './words.ts';
@@ -32,6 +34,9 @@ const MIN_STEPS = 8;
 
 /** A server that applies nothing for this long counts as stuck. */
 const STUCK_MS = 1_000;
+
+/** Tests often cut servers off for a few seconds, so only a longer outage is worth reporting. */
+const LONG_OUTAGE_MS = 10_000;
 
 /** How many kinds of calls a report shows. */
 const MAX_KINDS = 2;
@@ -49,13 +54,22 @@ export function laggard(run: LogRun): Finding[] {
   const states = involved.flatMap((server) => statesOf(run, server).slice(-1)).map(describeState);
   const [stuck] = involved.flatMap((server) => unapplied(run, server));
   if (stuck !== undefined) return [stuck, ...paragraph(states)];
-  const entry = command === undefined ? [] : followEntry(run, node, index, command);
-  if (leader === undefined) return [...paragraph(states), ...entry];
+  const snapshot = observationsOf(run, 'compacted').findLast((one) => one.node === leader?.node);
+  const { lastIndex = Infinity } = statesOf(run, node).at(-1)?.seen ?? {};
+  const values = { node, leader: leader?.node ?? '', index: snapshot?.seen.index ?? 0 };
+  const isCompacted = values.index > lastIndex && leader?.node !== node;
+  if (isCompacted || (states.length === 0 && values.index >= index))
+    states.push(say(isCompacted ? 'needs the snapshot' : 'has a snapshot', values));
+  const findings = [
+    ...paragraph([...states, describeAbsence(run, involved, sinceMs)]),
+    ...(command === undefined || isCompacted ? [] : followEntry(run, node, index, command)),
+  ];
+  if (leader === undefined) return findings;
   const sent = factsOf(run, 'sent').filter(
     (call) =>
       call.node === leader.node && call.atMs >= leader.atMs && (call.to === node || call.node === node),
   );
-  return [...paragraph(states), ...entry, ...describeLink(run, sent, sinceMs)];
+  return [...findings, ...describeLink(run, sent, sinceMs)];
 }
 
 /** Returns what `inspect()` has shown since a server booted. */
@@ -87,6 +101,21 @@ function unapplied(run: LogRun, node: NodeId): Finding[] {
     title: 'committed entry not applied',
     at,
   });
+}
+
+/** Describes a long outage between a server and its leader that ended when the wait began. */
+function describeAbsence(run: LogRun, nodes: readonly NodeId[], sinceMs: number): Sentence | undefined {
+  const outage = outagesOf(run).find(
+    ({ node, peer = node, fromMs, toMs }) =>
+      nodes.includes(node) &&
+      nodes.includes(peer) &&
+      Math.abs(toMs - sinceMs) < STUCK_MS &&
+      toMs - fromMs > LONG_OUTAGE_MS,
+  );
+  return (
+    outage &&
+    say('out of touch', { nodes, time: formatMs(outage.toMs - outage.fromMs), at: formatMs(outage.toMs) })
+  );
 }
 
 function followEntry(run: LogRun, node: NodeId, index: number, command: string): Finding[] {
@@ -125,7 +154,10 @@ function describeLink(run: LogRun, sent: readonly Sent[], sinceMs: number): Find
   // A transfer that has stopped, such as a snapshot's, matters more than the heartbeats after it.
   const other = sent.findLast(({ method }) => kinds.every(([first]) => first.method !== method));
   return paragraph(
-    [other && describeCall(other), ...kinds.flatMap((calls) => [describeCalls(calls), describeTrend(calls)])],
+    [
+      other && (other.atMs >= sinceMs || other.returned === undefined) && describeCall(other),
+      ...kinds.flatMap((calls) => [describeCalls(calls), describeTrend(calls)]),
+    ],
     [arrived.findLast(isLate)?.received],
   );
 }

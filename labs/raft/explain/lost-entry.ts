@@ -6,6 +6,7 @@ import {
   describeMove,
   fieldsOf,
   groupBy,
+  restartOf,
   roleAt,
   holdersAt,
   leadOf,
@@ -68,28 +69,38 @@ export function lostEntry(run: LogRun): Finding[] {
       ),
     ];
   }
-  if (drop !== undefined) {
-    const { during } = drop.write;
-    const storedMs = moves.findLast(({ node, isDrop }) => node === drop.node && !isDrop)?.atMs ?? 0;
-    const stored = {
-      node: drop.node,
-      value,
-      time: formatMs(drop.atMs - storedMs),
-      term: roleAt(run, drop.node, storedMs)?.term ?? 0,
-    };
-    const sentences = [
-      describeMove(drop, value),
-      during && describeTerms(run, during),
-      say('stored earlier', stored),
-    ];
-    return [
-      ...paragraph(sentences, [drop]),
-      ...(during?.kind === 'received' ? [] : describeRestart(run, drop.node, storedMs, drop.atMs)),
-    ];
-  }
+  if (drop !== undefined) return describeDrop(run, drop, moves, value);
   const ignored = unstored(run, lead, moves, [run.violation.node ?? '']);
   const isTrigger = ignored[0]?.events?.[0]?.atMs === run.endMs;
   return [...ignored, ...(isTrigger ? [] : trigger(run)), ...lostValue(run)];
+}
+
+function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: string): Finding[] {
+  const {
+    node,
+    atMs,
+    write: { during },
+  } = drop;
+  const storedMs = moves.findLast((move) => move.node === node && !move.isDrop)?.atMs ?? 0;
+  const stored = {
+    node,
+    value,
+    time: formatMs(atMs - storedMs),
+    term: roleAt(run, node, storedMs)?.term ?? 0,
+  };
+  const sentences = [
+    describeMove(drop, value),
+    during && describeTerms(run, during),
+    say('stored earlier', stored),
+  ];
+  // A server that drops an entry on a reply is recovering as a new leader, and the earlier phases show why.
+  const phases =
+    during?.kind === 'returned' ? groupBy(campaignOf(run, node, atMs), methodOf).slice(-MAX_PHASES, -1) : [];
+  return [
+    ...paragraph(sentences, [drop]),
+    ...paragraph(phases.map((calls) => describeRound(calls, atMs))),
+    ...(during === undefined ? describeRestart(run, node, storedMs, atMs) : []),
+  ];
 }
 
 /** Shows a request with the entry that one of these servers neither rejected nor stored. */
@@ -108,7 +119,12 @@ function unstored(
         call.reply?.error === undefined &&
         !fieldsOf(call.reply?.value).some(([, field]) => field === false),
     );
-  return last === undefined
-    ? []
-    : paragraph([say('never stored', { node: last.node, value }), describeCall(last.call)], [last]);
+  if (last === undefined) return [];
+  const { node, atMs, call } = last;
+  // Without a restart, the disk can't be the reason why the failing server lacks the entry.
+  const isIgnored = node === run.violation.node && restartOf(run, node, atMs) === undefined;
+  return paragraph(
+    [say(isIgnored ? 'not taken' : 'never stored', { node, value }), describeCall(call)],
+    [last],
+  );
 }

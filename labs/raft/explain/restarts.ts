@@ -47,11 +47,14 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
   ]);
 }
 
-/** Describes the restart of a failing server that hasn't got past what it had applied before it crashed. */
-export function failedRecovery(run: LogRun): Finding[] {
+/**
+ * Describes the restart of a failing server that hasn't got back to what it had applied before it crashed. If its
+ * state seems intact, the restart is worth mentioning only as the only clue.
+ */
+export function failedRecovery(run: LogRun, isOnlyClue: boolean): Finding[] {
   const { node = '', kind } = run.violation;
   const boot = restartOf(run, node);
-  if (boot === undefined || kind === 'budget' || (kind === 'liveness' && changesAt(run, boot)?.length === 0))
+  if (boot === undefined || kind === 'budget' || (!isOnlyClue && changesAt(run, boot)?.length === 0))
     return [];
   const statuses = observationsOf(run, 'status').filter((one) => one.node === node);
   const before = statuses.findLast(({ atMs }) => atMs < boot.atMs)?.seen.applied ?? 0;

@@ -32,6 +32,9 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   // A server that is behind.
   state: "{node}'s log ends at index {lastIndex}{snapshot}, and its commit index is {commitIndex}.",
   snapshot: ' (with a snapshot up to {index})',
+  'needs the snapshot': 'So {node} needs the snapshot that {leader} took at index {index}.',
+  'has a snapshot': '{leader} has taken a snapshot up to index {index}.',
+  'out of touch': '{nodes, } had been out of contact for {time}, until {at}.',
   'not applied': "{node}'s commit index reached {commitIndex}, but its service never got index {index}.",
   entry: 'the entry for index {index}',
   'on disks': 'The entry for index {index} is on disk on {nodes, }.',
@@ -45,7 +48,8 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'elected without':
     '{node} became leader at {at} without {value} on its disk. When that election began, {nodes, } had it on disk.',
   'in the replies': "{node} had received {value} in the replies from {nodes, }, but didn't keep it.",
-  'never stored': "{node} received {value}, but hasn't written it to disk.",
+  'never stored': '{node} received {value}, but it never reached its disk.',
+  'not taken': '{node} received {value}, but has another entry in its place.',
   'stored earlier': '{node} had stored {value} {time} earlier, in term {term}.',
   'earlier term': '{from} had sent that request in term {term}, but {node} was already in term {later}.',
   'took a snapshot': '{node} had taken a snapshot up to index {index} at {at}.',

@@ -12,7 +12,10 @@ const ENGLISH = {
   'contract/two leaders': '{node} claims to be the leader of term {term}, but its leaderHint names {leader}',
   'contract/no onLeader':
     "{node} claims to be the leader of term {term}, but hasn't called options.onLeader for that term",
-  'contract/wrong hint': '{node} gave {hint} as its leaderHint in term {term}, but {leader} leads that term.',
+  'contract/wrong hint': [
+    '{node} gave {hint} as its leaderHint in term {term}, but {leader} leads that term. A hint is valid only in ',
+    'the term in which the server learned it.',
+  ],
   'contract/early onLeader': [
     '{node} called onLeader({term}) and then rejected a command, although it accepted a later command in that ',
     "term. Don't call onLeader until start() is ready to accept commands.",

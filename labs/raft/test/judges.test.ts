@@ -129,13 +129,9 @@ describe('state machine safety (Raft, Figure 3)', () => {
       'n2 applied "a" at index 2, but that entry belongs at index 1, where n1 applied it at 5 ms. ' +
         'The command at index 2 should be "b".',
     );
-    expect(verdict(...rows, applied('n2', 2, 'a#1', { boot: 2 }))?.message).toContain('n2 has restarted');
     expect(verdict(...rows, restored('n2', 1, ['a#1']), applied('n2', 2, 'a#1'))?.message).toContain(
       "n2's snapshot ends at index 1, so it already covered the entry.",
     );
-    expect(
-      verdict(...rows, restored('n2', 1, ['a#1']), applied('n2', 2, 'a#1', { boot: 2 }))?.message,
-    ).toContain('a new snapshot on disk with the old log');
   });
 
   it('tells a shifted entry apart from the expected one if both have the same operation', () => {

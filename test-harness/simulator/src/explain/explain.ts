@@ -7,6 +7,8 @@ import { textOf } from '../suite/words.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
 import { formatMs } from '../text/index.ts';
+import { describeMessage } from './calls.ts';
+import { messageAt } from './facts.ts';
 import { lostValue } from './copies.ts';
 import { diskSpace } from './disk-space.ts';
 import { firstException } from './exceptions.ts';
@@ -48,7 +50,15 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const [first, next] = [...mistakes, ...(advisory === undefined ? [] : [advisory])].sort(
     (a, b) => a.atMs - b.atMs,
   );
+  // An advisory judge sees only a node's state, and not the message that changed it.
+  const trigger =
+    first !== undefined && first === advisory && first.atMs < atMs
+      ? messageAt(run, first.node ?? '', first.atMs)
+      : undefined;
   const details = [
+    ...(trigger === undefined
+      ? []
+      : [say('then', { at: formatMs(trigger.atMs), what: describeMessage(trigger) })]),
     // The first mistake may have been harmless. Any after the second are most likely consequences.
     ...(next === undefined ? [] : [describeNext(next, atMs)]),
     ...findings.filter(({ wrong }) => wrong === undefined).map(({ sentence }) => sentence),

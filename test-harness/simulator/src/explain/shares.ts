@@ -45,6 +45,7 @@ export function kindsOfKeys(keys: readonly string[]): (key: string) => string {
   return (key) => (crowded.has(kindOf(key)) ? folderOf(kindOf(key)) : kindOf(key));
 }
 
-function sumOf<T>(items: readonly T[], weigh: (item: T) => number): number {
+/** Adds up the weights of some items. */
+export function sumOf<T>(items: readonly T[], weigh: (item: T) => number): number {
   return items.reduce((sum, item) => sum + weigh(item), 0);
 }

@@ -6,7 +6,7 @@ import { OMITTED, type Fact, type Replied, type Sent, type Wrote } from '../trac
 import { describeCall, describeMessage, methodOf } from './calls.ts';
 import { describeWrite } from './copies.ts';
 import { factsOf, leadOf, messageAt } from './facts.ts';
-import { kindsOfKeys, largestFirst, sharesOf } from './shares.ts';
+import { kindsOfKeys, largestFirst, sharesOf, sumOf } from './shares.ts';
 import { paragraph } from './paragraph.ts';
 import { say } from './words.ts';
 
@@ -103,7 +103,7 @@ export function traffic(run: FailedRun<unknown>): Finding[] {
   ];
 }
 
-/** Shows the request that was repeated most. If requests rarely repeat, shows two in a row from the middle. */
+/** Shows the request that was repeated most. If requests rarely repeat, shows two in a row. */
 function describeTypical(
   run: FailedRun<unknown>,
   link: readonly [Item, ...Item[]],
@@ -117,32 +117,27 @@ function describeTypical(
     (item) => (item.kind !== 'sent' || item.value === OMITTED ? item : item.value),
     weigh,
   );
-  const isTypical = weigh(same[0]) > 1 || 4 * same.length >= link.length;
-  const middle = (link.length - 1) >> 1;
-  const shown = isTypical
-    ? [same[0], ...(same.length > 1 ? [] : link.slice(link.indexOf(same[0]) + 1).slice(0, 1))]
-    : link.slice(middle, middle + 2);
-  const [first = same[0]] = shown;
+  const isBySize = weigh(same[0]) > 1;
+  const isRepeated = same.length > 1 && (isBySize || 4 * same.length >= link.length);
+  // The start of a large transfer shows why it began.
+  const large = sumOf(link, weigh) / link.length / 4;
+  const start = isBySize ? link.findIndex(({ bytes }) => bytes >= large) : (link.length - 1) >> 1;
+  const [first = same[0], second] = isRepeated ? [] : link.slice(start, start + 2);
+  const { node, atMs } = first;
+  const lastMs = same.at(-1)?.atMs ?? atMs;
   // The first of many heartbeats follows an election, which says nothing about the others.
-  const isReaction =
-    weigh(first) > 1 || !isTypical || messageAt(run, first.node, same.at(-1)?.atMs ?? 0) !== undefined;
-  const trigger = isReaction && first.kind !== 'replied' ? messageAt(run, first.node, first.atMs) : undefined;
-  const reply =
-    first.kind === 'sent' && weigh(first) > 1
-      ? factsOf(run, 'returned').findLast(
-          ({ node, call, atMs }) => node === first.node && call.to === first.to && atMs < first.atMs,
-        )
-      : undefined;
-  const time = formatMs((same.at(-1) ?? first).atMs - first.atMs);
-  return paragraph(
-    [
-      say('example', { what: describe(first) }),
-      isTypical && same.length > 1 && say('repeated', { node: first.node, count: same.length, time }),
-      trigger
-        ? describeMessage(trigger)
-        : reply && say('reply before', { at: formatMs(reply.atMs), call: describeCall(reply.call) }),
-      ...shown.slice(1).map(describe),
-    ],
-    [first],
+  const isTimed = isRepeated && !isBySize && messageAt(run, node, lastMs) === undefined;
+  const trigger = isTimed || first.kind === 'replied' ? undefined : messageAt(run, node, atMs);
+  const to = isBySize && first.kind === 'sent' ? first.to : undefined;
+  const reply = factsOf(run, 'returned').findLast(
+    (one) => one.node === node && one.call.to === to && one.atMs < atMs,
   );
+  const before = reply && say('reply before', { at: formatMs(reply.atMs), call: describeCall(reply.call) });
+  const sentences = [
+    say('example', { what: describe(first) }),
+    isRepeated && say('repeated', { node, count: same.length, time: formatMs(lastMs - atMs) }),
+    trigger === undefined ? before : describeMessage(trigger),
+    second && describe(second),
+  ];
+  return paragraph(sentences, [first]);
 }

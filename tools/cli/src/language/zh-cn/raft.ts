@@ -9,7 +9,8 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'contract/accepts as no leader':
     '{node} 在任期 {term} 接受了 {command}，但它的 status() 显示自己处于任期 {other}，且不是领导者',
   'contract/two leaders': '{node} 自称任期 {term} 的领导者，leaderHint 却指向 {leader}',
-  'contract/wrong hint': '{node} 在任期 {term} 给出的 leaderHint 是 {hint}，但该任期的领导者是 {leader}。',
+  'contract/wrong hint':
+    '{node} 在任期 {term} 给出的 leaderHint 是 {hint}，但该任期的领导者是 {leader}。这个提示只在得知它的那个任期有效。',
   'contract/early onLeader':
     '{node} 调用 onLeader({term}) 之后拒绝了一条命令，随后又在同一任期接受了另一条。应等到 start() 能接受命令时再调用 onLeader。',
   'linearizable reads/stale':
