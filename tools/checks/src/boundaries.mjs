@@ -108,6 +108,14 @@ export default {
       to: { path: '/(?:src|suite)/released/' },
     },
     {
+      name: 'explanations',
+      comment:
+        'Explanations read the record of a run, so the code that makes the record must not import them.',
+      severity: 'error',
+      from: { path: '^test-harness/simulator/src/(?:world|trace|suite)/', pathNot: '/trace/index\\.ts$' },
+      to: { path: '^test-harness/simulator/src/explain/' },
+    },
+    {
       name: 'suite-folders',
       comment: "A suite's file may import only its own folder and shared/. Move what both need into shared/.",
       severity: 'error',

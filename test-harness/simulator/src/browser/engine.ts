@@ -1,9 +1,7 @@
-import { Evidence } from '../evidence/evidence.ts';
 import { explain } from '../explain/explain.ts';
 import type { RunOptions, RunResult } from '../suite/run.ts';
 import type { Engine } from '../world/engine.ts';
 import { simulate, type Explain } from '../world/simulate.ts';
-import type { MakeEvidence } from '../world/world.ts';
 import { divertRejections, drain, SimPromise } from './promise.ts';
 
 /**
@@ -11,7 +9,7 @@ import { divertRejections, drain, SimPromise } from './promise.ts';
  * {@link SimPromise}, and all async functions must have been lowered.
  */
 export function runSimulation(options: RunOptions): RunResult {
-  return run(options, (world) => new Evidence(world), explain);
+  return run(options, explain);
 }
 
 /** Like {@link runSimulation}, but it never explains a failure. A program that uses only this is much smaller. */
@@ -19,7 +17,7 @@ export function runUnexplained(options: RunOptions): RunResult {
   return run(options);
 }
 
-function run(options: RunOptions, makeEvidence?: MakeEvidence, explaining?: Explain): RunResult {
+function run(options: RunOptions, explaining?: Explain): RunResult {
   // Nothing else runs between two slices, so a plain loop can stand in for macrotasks.
   const tasks: (() => void)[] = [];
   const engine: Engine = {
@@ -29,7 +27,7 @@ function run(options: RunOptions, makeEvidence?: MakeEvidence, explaining?: Expl
     // JavaScript can't detect a proxy by itself. Only a grader needs this check, to protect itself.
     isProxy: () => false,
   };
-  const running: unknown = simulate(options, engine, makeEvidence, explaining);
+  const running: unknown = simulate(options, engine, explaining);
   if (!(running instanceof SimPromise)) throw new Error('the simulator is using the native Promise');
   const outcome: { result?: RunResult; error?: unknown } = {};
   void running.then(

@@ -84,7 +84,6 @@ function findingsOf(run: FailedRun, { explainers = [] }: Lab): Finding[] {
       return [{ sentence: say('no explanation', { error: String(error) }) }];
     }
   };
-  if (explainers.length === 0) return ask(firstException).filter(({ wrong }) => wrong !== undefined);
   const own = explainers.flatMap(ask);
   return [
     ...[firstException, traffic, diskSpace].flatMap(ask),

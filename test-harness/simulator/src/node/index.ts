@@ -3,7 +3,6 @@
  *
  * @packageDocumentation
  */
-import { Evidence } from '../evidence/evidence.ts';
 import { explain } from '../explain/explain.ts';
 import type { RunOptions, RunResult } from '../suite/run.ts';
 import { simulate } from '../world/simulate.ts';
@@ -13,5 +12,5 @@ export { NODE_ENGINE } from './engine.ts';
 
 /** Runs one test with one seed; see `simulate`. */
 export async function runSimulation(options: RunOptions): Promise<RunResult> {
-  return simulate(options, NODE_ENGINE, (world) => new Evidence(world), explain);
+  return simulate(options, NODE_ENGINE, explain);
 }

@@ -1,9 +1,6 @@
 import { detailOf } from './detail.ts';
 import { preview } from './preview.ts';
 
-/** How much of a message is kept for searching. */
-const SEARCHED_CHARACTERS = 600;
-
 /** The size of the cache. It's small enough that we can ignore hash collisions between contents of the same size. */
 const CAPACITY = 256;
 
@@ -11,16 +8,12 @@ const CAPACITY = 256;
 export class ContentText {
   /** One line for the timeline. */
   readonly preview: string;
-  /** The beginning of the content, with its nested data. */
-  readonly start: string;
   readonly size: number;
   #detail: string | undefined;
 
   constructor(content: unknown, size: number) {
     this.preview = preview(content);
-    this.start = detailOf(content, SEARCHED_CHARACTERS);
     this.size = size;
-    this.#detail = this.start.length < SEARCHED_CHARACTERS ? this.start : undefined;
   }
 
   /**

@@ -15,6 +15,7 @@ export type { PhraseOfText } from './phrases.ts';
 export { shownTexts } from './shown-texts.ts';
 export { RECEIVED } from './states.ts';
 export type { StateChange } from './states.ts';
+// Earlier releases exported these two from here.
 export { MAX_STEPS, whyPath } from '../explain/path/path.ts';
 export { Works, messageOf } from './works.ts';
 export type { Work } from './works.ts';

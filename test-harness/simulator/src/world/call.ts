@@ -1,5 +1,4 @@
 import { RpcError, type RpcErrorCode } from '@lockstep/api';
-import type { Exchange } from '../evidence/call-history.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import type { Sent } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
@@ -26,8 +25,6 @@ export class Call {
   /** True if a thin recording leaves out this call's messages. */
   isOmitted = false;
   done = false;
-  /** Set only in a run that collects evidence. */
-  exchange: Exchange | undefined = undefined;
   /** Set only in a run that keeps a record. */
   fact: Sent | undefined = undefined;
   #resolve: (value: unknown) => void = ignore;

@@ -1,7 +1,6 @@
 import { DiskError } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { SITE } from './chooser.ts';
-import type { Write } from '../evidence/disk-history.ts';
 import { preview } from '../trace/preview.ts';
 import type { Wrote } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
@@ -50,8 +49,6 @@ interface PendingWrite {
   kinds?: ReadonlySet<string>;
   /** What the node knew when it submitted the batch; see `HappenedBefore`. */
   readonly past: Past | undefined;
-  /** The record of this batch, if the run collects evidence. */
-  readonly noted: Write | undefined;
   /** Set only in a run that keeps a record. */
   fact?: Wrote | undefined;
   readonly resolve: () => void;
@@ -101,7 +98,6 @@ export class SimDisk {
       const entries = toEntries(copied);
       const past = world.happenedBefore?.sent(this.#node.index);
       const { bytes } = copied;
-      const noted = world.evidence?.submitted(this.#node.id, scope, valuesOf(entries), bytes);
       const write: PendingWrite = {
         scope,
         entries,
@@ -110,7 +106,6 @@ export class SimDisk {
         bytes,
         endUs: 0,
         past,
-        noted,
         resolve,
         reject,
       };
@@ -210,8 +205,7 @@ export class SimDisk {
   /** Makes a write durable. */
   #keep(write: PendingWrite): void {
     apply(this.#durable, write);
-    const { states, happenedBefore, evidence, facts } = this.#node.world;
-    if (write.noted !== undefined) evidence?.kept(write.noted, write.bytes);
+    const { states, happenedBefore, facts } = this.#node.world;
     if (write.fact !== undefined) facts?.durable(write.fact, valuesOf(write.entries));
     if (write.past !== undefined) happenedBefore?.wrote(this.#node.index, write.past);
     if (states === undefined) return;
@@ -236,8 +230,6 @@ export class SimDisk {
       }
     }
     for (const { fact } of lost) if (fact !== undefined) fact.lostMs = this.#node.world.nowUs / 1000;
-    for (const { noted, bytes } of lost)
-      if (noted !== undefined) this.#node.world.evidence?.lost(noted, bytes);
     this.#rebuildVisible();
     const isRecorded = this.#node.world.recorder !== undefined;
     return {
@@ -369,7 +361,7 @@ function toEntries(batch: Copied): PendingWrite['entries'] {
   ]);
 }
 
-function valuesOf(entries: PendingWrite['entries']): Write['entries'] {
+function valuesOf(entries: PendingWrote['entries']): Write['entries'] {
   return entries.map(([name, entry]) => [name, entry?.value]);
 }
 

@@ -232,7 +232,6 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
   if (world.facts !== undefined && ms >= LONG_TIMER_MS) {
     const where = new Error('a timer');
     world.facts.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
-    world.evidence?.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
   }
   return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
@@ -273,7 +272,6 @@ class TimerWork extends NodeWork {
     this.#run = undefined;
     this.#owner.pendingTimers--;
     this.#owner.world.facts?.timerEnded(this);
-    this.#owner.world.evidence?.timerEnded(this);
     if (this.#owner.alive) this.#owner.world.states?.set(this.node.id, this.stateName, undefined);
   }
 

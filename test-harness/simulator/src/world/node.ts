@@ -339,7 +339,6 @@ export class SimNode {
     this.world.countFault('crashes');
     incarnation.end();
     this.world.states?.crash(this.id);
-    this.world.evidence?.crashed(this.id);
     this.world.facts?.add(this.id, { kind: 'crash' });
     const waiting = this.#inbox.slice(this.#inboxHead);
     this.#inbox = [];

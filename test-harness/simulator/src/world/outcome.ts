@@ -1,6 +1,5 @@
 import type { RunResult } from '../suite/run.ts';
-import { boundedViolation } from '../suite/verdict.ts';
-import type { Verdict, Violation } from '../suite/verdict.ts';
+import type { Explanation, Verdict } from '../suite/verdict.ts';
 import type { FatalRejection } from './rejections.ts';
 import { describeViolation } from './world.ts';
 import type { World } from './world.ts';
@@ -13,20 +12,14 @@ export function mayHideCrash(verdict: Verdict): boolean {
   return verdict.status === 'pass' || verdict.kind === 'liveness';
 }
 
-/** The verdict of a run that has ended. An advisory judge's explanation takes priority over the evidence. */
+/** The verdict of a run that has ended, with the first violation that an advisory judge found. */
 export function toVerdict(
   world: Pick<World, 'ending' | 'nowUs'>,
-  advisory: (Violation & { readonly atMs: number }) | undefined,
+  explanation: Explanation | undefined,
 ): Verdict {
-  const { violation, finding: phrase } = world.ending ?? {};
+  const violation = world.ending?.violation;
   if (violation === undefined) return { status: 'pass' };
-  const { kind, property } = violation;
   const atMs = world.nowUs / 1000;
-  const explanation =
-    advisory ??
-    (phrase === undefined
-      ? undefined
-      : { ...boundedViolation({ kind, property, message: String(phrase), phrase }), atMs });
   return { status: 'fail', ...violation, atMs, ...(explanation === undefined ? {} : { explanation }) };
 }
 
@@ -38,7 +31,7 @@ export function toVerdict(
 export function endedByRejection(
   result: RunResult,
   { failure, atUs, sequence, cause }: FatalRejection,
-  advisory: (Violation & { readonly atMs: number }) | undefined,
+  advisory: Explanation | undefined,
 ): RunResult {
   const { trace, states = [], verdict } = result;
   const atMs = atUs / 1000;

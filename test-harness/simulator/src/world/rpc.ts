@@ -51,12 +51,6 @@ function transmit(
   from.account.bytes += bytes;
   scopeAccount.messages++;
   scopeAccount.bytes += bytes;
-  if (world.evidence !== undefined && world.recorder !== undefined) {
-    const header = { from: from.id, to: to.id, scope: call.scope, method: call.name };
-    const text = message.textIn(world.recorder);
-    if (message.isRequest) world.evidence.called(call, header, text, bytes);
-    else world.evidence.answered(call, header, text, bytes);
-  }
   checkBudget(world, from);
   world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);
   resetFate(fate, draw);
@@ -191,7 +185,6 @@ abstract class Message extends NodeWork {
   traceDelivery(world: World): void {
     if (world.recorder === undefined) return;
     world.cause = this.record(world, 'deliver');
-    world.evidence?.received(this.call, this.from.id, this.isRequest);
     if (!this.isOmitted(world))
       world.states?.received(this.node.id, this.content, this.textIn(world.recorder));
   }

@@ -245,7 +245,6 @@ function makeNodeControl(world: World, scheduler: ScriptScheduler, options: Scri
     },
     diskBytes: (id, scope) => {
       const bytes = world.node(id).disk.usedBytes(scope);
-      world.evidence?.readDisk(id, bytes);
       world.facts?.add(id, { kind: 'measured', what: 'disk', scope });
       return bytes;
     },
@@ -313,7 +312,6 @@ function countersOf(
   scope: string | undefined,
 ): ReturnType<ScriptWorld['counters']> {
   const nodes = id === undefined ? world.nodes : [world.node(id)];
-  world.evidence?.readCounters(scope, id);
   world.facts?.add(id ?? '', { kind: 'measured', what: 'counters', scope });
   return Account.sum(nodes.map((node) => (scope === undefined ? node.account : node.scopeAccount(scope))));
 }

@@ -37,7 +37,7 @@ import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
 import { WhatIf } from './what-if.ts';
-import { CODE, DEFAULT_LIMITS, World, type MakeEvidence } from './world.ts';
+import { CODE, DEFAULT_LIMITS, World } from './world.ts';
 import type { WorldLimits } from './world.ts';
 
 /** The maximum number of events in one slice; see `RunOptions.guard`. */
@@ -56,13 +56,8 @@ export type Explain = (result: RunResult, run: FailedRun, lab: Lab) => RunResult
  * Runs one test with one seed in a new world and returns the result. It rejects only if the harness or the suite has
  * a bug, never because of the code under test.
  */
-export async function simulate(
-  options: RunOptions,
-  engine: Engine,
-  makeEvidence?: MakeEvidence,
-  explain?: Explain,
-): Promise<RunResult> {
-  const simulation = new Simulation(options, engine, makeEvidence);
+export async function simulate(options: RunOptions, engine: Engine, explain?: Explain): Promise<RunResult> {
+  const simulation = new Simulation(options, engine, explain !== undefined);
   await new Promise<void>((resolve, reject) => {
     const proceed = (): void => {
       try {
@@ -82,7 +77,7 @@ export async function simulate(
 class Simulation {
   readonly #options: RunOptions;
   readonly #engine: Engine;
-  readonly #makeEvidence: MakeEvidence | undefined;
+  readonly #isExplained: boolean;
   readonly #lab: Lab;
   readonly #test: Test<unknown>;
   readonly #recording: RecordingChooser | undefined;
@@ -105,10 +100,10 @@ class Simulation {
   /** True if the verdict is final, and the run continues only to see whether a rejection gets handled. */
   #isVerdictFinal = false;
 
-  constructor(options: RunOptions, engine: Engine, makeEvidence: MakeEvidence | undefined) {
+  constructor(options: RunOptions, engine: Engine, isExplained: boolean) {
     this.#options = options;
     this.#engine = engine;
-    this.#makeEvidence = makeEvidence;
+    this.#isExplained = isExplained;
     this.#lab = options.lab;
     const test = findTest(options.lab, options.test);
     const seeded = new SeedChooser(options.seed);
@@ -222,9 +217,7 @@ class Simulation {
       chooser: this.#chooser,
       engine: this.#engine,
       recorder: this.#options.record === true ? new Recorder(calls, this.#options.thinUntil) : undefined,
-      makeEvidence:
-        this.#options.inspect === true && !this.#lab.explainers?.length ? this.#makeEvidence : undefined,
-      keepsFacts: this.#options.inspect === true && this.#makeEvidence !== undefined,
+      keepsFacts: this.#options.inspect === true && this.#isExplained,
       limits: this.#limits(),
       vocabulary: this.#lab.traceHints?.vocabulary,
       onNodeEvent: this.#options.onNodeEvent,
@@ -265,7 +258,6 @@ class Simulation {
       if (cuts.skipsNode(node.index)) return;
       node.boots++;
       world.states?.boot(node.id);
-      world.evidence?.booted(node.id);
       const incarnation = new Incarnation(node, this.#lab, this.#options.implementation);
       node.incarnation = incarnation;
       node.freeAtUs = world.nowUs;
@@ -383,10 +375,8 @@ class Simulation {
     if (copy.text !== undefined && world.recorder !== undefined) {
       const text = reworded(copy.text, world.vocabulary);
       world.trace('observe', incarnation?.node.id, text);
-      world.evidence?.observed(text);
     }
     world.facts?.add(incarnation?.node.id ?? '', { kind: 'seen', seen: copy });
-    if (incarnation !== undefined) world.evidence?.reported(incarnation.node.id, copy);
     const moment = momentAt(world, incarnation);
     for (const judge of this.#judges) {
       // Only the first violation counts. One event can apply thousands of wrong entries, and wording each is slow.
@@ -440,7 +430,7 @@ function findTest(lab: Lab, id: string): Test<unknown> {
 
 /** Records a state without running any code of the implementation. */
 function showState(
-  { states, evidence, facts, isProxy, vocabulary }: World,
+  { states, facts, isProxy, vocabulary }: World,
   node: NodeId,
   name: string,
   value: unknown,
@@ -448,7 +438,6 @@ function showState(
 ): void {
   const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
   const shown = isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy);
-  evidence?.shown(node, name, shown);
   facts?.shown(node, name, shown);
   states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
 }

@@ -1,6 +1,5 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence, Vocabulary } from '@lockstep/sentences';
-import type { Evidence } from '../evidence/evidence.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';
 import { cut } from '../trace/bounded.ts';
@@ -79,8 +78,6 @@ export interface Ending {
   readonly violation?: Failure;
   /** The violation with its events and its lead. */
   readonly reported?: Violation;
-  /** What the evidence adds to the violation. */
-  readonly finding?: Sentence;
 }
 
 /** The deterministic limits of a run; see `Budget`. */
@@ -100,9 +97,6 @@ export const DEFAULT_LIMITS: WorldLimits = {
   timers: 10_000,
   logLines: 10_000,
 };
-
-/** Creates a world's evidence. It's passed in, so that a program that explains no failures can leave the code out. */
-export type MakeEvidence = (world: World) => Evidence;
 
 /**
  * The simulated world: virtual time, the event queue and the run's totals. It only orders events. Other classes
@@ -151,9 +145,7 @@ export class World {
   readonly recorder: Recorder | undefined;
   /** Records each node's state, if the run is recorded. */
   readonly states: StateRecorder | undefined;
-  /** Present when a recorded run should explain its failure. */
-  readonly evidence: Evidence | undefined;
-  /** Writes the record that explanations read. Present under the same condition. */
+  /** Writes the record that explanations read. Present when a recorded run should explain its failure. */
   readonly facts: FactLog | undefined;
   readonly limits: WorldLimits;
   /** See `RunOptions`. */
@@ -168,8 +160,6 @@ export class World {
     chooser: Chooser;
     engine: Engine;
     recorder?: Recorder | undefined;
-    /** Only a recorded run collects evidence. */
-    makeEvidence?: MakeEvidence | undefined;
     keepsFacts?: boolean;
     limits: WorldLimits;
     vocabulary?: Vocabulary | undefined;
@@ -183,7 +173,6 @@ export class World {
     this.recorder = options.recorder;
     this.states =
       options.recorder === undefined ? undefined : new StateRecorder(options.recorder, () => this.nowUs);
-    this.evidence = options.recorder && options.makeEvidence?.(this);
     this.facts =
       options.recorder !== undefined && options.keepsFacts === true ? new FactLog(this) : undefined;
     this.limits = options.limits;
@@ -281,15 +270,9 @@ export class World {
   fail(seen: Failure): void {
     if (this.ending !== undefined) return;
     const violation = boundedViolation(rewordedViolation(seen, this.vocabulary));
-    const finding =
-      seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead as never, seen.node);
-    this.ending = {
-      violation,
-      reported: seen,
-      ...(finding === undefined ? {} : { finding: finding.sentence }),
-    };
+    this.ending = { violation, reported: seen };
     const { node } = violation;
-    const contradicts = [...(seen.events ?? []), ...(finding?.events ?? [])].map(contradictedBy);
+    const contradicts = (seen.events ?? []).map(contradictedBy);
     this.recorder?.add({
       atUs: this.nowUs,
       kind: 'violation',

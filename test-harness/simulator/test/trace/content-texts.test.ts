@@ -8,10 +8,10 @@ test('repeated content is formatted once, and different content with the same ha
   expect(texts.of({ term: 1000 }, 7, 11).preview).toBe('{term: 1000}');
 });
 
-test('a long content has a short start and a longer detail', () => {
+test('a long content has a short preview and a longer detail', () => {
   const content = Array.from({ length: 20 }, () => 'x'.repeat(80));
   const text = new ContentTexts().of(content, 1, 1);
-  expect([text.preview, text.start.length, text.detail(content).length]).toEqual(['[20 items]', 600, 1680]);
+  expect([text.preview, text.preview.length, text.detail(content).length]).toEqual(['[20 items]', 600, 1680]);
 });
 
 test('a list of one is "1 item"', () => {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { whyPath, type StateChange } from '../../src/trace/index.ts';
 import { Phrases } from '../../src/trace/phrases.ts';
-import { Groups } from '../../src/explain/path/groups.ts';
 import { say } from '../../src/trace/words.ts';
 import { TraceWriter } from './sample-trace.ts';
 
@@ -25,32 +24,9 @@ function pathAfter(applied: readonly (readonly [node: string, index: number, tex
     .join('\n');
 }
 
-test('says that a server confirmed a write that its log had not applied', () => {
-  expect(pathAfter([['n1', 4, '<v11>']])).toContain(
-    'n1 replied without having applied <v77>; its last applied index was 4',
-  );
-});
-
-test.each(['<v77>', '<v11> …', 'snapshot', 'encoded'])('does not say so if the server applied %s', (text) => {
-  expect(pathAfter([['n1', 4, text]])).not.toContain('without having applied');
-});
-
-test('says that a server got a value only through a snapshot', () => {
-  expect(
-    pathAfter([
-      ['n2', 4, '<v77>'],
-      ['n1', 6, 'snapshot'],
-    ]),
-  ).toContain('restores a snapshot up to index 6, which covers <v77> (index 4)');
-});
-
-test("says that a snapshot's last entry involves the failing key", () => {
-  expect(
-    pathAfter([
-      ['n2', 6, '{key: "k1"}'],
-      ['n1', 6, 'snapshot'],
-    ]),
-  ).toContain('restores a snapshot up to index 6; the entry at that index involves "k1"');
+test('shows the snapshot that the answering server had restored, and no other', () => {
+  expect(pathAfter([['n1', 6, 'snapshot']])).toContain('restores a snapshot up to index 6');
+  expect(pathAfter([['n2', 6, 'snapshot']])).not.toContain('snapshot');
 });
 
 test('shows a message from an earlier term, and both ends of a long series of effects', () => {
@@ -64,9 +40,4 @@ test('shows a message from an earlier term, and both ends of a long series of ef
   const texts = whyPath(trace.events, [[elected, 500_000, 'n1', 'raft/term', '2']]).map(({ text }) => text);
   expect(texts).toContain('append reply: sent at 1.0 ms, before n1 changed its term');
   expect(texts).toContain('append reply: applies 1; 3 more; applies 5');
-});
-
-test("doesn't expect a server without peers to apply another such server's entries", () => {
-  const groups = new Groups([], ['raft']);
-  expect([groups.shareLog('g1a', 'g1a'), groups.shareLog('g1a', 'g2a')]).toEqual([true, false]);
 });

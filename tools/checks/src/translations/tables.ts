@@ -9,7 +9,6 @@ export type Tables = Translations['tables'];
 
 /** The files with English tables, apart from those of the labs. */
 const FILES = {
-  evidence: 'test-harness/simulator/src/evidence/words.ts',
   store: 'test-harness/simulator/src/explain/store/words.ts',
   explain: 'test-harness/simulator/src/explain/words.ts',
   history: 'libs/linearizability/src/words.ts',

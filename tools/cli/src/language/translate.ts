@@ -85,7 +85,8 @@ export function placeholdersIn(words: Words): string[] {
 }
 
 /** Ids come from files, so inherited properties such as `constructor` must not match. */
-function wordsOf(id: string, { tables }: Translations): Words | undefined {
+function wordsOf(id: string, { tables, retired }: Translations): Words | undefined {
+  if (Object.hasOwn(retired, id)) return retired[id];
   const [table = ''] = id.split('/');
   const name = id.slice(table.length + 1);
   const words = Object.hasOwn(tables, table) ? tables[table] : undefined;

@@ -41,11 +41,6 @@ export class Groups {
     return node === undefined || !this.#parents.has(node) ? undefined : this.#find(node);
   }
 
-  /** Reports whether two servers replicate the same log. A server without peers is a group of its own. */
-  shareLog(one: NodeId, other: NodeId): boolean {
-    return (this.of(one) ?? one) === (this.of(other) ?? other);
-  }
-
   /**
    * Returns the servers that talked to clients or other groups in these work items. If none did, it returns all
    * nodes.

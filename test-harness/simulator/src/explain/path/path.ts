@@ -3,13 +3,13 @@ import { Phrases, violationText } from '../../trace/phrases.ts';
 import type { TraceEvent, WhyStep } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import type { StateChange } from '../../trace/states.ts';
-import { snapshots, unapplied } from './rules/applied.ts';
 import { causes, overlaps } from './rules/causes.ts';
 import { crashes, firstCrashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { handover, outdated, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
 import { ownership, missingShards } from './rules/shards.ts';
 import { lastReceived, lastRound, network } from './rules/silence.ts';
+import { snapshots } from './rules/snapshots.ts';
 import { firstThrow } from './rules/throws.ts';
 import { copies, values } from './rules/values.ts';
 import { Renderer, stepAt } from './step.ts';
@@ -32,8 +32,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [4, overlaps],
     [6, values],
     [6, copies],
-    [8, unapplied],
-    [7, snapshots],
+    [3, snapshots],
   ],
   // Who was leader, and what each node knew.
   [

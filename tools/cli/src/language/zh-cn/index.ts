@@ -17,6 +17,7 @@ import measures from './measures.json';
 import notes from './notes.json';
 import page from './page.json';
 import properties from './properties.json';
+import retired from './released/sentences.json';
 import report from './report.json';
 import sentences from './sentences.json';
 import site from './site.json';
@@ -26,7 +27,6 @@ import { STORIES } from './stories.ts';
 import texts from './texts.json';
 import titles from './titles.json';
 import { DYNAMO } from './dynamo.ts';
-import { EVIDENCE } from './evidence.ts';
 import { EXPLAIN } from './explain.ts';
 import { FIGURE_2 } from './figure-2.ts';
 import { GO } from './go.ts';
@@ -50,7 +50,6 @@ import { WORLD } from './world.ts';
 /** The sentences about runs, keyed by table name and sentence id. */
 const TABLES = {
   dynamo: DYNAMO,
-  evidence: EVIDENCE,
   explain: EXPLAIN,
   'figure-2': FIGURE_2,
   go: GO,
@@ -85,6 +84,7 @@ const ABOUTS = {
 /** Chinese in simplified characters. */
 export const CHINESE: Translations = {
   tables: TABLES,
+  retired,
   vocabularies: VOCABULARIES,
   texts: new Map([
     ...Object.entries({

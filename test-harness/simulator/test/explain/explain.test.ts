@@ -1,14 +1,12 @@
 import type { Host } from '@lockstep/api';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { causesOf, describeExplanation } from '../../src/failure/index.ts';
+import { shapeOf, type Finding } from '../../src/explain/index.ts';
+import { textOf } from '../../src/suite/words.ts';
+import { causesOf, describeExplanation, summaryOf } from '../../src/failure/index.ts';
 import { compose, disk, labrpc, silentLoss, slowDirection, uniformDelay } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
-import { inspector } from '../../src/services/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
-import { condensedStates } from '../../src/trace/condensed-states.ts';
-import { detailOf } from '../../src/trace/detail.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
-import { shortenOldValues, StateRecorder, type StateChange } from '../../src/trace/states.ts';
 import { whyPath } from '../../src/explain/path/path.ts';
 import { say } from '../../src/trace/words.ts';
 import { toyRun, type ToyNode, type ToyProgram } from '../world/toy.ts';
@@ -95,7 +93,7 @@ it('hashes the isolation of all nodes as an empty partition', () => {
 });
 
 describe('a lost value', () => {
-  it('is traced to the write that dropped it first, and to the last copy', async () => {
+  it('is traced to the write that dropped it first', async () => {
     const said = await explain(async (world) => {
       for (const node of ['n1', 'n2']) await write(world, node, { k: { versions: ['<v7>'] } });
       await on(world, 'n3', (host) => host.peer<Peer>('n2').store({ k: { versions: ['<v8>'] } }));
@@ -104,8 +102,8 @@ describe('a lost value', () => {
     });
     expect(said).toEqual([
       'VIOLATION',
-      'n2 was the first to drop <v7>: at T, while handling store() from n3, it overwrote "k" with ' +
-        '{versions: ["<v8>"]}. n1 dropped the last copy: at T, it deleted "k".',
+      'At T, n2 dropped <v7> from its disk by overwriting "k" with {versions: ["<v8>"]}. n2 was handling store ' +
+        '{k: {versions: ["<v8>"]}} from n3. <v7> is no longer on any disk.',
     ]);
   });
 
@@ -115,7 +113,7 @@ describe('a lost value', () => {
       await write(world, 'n1', { 'log/1': undefined, snapshot: Uint8Array.of(0, 60, 118, 55, 62) });
       fail(world, LOST);
     });
-    expect(said[1]).toBe('<v7> is on disk on n1, and never reached another disk.');
+    expect(said[1]).toBe('<v7> is now on disk on n1.');
   });
 
   it('is traced to the crash that discarded its only write', async () => {
@@ -129,7 +127,7 @@ describe('a lost value', () => {
         .catch(() => undefined);
       fail(world, LOST);
     });
-    expect(said[1]).toBe('<v7> never reached a disk: n1 crashed at T before its write had finished.');
+    expect(said[1]).toBe('At T, n1 began to write "k" = "<v7>", but a crash at T discarded that write.');
   });
 
   it('is not blamed on disks that the run never uses', async () => {
@@ -137,19 +135,135 @@ describe('a lost value', () => {
   });
 });
 
-describe('a value that came back', () => {
-  it('is traced to the server that kept it and to the message that restored it', async () => {
-    const said = await explain(async (world) => {
-      for (const node of ['n1', 'n2']) await write(world, node, { k: '<v7>' });
-      await write(world, 'n1', { k: undefined });
-      await on(world, 'n2', (host) => host.peer<Peer>('n1').store({ k: '<v7>' }));
-      fail(world, { kind: 'stale', text: '<v7>' });
+describe('a timeout', () => {
+  const timeOut = async (world: World): Promise<void> => {
+    await world.until(() => undefined, {
+      withinMs: 4_000,
+      everyMs: 1_000,
+      violation: () => ({ kind: 'liveness', property: 'progress', message: 'stuck' }),
     });
-    expect(said[1]).toBe(
-      'n2 never dropped <v7> from disk. n1 dropped <v7> at T, then stored it again: at T, while handling store() ' +
-        'from n2, it wrote "k".',
+  };
+  const after = async (act: (world: World) => unknown): Promise<string> =>
+    (
+      await explain(async (world) => {
+        await act(world);
+        await timeOut(world);
+      })
+    ).join('\n');
+  const poll =
+    (timeoutMs: number) =>
+    async (host: Host): Promise<void> => {
+      for (;;) {
+        void host.peer<Peer>('n2').ping('x', { timeoutMs });
+        await host.clock.sleep(200);
+      }
+    };
+
+  it.each<readonly [string, (world: World) => unknown]>([
+    ['No node was down, paused or cut off in this run.', () => undefined],
+    ['Faults at the end: n1, n2 down for T.', (world) => [world.crash('n1'), world.crash('n2')]],
+    ['Faults at the end: n3 paused for T.', (world) => world.pause('n3')],
+    ['Faults at the end: n2 cut off for T.', (world) => world.network.disconnect('n2')],
+    [
+      'Faults at the end: n3 down for T; n1 cut off from n2 for T.',
+      (world) => [world.crash('n3'), world.network.disconnect('n2')],
+    ],
+    [
+      'All nodes have been up and connected for the last T.',
+      (world) => [world.network.disconnect('n2'), world.network.connect('n2')],
+    ],
+  ])('ends with "%s"', async (state, act) => {
+    expect(await after(act)).toBe(`VIOLATION\n${state}`);
+  });
+
+  it('shows the calls that kept repeating', async () => {
+    expect(await after((world) => on(world, 'n1', poll(100)))).toContain(
+      '20 ping calls from n1 to n2 have had the same',
     );
   });
+
+  it.each([
+    [100, true],
+    [500, false],
+  ])('with calls that wait %d ms for a reply after 300 ms blames that: %s', async (timeoutMs, isBlamed) => {
+    const said = await after((world) => {
+      world.network.use(uniformDelay(150, 150));
+      return on(world, 'n1', poll(timeoutMs));
+    });
+    expect(said.includes('all arrived after the timeout')).toBe(isBlamed);
+  });
+
+  it('names the long timer of a silent node, unless it was cancelled', async () => {
+    const sleeping = await after((world) => on(world, 'n1', ({ clock }) => clock.sleep(60_000)));
+    expect(sleeping).toContain('n1 still has a 60000 ms timer pending');
+    const cancelled = await after((world) =>
+      on(world, 'n1', ({ clock }) => clock.after(60_000, () => undefined).cancel()),
+    );
+    expect(cancelled).not.toContain('timer');
+  });
+
+  it("opens with a request that couldn't be sent", async () => {
+    const said = await after((world) =>
+      on(world, 'n1', (host) => host.peer<Peer>('n2').store({ k: () => 1 })),
+    );
+    expect(said).toMatch(/^First, at T: invalid call: n1 couldn't send a store message/);
+  });
+
+  it.each([
+    [new TypeError('oops'), 'exception in a handler (failed: progress)'],
+    [new Error('not the leader'), 'progress'],
+  ])('after a handler threw %s is summed up as "%s"', async (error, summary) => {
+    const { verdict } = await run(async (world) => {
+      await on(world, 'n2', (host) => host.serve({ ping: () => Promise.reject(error) }));
+      await on(world, 'n1', poll(100));
+      await timeOut(world);
+    });
+    expect(verdict.status === 'fail' && summaryOf(verdict)).toBe(summary);
+  });
+});
+
+it("opens with the earliest of a lab's mistakes, and keeps its background in order", async () => {
+  const finding = (title: string, atMs?: number): Finding => ({
+    sentence: textOf(title),
+    ...(atMs === undefined ? {} : { wrong: { title, at: { node: 'n1', atMs, event: 1 } } }),
+  });
+  const lab = {
+    explainers: [
+      () => [
+        finding('a'),
+        finding('third', 0.3),
+        finding('first', 0.1),
+        finding('b'),
+        finding('second', 0.2),
+      ],
+    ],
+  };
+  const options = { record: true, inspect: true };
+  const { verdict } = await runSimulation(toyRun(store, async (world) => fail(world), { lab, options }));
+  const { before = [], after = [] } = verdict.status === 'fail' ? causesOf({ verdict }) : {};
+  expect([...before, ...after].map(String)).toEqual([
+    'First, at 0.1 ms: first: first',
+    'Before that, at 0.2 ms: second',
+    'a',
+    'b',
+  ]);
+});
+
+it('gives a message the same shape whatever its numbers and the order of its fields', () => {
+  const fields = fc.uniqueArray(
+    fc.tuple(fc.stringMatching(/^[a-z]{1,5}$/), fc.oneof(fc.boolean(), fc.nat())),
+    { selector: ([name]) => name },
+  );
+  fc.assert(
+    fc.property(fields, (all) => {
+      const other = all
+        .toReversed()
+        .map(([name, value]) => [name, typeof value === 'number' ? value + 1 : value]);
+      expect(shapeOf(Object.fromEntries(other))).toBe(shapeOf(Object.fromEntries(all)));
+    }),
+    { seed: 1 },
+  );
+  expect(shapeOf({ ok: true })).not.toBe(shapeOf({ ok: false }));
 });
 
 describe('an exceeded bound', () => {
@@ -166,7 +280,7 @@ describe('an exceeded bound', () => {
       await on(world, 'n3', (host) => host.peer<Peer>('n2').store({}));
       world.bound('calls', world.counters().calls - before, { atMost: 5, of: 'calls' });
     });
-    expect(said[1]).toBe('Calls between T and T: 7 × ping, mostly from n1; 1 × store, mostly from n3.');
+    expect(said[1]).toBe('Calls between T and T: 7 × ping; 1 × store. By node: 7 on n1, 1 on n3.');
   });
 
   it.each([
@@ -188,7 +302,7 @@ describe('an exceeded bound', () => {
           of: 'writes',
         });
     });
-    expect(said[1]).toBe('Disk writes between T and T: 7 to "cart/*". Writes by server: 7 on n2.');
+    expect(said[1]).toBe('Disk writes between T and T: 7 × "cart/*". By node: 7 on n2.');
   });
 
   it("lists each server's share of a total", async () => {
@@ -198,10 +312,8 @@ describe('an exceeded bound', () => {
         const bytes = world.diskBytes('n1') + world.diskBytes('n2');
         world.bound('total', of === 'disk' ? bytes : world.counters().diskWrites, { atMost: 1, of });
       });
-    expect((await totalOf('writes'))[1]).toMatch(/: 3 to "log\/#"\. Writes by server: 2 on n2, 1 on n1\.$/);
-    expect((await totalOf('disk'))[1]).toMatch(
-      /^Bytes on each disk now: \d+ on n2, \d+ on n1\. On the disk of n2/,
-    );
+    expect((await totalOf('writes'))[1]).toMatch(/: 3 × "log\/#"\. By node: 2 on n2, 1 on n1\.$/);
+    expect((await totalOf('disk'))[1]).toMatch(/^On the disk of n2.* By node: \d+ on n2, \d+ on n1\./);
   });
 
   it('lists the keys of the disk that was measured, and the field that fills a key', async () => {
@@ -234,7 +346,7 @@ describe('an exception in a background loop', () => {
     fail(world);
   };
   const FIRST =
-    /^First, at T: uncaught exception: n2 threw TypeError: oops, and nothing caught it \(at .*evidence\.test\.ts:\d+/;
+    /^First, at T: uncaught exception: n2 threw TypeError: oops, and nothing caught it \(at .*explain\.test\.ts:\d+/;
 
   it('comes before the violation that it caused, with its file and line', async () => {
     expect(await explain(failSoon, throwing)).toEqual([expect.stringMatching(FIRST), 'VIOLATION']);
@@ -262,81 +374,6 @@ describe('an exception in a background loop', () => {
       return {};
     };
     expect(await explain(failSoon, handling)).toEqual(['VIOLATION']);
-  });
-});
-
-describe('values for the page', () => {
-  it('include nested data, maps and sets', () => {
-    const value = { a: [{ b: { c: new Map([['k', new Set([1n])]]) } }], bytes: Uint8Array.of(1, 255) };
-    expect(detailOf(value)).toBe('{a: [{b: {c: {k: [1n]}}}], bytes: <2 bytes: 01ff>}');
-  });
-
-  it('keep the end of a long array', () => {
-    expect(detailOf(Array.from({ length: 100 }, (_, i) => i))).toMatch(
-      /^\[0, 1, 2, … 77 more …, 80, .*, 99\]$/,
-    );
-  });
-
-  it('end even if they contain themselves', () => {
-    const value: Record<string, unknown> = {};
-    for (const key of 'abcdefgh') value[key] = value;
-    expect(detailOf(value, 500)).toHaveLength(500);
-  });
-
-  it('are shortened oldest first', () => {
-    const changes = [1, 2, 3].map((i): StateChange => [i, i, 'n1', 'disk/k', 'x'.repeat(1_000)]);
-    shortenOldValues(changes, 2_000);
-    expect(changes.map((change) => change[4]?.length)).toEqual([200, 1_000, 1_000]);
-  });
-
-  it('include the disk at the failure, even if the run wrote too much to keep it all', () => {
-    const changes = Array.from({ length: 5_000 }, (_, i): StateChange => [i, i, 'n1', 'disk/k', `${i}`]);
-    const events = changes.map(([sequence, atUs]) => ({ sequence, atUs }));
-    expect(condensedStates(changes, events)).toEqual([[4_999, 4_999, 'n1', 'disk/k', '4999']]);
-  });
-
-  it("include every node's role, term and vote where the page opens, however long the logs are", () => {
-    const changes = ['n1', 'n2', 'n3'].flatMap((node): StateChange[] => [
-      ...['raft/role', 'raft/term', 'disk/vote', 'timers/1'].map((name): StateChange => [
-        1,
-        1,
-        node,
-        name,
-        'x',
-      ]),
-      ...['log', 'disk/log'].flatMap((group) =>
-        Array.from({ length: 1_400 }, (_, i): StateChange => [1, 1, node, `${group}/${i}`, 'x']),
-      ),
-    ]);
-    const events = [1, 2, 3, 4].map((sequence) => ({ sequence, atUs: sequence }));
-    const kept = condensedStates(changes, events, 3);
-    const early = kept.filter(([sequence]) => sequence < 3).map(([, , node, name]) => `${node} ${name}`);
-    for (const name of ['raft/role', 'raft/term', 'disk/vote', 'timers/1', 'log/1399', 'disk/log/1399'])
-      expect(early).toEqual(expect.arrayContaining([`n1 ${name}`, `n2 ${name}`, `n3 ${name}`]));
-    expect(kept.length).toBeLessThan(1_100);
-  });
-
-  it('keep the index of a long entry, so that equal entries get their own translations', () => {
-    const recorder = new Recorder();
-    const states = new StateRecorder(recorder, () => 0);
-    const entry = 'x'.repeat(300);
-    for (const index of [1, 2]) states.set('n1', `log/${index}`, entry, say('stores', { entry, index }));
-    const news = states.changesSince([]).map((change) => change[5] ?? '');
-    expect(news).toEqual([expect.stringMatching(/… at index 1$/), expect.stringMatching(/… at index 2$/)]);
-    expect(recorder.phrases.entries(news).map(([, { values }]) => values['index'])).toEqual([1, 2]);
-  });
-
-  it('follow inspect(), and show its error if it throws', () => {
-    const shown: unknown[] = [];
-    const answers = [{ keys: new Map([['k', 1]]) }, { keys: new Map([['k', 1]]) }];
-    const subject = { inspect: () => answers.shift() ?? JSON.parse('{') };
-    const look = inspector(subject, (name, value) => shown.push([name, value]));
-    for (let i = 0; i < 3; i++) look();
-    expect(shown).toEqual([
-      ['inspect/keys', '{k: 1}'],
-      ['inspect/keys', undefined],
-      ['inspect/inspect() threw', expect.stringContaining('JSON')],
-    ]);
   });
 });
 
