@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { click, startBrowser, textOf, textsOf, whyNot } from '../../viewer/test/browser.ts';
+import { idleRaft, lockstep, makeFolder } from './run-cli.ts';
+
+const TEST = ['test', 'raft', '--impl', '.', '--test', 'raft/A/initial-election', '--jobs', '1', '--seeds', '1'];
+const FILE = '.lockstep/failures/raft-A-initial-election-1';
+
+const RAFT = `export default (host: any, _peers: unknown, apply: any) => {
+  const invent = () => {
+    if (host.id === '') return;
+    // No statement here.
+    apply({ kind: 'command', index: 7, term: 1, command: '<b>made up</b>' }); // \u001b[2J
+  };
+  host.clock.after(5, () => invent());
+  return { start() {}, status: () => ({ term: 0, isLeader: false }), snapshot() {} };
+};`;
+
+test("a failure and its replay print the student's line, its caller and the lines that ran", async () => {
+  const cwd = makeFolder({ 'raft.ts': RAFT });
+  for (const args of [TEST, ['replay', `${FILE}.json`], ['replay', `${FILE}.json`, '--recorded']]) {
+    const { out } = await lockstep(args, { cwd });
+    expect(out).toMatch(/raft\.ts:5 {2}apply\(.*\n +raft\.ts:7 {2}host\.clock.*\n +Lines that ran: raft\.ts:2-7\n/);
+    expect(out).not.toContain('\u001b');
+  }
+});
+
+test('code that notices the inserted calls gets its own failure, without lines', async () => {
+  const cwd = makeFolder({ 'raft.ts': idleRaft('host.log.info(String(() => 1));') });
+  const { status, out } = await lockstep(TEST, { cwd });
+  expect(status).toBe(1);
+  expect(out).not.toContain('side effects');
+  expect(JSON.parse(readFileSync(join(cwd, `${FILE}.json`), 'utf8'))).not.toHaveProperty('lines');
+  expect((await lockstep(['replay', `${FILE}.json`], { cwd })).out).toContain(', the same');
+});
+
+test('--watch prints one failure before the table', async () => {
+  const { err } = await lockstep([...TEST.slice(0, -1), '2', '--watch'], {
+    cwd: makeFolder({ 'raft.ts': RAFT }),
+    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
+  });
+  expect(err.match(/^✗ .*, seed \d/gm)).toEqual(['✗ raft/A/initial-election, seed 1']);
+});
+
+test("the page marks a step's lines, and a line's number leads to its steps", async (context) => {
+  context.skip(whyNot() !== '', whyNot());
+  const cwd = makeFolder({ 'raft.ts': RAFT });
+  await lockstep(TEST, { cwd });
+  const browser = await startBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  await page.goto(pathToFileURL(join(cwd, `${FILE}.html`)).href);
+  expect(await textOf(page, '.listing [aria-current]')).toContain('<b>made up</b>');
+  expect(await textsOf(page, '.listing .ran button')).toEqual(['2', '3', '5', '7']);
+  await click(page, '1', '//*[@class="listing"]');
+  expect(await textOf(page, '.source [role=status]', 'raft.ts:1')).toMatch(/: 3$/);
+  expect(await textOf(page, '.source .step')).toContain('boot');
+});
