@@ -5,7 +5,18 @@ import { expect, onTestFinished, test } from 'vitest';
 import { click, startBrowser, textOf, textsOf, whyNot } from '../../viewer/test/browser.ts';
 import { idleRaft, lockstep, makeFolder } from './run-cli.ts';
 
-const TEST = ['test', 'raft', '--impl', '.', '--test', 'raft/A/initial-election', '--jobs', '1', '--seeds', '1'];
+const TEST = [
+  'test',
+  'raft',
+  '--impl',
+  '.',
+  '--test',
+  'raft/A/initial-election',
+  '--jobs',
+  '1',
+  '--seeds',
+  '1',
+];
 const FILE = '.lockstep/failures/raft-A-initial-election-1';
 
 const RAFT = `export default (host: any, _peers: unknown, apply: any) => {
@@ -22,7 +33,9 @@ test("a failure and its replay print the student's line, its caller and the line
   const cwd = makeFolder({ 'raft.ts': RAFT });
   for (const args of [TEST, ['replay', `${FILE}.json`], ['replay', `${FILE}.json`, '--recorded']]) {
     const { out } = await lockstep(args, { cwd });
-    expect(out).toMatch(/raft\.ts:5 {2}apply\(.*\n +raft\.ts:7 {2}host\.clock.*\n +Lines that ran: raft\.ts:2-7\n/);
+    expect(out).toMatch(
+      /raft\.ts:5 {2}apply\(.*\n +raft\.ts:7 {2}host\.clock.*\n +Lines that ran: raft\.ts:2-7\n/,
+    );
     expect(out).not.toContain('\u001b');
   }
 });

@@ -75,6 +75,7 @@ test.each([
 test('a request has the lines that its handler ran before and after an await, and the skipped branches', () => {
   const step = index.stepOf(eventOf('deliver', '1'));
   expect(names(step?.ran).join(' ').replaceAll('echo.ts:', '')).toBe('11 3 4 5 save.ts:1 save.ts:2 6 7');
+  expect(index.stepOf(eventOf('send', '"first"'))).toEqual(step);
   expect(names(step?.partly)).toEqual(['echo.ts:4']);
 });
 

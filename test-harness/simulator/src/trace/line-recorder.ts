@@ -56,6 +56,9 @@ export class LineRecorder {
   #slot: Slot | undefined = undefined;
   /** The action of the next event, if the call stack doesn't show it. */
   #next: Action | undefined = undefined;
+  /** The delivery that the next message answers. */
+  #answered: Entry | undefined = undefined;
+  #hasEvents = false;
   #given: readonly number[] | undefined = undefined;
 
   constructor(stack: CallStack) {
@@ -65,6 +68,7 @@ export class LineRecorder {
   /** A node's step begins. */
   begin(node: NodeId): void {
     this.#node = node;
+    this.#hasEvents = false;
     this.#slot = { step: { ran: new Set(), actions: [] } };
     this.#stack.top = undefined;
     this.#stack.ran = this.#slot.step.ran;
@@ -76,8 +80,7 @@ export class LineRecorder {
   }
 
   end(): void {
-    const slot = this.#entries.at(-1)?.slot;
-    if (slot !== undefined && slot === this.#slot) slot.step = this.#shared(slot.step);
+    if (this.#slot !== undefined && this.#hasEvents) this.#slot.step = this.#shared(this.#slot.step);
     this.#slot = this.#next = this.#stack.ran = this.#stack.expected = undefined;
   }
 
@@ -87,13 +90,16 @@ export class LineRecorder {
     if (slot === undefined || node !== this.#node || kind === 'crash') return;
     const isAnnounced = kind === 'send' || kind === 'timer';
     const action = (isAnnounced ? this.#next : undefined) ?? this.#here(ACTION_OF[kind]);
-    if (isAnnounced) this.#next = undefined;
-    this.#entries.push({ sequence, slot, action: addAction(slot.step, action) });
+    const own = { sequence, slot, action: addAction(slot.step, action) };
+    // One step may finish several handlers, so a reply gets the lines of its own request.
+    this.#entries.push(isAnnounced && this.#answered !== undefined ? { ...this.#answered, sequence } : own);
+    this.#hasEvents = true;
+    if (isAnnounced) this.#next = this.#answered = undefined;
   }
 
   /** The trace has left out an event. */
   omitted(): void {
-    this.#next = undefined;
+    this.#next = this.#answered = undefined;
   }
 
   /** The code sets a timer. Pass the result to {@link timerFires}. */
@@ -126,6 +132,7 @@ export class LineRecorder {
     const step = isEarlier
       ? { ran: new Set([...slot.step.ran, ...ran]), actions: [...slot.step.actions] }
       : slot.step;
+    this.#answered = delivery;
     delivery.action = addAction(step, this.#next);
     if (isEarlier) slot.step = this.#shared(step);
   }

@@ -17,6 +17,8 @@ export function showDecidingLines(io: Io, { verdict, trace, lines }: Failure): v
   // An exception's own stack is more exact.
   if (event?.node === undefined || line === undefined || (decided === undefined && verdict.kind === 'crash'))
     return;
+  // This message came from code without lines, and the step's other lines would point elsewhere.
+  if (event.kind === 'send' && index.actionOf(event.sequence) === undefined) return;
   const action = index.mainActionOf(event.sequence);
   const [node, at] = [visibleText(event.node), formatMs(event.atUs / 1000)];
   io.out('');

@@ -1,0 +1,32 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { whyNot } from '../../viewer/test/browser.ts';
+import { sourcesIn } from './tab.ts';
+import { hostSite, RAFTS, testIn } from './visit.ts';
+import { WebKit } from './webkit.ts';
+
+const [ROUTE, EXAMPLE] = ['#/lab/raft/step-1', 'any-answer'];
+const TITLE = "the steps that led to a failure name the student's lines";
+/** The return of a handler, a line after an `await`, and a call. */
+const LINES = /raft\.ts:32\b.*raft\.ts:44\b.*raft\.ts:63\b/s;
+
+testIn('chromium', 'firefox')(TITLE, async ({ openLab }) => {
+  const tab = await openLab(ROUTE, EXAMPLE);
+  await tab.run('raft/A/initial-election');
+  const why = await tab.text('.why', '', await tab.timeline());
+  expect(why).toMatch(LINES);
+});
+
+test(`webkit: ${TITLE}`, async (context) => {
+  context.skip(whyNot('webkit') !== '', whyNot('webkit'));
+  const [site, page] = [await hostSite(), new WebKit()];
+  onTestFinished(() => (site.close(), page.close()));
+  await page.start();
+  await page.send('url', { url: site.url + ROUTE });
+  await page.upload(sourcesIn(`${RAFTS}/${EXAMPLE}`));
+  await page.click('Test this step');
+  await page.click('Show the timeline');
+  await page.text('.viewer iframe');
+  await page.send('frame', { id: await page.evaluate(`document.querySelector('.viewer iframe')`) });
+  const why = await page.text('.why');
+  expect(why).toMatch(LINES);
+});
