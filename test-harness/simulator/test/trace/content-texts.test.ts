@@ -11,7 +11,7 @@ test('repeated content is formatted once, and different content with the same ha
 test('a long content has a short preview and a longer detail', () => {
   const content = Array.from({ length: 20 }, () => 'x'.repeat(80));
   const text = new ContentTexts().of(content, 1, 1);
-  expect([text.preview, text.preview.length, text.detail(content).length]).toEqual(['[20 items]', 600, 1680]);
+  expect([text.preview, text.detail(content).length]).toEqual(['[20 items]', 1680]);
 });
 
 test('a list of one is "1 item"', () => {
