@@ -1,5 +1,6 @@
 import {
   describeMessage,
+  factsOf,
   messageAt,
   paragraph,
   stalledCalls,
@@ -45,6 +46,8 @@ function fromFigure2(run: LogRun): Finding[] {
   const sinceMs = Math.min(atMs, ...(breach.events ?? []).map((event) => event.atMs));
   const message = atMs === run.endMs ? messageAt(run, node, atMs) : undefined;
   const leaders = leaderless(run).slice(0, 1);
+  // If no server has sent anything, no single step is to blame.
+  if (leaders.length > 0 && factsOf(run, 'sent').length === 0) return leaders;
   return [
     breach,
     ...paragraph([message && describeMessage(message)]),
