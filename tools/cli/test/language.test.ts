@@ -184,3 +184,17 @@ describe('in Chinese', () => {
     expect(readFileSync(join(cwd, 'zh.json'), 'utf8')).toBe(readFileSync(join(cwd, 'en.json'), 'utf8'));
   });
 });
+
+test('a stored sentence that no table has any more is still translated', () => {
+  const stored = worded('<v> was never written to a disk.', {
+    id: 'evidence/never written',
+    values: { value: '<v>' },
+  });
+  expect(translate(stored, 'zh-CN')).toBe('<v> 从未写入任何磁盘。');
+});
+
+test('both parts of a summary are translated', () => {
+  expect(inChinese('no leader (failed: leader election)')).toBe(
+    '没有领导者（no leader），未通过的检查：领导者选举（leader election）',
+  );
+});

@@ -58,7 +58,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const details = [
     ...(trigger === undefined
       ? []
-      : [say('then', { at: formatMs(trigger.atMs), what: describeMessage(trigger) })]),
+      : [say('before', { at: formatMs(trigger.atMs), what: describeMessage(trigger) })]),
     // The first mistake may have been harmless. Any after the second are most likely consequences.
     ...(next === undefined ? [] : [describeNext(next, atMs)]),
     ...findings.filter(({ wrong }) => wrong === undefined).map(({ sentence }) => sentence),
@@ -72,7 +72,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
 
 function describeNext({ message, phrase, atMs }: Explanation, endMs: number): Sentence {
   const what = textOf(worded(message, phrase));
-  return atMs < endMs ? say('then', { at: formatMs(atMs), what }) : what;
+  return atMs < endMs ? say('before', { at: formatMs(atMs), what }) : what;
 }
 
 function findingsOf(run: FailedRun, { explainers = [] }: Lab): Finding[] {

@@ -3,7 +3,7 @@ import { sentences } from '@lockstep/sentences';
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN = sentences('explain', {
   sentences: '{parts }',
-  then: 'Before that, at {at}: {what}',
+  before: 'Before that, at {at}: {what}',
   'no explanation': 'Part of this report is missing because of a bug in Lockstep or the suite: {error}',
   // Exceptions.
   'threw/uncaught': '{node} threw {error}, and nothing caught it{place}.',

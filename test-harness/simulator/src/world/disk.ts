@@ -361,7 +361,7 @@ function toEntries(batch: Copied): PendingWrite['entries'] {
   ]);
 }
 
-function valuesOf(entries: PendingWrote['entries']): Write['entries'] {
+function valuesOf(entries: PendingWrite['entries']): Wrote['entries'] {
   return entries.map(([name, entry]) => [name, entry?.value]);
 }
 

@@ -4,7 +4,7 @@ import type { EXPLAIN as ENGLISH } from '../../../../../test-harness/simulator/s
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN: Translation<typeof ENGLISH> = {
   sentences: '{parts}',
-  then: '在此之前，{at}：{what}',
+  before: '在此之前，{at}：{what}',
   'no explanation': 'Lockstep 或测试套件本身有 bug，因此这份报告不完整：{error}',
   'threw/uncaught': '{node} 抛出了 {error}，没有代码捕获它{place}。',
   'threw/handler': '{node} 上 {method} 的处理函数抛出了 {error}{place}，调用方因此收到错误。',

@@ -1,0 +1,179 @@
+import type { Fact, Lead, Received, Replied, Returned, Sent, Stamp } from '@lockstep/test-harness/explain';
+import { describe, expect, it } from 'vitest';
+import { logExplainers } from '../explain/index.ts';
+import type { Inspected, RaftSeen } from '../src/seen.ts';
+
+type Facts = Fact<RaftSeen>[];
+
+const SERVERS = ['n1', 'n2', 'n3'];
+const STALL = { kind: 'stall', sinceMs: 1_000 };
+const BEHIND = { ...STALL, behind: { node: 'n2', index: 1, command: 'a#1' } };
+
+const at = (node: string, atMs: number): Stamp => ({ node, atMs, event: 1 });
+const crash = (node: string, atMs: number): Facts => [{ kind: 'crash', ...at(node, atMs) }];
+const boot = (node: string, atMs: number): Facts => [{ kind: 'boot', ...at(node, atMs) }];
+
+function status(node: string, atMs: number, term: number, isLeader = false, applied = 0): Facts {
+  return [{ kind: 'seen', ...at(node, atMs), seen: { kind: 'status', term, isLeader, applied } }];
+}
+
+function state(node: string, atMs: number, fields: Partial<Inspected>): Facts {
+  const log = { commitIndex: 0, lastIncludedIndex: 0, lastIncludedTerm: 0, lastIndex: 0, entries: [] };
+  return [
+    {
+      kind: 'seen',
+      ...at(node, atMs),
+      seen: { kind: 'inspected', role: 'follower', currentTerm: 1, ...log, ...fields },
+    },
+  ];
+}
+
+function write(node: string, atMs: number, log: unknown): Facts {
+  return [
+    { kind: 'wrote', ...at(node, atMs), scope: '', entries: [['log', log]], bytes: 1, during: undefined },
+  ];
+}
+
+function ask(from: string, to: string, atMs: number, value: unknown, answer: unknown): Facts {
+  const call: Sent = {
+    kind: 'sent',
+    ...at(from, atMs),
+    to,
+    scope: '',
+    method: 'ask',
+    value,
+    bytes: 1,
+    deadlineMs: Infinity,
+  };
+  const received: Received = { kind: 'received', ...at(to, atMs + 1), call };
+  const reply: Replied = {
+    ...received,
+    kind: 'replied',
+    received,
+    value: answer,
+    bytes: 1,
+    error: undefined,
+  };
+  const returned: Returned = { kind: 'returned', ...at(from, atMs + 2), call, reply, isInTime: true };
+  return [Object.assign(call, { received, reply, returned }), received, reply, returned];
+}
+
+/** Explains a run that failed on n2 after six seconds. A mistake starts with its title in brackets. */
+function explain(lead: Lead, ...steps: Facts[]): string {
+  const facts = [...SERVERS.flatMap((node) => boot(node, 0)), ...steps.flat()].sort(
+    (a, b) => a.atMs - b.atMs,
+  );
+  const violation = {
+    kind: lead.kind === 'stall' ? 'liveness' : 'safety',
+    property: '',
+    message: '',
+    node: 'n2',
+    lead,
+  } as const;
+  const run = {
+    facts,
+    timers: [],
+    disks: new Map(),
+    violation,
+    endMs: 6_000,
+    servers: SERVERS,
+    settings: {},
+  };
+  return logExplainers
+    .flatMap((explainer) => [...explainer(run)])
+    .map(({ wrong, sentence }) => `[${wrong?.title ?? ''}] ${String(sentence)}`)
+    .join('\n');
+}
+
+const LEADER = status('n1', 100, 1, true);
+
+describe('a cluster without a leader', () => {
+  it('is reported from the last fault on, with the refused votes and without the laggard', () => {
+    const refused = ask('n2', 'n3', 5_000, { Term: 9 }, { VoteGranted: false });
+    const said = explain(
+      BEHIND,
+      LEADER,
+      write('n3', 200, 'a#1'),
+      crash('n1', 1_000),
+      status('n2', 5_000, 9),
+      refused,
+    );
+    expect(said).toMatch(/^\[no leader\] A majority \(n2, n3\) has been up and connected for 5000.0 ms/);
+    expect(said).toContain('n2 sent ask {Term: 9}: n3 replied {VoteGranted: false}');
+    expect(said).not.toContain('index 1');
+  });
+
+  it.each([
+    ['there is one', [LEADER]],
+    ['no majority is up', [crash('n1', 10), crash('n3', 10)]],
+    ['the leader has only just crashed', [LEADER, crash('n1', 5_500)]],
+  ])('is not reported if %s', (_, steps) => {
+    expect(explain(STALL, ...steps)).not.toContain('no leader');
+  });
+
+  it('is told apart from one whose leaders keep stepping down', () => {
+    const reigns = [3, 4, 5].flatMap((term) => [
+      status('n1', term * 1_000, term, true),
+      status('n1', term * 1_000 + 20, term),
+    ]);
+    expect(explain(STALL, ...reigns)).toMatch(/^\[no lasting leader\] 3 leaders .* led term 5 for 20.0 ms/);
+  });
+});
+
+describe('a server that is behind', () => {
+  it.each([
+    [2_000, true],
+    [5_900, false],
+  ])('and learned of the commit at %d ms is blamed for not applying: %s', (atMs, isBlamed) => {
+    const said = explain(BEHIND, LEADER, state('n2', atMs, { commitIndex: 1, lastIndex: 1 }));
+    expect(said.startsWith('[committed entry not applied]')).toBe(isBlamed);
+  });
+
+  it('is shown with a number that only counts down, whatever its name', () => {
+    const calls = Array.from({ length: 10 }, (_, i) =>
+      ask('n1', 'n2', 4_000 + 100 * i, { Term: 1, Prev: 50 - i }, { Ok: false }),
+    );
+    expect(explain(BEHIND, LEADER, ...calls)).toContain('Prev took 9 steps to go down from 50 to 41');
+  });
+
+  it('is shown with what a restart changed, and what it had written', () => {
+    const before = [
+      state('n2', 200, { lastIndex: 1 }),
+      write('n2', 200, 'a#1'),
+      status('n2', 300, 1, false, 1),
+    ];
+    const said = explain(BEHIND, LEADER, ...before, crash('n2', 500), boot('n2', 600), state('n2', 601, {}));
+    expect(said).toMatch(/came back with lastIndex 0 instead of 1\. .* n2 wrote "log" = "a#1"/);
+  });
+});
+
+describe('a lost entry', () => {
+  const lead = { kind: 'lost', text: 'a#1', isInDoubt: false, election: at('n2', 3_010) };
+  const stored = [write('n1', 200, 'a#1'), write('n3', 200, 'a#1')];
+  const election = [
+    status('n2', 3_000, 2),
+    ask('n2', 'n3', 3_000, {}, { accepted: 'a#1' }),
+    status('n2', 3_010, 2, true),
+  ];
+
+  it('is traced to the election of a leader without it, and not to the writes that followed', () => {
+    const said = explain(lead, ...stored, ...election, write('n3', 4_000, 'b#2'));
+    expect(said).toContain("n2 had received a#1 in the replies from n3, but didn't keep it.");
+    expect(said).not.toContain('dropped');
+  });
+
+  it('is traced to a write that dropped it before the election', () => {
+    expect(explain(lead, ...stored, ...election, write('n3', 2_000, 'b#2'))).toMatch(
+      /^\[\] At 2000.0 ms, n3 dropped a#1/,
+    );
+  });
+});
+
+it.each([
+  [true, true],
+  [false, false],
+])('a server whose second reply is %s is said to have backed two winners: %s', (ok, isNamed) => {
+  const lead = { kind: 'rivals', winners: [at('n1', 110), at('n2', 6_000)] };
+  const said = explain(lead, ask('n1', 'n3', 100, {}, { ok: true }), ask('n2', 'n3', 5_990, {}, { ok }));
+  expect(said.includes('n3 gave both winners the same kind of reply')).toBe(isNamed);
+});
