@@ -50,6 +50,8 @@ export interface PageLanguage {
 /** The violated property, and where the violation was detected. */
 export interface FailureView extends Told {
   readonly headline: string;
+  /** The first thing that went wrong, followed by the headline. */
+  readonly summary?: string;
   /** Absent if the process died, because then the time is unknown. */
   readonly atMs?: number;
   readonly node?: string;

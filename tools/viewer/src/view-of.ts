@@ -1,6 +1,7 @@
 import {
   causesOf,
   emptyReplies,
+  headline,
   summaryOf,
   nodesOf,
   Phrases,
@@ -81,7 +82,8 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
   const { before, after } = causesOf(failure);
   const hints = [...after, emptyReplies(verdict.kind, trace)];
   return {
-    headline: summaryOf(verdict),
+    headline: headline(verdict),
+    summary: summaryOf(verdict),
     message,
     ...(phrase === undefined ? {} : { phrase }),
     ...(traceHash === '' && node === undefined ? {} : { atMs }),

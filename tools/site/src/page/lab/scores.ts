@@ -20,7 +20,10 @@ export interface Result {
   /** The first seed that failed, or else the first seed. */
   readonly seed: string;
   readonly hashes: readonly string[];
-  readonly failure?: Pick<FailureView, 'headline' | 'message' | 'phrase' | 'earlier' | 'hints' | 'stack'>;
+  readonly failure?: Pick<
+    FailureView,
+    'headline' | 'summary' | 'message' | 'phrase' | 'earlier' | 'hints' | 'stack'
+  >;
   /** A situation that a run didn't reach. */
   readonly unreached?: string | undefined;
   /** The values that the run with `seed` measured. */
