@@ -75,17 +75,24 @@ export function readReply(request: Request, value: unknown): Reply | undefined {
   return { term, isYes: flag && (request.kind !== 'snapshot' || term <= request.term), hint };
 }
 
+/** Equal messages share one value in the record, and a storm has thousands of them. */
+const known = new WeakMap<object, Fields>();
+
 function fieldsOf(value: unknown): Fields {
   if (typeof value !== 'object' || value === null) return {};
-  return Object.fromEntries(
-    Object.entries(value).map(([name, one]) => [name.toLowerCase().replaceAll('_', ''), one]),
-  );
+  const fields =
+    known.get(value) ??
+    Object.fromEntries(
+      Object.entries(value).map(([name, one]) => [name.toLowerCase().replaceAll('_', ''), one]),
+    );
+  known.set(value, fields);
+  return fields;
 }
 
 /** If two fields fit, we can't tell which one is meant. */
 function valueIn(fields: Fields, name: RegExp): unknown {
-  const found = Object.entries(fields).filter(([one]) => name.test(one));
-  return found.length === 1 ? found[0]?.[1] : undefined;
+  const [found, other] = Object.keys(fields).filter((one) => name.test(one));
+  return found === undefined || other !== undefined ? undefined : fields[found];
 }
 
 function numberIn(fields: Fields, name: RegExp): number | undefined {

@@ -32,6 +32,8 @@ export interface Progress {
   /** The kind and position of the latest request, and when they last changed. */
   shape?: string;
   variedMs?: number;
+  /** When a request last went beyond `match`. */
+  offeredMs?: number;
   /** The first of the latest replies that all had the same outcome for the same request. */
   repeated?: { readonly key: string; readonly at: Stamp; count: number };
 }

@@ -44,7 +44,8 @@ export function checkTerm(model: Model, server: Server, term: number, from: stri
 export function noteRequest(led: Leadership, { kind, prev, last }: Request, at: Sent): void {
   const progress = led.followers.get(at.to);
   if (progress === undefined) return;
-  const shape = [kind, prev?.index, last?.index === prev?.index].join();
+  const shape = `${kind} ${prev?.index}`;
+  if ((last?.index ?? 0) > progress.match) progress.offeredMs = at.atMs;
   if (shape !== progress.shape) progress.variedMs = at.atMs;
   [progress.sent, progress.shape] = [at, shape];
 }
@@ -79,7 +80,8 @@ export function checkReply(
   const isBehind = progress.match < led.last.index;
   const key = [prev.index, reply.isYes, progress.match, isBehind].join();
   // Another request may be the one that makes progress, even if its reply is lost.
-  const isAlone = (progress.variedMs ?? 0) <= (progress.repeated?.at.atMs ?? 0);
+  const isAlone =
+    ((reply.isYes ? progress.offeredMs : progress.variedMs) ?? 0) <= (progress.repeated?.at.atMs ?? 0);
   if (progress.repeated?.key !== key || !isAlone) progress.repeated = { key, at, count: 0 };
   const { repeated } = progress;
   if (at.call.atMs > repeated.at.atMs) repeated.count++;
