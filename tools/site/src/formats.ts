@@ -3,6 +3,7 @@ import type { Told } from '@lockstep/simulator/failure';
 import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
 import type { LineTable } from '@lockstep/simulator/trace';
 import type { RunView } from '@lockstep/viewer/run-view';
+import type { Recording } from './playground/recording.ts';
 
 export { LOOP_CHECK } from './released/loop-check.ts';
 
@@ -69,6 +70,8 @@ export interface Outcome {
   readonly isFatal?: true;
   /** The recording, if it was asked for. */
   readonly view?: RunView;
+  /** What the playground draws, if the run is from its worker. */
+  readonly playground?: Recording | undefined;
 }
 
 /** A lab's entry in the list on the home page. */
@@ -79,6 +82,12 @@ export interface LabSummary {
   readonly layers: readonly string[];
   /** The steps of the handout, in order. */
   readonly steps?: readonly StepSummary[];
+  /** The handout's estimate. */
+  readonly hours?: number;
+  /** The ids of the labs to do first. */
+  readonly prerequisites?: readonly string[];
+  /** True for an alternative to one of the course's numbered labs. */
+  readonly isOptional?: boolean;
 }
 
 /** A step of a handout, with the points of its tests. */
@@ -106,6 +115,8 @@ export interface ShownRun {
   /** The id of a bug in the lab's catalogue. */
   readonly bug?: string;
   readonly runs: readonly AskedRun[];
+  /** A demo's name, which is the last piece of its address. */
+  readonly name?: string;
   readonly title?: string;
   /** Paragraphs that explain it. */
   readonly story?: readonly string[];

@@ -33,7 +33,7 @@ for (const name of ['chromium', 'firefox'] as const) {
   if (whyNot(name) !== '') continue;
   const browser = await startBrowser(name);
   const tab = await Tab.open(browser, 'about:blank');
-  const first = await timed(() => tab.page.goto(site.url).then(() => tab.text('.cluster', 'leader')));
+  const first = await timed(() => tab.page.goto(site.url).then(() => tab.page.waitForSelector('.cluster')));
   await tab.click('Start with');
   await tab.upload(...sourcesIn(EXAMPLE));
   rows[name] = {

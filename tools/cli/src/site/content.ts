@@ -1,7 +1,9 @@
 import { renderDocument, renderHandout, type Setting } from '@lockstep/site';
+import { renderText } from '@lockstep/site/build/markdown';
 import {
   API_FOLDER,
   type Catalogue,
+  type Document,
   type LabContent,
   type Part,
   type StepSummary,
@@ -16,6 +18,7 @@ import { contractFiles, starterFiles } from '../new/new.ts';
 import { said } from '../shared/io.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import { findHandout } from '../test/handout-order.ts';
+import { labFacts } from './lab-facts.ts';
 import type { ShownRuns } from './shown-runs.ts';
 
 /**
@@ -31,9 +34,12 @@ export function textsIn(
 ): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
-  const course = firstThere([language, ''].map((folder) => join(REPO_ROOT, 'docs', folder, 'course.md')));
+  const documents = ['course', 'go'].flatMap((name) => {
+    const path = findDocument(name, language);
+    return path === undefined ? [] : [{ name, path }];
+  });
   const routes = new Map(labs.map(({ id }) => [id, `#/lab/${id}`]));
-  if (course !== undefined) routes.set('course', '#/course');
+  for (const { name } of documents) routes.set(name, `#/${name}`);
   const settingOf = (name: string): Setting => ({
     route: routes.get(name) ?? '',
     routes,
@@ -49,12 +55,13 @@ export function textsIn(
   };
   const contents = new Map(labs.map((lab) => [lab.id, contentOf(lab)]));
   const catalogue: Catalogue = {
-    labs: labs.map(({ id, title, entry, layers }) => ({
-      id,
-      title: say(title),
-      entry,
-      layers,
-      steps: stepSummaries(contents.get(id)),
+    labs: labs.map((lab) => ({
+      id: lab.id,
+      title: say(lab.title),
+      entry: lab.entry,
+      layers: lab.layers,
+      steps: stepSummaries(contents.get(lab.id)),
+      ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),
     demos: shown.demos(say),
     words: siteWords(language),
@@ -67,7 +74,7 @@ export function textsIn(
   return new Map<string, object>([
     ['catalogue.json', catalogue],
     ['types.json', types],
-    ...(course === undefined ? [] : [['course.json', renderDocument(course, settingOf('course'))] as const]),
+    ...documents.map(({ name, path }) => [`${name}.json`, renderPage(name, path, settingOf(name))] as const),
     ...[...contents].map(([id, content]) => [`${id}.json`, content] as const),
   ]);
 }
@@ -91,8 +98,20 @@ function stepSummaries(content: LabContent | undefined): StepSummary[] {
   return steps.map(({ id, part, points }) => ({ id, part, points }));
 }
 
-function firstThere(paths: readonly string[]): string | undefined {
-  return paths.find((path) => existsSync(path));
+/** Go solutions run only on the command line, so their page keeps its commands. */
+function renderPage(name: string, path: string, setting: Setting): Document {
+  if (name !== 'go') return renderDocument(path, setting);
+  return renderText(textOf(path), path, { ...setting, actionOf: () => undefined });
+}
+
+function findDocument(name: string, language: Language): string | undefined {
+  return [language, '']
+    .map((folder) => join(REPO_ROOT, 'docs', folder, `${name}.md`))
+    .find((path) => existsSync(path));
+}
+
+function textOf(path: string | undefined): string {
+  return path === undefined ? '' : readFileSync(path, 'utf8');
 }
 
 /** Returns one of TypeScript's built-in declaration files, along with the files that it references. */

@@ -71,10 +71,12 @@ export class ShownRuns {
     return show === undefined ? undefined : { show };
   }
 
-  #ofDemo({ test, seed, bug, title, story, moral }: Demo, say: Say): ShownRun | undefined {
+  #ofDemo({ name, test, seed, bug, title, story, moral }: Demo, say: Say): ShownRun | undefined {
     const lab = this.#labs.find(({ id }) => test.startsWith(`${id}/`));
     const run = lab === undefined ? undefined : this.#of(lab, bug, [{ test, seed }]);
-    return run === undefined ? undefined : { ...run, title: say(title), story: [say(story), say(moral)] };
+    return run === undefined
+      ? undefined
+      : { ...run, name, title: say(title), story: [say(story), say(moral)] };
   }
 
   #of(lab: LabInfo, bug: string | undefined, runs: readonly AskedRun[]): ShownRun | undefined {

@@ -1,3 +1,6 @@
+import { FRONT_STYLE } from './front-style.ts';
+import { PLAYGROUND_STYLE } from './playground-style.ts';
+
 /** The site's style sheet. It builds on the viewer's, which defines the colours for light and dark mode. */
 export const SITE_STYLE = `
 body { padding: 0; font-size: 15px; }
@@ -12,7 +15,10 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .bar { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem .5rem; padding: .35rem .75rem; margin: 0;
   font-size: 14px; }
 .bar .last { margin-left: auto; } .bar h2 { margin: 0; }
-.top { border-bottom: 1px solid var(--line); gap: .3rem .9rem; } .top a { text-decoration: none; }
+.top { border-bottom: 1px solid var(--line); gap: .3rem .9rem; } .top a { text-decoration: none; color: var(--soft); }
+.top a:hover { color: var(--link); } a.primary:hover { filter: brightness(1.1); }
+.top :not(.lab) + .lab { padding-left: .9rem; border-left: 1px solid var(--line); }
+.brand svg { width: 1.25rem; margin-right: .4rem; vertical-align: -.25rem; fill: var(--link); }
 .top .brand { font-weight: 700; font-size: 1.05rem; color: var(--ink); }
 .top [aria-current] { color: var(--ink); font-weight: 600; }
 .notice, .hint { margin: .4rem .75rem; padding: .4rem .7rem; background: var(--panel);
@@ -22,29 +28,7 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 
 .home { overflow: auto; padding: 1.5rem max(1rem, 50% - 31rem) 3rem; }
 .home h1 { font-size: 1.8rem; line-height: 1.2; } .home h2 { font-size: 1.2rem; margin-top: 1.8rem; }
-.lead { font-size: 1.1rem; max-width: 46rem; }
-.cards { list-style: none; padding: 0; display: grid; gap: .5rem;
-  grid-template-columns: repeat(auto-fill, minmax(min(14rem, 100%), 1fr)); }
-.cards li { background: var(--panel); border: 1px solid var(--line); border-radius: .4rem; padding: .6rem .8rem; }
-.playground { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: 1rem; margin-top: .8rem; }
-.cluster { position: relative; display: grid; gap: 1.2rem .3rem; place-items: center; align-self: start;
-  grid-template: ". n1 n1 n1 ." 1fr "n1n2 n1n2 . n1n3 n1n3" auto "n2 n2 n2n3 n3 n3" 1fr / 1fr 1fr 1.3fr 1fr 1fr; }
-.cluster > * { position: relative; } .cluster > svg { position: absolute; width: 100%; height: 100%; }
-.cluster > button { font-size: 13px; } .cluster > [style*=n1n2] { justify-self: end; }
-.cluster > [style*=n1n3] { justify-self: start; }
-.cluster line { stroke: var(--soft); stroke-width: 2; } .cluster .cut { stroke: var(--bad); stroke-dasharray: 3 9; }
-.server { width: 100%; max-width: 13.5rem; background: var(--panel); border: 2px solid var(--line);
-  border-radius: .5rem; padding: .5rem .6rem; font-size: 14px; }
-.server h3 span { font-weight: 400; } .server button { background: var(--page); margin-top: .2rem; }
-.server.leader { border-color: var(--good); } .server.candidate { border-color: var(--some); }
-.server.leader h3 span:first-of-type { color: var(--good); font-weight: 700; }
-.server.down { border: 2px dashed var(--bad); color: var(--soft); }
-.log { min-height: 1.7rem; } .log code { display: inline-block; border: 1px dashed var(--soft); border-radius: .2rem;
-  padding: 0 .25rem; margin: 0 .15rem .15rem 0; }
-.log .committed { background: var(--good); color: var(--page); border: 1px solid var(--good); }
-.script { max-height: 15rem; overflow: auto; margin: .3rem 0; font-size: 14px; color: var(--soft); }
-.script li:first-child { color: var(--ink); } .script b { font-weight: 600; }
-
+${PLAYGROUND_STYLE}${FRONT_STYLE}
 .reading { line-height: 1.55; }
 .reading h1 { font-size: 1.6rem; } .reading h2 { font-size: 1.2rem; margin-top: 1.6rem; }
 .reading p, .reading details { margin: .7rem 0; } .reading img { max-width: 100%; }
@@ -71,8 +55,11 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .numbered span::before { counter-increment: line; content: counter(line); display: inline-block; width: 4ch;
   color: var(--soft); }
 
+@media (max-width: 1150px) { .top .lab { display: none; } }
+@media (max-width: 560px) {
+  .top { column-gap: .6rem; font-size: 13px; } .top .brand svg, .top [href="#/playground"] { display: none; }
+}
 @media (max-width: 900px) {
-  .playground { grid-template-columns: minmax(0, 1fr); } .top .lab { display: none; }
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }
 }
 `;

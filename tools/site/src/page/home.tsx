@@ -1,59 +1,159 @@
-import type { VNode } from 'preact';
-import { useSite } from './context.ts';
-import { Playground } from './playground.tsx';
 import { say } from '@lockstep/viewer/page/words';
-import { VERSIONS } from './work.ts';
+import type { VNode } from 'preact';
+import { CHALLENGE_IDS } from '../playground/challenges.ts';
+import { hasAsset } from './assets.ts';
+import { useSite } from './context.ts';
+import { FamousFailure } from './home/failure.tsx';
+import { LabCard, ProgressBar } from './home/lab-card.tsx';
+import { Method } from './home/method.tsx';
+import { ChallengeName } from './playground/page.tsx';
+import { progressOf } from './progress.ts';
+import { RunDialog } from './reading.tsx';
 
-/** The home page, with the playground, the labs and the demos. */
-export function Home(): VNode {
-  const { labs, demos, show } = useSite();
-  const first = labs.find(({ id }) => id === 'raft') ?? labs[0];
+/** The front page. With `failure`, the demo of that name is open on top of it. */
+export function Home({ failure }: { readonly failure: string | undefined }): VNode {
+  const { demos } = useSite();
+  const open = failure === undefined ? undefined : demos.find(({ name }) => name === failure);
   return (
-    <main class="home">
-      <h1>{say('Write a distributed system in this tab')}</h1>
+    <main class="front">
+      <div class="hero">
+        <Pitch />
+        <FamousFailure />
+        <Facts />
+      </div>
+      <Labs />
+      <Method />
+      <section>
+        <h2>{say('Break Raft before you build it')}</h2>
+        <p class="soft">
+          {say('Crash servers, cut links and rewind time. Each challenge takes a few minutes.')}
+        </p>
+        <div class="tiles small">
+          {CHALLENGE_IDS.map((id) => (
+            <a class="tile" href={`#/playground/${id}`}>
+              <ChallengeName id={id} />
+            </a>
+          ))}
+        </div>
+      </section>
+      {demos.length > 0 && <Demos />}
+      {open && <RunDialog key={failure} shown={open} onClose={() => (location.hash = '#/')} />}
+    </main>
+  );
+}
+
+function Pitch(): VNode {
+  const { labs } = useSite();
+  const first = labs.find(({ id }) => id === 'raft') ?? labs[0];
+  const started = labs
+    .map((lab) => ({ ...progressOf(lab), title: lab.title }))
+    .filter(({ isStarted }) => isStarted);
+  const [latest] = started.filter(({ step }) => step !== undefined).sort((a, b) => b.at - a.at);
+  const next = started.length === 0 ? first : labs.find((lab) => !progressOf(lab).isStarted);
+  return (
+    <div class="pitch">
+      <p class="kicker">{say('A hands-on course in TypeScript')}</p>
+      <h1>{say('Build distributed systems that survive failure')}</h1>
       <p class="lead">
         {say(
-          'The tests run in a simulated world where messages get lost and servers crash. ' +
-            "When a test fails, you see why. There's nothing to install.",
+          'Write systems like {1}, step by step, in this tab. The tests crash your servers and drop your messages. When one fails, you see why.',
+          first?.title ?? '',
         )}
       </p>
-      {first !== undefined && (
-        <p>
-          <a class="primary" href={`#/lab/${first.id}/start`}>
-            {say('Start with {1}', first.title)}
+      {latest ? (
+        <div class="resume">
+          <a class="primary" href={latest.href}>
+            {say('Continue {1} at step {2}', latest.title, latest.step ?? '')} →
+          </a>
+          <ProgressBar progress={latest} />
+        </div>
+      ) : (
+        <p class="calls">
+          {next && (
+            <a class="primary" href={`#/lab/${next.id}/start`}>
+              {say('Start with {1}', next.title)} →
+            </a>
+          )}
+          <a class="secondary" href="#/playground">
+            {say('Playground')}
           </a>
         </p>
       )}
-      <h2>{say('Three Raft servers elect a leader')}</h2>
-      <p class="soft">
-        {say(
-          'Crash the leader, cut a link or write a value, and let time pass. ' +
-            'A filled log entry is committed. Its small number is its term.',
-        )}
-      </p>
-      <Playground />
-      <h2>{say('Labs')}</h2>
-      <ul class="cards">
-        {labs.map(({ id, title }) => {
-          const passed = [...new Set(VERSIONS.list(id).flatMap((version) => version.passed))].sort();
-          return (
-            <li>
-              <a href={`#/lab/${id}`}>{title}</a>{' '}
-              {passed.length > 0 && <span class="good">✓ {passed.join(', ')}</span>}
-            </li>
-          );
-        })}
-      </ul>
-      {demos.length > 0 && <h2>{say('Famous failures')}</h2>}
-      <ul class="cards">
-        {demos.map((demo) => (
+    </div>
+  );
+}
+
+function Facts(): VNode {
+  const main = useSite().labs.filter(({ isOptional }) => isOptional !== true);
+  const hours = main.flatMap((lab) => lab.hours ?? []);
+  const range = [...new Set([Math.min(...hours), Math.max(...hours)])].join('–');
+  const steps = main.flatMap((lab) => lab.steps ?? []).length;
+  return (
+    <div class="facts">
+      <ul>
+        <li>
+          <b>{main.length === 1 ? say('1 lab') : say('{1} labs', main.length)}</b> {say('{1} steps', steps)}
+        </li>
+        {hours.length > 0 && (
           <li>
-            <button type="button" class="link" onClick={() => show(demo)}>
-              {demo.title}
-            </button>
+            <b>{say('{1} hours', range)}</b> {say('for each lab')}
           </li>
-        ))}
+        )}
+        <li>
+          <b>{say('No setup')}</b> {say('and no account')}
+        </li>
       </ul>
-    </main>
+      {hasAsset('en/go.json') && (
+        <p class="soft">
+          {say("Taking MIT's 6.824 (6.5840)?")} <a href="#/go">{say('Test your Raft in Go')}</a>
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Labs(): VNode {
+  const { labs } = useSite();
+  const main = labs.filter(({ isOptional }) => isOptional !== true);
+  return (
+    <section>
+      <h2>{say('What you build')}</h2>
+      {labs.length > 1 && (
+        <p class="soft">
+          {say('We suggest this order.')}{' '}
+          {labs.some(({ id }) => id === 'raft') &&
+            say('If you want a quick start, or have time for only one lab, do Raft.')}
+        </p>
+      )}
+      <div class="tiles">
+        {labs.map((lab) => (
+          <LabCard lab={lab} number={main.includes(lab) ? main.indexOf(lab) + 1 : undefined} />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function Demos(): VNode {
+  const { labs, demos } = useSite();
+  return (
+    <section>
+      <h2>{say('Famous failures')}</h2>
+      <p class="soft">
+        {say('Each one is a real run with one small bug, explained from the cause to the failure.')}
+      </p>
+      <div class="tiles">
+        {labs.flatMap(({ id, title }) =>
+          demos
+            .filter(({ lab }) => lab === id)
+            .map((demo) => (
+              <a class="tile demo" href={`#/failure/${demo.name ?? ''}`}>
+                <p class="kicker">{title}</p>
+                <h3>{demo.title}</h3>
+              </a>
+            )),
+        )}
+      </div>
+    </section>
   );
 }

@@ -5,6 +5,7 @@ import { hasAsset, loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';
 import { Home } from './home.tsx';
 import { LabPage } from './lab.tsx';
+import { PlaygroundPage } from './playground/page.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
 import { SharedPage } from './shared.tsx';
@@ -41,15 +42,7 @@ function App(): VNode {
   return (
     <SiteContext.Provider value={site}>
       <nav class="bar top">
-        <a class="brand" href="#/">
-          Lockstep
-        </a>
-        {hasAsset('en/course.json') && <a href="#/course">{say('Course')}</a>}
-        {site.labs.map(({ id }) => (
-          <a class="lab" href={`#/lab/${id}`} aria-current={hash.split('/')[2] === id ? 'page' : undefined}>
-            {id}
-          </a>
-        ))}
+        <Links hash={hash} />
         <span class="last" />
         <Picker
           label={say('Open a run')}
@@ -71,6 +64,30 @@ function App(): VNode {
   );
 }
 
+function Links({ hash }: { readonly hash: string }): VNode {
+  const link = (href: string, label: string, kind?: string): VNode => (
+    <a class={kind} href={href} aria-current={`${hash}/`.startsWith(`${href}/`) ? 'page' : undefined}>
+      {label}
+    </a>
+  );
+  return (
+    <>
+      <a class="brand" href="#/">
+        <svg viewBox="0 0 20 20" aria-hidden="true">
+          <circle cx="10" cy="5" r="4.5" />
+          <circle cx="4.5" cy="14.5" r="4.5" opacity=".7" />
+          <circle cx="15.5" cy="14.5" r="4.5" opacity=".4" />
+        </svg>
+        Lockstep
+      </a>
+      {hasAsset('en/course.json') && link('#/course', say('Course'))}
+      {link('#/playground', say('Playground'))}
+      {hasAsset('en/go.json') && link('#/go', say('In Go'))}
+      {useSite().labs.map(({ id }) => link(`#/lab/${id}`, id, 'lab'))}
+    </>
+  );
+}
+
 /** Routes are in the URL's fragment, so any static server can host the site at any path. */
 function Route({ hash, file }: { readonly hash: string; readonly file: File | undefined }): VNode {
   const { labs } = useSite();
@@ -80,14 +97,22 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
   const lab = page === 'lab' ? labs.find(({ id }) => id === name) : undefined;
   useEffect(() => void (document.title = lab === undefined ? 'Lockstep' : `${lab.title} · Lockstep`), [lab]);
   if (lab !== undefined) return <LabPage key={lab.id} lab={lab} anchor={anchor} />;
-  if (page === 'course') return <CoursePage anchor={name} />;
+  if (page === 'course' || page === 'go') return <DocumentPage key={page} name={page} anchor={name} />;
+  if (page === 'playground') return <PlaygroundPage path={[name, anchor]} />;
   if (page === 'run') return <SharedPage key={hash} source={hash} />;
-  return page === 'file' && file !== undefined ? <SharedPage key={file} source={file} /> : <Home />;
+  if (page === 'file' && file !== undefined) return <SharedPage key={file} source={file} />;
+  return <Home failure={page === 'failure' ? name : undefined} />;
 }
 
-function CoursePage({ anchor }: { readonly anchor: string | undefined }): VNode {
+function DocumentPage({
+  name,
+  anchor,
+}: {
+  readonly name: string;
+  readonly anchor: string | undefined;
+}): VNode {
   const { language } = useSite();
-  const { value, error } = useLoaded(() => loadJson<Document>(`${language}/course.json`), []);
+  const { value, error } = useLoaded(() => loadJson<Document>(`${language}/${name}.json`), []);
   return (
     <main class="home">
       {value === undefined ? <Waiting error={error} /> : <Reading text={value} anchor={anchor} />}

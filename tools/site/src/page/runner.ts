@@ -75,7 +75,7 @@ export async function stackOf(subject: Subject, labs: readonly LabSummary[], nam
  * Runs an implementation in a sandbox, one run at a time. If a run kills the worker, the next run starts a new one.
  */
 export class Runner {
-  readonly #lab: string;
+  readonly #program: string;
   readonly #stack: Stack;
   #sandbox: Sandbox | undefined;
   #worker: Remote<LabWorker> | undefined;
@@ -86,8 +86,8 @@ export class Runner {
   #isClosed = false;
   #traced: Promise<Code> | undefined;
 
-  constructor(lab: string, stack: Stack) {
-    this.#lab = lab;
+  constructor(lab: string, stack: Stack, program = `lab-${lab}.js`) {
+    this.#program = program;
     this.#stack = stack;
   }
 
@@ -114,7 +114,7 @@ export class Runner {
   }
 
   async #runNow(asked: AskedRun, record: boolean, traced: Code | undefined): Promise<Outcome> {
-    const program = await loadText(`lab-${this.#lab}.js`);
+    const program = await loadText(this.#program);
     if (this.#isClosed) throw new Error(say('Stopped.'));
     this.#silence = undefined;
     const watch = setInterval(() => {

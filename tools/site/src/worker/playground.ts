@@ -1,35 +1,36 @@
 import { onConnect } from './platform.ts';
-import * as api from '@lockstep/api';
 import { runUnexplained } from '@lockstep/simulator/browser';
-import type { Implementation } from '@lockstep/simulator/suite';
+import type { Implementation, RunResult } from '@lockstep/simulator/suite';
 import { serve } from '../channel.ts';
-import type { Code } from '../formats.ts';
-import { checkPassed, playgroundRun, type Scene, type Step } from '../playground.ts';
+import type { Outcome } from '../formats.ts';
+import type { Script } from '../playground/recording.ts';
+import { Simulation } from '../playground/simulation.ts';
+import { implementationOf } from './implementation.ts';
+import type { LabWorker } from './run.ts';
+import { Watchdog } from './watchdog.ts';
 
-/** The methods of the playground's worker. */
-export interface PlaygroundWorker {
-  /** Runs the script from its seed. @returns the cluster at the start and after each step. */
-  play(raft: Code, steps: readonly Step[]): readonly Scene[];
-}
+/* The playground's worker has the methods of a lab's worker. The plan of a run is its script. */
 
-/**
- * Loads our own Raft directly. It doesn't need the replaced globals, stack traces or the watchdog, and leaving them
- * out keeps the home page small.
- */
-function referenceOf({ name, entry, modules }: Code): Implementation {
-  const module = { exports: {} };
-  // oxlint-disable-next-line typescript/no-implied-eval -- this worker exists to evaluate code
-  new Function('module', 'require', modules[entry]?.js ?? '')(module, () => api);
-  return { name, instantiate: () => module.exports, describeStack: () => '' };
-}
-
-onConnect(([calls]) => {
-  if (calls === undefined) return;
-  serve<PlaygroundWorker>(calls, {
-    play: (raft, steps) => {
-      const scenes: Scene[] = [];
-      checkPassed(runUnexplained(playgroundRun(referenceOf(raft), steps, scenes)));
-      return scenes;
+onConnect(([calls, beats]) => {
+  if (calls === undefined || beats === undefined) return;
+  let raft: Implementation | undefined;
+  let simulation: Simulation | undefined;
+  const outcomeOf = (row: RunResult): Outcome => ({
+    verdict: row.verdict,
+    traceHash: row.traceHash,
+    unreached: [],
+    playground: simulation?.recording(row),
+  });
+  const watchdog = new Watchdog(
+    (row) => answerNow({ ...outcomeOf(row), isFatal: true }),
+    beats.postMessage.bind(beats, undefined, {}),
+  );
+  const answerNow = serve<LabWorker>(calls, {
+    load: (stack) => void (raft = implementationOf(stack.implementation, 'submission', watchdog)),
+    run: (asked) => {
+      if (raft === undefined) throw new Error('no code is loaded');
+      simulation = new Simulation(raft, asked.plan as Script);
+      return outcomeOf(runUnexplained({ ...simulation.options, ...watchdog.begin(asked) }));
     },
   });
 });

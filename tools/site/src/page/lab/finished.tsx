@@ -61,6 +61,11 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
           </span>
           <Icon name="next" />
         </a>
+        {lab.id === 'raft' && part.id !== '0' && (
+          <a class="button" href="#/playground/free/own">
+            {say('Play with your Raft')}
+          </a>
+        )}
         <button type="button" class="button" onClick={() => void downloadWork(work)}>
           {say('Download your work')}
         </button>

@@ -4,6 +4,14 @@ import { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
 import type { RaftSeen } from '@lockstep/lab-raft/seen';
 import type { Implementation, Judge, Lab, RunOptions, RunResult } from '@lockstep/simulator/suite';
+import type { Code } from '../formats.ts';
+
+/* The exports of the first playground, which moved in whole steps. The site no longer uses them. */
+
+/** The methods of that playground's worker. */
+export interface PlaygroundWorker {
+  play(raft: Code, steps: readonly Step[]): readonly Scene[];
+}
 
 /** One click in the playground. */
 export type Step =

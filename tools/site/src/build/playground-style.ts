@@ -1,0 +1,124 @@
+/** The styles of the playground. The front page uses its picture and its slider too. */
+export const PLAYGROUND_STYLE = `
+.is-follower, .tone-move, .packet.heartbeat { --tone: var(--link); }
+.is-candidate, .packet.vote { --tone: var(--some); } .is-leader, .tone-good, .packet.entries { --tone: var(--good); }
+.is-down, .tone-plain { --tone: var(--soft); } .rival, .tone-bad { --tone: var(--bad); }
+.cluster { display: block; width: 100%; min-height: 0; -webkit-user-select: none; user-select: none; }
+.cluster [role=button] { cursor: pointer; outline: none; -webkit-tap-highlight-color: transparent; }
+.cluster .target { fill: transparent; stroke: transparent; } .wire .line { pointer-events: none; }
+.wire { color: var(--down); } .wire .line { stroke: currentColor; stroke-width: 1.5; }
+.wire.cut { color: var(--bad); } .cut .line { stroke-dasharray: 3 6; }
+.scissors { fill: var(--page); stroke: currentColor; } .scissors path { fill: none; stroke: var(--soft); }
+.cut .scissors { fill: var(--bad); } .cut .scissors path { stroke: var(--page); }
+.wire[role]:is(:hover, :focus-visible) :is(.line, .knob) { stroke: var(--bad); stroke-width: 3; }
+.server .track { fill: var(--page); stroke: color-mix(in srgb, var(--tone) 18%, var(--page)); stroke-width: 5; }
+.server .timer { fill: none; stroke: var(--tone); stroke-width: 5; }
+.server .disc { fill: color-mix(in srgb, var(--tone) 14%, var(--page)); }
+.server text { text-anchor: middle; fill: var(--ink); font-size: 12px; }
+.ballot { fill: none; stroke: var(--tone); } .ballot.cast { fill: var(--tone); }
+.server .id { font-size: 19px; font-weight: 700; }
+.server .caption { fill: var(--tone); font-size: 13px; font-weight: 600; }
+.scene .server .caption { font-size: 16px; } .scene .server .term { font-size: 14px; }
+.is-leader .disc { fill: var(--tone); } .is-leader :is(.id, .term) { fill: var(--page); }
+.is-down .track { stroke: var(--soft); stroke-width: 1.5; stroke-dasharray: 4 5; } .is-down text { fill: var(--soft); }
+.server[role]:is(:hover, :focus-visible) .disc { stroke: var(--ink); stroke-width: 2; }
+.packet .shape { fill: var(--tone); stroke: var(--tone); stroke-width: 2; stroke-linejoin: round; }
+.packet.reply .shape { fill: var(--page); } .packet .cross { stroke: var(--bad); stroke-width: 2.5; }
+.packet[role]:is(.picked, :hover, :focus-visible) .target { stroke: var(--ink); stroke-width: 1.5; }
+
+.transport { display: flex; align-items: center; gap: .4rem; padding: .5rem .7rem; border-top: 1px solid var(--line);
+  background: var(--page); font-size: 13px; white-space: nowrap; }
+.round { flex: none; display: grid; place-items: center;
+  width: 2.1rem; height: 2.1rem; padding: 0; border-radius: 50%; }
+.round svg { width: 1rem; fill: currentColor; stroke: currentColor; stroke-width: 1.5; stroke-linejoin: round; }
+.to-play, .to-pause { background: var(--link); border-color: var(--link); color: var(--page); }
+.transport select { height: 2.1rem; border-radius: .5rem; }
+.scrubber { position: relative; flex: 1; height: 2rem; }
+.scrubber * { position: absolute; border-radius: 2px; }
+.scrubber span { inset: calc(50% - 2px) 8px; background: var(--line); }
+.scrubber b { height: 100%; background: var(--link); }
+.scrubber i { top: -4px; width: 3px; height: 12px; background: var(--tone); }
+.scrubber input { width: 100%; height: 100%; margin: 0; appearance: none; background: none; cursor: pointer; }
+${['-webkit-slider-thumb', '-moz-range-thumb']
+  .map(
+    (thumb) => `.scrubber ::${thumb} { appearance: none; box-sizing: border-box; width: 16px; height: 16px;
+  border: 3px solid var(--link); border-radius: 50%; background: var(--page); }`,
+  )
+  .join('\n')}
+
+.playground { display: grid; overflow: auto;
+  grid-template: "list brief" auto "list board" auto "glossary board" minmax(0, 1fr) / 15.5rem minmax(0, 1fr); }
+.playground h2 { display: flex; justify-content: space-between; margin: 0 0 .3rem; font-size: 13px;
+  color: var(--soft); }
+.challenges, .glossary { margin: 0; background: var(--panel); border-right: 1px solid var(--line); }
+.challenges { grid-area: list; flex-direction: column; gap: .1rem; padding: .8rem .6rem; font-size: 14px; }
+.challenges h2 { margin: .8rem .5rem .3rem; }
+.challenges a { display: flex; align-items: center; gap: .6rem; padding: .4rem .5rem; border-radius: .5rem;
+  color: inherit; text-decoration: none; }
+.challenges a:is(:hover, [aria-current=true]) { background: color-mix(in srgb, var(--link) 14%, transparent); }
+.badge { flex: none; display: grid; place-items: center; width: 1.6rem; height: 1.6rem; border-radius: 50%;
+  border: 1.5px solid var(--down); background: var(--page); font-size: 12px; font-weight: 700; }
+.badge.ticked { background: var(--good); border: 0; color: var(--page); }
+.glossary { grid-area: glossary; overflow: auto; padding: .8rem 1.1rem; font-size: 13px; color: var(--soft); }
+.glossary p { margin: .5rem 0; }
+.brief { grid-area: brief; display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between;
+  gap: .25rem 1rem; padding: .9rem 1.2rem 0; }
+.brief h1 { font-size: 1.4rem; font-weight: 700; letter-spacing: -.02em; }
+.brief > :is(p, details) { width: 100%; margin: 0; } .brief > :is(.soft, details) { font-size: 14px; }
+.brief summary { float: left; margin-right: .7rem; color: var(--link); }
+.switch { gap: 0; margin: 0; padding: 3px; border-radius: .6rem; background: var(--panel); font-size: 14px;
+  border: 1px solid var(--line); }
+.switch a { padding: .25rem .7rem; border-radius: .4rem; color: var(--soft); text-decoration: none; }
+.switch [aria-current=true] { background: var(--link); color: var(--page); }
+.board { grid-area: board; display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr) 24.5rem; gap: 1rem;
+  min-height: 26rem; padding: .8rem 1.2rem 1rem; }
+.stage, .logs, .events, .ruling, .vacant { border: 1px solid var(--line); border-radius: .8rem; }
+.vacant { grid-column: 1 / -1; display: grid; place-content: center; justify-items: center; padding: 2rem; }
+.stage { display: flex; flex-direction: column; overflow: hidden; }
+.stage > header { display: flex; align-items: center; gap: .4rem; padding: .5rem .7rem; font-size: 13px; }
+.stage > header span { flex: 1; color: var(--soft); }
+.stage .cluster { flex: 1; background: radial-gradient(var(--line) 1px, transparent 0) center / 22px 22px; }
+:is(.stage > header, .logs, .ruling) button { padding: .2rem .5rem; border-radius: .4rem; white-space: nowrap; }
+.board button:disabled { opacity: .55; border-color: var(--line); }
+.symbols { display: flex; flex-wrap: wrap; justify-content: center; gap: 0 .9rem; margin: 0; padding: .4rem;
+  font-size: 12px; color: var(--soft); }
+.symbols li { display: flex; align-items: center; gap: .3rem; } .symbols svg { width: 1rem; }
+.symbols i { width: .85rem; height: .85rem; border: 2.5px solid var(--link); border-left-color: var(--line);
+  border-radius: 50%; }
+.readout { display: flex; flex-direction: column; overflow: auto; font-size: 13px; }
+.ruling { --tone: var(--link); margin: .7rem 0 0; padding: .7rem .8rem; border-color: var(--tone);
+  background: color-mix(in srgb, var(--tone) 9%, var(--page)); }
+.ruling.solved { --tone: var(--good); } .ruling.failed { --tone: var(--bad); } .ruling h3 { color: var(--tone); }
+.ruling pre { margin: .3rem 0; }
+.logs { order: -1; }
+.logs > div { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: .3rem 0;
+  padding: .45rem .7rem; }
+.logs > div + div { border-top: 1px solid var(--line); }
+.logs h3 { margin: 0; } .logs h3 span { font-size: 13px; font-weight: 400; color: var(--tone); }
+.logs p { display: flex; gap: .25rem; margin: 0; }
+.logs ol { display: grid; grid-template-columns: repeat(8, 1fr); gap: 3px; width: 100%; margin: 0; padding: 0; }
+.logs li { display: block; height: 1.45rem; overflow: hidden; border: 1px solid transparent; border-radius: .3rem;
+  background: var(--panel); text-align: center; font-weight: 600; }
+.logs [aria-hidden] { color: var(--down); font-weight: 400; }
+.logs sub { font-weight: 400; line-height: 0; } .logs .is-down ol { opacity: .5; }
+.logs .pending { border: 1px dashed var(--ink); } .logs .committed { background: var(--good); color: var(--page); }
+.events { flex: 1 1 0; min-height: 5rem; overflow: auto; margin-top: .7rem; padding: .6rem .7rem; }
+.events ol { list-style: none; margin: 0; padding: 0; } .events li:not(.tone-plain) { color: var(--tone); }
+.events button { display: flex; gap: .6rem; width: 100%; padding: .15rem 0; border: 0; background: none;
+  text-align: left; }
+.events button:hover { background: var(--panel); } .events .time { flex: none; }
+
+@media (min-width: 1101px) {
+  .playground { grid-template-rows: min-content 14rem minmax(12rem, 1fr); } .challenges { contain: size; }
+}
+@media (max-width: 1100px) {
+  .playground { display: block; } .challenges, .glossary { border: 0; } .challenges h2 { display: none; }
+  .challenges { flex-direction: row; overflow-x: auto; padding: .3rem .6rem; white-space: nowrap; }
+}
+@media (max-width: 800px) {
+  .brief { padding: .6rem .7rem 0; font-size: 14px; } .brief h1 { font-size: 1.15rem; }
+  .board { display: block; padding: .6rem .7rem; } .stage .cluster { flex: none; max-height: 36vh; }
+  .readout { overflow: visible; } .logs { order: 0; margin-top: .7rem; } .events { flex: none; height: 12rem; }
+  .logs button { padding: .35rem .4rem; } .transport .time { display: none; }
+}
+`;

@@ -1,0 +1,123 @@
+import { say } from '@lockstep/viewer/page/words';
+import type { VNode } from 'preact';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import type { Line } from '../../playground/narration.ts';
+import type { Recording } from '../../playground/recording.ts';
+import type { Playback } from './playback.ts';
+
+const SLOWDOWNS = [100, 30, 10, 3, 1];
+const ICONS = {
+  play: 'M5 3l8 5-8 5z',
+  pause: 'M4 3h2v10H4zM10 3h2v10h-2z',
+  back: 'M4 4v8M12 4 6.5 8l5.5 4z',
+  forward: 'M12 4v8M4 4l5.5 4L4 12z',
+};
+
+interface Props {
+  readonly playback: Playback;
+  readonly recording: Recording;
+  /** The events to mark on the slider. */
+  readonly lines: readonly Line[];
+}
+
+/** Formats a virtual time. */
+export function sayTime(ms: number): string {
+  return `${(ms / 1000).toFixed(2)} s`;
+}
+
+function IconButton(props: {
+  readonly icon: keyof typeof ICONS;
+  readonly label: string;
+  readonly onClick: () => void;
+}): VNode {
+  const { icon, label, onClick } = props;
+  return (
+    <button type="button" class={`round to-${icon}`} aria-label={label} title={label} onClick={onClick}>
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d={ICONS[icon]} />
+      </svg>
+    </button>
+  );
+}
+
+/** The play button and the time slider. At the end of a run, the button plays it again. */
+export function Scrubber({ playback, recording: { endMs }, lines }: Props): VNode {
+  const { nowMs, isPlaying, seek, setPlaying } = playback;
+  const isOver = nowMs >= endMs;
+  const percent = (atMs: number): string => `${(100 * atMs) / Math.max(1, endMs)}%`;
+  return (
+    <>
+      {isPlaying && !isOver ? (
+        <IconButton icon="pause" label={say('Pause')} onClick={() => setPlaying(false)} />
+      ) : (
+        <IconButton
+          icon="play"
+          label={say('Play')}
+          onClick={() => (seek(isOver ? 0 : nowMs), setPlaying(true))}
+        />
+      )}
+      <span class="scrubber">
+        <span>
+          <b style={{ width: percent(nowMs) }} />
+          {lines.map(
+            ({ atMs, tone }) =>
+              tone !== 'plain' && <i class={`tone-${tone}`} style={{ left: percent(atMs) }} />,
+          )}
+        </span>
+        <input
+          type="range"
+          aria-label={say('Time')}
+          aria-valuetext={sayTime(nowMs)}
+          max={endMs}
+          value={Math.floor(nowMs)}
+          onInput={({ currentTarget }) => (setPlaying(false), seek(currentTarget.valueAsNumber))}
+        />
+      </span>
+    </>
+  );
+}
+
+/** All controls of time. */
+export function TimeControls({ playback, recording, lines }: Props): VNode {
+  const { nowMs, isPlaying, slowdown, seek, setPlaying, setSlowdown } = playback;
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== ' ' || (event.target as Element).closest('button, select, summary, [role=button]'))
+        return;
+      event.preventDefault();
+      setPlaying(!isPlaying);
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [isPlaying]);
+  const stopAt = (atMs: number): void => (setPlaying(false), seek(atMs));
+  const previous = lines.findLast(({ atMs }) => atMs < nowMs)?.atMs ?? 0;
+  const next = lines.find(({ atMs }) => atMs > nowMs)?.atMs ?? Math.min(nowMs + 100, recording.endMs);
+  // Marks for what the servers will do would give away the outcome.
+  const marked = lines.filter(({ atMs, tone }) => atMs <= nowMs || tone === 'move');
+  // Rendering the list in every frame would reset it while it's open.
+  const speeds = useMemo(
+    () => (
+      <select
+        aria-label={say('Speed')}
+        title={say('Speed')}
+        value={slowdown}
+        onChange={({ currentTarget }) => setSlowdown(Number(currentTarget.value))}
+      >
+        {SLOWDOWNS.map((times) => (
+          <option value={times}>{times === 1 ? '1×' : `1/${times}×`}</option>
+        ))}
+      </select>
+    ),
+    [slowdown],
+  );
+  return (
+    <div class="transport">
+      <Scrubber playback={playback} recording={recording} lines={marked} />
+      <span class="time">{sayTime(nowMs)}</span>
+      <IconButton icon="back" label={say('Previous event')} onClick={() => stopAt(previous)} />
+      <IconButton icon="forward" label={say('Next event')} onClick={() => stopAt(next)} />
+      {speeds}
+    </div>
+  );
+}
