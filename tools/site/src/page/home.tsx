@@ -56,7 +56,8 @@ function Pitch(): VNode {
       <h1>{say('Build distributed systems that survive failure')}</h1>
       <p class="lead">
         {say(
-          'Write systems like {1}, step by step, in this tab. The tests crash your servers and drop your messages. When one fails, you see why.',
+          'Write systems like {1}, step by step, in this tab. ' +
+            'The tests crash your servers and drop your messages. When one fails, you see why.',
           first?.title ?? '',
         )}
       </p>

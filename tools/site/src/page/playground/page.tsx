@@ -82,7 +82,8 @@ function freePlay(): { title: string; goal: string; hint?: string } {
   return {
     title: say('Free play'),
     goal: say(
-      'Five Raft servers keep copies of one log. Write to the leader, crash servers and cut links. Then rewind and try something else.',
+      'Five Raft servers keep copies of one log. ' +
+        'Write to the leader, crash servers and cut links. Then rewind and try something else.',
     ),
   };
 }
@@ -203,7 +204,8 @@ function Glossary(): VNode {
       <p>{say('A term is a numbered period that starts with an election. It has at most one leader.')}</p>
       <p>
         {say(
-          "The leader copies each write into every server's log. Once a majority has it, the leader commits it: the entry is final, and turns green. Its small number is its term.",
+          "The leader copies each write into every server's log. Once a majority has it, the leader commits it: " +
+            "the entry is final, and turns green. Its small number is its term.",
         )}
       </p>
       <p>{say('Each message takes {1} ms. The space bar pauses.', LATENCY_MS)}</p>

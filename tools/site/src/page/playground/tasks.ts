@@ -19,7 +19,8 @@ export function tasks(): Readonly<Record<ChallengeId, Task>> {
       goal: say('Wait until the servers have elected a leader. Then make them elect a different one.'),
       hint: say("Each heartbeat resets a follower's election timer. Stop the heartbeats."),
       lesson: say(
-        'A server whose timer runs out starts a new term. It needs votes from only a majority, so the cluster survives the loss of its leader.',
+        'A server whose timer runs out starts a new term. ' +
+          'It needs votes from only a majority, so the cluster survives the loss of its leader.',
       ),
     },
     'stale-leader': {
@@ -35,13 +36,15 @@ export function tasks(): Readonly<Record<ChallengeId, Task>> {
       goal: say('Make a term end with several candidates and no leader.'),
       hint: say('Pause, crash the leader, and time out both other servers. Then play on.'),
       lesson: say(
-        'Each candidate voted for itself, and none got a majority. Random timeouts make it unlikely that this happens twice in a row.',
+        'Each candidate voted for itself, and none got a majority. ' +
+          'Random timeouts make it unlikely that this happens twice in a row.',
       ),
     },
     'lost-write': {
       title: say('Lose a write'),
       goal: say(
-        'Make a write that is never committed. A leader must accept it, and another value must be committed in its place.',
+        'Make a write that is never committed. ' +
+          'A leader must accept it, and another value must be committed in its place.',
       ),
       hint: say('Cut both links of the leader and write to it. Then write to the next leader.'),
       lesson: say(
@@ -54,10 +57,12 @@ export function tasks(): Readonly<Record<ChallengeId, Task>> {
         'These servers forget their vote when they crash. Elect two leaders in the same term. Time starts paused.',
       ),
       hint: say(
-        'Cut n1–n2, time out n2, and press "Next event" until n2 leads. Crash and restart n3. Then time out n1 and play.',
+        'Cut n1–n2, time out n2, and press "Next event" until n2 leads. ' +
+          'Crash and restart n3. Then time out n1 and play.',
       ),
       lesson: say(
-        'Two majorities always share a server, so one vote per term allows only one leader. A server must write its vote to disk before it replies.',
+        'Two majorities always share a server, so one vote per term allows only one leader. ' +
+          'A server must write its vote to disk before it replies.',
       ),
     },
   };

@@ -1,0 +1,90 @@
+import { expect } from 'vitest';
+import { textsOf } from '../../viewer/test/browser.ts';
+import { pasteAll, testStep } from './student.ts';
+import { testIn } from './visit.ts';
+
+const test = testIn('chromium');
+
+test('the front page needs less than 300 kB in each language', async ({ open, site }) => {
+  // The service worker would download the whole site.
+  site.files.delete('service-worker.js');
+  for (const language of ['en', 'zh-CN']) {
+    site.requests.length = 0;
+    await (await open(`?lang=${language}`)).page.waitForSelector('.famous .packet');
+    const sizes = site.requests.map((path) => Buffer.byteLength(site.files.get(path) ?? ''));
+    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(300_000);
+  }
+});
+
+test('a famous failure plays without scrolling, on a laptop and on a phone', async ({ open }) => {
+  const tab = await open();
+  await tab.text('.rule', 'The test fails');
+  expect(await tab.page.$$('.server.rival')).toHaveLength(2);
+  for (const size of [
+    { width: 1366, height: 650 },
+    { width: 390, height: 750 },
+  ]) {
+    await tab.page.setViewport(size);
+    expect(await tab.read(`document.querySelector('.rule').getBoundingClientRect().bottom`)).toBeLessThan(
+      size.height,
+    );
+    expect(await tab.read(`document.querySelector('.front').scrollWidth`)).toBeLessThanOrEqual(size.width);
+  }
+  await tab.page.click('[aria-label=Play]');
+  await tab.text('.rule', 'The rule');
+  await tab.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+  await tab.page.reload();
+  expect(await tab.text('.rule')).toContain('The test fails');
+});
+
+test('a famous failure has its own address, and Back returns to the same place', async ({ open }) => {
+  const tab = await open('#/failure/two-leaders');
+  expect(await tab.text('.verdict', '', await tab.timeline())).toContain('leader of term');
+  await tab.click('Close');
+  await tab.page.waitForSelector('dialog:not([open]), .front:not(:has(dialog))');
+  await tab.click('A write is acknowledged');
+  await tab.text('dialog', 'The network splits');
+  expect(tab.page.url()).toMatch(/#\/failure\/lost-write$/);
+  await tab.page.goBack();
+  await tab.page.waitForSelector('dialog', { hidden: true });
+  expect(await tab.read(`document.querySelector('.front').scrollTop`)).toBeGreaterThan(0);
+});
+
+test("the cards follow the course's order, and the links lead to their pages", async ({ open }) => {
+  const tab = await open();
+  await tab.text('.facts', '6 labs');
+  const cards = await textsOf(tab.page, '.lab-card');
+  expect(cards[0]).toMatch(/Lab 1 · about 20 hours\s+MapReduce.*Needs no other lab/s);
+  expect(cards[4]).toMatch(/Lab 5 · about 45 hours.*Builds on Raft \+ Key\/value store/s);
+  expect(cards[6]).toMatch(/Optional.*Paxos/s);
+  for (const [label, within, selector, text] of [
+    ['Test your Raft in Go', '//main', '.reading pre', 'npx lockstep test'],
+    ['In Go', '//nav', '.reading h1', 'Go'],
+    ['Course', '//nav', '.reading h1', 'The course'],
+    ['Playground', '//nav', '.brief', 'Free play'],
+    ['Playground', '//main', '.brief', 'Free play'],
+    ['Open it in the playground', '//main', '.brief', 'Elect two leaders'],
+    ['Split the vote', '//main', '.brief', 'Split the vote'],
+    ['See how a test explains it', '//main', 'dialog', 'forgets its vote'],
+    ['MapReduce', '//main', '.top [aria-current]', 'mapreduce'],
+  ] as const) {
+    await tab.click(label, within);
+    await tab.text(selector, text);
+    await tab.page.goBack();
+    await tab.page.waitForSelector('.front:not(:has(dialog)) .cluster');
+  }
+});
+
+test('the front page shows progress, and continues at the last step', async ({ open }) => {
+  const tab = await open();
+  await tab.click('Start with Raft');
+  await tab.text('.cm-content');
+  await pasteAll(tab);
+  await testStep(tab);
+  await tab.click('Next', '//footer');
+  await tab.text('.sheet h1', 'Ask for votes');
+  await tab.click('Lockstep');
+  expect(await tab.text('.lab-card[href$=raft]')).toMatch(/1 \/ \d+ steps/);
+  await tab.click('Continue Raft at step 0.2');
+  await tab.text('.sheet h1', 'Ask for votes');
+});

@@ -1,0 +1,210 @@
+import { expect } from 'vitest';
+import { textsOf } from '../../viewer/test/browser.ts';
+import { pasteAll, RAFT_STEPS, write } from './student.ts';
+import type { Tab } from './tab.ts';
+import { testIn } from './visit.ts';
+
+const test = testIn('chromium');
+const testInBoth = testIn('chromium', 'firefox');
+
+const SLIDER = `document.querySelector('[type=range]')`;
+const READY = '.board[aria-busy=false]';
+
+const now = (tab: Tab): Promise<number> => tab.read(`${SLIDER}.valueAsNumber`);
+
+/** Moves the slider to an exact time, which a mouse can't. */
+async function seek(tab: Tab, atMs: number): Promise<void> {
+  await tab.page.waitForSelector(READY);
+  await tab.read(`${SLIDER}.value = ${atMs}, ${SLIDER}.dispatchEvent(new Event('input'))`);
+}
+
+/** Clicks controls in turn. `n1: Crash` is a button in a server's row, and anything else is an accessible name. */
+async function press(tab: Tab, ...names: string[]): Promise<void> {
+  for (const name of names) {
+    const [label, button] = name.split(': ');
+    await tab.page.waitForSelector(READY);
+    if (button === undefined) await tab.page.click(`[aria-label="${label}"]`);
+    else await tab.click(button, `//*[@aria-label="${label}"]`);
+  }
+  await tab.page.waitForSelector(READY);
+}
+
+async function stepUntil(tab: Tab, text: string): Promise<void> {
+  for (let i = 0; i < 30 && !(await tab.text('.readout')).includes(text); i++) await press(tab, 'Next event');
+  expect(await tab.text('.readout')).toContain(text);
+}
+
+/** Follows the hint of the last challenge. */
+async function electTwoLeaders(tab: Tab): Promise<void> {
+  await tab.text('.brief', 'Elect two leaders');
+  await press(tab, 'Cut n1–n2', 'n2: Time out');
+  await stepUntil(tab, 'n2 is elected');
+  await press(tab, 'n3: Crash', 'n3: Restart', 'n1: Time out', 'Play');
+  expect(await tab.text('.rulings', 'election safety')).toContain('Solved');
+}
+
+testInBoth(
+  'messages travel and timers run down, and time can be paused, stepped and rewound',
+  async ({ open }) => {
+    const tab = await open('#/playground');
+    await tab.text('.events', 'n1 is elected');
+    await press(tab, 'Pause');
+    const picture = () =>
+      tab.read<[number, number]>(`[document.querySelector('.cluster .packet').getBoundingClientRect().y,
+      parseFloat(document.querySelector('.is-follower .timer').getAttribute('stroke-dasharray'))]`);
+    await tab.click('n1 asks for votes');
+    const [y, left] = await picture();
+    await seek(tab, 70);
+    expect((await picture())[0]).toBeGreaterThan(y);
+    expect((await picture())[1]).toBeLessThan(left);
+    await press(tab, 'Next event');
+    await tab.text('.events', 'votes for n1');
+    await press(tab, 'Previous event');
+    expect(await picture()).toEqual([y, left]);
+    await press(tab, 'Time');
+    expect(await now(tab)).toBeGreaterThan(1_000);
+    await tab.page.select('[aria-label=Speed]', '1');
+    await tab.page.keyboard.press(' ');
+    await tab.until(`${SLIDER}.valueAsNumber > 3200`);
+    await tab.page.select('[aria-label=Speed]', '100');
+    const [virtualMs, realMs] = await tab.read<[number, number]>(`new Promise((done) => {
+    const [from, began] = [${SLIDER}.valueAsNumber, performance.now()];
+    setTimeout(() => done([${SLIDER}.valueAsNumber - from, performance.now() - began]), 1000);
+  })`);
+    expect(virtualMs).toBeLessThan(realMs / 50);
+  },
+);
+
+testInBoth('every move works, and can be undone or replaced after a rewind', async ({ open }) => {
+  const tab = await open('#/playground');
+  await seek(tab, 50);
+  await press(tab, 'n1 → n2 requestVote');
+  await tab.text('.rulings', 'candidateId: "n1"');
+  await tab.click('Close');
+  expect(await tab.text('.rulings')).toBe('');
+  await press(tab, 'n1 → n2 requestVote');
+  await tab.click('Drop this message');
+  await seek(tab, 200);
+  expect(await tab.text('.events', 'n3 votes')).not.toContain('n2 votes');
+  await press(tab, 'Crash n4', 'Cut n1–n5', 'n2: Write', 'n1: Write');
+  await seek(tab, 380);
+  await tab.text('.events', 'n2 rejects "a"');
+  expect(await textsOf(tab.page, '.logs .committed')).toEqual(['b1', 'b1', 'b1']);
+  await press(tab, 'Reconnect n1–n5');
+  await tab.read(`document.querySelector('[aria-label="Restart n4"]').focus()`);
+  await tab.page.keyboard.press('Enter');
+  await seek(tab, 2_000);
+  expect(await textsOf(tab.page, '.logs .committed')).toHaveLength(5);
+  await tab.click('Undo');
+  await seek(tab, 2_000);
+  await tab.text('.logs .is-down', 'n4');
+  await seek(tab, 190);
+  await press(tab, 'n3: Time out');
+  await seek(tab, 1_000);
+  expect(await tab.text('.events', 'n3 is elected')).not.toContain('crashes');
+  await tab.click('Start again');
+  await seek(tab, 1_000);
+  expect(await tab.text('.events', 'n2 votes for n1')).not.toContain('term 2');
+});
+
+test('the hints solve all challenges, also offline, and the ticks survive a reload', async ({
+  open,
+  site,
+}) => {
+  const tab = await open('#/playground/new-leader');
+  await seek(tab, 210);
+  await tab.until('navigator.serviceWorker.controller !== null');
+  site.close();
+  await tab.page.click('.brief summary');
+  await tab.text('.brief', 'Stop the heartbeats');
+  const finish = async (next: string): Promise<void> => {
+    expect(await tab.text('.rulings')).toBe('');
+    await stepUntil(tab, 'Solved');
+    await tab.click(`Next: ${next}`);
+    await tab.text('.brief h1', next);
+  };
+  await press(tab, 'n1: Crash');
+  await finish('Isolate the leader');
+  await seek(tab, 210);
+  await press(tab, 'Cut n1–n2', 'Cut n1–n3');
+  await finish('Split the vote');
+  await seek(tab, 210);
+  await press(tab, 'n1: Crash', 'n2: Time out', 'n3: Time out');
+  await finish('Lose a write');
+  await seek(tab, 210);
+  await press(tab, 'Cut n1–n2', 'Cut n1–n3', 'n1: Write', 'n2: Time out');
+  await stepUntil(tab, 'n2 is elected');
+  await press(tab, 'n2: Write');
+  await finish('Elect two leaders');
+  await electTwoLeaders(tab);
+  await tab.text('.challenges', '5 / 5');
+  await tab.page.reload();
+  await tab.text('.challenges', '5 / 5');
+});
+
+test("watching a solution doesn't count, and with reduced motion nothing glides", async ({ open }) => {
+  const tab = await open('#/playground/lost-write');
+  await tab.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+  await tab.click('Watch a solution');
+  await tab.text('.stage', 'This is a recording');
+  expect([await now(tab), await tab.page.$('[aria-label=Pause]')]).toEqual([0, null]);
+  const place = `document.querySelector('.cluster .packet').getAttribute('transform')`;
+  await seek(tab, 50);
+  const before = await tab.read(place);
+  await seek(tab, 70);
+  expect(await tab.read(place)).toBe(before);
+  await stepUntil(tab, 'n1 drops "a"');
+  await tab.click('Our Raft');
+  await tab.text('.stage', 'Undo');
+  expect(await tab.text('.challenges')).toContain('0 / 5');
+});
+
+test('a run ends after a minute', async ({ open }) => {
+  const tab = await open('#/playground');
+  for (let endMs = 3_000; endMs <= 60_000; endMs += 3_000) {
+    await tab.until(`${SLIDER}?.max >= ${endMs}`);
+    await seek(tab, endMs);
+  }
+  await tab.text('.rulings', 'A run ends after 60 seconds');
+});
+
+test("a site without our Raft has recordings, and runs a student's part A", async ({ open, site }) => {
+  site.files.set('index.html', site.files.get('index.html')?.replace(/"(reference|bug)-[^,]*,/g, '') ?? '');
+  const tab = await open('#/playground');
+  await tab.text('.stage', 'This is a recording');
+  expect(await textsOf(tab.page, '.switch a')).toEqual(['Your Raft', 'Watch a solution']);
+  await tab.click('Your Raft');
+  await tab.click('Go to the Raft lab');
+  await tab.text('.cm-content');
+  await tab.click('Next', '//footer');
+  await tab.text('.sheet h1', 'Elect a single server');
+  await pasteAll(tab);
+  await write(tab, [RAFT_STEPS['0.2'], RAFT_STEPS['1'], RAFT_STEPS['2'], RAFT_STEPS['3']].flat());
+  await tab.run('A', 5);
+  await tab.click('Play with your Raft');
+  await seek(tab, 210);
+  expect(
+    await Promise.all(
+      tab.page
+        .mainFrame()
+        .childFrames()
+        .map((frame) => frame.evaluate('origin')),
+    ),
+  ).toEqual(['null']);
+  await press(tab, 'n1: Write');
+  expect(await tab.text('.rulings', "You haven't written this yet")).toMatch(/part B.*raft\.ts:\d+/s);
+  await tab.click('Undo');
+  await press(tab, 'n1: Crash', 'n1: Restart');
+  await stepUntil(tab, 'leader of term 2');
+  await tab.click('Elect two leaders');
+  await electTwoLeaders(tab);
+  await tab.click('Edit your code');
+  await tab.text('.cm-content');
+});
+
+for (const example of ['syntax-error', 'throws-on-start', 'memory-hog'])
+  test(`the playground reports ${example} with its line`, async ({ openLab, site }) => {
+    const tab = await openLab('#/lab/raft', example);
+    await tab.page.goto(`${site.url}#/playground/free/own`);
+    expect(await tab.text('.board', 'raft.ts')).toMatch(/raft\.ts:\d+/);
+  });
