@@ -155,7 +155,7 @@ function targetOf(href: string, path: string, setting: LabSetting): Target | und
     buggy === undefined ? (['solution', solved] as const) : (['mistakes', buggy] as const);
   if (routes.has(lab))
     return setting.hasAsset?.(helpAsset(kind, lab)) === true ? { route: `#/lab/${lab}/${kind}` } : undefined;
-  const [, name = ''] = /([\w-]+)(?:\/README[\w.-]*\.md|\.md|\/)?$/.exec(file) ?? [];
+  const [, name = ''] = /(?:^|\/)([\w-]+)(?:\/README[\w.-]*\.md|\.md|\/)?$/.exec(file) ?? [];
   const page = file === '' ? route : routes.get(name);
   if (page !== undefined) return { route: anchor === undefined ? page : `${page}/${anchor}` };
   // Another lab's handout has a page of its own, or none.

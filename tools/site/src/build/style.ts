@@ -57,7 +57,8 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
 
 @media (max-width: 1150px) { .top .lab { display: none; } }
 @media (max-width: 560px) {
-  .top { column-gap: .6rem; font-size: 13px; } .top .brand svg, .top [href="#/playground"] { display: none; }
+  .top { column-gap: .6rem; font-size: 13px; }
+  .top .brand svg, .top :is([href="#/playground"], [href="#/go"]) { display: none; }
 }
 @media (max-width: 900px) {
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }

@@ -55,7 +55,7 @@ export function Cluster({ recording, nowMs, act, onPick, picked }: Props): VNode
       {flying.slice(0, MAX_DRAWN).map((message) => (
         <g
           key={message.id}
-          class={`packet ${kindOf(message)} ${message.isReply ? 'reply' : ''} ${message.id === picked?.id ? 'picked' : ''}`}
+          class={`packet ${kindOf(message)} ${message.id === picked?.id ? 'picked' : ''}`}
           // A moving message is gone before the click ends.
           onPointerDown={() => onPick?.(message)}
           transform={positionOf(message, placeOf(message.from), placeOf(message.to), nowMs)}
@@ -92,9 +92,9 @@ export function Packet(): VNode {
 }
 
 /** Picks a colour. Students name their own methods and fields, so any list with items counts as entries. */
-function kindOf({ method, body }: Message): string {
-  if (/vote/i.test(method)) return 'vote';
-  return /\[[^\]]/.test(body) ? 'entries' : 'heartbeat';
+function kindOf({ method, body, isReply }: Message): string {
+  const kind = /vote/i.test(method) ? 'vote' : /\[[^\]]/.test(body) ? 'entries' : 'heartbeat';
+  return isReply ? `${kind} reply` : kind;
 }
 
 /** Messages keep to the right of their link, so that the two directions don't collide. */
