@@ -121,7 +121,9 @@ export function staleVersion(run: FailedRun): Finding[] {
     ({ node, atMs, isDrop }) =>
       !isDrop && (hasDropped(node, atMs) || (node === replaced?.node && atMs > replaced.atMs)),
   );
-  const kept = holdersAt(moves).filter((node) => !hasDropped(node, Infinity) && node !== back?.node);
+  const kept = holdersAt(moves, back?.atMs).filter(
+    (node) => !hasDropped(node, Infinity) && node !== back?.node,
+  );
   const opening = [
     replaced?.node !== undefined &&
       say('replaced', { value, node: replaced.node, at: formatMs(replaced.atMs) }),

@@ -19,6 +19,8 @@ import { senders } from './senders.ts';
 import { staleRead } from './stale-read.ts';
 import { trigger } from './trigger.ts';
 
+export { readRequest } from './figure-2/messages.ts';
+
 /** The explainers for any replicated log. They know only the contract, so the Paxos and Zab labs use them too. */
 export const logExplainers: readonly Explainer<RaftSeen>[] = [fromContract];
 

@@ -1,5 +1,5 @@
 import { SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
-import { findPart, StoreRun, type Applied, type FailedRun } from '@lockstep/test-harness/explain';
+import { membersOf, StoreRun, type Applied, type FailedRun } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
 import { topologyOf, type Group } from '../src/settings.ts';
@@ -13,16 +13,16 @@ export interface Logged {
 
 /** Finds a configuration in a message or a command. Its fields are those of the contract. */
 export function configurationIn(data: unknown): ShardConfiguration | undefined {
-  return findPart(data, (part) => {
-    const { number, shards, groups } = (part ?? {}) as Partial<ShardConfiguration>;
-    return (
-      typeof number === 'number' &&
-      groups !== undefined &&
-      Array.isArray(shards) &&
-      shards.length === SHARDS &&
-      shards.every(Number.isInteger)
-    );
-  })?.value as ShardConfiguration | undefined;
+  return configurationsIn(data).at(-1);
+}
+
+function configurationsIn(data: unknown): ShardConfiguration[] {
+  const { number, shards, groups } = (data ?? {}) as Partial<ShardConfiguration>;
+  const isOne =
+    typeof number === 'number' && groups !== undefined && Array.isArray(shards) && shards.length === SHARDS;
+  return isOne
+    ? [{ number, shards, groups }]
+    : membersOf(data).flatMap(([, member]) => configurationsIn(member));
 }
 
 /** A store's run, with its groups and configurations. */
@@ -41,7 +41,7 @@ export class ShardRun extends StoreRun {
     this.#facts = run.facts;
     this.controllers = controllers;
     const sent = this.replies.flatMap(({ node, value }) =>
-      controllers.includes(node) ? (configurationIn(value) ?? []) : [],
+      controllers.includes(node) ? configurationsIn(value) : [],
     );
     this.configurations = [...new Map(sent.map((one) => [one.number, one])).values()].sort(
       (a, b) => a.number - b.number,
@@ -80,10 +80,9 @@ export class ShardRun extends StoreRun {
 
   /** Returns the configurations in a group's log. */
   loggedBy({ servers: [server = ''] }: Group): Logged[] {
-    return this.logOf(server).flatMap((entry) => {
-      const configuration = configurationIn(entry.command);
-      return configuration === undefined ? [] : [{ entry, configuration }];
-    });
+    return this.logOf(server).flatMap((entry) =>
+      configurationsIn(entry.command).map((configuration) => ({ entry, configuration })),
+    );
   }
 }
 
@@ -92,24 +91,15 @@ export function ownerName(id: number | undefined): Sentence {
   return id === undefined || id === 0 ? say('no group', {}) : say('group', { id });
 }
 
-/** Reports the first place where one of these groups' logs leaves out a configuration. */
-export function describeSkip(store: ShardRun, groups: readonly Group[], untilMs: number): Sentence[] {
-  for (const group of groups) {
-    const logged = store.loggedBy(group).filter(({ entry }) => entry.atMs <= untilMs);
-    for (const [
-      i,
-      {
-        entry,
-        configuration: { number },
-      },
-    ] of logged.entries()) {
-      // One entry may hold several configurations.
-      const isPrevious = (part: unknown): boolean => configurationIn(part)?.number === number - 1;
-      if (
-        number > 1 &&
-        logged.slice(0, i + 1).findLast((one) => findPart(one.entry.command, isPrevious)) === undefined
-      )
+/** Reports the first place where a group's log leaves out a configuration. */
+export function describeSkip(store: ShardRun): Sentence[] {
+  for (const group of store.shardGroups) {
+    const numbers = new Set([-1, 0]);
+    for (const { entry, configuration } of store.loggedBy(group)) {
+      const { number } = configuration;
+      if (!numbers.has(number - 1))
         return [say('skipped', { id: group.id, index: entry.index, number, previous: number - 1 })];
+      numbers.add(number);
     }
   }
   return [];

@@ -12,7 +12,7 @@ import type { Anomaly, Finding, Operation, Replied } from '@lockstep/test-harnes
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
-import { describeSkip, ownerName, type ShardRun } from './configurations.ts';
+import { ownerName, type ShardRun } from './configurations.ts';
 import { describeShardLog, entriesAbout, isAbout } from './shard-log.ts';
 
 /** Explains a wrong result on a shard that has moved. */
@@ -40,7 +40,7 @@ export function* explainHandover(
     write === undefined || writer === reader
       ? []
       : describeTransfer(store, key, write, answer, write === repeated);
-  yield* paragraph([...describeSkip(store, groups, untilMs), ...strangers, ...transfer]);
+  yield* paragraph(strangers.length > 0 && repeated === undefined ? strangers : [...strangers, ...transfer]);
   if (strangers.length > 0 || (repeated !== undefined && (transfer.length > 0 || !hasMoved))) return;
   const excerpt = {
     key,

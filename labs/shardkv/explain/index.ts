@@ -10,7 +10,7 @@ import {
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { ShardSeen } from '../src/seen.ts';
-import { ShardRun } from './configurations.ts';
+import { describeSkip, ShardRun } from './configurations.ts';
 import { explainController } from './controller.ts';
 import { describeOwner, explainHandover } from './handovers.ts';
 import { describeShardLog } from './shard-log.ts';
@@ -24,6 +24,7 @@ export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   const store = new ShardRun(run);
   const anomaly = findAnomaly(store);
   yield* paragraph(describeDivergence(store, anomaly?.operation.returned?.atMs));
+  yield* paragraph(describeSkip(store));
   const conflict = anomaly === undefined ? explainConflict(store) : [];
   if (property === 'configurations') yield* explainController(store, run);
   else if (conflict.length > 0) yield* conflict;

@@ -16,7 +16,7 @@ import type { Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
-import { configurationIn, describeSkip, ownerName, type ShardRun } from './configurations.ts';
+import { configurationIn, ownerName, type ShardRun } from './configurations.ts';
 import { describeShardLog, isAbout } from './shard-log.ts';
 import { describeLastTransaction } from './transactions.ts';
 
@@ -46,12 +46,7 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   const parts = moves.map(({ number, id }) => say('owner since', { number, owner: ownerName(id) }));
   const owners = say('owners of a key', { key: outline(key), shard: shardOf(key), parts });
   const outdated = describeOutdated(store, operation, key);
-  yield* paragraph([
-    owners,
-    ...outdated,
-    ...describeProgress(store),
-    ...describeSkip(store, store.shardGroups, endMs),
-  ]);
+  yield* paragraph([owners, ...outdated, ...describeProgress(store)]);
   if (outdated.length > 0 || last === undefined) return;
   const reached = (group: Group): number =>
     store.loggedBy(group).reduce((most, { configuration }) => Math.max(most, configuration.number), 0);

@@ -7,6 +7,7 @@ import { vocabulary } from './run/vocabulary.ts';
 import { noCrash, underRule } from './run/judging.ts';
 import { Clerks } from './store/clerks.ts';
 import { CourseCluster, withoutCopies } from './store/cluster.ts';
+import { sentEntries } from './store/explain.ts';
 import { linearizability } from './store/history.ts';
 import { checkSizes, checkSpeed, MAX_RAFT_STATE } from './store/limits.ts';
 import { startServer } from './store/machines.ts';
@@ -22,6 +23,7 @@ export function adapt(lab: KvLab): KvLab {
   return {
     ...lab,
     traceHints: { ...lab.traceHints, vocabulary },
+    explainers: [...(lab.explainers ?? []), sentEntries],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     searched: (lab.searched ?? []).map(adaptTest),

@@ -20,7 +20,7 @@ export interface StatusChanged extends Observation {
 /** How a service uses its Raft. Only the record of a failed run has these observations. */
 export type RaftUse =
   | { readonly kind: 'started'; readonly index: number; readonly term: number }
-  | { readonly kind: 'read index' }
+  | { readonly kind: 'read index' | 'lease' }
   | { readonly kind: 'snapshot taken' | 'snapshot restored'; readonly index: number; readonly data: unknown };
 
 /** How many bytes of snapshots one boot adds to the record. Replicas usually diverge soon after a boot. */
@@ -111,7 +111,7 @@ export class RaftBelow {
             leaseReadIndex: () => {
               const index = raft.leaseReadIndex?.();
               this.#states?.lease(index);
-              if (index !== undefined) this.record({ kind: 'read index' });
+              if (index !== undefined) this.record({ kind: 'lease' });
               return index;
             },
           }),

@@ -13,6 +13,9 @@ export const GO = violations('go', {
   ],
   'contract/not OK':
     "A Put of the current version didn't return OK, although there were no faults and no other clerks",
+  'sent at': 'In the AppendEntries requests, {value} is at index {indexes and }.',
+  'entry replaced': 'The leader of term {term} put another entry at index {index}: {entry}.',
+  'got a snapshot': 'At {at}, {node} received a snapshot up to index {index}.',
   'speed/slow': [
     'A Put took {ms} ms on average, and the limit is {limit} ms. Check that Start() sends entries without waiting ',
     'for the next heartbeat, and that nothing sleeps between a commit and the reply.',
@@ -26,4 +29,4 @@ export const GO = violations('go', {
   'snapshot size/unwanted': '{node} saved a snapshot, although maxraftstate is -1',
 });
 
-export const { broken } = GO;
+export const { broken, say } = GO;

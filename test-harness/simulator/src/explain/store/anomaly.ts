@@ -52,12 +52,7 @@ export function findAnomaly(store: StoreRun): Anomaly | undefined {
 }
 
 function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
-  const {
-    key,
-    operation,
-    expected: [expected],
-    state,
-  } = mismatch;
+  const { key, operation, expected, state } = mismatch;
   const found = { key, operation, mismatch };
   if (expected === undefined) return found;
   const entry = entryOf(operation, key);

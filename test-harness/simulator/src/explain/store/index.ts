@@ -1,6 +1,6 @@
 /** What the explanations of the key/value labs share. */
 export { findAnomaly, valueOf, versionMade, type Anomaly } from './anomaly.ts';
-export { findPart, findText, fingerprint, hasString, outline, showPath } from './data.ts';
+export { findPart, findText, fingerprint, hasString, membersOf, outline, showPath } from './data.ts';
 export {
   describeOutcomes,
   describePending,

@@ -23,8 +23,8 @@ export interface State extends Versioned {
 export interface Mismatch {
   readonly key: string;
   readonly operation: Operation;
-  /** The results that the log allows. There are none for a write that isn't in the log. */
-  readonly expected: readonly StoreOutput[];
+  /** The result that the log gives. There is none for a write that isn't in the log. */
+  readonly expected: StoreOutput | undefined;
   /** One of the key's possible states. */
   readonly state: State;
 }
@@ -66,8 +66,8 @@ function replayKey(store: StoreRun, key: string, steps: readonly Step[]): Mismat
       );
       const [state] = states;
       if (fitting.length === 0 && state !== undefined) {
-        const expected = states.flatMap((one) => resultsOf(one, operation).slice(0, 1));
-        return expected.length === 0 && isUnmatched(store, operation)
+        const [expected] = resultsOf(state, operation);
+        return expected === undefined && isUnmatched(store, operation)
           ? undefined
           : { key, operation, expected, state };
       }

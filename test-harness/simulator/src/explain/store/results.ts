@@ -81,11 +81,10 @@ function describeMismatch({ isAlone }: StoreRun, { key, operation, expected }: M
       ? say('entry', { value: outline(result.value), version: result.version })
       : say('rejection', {});
   };
-  const results = [...new Map(expected.map(show).map((one) => [String(one), one])).values()].slice(0, 3);
   const due =
-    results.length === 0
+    expected === undefined
       ? say(isAlone ? 'not received' : 'not in the log', {})
-      : say(isAlone ? 'by arrival' : 'by the log', { results });
+      : say(isAlone ? 'by arrival' : 'by the log', { result: show(expected) });
   return say('first wrong', {
     key: outline(key),
     operation: nameOf(operation),

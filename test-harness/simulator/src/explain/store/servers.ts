@@ -2,7 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../../text/index.ts';
 import type { Applied, Replied, Stamp } from '../../trace/record.ts';
-import { differences, outline, showPath } from './data.ts';
+import { differences, hasString, outline, showPath } from './data.ts';
 import { seenIn, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
@@ -50,12 +50,17 @@ function describeWait(store: StoreRun, answer: Replied): Sentence[] {
   const next = during.findIndex(({ kind, atMs }) => kind === 'received' || atMs > received.atMs);
   const [started] = seenIn(next < 0 ? during : during.slice(0, next), 'started');
   if (started === undefined) {
-    if (seenIn(during, 'read index').length > 0) return [say('with a read index', {})];
-    // We can't see inside a Go server, so the absence of a call proves nothing there.
-    const isVisible = seenIn(store.run.facts, 'started').length > 0;
-    return !store.isAlone && received.atMs === answer.atMs
-      ? [say(isVisible ? 'from memory' : 'at once', {})]
-      : [];
+    if (seenIn(during, 'lease').length > 0) return describeLease(store, answer);
+    // A duplicate of a logged write may get its remembered result at once.
+    const isRetry = store.operations.some(
+      ({ input, copies: [first] }) =>
+        first !== undefined &&
+        first.atMs < received.atMs &&
+        'value' in input &&
+        hasString(answer.call.value, input.value),
+    );
+    const isAtOnce = received.atMs === answer.atMs && seenIn(during, 'read index').length === 0;
+    return isAtOnce && !isRetry && store.groupOf(node).length > 1 ? [say('from memory', {})] : [];
   }
   const { index, term } = started.seen;
   const applied = lastApplied(store, answer);
@@ -68,6 +73,18 @@ function describeWait(store: StoreRun, answer: Replied): Sentence[] {
   return rival && entry !== undefined
     ? [say('another entry', { index, term, command: outline(entry.command) })]
     : [];
+}
+
+function describeLease(store: StoreRun, answer: Replied): Sentence[] {
+  const { node, atMs } = answer;
+  const latest = new Map(
+    store.sinceBoot(answer).flatMap((one) => (one.kind === 'returned' ? [[one.call.to, one] as const] : [])),
+  );
+  const last = [...latest.values()].sort((a, b) => b.call.atMs - a.call.atMs)[
+    Math.floor(store.groupOf(node).length / 2) - 1
+  ];
+  if (last === undefined || store.leaderOf(store.groupOf(node), atMs)?.node === node) return [];
+  return [say('lease', { sent: formatMs(atMs - last.call.atMs), returned: formatMs(atMs - last.atMs) })];
 }
 
 /** Returns the last index that a server had been given at some point. */
@@ -107,6 +124,8 @@ export function describeDivergence(store: StoreRun, untilMs = Infinity): Sentenc
     known.set(id, first);
     const found = first === second ? [] : differences(first.seen.data, second.seen.data);
     if (found.length === 0) continue;
+    const nameOf = ({ node, atMs }: Snapshot): string =>
+      first.node === second.node ? `${node} (${formatMs(atMs)})` : node;
     const sides = [first, second].map((snapshot) => {
       const facts = store.sinceBoot(snapshot);
       const restored = seenIn(facts, 'snapshot restored').at(-1)?.seen.index;
@@ -115,15 +134,15 @@ export function describeDivergence(store: StoreRun, untilMs = Infinity): Sentenc
         say(hasLed ? 'has led' : 'has not led', {}),
         ...(restored === undefined ? [] : [say('has restored', { index: restored })]),
       ];
-      return say('side', { node: snapshot.node, past });
+      return say('side', { node: nameOf(snapshot), past });
     });
     const parts = found.slice(0, 3).map(({ path, one, other }) =>
       say('difference', {
         path: showPath(path),
         one: outline(one, 90),
         other: outline(other, 90),
-        first: first.node,
-        second: second.node,
+        first: nameOf(first),
+        second: nameOf(second),
       }),
     );
     return [say('diverged', { index, at: formatMs(second.atMs), parts, sides })];

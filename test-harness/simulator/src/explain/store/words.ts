@@ -5,8 +5,8 @@ export const STORE = sentences('store', {
   operation: "{clerk}'s {call}",
   // The replay.
   'first wrong': 'The first wrong result for {key} came at {at}: {operation} returned {result}. {due}',
-  'by the log': 'Applying each write once, in log order, gives {results or }.',
-  'by arrival': 'Applying each write once, in order of arrival, gives {results or }.',
+  'by the log': 'Applying each write once, in log order, gives {result}.',
+  'by arrival': 'Applying each write once, in order of arrival, gives {result}.',
   'not in the log': 'No server had applied an entry with that value.',
   'not received': "The server hadn't received a request with that value.",
   version: 'version {version}',
@@ -18,9 +18,11 @@ export const STORE = sentences('store', {
   'no answer': 'No reply had just arrived when {operation} returned. Its requests: {outcomes; }.',
   'not the leader': "{node} wasn't the leader then.",
   deposed: '{node} still acted as the leader of term {term}, but {other} had won term {later} at {at}.',
-  'from memory': 'It replied at once from its own state, without a log entry or a read index.',
-  'at once': 'It replied at once, without waiting for another server.',
-  'with a read index': 'It had asked Raft for a read index.',
+  'from memory': 'It replied at once from its own state, without waiting for another server.',
+  lease: [
+    'Raft still granted it a lease. The last calls that a majority had answered were sent {sent} earlier, and ',
+    'the deciding reply had arrived {returned} earlier.',
+  ],
   'before its entry': [
     'start() had returned index {index} for that request, but {node} replied when it had applied only up to ',
     'index {applied}.',

@@ -12,6 +12,9 @@ export const GO: Translation<typeof ENGLISH> = {
     '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的版本是 {found}。' +
     'clerk 必须一直重试到有服务器回复为止，只有重试得到 ErrVersion 时才能返回 ErrMaybe。',
   'contract/not OK': '既没有故障，也没有别的 clerk，带着当前版本的 Put 却没有返回 OK',
+  'sent at': '在 AppendEntries 请求中，{value} 位于索引 {indexes, }。',
+  'entry replaced': '任期 {term} 的领导者在索引 {index} 处放了另一个条目：{entry}。',
+  'got a snapshot': '{at} 时，{node} 收到截至索引 {index} 的快照。',
   'speed/slow':
     '每次 Put 平均耗时 {ms} ms，上限是 {limit} ms。请检查 Start() 是否不等下一次心跳就发送条目，以及从提交到回复之间有没有休眠。',
   'log size/large':

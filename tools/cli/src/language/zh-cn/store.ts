@@ -5,8 +5,8 @@ import type { STORE as ENGLISH } from '../../../../../test-harness/simulator/src
 export const STORE: Translation<typeof ENGLISH> = {
   operation: '{clerk} 的 {call}',
   'first wrong': '{key} 的第一个错误结果出现在 {at}：{operation} 返回了{result}。{due}',
-  'by the log': '按日志顺序把每个写入应用一次，应得到{results 或}。',
-  'by arrival': '按到达顺序把每个写入应用一次，应得到{results 或}。',
+  'by the log': '按日志顺序把每个写入应用一次，应得到{result}。',
+  'by arrival': '按到达顺序把每个写入应用一次，应得到{result}。',
   'not in the log': '当时还没有服务器应用过含有该值的条目。',
   'not received': '当时服务器还没有收到含有该值的请求。',
   version: '版本 {version}',
@@ -17,9 +17,11 @@ export const STORE: Translation<typeof ENGLISH> = {
   'no answer': '{operation} 返回的那一刻并没有回复到达。它的请求：{outcomes; }。',
   'not the leader': '当时 {node} 不是领导者。',
   deposed: '{node} 仍自认为是任期 {term} 的领导者，但 {other} 已在 {at} 赢得任期 {later}。',
-  'from memory': '它直接根据自己的状态回复，既没有写日志，也没有获取读索引。',
-  'at once': '它立即回复，没有等待其他服务器。',
-  'with a read index': '它向 Raft 请求过读索引。',
+  'from memory': '它直接根据自己的状态回复，没有等待其他服务器。',
+  lease: [
+    'Raft 仍给了它租约。得到多数派回复的最后一轮调用发于 {sent} 之前，',
+    '凑成多数派的回复在 {returned} 之前到达。',
+  ],
   'before its entry': 'start() 为该请求返回了索引 {index}，但 {node} 回复时只应用到索引 {applied}。',
   'another entry': [
     'start() 在任期 {term} 为该请求返回了索引 {index}，但后来的领导者又使用了这个索引。',

@@ -1,0 +1,195 @@
+import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
+import type { FailedRun } from '@lockstep/test-harness/explain';
+import { Lcg } from '@lockstep/test-harness/services';
+import { describe, expect, it } from 'vitest';
+import { explainStore } from '../explain/index.ts';
+import type { KvSeen } from '../src/seen.ts';
+
+/** Writes the record of a store whose messages look nothing like the reference's. */
+class Story {
+  readonly facts: object[] = [];
+  #index = 0;
+
+  add(node: string, fact: object): object {
+    const stamped = { node, atMs: this.facts.length, event: this.facts.length, ...fact };
+    this.facts.push(stamped);
+    return stamped;
+  }
+
+  see(node: string, seen: object): void {
+    this.add(node, { kind: 'seen', seen });
+  }
+
+  /** Calls an operation, and returns its later steps. */
+  call(input: StoreInput, to = 'n1'): { log(): void; end(output: StoreOutput): void; abandon(): void } {
+    const id = this.facts.length;
+    const value = { who: 'clerk-7', nr: id, what: Object.values(input) };
+    this.see('c1', { kind: 'called', id, client: 'c1', input });
+    const call = this.add('c1', { kind: 'sent', to, scope: 'kv', value });
+    const received = this.add(to, { kind: 'received', call });
+    Object.assign(call, { received });
+    return {
+      log: () => void this.add('n1', { kind: 'applied', index: ++this.#index, command: value }),
+      abandon: () => this.see('c1', { kind: 'abandoned', id }),
+      end: (output) => {
+        const reply = this.add(to, { kind: 'replied', call, received, value: [output] });
+        Object.assign(call, {
+          reply,
+          returned: this.add('c1', { kind: 'returned', call, reply, isInTime: true }),
+        });
+        this.see('c1', { kind: 'returned', id, output });
+      },
+    };
+  }
+
+  run(input: StoreInput, output: StoreOutput): void {
+    const operation = this.call(input);
+    operation.log();
+    operation.end(output);
+  }
+
+  explain(violation: object = {}, endMs = this.facts.length - 1): string {
+    const run = {
+      facts: this.facts,
+      endMs,
+      servers: ['n1', 'n2', 'n3'],
+      settings: {},
+      violation: { kind: 'safety', ...violation },
+    };
+    return [...explainStore(run as unknown as FailedRun<KvSeen>)].map(({ sentence }) => sentence).join('\n');
+  }
+}
+
+const append = (value: string): StoreInput => ({ op: 'append', key: 'k', value });
+const get: StoreInput = { op: 'get', key: 'k' };
+
+/** Plays concurrent operations with duplicates and lost clients. Result number `wrong` is falsified. */
+function randomStory(seed: number, wrong = -1): Story {
+  const [story, random] = [new Story(), new Lcg(seed)];
+  const open: { input: StoreInput; steps: ReturnType<Story['call']>; output?: StoreOutput }[] = [];
+  let entry = { value: '', version: 0 };
+  const execute = (input: StoreInput): StoreOutput => {
+    if (input.op === 'get') return entry;
+    if (input.op === 'put-if' && input.version !== entry.version) return false;
+    entry = { value: (input.op === 'append' ? entry.value : '') + input.value, version: entry.version + 1 };
+    return entry.version;
+  };
+  for (let results = 0; results < 12;) {
+    const [position, value] = [random.below(3), `<${story.facts.length}>`];
+    const inputs: StoreInput[] = [
+      append(value),
+      { op: 'put', key: 'k', value },
+      { op: 'put-if', key: 'k', value, version: entry.version },
+    ];
+    const [one, input] = [open[position], inputs[random.below(4)] ?? get];
+    if (one === undefined) open.push({ input, steps: story.call(input) });
+    else if (one.output === undefined || random.below(3) === 0) {
+      one.steps.log();
+      one.output ??= execute(one.input);
+    } else {
+      open.splice(position, 1);
+      if (random.below(9) > 0) one.steps.end(results++ === wrong ? 999 : one.output);
+    }
+  }
+  return story;
+}
+
+describe('the replay', () => {
+  it('accepts every correct history, and finds a falsified result', () => {
+    for (let seed = 1; seed <= 40; seed++) {
+      expect(randomStory(seed).explain(), `seed ${seed}`).not.toContain('wrong result');
+      expect(randomStory(seed, seed % 12).explain(), `seed ${seed}`).toMatch(
+        /first wrong result .* returned version 999/,
+      );
+    }
+  });
+
+  it.each([
+    [{ pairs: ['<a>'] }, '"clerk-7", appears nowhere'],
+    [{ known: { 'clerk-7': 5 } }, 'has 5 at .known.clerk-7'],
+  ])('names both entries of a repeated write, and the snapshot between them', (data, session) => {
+    const story = new Story();
+    const write = story.call(append('<a>'));
+    write.log();
+    story.see('n1', { kind: 'snapshot restored', index: 1, data });
+    write.log();
+    write.end(2);
+    expect(story.explain()).toMatch(/gives version 1\.\n.* at index 1 .* at index 2 /);
+    expect(story.explain()).toContain(session);
+  });
+
+  it("doesn't blame a duplicate that had no effect", () => {
+    const story = new Story();
+    const [first, second] = [story.call(append('<a>')), story.call(append('<b>'))];
+    for (const [i, write] of [first, second].entries()) {
+      write.log();
+      write.end(i + 1);
+    }
+    first.log();
+    second.log();
+    story.run(get, { value: '<a><b><a>', version: 3 });
+    expect(story.explain()).toContain('"<a>") is in the log 2 times');
+  });
+
+  it('says that a write was acknowledged without an entry', () => {
+    const story = new Story();
+    story.run(append('<a>'), 1);
+    story.call(append('<b>')).end(2);
+    expect(story.explain()).toContain('No server had applied an entry with that value');
+  });
+
+  it('says how far the server of a stale read had got', () => {
+    const story = new Story();
+    story.run(append('<a>'), 1);
+    story.call(get, 'n2').end({ value: '', version: 0 });
+    expect(story.explain()).toContain('n2 had applied the log only up to index 0');
+  });
+
+  it("claims nothing about a log that it can't read", () => {
+    const story = new Story();
+    const write = story.call(append('<a>'));
+    story.add('n1', { kind: 'applied', index: 1, command: new Uint8Array(4) });
+    write.end(1);
+    expect(story.explain()).not.toContain('wrong result');
+  });
+});
+
+it('reports snapshots that differ, but not those whose maps are in another order', () => {
+  const story = new Story();
+  const take = (node: string, ...keys: string[]): void =>
+    story.see(node, { kind: 'snapshot taken', index: 4, data: { pairs: keys.map((key) => [key, 1]) } });
+  take('n1', 'a', 'b');
+  take('n2', 'b', 'a');
+  expect(story.explain()).toBe('');
+  take('n3', 'a');
+  expect(story.explain()).toContain('.pairs is [["b", 1], …] on n1, but […] on n3');
+});
+
+it('says that a clerk has stopped retrying', () => {
+  const story = new Story();
+  story.call(get);
+  const lead = { kind: 'stall', sinceMs: 0, waiting: ['c1'] };
+  expect(story.explain({ kind: 'liveness', lead }, 5000)).toContain(
+    "(delivered, but no reply). The clerk hasn't resent it",
+  );
+});
+
+it('says when a forgotten clerk had last written', () => {
+  const story = new Story();
+  story.run(append('<a>'), 1);
+  story.call(append('<b>')).abandon();
+  expect(story.explain({ property: 'contract' })).toContain(
+    'returned at 6.0 ms. Other clerks that wrote since that write: 0.',
+  );
+});
+
+it('lists the steps that gave a lock two holders', () => {
+  const story = new Story();
+  story.see('c2', { kind: 'doubted', key: 'k' });
+  story.see('c2', { kind: 'acquired', lock: 'k' });
+  story.run({ op: 'put-if', key: 'k', value: 'me', version: 0 }, 1);
+  story.see('c1', { kind: 'acquired', lock: 'k' });
+  expect(story.explain({ property: 'mutual exclusion' })).toMatch(
+    /c2 got OutcomeUnknown.* on c2; .* created version 1; .* on c1\.$/,
+  );
+});

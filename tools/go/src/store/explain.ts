@@ -1,0 +1,62 @@
+/* A Go server's applyCh is out of our sight, so we read its log from Raft's messages. */
+import { readRequest } from '@lockstep/lab-raft/explain';
+import {
+  contains,
+  factsOf,
+  fieldsOf,
+  findAnomaly,
+  outline,
+  paragraph,
+  StoreRun,
+  valueOf,
+} from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
+import { say } from '../run/words.ts';
+
+/** Says at which indexes leaders sent a repeated or missing write, and what took its place there. */
+export function sentEntries(run: FailedRun): Finding[] {
+  if (run.violation.kind !== 'safety') return [];
+  const store = new StoreRun(run, [run.servers]);
+  const anomaly = findAnomaly(store);
+  const write = anomaly?.repeated ?? anomaly?.missed;
+  if (anomaly === undefined || write === undefined || valueOf(write, anomaly.key) === '') return [];
+  const [value, answer] = [valueOf(write, anomaly.key), store.answerAt(anomaly.operation.returned)];
+  const log = new Map<number, { readonly term: number; readonly entry: unknown }>();
+  const indexes = new Set<number>();
+  let snapshot;
+  for (const { method, value: data, atMs, received } of factsOf(run, 'sent')) {
+    const { kind, prev, last, term = 0 } = readRequest(method, data, 0) ?? {};
+    if (prev === undefined || last === undefined || atMs > (answer?.atMs ?? Infinity)) continue;
+    if (
+      kind === 'snapshot' &&
+      received?.node === answer?.node &&
+      received !== undefined &&
+      last.index >= Math.min(...indexes)
+    )
+      snapshot ??= say('got a snapshot', {
+        node: received.node,
+        at: formatMs(received.atMs),
+        index: last.index,
+      });
+    const entries =
+      kind === 'append'
+        ? fieldsOf(data)
+            .map(([, field]) => field)
+            .find(Array.isArray)
+        : [];
+    for (const [i, entry] of (entries ?? []).entries()) {
+      const index = prev.index + 1 + i;
+      if (contains(entry, value)) indexes.add(index);
+      if (term >= (log.get(index)?.term ?? 0)) log.set(index, { term, entry });
+    }
+  }
+  const shown = [...indexes].slice(0, 4);
+  const replaced = shown.map((index) => {
+    const { term = 0, entry } = log.get(index) ?? {};
+    return !contains(entry, value) && say('entry replaced', { index, term, entry: outline(entry) });
+  });
+  return shown.length === 0
+    ? []
+    : paragraph([say('sent at', { value: outline(value), indexes: shown }), ...replaced, snapshot]);
+}
