@@ -70,7 +70,9 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
   );
   yield* paragraph([
     say(nodes.length === 0 ? 'on no disk' : 'on disks', { value, nodes }),
-    restarted.length > 0 && say('restarted since', { nodes: restarted }),
+    restarted.length > 0 &&
+      (restarted.includes(node) || deliveriesOf(run, value, node).length === 0) &&
+      say('restarted since', { nodes: restarted }),
     ...(nodes.length === 0 || moves.some((move) => move.node === node)
       ? []
       : describeDelivery(run, node, value, first, nodes)),

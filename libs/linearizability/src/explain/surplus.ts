@@ -92,7 +92,9 @@ export function firstSurplus<State, Input, Output>(
           versions(input, undefined).values?.get(key) ?? '';
         const read = versions(witness.input, witness.output).read?.get(key);
         const isExplained = writes.some((write) => read?.endsWith(valueOf(write)));
-        const seenRejected = isExplained ? undefined : refused.get(key)?.find((one) => valueOf(one) === read);
+        const seenRejected = isExplained
+          ? undefined
+          : refused.get(key)?.findLast((one) => valueOf(one) === read);
         return { key, version, witness, writes, hasRefused: refused.has(key), seenRejected };
       }
     }

@@ -9,7 +9,7 @@ import { cut } from '../../trace/bounded.ts';
 import type { Sent } from '../../trace/record.ts';
 import { shapeOf } from '../values.ts';
 import { findText, hasString, leavesOf, outline, partAt, showPath } from './data.ts';
-import { addTo, keysOf, seenIn, writesOf, type Operation, type StoreRun } from './store-run.ts';
+import { addTo, keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
 /** Names an operation and its clerk. */
@@ -153,33 +153,7 @@ export function describePending(store: StoreRun, operation: Operation, group: re
   const leader = store.leaderOf(group, endMs);
   if (leader === undefined) return group.length > 1 ? [...parts, say('no leader', { nodes: group })] : parts;
   const values = { node: leader.node, at: formatMs(leader.atMs) };
-  return [
-    ...parts,
-    say(calls.some(({ to }) => to === leader.node) ? 'leader' : 'leader not asked', values),
-    ...describeStuckHandler(store, calls),
-  ];
-}
-
-/** Says how far a server's log got after it accepted a request that it never answered. */
-function describeStuckHandler(store: StoreRun, calls: readonly Sent[]): Sentence[] {
-  const received = calls.find(
-    (call) => call.received !== undefined && call.reply === undefined && call.deadlineMs <= store.run.endMs,
-  )?.received;
-  if (received === undefined) return [];
-  const { node } = received;
-  const facts = store.sinceBoot({ node, atMs: store.run.endMs });
-  const index = seenIn(facts.slice(facts.indexOf(received)), 'started').find(
-    ({ atMs }) => atMs === received.atMs,
-  )?.seen.index;
-  if (index === undefined) return [];
-  const applied = facts.find((one) => one.kind === 'applied' && one.index >= index);
-  return [
-    say(applied === undefined ? 'never applied' : 'applied, no reply', {
-      node,
-      index,
-      at: formatMs((applied ?? received).atMs),
-    }),
-  ];
+  return [...parts, say(calls.some(({ to }) => to === leader.node) ? 'leader' : 'leader not asked', values)];
 }
 
 /** Returns the start of the second half of the wait that timed out. By then, the effects of earlier faults have passed. */

@@ -3,7 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Applied, Received, Replied } from '../../trace/record.ts';
-import { factsOf } from '../facts.ts';
+import { factsOf, roleAt } from '../facts.ts';
 import { paragraph } from '../paragraph.ts';
 import { contains } from '../values.ts';
 import { namedOperations, valueOf, type Anomaly } from './anomaly.ts';
@@ -123,12 +123,12 @@ function describeCopies(
 
 function describeRepeated(store: StoreRun, write: Operation, { key, operation }: Anomaly): Sentence[] {
   const answer = store.answerAt(operation.returned);
-  const all =
-    write.copies.length > 0 ? write.copies : store.callsOf(write).flatMap(({ received }) => received ?? []);
+  const all = write.copies.length > 0 ? write.copies : deliveriesOf(store, write);
   const copies = all.filter(({ atMs }) => atMs <= (operation.returned?.atMs ?? 0));
   const [first, last] = [copies[0], copies.at(-1)];
   if (first === undefined || last === undefined || answer === undefined) return [];
   const parts = describeCopies(store, write, copies);
+  if (write === operation && write.output === false) parts.push(say('reported as rejected', {}));
   const restores = restoresOf(store, answer);
   if (first === last) {
     const early = restores.findLast(
@@ -164,6 +164,12 @@ function describeRepeated(store: StoreRun, write: Operation, { key, operation }:
     ...(isInFlight ? [say('both in flight', { node: last.node })] : []),
     say('answered by', { node: answer.node }),
   ];
+}
+
+/** Without a log to read, we list the requests that reached a leader. */
+function deliveriesOf(store: StoreRun, write: Operation): Received[] {
+  const all = store.callsOf(write).flatMap(({ received }) => received ?? []);
+  return all.filter(({ node, atMs }) => roleAt(store.run, node, atMs)?.isLeader !== false);
 }
 
 function describeMissed(store: StoreRun, write: Operation, key: string, answer: Replied): Sentence[] {

@@ -46,6 +46,8 @@ export const STORE = sentences('store', {
   'changed retry': 'The clerk first sent {request}, and its retry changed {changes, }.',
   change: '{field} from {before} to {after}',
   'only once': "A later read contains that value only once, so the write itself wasn't repeated.",
+  'reported as rejected':
+    'The clerk then reported a version mismatch, which means that the write had no effect.',
   'late copy': 'The last copy came after the operation had returned, at {at}.',
   'both in flight': '{node} passed the last copy to start() before it had applied the first.',
   'same ids': [
@@ -81,14 +83,6 @@ export const STORE = sentences('store', {
   'no leader': 'None of {nodes, } is the leader now.',
   leader: '{node} has been the leader since {at}.',
   'leader not asked': 'None of them went to {node}, which has been the leader since {at}.',
-  'never applied': [
-    "At {at}, {node} got index {index} from start() for one of them. It hasn't applied that index, and the ",
-    'handler is still waiting.',
-  ],
-  'applied, no reply': [
-    '{node} got index {index} from start() for one of them. Raft delivered that index at {at}, but the ',
-    "handler still hasn't replied.",
-  ],
   outcome: '{count} to {nodes, } ({outcome})',
   'not delivered': 'not delivered',
   'no reply': 'delivered, but no reply',

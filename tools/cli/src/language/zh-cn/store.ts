@@ -41,6 +41,7 @@ export const STORE: Translation<typeof ENGLISH> = {
   'changed retry': '客户端最初发送 {request}，重试时有变化：{changes, }。',
   change: '{field} 从 {before} 变为 {after}',
   'only once': '之后的读取中该值只出现一次，可见写入本身没有重复执行。',
+  'reported as rejected': '随后客户端报告“版本不符”，而这表示写入没有生效。',
   'late copy': '该操作已在 {at} 返回，最后一份请求在此之后才到。',
   'both in flight': '{node} 把最后一份交给 start() 时，还没有应用第一份。',
   'same ids': '没有任何读取返回过该值。{clerk} 更早的另一个写入带有相同的标识和编号：{request}。',
@@ -68,14 +69,6 @@ export const STORE: Translation<typeof ENGLISH> = {
   'no leader': '{nodes, } 中现在没有领导者。',
   leader: '{node} 从 {at} 起是领导者。',
   'leader not asked': '{node} 从 {at} 起是领导者，但这些请求都没有发给它。',
-  'never applied': [
-    '{at} 时，{node} 为其中一个请求从 start() 得到索引 {index}。它尚未应用该索引，',
-    '处理函数仍在等待。',
-  ],
-  'applied, no reply': [
-    '{node} 为其中一个请求从 start() 得到索引 {index}。Raft 已在 {at} 交付该索引，',
-    '但处理函数仍未回复。',
-  ],
   outcome: '{count} 个发往 {nodes, }（{outcome}）',
   'not delivered': '未送达',
   'no reply': '已送达，但没有回复',

@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { lockstep, makeFolder } from './run-cli.ts';
+
+const LABS = join(import.meta.dirname, '../../../labs');
+
+test.each([
+  ['kv', 'oldest-clerk-forgotten', /since that write: 3\. Since its first write: 4\./],
+  ['shardkv', 'sessions-left-behind', /is in the log 2 times.*sessions: \[\].*appears nowhere in that data/],
+  ['shardkv', 'both-owners-serve', /g1. served "k2" .* which assigns shard 0 to group 2/],
+  ['shardkv', 'changes-made-again', /the same change at indexes \d+ and \d+/],
+  ['shardkv', 'locks-kept-on-abort', /reply: \{kind: "locked"\}.*finished on "k2" was \S+ transact/],
+  ['shardkv', 'promises-not-in-snapshot', /snapshot replaces index \d+, but doesn't contain/],
+  ['dynamo', 'told-once', /No recorded message brought it to n1.*sent n1 no request after/],
+  [
+    'dynamo',
+    'earlier-removal-counted',
+    /deleted "key\/k"\. At that time, the old value was still on disk on n3/,
+  ],
+  ['primary-backup', 'runs-on-past-a-gap', /got the requests out of order/],
+  ['primary-backup', 'impatient', /had gone \S+ ms without a message/],
+])(
+  'the report on %s with the bug %s states the deciding fact',
+  { timeout: 120_000 },
+  async (lab, bug, fact) => {
+    const file = join(LABS, lab, 'bugs', `${bug}.json`);
+    const { caughtBy } = JSON.parse(readFileSync(file, 'utf8')) as { caughtBy: string };
+    const { out } = await lockstep(
+      ['test', lab, '--patch', file, '--test', caughtBy, '--seed', '1'],
+      makeFolder({}),
+    );
+    expect(out.replace(/\s+/g, ' ')).toMatch(fact);
+  },
+);
