@@ -22,8 +22,8 @@ const BATCH = 4;
  */
 const RETRACE_MS = 15_000;
 
-/** The watchdog would stop the recording of a longer run, and start it again with counted steps. */
-const LONG_RUN_MS = 2000;
+/** The watchdog may stop the recording of a longer run, and start it again with counted steps. */
+const LONG_RUN_EVENTS = 50_000;
 
 /** A storm is recorded thinly, except for this many events at its end. */
 const LAST_EVENTS = 1000;
@@ -127,7 +127,7 @@ async function* recordEach(
   try {
     for (let i = 0; i < rows.length; i += BATCH) {
       const batch = rows.slice(i, i + BATCH);
-      const tellLoops = batch.some(({ wallMs }) => wallMs > LONG_RUN_MS);
+      const tellLoops = batch.some(({ counters }) => counters.events > LONG_RUN_EVENTS);
       const recorded = await record(
         engine,
         loaded,
