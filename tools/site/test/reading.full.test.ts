@@ -40,7 +40,7 @@ test('in Chinese, the page, the handout and a failure are translated', async ({ 
   await tab.page.select('.controls > select', 'A');
   await tab.click('运行测试');
   expect(await tab.text('.verdict', '', await tab.timeline())).toContain('任期');
-  expect(await tab.text('.results li p')).toContain('任期');
+  expect(await tab.text('.results .failure')).toContain('任期');
 });
 
 test('the mistakes, the API, linked files and, after a warning, the solution all open', async ({

@@ -23,15 +23,11 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
   );
   return (
     <div class={`details ${failure === undefined ? '' : 'failure'}`}>
-      {failure === undefined && <p>{test.about}</p>}
+      <p>{failure === undefined ? test.about : <b>{translator.text(failure.headline)}</b>}</p>
       {failure?.earlier?.map((cause) => (
         <p class="cause">{told(cause)}</p>
       ))}
-      {failure !== undefined && (
-        <p>
-          <b>{translator.text(failure.headline)}</b>: {told(failure)}
-        </p>
-      )}
+      {failure !== undefined && <p>{told(failure)}</p>}
       {failure?.stack !== undefined && failure.stack !== '' && (
         <pre>
           <WithPlaces text={failure.stack} />
@@ -51,7 +47,7 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
       {result?.bounds.map((bound) => (
         <p class="soft">{`${translator.text(bound.name)}: ${sayBound(bound)}`}</p>
       ))}
-      <p class="actions">
+      <p class="ways-on">
         {result !== undefined && (
           <button type="button" class="to-timeline" onClick={() => showTimeline({ test: test.id, seed })}>
             {say('Show the timeline')}

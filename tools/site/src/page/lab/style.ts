@@ -203,10 +203,10 @@ const CODE = `
   background: var(--panel); }
 .results .failure { background: var(--bad-tint); } .results .failure b { color: var(--bad); }
 .results pre { margin: .3rem 0; font-size: 12.5px; }
-.results .actions { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem .5rem; margin: 0;
+.results .ways-on { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem .5rem; margin: 0;
   position: sticky; bottom: -.5rem; padding: .35rem 0; background: inherit;
   font-size: 13px; }
-.results .actions > * { padding: .15rem .6rem; border: 1px solid var(--line); border-radius: .35rem;
+.results .ways-on > * { padding: .15rem .6rem; border: 1px solid var(--line); border-radius: .35rem;
   background: var(--page); color: inherit; text-decoration: none; }
 .results .failure .to-timeline { border-color: var(--link); color: var(--link); font-weight: 600; }
 .small-print { margin-top: .6rem; color: var(--soft); font-size: 12px; }
@@ -235,7 +235,7 @@ const CODE = `
 #site .cm-lineNumbers { padding-left: .4rem; font-size: 12px; line-height: 19.5px; }
 #site .cm-cursor { border-color: var(--ink); } #site :is(.cm-activeLine, .cm-activeLineGutter) { background: #8882; }
 #site .cm-selectionBackground { background: var(--selected); }
-#site .cm-line:has(.dashes) { overflow-x: clip; }
+#site .cm-content { overflow-x: clip; }
 #site .dashes { display: inline-block; width: 0; text-indent: 0; white-space: pre; }
 #site .cm-lineNumbers .has-events { color: var(--link); font-weight: 700; cursor: pointer; }
 #site .cm-lineNumbers .has-events:hover { text-decoration: underline; }
@@ -268,7 +268,7 @@ const NARROW = `
   .contents { padding-inline: .5rem; }
   .handout footer { gap: .4rem; padding-inline: .6rem; } .handout footer .button:not(.square) { padding: 0 .7rem; }
   .handout .is-done .square { display: none; }
-  .results { height: calc(var(--results) * 1.3); } .results .row .name { flex: 1; }
+  .results { height: calc(var(--results) + 1.5rem); } .results .row .name { flex: 1; }
   .results .details { margin-left: 0; }
   #site .cm-editor { font-size: 12px; } #site .cm-lineNumbers { padding: 0; line-height: 18px; }
   #site .cm-gutter.cm-foldGutter { display: none !important; }
