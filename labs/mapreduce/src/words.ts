@@ -140,7 +140,7 @@ const ENGLISH = {
   nothing: 'nothing',
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
   'whole records/cut': 'map was called with "{line}", which isn\'t a line of {path}{cause}',
-  'cut to nothing': '. That text is empty.',
+  'cut to nothing': '. That file has no empty line.',
   'cut at the start':
     '. That text is the end of a line. If a split starts inside a line, that line belongs to the previous split.',
   'cut at the end':

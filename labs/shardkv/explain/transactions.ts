@@ -75,13 +75,24 @@ export function* explainTransaction(
     ),
   );
   yield* paragraph(parts.length === 0 ? [] : [say('transaction calls', { id: group.id, parts })]);
-  for (const servers of new Set([group.servers, store.groupOf(first?.node ?? '')])) {
+  yield* explainRestores(store, [group.servers, store.groupOf(first?.node ?? '')], value, fromMs, untilMs);
+}
+
+/** Shows the snapshots that the groups' leaders restored in a period. The first group had to keep `value`. */
+function* explainRestores(
+  store: ShardRun,
+  groups: ShardRun['groups'],
+  value: string,
+  fromMs: number,
+  untilMs: number,
+): Iterable<Finding> {
+  for (const servers of new Set(groups)) {
     const node = store.leaderOf(servers, untilMs)?.node ?? '';
     const snapshot = restoresOf(store, { node, atMs: untilMs }).findLast(({ atMs }) => atMs > fromMs);
     if (snapshot === undefined) continue;
     const entry = store.logOf(node).find(({ atMs, command }) => atMs >= fromMs && hasString(command, value));
     const isCovered =
-      servers === group.servers &&
+      servers === groups[0] &&
       snapshot.seen.data !== undefined &&
       entry !== undefined &&
       entry.index <= snapshot.seen.index;

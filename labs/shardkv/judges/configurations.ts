@@ -134,11 +134,13 @@ class History {
     if (complaint === undefined) return undefined;
     const owners = { before: describeOwners(before), after: describeOwners(after) };
     const values = { number, complaint, operation: nameOf(made.change), ...owners };
-    const events = [made.returned, this.#returned.get(number - 1), this.#returned.get(number)].filter((one) => one !== undefined);
-return broken('configurations/wrong', values, { events });
-}
+    const events = [made.returned, this.#returned.get(number - 1), this.#returned.get(number)].filter(
+      (one) => one !== undefined,
+    );
+    return broken('configurations/wrong', values, { events });
+  }
 
-/** Checks at the end of the run that every configuration was created by an operation, either finished or pending. */
+  /** Checks at the end of the run that every configuration was created by an operation, either finished or pending. */
   finish(): Violation | undefined {
     const unfinished = [...this.#pending.values()].flatMap(({ input }) =>
       input.op === 'query' ? [] : [input],

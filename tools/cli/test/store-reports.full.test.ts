@@ -26,10 +26,9 @@ test.each([
   async (lab, bug, fact) => {
     const file = join(LABS, lab, 'bugs', `${bug}.json`);
     const { caughtBy } = JSON.parse(readFileSync(file, 'utf8')) as { caughtBy: string };
-    const { out } = await lockstep(
-      ['test', lab, '--patch', file, '--test', caughtBy, '--seed', '1'],
-      makeFolder({}),
-    );
+    const { out } = await lockstep(['test', lab, '--patch', file, '--test', caughtBy, '--seed', '1'], {
+      cwd: makeFolder({}),
+    });
     expect(out.replace(/\s+/g, ' ')).toMatch(fact);
   },
 );

@@ -89,7 +89,7 @@ export function outline(data: unknown, characters = QUOTED): string {
   return cut(write(data, 1), characters);
 }
 
-/** Returns a text that is equal for equal data. It ignores the order of fields, and of lists that may come from a Map. */
+/** Returns equal texts for equal data. It ignores the order of fields, and of lists such as a Map's entries. */
 export function fingerprint(data: unknown): string {
   if (!isNested(data)) return typeof data === 'string' ? JSON.stringify(data) : String(data);
   if (!Array.isArray(data))

@@ -16,10 +16,11 @@ import { say } from './words.ts';
 export function nameOf({ clerk, input }: Operation): Sentence {
   if (input.op === 'transact')
     return say('operation', { clerk, call: cut(String(transactions.describe?.(input, undefined)), 140) });
+  const method = input.op === 'put-if' ? 'putIf' : input.op;
   const rest = input.op === 'get' ? [] : input.op === 'put-if' ? [input.value, input.version] : [input.value];
   return say('operation', {
     clerk,
-    call: `${input.op === 'put-if' ? 'putIf' : input.op}(${[input.key, ...rest].map((one) => outline(one)).join(', ')})`,
+    call: `${method}(${[input.key, ...rest].map((one) => outline(one)).join(', ')})`,
   });
 }
 
@@ -156,7 +157,7 @@ export function describePending(store: StoreRun, operation: Operation, group: re
   return [...parts, say(calls.some(({ to }) => to === leader.node) ? 'leader' : 'leader not asked', values)];
 }
 
-/** Returns the start of the second half of the wait that timed out. By then, the effects of earlier faults have passed. */
+/** Returns the start of the second half of the wait that timed out. Earlier faults have worn off by then. */
 export function recentMs({ run }: StoreRun): number {
   return ((leadOf<Stall>(run, 'stall')?.sinceMs ?? 0) + run.endMs) / 2;
 }

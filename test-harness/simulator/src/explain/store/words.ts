@@ -47,7 +47,7 @@ export const STORE = sentences('store', {
   change: '{field} from {before} to {after}',
   'only once': "A later read contains that value only once, so the write itself wasn't repeated.",
   'reported as rejected':
-    'The clerk then reported a version mismatch, which means that the write had no effect.',
+    'The clerk reported a version mismatch, which promises that the write had no effect.',
   'late copy': 'The last copy came after the operation had returned, at {at}.',
   'both in flight': '{node} passed the last copy to start() before it had applied the first.',
   'same ids': [

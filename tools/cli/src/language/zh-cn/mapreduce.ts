@@ -110,7 +110,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   nothing: '空',
   'whole records/foreign': '对 {path} 调用了 map，但它不是作业的输入',
   'whole records/cut': '传给 map 的 "{line}" 不是 {path} 中的一行{cause}',
-  'cut to nothing': '。这段文本是空的。',
+  'cut to nothing': '。这个文件里没有空行。',
   'cut at the start': '。这只是某一行的后半段：如果分片从行中间开始，这一行属于前一个分片。',
   'cut at the end': '。这只是某一行的前半段：应当越过分片或数据块的末尾，一直读到行尾。',
   'cut in the middle': '。这段文本有 {given} 个字符，它是一行 {length} 个字符的文本，中间少了一段。',
