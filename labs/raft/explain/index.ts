@@ -16,16 +16,17 @@ import { lostEntry } from './lost-entry.ts';
 import { describeRestart, failedRecovery } from './restarts.ts';
 import { rivals } from './rivals.ts';
 import { senders } from './senders.ts';
+import { serialCalls } from './serial-calls.ts';
 import { staleRead } from './stale-read.ts';
 import { trigger } from './trigger.ts';
 
 export { readRequest } from './figure-2/messages.ts';
 
 /** The explainers for any replicated log. They know only the contract, so the Paxos and Zab labs use them too. */
-export const logExplainers: readonly Explainer<RaftSeen>[] = [fromContract];
+export const logExplainers: readonly Explainer<RaftSeen>[] = [fromContract, serialCalls];
 
 /** The Raft lab's explainers. */
-export const explainers: readonly Explainer<RaftSeen>[] = [fromFigure2];
+export const explainers: readonly Explainer<RaftSeen>[] = [fromFigure2, serialCalls];
 
 function fromContract(run: LogRun): Finding[] {
   const leaders = leaderless(run);

@@ -91,7 +91,11 @@ function describeNewTerm(run: LogRun, { node, atMs }: Pick<Role, 'node' | 'atMs'
   );
   const values = { node, from, count, at: formatMs(atMs), time: formatMs(atMs - last.atMs) };
   return paragraph(
-    [say('last request', values), describeCall(last.call), count > 0 && say('requests missed', values)],
+    [
+      say('last request', values),
+      describeCall(last.call),
+      say(count > 0 ? 'requests missed' : 'no requests missed', values),
+    ],
     [last, ...events],
   );
 }

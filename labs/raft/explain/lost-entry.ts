@@ -8,6 +8,8 @@ import {
   groupBy,
   restartOf,
   roleAt,
+  messageAt,
+  observationsOf,
   holdersAt,
   leadOf,
   listNodes,
@@ -72,7 +74,7 @@ export function lostEntry(run: LogRun): Finding[] {
   if (drop !== undefined) return describeDrop(run, drop, moves, value);
   const ignored = unstored(run, lead, moves, [run.violation.node ?? '']);
   const isTrigger = ignored[0]?.events?.[0]?.atMs === run.endMs;
-  return [...ignored, ...(isTrigger ? [] : trigger(run)), ...lostValue(run)];
+  return [...ignored, ...unreceived(run, lead), ...(isTrigger ? [] : trigger(run)), ...lostValue(run)];
 }
 
 function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: string): Finding[] {
@@ -101,6 +103,22 @@ function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: st
     ...paragraph(phases.map((calls) => describeRound(calls, atMs))),
     ...(during === undefined ? describeRestart(run, node, storedMs, atMs) : []),
   ];
+}
+
+/** Reports a follower that applied another entry, although its leader has the right one and has yet to send it. */
+function unreceived(run: LogRun, { text, name: value = text }: LostEntry): Finding[] {
+  const { node = '' } = run.violation;
+  const message = messageAt(run, node, run.endMs);
+  if (message?.kind !== 'received') return [];
+  const applied = observationsOf(run, 'applied').filter(({ seen }) => seen.command === text);
+  const receivers = run.servers.filter((server) => deliveriesOf(run, text, server).length > 0);
+  const knowers = [...receivers, ...applied.map((one) => one.node)];
+  // If no message shows the command, the code may use an encoding of its own.
+  const isProven =
+    receivers.length > 0 &&
+    !knowers.includes(node) &&
+    applied.some((one) => one.node === message.call.node && restartOf(run, one.node, one.atMs) === undefined);
+  return paragraph([isProven && say('never got', { node, value })]);
 }
 
 /** Shows a request with the entry that one of these servers neither rejected nor stored. */

@@ -1,6 +1,6 @@
+import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import {
-  contains,
   deliveriesOf,
   describeCall,
   describeMessage,
@@ -8,10 +8,12 @@ import {
   messageAt,
   observationsOf,
   paragraph,
+  quote,
   roleAt,
 } from '@lockstep/test-harness/explain';
 import type { Finding, Received, Returned } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
+import { show } from '../src/commands.ts';
 import { timesLed } from './campaigns.ts';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
@@ -23,28 +25,38 @@ const JUST_BEFORE_MS = 0.0005;
 export function trigger(run: LogRun): Finding[] {
   const { kind, property, node = '' } = run.violation;
   if (kind !== 'safety' || property === 'contract') return [];
-  const snapshot = observationsOf(run, 'compacted').findLast((one) => one.node === node);
   const message = messageAt(run, node, run.endMs);
-  const applied = observationsOf(run, 'applied').filter((one) => one.node === node && one.atMs === run.endMs);
-  // If one event applies several entries, we don't know which one the judge meant.
-  const { command, index = 0 } = applied.length === 1 ? (applied[0]?.seen ?? {}) : {};
-  const source =
-    command === undefined || contains(message?.call.value, command)
-      ? undefined
-      : deliveriesOf(run, command, node).at(-1);
+  const reply = factsOf(run, 'replied').findLast(({ received }) => received === message);
+  const isMiscount = message?.kind === 'returned' && property.endsWith('needs a majority');
+  const handling = [
+    message && describeMessage(message),
+    reply && say('its reply', { reply: quote(reply.value) }),
+    message && describeTerms(run, message),
+    ...(isMiscount ? describeCounting(run, message) : []),
+  ];
+  return [...paragraph(handling), ...(isMiscount ? [] : describeOrigin(run, node, message))];
+}
+
+/** Shows the snapshot just before a wrongly applied entry, and the last message that brought the entry. */
+function describeOrigin(run: LogRun, node: NodeId, message: Received | Returned | undefined): Finding[] {
+  const index = run.violation.phrase?.values['index'];
+  const applied = observationsOf(run, 'applied').findLast(
+    (one) => one.node === node && one.atMs === run.endMs && one.seen.index === index,
+  );
+  const snapshot = [...observationsOf(run, 'compacted'), ...observationsOf(run, 'restored')].findLast(
+    (one) => one.node === node && one.seen.index + 1 === index,
+  );
+  const { command = '' } = applied?.seen ?? {};
+  const sources = applied === undefined ? [] : deliveriesOf(run, command, node);
+  const source = sources.at(-1) === message ? undefined : sources.at(-1);
+  const id = snapshot?.seen.kind === 'restored' ? 'restored a snapshot' : 'took a snapshot';
+  const values = { node, value: show(command), count: sources.length };
   return paragraph(
     [
-      snapshot !== undefined &&
-        (snapshot.atMs === run.endMs || applied.some(({ seen }) => seen.index === snapshot.seen.index + 1)) &&
-        say('took a snapshot', { node, index: snapshot.seen.index, at: formatMs(snapshot.atMs) }),
-      message && describeMessage(message),
-      message && describeTerms(run, message),
-      ...(message?.kind === 'returned' && property.endsWith('needs a majority')
-        ? describeCounting(run, message)
-        : []),
-      source && say('last received', { node, index, call: describeCall(source.call) }),
+      snapshot && say(id, { node, index: snapshot.seen.index, at: formatMs(snapshot.atMs) }),
+      source && say('source', { ...values, at: formatMs(source.atMs), call: describeCall(source.call) }),
     ],
-    [source],
+    [snapshot, source],
   );
 }
 

@@ -20,6 +20,9 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'no message': "{node} wasn't handling a message when it stepped down.",
   'last request': '{node} started a new term at {at}, {time} after it had received its last request.',
   'requests missed': "Later requests from {from} that hadn't arrived by then: {count}.",
+  'no requests missed': '{from} sent it nothing else in that time.',
+  'waited for another':
+    'At {at}, {node} sent {method} to {to} only once its call to {other} had failed, after {time}.',
   'no request ever': '{node} had received no request by then.',
   'cut-off leader': [
     "{node} can't reach a majority, but still claims to lead term {term}, and {nodes, } stayed in that term with ",
@@ -54,6 +57,14 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'earlier term': '{from} had sent that request in term {term}, but {node} was already in term {later}.',
   'took a snapshot': '{node} had taken a snapshot up to index {index} at {at}.',
   'old reply': "At {at}, {node} had also received {from}'s reply to a request from an earlier term.",
+  'restored a snapshot': '{node} had restored a snapshot up to index {index} at {at}.',
+  'its reply': 'It replied {reply}.',
+  source:
+    'Messages that brought {value} to {node}: {count}. The last one arrived at {at}, in this call: {call}',
+  'never got': [
+    '{node} never received {value}, and applied the entry that it had at that index instead. A follower may commit ',
+    "only entries that it knows to match the leader's.",
+  ],
   'same peer': 'The last {count} such replies to {node} all came from {from}.',
   // Restarts.
   restarted: '{node} restarted at {at}.',

@@ -177,3 +177,17 @@ it.each([
   const said = explain(lead, ask('n1', 'n3', 100, {}, { ok: true }), ask('n2', 'n3', 5_990, {}, { ok }));
   expect(said.includes('n3 gave both winners the same kind of reply')).toBe(isNamed);
 });
+
+it.each([
+  [0, true],
+  [-1, false],
+])(
+  'a request %d events off a failed call to another peer is said to have waited for it: %s',
+  (event, hasWaited) => {
+    const [call] = ask('n2', 'n1', 2_000, {}, {}) as [Sent];
+    const failed: Facts = [call, { kind: 'failed', ...at('n2', 3_000), event, call }];
+    expect(
+      explain(STALL, failed, ask('n2', 'n3', 3_000, {}, {})).includes('only once its call to n1 had failed'),
+    ).toBe(hasWaited);
+  },
+);

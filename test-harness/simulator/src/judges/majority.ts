@@ -157,7 +157,11 @@ class MajorityWatch {
   ): Violation {
     const writing = servers.filter((server) => this.#world.isWriting?.(server) ?? true);
     const isUnwritten = servers.length > 0 && writing.length === 0;
-    const culprit = isUnwritten ? say('not written', { servers }) : blameEarly(values.node, writing);
+    const isOwnUnwritten = servers.length === 0 && this.#world.isWriting?.(values.node) === false;
+    const early = isOwnUnwritten
+      ? say('counted itself unwritten', { node: values.node })
+      : blameEarly(values.node, writing);
+    const culprit = isUnwritten ? say('not written', { servers }) : early;
     return broken('commitment needs a majority/too early', { ...values, culprit });
   }
 

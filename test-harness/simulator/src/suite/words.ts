@@ -91,6 +91,7 @@ const ENGLISH = {
   'acknowledged early': '{node} acknowledged it before its own write had finished',
   'all acknowledged early': '{servers, } acknowledged it before their own writes had finished',
   'not written': '{servers, } had replied without storing it',
+  'counted itself unwritten': "{node} counted its own copy, but hadn't begun to write it",
   'counted itself early': '{node} counted its own copy before its write had finished',
   none: 'none of {count} servers',
   only: 'only {servers, } (of {count} servers)',

@@ -66,6 +66,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'acknowledged early': '{node} 还没写完磁盘就发出了确认',
   'all acknowledged early': '{servers、} 还没写完磁盘就发出了确认',
   'not written': '{servers、} 作了回复，却没有存储它',
+  'counted itself unwritten': '{node} 把自己的副本算了进去，却还没有开始写入',
   'counted itself early': '{node} 还没写完磁盘就把自己计入了多数派',
   none: ' {count} 台服务器中没有一台',
   only: ' {count} 台服务器中只有 {servers、} ',
