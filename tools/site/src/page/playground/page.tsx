@@ -205,7 +205,7 @@ function Glossary(): VNode {
       <p>
         {say(
           "The leader copies each write into every server's log. Once a majority has it, the leader commits it: " +
-            "the entry is final, and turns green. Its small number is its term.",
+            'the entry is final, and turns green. Its small number is its term.',
         )}
       </p>
       <p>{say('Each message takes {1} ms. The space bar pauses.', LATENCY_MS)}</p>
