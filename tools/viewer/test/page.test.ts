@@ -56,9 +56,12 @@ test('a page is one small file that loads nothing', async () => {
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
-  test("starts at the violation, and shows each node's state there", async () => {
+  test("starts at the deciding step, and shows each node's state at the violation", async () => {
     const page = await open();
     expect(await textOf(page, 'header')).toContain('state machine safety on n5');
+    const decided = view.trace.find(({ sequence }) => sequence === view.failure?.event);
+    expect(Number.parseFloat(await moment(page))).toBeCloseTo((decided?.atUs ?? 0) / 1000, 0);
+    await page.click('.why li:last-child button');
     const held = await heldBy(page, 'n5');
     expect(held).toContain('leader of term 6');
     expect(held).toMatch(/2\s+committed "overwrites" \(term 2\)/);

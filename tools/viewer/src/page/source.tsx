@@ -47,7 +47,7 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
   );
   const [first] = code.ran;
   return (
-    <aside class="source" aria-label={say('Your code')}>
+    <aside class={isOpen ? 'source' : 'source folded'} aria-label={say('Your code')}>
       <Title run={run} step={step} />
       <ul class="actions">
         {code.main === undefined && <li class="soft">{say('This step has no lines of your code.')}</li>}
@@ -58,7 +58,8 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
         )}
         {code.actions.map(({ kind, stack }) => (
           <li>
-            {labelOf(kind)} {stack.map((line, i) => [i > 0 && ' ← ', link(line)])}
+            {labelOf(kind)}{' '}
+            {(isOpen ? stack : stack.slice(0, 1)).map((line, i) => [i > 0 && ' ← ', link(line)])}
           </li>
         ))}
       </ul>
