@@ -25,7 +25,7 @@ import {
 import { formatMs } from '@lockstep/test-harness/suite';
 import { campaignOf, describeRound } from './campaigns.ts';
 import type { LogRun, LostEntry } from './leads.ts';
-import { describeRestart } from './restarts.ts';
+import { describeRestart, seemsIntact } from './restarts.ts';
 import { describeTerms, trigger } from './trigger.ts';
 import { say } from './words.ts';
 
@@ -101,7 +101,9 @@ function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: st
   return [
     ...paragraph(sentences, [drop]),
     ...paragraph(phases.map((calls) => describeRound(calls, atMs))),
-    ...(during === undefined ? describeRestart(run, node, storedMs, atMs) : []),
+    ...(during === undefined && !seemsIntact(run, node, atMs)
+      ? describeRestart(run, node, storedMs, atMs)
+      : []),
   ];
 }
 

@@ -54,14 +54,19 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
 export function failedRecovery(run: LogRun, isOnlyClue: boolean): Finding[] {
   const { node = '', kind } = run.violation;
   const boot = restartOf(run, node);
-  if (boot === undefined || kind === 'budget' || (!isOnlyClue && changesAt(run, boot)?.length === 0))
-    return [];
+  if (boot === undefined || kind === 'budget' || (!isOnlyClue && seemsIntact(run, node))) return [];
   const statuses = observationsOf(run, 'status').filter((one) => one.node === node);
   const before = statuses.findLast(({ atMs }) => atMs < boot.atMs)?.seen.applied ?? 0;
   const hasRecovered = statuses.some(
     ({ atMs, seen }) => atMs >= boot.atMs && atMs < run.endMs && seen.applied >= before,
   );
   return hasRecovered ? [] : describeRestart(run, node);
+}
+
+/** True if `inspect()` showed the same state before and after a server's last restart up to `toMs`. */
+export function seemsIntact(run: LogRun, node: NodeId, toMs = Infinity): boolean {
+  const boot = restartOf(run, node, 0, toMs);
+  return boot !== undefined && changesAt(run, boot)?.length === 0;
 }
 
 /** Compares `inspect()` before and after a restart. Returns `undefined` if either is unknown. */
