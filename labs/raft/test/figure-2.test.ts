@@ -93,7 +93,7 @@ describe('the check against Figure 2', () => {
     ['b up to index 2, c up to index 0', replicated().append('ac', 1, [2, 1], [1], { ...no, commit: 3 })],
     ['vote wrongly denied', new Run().wait(2000).vote('ab', 1, [0, 0], false).wait(600)],
     ['election too soon', replicated().vote('bc', 2, [2, 1])],
-    ['no election started: c', new Run().vote('ab', 1).wait(3900)],
+    ['no votes requested: c', new Run().vote('ab', 1).wait(3900)],
     [
       'no heartbeats',
       elected()

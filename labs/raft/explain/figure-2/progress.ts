@@ -117,6 +117,6 @@ export function checkSilence(model: Model, server: Server, endMs: number): void 
     const { since, rejected: replies } = timer;
     const rejected = replies.length === 0 ? '' : say('rejected meanwhile', { count: replies.length });
     const sentence = say('no election', { node, ms: msOf(since), end, rejected });
-    model.report({ title: 'no election started', at: replies[0] ?? since, sentence, onlyDelays: true });
+    model.report({ title: 'no votes requested', at: replies[0] ?? since, sentence, onlyDelays: true });
   }
 }

@@ -65,7 +65,7 @@ export const FIGURE_2 = sentences('figure-2', {
     'accepted. Figure 2, followers: start an election only after a whole election timeout without such a request.',
   ],
   'no election': [
-    '{node} started no election from {ms} to {end} ms, although no current leader reached it and it granted no ',
+    '{node} sent no RequestVote from {ms} to {end} ms, although no current leader reached it and it granted no ',
     'vote.{rejected} Figure 2, followers and candidates: start an election each time the timeout passes. ',
     "Only the current leader's request or a granted vote postpones it.",
   ],
