@@ -7,7 +7,7 @@ import { instrumentLines, type LineAt } from './line-calls.ts';
 /** Makes a bundle report its lines. A bundle without its sources, such as a reference, stays as it is. */
 export function traceBundle({ js, map }: Bundle): Pick<CodeRequest, 'js' | 'lines'> {
   const payload = JSON.parse(map) as SourceMapPayload;
-  const { sourcesContent = [] }: { readonly sourcesContent?: readonly (string | null)[] } = payload;
+  const sourcesContent = (payload.sourcesContent as readonly (string | null)[] | undefined) ?? [];
   const files = sourcesContent.flatMap((text, i) =>
     text === null ? [] : [{ path: payload.sources[i] ?? '', text }],
   );
