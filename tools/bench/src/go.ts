@@ -6,7 +6,8 @@ import { appendFileSync, cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { print, timed, type Cost } from './measure.ts';
+import { processorMs } from './cluster/load.ts';
+import { countsOf, print, timed, type Cost } from './measure.ts';
 
 const given = resolve(process.env['INIT_CWD'] ?? '.', process.argv[2] ?? '');
 const inside = ['src/raft1', 'src/raft'].find((path) => existsSync(join(given, path, 'raft.go')));
@@ -23,17 +24,26 @@ const lockstep = (...args: readonly string[]): Promise<Cost> =>
   );
 const shown = ({ wall, cpu }: Cost): string => `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time)`;
 
+/** Bash's `time` misses the processes in the sandbox, so we read their CPU time while they run. */
+async function withSandbox(start: () => Promise<Cost>): Promise<Cost> {
+  const seconds = (): number => ((processorMs() ?? 0) - (countsOf()?.ownMs ?? 0)) / 1000;
+  const before = seconds();
+  let most = before;
+  const timer = setInterval(() => (most = Math.max(most, seconds())), 250);
+  const { wall, cpu } = await start().finally(() => clearInterval(timer));
+  return { wall, cpu: Math.max(cpu, most - before) };
+}
+
 try {
   cpSync(join(given, 'src'), join(folder, 'src'), { recursive: true });
   const raft = join(folder, inside);
   await lockstep('--test', 'raft/A/initial-election');
   appendFileSync(join(raft, 'raft.go'), `\nvar savedAt = ${Date.now()}\n`);
-  print(
-    `from a saved file to the first result: ${shown(await lockstep('--test', 'raft/A/initial-election'))}`,
-  );
-  const ours = await lockstep('--part', 'A,B,C,D');
+  const first = await lockstep('--test', 'raft/A/initial-election');
+  print(`from a saved file to the first result: ${first.wall.toFixed(1)} s`);
+  const ours = await withSandbox(() => lockstep('--part', 'A,B,C,D'));
   print(`parts A to D: ${shown(ours)}`);
-  await timed(`cd ${quoted(raft)} && go test -vet=off -c -o tests`);
+  await timed(`cd ${quoted(raft)} && CGO_ENABLED=0 go test -vet=off -c -o tests`);
   const theirs = await timed(`cd ${quoted(raft)} && ./tests -test.timeout 20m`);
   print(`go test: ${shown(theirs)}`);
   print(`Lockstep is ${(theirs.wall / ours.wall).toFixed(1)} times as fast.`);
