@@ -18,6 +18,9 @@ type Persister struct {
 	isDisk              bool
 }
 
+// What a read returns if nothing is saved. In 2020 that is nil, and solutions test for it; see workspace.ts.
+var lockstepEmpty []byte = []byte{}
+
 // MakePersister returns a Persister that only keeps its data in memory.
 func MakePersister() *Persister { return new(Persister) }
 
@@ -32,10 +35,10 @@ func (p *Persister) Copy() *Persister {
 }
 
 // ReadRaftState returns a copy of the saved state.
-func (p *Persister) ReadRaftState() []byte { return append([]byte{}, p.raftstate...) }
+func (p *Persister) ReadRaftState() []byte { return append(lockstepEmpty, p.raftstate...) }
 
 // ReadSnapshot returns a copy of the saved snapshot.
-func (p *Persister) ReadSnapshot() []byte { return append([]byte{}, p.snapshot...) }
+func (p *Persister) ReadSnapshot() []byte { return append(lockstepEmpty, p.snapshot...) }
 
 // RaftStateSize returns the length of the saved state.
 func (p *Persister) RaftStateSize() int { return len(p.raftstate) }

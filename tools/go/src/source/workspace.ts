@@ -77,7 +77,9 @@ export function makeWorkspace(
   }
   const raft = placeOf(solution.folder);
   if (solution.edition !== '2025') {
-    const persister = workspace.get('tester1/persister.go') ?? '';
+    const latest = workspace.get('tester1/persister.go') ?? '';
+    const persister =
+      solution.edition === '2020' ? latest.replace(/(var lockstepEmpty .*) = .*/, '$1') : latest;
     const added = addedMethods(files.get(posix.join(solution.folder, 'persister.go')) ?? '', persister);
     workspace.set(
       `${raft}/lockstep_persister.go`,
