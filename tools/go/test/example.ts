@@ -1,3 +1,4 @@
+import type { Sources } from '@lockstep/test-harness/load';
 import {
   discoverLabs,
   readSubmission,
@@ -15,45 +16,61 @@ export const PACKAGE = join(import.meta.dirname, '..');
 /** True if Go is installed. */
 export const hasGo = spawnSync('go', ['version']).status === 0;
 
-/** Replaces the first occurrence of a piece of the example's Raft. */
-export type Edit = readonly [from: string, to: string];
+/** Replaces the first occurrence of a piece of text. The file is the example's Raft, unless another one is named. */
+export type Edit = readonly [from: string, to: string, file?: string];
 
-/** Returns the text of the example's Raft with some edits, and all of its sources. */
-async function planted(
-  edits: readonly Edit[],
-): Promise<{ text: string; sources: Parameters<typeof go.build>[0] }> {
+const RAFT = 'raft1/raft.go';
+
+/** Returns the example's sources after some edits. An edit of a file that doesn't exist creates it. */
+async function planted(edits: readonly Edit[]): Promise<Sources> {
   const read = await readSubmission({ name: 'example', path: join(PACKAGE, 'example') }, { isOwn: true });
   if (!read.ok) throw new Error(read.message);
-  let text = read.sources.files.get('raft1/raft.go') ?? '';
-  for (const [from, to] of edits) {
+  const files = new Map(read.sources.files);
+  for (const [from, to, file = RAFT] of edits) {
+    const text = files.get(file) ?? '';
     expect(text).toContain(from);
-    text = text.replace(from, () => to);
+    files.set(
+      file,
+      text.replace(from, () => to),
+    );
   }
-  return {
-    text,
-    sources: { ...read.sources, files: new Map([...read.sources.files, ['raft1/raft.go', text]]) },
-  };
+  return { ...read.sources, files };
 }
 
 /** Builds the example's Raft with some edits. */
 export async function built(...edits: readonly Edit[]): Promise<BuildOutcome> {
-  return go.build((await planted(edits)).sources, { id: 'raft' });
+  return go.build(await planted(edits), { id: 'raft' });
 }
 
 /** Returns the place of a piece of text in the edited Raft, as a stack trace shows it. */
 export async function placeOf(piece: string, ...edits: readonly Edit[]): Promise<string> {
-  const { text } = await planted(edits);
-  return `(raft1/raft.go:${text.slice(0, text.indexOf(piece)).split('\n').length})`;
+  const text = (await planted(edits)).files.get(RAFT) ?? '';
+  return `(${RAFT}:${text.slice(0, text.indexOf(piece)).split('\n').length})`;
 }
 
-/** Runs tests on the example's Raft with some edits. A test is an id without `raft/`, and may be followed by a seed. */
-export async function rowsOf(tests: readonly string[], ...edits: readonly Edit[]): Promise<readonly Row[]> {
-  const [[lab], outcome] = [await discoverLabs('raft'), await built(...edits)];
-  if (lab === undefined || !outcome.ok) throw new Error(JSON.stringify(outcome));
-  const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
+/** Returns `pass` or the broken property for each run. */
+export function outcomes(rows: readonly Row[]): string[] {
+  return rows.map(({ verdict }) => (verdict.status === 'fail' ? verdict.property : verdict.status));
+}
+
+/** Runs tests of the Raft lab; see {@link rowsIn}. */
+export function rowsOf(tests: readonly string[], ...edits: readonly Edit[]): Promise<readonly Row[]> {
+  return rowsIn('raft', tests, edits);
+}
+
+/** Runs tests on the example with some edits. A test is an id without its lab, and may be followed by a seed. */
+export async function rowsIn(
+  id: string,
+  tests: readonly string[],
+  edits: readonly Edit[],
+): Promise<readonly Row[]> {
+  const [lab, sources] = [(await discoverLabs(id)).find((one) => one.id === id), await planted(edits)];
+  const [dialect, outcome] = [lab && go.recognize(lab, sources), await go.build(sources, { id })];
+  if (lab === undefined || typeof dialect !== 'object' || !outcome.ok)
+    throw new Error(JSON.stringify(outcome));
   const runs = tests
     .map((test) => test.split(' '))
-    .map(([test, seed = '1']) => ({ test: `raft/${test}`, seed }));
+    .map(([test, seed = '1']) => ({ test: `${id}/${test}`, seed }));
   const job = { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {}, runs };
   const { rows, internalError } = await runJob(job, () => undefined);
   expect(internalError).toBeUndefined();

@@ -1,16 +1,15 @@
-import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
+import { discoverLabs } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ruleOf } from '../src/rules.ts';
-import { built, hasGo, PACKAGE, placeOf, rowsOf, type Edit } from './example.ts';
+import { AS_IN_2020, AS_IN_2024 } from './earlier-years.ts';
+import { built, hasGo, outcomes, PACKAGE, placeOf, rowsOf, type Edit } from './example.ts';
 
 beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
 const seeds = (test: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${test} ${i + 1}`);
-const outcomes = (rows: readonly Row[]): string[] =>
-  rows.map(({ verdict }) => (verdict.status === 'fail' ? verdict.property : verdict.status));
 
 const START = 'func (r *Raft) Start(command any) (int, int, bool) {\n';
 const EMPTY_CALL = 'r.peers[(r.me+1)%len(r.peers)].Call("Raft.RequestVote", &Request{Term: -1}, &Reply{})';
@@ -39,6 +38,18 @@ describe('a correct Raft in Go', () => {
       'sleeps in Start',
       ['B/concurrent-starts', 'B/rejoin', 'C/persist-1'],
       [START, `${START}time.Sleep(3 * time.Millisecond)\n`],
+    ],
+    [
+      'expects nil from an empty Persister in 2020',
+      ['A/initial-election'],
+      ...AS_IN_2020,
+      inVote('if r.disk.ReadSnapshot() != nil { panic("not nil") }'),
+    ],
+    [
+      'expects no nil from an empty Persister in 2024',
+      ['A/initial-election'],
+      ...AS_IN_2024,
+      inVote('if r.disk.ReadSnapshot() == nil { panic("nil") }'),
     ],
     ['makes a call in Start', ['B/basic-agree', 'B/concurrent-starts'], [START, `${START}${EMPTY_CALL}\n`]],
     [
@@ -178,10 +189,10 @@ describe('a failure in Go', () => {
 });
 
 describe('the package', () => {
-  it('has a rule for each test of the Raft lab', async () => {
-    const [lab] = await discoverLabs('raft');
+  it.each(['raft', 'kv'])('has a rule for each test of the %s lab', async (name) => {
+    const lab = (await discoverLabs(name)).find(({ id }) => id === name);
     const tests = [...(lab?.parts.flatMap((part) => part.tests) ?? []), ...(lab?.searched ?? [])];
-    expect(tests.length).toBeGreaterThan(60);
+    expect(tests.length).toBeGreaterThan(40);
     expect(tests.map(({ id }) => id).filter((id) => ruleOf(id).why === ruleOf('raft/unknown').why)).toEqual(
       [],
     );

@@ -1,0 +1,67 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { AS_IN_2024, OLD_STORE, RSM } from './earlier-years.ts';
+import { hasGo, outcomes, rowsIn, type Edit } from './example.ts';
+
+beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
+
+const [CLERK, SERVER] = ['kvraft1/client.go', 'kvraft1/server.go'];
+const TESTS = ['B/unreliable', 'B/speed', 'B/minority', 'C/snapshot-size', 'C/unreliable-recover'];
+
+type Bug = [what: string, test: string, property: string, ...edits: Edit[]];
+
+describe('a kvraft of 2025', () => {
+  it('passes if it is correct, and has the same trace hash when a run is repeated', async () => {
+    const rows = await rowsIn('kv', [...TESTS, 'B/unreliable'], []);
+    expect(new Set(outcomes(rows))).toEqual(new Set(['pass']));
+    expect(rows.at(-1)?.traceHash).toBe(rows[0]?.traceHash);
+  });
+
+  it.each<Bug>([
+    ['never returns ErrMaybe', 'B/unreliable', 'linearizability', ['rpc.ErrMaybe', 'reply.Err', CLERK]],
+    [
+      'returns ErrMaybe instead of retrying',
+      'B/unreliable',
+      'contract',
+      ['c.tryNext()\n\t\t} else', 'return rpc.ErrMaybe\n} else', CLERK],
+    ],
+    [
+      'reads without the log',
+      'B/deposed-leader',
+      'linearizability',
+      ['s.rsm.Submit(*args)', 'rpc.Err(rpc.OK), s.DoOp(*args)', SERVER],
+    ],
+    [
+      'ignores its snapshot at boot',
+      'C/recover',
+      'linearizability',
+      ['disk.SnapshotSize() > 0', 'false', RSM],
+    ],
+    ['never takes a snapshot', 'C/snapshot-size', 'log size', ['maxRaftState > 0', 'false', RSM]],
+    ['takes -1 for a size', 'B/basic', 'snapshot size', ['maxRaftState > 0', 'true', RSM]],
+    ['waits for the next heartbeat', 'B/speed', 'speed', ['r.save()\n\t\tr.beatAt = time.Now()', 'r.save()']],
+  ])('fails if it %s', async (_, test, property, ...edits) => {
+    expect(outcomes(await rowsIn('kv', [test], edits))).toEqual([property]);
+  });
+});
+
+describe('a kvraft of 2024', () => {
+  it("passes if it is correct, even with a global counter for its clerks' ids", async () => {
+    const counter: Edit[] = [
+      ['"math/rand"\n', '"sync/atomic"\n', OLD_STORE],
+      ['rand.Int63()}\n}', 'clerks.Add(1)}\n}\nvar clerks atomic.Int64', OLD_STORE],
+    ];
+    expect(outcomes(await rowsIn('kv', TESTS, [...AS_IN_2024, ...counter]))).toEqual(TESTS.map(() => 'pass'));
+  });
+
+  it.each<Bug>([
+    ['executes a retry again', 'B/unreliable', 'exactly once', ['Number > s', 'Number >= s', OLD_STORE]],
+    [
+      'leaves its clerks out of the snapshot',
+      'C/sessions',
+      'exactly once',
+      ['encoder.Encode(s.latest)', '', OLD_STORE],
+    ],
+  ])('fails if it %s', async (_, test, property, ...edits) => {
+    expect(outcomes(await rowsIn('kv', [test], [...AS_IN_2024, ...edits]))).toEqual([property]);
+  });
+});
