@@ -32,6 +32,7 @@ const TEST_LISTS = [PART_INDEX, '^labs/[^/]+/lab\\.ts$', '^labs/consensus/src/in
 const RELEASED_ENTRIES = [
   PART_INDEX,
   '^labs/[^/]+/src/words\\.ts$',
+  '^labs/shardkv/src/client\\.ts$',
   '^libs/linearizability/src/(?:index|words)\\.ts$',
   '^test-harness/simulator/src/(?:failure/failure-file|suite/(?:verdict|words)|text/index)\\.ts$',
   '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
