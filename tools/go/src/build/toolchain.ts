@@ -1,7 +1,6 @@
-import { MissingCompiler } from '@lockstep/test-harness/runner';
+import { MissingCompiler, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** The user's installation of Go. */
@@ -29,7 +28,8 @@ export function findToolchain(): Toolchain {
 /** Like {@link findToolchain}, with the given environment and without a cache. */
 export function askGo(environment: NodeJS.ProcessEnv): Toolchain {
   const env = { ...environment, GOTOOLCHAIN: 'local', GOFLAGS: '' };
-  const options = { env, cwd: tmpdir(), encoding: 'utf8', timeout: ANSWER_MS } as const;
+  // An empty entry in PATH means the current folder, so that must be one of ours.
+  const options = { env, cwd: join(REPO_ROOT, 'tools', 'go'), encoding: 'utf8', timeout: ANSWER_MS } as const;
   const { error, status, stdout, stderr } = spawnSync(
     'go',
     ['env', 'GOVERSION', 'GOROOT', 'GOMODCACHE'],
