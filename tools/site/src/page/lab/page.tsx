@@ -83,16 +83,19 @@ function usePlace(
   const places = useMemory<Record<string, Place | undefined>>(`scroll/${lab}`, {});
   const isFirst = useRef(true);
   const hints = (): HTMLDetailsElement[] => [...(sheet.current?.querySelectorAll('details') ?? [])];
+  // The help at the end of a step loads later and then grows, so it doesn't count.
+  const height = (): number =>
+    sheet.current?.querySelector<HTMLElement>('.stuck')?.offsetTop ?? sheet.current?.scrollHeight ?? 0;
   const save = (): void => {
-    const { scrollTop = 0, scrollHeight = 0 } = sheet.current ?? {};
+    const { scrollTop = 0 } = sheet.current ?? {};
     const open = hints().flatMap((hint, i) => (hint.open ? [i] : []));
-    if (scrollHeight > 0) places.note({ [page]: { share: scrollTop / scrollHeight, open } });
+    if (height() > 0) places.note({ [page]: { share: scrollTop / height(), open } });
   };
   useLayoutEffect(() => {
     const { share = 0, open = [] } = places.get()[page] ?? {};
     hints().forEach((hint, i) => (hint.open ||= open.includes(i)));
     const element = sheet.current;
-    const scroll = (): void => element?.scrollTo(0, share * element.scrollHeight);
+    const scroll = (): void => element?.scrollTo(0, share * height());
     scroll();
     // A picture has no height until it's decoded.
     for (const picture of element?.querySelectorAll('img') ?? []) if (share > 0) picture.onload = scroll;
