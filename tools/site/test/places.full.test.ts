@@ -14,11 +14,16 @@ test('Back, a reload, another language and another file keep the step, the scrol
   await tab.page.click('.text summary');
   await tab.page.evaluate(`${of('.sheet')}.scrollTop = 300; ${of('.cm-scroller')}.scrollTop = 1500`);
   await tab.until(`lockstepVersions.note('scroll/raft')?.['step-13']?.share > 0`);
+  // The editor only estimates the height of the lines above, so its offset in pixels may change.
+  const topLine = `[...document.querySelectorAll('.cm-lineNumbers > *')].find((number) =>
+    number.getBoundingClientRect().bottom > ${of('.cm-scroller')}.getBoundingClientRect().top + 5)?.textContent`;
+  await tab.until(`${topLine} > 50`);
+  const line = await tab.read<string>(topLine);
   const check = async (slack: number): Promise<void> => {
     await tab.page.waitForSelector('[data-test="raft/E/vote-reply"] .failure');
     await tab.page.waitForSelector('.text details[open]');
     await tab.until(`Math.abs(${of('.sheet')}.scrollTop - 300) <= ${slack + 2}`);
-    await tab.until(`Math.abs(${of('.cm-scroller')}?.scrollTop - 1500) <= 120`);
+    await tab.until(`Math.abs(${topLine} - ${line}) <= 1`);
     expect(tab.page.url()).toContain('#/lab/raft/step-13');
   };
   await tab.click('rpc.ts', '//*[contains(@class, "file-tabs")]');

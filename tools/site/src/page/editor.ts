@@ -9,7 +9,7 @@ import { basicSetup } from 'codemirror';
 import { MARK_RUN, runMarks, type RunMarks } from './editor-run.ts';
 import { typeScript, type TypesHost } from './editor-types.ts';
 
-/** The cursor of a file, and the first offset that is in view. */
+/** The cursor of a file, and the first line in view. Unlike an offset, a line also fits a translated starter. */
 export interface Viewpoint {
   readonly cursor: number;
   readonly top: number;
@@ -54,10 +54,11 @@ export class Editor {
     const changes = difference(this.#view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
     if (changes !== undefined) this.#view.dispatch({ changes, annotations: FROM_PAGE.of(true) });
     if (!isOther) return;
-    const within = (offset = 0): number => Math.min(offset, this.#view.state.doc.length);
+    const { doc } = this.#view.state;
+    const top = doc.line(Math.max(1, Math.min(viewpoint?.top ?? 1, doc.lines)));
     this.#view.dispatch({
-      selection: { anchor: within(viewpoint?.cursor) },
-      effects: EditorView.scrollIntoView(within(viewpoint?.top), { y: 'start', yMargin: 0 }),
+      selection: { anchor: Math.min(viewpoint?.cursor ?? 0, doc.length) },
+      effects: EditorView.scrollIntoView(top.from, { y: 'start', yMargin: 0 }),
       annotations: FROM_PAGE.of(true),
     });
   }
@@ -96,7 +97,7 @@ export class Editor {
   #reportMove(): void {
     const view = this.#view;
     if (this.#path === undefined || !view.dom.isConnected) return;
-    const { from: top } = view.lineBlockAtHeight(view.scrollDOM.scrollTop + 1);
+    const { number: top } = view.state.doc.lineAt(view.lineBlockAtHeight(view.scrollDOM.scrollTop + 1).from);
     this.#host.onMove(this.#path, { cursor: view.state.selection.main.head, top });
   }
 
