@@ -47,11 +47,11 @@ test('the mistakes, the API, linked files and, after a warning, the solution all
   openLab,
   site,
 }) => {
-  const tab = await openLab('#/lab/raft/step-8');
+  const tab = await openLab('#/lab/raft/step-2');
   await tab.page.locator('.stuck summary').click();
-  await tab.text('.mistakes', 'raft/C/figure-8');
+  await tab.text('.mistakes', 'raft/A/re-election');
   await tab.click('Common mistakes');
-  await tab.text('.sheet', 'Commit safely');
+  await tab.text('.sheet', 'Step down');
   await tab.click('Back to');
   await tab.click('The API and the editor');
   await tab.click('host.ts');
