@@ -76,16 +76,8 @@ export function makeWorkspace(
     }
   }
   const raft = placeOf(solution.folder);
-  if (solution.edition !== '2025') {
-    const latest = workspace.get('tester1/persister.go') ?? '';
-    const persister =
-      solution.edition === '2020' ? latest.replace(/(var lockstepEmpty .*) = .*/, '$1') : latest;
-    const added = addedMethods(files.get(posix.join(solution.folder, 'persister.go')) ?? '', persister);
-    workspace.set(
-      `${raft}/lockstep_persister.go`,
-      [persister.replace('package tester', 'package raft'), ...added].join('\n'),
-    );
-  }
+  if (solution.edition !== '2025')
+    workspace.set(`${raft}/lockstep_persister.go`, persisterOf(files, solution, workspace));
   const api = solution.edition === '2025' ? resolve('raftapi', `${solution.folder}/raft.go`) : raft;
   const { store } = solution;
   workspace.set(
@@ -102,6 +94,14 @@ export function makeWorkspace(
   workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
   workspace.set('go.mod', rootManifest(version));
   return workspace;
+}
+
+/** Up to 2024, the Persister is a file of the solution's own package. */
+function persisterOf(files: Files, { edition, folder }: Solution, guest: Files): string {
+  const latest = guest.get('tester1/persister.go') ?? '';
+  const ours = edition === '2020' ? latest.replace(/(var lockstepEmpty .*) = .*/, '$1') : latest;
+  const added = addedMethods(files.get(posix.join(folder, 'persister.go')) ?? '', ours);
+  return [ours.replace('package tester', 'package raft'), ...added].join('\n');
 }
 
 /** Go treats a folder named `vendor` specially, and allows only some characters in an import path. */
