@@ -10,5 +10,5 @@ test("the guest's packets are suspected only if they are larger than its inputs"
   expect(describeSending(40)).toBe(
     'During these requests, the guest received 100 bytes of input and sent 40 bytes in packets.',
   );
-  expect(describeSending(4000)).toContain("check that the log doesn't contain them");
+  expect(describeSending(4000)).toContain("the log doesn't need them");
 });
