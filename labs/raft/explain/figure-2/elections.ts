@@ -43,7 +43,8 @@ export function leads(model: Model, server: Server, term: number, at: Stamp): Le
       voters === undefined
         ? say('never campaigned', { node, term, reply })
         : say('too few votes', { node, term, voters: [...voters], count: model.servers.size, reply });
-    return void model.report({ title: 'leader without a majority', at, sentence, events });
+    model.report({ title: 'leader without a majority', at, sentence, events });
+    return undefined;
   }
   castVote(model, server, term, node, at);
   const peers = [...model.servers.keys()].filter((id) => id !== node);

@@ -44,7 +44,6 @@ export function observationsOf<Seen extends { readonly kind: string }, Kind exte
 }
 
 /** Returns the violation's lead if it's of this kind. */
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the kind stands for the type
 export function leadOf<L extends Lead>(
   { violation }: Pick<FailedRun, 'violation'>,
   kind: L['kind'],
