@@ -97,8 +97,9 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const list = join(lab.folder, 'mutants.json');
   const groups = readList(list);
   const survivors = options.again === undefined ? undefined : readSurvivors(options.again);
+  checkNames(sources, options);
   const all = await findMutants(sources);
-  const chosen = choose(all, sources, options, survivors);
+  const chosen = choose(all, options, survivors);
   const layers = await new ReferenceShelf(engine, labs).layersOf(lab);
   const below = Object.fromEntries(Object.entries(layers).map(([id, { bundle }]) => [id, bundle]));
   const inParts = chooseTests(lab, options.part === undefined ? {} : { part: options.part });
@@ -158,13 +159,7 @@ function readList(file: string): readonly ExplainedGroup[] {
   }
 }
 
-function choose(
-  all: readonly Mutant[],
-  sources: ReferenceSources,
-  options: MutantsOptions,
-  survivors: ReadonlySet<string> | undefined,
-): readonly Mutant[] {
-  const { file: files, operator: operators, sample: size } = options;
+function checkNames(sources: ReferenceSources, { file: files, operator: operators }: MutantsOptions): void {
   const unknownFile = files?.find((file) => !sources.files.has(file));
   if (unknownFile !== undefined) {
     throw new UsageError(
@@ -177,6 +172,13 @@ function choose(
       `There is no operator "${unknownOperator}". ${suggest(unknownOperator, OPERATOR_NAMES)}`,
     );
   }
+}
+
+function choose(
+  all: readonly Mutant[],
+  { file: files, operator: operators, sample: size }: MutantsOptions,
+  survivors: ReadonlySet<string> | undefined,
+): readonly Mutant[] {
   const own = all.filter(
     (mutant) =>
       (files?.includes(mutant.file) ?? true) &&
