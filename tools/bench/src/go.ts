@@ -1,5 +1,5 @@
 /**
- * `nx run bench:go FOLDER` compares parts A to D, with one seed and one job, with `go test` on the same solution.
+ * `nx run bench:go FOLDER` compares parts A to D, with one seed, with `go test` on the same solution.
  * FOLDER is a repository of MIT's labs that passes both. The commands run on a copy, and each is compiled beforehand.
  */
 import { appendFileSync, cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -19,9 +19,7 @@ const quoted = (...parts: readonly string[]): string =>
   parts.map((part) => `'${part.replaceAll("'", `'\\''`)}'`).join(' ');
 const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test', 'raft'];
 const lockstep = (...args: readonly string[]): Promise<Cost> =>
-  timed(
-    `cd ${quoted(folder)} && ${quoted(...command, '--impl', 'src', '--seeds', '1', '--jobs', '1', ...args)}`,
-  );
+  timed(`cd ${quoted(folder)} && ${quoted(...command, '--impl', 'src', '--seeds', '1', ...args)}`);
 const shown = ({ wall, cpu }: Cost): string => `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time)`;
 
 /** Bash's `time` misses the processes in the sandbox, so we read their CPU time while they run. */
@@ -41,6 +39,8 @@ try {
   appendFileSync(join(raft, 'raft.go'), `\nvar savedAt = ${Date.now()}\n`);
   const first = await lockstep('--test', 'raft/A/initial-election');
   print(`from a saved file to the first result: ${first.wall.toFixed(1)} s`);
+  const alone = await withSandbox(() => lockstep('--part', 'A,B,C,D', '--jobs', '1'));
+  print(`parts A to D with one job: ${shown(alone)}`);
   const ours = await withSandbox(() => lockstep('--part', 'A,B,C,D'));
   print(`parts A to D: ${shown(ours)}`);
   await timed(`cd ${quoted(raft)} && CGO_ENABLED=0 go test -vet=off -c -o tests`);
