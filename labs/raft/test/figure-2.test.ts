@@ -136,6 +136,18 @@ describe('the check against Figure 2', () => {
       'a follower that catches up',
       replicated().append('ac', 1, [2, 1], [], no).append('ac', 1, [0, 0], [1, 1]),
     ],
+    [
+      'a leaderCommit that names the first uncommitted index',
+      elected()
+        .append('ab', 1, [0, 0], [1, 1], { commit: 1 })
+        .append('ac', 1, [2, 1], [1], { ...no, commit: 3 }),
+    ],
+    [
+      'a hasty election long ago',
+      replicated()
+        .vote('bc', 2, [2, 1])
+        .repeat((run) => run.wait(200).append('ba', 2, [2, 1], []).append('bc', 2, [0, 0], [1, 1])),
+    ],
     ['a repeated vote after the log has grown', replicated().vote('ab', 1)],
     ['a step that did no harm', replicated().append('ac', 1, [2, 1], []).append('ac', 1, [0, 0], [1, 1])],
     ['a run with an unknown message', elected().call('ab', 'step', { term: 1 }, { term: 1 }).vote('cb', 1)],

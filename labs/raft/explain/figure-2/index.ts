@@ -46,6 +46,7 @@ class Check {
 
   /** Returns false if we can't follow the run beyond this fact. */
   follow(fact: Fact<RaftSeen>): boolean {
+    this.model.nowMs = fact.atMs;
     const server = this.model.servers.get(fact.node);
     if (server === undefined) return fact.kind !== 'gap';
     if (fact.kind === 'sent') return this.#sent(server, fact);

@@ -38,8 +38,9 @@ export function replicates(model: Model, server: Server, led: Leadership, reques
     const isOver = (): boolean => (model.servers.get(at.to)?.accepted?.call.atMs ?? 0) > at.atMs;
     model.report({ title: 'request differs from the log', at, sentence, ...(wrong === prev && { isOver }) });
   }
-  led.announced = Math.max(led.announced, commit - model.origin);
-  commits(model, server, led, commit, at);
+  model.commitOrigin ??= commit;
+  led.announced = Math.max(led.announced, commit - model.commitOrigin);
+  commits(model, server, led, commit - Math.max(model.commitOrigin, 0), at);
 }
 
 /** Counts a follower's reply, and works out what the leader may commit. */

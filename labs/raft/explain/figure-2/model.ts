@@ -128,6 +128,10 @@ export class Model {
   knowsLogs = true;
   /** The index that stands for an empty log in messages: 0, or -1. */
   origin = 0;
+  /** The `leaderCommit` that stands for no committed entry. Some solutions send the first uncommitted index. */
+  commitOrigin: number | undefined;
+  /** The time of the latest fact. */
+  nowMs = 0;
   isStopped = false;
   readonly #breaches = new Map<string, Breach>();
 
