@@ -163,8 +163,6 @@ export class Child {
       if (!this.#hasOutput && killed === undefined) recheckSandbox();
       return { exitCode, signal, errorText: errorText(), ...(killed === undefined ? {} : { killed }) };
     } finally {
-      // Kill any processes that the child left in its group.
-      killGroup(this.#process);
       alive.delete(this.#process);
     }
   }
@@ -237,6 +235,8 @@ type Status = readonly [exitCode: number | null, signal: string | null];
 function ended(child: ChildProcess): Promise<Status> {
   return new Promise((resolve, reject) => {
     child.on('error', reject);
+    // A process that the child left in its group would keep the pipes open. bwrap leaves one if it's killed early.
+    child.on('exit', () => killGroup(child));
     child.on('close', (exitCode, signal) => resolve([exitCode, signal]));
   });
 }

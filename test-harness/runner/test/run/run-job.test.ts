@@ -183,10 +183,7 @@ describe('a run that kills its child', () => {
       child.once('spawn', () => {
         // The bundler's process doesn't execute any runs.
         const isRunChild = child.spawnargs.some((arg) => arg.startsWith('--max-old-space-size'));
-        if (!isRunChild || ++started > 1) return;
-        child.kill('SIGKILL');
-        // A sandbox that has only just forked can leave its program running. That program must not answer.
-        for (const pipe of child.stdio) pipe?.destroy();
+        if (isRunChild && ++started === 1) child.kill('SIGKILL');
       });
     };
     subscribe('child_process', killFirst);
