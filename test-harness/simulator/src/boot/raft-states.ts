@@ -33,6 +33,7 @@ export class RaftStates {
   readonly #show: NonNullable<BootContext['show']>;
   readonly #describe: (command: unknown) => string;
   #known = '';
+  #votedFor: string | undefined;
   #leaseReads = 0;
   #log: ShownLog = { first: 0, entries: [] };
 
@@ -70,7 +71,10 @@ export class RaftStates {
     );
     this.#show('raft/term', currentTerm);
     const vote = votedFor === undefined ? undefined : { candidate: votedFor, term: currentTerm };
-    const news = vote === undefined ? say('votes for none', {}) : say('votes', vote);
+    // The same candidate in a later term may be a new vote, or an old one that was never cleared.
+    const id = votedFor === this.#votedFor ? 'has a vote' : 'votes';
+    const news = vote === undefined ? say('votes for none', {}) : say(id, vote);
+    this.#votedFor = votedFor;
     this.#show(
       'raft/vote',
       vote === undefined ? undefined : say('vote', vote),

@@ -85,6 +85,7 @@ const ENGLISH = {
   'not leader': 'not leader',
   vote: '{candidate} in term {term}',
   votes: 'votes for {candidate} in term {term}',
+  'has a vote': 'enters term {term} with a vote for {candidate}',
   'votes for none': "hasn't voted",
   commits: 'commits index {index}',
   'commits of another term': 'commits index {index}, an entry from term {term}',

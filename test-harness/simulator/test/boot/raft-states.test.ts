@@ -1,10 +1,30 @@
-import type { Raft } from '@lockstep/api';
+import type { Raft, RaftInspection } from '@lockstep/api';
 import { describe, expect, test } from 'vitest';
 import { RaftStates } from '../../src/boot/raft-states.ts';
 
 interface Entry {
   readonly term: number;
   readonly command: unknown;
+}
+
+function follower(state: Partial<RaftInspection>): Raft {
+  return {
+    start: () => undefined,
+    snapshot: () => undefined,
+    status: () => ({ term: 2, isLeader: false }),
+    inspect: () => ({
+      role: 'follower',
+      currentTerm: 2,
+      votedFor: undefined,
+      commitIndex: 0,
+      lastApplied: 0,
+      lastIncludedIndex: 0,
+      lastIncludedTerm: 0,
+      lastIndex: 0,
+      entry: () => undefined,
+      ...state,
+    }),
+  };
 }
 
 /** Returns a function that looks at a follower with this log, and returns the changes to the shown entries. */
@@ -16,25 +36,11 @@ function watcher(): (log: readonly Entry[], lastIncludedIndex?: number) => strin
       shown.push(`${name}: ${String(news ?? (value === undefined ? 'gone' : 'there'))}`);
   });
   return (log, lastIncludedIndex = 0) => {
-    const raft: Raft = {
-      start: () => undefined,
-      snapshot: () => undefined,
-      status: () => ({ term: 2, isLeader: false }),
-      inspect: () => ({
-        role: 'follower',
-        currentTerm: 2,
-        votedFor: undefined,
-        commitIndex,
-        lastApplied: 0,
-        lastIncludedIndex,
-        lastIncludedTerm: 0,
-        lastIndex: log.length,
-        entry: (index) => log[index - 1],
-      }),
-    };
     shown = [];
     commitIndex++;
-    states.look(raft);
+    states.look(
+      follower({ commitIndex, lastIncludedIndex, lastIndex: log.length, entry: (index) => log[index - 1] }),
+    );
     return shown;
   };
 }
@@ -84,4 +90,18 @@ test("without inspect(), a server that doesn't lead isn't called a follower: it 
     status: () => ({ term: 2, isLeader: false }),
   });
   expect(String(shown.get('raft/role'))).toBe('not leader');
+});
+
+test("a vote that may be left over from the previous term isn't shown as a new vote", () => {
+  const shown: string[] = [];
+  const states = new RaftStates((name, _, news) => {
+    if (name === 'raft/vote' && news !== undefined) shown.push(String(news));
+  });
+  for (const [term, votedFor] of [undefined, 'n2', 'n2', 'n3'].entries())
+    states.look(follower({ currentTerm: term + 2, votedFor }));
+  expect(shown).toEqual([
+    'votes for n2 in term 3',
+    'enters term 4 with a vote for n2',
+    'votes for n3 in term 5',
+  ]);
 });

@@ -82,6 +82,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   follower: '跟随者',
   vote: '{candidate}（任期 {term}）',
   votes: '在任期 {term} 投票给 {candidate}',
+  'has a vote': '进入任期 {term}，记录的投票对象是 {candidate}',
   'votes for none': '尚未投票',
   commits: '提交索引 {index}',
   'commits of another term': '提交索引 {index}（该条目来自任期 {term}）',
