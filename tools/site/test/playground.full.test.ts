@@ -67,11 +67,18 @@ testInBoth(
     await tab.page.keyboard.press(' ');
     await tab.until(`${SLIDER}.valueAsNumber > 3200`);
     await tab.page.select('[aria-label=Speed]', '100');
-    const [virtualMs, realMs] = await tab.read<[number, number]>(`new Promise((done) => {
-    const [from, began] = [${SLIDER}.valueAsNumber, performance.now()];
-    setTimeout(() => done([${SLIDER}.valueAsNumber - from, performance.now() - began]), 1000);
+    // The test supplies the frames' times: ten frames of 200 ms, after a few in which the page catches up.
+    const virtualMs = await tab.read<number>(`new Promise((done) => {
+    const request = requestAnimationFrame;
+    let [frames, from] = [0, 0];
+    window.requestAnimationFrame = (draw) => request(() => draw(1e9 + 200 * Math.min(Math.max(frames - 10, 0), 10)));
+    request(function count() {
+      if (++frames === 10) from = ${SLIDER}.valueAsNumber;
+      if (frames === 30) done(${SLIDER}.valueAsNumber - from);
+      else request(count);
+    });
   })`);
-    expect(virtualMs).toBeLessThan(realMs / 50);
+    expect(virtualMs).toBeCloseTo(20, 0);
   },
 );
 
