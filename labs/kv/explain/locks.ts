@@ -7,7 +7,7 @@ import { say } from './words.ts';
 /** Enough steps for an acquire, a wrong release and another acquire. */
 const LISTED = 7;
 
-/** Lists the last steps of a lock that has two holders, or that nobody can get. */
+/** Lists the last steps of a lock that has two holders, or that no client can get. */
 export function explainLock({ operations }: StoreRun, { facts, violation }: FailedRun<KvSeen>): Finding[] {
   const changes = facts.filter((one): one is Observed<Locked> => one.kind === 'seen' && 'lock' in one.seen);
   const poll =

@@ -18,7 +18,7 @@ export interface LogStall extends Stall {
 export interface LostEntry extends LostValue {
   /** The election of a leader that should have had the entry. */
   readonly election?: Occurrence;
-  /** True if the entry may have been applied before it was committed. Then nobody was obliged to keep it. */
+  /** True if the entry may have been applied before it was committed. Then no server had to keep it. */
   readonly isInDoubt: boolean;
 }
 

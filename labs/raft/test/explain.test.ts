@@ -111,7 +111,7 @@ describe('a cluster without a leader', () => {
     expect(explain(STALL, ...steps)).not.toContain('no leader');
   });
 
-  it('is told apart from one whose leaders keep stepping down', () => {
+  it('gets another report if its leaders keep stepping down', () => {
     const reigns = [3, 4, 5].flatMap((term) => [
       status('n1', term * 1_000, term, true),
       status('n1', term * 1_000 + 20, term),

@@ -79,7 +79,7 @@ export function checkReply(
   }
   const isBehind = progress.match < led.last.index;
   const key = [prev.index, reply.isYes, progress.match, isBehind].join();
-  // Another request may be the one that makes progress, even if its reply is lost.
+  // Another request may make progress, even if its reply is lost.
   const isAlone =
     ((reply.isYes ? progress.offeredMs : progress.variedMs) ?? 0) <= (progress.repeated?.at.atMs ?? 0);
   if (progress.repeated?.key !== key || !isAlone) progress.repeated = { key, at, count: 0 };

@@ -3,7 +3,7 @@ import { fit, LineIndex, visibleText, wrap, type Action, type Failure } from '@l
 import { rowColumns, said, type Io } from './io.ts';
 
 const MAX_CALLERS = 3;
-/** Nobody would read a longer list, so we leave it to the page. */
+/** A longer list is hard to read, so we leave it to the page. */
 const MAX_RANGES = 30;
 const MAX_GAP = 10;
 

@@ -3,7 +3,7 @@ import type { Verdict } from '@lockstep/simulator/suite';
 
 /* What the playground asks of the simulator, and what it gets back. All times are virtual, in ms. */
 
-/** How long every message travels. A real network is faster, but then nobody could see a message. */
+/** How long every message travels. A real network is faster, but its messages would be too quick to see. */
 export const LATENCY_MS = 40;
 
 /** Something that the player does. */

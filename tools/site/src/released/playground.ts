@@ -6,7 +6,7 @@ import type { RaftSeen } from '@lockstep/lab-raft/seen';
 import type { Implementation, Judge, Lab, RunOptions, RunResult } from '@lockstep/simulator/suite';
 import type { Code } from '../formats.ts';
 
-/* The exports of the first playground, which moved in whole steps. The site no longer uses them. */
+/* The exports of the first playground, which moved in whole steps. They stay for code that imports them. */
 
 /** The methods of that playground's worker. */
 export interface PlaygroundWorker {

@@ -71,7 +71,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
 }
 
 /**
- * Returns the step to show first: the one that decided the failure, or else the violation. If the violation was only
+ * Returns the step to show first: the failure's deciding step, or else the violation. If the violation was only
  * detected at the end, it's the step before.
  */
 function beginning(run: Run, path: readonly number[]): number {

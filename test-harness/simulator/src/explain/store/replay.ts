@@ -127,7 +127,7 @@ function successors(state: State, write: Operation, copy: Stamp, isSharded: bool
   return isLast || (!isSharded && next.result === output) ? [next] : [next, state];
 }
 
-/** Returns a state and its predecessors, back to the one that was current at a time. */
+/** Returns a state and its predecessors, back to the state at `sinceMs`. */
 export function statesSince(state: State, sinceMs: number): State[] {
   const states = [state];
   for (let one = state; one.atMs >= sinceMs && one.previous !== undefined; one = one.previous)
