@@ -42,7 +42,6 @@ export default defineLab<Driver, Cluster, ShardSeen>({
   reference: '../../libs/shardkv/src/index.ts',
   libraries: { '@lockstep/rsm': '../../libs/rsm/src/index.ts' },
   layers: ['raft'],
-  traceHints: { sharding: { field: 'shard', reassigned: 'shardkv/configuration' } },
   place: 5,
   firstSteps,
   parts: [partA, partB, partC, partD, partE],

@@ -9,8 +9,8 @@ import {
   listNodes,
   methodOf,
   movesOf,
-  outline,
   paragraph,
+  quote,
 } from '@lockstep/test-harness/explain';
 import type { Amount, Explainer, FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
@@ -52,7 +52,7 @@ function wrongCopies(run: FailedRun): Finding[] {
     const drop = scarce && movesOf(run, text).findLast(({ isDrop }) => isDrop);
     return paragraph(
       [
-        say('copies', { value: outline(text), key: outline(key), copies, nodes }),
+        say('copies', { value: quote(text), key: quote(key), copies, nodes }),
         drop && describeMove(drop, text),
       ],
       [drop],

@@ -4,6 +4,7 @@ import {
   contains,
   deliveriesOf,
   describeCalls,
+  describeHolders,
   describeMove,
   describeWrite,
   detailOf,
@@ -13,8 +14,8 @@ import {
   leadOf,
   methodOf,
   movesOf,
-  outline,
   paragraph,
+  quote,
   restartOf,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Move, Wrote } from '@lockstep/test-harness/explain';
@@ -69,7 +70,7 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
     restartOf(run, one, moves.findLast((move) => move.node === one)?.atMs),
   );
   yield* paragraph([
-    say(nodes.length === 0 ? 'on no disk' : 'on disks', { value, nodes }),
+    describeHolders(moves, value),
     restarted.length > 0 &&
       (restarted.includes(node) || deliveriesOf(run, value, node).length === 0) &&
       say('restarted since', { nodes: restarted }),
@@ -168,19 +169,16 @@ function describeEntry({ disks }: FailedRun, node: NodeId, key: string): Sentenc
   const content = disks.get(node)?.get(key);
   return content === undefined
     ? []
-    : [say('entry', { node, key: outline(key), content: detailOf(content, ENTRY_CHARACTERS) })];
+    : [say('entry', { node, key: quote(key), content: detailOf(content, ENTRY_CHARACTERS) })];
 }
 
 function describeChange(write: Wrote, key: string): Sentence {
   const content = contentOf(write, key);
   if (write.lostMs !== undefined) return describeWrite(write);
-  const values = {
-    node: write.node,
-    at: formatMs(write.atMs),
-    key: outline(key),
-    content: detailOf(content, ENTRY_CHARACTERS),
-  };
-  return say(content === undefined ? 'deleted' : 'set', values);
+  const values = { node: write.node, at: formatMs(write.atMs), key: quote(key) };
+  return content === undefined
+    ? say('deleted', values)
+    : say('set', { ...values, content: detailOf(content, ENTRY_CHARACTERS) });
 }
 
 function writesTo(run: FailedRun, { node, key }: Move): Wrote[] {

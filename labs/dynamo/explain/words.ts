@@ -4,8 +4,6 @@ import { sentences } from '@lockstep/sentences';
 export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
   'confirmed early':
     'When the write of {value} was confirmed at {at}, it was on {count} of the disks, but the quorum is {quorum}.',
-  'on disks': '{value} is now on disk on {nodes, }.',
-  'on no disk': '{value} is no longer on any disk.',
   'restarted since': '{nodes, } restarted after storing it.',
   restarted: '{node} restarted at {at}.',
   'received, not stored':

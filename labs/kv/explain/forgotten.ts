@@ -23,20 +23,16 @@ export function explainForgotten(store: StoreRun): Finding[] {
   );
   const sinceMs = previous?.returned?.atMs ?? 0;
   const parts = [say('got no outcome', { operation: nameOf(write), at: formatMs(write.called.atMs) })];
-  if (own.slice(own.indexOf(write) + 1).some(({ output }) => output !== undefined))
-    parts.push(say('later write returned', {}));
-  else if (previous === undefined) parts.push(say('no earlier write', {}));
-  else if (previous.output === undefined) parts.push(say('no outcome before', { at: formatMs(sinceMs) }));
-  else {
+  const { maxClerks }: KvSettings = store.run.settings;
+  if (previous?.output !== undefined) {
     const [count, total] = [previous, own[0] ?? previous].map(({ called }) =>
       countOthers(store, write.clerk, called.atMs, Infinity),
     );
     parts.push(say('others since', { at: formatMs(sinceMs), count: count ?? 0, total: total ?? 0 }));
-    const { maxClerks }: KvSettings = store.run.settings;
     if (maxClerks !== undefined) parts.push(say('who is remembered', { maxClerks }));
   }
   const answer = store.answerAt(write.returned);
-  if (answer === undefined) return paragraph([...parts, say('clerk gave up', {})]);
+  if (answer === undefined) return paragraph(parts);
   const restored = restoresOf(store, answer)
     .filter(({ atMs }) => atMs > sinceMs)
     .slice(-1);

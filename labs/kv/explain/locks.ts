@@ -1,4 +1,4 @@
-import { hasString, keysOf, nameOf, outline, paragraph } from '@lockstep/test-harness/explain';
+import { hasString, keysOf, nameOf, paragraph, quote } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Observed, Operation, StoreRun } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { KvSeen, Locked } from '../src/seen.ts';
@@ -23,7 +23,7 @@ export function explainLock({ operations }: StoreRun, { facts, violation }: Fail
   );
   if (changes.length + doubts.length === 0) return [];
   const holders = changes.filter(({ seen }) => seen.lock === lock);
-  const read = outline(poll?.output);
+  const read = quote(poll?.output);
   // Most rejections are those of clients that go on waiting.
   const matters = ({ input, output, returned }: Operation): boolean =>
     output !== false ||
@@ -51,7 +51,7 @@ export function explainLock({ operations }: StoreRun, { facts, violation }: Fail
   const state = poll === undefined ? [] : [say('last poll', { operation: nameOf(poll), read })];
   return parts.length === 0
     ? []
-    : paragraph([say('lock steps', { lock: outline(lock), parts }), ...state], last);
+    : paragraph([say('lock steps', { lock: quote(lock), parts }), ...state], last);
 }
 
 function describeWrite(write: Operation): Sentence {

@@ -3,15 +3,11 @@ import { sentences } from '@lockstep/sentences';
 /** The sentences of this lab's explainers. */
 export const KV_EXPLAIN = sentences('kv-explain', {
   'got no outcome': '{operation}, called at {at}, threw OutcomeUnknown.',
-  'later write returned': 'A later write from the same clerk had already returned.',
-  'no earlier write': "That clerk hadn't finished any write before.",
-  'no outcome before': 'Its previous write had thrown the same error, at {at}.',
   'others since': [
     'Its previous write had returned at {at}. Other clerks that wrote since that write: {count}. Since its ',
     'first write: {total}.',
   ],
   'who is remembered': 'The servers must remember the {maxClerks} clerks that wrote most recently.',
-  'clerk gave up': "The clerk wasn't handling a reply when it threw.",
   evictable: [
     '{count} other clerks wrote between those copies. With maxClerks = {maxClerks}, the servers were allowed ',
     'to forget {clerk}, but not to execute its write again.',

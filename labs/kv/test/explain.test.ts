@@ -145,6 +145,20 @@ describe('the replay', () => {
     expect(story.explain()).toContain('n2 had applied the log only up to index 0');
   });
 
+  it('says that a later leader reused the index of an acknowledged write', () => {
+    const story = new Story();
+    const [other, write] = [story.call(append('<a>'), 'n2'), story.call(append('<b>'))];
+    story.add('n1', {
+      kind: 'seen',
+      atMs: story.facts.length - 1,
+      seen: { kind: 'started', index: 1, term: 1 },
+    });
+    story.see('n2', { kind: 'started', index: 1, term: 2 });
+    other.log();
+    write.end(1);
+    expect(story.explain()).toMatch(/a later leader reused that index.*"<a>"/);
+  });
+
   it("claims nothing about a log that it can't read", () => {
     const story = new Story();
     const write = story.call(append('<a>'));

@@ -211,10 +211,7 @@ const ENGLISH = {
   ],
   'must fail':
     'If the application throws in {limit} attempts at one task, the job must fail, however long that takes.',
-  'map repeats': [
-    ' Map tasks keep starting over. The coordinator may be cancelling slow attempts, or acting ',
-    'on old requests. Or a worker may send too few heartbeats while it runs a task.',
-  ],
+  'map repeats': ' Map tasks keep starting over.',
   'workers keep dropping': [
     " Map tasks keep starting over. The coordinator's count of live workers dropped {count} times, ",
     'although no worker restarted. {check}',

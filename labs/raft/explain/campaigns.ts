@@ -7,11 +7,10 @@ import {
   listNodes,
   methodOf,
   quote,
-  restartOf,
   roleAt,
   rolesOf,
-  type Sent,
 } from '@lockstep/test-harness/explain';
+import type { Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
@@ -48,10 +47,4 @@ export function describeRound(calls: readonly [Sent, ...Sent[]], untilMs: number
   if (replies.length > 0) return say('round', { ...values, replies });
   const late = calls.find(({ returned }) => returned?.isInTime === false);
   return late === undefined ? say('round without replies', values) : describeCall(late);
-}
-
-/** Counts the elections that a server has won since it booted. */
-export function timesLed(run: LogRun, node: NodeId): number {
-  const bootMs = restartOf(run, node)?.atMs ?? 0;
-  return (rolesOf(run).get(node) ?? []).filter(({ isLeader, atMs }) => isLeader && atMs >= bootMs).length;
 }

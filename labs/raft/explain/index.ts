@@ -1,12 +1,5 @@
-import {
-  describeMessage,
-  factsOf,
-  messageAt,
-  paragraph,
-  stalledCalls,
-  type Explainer,
-  type Finding,
-} from '@lockstep/test-harness/explain';
+import { describeMessage, factsOf, messageAt, paragraph, stalledCalls } from '@lockstep/test-harness/explain';
+import type { Explainer, Finding } from '@lockstep/test-harness/explain';
 import type { RaftSeen } from '../src/seen.ts';
 import { figure2 } from './figure-2/index.ts';
 import { laggard } from './laggard.ts';
@@ -15,10 +8,9 @@ import type { LogRun } from './leads.ts';
 import { lostEntry } from './lost-entry.ts';
 import { describeRestart, failedRecovery } from './restarts.ts';
 import { rivals } from './rivals.ts';
-import { senders } from './senders.ts';
 import { serialCalls } from './serial-calls.ts';
 import { staleRead } from './stale-read.ts';
-import { trigger } from './trigger.ts';
+import { lastSnapshot, trigger } from './trigger.ts';
 
 export { readRequest } from './figure-2/messages.ts';
 
@@ -32,11 +24,12 @@ function fromContract(run: LogRun): Finding[] {
   const leaders = leaderless(run);
   // Without a leader, it's no surprise that a server is behind.
   if (leaders.length > 0) return leaders;
-  const found = [laggard, lostEntry, rivals, needlessElection, staleRead, senders].flatMap((explainer) =>
+  const found = [laggard, lostEntry, rivals, needlessElection, staleRead].flatMap((explainer) =>
     explainer(run),
   );
   return [
     ...(found.length > 0 ? found : [...trigger(run), ...stalledCalls(run)]),
+    ...lastSnapshot(run),
     ...failedRecovery(run, found.length === 0),
   ];
 }

@@ -5,22 +5,19 @@ import {
   describeCall,
   describeCalls,
   describeMessage,
-  describeMove,
-  messageAt,
-  outagesOf,
   factsOf,
   fieldsOf,
   holdersAt,
-  IN_FLIGHT_MS,
   kindsOfCalls,
-} from '@lockstep/test-harness/explain';
-import {
+  leaderAt,
   leadOf,
+  messageAt,
   movesOf,
   observationsOf,
+  outagesOf,
   paragraph,
   restartOf,
-  roleAt,
+  settledCalls,
   withMajority,
 } from '@lockstep/test-harness/explain';
 import type { Finding, Observed, Sent } from '@lockstep/test-harness/explain';
@@ -46,10 +43,7 @@ export function laggard(run: LogRun): Finding[] {
   const { behind, sinceMs = 0 } = leadOf<LogStall>(run, 'stall') ?? {};
   if (behind === undefined) return [];
   const { node, index, command } = behind;
-  const [leader] = withMajority(run, run.servers)
-    .flatMap((server) => roleAt(run, server) ?? [])
-    .filter(({ isLeader }) => isLeader)
-    .sort((a, b) => b.term - a.term);
+  const leader = leaderAt(run, withMajority(run, run.servers));
   const involved = [...new Set([node, leader?.node ?? node])];
   const states = involved.flatMap((server) => statesOf(run, server).slice(-1)).map(describeState);
   const [stuck] = involved.flatMap((server) => unapplied(run, server));
@@ -58,8 +52,7 @@ export function laggard(run: LogRun): Finding[] {
   const { lastIndex = Infinity } = statesOf(run, node).at(-1)?.seen ?? {};
   const values = { node, leader: leader?.node ?? '', index: snapshot?.seen.index ?? 0 };
   const isCompacted = values.index > lastIndex && leader?.node !== node;
-  if (isCompacted || (states.length === 0 && values.index >= index))
-    states.push(say(isCompacted ? 'needs the snapshot' : 'has a snapshot', values));
+  if (isCompacted) states.push(say('needs the snapshot', values));
   const findings = [
     ...paragraph([...states, describeAbsence(run, involved, sinceMs)]),
     ...(command === undefined || isCompacted ? [] : followEntry(run, node, index, command)),
@@ -119,10 +112,7 @@ function describeAbsence(run: LogRun, nodes: readonly NodeId[], sinceMs: number)
 }
 
 function followEntry(run: LogRun, node: NodeId, index: number, command: string): Finding[] {
-  const moves = movesOf(run, command);
-  const drop = moves.findLast((move) => move.node === node);
-  if (drop?.isDrop === true) return paragraph([describeMove(drop, say('entry', { index }))], [drop]);
-  const nodes = holdersAt(moves);
+  const nodes = holdersAt(movesOf(run, command));
   if (nodes.includes(node)) return paragraph([say('on disks', { index, nodes })]);
   const delivery = deliveriesOf(run, command, node).at(-1);
   // If no message shows the command, the code may use an encoding of its own.
@@ -144,9 +134,7 @@ function describeLink(run: LogRun, sent: readonly Sent[], sinceMs: number): Find
   const isLate = ({ atMs }: Sent): boolean => 2 * atMs >= sinceMs + run.endMs;
   if (!isLate(last))
     return paragraph([describeCall(last), say('nothing since', { node: last.node, to: last.to })]);
-  const settled = sent.filter(
-    ({ atMs, reply }) => atMs >= sinceMs && (reply !== undefined || atMs < run.endMs - IN_FLIGHT_MS),
-  );
+  const settled = settledCalls(sent, sinceMs, run.endMs);
   const arrived = settled.filter(({ received }) => received !== undefined);
   const kinds = kindsOfCalls(arrived.some(isLate) ? arrived : settled)
     .filter((calls) => calls.some(isLate))

@@ -1,7 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import {
-  connectedSince,
   describeCall,
   describeMessage,
   factsOf,
@@ -9,10 +8,14 @@ import {
   IN_FLIGHT_MS,
   leadOf,
   messageAt,
-  outagesOf,
   methodOf,
+  observationsOf,
+  outagesOf,
+  paragraph,
+  roleAt,
+  rolesOf,
+  withMajority,
 } from '@lockstep/test-harness/explain';
-import { observationsOf, paragraph, roleAt, rolesOf, withMajority } from '@lockstep/test-harness/explain';
 import type { Finding, Role, Sent, Stall } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { describeRound } from './campaigns.ts';
@@ -54,12 +57,11 @@ export function leaderless(run: LogRun): Finding[] {
     ({ won, end }) => end !== undefined && won.atMs >= Math.max(fromMs, stall.sinceMs),
   );
   const { won, end } = ended.at(-1) ?? {};
-  if (ended.length < MIN_REPEATS || won === undefined || end === undefined)
-    return describeOldLeader(run, nodes);
+  if (ended.length < MIN_REPEATS || won === undefined || end === undefined) return [];
   const values = { count: ended.length, node: end.node, term: won.term, time: formatMs(end.atMs - won.atMs) };
   const message = messageAt(run, end.node, end.atMs);
-  const [rival] = [...rolesOf(run).values()]
-    .flat()
+  const [rival] = nodes
+    .flatMap((node) => rolesOf(run).get(node) ?? [])
     .filter(({ term }) => term > won.term)
     .sort((a, b) => a.atMs - b.atMs);
   const why = message === undefined ? say('no message', values) : describeMessage(message);
@@ -117,7 +119,7 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
     say(values.first === values.last ? 'same term' : 'terms rose', values),
     silent.length > 0 && say('never ran', { nodes: silent }),
     lastMs < run.endMs - ELECTIONS_MS && say('gave up', { at: formatMs(lastMs) }),
-    describeCutOffLeader(run, nodes) ?? describeTiming(run, calls),
+    describeSplitVotes(run, calls),
   ];
   // The candidates that have committed most come first, because the others may be rightly rejected.
   const logs = new Map(observationsOf(run, 'inspected').map(({ node, seen }) => [node, seen.commitIndex]));
@@ -144,61 +146,12 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
   ];
 }
 
-/** Reports a leader without a majority that keeps some of the majority in its term. */
-function describeCutOffLeader(run: LogRun, majority: readonly NodeId[]): Sentence | undefined {
-  for (const { node, term, isLeader } of run.servers.flatMap((server) => roleAt(run, server) ?? [])) {
-    const nodes = majority.filter(
-      (one) => roleAt(run, one)?.term === term && connectedSince(run, [node, one]) < Infinity,
-    );
-    if (isLeader && nodes.length > 0) return say('cut-off leader', { node, term, nodes });
-  }
-  return undefined;
-}
-
-/** Reports elections that can't succeed, because they keep colliding or end before any reply arrives. */
-function describeTiming(run: LogRun, calls: readonly Sent[]): Sentence | undefined {
-  const termOf = ({ node, atMs }: Pick<Sent, 'node' | 'atMs'>): number | undefined =>
-    roleAt(run, node, atMs)?.term;
-  const terms = groupBy(calls, termOf);
-  if (terms.length < MIN_REPEATS) return undefined;
-  const replies = calls.flatMap(({ returned }) => returned ?? []);
-  const late = replies.filter(
-    (reply) => termOf({ ...reply, atMs: reply.atMs - 0.001 }) !== termOf(reply.call),
-  );
-  const last = late.at(-1);
-  if (last !== undefined && 2 * late.length > replies.length)
-    return say('replies too slow', {
-      count: late.length,
-      all: replies.length,
-      time: formatMs(last.atMs - last.call.atMs),
-    });
-  const split = terms.filter(([first, ...others]) =>
+/** Reports elections that keep colliding. */
+function describeSplitVotes(run: LogRun, calls: readonly Sent[]): Sentence | false {
+  const terms = groupBy(calls, ({ node, atMs }) => roleAt(run, node, atMs)?.term);
+  const { length: count } = terms.filter(([first, ...others]) =>
     others.some(({ node, atMs }) => node !== first.node && atMs - first.atMs < SAME_TIME_MS),
   );
-  return 2 * split.length > terms.length
-    ? say('split votes', { count: split.length, all: terms.length, ms: SAME_TIME_MS })
-    : undefined;
-}
-
-/** Shows the last calls between a leader and a server that has long been in a later term. */
-function describeOldLeader(run: LogRun, nodes: readonly NodeId[]): Finding[] {
-  const roles = nodes.flatMap((node) => roleAt(run, node, run.endMs - IN_FLIGHT_MS) ?? []);
-  const [ahead] = roles.sort((a, b) => b.term - a.term);
-  const leader = roles.findLast((role) => role.isLeader && role === roleAt(run, role.node));
-  if (leader === undefined || ahead === undefined || ahead.term === leader.term) return [];
-  const calls = [
-    [leader, ahead],
-    [ahead, leader],
-  ].flatMap(
-    ([from, to]) =>
-      factsOf(run, 'returned').findLast(({ call }) => call.node === from?.node && call.to === to?.node) ?? [],
-  );
-  const values = {
-    node: leader.node,
-    term: leader.term,
-    other: ahead.node,
-    later: ahead.term,
-    at: formatMs(ahead.atMs),
-  };
-  return paragraph([say('old leader', values), ...calls.map(({ call }) => describeCall(call))], calls);
+  const all = terms.length;
+  return all >= MIN_REPEATS && 2 * count > all && say('split votes', { count, all, ms: SAME_TIME_MS });
 }

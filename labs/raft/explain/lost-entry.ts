@@ -6,27 +6,24 @@ import {
   describeMove,
   fieldsOf,
   groupBy,
-  restartOf,
-  roleAt,
-  messageAt,
-  observationsOf,
   holdersAt,
   leadOf,
   listNodes,
-} from '@lockstep/test-harness/explain';
-import {
   lostValue,
+  messageAt,
   methodOf,
   movesOf,
+  observationsOf,
   paragraph,
-  type Finding,
-  type Move,
+  restartOf,
+  roleAt,
 } from '@lockstep/test-harness/explain';
+import type { Finding, Move } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { campaignOf, describeRound } from './campaigns.ts';
 import type { LogRun, LostEntry } from './leads.ts';
 import { describeRestart, seemsIntact } from './restarts.ts';
-import { describeTerms, trigger } from './trigger.ts';
+import { trigger } from './trigger.ts';
 import { say } from './words.ts';
 
 /** How many phases of an election a report shows, such as `prepare` and `accept`. */
@@ -78,11 +75,8 @@ export function lostEntry(run: LogRun): Finding[] {
 }
 
 function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: string): Finding[] {
-  const {
-    node,
-    atMs,
-    write: { during },
-  } = drop;
+  const { node, atMs } = drop;
+  const { during } = drop.write;
   const storedMs = moves.findLast((move) => move.node === node && !move.isDrop)?.atMs ?? 0;
   const stored = {
     node,
@@ -90,11 +84,7 @@ function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: st
     time: formatMs(atMs - storedMs),
     term: roleAt(run, node, storedMs)?.term ?? 0,
   };
-  const sentences = [
-    describeMove(drop, value),
-    during && describeTerms(run, during),
-    say('stored earlier', stored),
-  ];
+  const sentences = [describeMove(drop, value), say('stored earlier', stored)];
   // A server that drops an entry on a reply is recovering as a new leader, and the earlier phases show why.
   const phases =
     during?.kind === 'returned' ? groupBy(campaignOf(run, node, atMs), methodOf).slice(-MAX_PHASES, -1) : [];

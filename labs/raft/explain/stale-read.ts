@@ -1,4 +1,5 @@
-import { factsOf, leadOf, paragraph, roleAt, rolesOf, type Finding } from '@lockstep/test-harness/explain';
+import { describeDeposed, lastConfirmation, leadOf, paragraph } from '@lockstep/test-harness/explain';
+import type { Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun, StaleRead } from './leads.ts';
 import { say } from './words.ts';
@@ -8,26 +9,9 @@ export function staleRead(run: LogRun): Finding[] {
   const lead = leadOf<StaleRead>(run, 'stale read');
   if (lead === undefined) return [];
   const { node, sinceMs, rule } = lead;
-  const { term = 0 } = roleAt(run, node, sinceMs) ?? {};
-  const [successor] = [...rolesOf(run).values()]
-    .flat()
-    .filter((role) => role.isLeader && role.term > term)
-    .sort((a, b) => a.atMs - b.atMs);
-  // A reply proves only that the server was the leader when it sent the request.
-  const answered = factsOf(run, 'sent').filter(
-    (call) => call.node === node && call.returned?.isInTime === true,
-  );
-  const latest = [...new Map(answered.map(({ to, atMs }) => [to, atMs])).values()].sort((a, b) => b - a);
-  const confirmedMs = latest[Math.floor(run.servers.length / 2) - 1] ?? Infinity;
+  const confirmedMs = lastConfirmation(run, run.servers, { node, atMs: run.endMs })?.call.atMs ?? Infinity;
   return paragraph([
-    successor &&
-      say('deposed', {
-        node,
-        term,
-        other: successor.node,
-        later: successor.term,
-        at: formatMs(successor.atMs),
-      }),
+    ...describeDeposed(run, run.servers, { node, atMs: sinceMs }),
     confirmedMs < sinceMs && say('unconfirmed', { node, time: formatMs(sinceMs - confirmedMs) }),
     rule,
   ]);

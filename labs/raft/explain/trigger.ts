@@ -1,5 +1,4 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/sentences';
 import {
   deliveriesOf,
   describeCall,
@@ -9,17 +8,13 @@ import {
   observationsOf,
   paragraph,
   quote,
-  roleAt,
+  restartOf,
 } from '@lockstep/test-harness/explain';
 import type { Finding, Received, Returned } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
-import { timesLed } from './campaigns.ts';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
-
-/** Virtual times are whole microseconds. */
-const JUST_BEFORE_MS = 0.0005;
 
 /** Shows the message that made a server break a safety rule. If it applied an entry, shows where that came from. */
 export function trigger(run: LogRun): Finding[] {
@@ -31,8 +26,6 @@ export function trigger(run: LogRun): Finding[] {
   const handling = [
     message && describeMessage(message),
     reply && say('its reply', { reply: quote(reply.value) }),
-    message && describeTerms(run, message),
-    ...(isMiscount ? describeCounting(run, message) : []),
   ];
   return [...paragraph(handling), ...(isMiscount ? [] : describeOrigin(run, node, message))];
 }
@@ -60,27 +53,12 @@ function describeOrigin(run: LogRun, node: NodeId, message: Received | Returned 
   );
 }
 
-/** Points out that a message belongs to an earlier term than the server that handles it. */
-export function describeTerms(run: LogRun, { node, atMs, call }: Received | Returned): Sentence | undefined {
-  const [then, now] = [roleAt(run, call.node, call.atMs), roleAt(run, node, atMs - JUST_BEFORE_MS)];
-  if (then === undefined || now === undefined || then.term >= now.term) return undefined;
-  return say('earlier term', { from: call.node, term: then.term, node, later: now.term });
-}
-
-/** Lists the replies that a server may have counted, although they can't add to its majority. */
-function describeCounting(run: LogRun, { node, atMs, call }: Returned): (Sentence | undefined)[] {
-  const replies = factsOf(run, 'returned').filter(
-    (one) => one.node === node && one.isInTime && one.call.method === call.method,
+/** Puts the last snapshot that the failing server restored into the timeline. */
+export function lastSnapshot(run: LogRun): Finding[] {
+  const last = observationsOf(run, 'restored').findLast(
+    ({ node, atMs }) => node === run.violation.node && atMs < run.endMs,
   );
-  const count = replies.length - 1 - replies.findLastIndex((one) => one.call.to !== call.to);
-  const sinceMs = roleAt(run, node, atMs - JUST_BEFORE_MS)?.atMs ?? 0;
-  const old = replies.findLast(
-    (one) => one.atMs >= sinceMs && one.atMs < atMs && describeTerms(run, one) !== undefined,
-  );
-  const times = timesLed(run, node);
-  return [
-    count > 1 && run.servers.length > 3 ? say('same peer', { node, count, from: call.to }) : undefined,
-    old && say('old reply', { node, from: old.call.to, at: formatMs(old.atMs) }),
-    times > 1 ? say('led often', { node, times }) : undefined,
-  ];
+  return last === undefined || run.violation.kind === 'liveness' || restartOf(run, last.node, last.atMs)
+    ? []
+    : [{ events: [last] }];
 }

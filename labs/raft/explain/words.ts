@@ -8,8 +8,6 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'terms rose': 'The term rose from {first} to {last}.',
   'never ran': '{nodes, } sent no request in that time.',
   'gave up': 'None of them has sent a request since {at}.',
-  'replies too slow':
-    '{count} of {all} replies arrived after their candidate had moved to another term. The last one took {time}.',
   'split votes':
     'In {count} of {all} terms, several servers started their elections within {ms} ms of each other.',
   round: 'At {at}, {node} sent {method} {request}: {replies; }.',
@@ -24,11 +22,6 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'waited for another':
     'At {at}, {node} sent {method} to {to} only once its call to {other} had failed, after {time}.',
   'no request ever': '{node} had received no request by then.',
-  'cut-off leader': [
-    "{node} can't reach a majority, but still claims to lead term {term}, and {nodes, } stayed in that term with ",
-    'it.',
-  ],
-  'old leader': '{node} still claims to lead term {term}, although {other} reached term {later} at {at}.',
   'answered both': '{nodes, } gave both winners the same kind of reply.',
   'answered both in one boot':
     '{nodes, } gave both winners the same kind of reply, with no restart in between.',
@@ -36,10 +29,8 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   state: "{node}'s log ends at index {lastIndex}{snapshot}, and its commit index is {commitIndex}.",
   snapshot: ' (with a snapshot up to {index})',
   'needs the snapshot': 'So {node} needs the snapshot that {leader} took at index {index}.',
-  'has a snapshot': '{leader} has taken a snapshot up to index {index}.',
   'out of touch': '{nodes, } had been out of contact for {time}, until {at}.',
   'not applied': "{node}'s commit index reached {commitIndex}, but its service never got index {index}.",
-  entry: 'the entry for index {index}',
   'on disks': 'The entry for index {index} is on disk on {nodes, }.',
   'not on its disk': 'The entry for index {index} is on disk on {nodes, }, but not on {node}.',
   'never received': 'No message with the entry for index {index} has reached {node}.',
@@ -54,9 +45,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'never stored': '{node} received {value}, but it never reached its disk.',
   'not taken': '{node} received {value}, but has another entry in its place.',
   'stored earlier': '{node} had stored {value} {time} earlier, in term {term}.',
-  'earlier term': '{from} had sent that request in term {term}, but {node} was already in term {later}.',
   'took a snapshot': '{node} had taken a snapshot up to index {index} at {at}.',
-  'old reply': "At {at}, {node} had also received {from}'s reply to a request from an earlier term.",
   'restored a snapshot': '{node} had restored a snapshot up to index {index} at {at}.',
   'its reply': 'It replied {reply}.',
   source:
@@ -65,7 +54,6 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
     '{node} never received {value}, and applied the entry that it had at that index instead. A follower may commit ',
     "only entries that it knows to match the leader's.",
   ],
-  'same peer': 'The last {count} such replies to {node} all came from {from}.',
   // Restarts.
   restarted: '{node} restarted at {at}.',
   'restarted with changes': '{node} restarted at {at}, and came back with {changes, }.',
@@ -74,13 +62,8 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'no writes': 'It had written nothing to disk.',
   'last writes': 'Its last writes before that: {writes }',
   // Reads and costs.
-  deposed: '{node} still acted as the leader of term {term}, but {other} had won term {later} at {at}.',
   unconfirmed:
     'The last calls from {node} that a majority had answered were sent {time} before the read began.',
-  'led often': '{node} has become leader {times} times since it booted.',
-  'sent as another': "{node} made {count} of the {method} calls while it wasn't the leader.",
-  'sent as a former leader':
-    "{node} made {count} of the {method} calls while it wasn't the leader, although it has led another term.",
 });
 
 export const { say } = RAFT_EXPLAIN;

@@ -117,6 +117,8 @@ describe('a cluster without a leader', () => {
       status('n1', term * 1_000 + 20, term),
     ]);
     expect(explain(STALL, ...reigns)).toMatch(/^\[no lasting leader\] 3 leaders .* led term 5 for 20.0 ms/);
+    const others = [status('n3', 900, 9), crash('n3', 950), status('n2', 5_010, 6)];
+    expect(explain(STALL, ...reigns, ...others)).toContain('n2 had received no request');
   });
 });
 
@@ -167,6 +169,12 @@ describe('a lost entry', () => {
       /^\[\] At 2000.0 ms, n3 dropped a#1/,
     );
   });
+});
+
+it('names the successor of a leader that served a stale read, and its last majority', () => {
+  const lead = { kind: 'stale read', node: 'n1', sinceMs: 5_000 };
+  const said = explain(lead, LEADER, ask('n1', 'n3', 1_000, {}, {}), status('n2', 2_000, 2, true));
+  expect(said).toMatch(/n2 had won term 2 at 2000.0 ms\. .* sent 4000.0 ms before the read/);
 });
 
 it.each([

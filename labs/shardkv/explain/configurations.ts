@@ -1,5 +1,6 @@
 import { SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
-import { membersOf, StoreRun, type Applied, type FailedRun } from '@lockstep/test-harness/explain';
+import { membersOf, observationsOf, StoreRun } from '@lockstep/test-harness/explain';
+import type { Applied, FailedRun, Observed } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
 import { topologyOf, type Group } from '../src/settings.ts';
@@ -32,13 +33,13 @@ export class ShardRun extends StoreRun {
   /** The configurations that the controller has sent to anyone, by ascending number. */
   readonly configurations: readonly ShardConfiguration[];
 
-  readonly #facts: FailedRun<ShardSeen>['facts'];
+  readonly #inspected: readonly Observed<ShardSeen & { kind: 'inspected' }>[];
 
   constructor(run: FailedRun<ShardSeen>) {
     const { controllers, otherControllers, groups } = topologyOf(run.servers, run.settings);
     super(run, [controllers, otherControllers, ...groups.map(({ servers }) => servers)]);
     this.shardGroups = groups;
-    this.#facts = run.facts;
+    this.#inspected = observationsOf(run, 'inspected');
     this.controllers = controllers;
     const sent = this.replies.flatMap(({ node, value }) =>
       controllers.includes(node) ? configurationsIn(value) : [],
@@ -67,15 +68,17 @@ export class ShardRun extends StoreRun {
   }
 
   /** Returns the short fields of a server's last `inspect()`. */
-  inspected(node: NodeId): Map<string, string> {
-    const fields = new Map<string, string>();
-    for (const fact of this.#facts) {
-      if (fact.node !== node || fact.kind !== 'seen' || fact.seen.kind !== 'inspected') continue;
-      const { name, shown } = fact.seen;
-      if (shown === undefined || shown.length > 200) fields.delete(name);
-      else fields.set(name, shown);
-    }
-    return fields;
+  inspected(node: NodeId): string[] {
+    const own = this.#inspected.filter((one) => one.node === node);
+    const fields = [...new Map(own.map(({ seen }) => [seen.name, seen.shown]))];
+    return fields.flatMap(([name, shown]) =>
+      shown === undefined || shown.length > 200 ? [] : `${name}: ${shown}`,
+    );
+  }
+
+  /** Returns the first entry with the highest configuration in a group's log. */
+  latestOf(group: Group): Logged | undefined {
+    return this.loggedBy(group).sort((a, b) => b.configuration.number - a.configuration.number)[0];
   }
 
   /** Returns the configurations in a group's log. */

@@ -3,22 +3,21 @@ import {
   describeRestore,
   findPart,
   fingerprint,
-  outline,
+  observationsOf,
   paragraph,
+  quote,
   restoresOf,
 } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { ShardSeen, Told } from '../src/seen.ts';
+import type { ShardSeen } from '../src/seen.ts';
 import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
 
 /** Says where a wrong answer of the controller came from. */
-export function* explainController(
-  store: ShardRun,
-  { facts, violation }: FailedRun<ShardSeen>,
-): Iterable<Finding> {
-  const told = facts.filter((one): one is Observed<Told> => one.kind === 'seen' && one.seen.kind === 'told');
+export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): Iterable<Finding> {
+  const told = observationsOf(run, 'told');
+  const { violation } = run;
   const answer = store.answerAt(told.at(-1));
   if (answer === undefined) return;
   const isWrong = (...ids: string[]): boolean =>
@@ -53,22 +52,14 @@ export function* explainController(
   const prints = changes.map(({ command }) => fingerprint(command));
   const position = prints.findLastIndex((print, i) => prints.indexOf(print) < i);
   const [first, again] = [changes[prints.indexOf(prints[position] ?? '')], changes[position]];
-  if (first === undefined || again === undefined) {
-    const parts = changes
-      .slice(-3)
-      .map(({ index, atMs, command }) =>
-        say('log line', { index, at: formatMs(atMs), what: outline(command) }),
-      );
-    yield* paragraph(parts.length === 0 ? [] : [say('last changes', { parts })]);
-    return;
-  }
+  if (first === undefined || again === undefined) return;
   const between = restoresOf(store, answer).filter(
     ({ seen: { index } }) => first.index <= index && index < again.index,
   );
   const twice = say('change twice', {
     first: first.index,
     again: again.index,
-    command: outline(first.command),
+    command: quote(first.command),
   });
   yield* paragraph(
     [twice, ...between.slice(0, 1).map((snapshot) => describeRestore(store, snapshot))],

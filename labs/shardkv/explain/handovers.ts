@@ -1,19 +1,19 @@
 /* Follows a key's shard between a write and the result that gets that write wrong. */
 import { shardOf } from '@lockstep/api';
 import {
+  contains,
   describeSession,
-  findText,
   hasString,
-  outline,
   paragraph,
+  quote,
   valueOf,
 } from '@lockstep/test-harness/explain';
-import type { Anomaly, Finding, Operation, Replied } from '@lockstep/test-harness/explain';
+import type { Anomaly, Finding, Operation, Replied, Stamp } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
 import { ownerName, type ShardRun } from './configurations.ts';
-import { describeShardLog, entriesAbout, isAbout } from './shard-log.ts';
+import { describeShardLog, entriesAbout, isAbout, shardSteps } from './shard-log.ts';
 
 /** Explains a wrong result on a shard that has moved. */
 export function* explainHandover(
@@ -29,13 +29,11 @@ export function* explainHandover(
   const untilMs = answer.atMs;
   const groups = [...new Set([writer, reader])];
   const strangers = [acknowledged, answer].flatMap((one) => describeOwner(store, key, one));
-  const hasMoved = entriesAbout(store, reader, key).some(
-    ({ atMs }) => atMs > (write?.called.atMs ?? untilMs) && atMs <= untilMs,
-  );
-  const isReconfigured = store
-    .loggedBy(reader)
-    .some(({ entry: { atMs } }) => atMs > (write?.called.atMs ?? untilMs) && atMs <= untilMs);
+  const isBetween = ({ atMs }: Stamp): boolean => atMs > (write?.called.atMs ?? untilMs) && atMs <= untilMs;
+  const hasMoved = entriesAbout(store, reader, key).some(isBetween);
+  const isReconfigured = store.loggedBy(reader).some(({ entry }) => isBetween(entry));
   if (writer === reader && strangers.length === 0 && !hasMoved && !isReconfigured) return;
+  for (const group of groups) yield shardSteps(store, group, { key, untilMs });
   const transfer =
     write === undefined || writer === reader
       ? []
@@ -57,13 +55,7 @@ export function describeOwner(store: ShardRun, key: string, answer: Replied | un
   if (answer === undefined || group === undefined) return [];
   const { node, atMs, received, call } = answer;
   // A duplicate may get its remembered result, so it's the request's first entry that counts.
-  const [write] = store.operations.filter(
-    ({ input, called }) =>
-      called.node === call.node &&
-      'value' in input &&
-      input.value !== '' &&
-      hasString(call.value, input.value),
-  );
+  const write = store.writeIn(call);
   const own = store
     .logOf(node)
     .find(
@@ -85,7 +77,7 @@ export function describeOwner(store: ShardRun, key: string, answer: Replied | un
   if (logged.slice(0, position).some(({ configuration }) => configuration.number > number)) return [];
   const values = {
     node,
-    key: outline(key),
+    key: quote(key),
     at: formatMs(atMs),
     number,
     index: last.entry.index,
@@ -107,18 +99,17 @@ function describeTransfer(
 ): Sentence[] {
   const group = store.groupWith(answer.node) as Group;
   const value = valueOf(write, key);
-  const has = (data: unknown): boolean =>
-    value === '' ? hasString(data, key) : findText(data, value) !== undefined;
-  const values = { id: group.id, shard: shardOf(key), value: outline(value || key) };
-  const carrier = entriesAbout(store, group, key).find(({ command }) => has(command));
+  const has = (data: unknown): boolean => (value === '' ? hasString(data, key) : contains(data, value));
+  const values = { id: group.id, shard: shardOf(key), value: quote(value || key) };
+  const carrier = entriesAbout(store, group, key).find(
+    ({ command, atMs }) => atMs <= answer.atMs && has(command),
+  );
   if (carrier !== undefined) {
     const { index, atMs, command } = carrier;
-    const arrival = { ...values, index, at: formatMs(atMs) };
-    if (atMs > answer.atMs) return [say('arrived too late', arrival)];
     return [
-      say('arrived', arrival),
+      say('arrived', { ...values, index, at: formatMs(atMs) }),
       ...(isRepeated
-        ? [say('its data', { data: outline(command, 240) }), ...describeSession(store, write, command)]
+        ? [say('its data', { data: quote(command, 240) }), ...describeSession(store, write, command)]
         : []),
     ];
   }
@@ -139,6 +130,6 @@ function describeTransfer(
   const note = say(has(data) ? 'with the value' : 'without the value', {});
   return [
     say('never arrived', values),
-    say('last transfer', { node, to: last.to, at: formatMs(atMs), data: outline(data), note }),
+    say('last transfer', { node, to: last.to, at: formatMs(atMs), data: quote(data), note }),
   ];
 }

@@ -1,12 +1,13 @@
 import { shardOf } from '@lockstep/api';
 import {
+  describeOutcomes,
   findPart,
   findText,
   fingerprint,
   hasString,
-  outline,
-  type Applied,
+  quote,
 } from '@lockstep/test-harness/explain';
+import type { Applied, Finding, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
@@ -86,7 +87,7 @@ export function describeShardLog(
         ? []
         : [say(findText(entry.command, value) ? 'with the value' : 'without the value', {})]),
     ];
-    lines.set(entry, say('command', { command: outline(entry.command, 150), notes }));
+    lines.set(entry, say('command', { command: quote(entry.command, 150), notes }));
     firsts.set((previous = print), index ?? entry.index);
   }
   const all = [...lines].filter(([{ atMs }]) => atMs <= untilMs).sort(([a], [b]) => a.index - b.index);
@@ -94,4 +95,25 @@ export function describeShardLog(
     .slice(-LISTED)
     .map(([{ index, atMs }, what]) => say('log line', { index, at: formatMs(atMs), what }));
   return parts.length === 0 ? [] : [say('shard log', { id: group.id, shard, parts })];
+}
+
+/** Puts a group's last entries about a shard into the timeline, each with the message that caused it. */
+export function shardSteps(
+  store: ShardRun,
+  group: Group,
+  { key, untilMs, only = () => true }: Excerpt,
+): Finding {
+  const entries = entriesAbout(store, group, key).filter((entry) => entry.atMs <= untilMs && only(entry));
+  return { events: entries.slice(-2).flatMap((entry) => store.proposalOf(entry) ?? []) };
+}
+
+/** Describes a request that a server has repeated, and its outcomes. `shown` is the call to quote. */
+export function describeRequests(calls: readonly [Sent, ...Sent[]], shown = calls[0]): Sentence {
+  const { node, method, value } = shown;
+  return say('keeps calling', {
+    node,
+    method,
+    request: quote(value, 120),
+    outcomes: describeOutcomes(calls),
+  });
 }

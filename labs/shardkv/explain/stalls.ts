@@ -1,14 +1,15 @@
 /* Explains an operation that never returned: who owns its shard, and what the groups are waiting for. */
 import { shardOf } from '@lockstep/api';
 import {
-  addTo,
-  describeOutcomes,
   describePending,
   describeRestore,
+  groupBy,
   keysOf,
-  outline,
+  largestFirst,
+  leaderAt,
   paragraph,
   pendingOperations,
+  quote,
   recentMs,
   restoresOf,
 } from '@lockstep/test-harness/explain';
@@ -17,7 +18,7 @@ import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
 import { configurationIn, ownerName, type ShardRun } from './configurations.ts';
-import { describeShardLog, isAbout } from './shard-log.ts';
+import { describeRequests, describeShardLog, isAbout, shardSteps } from './shard-log.ts';
 import { describeLastTransaction } from './transactions.ts';
 
 /** Explains one of the operations that the test was waiting for. */
@@ -28,7 +29,7 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   const pending = pendingOperations(store);
   const operation =
     pending.findLast(({ input }) =>
-      keysOf(input).every((key) => store.leaderOf(ownerOf(key)?.servers ?? [], endMs)),
+      keysOf(input).every((key) => leaderAt(store.run, ownerOf(key)?.servers ?? [])),
     ) ?? pending.at(-1);
   if (operation === undefined) return;
   const keys = keysOf(operation.input);
@@ -40,16 +41,16 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   const last = store.callsOf(operation).at(-1);
   yield* paragraph(describePending(store, operation, keys.length === 1 ? (owner?.servers ?? []) : []), [
     last?.reply,
+    { atMs: endMs },
   ]);
   const moves = store.ownersOf(shardOf(key)).slice(-3);
   if (moves.length === 0) return;
   const parts = moves.map(({ number, id }) => say('owner since', { number, owner: ownerName(id) }));
-  const owners = say('owners of a key', { key: outline(key), shard: shardOf(key), parts });
+  const owners = say('owners of a key', { key: quote(key), shard: shardOf(key), parts });
   const outdated = describeOutdated(store, operation, key);
   yield* paragraph([owners, ...outdated, ...describeProgress(store)]);
   if (outdated.length > 0 || last === undefined) return;
-  const reached = (group: Group): number =>
-    store.loggedBy(group).reduce((most, { configuration }) => Math.max(most, configuration.number), 0);
+  const reached = (group: Group): number => store.latestOf(group)?.configuration.number ?? 0;
   const groups = [...new Set(moves.slice(-2).flatMap(({ group }) => group ?? []))];
   const transaction = describeLastTransaction(store, key);
   if (groups.some((group) => reached(group) > 0 && reached(group) < (moves.at(-1)?.number ?? 0))) {
@@ -61,11 +62,13 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   } else {
     yield* paragraph(transaction);
     const untilMs = transaction.length > 0 && moves.length === 1 ? operation.called.atMs : endMs;
-    for (const group of groups)
+    for (const group of groups) {
       yield* paragraph([
         ...describeShardLog(store, group, { key, untilMs }),
         ...describeLeader(store, group),
       ]);
+      yield shardSteps(store, group, { key, untilMs });
+    }
   }
   yield* paragraph(describeCalls(store, calls, key));
 }
@@ -81,35 +84,26 @@ function describeOutdated(store: ShardRun, { called: { node } }: Operation, key:
 
 function describeProgress(store: ShardRun): Sentence[] {
   const latest = store.configurations.at(-1)?.number ?? 0;
-  const reached = store.shardGroups.map((group) => ({
-    id: group.id,
-    last: store.loggedBy(group).sort((a, b) => b.configuration.number - a.configuration.number)[0],
-  }));
+  const reached = store.shardGroups.map((group) => ({ id: group.id, last: store.latestOf(group) }));
   if (reached.every(({ last }) => last === undefined)) return [];
   const parts = reached.flatMap(({ id, last }) => {
     if (last === undefined) return [say('no configuration yet', { id })];
     const { number, shards } = last.configuration;
     if (number >= latest) return [];
     const before = store.configurations.find((one) => one.number === number - 1)?.shards ?? shards;
-    const moved = new Map<string, number[]>();
-    for (const [shard, to] of shards.entries())
-      if (before[shard] !== to && [before[shard], to].includes(id))
-        addTo(moved, `${before[shard]} ${to}`, shard);
-    const moves = [...moved.values()].map((same) =>
-      say('move', {
-        shards: same,
-        from: ownerName(before[same[0] ?? 0]),
-        to: ownerName(shards[same[0] ?? 0]),
-      }),
-    );
-    return [
-      say(moves.length === 0 ? 'stuck at' : 'stuck at a move', {
-        id,
-        number,
-        at: formatMs(last.entry.atMs),
-        moves,
-      }),
-    ];
+    const changes = shards
+      .map((to, shard) => ({ shard, from: before[shard], to }))
+      .filter(({ from, to }) => from !== to && [from, to].includes(id));
+    const moves = groupBy(changes, ({ from, to }) => `${from} ${to}`).map((same) => {
+      const [{ from, to }] = same;
+      return say('move', {
+        shards: same.map(({ shard }) => shard),
+        from: ownerName(from),
+        to: ownerName(to),
+      });
+    });
+    const values = { id, number, at: formatMs(last.entry.atMs), moves };
+    return [say(moves.length === 0 ? 'stuck at' : 'stuck at a move', values)];
   });
   return parts.length === 0
     ? [say('all current', { latest })]
@@ -119,10 +113,10 @@ function describeProgress(store: ShardRun): Sentence[] {
 /** Shows the leader's own view, and where its state came from if that wasn't the log. */
 function describeLeader(store: ShardRun, group: Group): Sentence[] {
   const { endMs: atMs } = store.run;
-  const leader = store.leaderOf(group.servers, atMs);
+  const leader = leaderAt(store.run, group.servers);
   if (leader === undefined) return [];
   const { node } = leader;
-  const fields = [...store.inspected(node)].map(([name, text]) => `${name}: ${text}`);
+  const fields = store.inspected(node);
   const restored = restoresOf(store, { node, atMs })
     .slice(-1)
     .map((snapshot) => describeRestore(store, snapshot));
@@ -135,28 +129,13 @@ function describeLeader(store: ShardRun, group: Group): Sentence[] {
 
 /** Lists the calls that groups keep making to each other, or to a controller that doesn't answer. */
 function describeCalls(store: ShardRun, calls: readonly Sent[], key: string): Sentence[] {
-  const kinds = new Map<string, Sent[]>();
-  for (const call of calls)
-    addTo(kinds, `${store.groupWith(call.node)?.id} ${store.groupWith(call.to)?.id} ${call.method}`, call);
-  const all = [...kinds.values()].filter((same) =>
-    same.every(({ to, returned }) => store.groupWith(to) !== undefined || returned?.isInTime !== true),
-  );
-  const parts = all
-    .sort((a, b) => b.length - a.length)
+  const routeOf = ({ node, to, method }: Sent): string =>
+    `${store.groupWith(node)?.id} ${store.groupWith(to)?.id} ${method}`;
+  const isRelevant = ({ value }: Sent): boolean => isAbout(value, key);
+  const parts = largestFirst(calls, routeOf)
+    .filter((same) => same.every(({ to, returned }) => store.groupWith(to) ?? returned?.isInTime !== true))
     .slice(0, 3)
-    .flatMap((same) => {
-      const last = same.findLast(({ value }) => isAbout(value, key)) ?? same.at(-1);
-      return last === undefined
-        ? []
-        : [
-            say('keeps calling', {
-              node: last.node,
-              method: last.method,
-              request: outline(last.value, 120),
-              outcomes: describeOutcomes(same),
-            }),
-          ];
-    });
+    .map((same) => describeRequests(same, same.findLast(isRelevant) ?? same.at(-1)));
   const at = formatMs(recentMs(store));
   if (parts.length > 0) return [say('calls between groups', { at, parts })];
   const last = store.calls.findLast(
@@ -165,11 +144,6 @@ function describeCalls(store: ShardRun, calls: readonly Sent[], key: string): Se
   );
   if (last === undefined)
     return store.ownersOf(shardOf(key)).length > 1 ? [say('no calls between groups', { at })] : [];
-  const call = say('keeps calling', {
-    node: last.node,
-    method: last.method,
-    request: outline(last.value, 120),
-    outcomes: describeOutcomes([last]),
-  });
+  const call = describeRequests([last]);
   return [say('no calls between groups', { at }), say('last call', { at: formatMs(last.atMs), call })];
 }

@@ -1,27 +1,25 @@
 /* Follows one transaction through the groups' logs and calls. */
 import {
-  addTo,
   describeAnswer,
-  showPath,
-  versionMade,
-  describeOutcomes,
-  describeRestore,
+  describeSnapshot,
   findPart,
-  findText,
   fingerprint,
+  groupBy,
   hasString,
   keysOf,
+  leaderAt,
   nameOf,
-  outline,
   paragraph,
+  quote,
   restoresOf,
   valueOf,
+  versionMade,
 } from '@lockstep/test-harness/explain';
-import type { Applied, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import type { Applied, Finding, Operation } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
-import { describeShardLog } from './shard-log.ts';
+import { describeRequests, describeShardLog, shardSteps } from './shard-log.ts';
 
 /** Says what the owner of `key` learned about a transaction before `witness` missed its write to that key. */
 export function* explainTransaction(
@@ -53,58 +51,27 @@ export function* explainTransaction(
       (hasString(command, key) && (atMs < witness.called.atMs || rival === '' || hasString(command, rival))));
   const read = witness.input.op === 'transact' || answer === undefined ? [] : describeAnswer(store, answer);
   yield* paragraph([...read, ...describeShardLog(store, group, { key, untilMs, only })]);
-  const kinds = new Map<string, Sent[]>();
-  for (const call of between) {
-    const isOwn =
-      group.servers.includes(call.to) ||
-      (group.servers.includes(call.node) && group !== store.groupWith(first?.node));
-    if (isOwn && store.groupWith(call.node) !== undefined && hasId(call.value))
-      addTo(kinds, `${call.method} ${fingerprint(call.value)}`, call);
-  }
-  const parts = [...kinds.values()].slice(-3).flatMap((same) =>
-    same.slice(0, 1).map(({ node, method, value: request, atMs }) =>
-      say('from a time', {
-        at: formatMs(atMs),
-        call: say('keeps calling', {
-          node,
-          method,
-          request: outline(request, 110),
-          outcomes: describeOutcomes(same),
-        }),
-      }),
-    ),
-  );
-  yield* paragraph(parts.length === 0 ? [] : [say('transaction calls', { id: group.id, parts })]);
-  yield* explainRestores(store, [group.servers, store.groupOf(first?.node ?? '')], value, fromMs, untilMs);
-}
-
-/** Shows the snapshots that the groups' leaders restored in a period. The first group had to keep `value`. */
-function* explainRestores(
-  store: ShardRun,
-  groups: ShardRun['groups'],
-  value: string,
-  fromMs: number,
-  untilMs: number,
-): Iterable<Finding> {
-  for (const servers of new Set(groups)) {
-    const node = store.leaderOf(servers, untilMs)?.node ?? '';
+  yield shardSteps(store, group, { key, untilMs, only });
+  const coordinator = store.groupWith(first?.node);
+  const calls = between
+    .filter(
+      ({ node, to }) => group.servers.includes(to) || (group.servers.includes(node) && group !== coordinator),
+    )
+    .filter((call) => store.groupWith(call.node) !== undefined && hasId(call.value));
+  const parts = groupBy(calls, (call) => `${call.method} ${fingerprint(call.value)}`)
+    .slice(-3)
+    .map((same) => say('from a time', { at: formatMs(same[0].atMs), call: describeRequests(same) }));
+  yield* paragraph([parts.length > 0 && say('transaction calls', { id: group.id, parts })]);
+  for (const one of new Set([group, coordinator ?? group])) {
+    const node = leaderAt(store.run, one.servers, untilMs)?.node ?? '';
     const snapshot = restoresOf(store, { node, atMs: untilMs }).findLast(({ atMs }) => atMs > fromMs);
     if (snapshot === undefined) continue;
     const entry = store.logOf(node).find(({ atMs, command }) => atMs >= fromMs && hasString(command, value));
-    const isCovered =
-      servers === groups[0] &&
-      snapshot.seen.data !== undefined &&
-      entry !== undefined &&
-      entry.index <= snapshot.seen.index;
-    const place = findText(snapshot.seen.data, value);
-    const contents =
-      isCovered &&
-      say(place === undefined ? 'not in the snapshot' : 'in the snapshot', {
-        index: entry.index,
-        value: outline(value),
-        path: showPath(place?.path ?? []),
-      });
-    yield* paragraph([describeRestore(store, snapshot), contents], [snapshot]);
+    // Only the key's owner has to keep the value, and only in a snapshot that replaces its entry.
+    const mustHave = one === group && (entry?.index ?? Infinity) <= snapshot.seen.index;
+    yield* paragraph(describeSnapshot(store, snapshot, transaction, key).slice(0, mustHave ? 2 : 1), [
+      snapshot,
+    ]);
   }
 }
 
@@ -121,7 +88,7 @@ export function explainConflict(store: ShardRun): Finding[] {
       const [transaction, other] = first.input.op === 'transact' ? [first, second] : [second, first];
       if (transaction.input.op !== 'transact') continue;
       const both = say('conflict', {
-        key: outline(key),
+        key: quote(key),
         version: version - 1,
         first: nameOf(first),
         second: nameOf(second),
@@ -140,6 +107,6 @@ export function describeLastTransaction({ operations }: ShardRun, key: string): 
     .filter(({ input, returned }) => returned !== undefined && keysOf(input).includes(key))
     .sort((a, b) => (b.returned?.atMs ?? 0) - (a.returned?.atMs ?? 0));
   if (typeof last?.output !== 'object' || !('hasCommitted' in last.output)) return [];
-  const values = { key: outline(key), operation: nameOf(last), at: formatMs(last.returned?.atMs ?? 0) };
+  const values = { key: quote(key), operation: nameOf(last), at: formatMs(last.returned?.atMs ?? 0) };
   return [say(last.output.hasCommitted ? 'last committed' : 'last aborted', values)];
 }

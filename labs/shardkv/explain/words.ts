@@ -20,10 +20,6 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   ],
   'arrived before': 'The request had arrived at {at}, before that configuration was applied.',
   arrived: "Shard {shard} had reached group {id}'s log with {value}, at index {index} ({at}).",
-  'arrived too late': [
-    'Group {id} answered before it had that data: shard {shard} reached its log with {value} only at index ',
-    '{index} ({at}).',
-  ],
   'its data': 'That entry is {data}.',
   'never arrived': 'Group {id} answered for shard {shard}, but no entry in its log contains {value}.',
   'last transfer': 'At {at}, {node} had sent {data} to {to}{note}.',
@@ -45,15 +41,11 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'last call': 'The last call about this shard was at {at}, when {call}.',
   'from a time': 'from {at}, {call}',
   'transaction calls': 'Calls to and from group {id} about that transaction: {parts; }.',
-  'not in the snapshot':
-    "That snapshot replaces index {index}, but doesn't contain that entry's value {value}.",
   'last committed': 'The last operation that finished on {key} was {operation}, which committed at {at}.',
   'last aborted': 'The last operation that finished on {key} was {operation}, which aborted at {at}.',
   sources: 'Who answered: {parts; }.',
   source: '{node} (up since {boot}) returned configuration {number} at {at}',
-  'last changes': "The last changes in the controller's log: {parts; }.",
   'change twice': "The controller's log has the same change at indexes {first} and {again}: {command}.",
-  'in the snapshot': "That snapshot replaces index {index}, and has that entry's value at {path}.",
   conflict: 'Two writes both replaced version {version} of {key}: {first} and {second}.',
 });
 

@@ -11,7 +11,9 @@ test.each([
   ['shardkv', 'both-owners-serve', /g1. served "k2" .* which assigns shard 0 to group 2/],
   ['shardkv', 'changes-made-again', /the same change at indexes \d+ and \d+/],
   ['shardkv', 'locks-kept-on-abort', /reply: \{kind: "locked"\}.*finished on "k2" was \S+ transact/],
-  ['shardkv', 'promises-not-in-snapshot', /snapshot replaces index \d+, but doesn't contain/],
+  ['shardkv', 'promises-not-in-snapshot', /snapshot up to index \d+: .* That data doesn't contain/],
+  ['shardkv', 'attempts-counted-anew', /Raft had just delivered index \d+ to g\w+: /],
+  ['mapreduce', 'gives-up-on-coordinator', /n1 sent next .* to c, and the call failed/],
   ['dynamo', 'told-once', /No recorded message brought it to n1.*sent n1 no request after/],
   [
     'dynamo',

@@ -1,11 +1,11 @@
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
-import { groupBy } from '../trace/group-by.ts';
 import type { Received, Returned, Sent } from '../trace/record.ts';
 import { listNodes } from './facts.ts';
 import { quote, shapeOf } from './values.ts';
 import { say } from './words.ts';
+import { largestFirst } from './shares.ts';
 
 /** A call that was sent less than this long ago may simply be in flight. */
 export const IN_FLIGHT_MS = 500;
@@ -38,11 +38,18 @@ export function describeMessage(message: Received | Returned): Sentence {
   });
 }
 
+/** Returns the calls since `fromMs`, without the latest ones that may simply be in flight at `toMs`. */
+export function settledCalls(calls: readonly Sent[], fromMs: number, toMs: number): Sent[] {
+  return calls.filter(
+    ({ atMs, reply }) => atMs >= fromMs && (reply !== undefined || atMs < toMs - IN_FLIGHT_MS),
+  );
+}
+
 /** Groups calls by method and by the kind of their outcome, most frequent first. */
 export function kindsOfCalls(calls: readonly Sent[]): [Sent, ...Sent[]][] {
   const endOf = ({ received, reply }: Sent): string | boolean =>
     reply === undefined ? received === undefined : (reply.error ?? shapeOf(reply.value));
-  return groupBy(calls, (call) => `${methodOf(call)} ${endOf(call)}`).sort((a, b) => b.length - a.length);
+  return largestFirst(calls, (call) => `${methodOf(call)} ${endOf(call)}`);
 }
 
 /** Describes one of the groups of {@link kindsOfCalls}, and quotes its last call. */

@@ -76,6 +76,12 @@ export function describeMove({ node, atMs, write, key, isDrop }: Move, value: st
     : say('sentences', { parts: [what, describeMessage(write.during)] });
 }
 
+/** Says which disks have a value in the end. */
+export function describeHolders(moves: readonly Move[], value: string): Sentence {
+  const nodes = holdersAt(moves);
+  return say(nodes.length === 0 ? 'on no disk' : 'on disks', { value, nodes });
+}
+
 /** Describes a write by its keys, and says whether a crash discarded it. */
 export function describeWrite({ node, atMs, entries, lostMs }: Wrote): Sentence {
   const [first = '', ...others] = entries.map(([key]) => cut(key, MAX_NAME));
@@ -95,11 +101,10 @@ export function lostValue(run: FailedRun<unknown>): Finding[] {
   if (lead === undefined) return [];
   const { text, name: value = text } = lead;
   const moves = movesOf(run, text);
-  const [drop, nodes] = [moves.find(({ isDrop }) => isDrop), holdersAt(moves)];
+  const drop = moves.find(({ isDrop }) => isDrop);
   const lost = factsOf(run, 'wrote').findLast(
     (one) => one.lostMs !== undefined && contains(one.entries, text),
   );
   if (moves.length === 0) return paragraph([lost && describeWrite(lost)], [lost]);
-  const now = say(nodes.length === 0 ? 'on no disk' : 'on disks', { value, nodes });
-  return paragraph([drop && describeMove(drop, value), now], [drop]);
+  return paragraph([drop && describeMove(drop, value), describeHolders(moves, value)], [drop]);
 }

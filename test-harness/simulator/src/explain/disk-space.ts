@@ -6,8 +6,9 @@ import { cut } from '../trace/bounded.ts';
 import { factsOf, leadOf } from './facts.ts';
 import { paragraph } from './paragraph.ts';
 import { kindsOfKeys, largestFirst, MAX_KEY, sharesOf } from './shares.ts';
-import { fieldsOf } from './values.ts';
 import { say } from './words.ts';
+import { membersOf } from './values.ts';
+import { showPath } from './store/data.ts';
 
 /** Says which keys take up the space on the fullest of the disks that the test has just measured. */
 export function diskSpace(run: FailedRun<unknown>): Finding[] {
@@ -49,11 +50,10 @@ export function diskSpace(run: FailedRun<unknown>): Finding[] {
 
 /** Descends into a value as long as one member accounts for more than half of its size. */
 function largestPart(value: unknown, path: string): Sentence | '' {
-  const members: [string, unknown][] = Array.isArray(value) ? Object.entries(value) : fieldsOf(value);
+  const members = membersOf(value);
   const bytes = sizeOf(value);
   const [name, member] = members.find(([, one]) => 2 * sizeOf(one) > bytes) ?? [];
-  if (name !== undefined)
-    return largestPart(member, Array.isArray(value) ? `${path}[${name}]` : `${path}.${cut(name, MAX_KEY)}`);
+  if (name !== undefined) return largestPart(member, path + showPath([name]));
   if (path === '') return '';
   return say(members.length > 0 ? 'in a collection' : 'in a field', { bytes, path, count: members.length });
 }

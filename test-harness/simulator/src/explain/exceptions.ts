@@ -1,9 +1,12 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../suite/explainer.ts';
 import type { Threw } from '../trace/record.ts';
 import { describeMessage } from './calls.ts';
 import { factsOf, messageAt } from './facts.ts';
 import { paragraph } from './paragraph.ts';
 import { say } from './words.ts';
+import { isNested, quote } from './values.ts';
 
 /** A handler may throw on purpose to reject a request, but not one of the language's own errors. */
 const MISTAKE = /^(Type|Range|Reference|Syntax)Error\b/;
@@ -19,9 +22,9 @@ export function firstException(run: FailedRun<unknown>): Finding[] {
   const isMistake = ({ where, error }: Threw): boolean => where !== 'handler' || MISTAKE.test(error);
   const first = factsOf(run, 'threw').find(isMistake);
   if (first === undefined) {
-    const { kind, node = '' } = run.violation;
-    const message = kind === 'crash' ? messageAt(run, node, run.endMs) : undefined;
-    return paragraph([message && describeMessage(message)]);
+    // A clerk's invalid result names no node, but it follows the last reply.
+    const { kind, node = factsOf(run, 'returned').at(-1)?.node ?? '' } = run.violation;
+    return kind === 'crash' ? paragraph([describeTrigger(run, node, run.endMs)]) : [];
   }
   const { node, atMs, where, method, error } = first;
   // The innermost frame is often a helper that got a bad argument.
@@ -31,10 +34,15 @@ export function firstException(run: FailedRun<unknown>): Finding[] {
     .map((line) => line.trim())
     .join(', ');
   const place = frame === '' ? '' : say('place', { frame });
-  const message = messageAt(run, node, atMs);
-  const sentences = [
-    say(`threw/${where}`, { node, method, error, place }),
-    message && describeMessage(message),
-  ];
+  const sentences = [say(`threw/${where}`, { node, method, error, place }), describeTrigger(run, node, atMs)];
   return paragraph(sentences, [], { ...TITLES[where], at: first });
+}
+
+/** A service's command says more than the Raft message that happened to commit it. */
+function describeTrigger(run: FailedRun<unknown>, node: NodeId, atMs: number): Sentence | undefined {
+  const { index = 0, command } =
+    factsOf(run, 'applied').findLast((one) => one.node === node && one.atMs === atMs) ?? {};
+  if (isNested(command)) return say('just applied', { node, index, command: quote(command) });
+  const message = messageAt(run, node, atMs);
+  return message && describeMessage(message);
 }

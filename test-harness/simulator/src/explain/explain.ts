@@ -35,17 +35,10 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const findings = findingsOf(run, lab);
   const { kind, property, atMs, explanation: advisory } = verdict;
   const mistakes = findings.flatMap(({ sentence, wrong }): Explanation[] => {
-    if (wrong === undefined) return [];
+    if (wrong === undefined || sentence === undefined) return [];
     const { node, atMs: thenMs, event } = wrong.at;
-    return [
-      {
-        kind,
-        property: wrong.title,
-        ...tell(sentence),
-        ...(node === '' ? {} : { node, event }),
-        atMs: thenMs,
-      },
-    ];
+    const place = node === '' ? {} : { node, event };
+    return [{ kind, property: wrong.title, ...tell(sentence), ...place, atMs: thenMs }];
   });
   const [first, next] = [...mistakes, ...(advisory === undefined ? [] : [advisory])].sort(
     (a, b) => a.atMs - b.atMs,
@@ -61,7 +54,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
       : [say('before', { at: formatMs(trigger.atMs), what: describeMessage(trigger) })]),
     // The first mistake may have been harmless. Any after the second are most likely consequences.
     ...(next === undefined ? [] : [describeNext(next, atMs)]),
-    ...findings.filter(({ wrong }) => wrong === undefined).map(({ sentence }) => sentence),
+    ...findings.filter(({ wrong }) => wrong === undefined).flatMap(({ sentence }) => sentence ?? []),
   ].map(tell);
   const opening = first ?? details.shift();
   if (opening === undefined) return result;

@@ -92,6 +92,12 @@ export function roleAt(run: Facts, node: NodeId, atMs = Infinity): Role | undefi
     ?.findLast((role) => role.atMs <= atMs);
 }
 
+/** Returns the election of the server that leads the highest term at `atMs`. */
+export function leaderAt(run: Facts, nodes: readonly NodeId[], atMs = Infinity): Role | undefined {
+  const roles = nodes.flatMap((node) => roleAt(run, node, atMs) ?? []);
+  return roles.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
+}
+
 /** Returns the groups of servers that have called each other in these scopes, such as the replicas of each log. */
 export function groupsOf(run: Facts, scopes: readonly string[]): NodeId[][] {
   const groups = new Map<NodeId, NodeId[]>();

@@ -1,6 +1,8 @@
 /** Explains a failed run from its record. See "Explanations" in docs/architecture.md. */
 export type { Explainer, FailedRun, Finding } from '../suite/explainer.ts';
-export { OMITTED } from '../trace/record.ts';
+export type { Amount, Lead, LostValue, Stall } from '../suite/verdict.ts';
+export { detailOf } from '../trace/detail.ts';
+export { groupBy } from '../trace/group-by.ts';
 export type {
   Applied,
   Fact,
@@ -8,13 +10,10 @@ export type {
   Received,
   Replied,
   Returned,
-  RunRecord,
   Sent,
   Stamp,
   Wrote,
 } from '../trace/record.ts';
-export type { Amount, Lead, LostValue, Stall } from '../suite/verdict.ts';
-export { groupBy } from '../trace/group-by.ts';
 export {
   describeCall,
   describeCalls,
@@ -22,9 +21,11 @@ export {
   IN_FLIGHT_MS,
   kindsOfCalls,
   methodOf,
+  settledCalls,
 } from './calls.ts';
 export {
   deliveriesOf,
+  describeHolders,
   describeMove,
   describeWrite,
   holdersAt,
@@ -34,7 +35,7 @@ export {
 } from './copies.ts';
 export {
   factsOf,
-  groupsOf,
+  leaderAt,
   leadOf,
   listNodes,
   messageAt,
@@ -44,11 +45,22 @@ export {
   rolesOf,
   type Role,
 } from './facts.ts';
-export { connectedSince, outagesOf, withMajority, type Outage } from './outages.ts';
+export { describeDeposed, lastConfirmation } from './leaders.ts';
+export { outagesOf, withMajority } from './outages.ts';
 export { paragraph } from './paragraph.ts';
 export { largestFirst } from './shares.ts';
 export { stalledCalls } from './stalls.ts';
-export { measurementOf } from './traffic.ts';
-export { contains, fieldsOf, quote, shapeOf } from './values.ts';
-export * from './store/index.ts';
-export { detailOf } from '../trace/detail.ts';
+export { findAnomaly, valueOf, versionMade, type Anomaly } from './store/anomaly.ts';
+export { findPart, findText, fingerprint, hasString } from './store/data.ts';
+export {
+  describeOutcomes,
+  describePending,
+  describeSession,
+  nameOf,
+  pendingOperations,
+  recentMs,
+} from './store/requests.ts';
+export { describeSnapshot, explainAnomaly, explainNamed } from './store/results.ts';
+export { describeAnswer, describeDivergence, describeRestore, restoresOf } from './store/servers.ts';
+export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
+export { contains, fieldsOf, membersOf, quote, shapeOf } from './values.ts';

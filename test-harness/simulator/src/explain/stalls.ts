@@ -3,7 +3,7 @@ import type { Stall } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { groupBy } from '../trace/group-by.ts';
 import type { PendingTimer, Sent } from '../trace/record.ts';
-import { describeCall, describeCalls, IN_FLIGHT_MS, kindsOfCalls, methodOf } from './calls.ts';
+import { describeCall, describeCalls, kindsOfCalls, methodOf, settledCalls } from './calls.ts';
 import { factsOf, leadOf, listNodes } from './facts.ts';
 import { connectedSince } from './outages.ts';
 import { paragraph } from './paragraph.ts';
@@ -30,13 +30,10 @@ export function stalledCalls(run: FailedRun<unknown>): Finding[] {
     const silence = say(waiting.length === 0 ? 'all silent' : 'silent', { nodes: listNodes(waiting) });
     return paragraph(last === undefined ? [] : [describeCall(last), silence]);
   }
-  const settled = own.filter(
-    ({ atMs, reply }) => atMs >= sinceMs && (reply !== undefined || atMs < run.endMs - IN_FLIGHT_MS),
-  );
   // A kind of call that stopped early doesn't show why the wait went on, unless its handler is stuck.
   const matters = ({ atMs, to, received, reply }: Sent): boolean =>
     atMs >= halfwayMs || (received !== undefined && reply === undefined && connectedSince(run, [to]) <= atMs);
-  const kinds = kindsOfCalls(settled).filter((calls) => calls.some(matters));
+  const kinds = kindsOfCalls(settledCalls(own, sinceMs, run.endMs)).filter((calls) => calls.some(matters));
   // Lost requests say least about the code.
   kinds.sort(([a], [b]) => Number(a.received === undefined) - Number(b.received === undefined));
   return kinds.slice(0, MAX_LISTED).flatMap((calls) => paragraph([describeCalls(calls)]));

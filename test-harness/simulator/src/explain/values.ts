@@ -1,31 +1,51 @@
 import { cut } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
-import { preview } from '../trace/preview.ts';
 import { OMITTED } from '../trace/record.ts';
 
-/** A longer value is quoted without its nested data. */
-const SHORT = 150;
+/** How many characters of a value a sentence usually quotes. */
+const QUOTED = 170;
 
-/** The length of one field in a long value, and the length of the whole quotation. */
-const MAX_FIELD = 60;
-const MAX_QUOTE = 300;
+/** Returns the fields of an object or the items of an array, and nothing for any other value. */
+export function membersOf(value: unknown): (readonly [string | number, unknown])[] {
+  if (Array.isArray(value)) return [...value.entries()];
+  return isNested(value) ? Object.entries(value) : [];
+}
+
+/** True for an array or a plain object. */
+export function isNested(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
+}
 
 /** Returns the fields of a plain object, or nothing for any other value. */
 export function fieldsOf(value: unknown): [name: string, value: unknown][] {
-  const isObject = typeof value === 'object' && value !== null;
-  return isObject && !Array.isArray(value) && !(value instanceof Uint8Array) ? Object.entries(value) : [];
+  return isNested(value) && !Array.isArray(value) ? Object.entries(value) : [];
 }
 
-/** Formats a value for a sentence. It shortens each field separately, so that a long list hides no other field. */
-export function quote(value: unknown): string {
-  if (value === OMITTED) return '{…}';
-  const whole = detailOf(value, SHORT);
-  if (whole.length < SHORT) return whole;
-  const fields = fieldsOf(value).map(([name, field]) => {
-    const isLongList = Array.isArray(field) && field.length > 1 && preview(field).length > MAX_FIELD;
-    return `${name}: ${isLongList ? `[${field.length} items]` : preview(field, MAX_FIELD)}`;
-  });
-  return fields.length === 0 ? preview(value, SHORT) : cut(`{${fields.join(', ')}}`, MAX_QUOTE);
+/** Formats data for a sentence. If it's long, the innermost parts go first, so that all outer fields stay visible. */
+export function quote(data: unknown, characters = QUOTED): string {
+  for (let depth = 6; depth > 1; depth--) {
+    const text = write(data, depth);
+    if (text.length <= characters) return text;
+  }
+  return cut(write(data, 1), 2 * characters);
+}
+
+function write(value: unknown, depth: number): string {
+  if (typeof value === 'string' && value.length > 44)
+    return JSON.stringify(`${value.slice(0, 18)}…${value.slice(-18)}`);
+  if (!isNested(value)) return value === OMITTED ? '…' : detailOf(value);
+  const members = membersOf(value);
+  const isList = Array.isArray(value);
+  const limit = depth === 0 ? 0 : isList && value.some(isNested) ? Math.min(depth, 3) : 16;
+  const shown = members
+    .slice(0, limit)
+    .map(([name, member]) => (isList ? '' : `${cut(String(name), 30)}: `) + write(member, depth - 1));
+  if (members.length > limit) {
+    const count = members.length === 1 ? '1 item' : `${members.length} items`;
+    if (isList && shown.every((text) => text === '{…}')) return `[${count}]`;
+    shown.push('…');
+  }
+  return isList ? `[${shown.join(', ')}]` : `{${shown.join(', ')}}`;
 }
 
 /**

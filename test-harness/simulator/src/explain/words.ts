@@ -75,6 +75,8 @@ export const EXPLAIN = sentences('explain', {
   'in keys': '{bytes} bytes in {count} keys such as "{key}"',
   'in a field': ', of which {bytes} are in {path}',
   'in a collection': ', of which {bytes} are in {path} ({count} items)',
+  deposed: '{node} still acted as the leader of term {term}, but {other} had won term {later} at {at}.',
+  'just applied': 'Raft had just delivered index {index} to {node}: {command}.',
 });
 
 export const { say } = EXPLAIN;

@@ -18,7 +18,8 @@ export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
 
 /** One short paragraph of an explanation. It states only what the record proves. */
 export interface Finding {
-  readonly sentence: Sentence;
+  /** Without a sentence, a finding only adds its events to the timeline. */
+  readonly sentence?: Sentence;
   /**
    * Set this if the paragraph is about something that went wrong, and isn't merely background. The earliest such
    * finding opens the report, and its `title` goes into the one-line summary. `at` is the deciding step: pass the fact

@@ -12,8 +12,6 @@ const ENGLISH = {
   'first broken': 'First, at {at}: {property}: {what}',
   'a handler threw': 'A handler threw at {at} ms on {node}: {error}',
   'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
-  'threw here': 'The first exception on {node} since it booted was at {at}: {error}',
-  'soon after a restart': '{node} had restarted {age} earlier.',
   scales: 'This part of the run used these randomly chosen values: {values, }.',
   'usual scales': 'This part of the run used no extreme values.',
   'empty replies': [

@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { shapeOf, type Finding } from '../../src/explain/index.ts';
+import { quote, shapeOf, type Finding } from '../../src/explain/index.ts';
 import { textOf } from '../../src/suite/words.ts';
 import { causesOf, describeExplanation, summaryOf } from '../../src/failure/index.ts';
 import { compose, disk, labrpc, silentLoss, slowDirection, uniformDelay } from '../../src/faults/index.ts';
@@ -247,6 +247,11 @@ it("opens with the earliest of a lab's mistakes, and keeps its background in ord
     'a',
     'b',
   ]);
+});
+
+it("quotes every outer field of a long message, and counts the entries that don't fit", () => {
+  const entries = Array.from({ length: 7 }, () => ({ term: 1, command: 'x'.repeat(40) }));
+  expect(quote({ term: 2, entries, commit: 3 }, 60)).toBe('{term: 2, entries: [7 items], commit: 3}');
 });
 
 it('gives a message the same shape whatever its numbers and the order of its fields', () => {

@@ -4,31 +4,9 @@ import { runSimulation } from '../../src/node/index.ts';
 import { noteScales } from '../../src/services/index.ts';
 import type { RunOptions, RunPosition } from '../../src/suite/index.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
-import { say } from '../../src/trace/words.ts';
 import { toyRun } from '../world/toy.ts';
 
 const THREW = { status: 'fail', kind: 'crash', property: 'no crash', message: '', node: 'n1' } as const;
-
-describe('an exception', () => {
-  /** Returns the hints for code that throws on n1. `node` restarts at 200 ms, and `writer` has written before. */
-  function hints(node: string, writer: string, atMs: number): string[] {
-    const recorder = new Recorder();
-    const text = say('has written', { what: 'k' });
-    recorder.add({ atUs: 1_000, kind: 'disk-done', node: writer, parent: 0, text });
-    recorder.add({ atUs: 200_000, kind: 'boot', node, parent: 0, text: 'boot 2' });
-    return circumstancesOf({ verdict: { ...THREW, atMs }, trace: recorder.events }).map(
-      ({ message }) => message,
-    );
-  }
-
-  test('soon after a restart points to the state that the node restored', () => {
-    expect(hints('n1', 'n1', 550)).toEqual([expect.stringMatching(/^n1 had restarted 350.0 ms earlier/)]);
-  });
-
-  test("isn't linked to an old restart, to another node's, or to one with nothing to restore", () => {
-    expect([hints('n1', 'n1', 9_000), hints('n2', 'n2', 550), hints('n1', 'n2', 550)]).toEqual([[], [], []]);
-  });
-});
 
 describe('the numbers that a test drew', () => {
   const DIMENSIONS = {

@@ -88,32 +88,6 @@ describe('a failure file', () => {
     expect(threwSentence(makeFailure(run, context) ?? failure)).toBeUndefined();
   });
 
-  test("shows the failing node's own first exception, and the duplicate before it", () => {
-    const trace = new TraceWriter().at(1);
-    trace.add('threw', 'n2', 'the handler of append threw Error: elsewhere');
-    const first = trace.at(2).message('n2', 'n1', 'install {}', { ms: 0 });
-    trace.at(4).add('deliver', 'n1', 'install {} ← n2', first - 1, 'n2>n1#0');
-    for (const ms of [5, 6]) {
-      const delivery = trace.at(ms).message('n2', 'n1', 'append {}', { ms: 0 });
-      trace.add('threw', 'n1', 'the handler of append threw Error: stopped', delivery);
-    }
-    trace.at(9).add('violation', 'n1', 'n1 is behind');
-    const verdict = {
-      status: 'fail',
-      kind: 'liveness',
-      property: 'agreement',
-      message: 'n1 is behind',
-    } as const;
-    const failure = makeFailure(
-      { ...run, verdict: { ...verdict, node: 'n1', atMs: 9 }, trace: trace.events },
-      context,
-    );
-    expect(failure?.circumstances?.[0]?.message).toContain('exception on n1 since it booted was at 5.0 ms');
-    expect(failure?.why?.find(({ atUs }) => atUs === 4000)?.text).toContain(
-      'install: a duplicate of the message that arrived at 2.0 ms',
-    );
-  });
-
   test('has no trace if the run crashed its process', () => {
     const { trace: _, ...untraced } = run;
     expect(makeFailure(untraced, context)?.trace).toBeNull();

@@ -107,19 +107,15 @@ describe("the path from a failure's cause to the failure", () => {
     },
   );
 
-  test('shows what could have resurrected a value: a crash and a late duplicate', () => {
+  test("shows a crash between two events with the violation's value", () => {
     const trace = new TraceWriter();
     trace.at(1).add('observe', 'n1', 'n1 remove(k0) after <v1-5d81b7c7>');
-    trace.message('n3', 'n2', 'tell {key: "k0", versions: [1 items]}');
     trace.at(2).add('crash', 'n1', 'crash');
     trace.at(3).add('boot', 'n1', 'boot 2');
-    const first = trace.events.find(({ kind }) => kind === 'deliver');
-    trace.at(4000).add('deliver', 'n2', first?.text ?? '', first?.parent, first?.message);
     trace.at(5000).add('observe', 'n2', 'n2 get(k0) gives <v1-5d81b7c7>');
     trace.violation('n2', 'n2 gives <v1-5d81b7c7> for k0', { values: ['n2', '<v1-5d81b7c7>', 'k0'] });
     const steps = whyPath(trace.events, []).map(({ node, text }) => `${node ?? ''} ${text}`);
-    const copy: unknown = expect.stringMatching(/^n2 tell: arrives again, with "k0"/);
-    expect(steps).toEqual(expect.arrayContaining(['n1 crash', copy]));
+    expect(steps).toContain('n1 crash');
   });
 
   test('shows only the time that a bound has measured', () => {
@@ -215,6 +211,19 @@ describe("the path from a failure's cause to the failure", () => {
     trace.add('violation', 'n1', 'crash: n1 crashed: TypeError');
     const events = trace.events.map((one) => ({ ...one, property: 'crash' }));
     expect(whyPath(events, []).at(-1)?.text).toBe('n1 crashed: TypeError');
+  });
+
+  test('shows a message from an earlier term, and both ends of a long series of effects', () => {
+    const trace = new TraceWriter();
+    const sent = trace.at(1).add('timer', 'n2', 'timer');
+    const elected = trace.at(500).add('timer', 'n1', 'timer');
+    trace.at(1).message('n2', 'n1', 'append reply {}', { ms: 900, parent: sent });
+    const last = trace.at(950).message('n3', 'n1', 'append reply {}', { ms: 0 });
+    for (const index of [1, 2, 3, 4, 5]) trace.add('observe', 'n1', `applies ${index}`, last);
+    trace.add('violation', 'n1', 'too early', last);
+    const texts = whyPath(trace.events, [[elected, 500_000, 'n1', 'raft/term', '2']]).map(({ text }) => text);
+    expect(texts).toContain('append reply: sent at 1.0 ms, before n1 changed its term');
+    expect(texts).toContain('append reply: applies 1; 3 more; applies 5');
   });
 
   test('is empty for a run that has not failed', () => {

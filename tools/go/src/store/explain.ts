@@ -5,8 +5,8 @@ import {
   factsOf,
   fieldsOf,
   findAnomaly,
-  outline,
   paragraph,
+  quote,
   StoreRun,
   valueOf,
 } from '@lockstep/test-harness/explain';
@@ -54,9 +54,9 @@ export function sentEntries(run: FailedRun): Finding[] {
   const shown = [...indexes].slice(0, 4);
   const replaced = shown.map((index) => {
     const { term = 0, entry } = log.get(index) ?? {};
-    return !contains(entry, value) && say('entry replaced', { index, term, entry: outline(entry) });
+    return !contains(entry, value) && say('entry replaced', { index, term, entry: quote(entry) });
   });
   return shown.length === 0
     ? []
-    : paragraph([say('sent at', { value: outline(value), indexes: shown }), ...replaced, snapshot]);
+    : paragraph([say('sent at', { value: quote(value), indexes: shown }), ...replaced, snapshot]);
 }

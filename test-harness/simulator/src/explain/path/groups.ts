@@ -52,12 +52,6 @@ export class Groups {
     return new Set(served.length > 0 ? served : ends.flat());
   }
 
-  /** Reports whether a message from another group triggered the work item. */
-  isBetween(work: Work): boolean {
-    const [from, to] = [this.of(messageOf(work)?.from), this.of(work.node)];
-    return from !== undefined && to !== undefined && from !== to;
-  }
-
   #find(node: NodeId): NodeId {
     const parent = this.#parents.get(node);
     if (parent === undefined) this.#parents.set(node, node);

@@ -3,18 +3,15 @@ import { Phrases, violationText } from '../../trace/phrases.ts';
 import type { TraceEvent, WhyStep } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import type { StateChange } from '../../trace/states.ts';
-import { causes, overlaps } from './rules/causes.ts';
+import type { Work } from '../../trace/works.ts';
+import { causes } from './rules/causes.ts';
 import { crashes, firstCrashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { handover, outdated, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
-import { ownership, missingShards } from './rules/shards.ts';
 import { lastReceived, lastRound, network } from './rules/silence.ts';
-import { snapshots } from './rules/snapshots.ts';
-import { firstThrow } from './rules/throws.ts';
-import { copies, values } from './rules/values.ts';
+import { values } from './rules/values.ts';
 import { Renderer, stepAt } from './step.ts';
 import { newsOf, storyOf, triggerOf, type Evidence, type Found, type Rule, type Story } from './story.ts';
-import type { Work } from '../../trace/works.ts';
 
 /**
  * The rules that find steps, each with a weight. If there are too many steps, those with the lowest weight are
@@ -29,18 +26,12 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [9, invariant],
     [9, acknowledgements],
     [8, causes],
-    [4, overlaps],
     [6, values],
-    [6, copies],
-    [3, snapshots],
   ],
   // Who was leader, and what each node knew.
   [
     [7, crashes],
     [7, lastRestart],
-    [10, firstThrow],
-    [5, ownership],
-    [1, missingShards],
     [0.8, lastReceived],
     [3, roles],
     [3, handover],

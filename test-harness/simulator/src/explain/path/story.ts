@@ -6,9 +6,9 @@ import { shapeKey } from '../../trace/message-event.ts';
 import { textsIn, upToStory } from '../../trace/news.ts';
 import type { Phrases } from '../../trace/phrases.ts';
 import type { StateChange } from '../../trace/states.ts';
+import { insideOf, messageOf, textsOf, Works, type Work } from '../../trace/works.ts';
 import { Groups } from './groups.ts';
 import { Tokens } from './tokens.ts';
-import { insideOf, messageOf, textsOf, Works, type Work } from '../../trace/works.ts';
 
 /** A work item that helps to explain the failure. */
 export interface Clue {
@@ -37,7 +37,6 @@ export interface Story {
   readonly trace: readonly TraceEvent[];
   readonly states: readonly StateChange[];
   readonly phrases: Phrases;
-  readonly hints: TraceHints;
   readonly violation: TraceEvent;
   /** The strings in the violation's values. */
   readonly values: readonly string[];
@@ -74,7 +73,6 @@ export function storyOf(
     trace: events,
     states: held,
     phrases: phrases.addEvents(events),
-    hints,
     explanation,
     violation,
     values,

@@ -36,8 +36,6 @@ export function findAnomaly(store: StoreRun): Anomaly | undefined {
     for (const key of keysOf(operation.input)) {
       const writes = writesTo(store, key);
       const entry = entryOf(operation, key);
-      const denied = deniedWrite(store, key, writes);
-      if (denied !== undefined) return { key, operation: denied, repeated: denied };
       const twice = writes.filter((write) => isTwiceIn(write, entry));
       const repeated =
         twice.find((write) => valueOf(write, key) === store.run.violation.phrase?.values['token']) ??
@@ -102,29 +100,6 @@ function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
           .slice(base)
           .find(({ write }) => write !== undefined && !entry.value.includes(valueOf(write, key)));
   return { ...found, missed: missed?.write };
-}
-
-/** Returns a conditional put that was reported as rejected, although no other write can have created its version. */
-function deniedWrite(
-  { operations }: StoreRun,
-  key: string,
-  writes: readonly Operation[],
-): Operation | undefined {
-  if (writes.some(({ input }) => input.op !== 'put-if')) return undefined;
-  const reads = operations.flatMap((one) => entryOf(one, key) ?? []);
-  const highest = [...reads, ...writes.map(({ output }) => output)].reduce(
-    (most: number, one) => Math.max(most, versionIn(one) ?? 0),
-    0,
-  );
-  for (let version = 1; version <= Math.min(highest, writes.length); version++) {
-    const read = reads.find((one) => one.version === version);
-    const [only, rival] = writes.filter(
-      ({ input }) =>
-        input.op === 'put-if' && input.version === version - 1 && input.value === (read ?? input).value,
-    );
-    if (only?.output === false && rival === undefined) return only;
-  }
-  return undefined;
 }
 
 /** Returns a write that an operation had to see: it had returned earlier, or the operation saw another part of it. */

@@ -1,25 +1,12 @@
 /* Students design their own messages, commands and snapshots. These functions search such data by value. */
 import { cut } from '../../trace/bounded.ts';
-import { detailOf } from '../../trace/detail.ts';
 import { OMITTED } from '../../trace/record.ts';
-
-/** How many characters of a value a sentence quotes. */
-const QUOTED = 170;
+import { isNested, membersOf } from '../values.ts';
 
 /** A part of a larger value, with the field names and positions that lead to it. */
 export interface Part {
   readonly path: readonly (string | number)[];
   readonly value: unknown;
-}
-
-/** Returns the fields of an object or the items of an array, and nothing for any other value. */
-export function membersOf(value: unknown): (readonly [string | number, unknown])[] {
-  if (Array.isArray(value)) return [...value.entries()];
-  return isNested(value) ? Object.entries(value) : [];
-}
-
-function isNested(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
 }
 
 /** Returns the first part that passes a test, outermost first. The test also gets the part's field name. */
@@ -64,29 +51,6 @@ export function partAt(data: unknown, path: Part['path']): unknown {
 /** Formats a path as in JavaScript. */
 export function showPath(path: Part['path']): string {
   return path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${cut(step, 30)}`)).join('') || '.';
-}
-
-/** Formats data for a sentence. If it's long, the innermost parts go first, so that all outer fields stay visible. */
-export function outline(data: unknown, characters = QUOTED): string {
-  const write = (value: unknown, depth: number): string => {
-    if (typeof value === 'string' && value.length > 44)
-      return JSON.stringify(`${value.slice(0, 18)}…${value.slice(-18)}`);
-    if (!isNested(value)) return typeof value === 'symbol' ? '…' : detailOf(value);
-    const members = membersOf(value);
-    const limit = depth === 0 ? 0 : Array.isArray(value) && value.some(isNested) ? Math.min(depth, 3) : 16;
-    const shown = members
-      .slice(0, limit)
-      .map(
-        ([name, member]) => (typeof name === 'string' ? `${cut(name, 30)}: ` : '') + write(member, depth - 1),
-      );
-    const inside = [...shown, ...(members.length > limit ? ['…'] : [])].join(', ');
-    return Array.isArray(value) ? `[${inside}]` : `{${inside}}`;
-  };
-  for (let depth = 6; depth > 1; depth--) {
-    const text = write(data, depth);
-    if (text.length <= characters) return text;
-  }
-  return cut(write(data, 1), characters);
 }
 
 /** Returns equal texts for equal data. It ignores the order of fields, and of lists such as a Map's entries. */

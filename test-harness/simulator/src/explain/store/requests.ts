@@ -3,13 +3,14 @@ import { transactions } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import type { Stall } from '../../suite/verdict.ts';
 import { IN_FLIGHT_MS } from '../calls.ts';
-import { leadOf } from '../facts.ts';
+import { factsOf, leaderAt, leadOf, listNodes } from '../facts.ts';
 import { formatMs } from '../../text/index.ts';
 import { cut } from '../../trace/bounded.ts';
 import type { Sent } from '../../trace/record.ts';
-import { shapeOf } from '../values.ts';
-import { findText, hasString, leavesOf, outline, partAt, showPath } from './data.ts';
-import { addTo, keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
+import { quote, shapeOf } from '../values.ts';
+import { groupBy } from '../../trace/group-by.ts';
+import { findText, hasString, leavesOf, partAt, showPath } from './data.ts';
+import { keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
 /** Names an operation and its clerk. */
@@ -20,7 +21,7 @@ export function nameOf({ clerk, input }: Operation): Sentence {
   const rest = input.op === 'get' ? [] : input.op === 'put-if' ? [input.value, input.version] : [input.value];
   return say('operation', {
     clerk,
-    call: `${method}(${[input.key, ...rest].map((one) => outline(one)).join(', ')})`,
+    call: `${method}(${[input.key, ...rest].map((one) => quote(one)).join(', ')})`,
   });
 }
 
@@ -29,23 +30,22 @@ export function describeOutcomes(calls: readonly Sent[]): Sentence[] {
   const outcomeOf = ({ received, reply, returned }: Sent): Sentence => {
     if (reply === undefined) return say(received === undefined ? 'not delivered' : 'no reply', {});
     return say(returned === undefined ? 'lost reply' : returned.isInTime ? 'reply' : 'late reply', {
-      reply: outline(reply.value, 100),
+      reply: quote(reply.value, 100),
     });
   };
-  const alike = new Map<string, Sent[]>();
   // The latest calls may simply be in flight.
   const lastMs = calls.at(-1)?.atMs ?? 0;
   const isLong = lastMs - (calls[0]?.atMs ?? 0) > 2 * IN_FLIGHT_MS;
   const settled = calls.filter(
     ({ atMs, returned }) => !isLong || returned !== undefined || atMs < lastMs - IN_FLIGHT_MS,
   );
-  for (const call of settled.toReversed())
-    addTo(alike, `${outcomeOf(call).id} ${shapeOf(call.reply?.value)}`, call);
-  return [...alike.values()].slice(0, 4).flatMap((same) => {
-    const nodes = [...new Set(same.map(({ to }) => to))].sort();
-    return same
-      .slice(0, 1)
-      .map((last) => say('outcome', { count: same.length, nodes, outcome: outcomeOf(last) }));
+  const alike = groupBy(
+    settled.toReversed(),
+    (call) => `${outcomeOf(call).id} ${shapeOf(call.reply?.value)}`,
+  );
+  return alike.slice(0, 4).map((same) => {
+    const nodes = listNodes(same.map(({ to }) => to));
+    return say('outcome', { count: same.length, nodes, outcome: outcomeOf(same[0]) });
   });
 }
 
@@ -62,11 +62,11 @@ export function describeSession(store: StoreRun, write: Operation, data: unknown
     );
   });
   if (id === undefined || data === undefined) return [];
-  const named = { field: showPath(id.path), id: outline(id.value) };
+  const named = { field: showPath(id.path), id: quote(id.value) };
   const found = findText(data, String(id.value));
   if (found === undefined) return [say('no session', named)];
   const path = found.value === id.value ? found.path.slice(0, -1) : found.path;
-  return [say('session', { ...named, path: showPath(path), data: outline(partAt(data, path)) })];
+  return [say('session', { ...named, path: showPath(path), data: quote(partAt(data, path)) })];
 }
 
 /** Compares a write's requests with each other. */
@@ -74,13 +74,13 @@ export function describeRetries(store: StoreRun, write: Operation): Sentence[] {
   const calls = store.callsOf(write).filter(({ received }) => received !== undefined);
   const [first, last] = [calls[0], calls.at(-1)];
   if (first === undefined || last === undefined) return [];
-  const request = outline(first.value);
+  const request = quote(first.value);
   if (first === last) return [say('sent once', { request })];
   const changes = leavesOf(last.value).flatMap(({ path, value }) => {
     const before = partAt(first.value, path);
     return before === value
       ? []
-      : [say('change', { field: showPath(path), before: outline(before), after: outline(value) })];
+      : [say('change', { field: showPath(path), before: quote(before), after: quote(value) })];
   });
   return [changes.length === 0 ? say('same retry', { request }) : say('changed retry', { request, changes })];
 }
@@ -108,7 +108,7 @@ export function describeLookalike(store: StoreRun, write: Operation): Sentence[]
   const [call] = other === undefined ? [] : store.callsOf(other);
   if (other === undefined || call === undefined) return [];
   return [
-    say(twin === undefined ? 'overtaken' : 'same ids', { clerk: other.clerk, request: outline(call.value) }),
+    say(twin === undefined ? 'overtaken' : 'same ids', { clerk: other.clerk, request: quote(call.value) }),
   ];
 }
 
@@ -123,35 +123,29 @@ function isBefore({ copies: [one] }: Operation, { copies: [other] }: Operation):
 /** Describes the requests of an operation that never returned, and whether they reached the leader of `group`. */
 export function describePending(store: StoreRun, operation: Operation, group: readonly string[]): Sentence[] {
   const { called } = operation;
-  const { endMs, facts } = store.run;
   const head = say('pending', { operation: nameOf(operation), at: formatMs(called.atMs) });
   const all = store.callsOf(operation);
   const last = all.at(-1);
   const sinceMs = Math.max(called.atMs, recentMs(store));
-  const own = store.calls.filter(({ node, atMs }) => node === called.node && atMs >= sinceMs);
-  const other = own.at(-1);
-  const instead =
-    other === undefined
-      ? []
-      : [
-          say('other calls', {
-            node: called.node,
-            request: outline(other.value),
-            outcomes: describeOutcomes(own),
-          }),
-        ];
-  if (last === undefined)
-    return facts.some(({ kind }) => kind === 'gap') ? [head] : [head, say('never sent', {}), ...instead];
-  const request = outline(last.value);
   const calls = all.filter(({ atMs }) => atMs >= sinceMs);
-  if (calls.length === 0)
-    return [
-      head,
-      say('stopped', { request, at: formatMs(last.atMs), outcomes: describeOutcomes([last]) }),
-      ...instead,
-    ];
-  const parts = [head, say('retries', { request, at: formatMs(sinceMs), outcomes: describeOutcomes(calls) })];
-  const leader = store.leaderOf(group, endMs);
+  const summary = (
+    some: readonly Sent[],
+    atMs = sinceMs,
+  ): { request: string; at: string; outcomes: Sentence[] } => ({
+    request: quote(some.at(-1)?.value),
+    at: formatMs(atMs),
+    outcomes: describeOutcomes(some),
+  });
+  if (calls.length === 0) {
+    if (last === undefined && factsOf(store.run, 'gap').length > 0) return [head];
+    const end = last === undefined ? say('never sent', {}) : say('stopped', summary([last], last.atMs));
+    const own = store.calls.filter(({ node, atMs }) => node === called.node && atMs >= sinceMs);
+    return own.length === 0
+      ? [head, end]
+      : [head, end, say('other calls', { node: called.node, ...summary(own) })];
+  }
+  const parts = [head, say('retries', summary(calls))];
+  const leader = leaderAt(store.run, group);
   if (leader === undefined) return group.length > 1 ? [...parts, say('no leader', { nodes: group })] : parts;
   const values = { node: leader.node, at: formatMs(leader.atMs) };
   return [...parts, say(calls.some(({ to }) => to === leader.node) ? 'leader' : 'leader not asked', values)];

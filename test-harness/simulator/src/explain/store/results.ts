@@ -5,12 +5,12 @@ import { formatMs } from '../../text/index.ts';
 import type { Applied, Received, Replied } from '../../trace/record.ts';
 import { factsOf, roleAt } from '../facts.ts';
 import { paragraph } from '../paragraph.ts';
-import { contains } from '../values.ts';
+import { contains, isNested, quote } from '../values.ts';
 import { namedOperations, valueOf, type Anomaly } from './anomaly.ts';
-import { findText, hasString, outline } from './data.ts';
+import { findText, hasString, showPath } from './data.ts';
 import type { Mismatch } from './replay.ts';
 import { describeLookalike, describeOutcomes, describeRetries, describeSession, nameOf } from './requests.ts';
-import { describeAnswer, describeRestore, lastApplied, restoresOf } from './servers.ts';
+import { describeAnswer, describeRestore, lastApplied, restoresOf, type Snapshot } from './servers.ts';
 import { seenIn, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
@@ -35,19 +35,14 @@ export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Fin
     return;
   }
   if (answer === undefined) return;
-  const isIgnored = mismatch !== undefined && hasLeftNoTrace(store, operation, key);
+  const isIgnored =
+    mismatch !== undefined &&
+    operation.input.op !== 'get' &&
+    store.operations.every(({ output }) => !contains(output, valueOf(operation, key)));
   const lookalike = isIgnored ? describeLookalike(store, operation) : [];
   if (lookalike.length > 0) yield* paragraph(lookalike);
   else if (missed !== undefined)
     yield* paragraph(describeMissed(store, missed, key, answer), [missed.returned]);
-}
-
-/** True for a write whose value no later read contains. */
-function hasLeftNoTrace({ operations }: StoreRun, write: Operation, key: string): boolean {
-  return (
-    write.input.op !== 'get' &&
-    operations.every(({ output }) => findText(output, valueOf(write, key)) === undefined)
-  );
 }
 
 /** Says where the last result that a violation names came from. Use it if there is no {@link Anomaly}. */
@@ -78,7 +73,7 @@ function describeMismatch({ isAlone }: StoreRun, { key, operation, expected }: M
   const show = (result: Operation['output']): Sentence => {
     if (typeof result === 'number') return say('version', { version: result });
     return typeof result === 'object' && 'value' in result
-      ? say('entry', { value: outline(result.value), version: result.version })
+      ? say('entry', { value: quote(result.value), version: result.version })
       : say('rejection', {});
   };
   const due =
@@ -86,7 +81,7 @@ function describeMismatch({ isAlone }: StoreRun, { key, operation, expected }: M
       ? say(isAlone ? 'not received' : 'not in the log', {})
       : say(isAlone ? 'by arrival' : 'by the log', { result: show(expected) });
   return say('first wrong', {
-    key: outline(key),
+    key: quote(key),
     operation: nameOf(operation),
     result: show(operation.output),
     at: formatMs(operation.returned?.atMs ?? 0),
@@ -107,7 +102,7 @@ function describeCopies(
     return say('at a server', {
       node,
       at: formatMs(atMs),
-      outcome: reply === undefined ? say('no reply', {}) : say('reply', { reply: outline(reply.value, 80) }),
+      outcome: reply === undefined ? say('no reply', {}) : say('reply', { reply: quote(reply.value, 80) }),
     });
   });
   if (copies.length === 0) return [];
@@ -128,18 +123,13 @@ function describeRepeated(store: StoreRun, write: Operation, { key, operation }:
   const [first, last] = [copies[0], copies.at(-1)];
   if (first === undefined || last === undefined || answer === undefined) return [];
   const parts = describeCopies(store, write, copies);
-  if (write === operation && write.output === false) parts.push(say('reported as rejected', {}));
   const restores = restoresOf(store, answer);
   if (first === last) {
-    const early = restores.findLast(
-      ({ seen }) =>
-        first.kind === 'applied' && seen.index < first.index && findText(seen.data, valueOf(write, key)),
-    );
+    const restored = restores.filter(({ atMs }) => atMs > first.atMs).slice(-1);
     return [
       ...parts,
-      ...(early === undefined
-        ? describeAnswer(store, answer)
-        : [describeRestore(store, early), say('value too early', {})]),
+      ...describeAnswer(store, answer),
+      ...restored.flatMap((one) => describeSnapshot(store, one, write, key)),
     ];
   }
   parts.push(...describeRetries(store, write));
@@ -154,7 +144,7 @@ function describeRepeated(store: StoreRun, write: Operation, { key, operation }:
   );
   if (between !== undefined)
     return [...parts, describeRestore(store, between), ...describeSession(store, write, between.seen.data)];
-  if (last.kind !== 'applied') return [...parts, ...describeRestart(store, answer, first.atMs)];
+  if (last.kind !== 'applied') return parts;
   const isInFlight = seenIn(store.factsOf(last.node), 'started').some(
     ({ seen, atMs }) =>
       seen.index === last.index && lastApplied(store, { ...last, atMs }) < (first as Applied).index,
@@ -187,31 +177,24 @@ function describeMissed(store: StoreRun, write: Operation, key: string, answer: 
   const covering = restoresOf(store, answer).filter(({ seen, atMs }) =>
     entry?.kind === 'applied' ? seen.index >= entry.index : atMs > write.called.atMs,
   );
-  const value = valueOf(write, key);
-  const has = (data: unknown): boolean => (value === '' ? hasString(data, key) : contains(data, value));
   // Later snapshots may be the server's own, and then they only repeat its mistake.
   const [snapshot] = covering;
   if (snapshot === undefined)
-    return [
-      ...parts,
-      ...(entry?.kind === 'applied'
-        ? [say('was applied', { node })]
-        : describeRestart(store, answer, write.called.atMs)),
-    ];
-  const { data } = snapshot.seen;
-  const isReadable = typeof data === 'object' && !(data instanceof Uint8Array);
-  return [
-    ...parts,
-    describeRestore(store, snapshot),
-    ...(isReadable
-      ? [say(has(data) ? 'has the value' : 'lacks the value', { value: outline(value || key) })]
-      : []),
-  ];
+    return entry?.kind === 'applied' ? [...parts, say('was applied', { node })] : parts;
+  return [...parts, ...describeSnapshot(store, snapshot, write, key)];
 }
 
-function describeRestart(store: StoreRun, answer: Replied, sinceMs: number): Sentence[] {
-  const [boot] = store.sinceBoot(answer);
-  return boot === undefined || boot.atMs <= sinceMs
-    ? []
-    : [say('restarted', { node: answer.node, at: formatMs(boot.atMs) })];
+/** Describes a snapshot that a server restored, and says whether it contains a write. */
+export function describeSnapshot(
+  store: StoreRun,
+  snapshot: Snapshot,
+  write: Operation,
+  key: string,
+): Sentence[] {
+  const [{ data }, value] = [snapshot.seen, valueOf(write, key)];
+  const restored = describeRestore(store, snapshot);
+  if (!isNested(data)) return [restored];
+  const found = value === '' && !hasString(data, key) ? undefined : findText(data, value || key);
+  const values = { value: quote(value || key), path: showPath(found?.path ?? []) };
+  return [restored, say(found === undefined ? 'lacks the value' : 'has the value', values)];
 }

@@ -1,8 +1,11 @@
 /* What a server knew and did when it answered. */
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../../text/index.ts';
-import type { Applied, Replied, Stamp } from '../../trace/record.ts';
-import { differences, hasString, outline, showPath } from './data.ts';
+import { OMITTED, type Applied, type Replied, type Stamp } from '../../trace/record.ts';
+import { describeDeposed, lastConfirmation } from '../leaders.ts';
+import { quote } from '../values.ts';
+import { roleAt } from '../facts.ts';
+import { differences, showPath } from './data.ts';
 import { seenIn, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
@@ -13,78 +16,46 @@ export interface Snapshot extends Stamp {
 
 /** Quotes a reply, and says whether its server was the leader and had waited for the log. */
 export function describeAnswer(store: StoreRun, answer: Replied): Sentence[] {
-  const { node, atMs, call, value } = answer;
-  const quoted = say('answered', {
-    node,
-    at: formatMs(atMs),
-    request: outline(call.value),
-    reply: outline(value),
-  });
-  return [quoted, ...describeRole(store, answer), ...describeWait(store, answer)];
-}
-
-function describeRole(store: StoreRun, answer: Replied): Sentence[] {
-  const { node, atMs } = answer;
-  const own = seenIn(store.sinceBoot(answer), 'status').at(-1)?.seen;
-  if (own === undefined) return [];
-  // A leader that steps down may still answer the requests that it had accepted.
-  if (seenIn(store.sinceBoot(answer), 'started').some((one) => one.atMs === answer.received.atMs)) return [];
-  if (!own.isLeader) return [say('not the leader', { node })];
-  const leader = store.leaderOf(store.groupOf(node), atMs);
-  if (leader === undefined || leader.node === node) return [];
-  return [
-    say('deposed', {
-      node,
-      term: own.term,
-      other: leader.node,
-      later: leader.seen.term,
-      at: formatMs(leader.atMs),
-    }),
-  ];
-}
-
-function describeWait(store: StoreRun, answer: Replied): Sentence[] {
-  const { node, received } = answer;
+  const { node, atMs, call, value, received } = answer;
   const facts = store.sinceBoot(answer);
   const during = facts.slice(facts.indexOf(received) + 1);
-  const next = during.findIndex(({ kind, atMs }) => kind === 'received' || atMs > received.atMs);
+  const next = during.findIndex((one) => one.kind === 'received' || one.atMs > received.atMs);
   const [started] = seenIn(next < 0 ? during : during.slice(0, next), 'started');
-  if (started === undefined) {
-    if (seenIn(during, 'lease').length > 0) return describeLease(store, answer);
-    // A duplicate of a logged write may get its remembered result at once.
-    const isRetry = store.operations.some(
-      ({ input, copies: [first] }) =>
-        first !== undefined &&
-        first.atMs < received.atMs &&
-        'value' in input &&
-        hasString(answer.call.value, input.value),
-    );
-    const isAtOnce = received.atMs === answer.atMs && seenIn(during, 'read index').length === 0;
-    return isAtOnce && !isRetry && store.groupOf(node).length > 1 ? [say('from memory', {})] : [];
+  const parts = [
+    say('answered', { node, at: formatMs(atMs), request: quote(call.value), reply: quote(value) }),
+  ];
+  // A leader that steps down may still answer the requests that it had accepted.
+  if (started !== undefined) return [...parts, ...describeWait(store, answer, started.seen)];
+  const group = store.groupOf(node);
+  const deposed = describeDeposed(store.run, group, answer);
+  parts.push(
+    ...(roleAt(store.run, node, atMs)?.isLeader === false ? [say('not the leader', { node })] : deposed),
+  );
+  if (seenIn(during, 'lease').length > 0) {
+    const last = lastConfirmation(store.run, group, answer);
+    if (last !== undefined && deposed.length > 0)
+      parts.push(
+        say('lease', { sent: formatMs(atMs - last.call.atMs), returned: formatMs(atMs - last.atMs) }),
+      );
+    return parts;
   }
-  const { index, term } = started.seen;
-  const applied = lastApplied(store, answer);
-  if (applied < index) return [say('before its entry', { node, index, applied })];
-  const rival = store
-    .groupOf(node)
-    .flatMap((one) => seenIn(store.factsOf(one), 'started'))
-    .some(({ seen }) => seen.index === index && seen.term > term);
-  const entry = store.logOf(node).find((one) => one.index === index);
-  return rival && entry !== undefined
-    ? [say('another entry', { index, term, command: outline(entry.command) })]
-    : [];
+  // A duplicate of a logged write may get its remembered result at once.
+  const isRetry = (store.writeIn(call)?.copies[0]?.atMs ?? Infinity) < received.atMs;
+  const isAtOnce = received.atMs === atMs && seenIn(during, 'read index').length === 0;
+  return isAtOnce && !isRetry && group.length > 1 ? [...parts, say('from memory', {})] : parts;
 }
 
-function describeLease(store: StoreRun, answer: Replied): Sentence[] {
-  const { node, atMs } = answer;
-  const latest = new Map(
-    store.sinceBoot(answer).flatMap((one) => (one.kind === 'returned' ? [[one.call.to, one] as const] : [])),
-  );
-  const last = [...latest.values()].sort((a, b) => b.call.atMs - a.call.atMs)[
-    Math.floor(store.groupOf(node).length / 2) - 1
-  ];
-  if (last === undefined || store.leaderOf(store.groupOf(node), atMs)?.node === node) return [];
-  return [say('lease', { sent: formatMs(atMs - last.call.atMs), returned: formatMs(atMs - last.atMs) })];
+/** Reports a reply that didn't wait for its own entry. */
+function describeWait(
+  store: StoreRun,
+  answer: Replied,
+  { index, term }: { index: number; term: number },
+): Sentence[] {
+  const [{ node }, applied] = [answer, lastApplied(store, answer)];
+  if (applied < index) return [say('before its entry', { node, index, applied })];
+  const entry = store.logOf(node).find((one) => one.index === index);
+  if (entry === undefined || (store.proposalOf(entry)?.atMs ?? 0) <= answer.received.atMs) return [];
+  return [say('another entry', { index, term, command: quote(entry.command) })];
 }
 
 /** Returns the last index that a server had been given at some point. */
@@ -101,16 +72,12 @@ export function restoresOf(store: StoreRun, { node, atMs }: Pick<Stamp, 'node' |
 export function describeRestore(store: StoreRun, snapshot: Snapshot): Sentence {
   const { node, atMs, seen } = snapshot;
   const isAtBoot = store.sinceBoot(snapshot).every(({ kind }) => kind !== 'received');
-  const values = {
-    node,
-    at: formatMs(atMs),
-    index: seen.index,
-    data: seen.data === undefined ? '…' : outline(seen.data, 220),
-  };
-  return say(
-    store.isAlone ? 'restarted from save' : isAtBoot ? 'restarted from a snapshot' : 'got a snapshot',
-    values,
-  );
+  const id = store.isAlone
+    ? 'restarted from save'
+    : isAtBoot
+      ? 'restarted from a snapshot'
+      : 'got a snapshot';
+  return say(id, { node, at: formatMs(atMs), index: seen.index, data: quote(seen.data ?? OMITTED, 220) });
 }
 
 /** Finds the first index at which two replicas took different snapshots. After a wrong result, that is no news. */
@@ -139,8 +106,8 @@ export function describeDivergence(store: StoreRun, untilMs = Infinity): Sentenc
     const parts = found.slice(0, 3).map(({ path, one, other }) =>
       say('difference', {
         path: showPath(path),
-        one: outline(one, 90),
-        other: outline(other, 90),
+        one: quote(one, 90),
+        other: quote(other, 90),
         first: nameOf(first),
         second: nameOf(second),
       }),

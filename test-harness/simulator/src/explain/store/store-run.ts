@@ -13,6 +13,7 @@ import type {
   Sent,
   Stamp,
 } from '../../trace/record.ts';
+import { observationsOf, rolesOf } from '../facts.ts';
 import { findPart, hasString } from './data.ts';
 
 /** An operation has thrown `OutcomeUnknown`. Labs report this with `peek`. */
@@ -56,9 +57,7 @@ export class StoreRun {
   constructor(run: FailedRun, groups: readonly (readonly NodeId[])[]) {
     this.run = run as FailedRun<Seen>;
     this.groups = groups;
-    this.isAlone =
-      groups.flat().length === 1 &&
-      !this.run.facts.some((one) => one.kind === 'seen' && one.seen.kind === 'status');
+    this.isAlone = groups.flat().length === 1 && rolesOf(run).size === 0;
     const byId = new Map<string, Operation>();
     const indexes = new Set<string>();
     const places = new Map<Operation, string>();
@@ -99,20 +98,15 @@ export class StoreRun {
     const all = this.factsOf(at.node);
     const position = all.indexOf(at as Fact<Seen>);
     const before = position < 0 ? all.filter(({ atMs }) => atMs <= at.atMs) : all.slice(0, position);
-    return before.slice(
-      Math.max(
-        0,
-        before.findLastIndex(({ kind }) => kind === 'boot' || kind === 'crash'),
-      ),
-    );
+    const start = before.findLastIndex(({ kind }) => kind === 'boot' || kind === 'crash');
+    return before.slice(Math.max(0, start));
   }
 
-  /** Returns the election of the server that leads the group's highest term at a time. */
-  leaderOf(group: readonly NodeId[], atMs: number): Observed<StatusChanged> | undefined {
-    return group
-      .flatMap((node) => seenIn(this.sinceBoot({ node, atMs }), 'status').slice(-1))
-      .filter(({ seen }) => seen.isLeader)
-      .sort((a, b) => b.seen.term - a.seen.term)[0];
+  /** Returns the call to `start()` that proposed a committed entry. */
+  proposalOf({ node, index, atMs }: Applied): Stamp | undefined {
+    return observationsOf(this.run, 'started').findLast(
+      (one) => one.seen.index === index && one.atMs <= atMs && this.groupOf(node).includes(one.node),
+    );
   }
 
   /** Returns the reply after which a client reported a result. */
@@ -125,19 +119,22 @@ export class StoreRun {
     return returned?.isInTime === true && returned.atMs <= (result?.atMs ?? 0) ? returned.reply : undefined;
   }
 
+  /** Returns the write whose value a client's request carries. */
+  writeIn({ node, value }: Sent): Operation | undefined {
+    const part = findPart(value, (one) => one !== '' && this.#writes.has(one));
+    return this.#writes.get(part?.value)?.find(({ called }) => called.node === node);
+  }
+
   /** Returns the client's requests for an operation. Concurrent reads of one key share theirs. */
   callsOf({ input, called, returned }: Operation): Sent[] {
     const texts = [...keysOf(input), ...writesOf(input).map(({ value }) => value)];
-    const isWrite = (data: unknown): boolean =>
-      findPart(data, (part) => part !== '' && this.#writes.has(part)) !== undefined;
-    return this.calls.filter(
-      ({ node, atMs, value }) =>
-        node === called.node &&
-        atMs >= called.atMs &&
-        atMs < (returned?.atMs ?? Infinity) &&
-        texts.every((text) => hasString(value, text)) &&
-        (input.op !== 'get' || !isWrite(value)),
-    );
+    return this.calls
+      .filter(
+        ({ node, atMs }) =>
+          node === called.node && atMs >= called.atMs && atMs < (returned?.atMs ?? Infinity),
+      )
+      .filter(({ value }) => texts.every((text) => hasString(value, text)))
+      .filter((call) => input.op !== 'get' || this.writeIn(call) === undefined);
   }
 
   #observe(fact: Observed<Seen>, byId: Map<string, Operation>): void {

@@ -17,7 +17,6 @@ export const STORE = sentences('store', {
   'answered by': 'The wrong result came from {node}.',
   'no answer': 'No reply had just arrived when {operation} returned. Its requests: {outcomes; }.',
   'not the leader': "{node} wasn't the leader then.",
-  deposed: '{node} still acted as the leader of term {term}, but {other} had won term {later} at {at}.',
   'from memory': 'It replied at once from its own state, without waiting for another server.',
   lease: [
     'Raft still granted it a lease. The last calls that a majority had answered were sent {sent} earlier, and ',
@@ -46,8 +45,6 @@ export const STORE = sentences('store', {
   'changed retry': 'The clerk first sent {request}, and its retry changed {changes, }.',
   change: '{field} from {before} to {after}',
   'only once': "A later read contains that value only once, so the write itself wasn't repeated.",
-  'reported as rejected':
-    'The clerk reported a version mismatch, which promises that the write had no effect.',
   'late copy': 'The last copy came after the operation had returned, at {at}.',
   'both in flight': '{node} passed the last copy to start() before it had applied the first.',
   'same ids': [
@@ -57,14 +54,11 @@ export const STORE = sentences('store', {
   overtaken:
     'No read ever returned that value. A later write from {clerk} had overtaken this one: {request}.',
   // Restarts and snapshots.
-  restarted: '{node} had restarted in between, at {at}.',
   'restarted from save': 'At {at}, {node} restarted with this result of save(): {data}.',
   'restarted from a snapshot': 'At {at}, {node} restarted with a snapshot up to index {index}: {data}.',
   'got a snapshot': "At {at}, {node} received the leader's snapshot up to index {index}: {data}.",
-  'has the value': 'That data does contain {value}.',
+  'has the value': 'That data contains {value}, at {path}.',
   'lacks the value': "That data doesn't contain {value}.",
-  'value too early':
-    "That snapshot already contains the value, although its index is lower than the write's.",
   'no session': "The request's {field}, {id}, appears nowhere in that data.",
   session: "For the request's {field}, that data has {data} at {path}.",
   diverged:

@@ -4,8 +4,6 @@ import type { DYNAMO_EXPLAIN as ENGLISH } from '../../../../../labs/dynamo/expla
 /** The sentences of this lab's explainers. */
 export const DYNAMO_EXPLAIN: Translation<typeof ENGLISH> = {
   'confirmed early': '{value} 的写入在 {at} 得到确认时，只有 {count} 块磁盘存有它，而法定人数是 {quorum}。',
-  'on disks': '{value} 现在存于 {nodes, } 的磁盘上。',
-  'on no disk': '{value} 已不在任何磁盘上。',
   'restarted since': '{nodes, } 在存下它之后重启过。',
   restarted: '{node} 在 {at} 重启。',
   'received, not stored': '{node} 在 {at} 从 {from} 的 {method} 请求中收到了它，但从未存盘。',

@@ -66,4 +66,6 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'in keys': '"{key}" 等 {count} 个键占 {bytes} 字节',
   'in a field': '，其中 {path} 占 {bytes}',
   'in a collection': '，其中 {path}（{count} 项）占 {bytes}',
+  deposed: '{node} 仍自认为是任期 {term} 的领导者，但 {other} 已在 {at} 赢得任期 {later}。',
+  'just applied': 'Raft 刚把索引 {index} 交给 {node}：{command}。',
 };

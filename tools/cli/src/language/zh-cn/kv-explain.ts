@@ -4,15 +4,11 @@ import type { KV_EXPLAIN as ENGLISH } from '../../../../../labs/kv/explain/words
 /** The sentences of this lab's explainers. */
 export const KV_EXPLAIN: Translation<typeof ENGLISH> = {
   'got no outcome': '{operation}（{at} 调用）抛出了 OutcomeUnknown。',
-  'later write returned': '同一客户端较晚发起的写入此前已经返回。',
-  'no earlier write': '该客户端此前没有完成过写入。',
-  'no outcome before': '它的上一个写入在 {at} 抛出过同样的错误。',
   'others since': [
     '它的上一个写入在 {at} 返回。那次写入以来，有 {count} 个其他客户端写入过；它的第一次写入以来，',
     '有 {total} 个。',
   ],
   'who is remembered': '服务器必须记住最近写入过的 {maxClerks} 个客户端。',
-  'clerk gave up': '客户端抛出错误时并没有在处理回复。',
   evictable: [
     '这几份请求之间有 {count} 个其他客户端写入过。maxClerks = {maxClerks} 时，',
     '服务器可以忘记 {clerk}，但不能再次执行它的写入。',

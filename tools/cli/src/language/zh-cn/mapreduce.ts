@@ -162,10 +162,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '这个作业设置了 skipBadRecords，所以一条记录或一个键抛出两次异常后就应跳过，不论两次相隔多久（§4.6）。',
   'must fail':
     '如果应用程序在同一个任务的 {limit} 次执行中都抛出异常，作业就必须失败，不论这些执行相隔多久。',
-  'map repeats': [
-    'map 任务不断重新开始。可能是协调者取消了耗时较长的执行，或处理了过期的请求；',
-    '也可能是 worker 执行任务时发送的心跳太少。',
-  ],
+  'map repeats': 'map 任务不断重新开始。',
   'workers keep dropping':
     'map 任务不断重新开始。没有 worker 重启过，但协调者统计的存活 worker 数下降了 {count} 次。{check}',
   'running in name only': '协调者认为有任务在运行，但从 {at} 起没有 worker 调用过 map 或 reduce。',

@@ -9,8 +9,6 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'first broken': '最早的问题出现在 {at}：{property}：{what}',
   'a handler threw': '{node} 的处理函数在 {at} ms 抛出了异常：{error}',
   'handlers threw': '处理函数抛出了 {times} 次异常，第一次发生在 {at} ms，节点为 {node}：{error}',
-  'threw here': '{node} 本次启动后的第一个异常发生在 {at}：{error}',
-  'soon after a restart': '{node} 在 {age} 之前刚重启过。',
   scales: '本阶段的随机参数：{values、}。',
   'usual scales': '本阶段的随机参数中没有极端值。',
   'empty replies': '{methods、} 每次都返回 undefined。如果本该有返回值，可能是处理函数漏写了 return。',

@@ -1,0 +1,33 @@
+/* What a leader could know about its own leadership when it served a read. */
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
+import { formatMs } from '../text/index.ts';
+import type { Returned, Stamp } from '../trace/record.ts';
+import { groupBy } from '../trace/group-by.ts';
+import { say } from './words.ts';
+import { factsOf, roleAt, rolesOf, type Facts } from './facts.ts';
+
+type Moment = Pick<Stamp, 'node' | 'atMs'>;
+
+/** Says so if another server of the group had already won a later term. */
+export function describeDeposed(run: Facts, group: readonly NodeId[], { node, atMs }: Moment): Sentence[] {
+  const { term = Infinity } = roleAt(run, node, atMs) ?? {};
+  const won = group
+    .flatMap((one) => rolesOf(run).get(one) ?? [])
+    .sort((a, b) => a.atMs - b.atMs)
+    .find((role) => role.isLeader && role.term > term && role.atMs <= atMs);
+  if (won === undefined) return [];
+  return [say('deposed', { node, term, other: won.node, later: won.term, at: formatMs(won.atMs) })];
+}
+
+/** Returns the reply that completed a server's latest majority. It proves leadership only as of its request. */
+export function lastConfirmation(
+  run: Facts,
+  group: readonly NodeId[],
+  { node, atMs }: Moment,
+): Returned | undefined {
+  const replies = factsOf(run, 'returned')
+    .filter((one) => one.node === node && one.isInTime && one.atMs <= atMs && group.includes(one.call.to))
+    .sort((a, b) => b.call.atMs - a.call.atMs);
+  return groupBy(replies, ({ call }) => call.to)[Math.floor(group.length / 2) - 1]?.[0];
+}
