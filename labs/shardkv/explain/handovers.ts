@@ -33,7 +33,10 @@ export function* explainHandover(
   const hasMoved = entriesAbout(store, reader, key).some(isBetween);
   const isReconfigured = store.loggedBy(reader).some(({ entry }) => isBetween(entry));
   if (writer === reader && strangers.length === 0 && !hasMoved && !isReconfigured) return;
-  for (const group of groups) yield shardSteps(store, group, { key, untilMs });
+  // The shard may have passed through other groups in between.
+  const isInvolved = (group: Group): boolean =>
+    groups.includes(group) || entriesAbout(store, group, key).some(isBetween);
+  for (const group of store.shardGroups.filter(isInvolved)) yield shardSteps(store, group, { key, untilMs });
   const transfer =
     write === undefined || writer === reader
       ? []

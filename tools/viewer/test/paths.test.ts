@@ -72,7 +72,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
     'ack-before-fsync',
     /^n\d→(n\d): raft\.appendEntries reply[^]*commits index.*$[^]*^\1: commitment needs/m,
   ],
-  ['kv', 'refusal-not-kept', /returns a version mismatch$[^]*^c\d→n1: kv\.submit: arrives again, with </m],
+  ['kv', 'refusal-not-kept', /(<\w+>).* returns a version mismatch$[^]*^c\d→n1: kv\.submit .*\1/m],
   ['kv', 'lock-believes-in-doubt', /^(c\d+): \1\S* acquires the lock[^]* has acquired the lock/m],
   [
     'kv',
@@ -83,7 +83,8 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'shardkv',
     'both-owners-serve',
-    /^c\d→g\w+: shardkv\.write: stores[^]*^g\w+→(g\w+): shardkv\.install[^]*^\1→c\d: shardkv\.get reply/m,
+    // The server that took the write also sent the shard, which may have arrived first.
+    /(?=[^]*^c\d→(g\w+): shardkv\.write: stores)[^]*^\1→g\w+: shardkv\.install: [^]*→c\d: shardkv\.get reply/m,
   ],
   [
     'shardkv',

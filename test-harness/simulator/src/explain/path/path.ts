@@ -4,7 +4,7 @@ import type { TraceEvent, WhyStep } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import type { StateChange } from '../../trace/states.ts';
 import type { Work } from '../../trace/works.ts';
-import { causes } from './rules/causes.ts';
+import { causes, overlaps } from './rules/causes.ts';
 import { crashes, firstCrashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { handover, outdated, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
@@ -26,6 +26,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [9, invariant],
     [9, acknowledgements],
     [8, causes],
+    [4, overlaps],
     [6, values],
   ],
   // Who was leader, and what each node knew.

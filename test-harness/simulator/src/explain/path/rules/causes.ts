@@ -1,4 +1,4 @@
-import { idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
+import { firstOfEach, idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
 import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** The maximum length of a chain of causes. */
@@ -13,6 +13,20 @@ export function* causes(story: Story, found: Found): Iterable<Clue> {
     const relevant = chain.filter((work) => messageOf(work) !== undefined || newsOf(story, work).length > 0);
     for (const [distance, work] of relevant.entries())
       yield { work, worth: (isMinor(story, work, work === first) ? 0.1 : 1) / (1 + distance / 4) };
+  }
+}
+
+/** Finds messages that arrived during a write. The node may have acted on them before the write finished. */
+export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
+  for (const moment of found.keys()) {
+    const begun = moment.opener.kind === 'disk-done' ? works.causeOf(moment)?.opener.sequence : undefined;
+    if (begun === undefined) continue;
+    const isBetween = ({ opener }: Work): boolean =>
+      opener.sequence > begun && opener.sequence < moment.opener.sequence;
+    const deliveries = works
+      .ofNode(moment.node)
+      .filter((work) => isBetween(work) && messageOf(work) !== undefined);
+    for (const work of firstOfEach(deliveries, 2)) yield { work };
   }
 }
 
