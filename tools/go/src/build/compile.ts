@@ -16,6 +16,9 @@ const WALL_MS = 600_000;
 const LINKER_FLAGS = '-ldflags=-s -w -checklinkname=0';
 const MOST_OUTPUT = 100_000;
 const MOST_ERRORS = 12;
+/** How the compiler ends at a limit. Without memory, Go's runtime sometimes crashes before it can say so. */
+const AT_A_LIMIT =
+  /^(?:fatal error|runtime): .*(?:memory|allocate)|^SIGSEGV: |signal: (?:killed|CPU|cpu|file size)|SIG(?:KILL|XCPU)$/m;
 
 /** A program that every working installation can build. */
 const CONTROL = new Map([
@@ -116,11 +119,7 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
     return new MissingCompiler(
       `The installation of ${go.version} doesn't work: ${errorsIn(control).split('\n')[0] ?? ''}`,
     );
-  if (
-    /^(?:fatal error|runtime): .*(?:memory|allocate)|signal: (?:killed|CPU|cpu|file size)|SIG(?:KILL|XCPU)$/m.test(
-      output,
-    )
-  )
+  if (AT_A_LIMIT.test(output))
     return new CompilerStopped(
       `The compiler was stopped. It may use ${cpuSeconds} s of CPU time and ${dataMb} MiB of memory.`,
     );
