@@ -46,9 +46,10 @@ export function instrumentSteps(js: string, sourceType: SourceType = 'script'): 
     const before = (part: Part, kind: keyof typeof STEP_KIND): void => {
       const call = `${stepName}(${part.start * STEP_KINDS + STEP_KIND[kind]})`;
       if (part.type === 'BlockStatement') insert([part.start + 1, `${call};`]);
-      else insert(...around(part, call, kind === 'loop' ? 'block' : 'value'));
+      else insert(...around(part, call, kind === 'loop' || kind === 'poll' ? 'block' : 'value'));
     };
-    const loop = ({ body }: { readonly body: Part }): void => before(body, 'loop');
+    const loop = ({ body, test }: { readonly body: Part; readonly test?: Part | null }): void =>
+      before(body, test && js.slice(test.start, test.end).includes('.now()') ? 'poll' : 'loop');
     return {
       ForStatement: loop,
       ForInStatement: loop,

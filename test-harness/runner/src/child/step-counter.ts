@@ -20,11 +20,13 @@ export const RUN_FACTOR = { steps: 20, cpuMs: 5 } as const;
 export const MAX_STEPS_PER_MS = 5_000_000;
 
 /**
- * An `await` and a caught exception count as several steps. Otherwise an endless loop of them would need minutes to
- * use up the budget. Each takes longer than its steps would at {@link MAX_STEPS_PER_MS}.
+ * An `await`, a caught exception and a loop condition that reads the clock count as several steps. Otherwise an
+ * endless loop of them would need minutes to use up the budget. Each takes longer than its steps would at
+ * {@link MAX_STEPS_PER_MS}.
  */
 const AWAIT_STEPS = 50;
 const CATCH_STEPS = 500;
+const POLL_STEPS = 20;
 
 /** The number of steps between two looks at the budget. */
 const BATCH = 256;
@@ -119,7 +121,10 @@ export class StepCounter {
       // Untrusted code could pass anything.
       const place = typeof given === 'number' ? given : 0;
       const kind = place & (STEP_KINDS - 1);
-      this.#left -= kind === STEP_KIND.await ? AWAIT_STEPS : kind === STEP_KIND.catch ? CATCH_STEPS : 1;
+      if (kind <= STEP_KIND.loop) this.#left--;
+      else
+        this.#left -=
+          kind === STEP_KIND.await ? AWAIT_STEPS : kind === STEP_KIND.catch ? CATCH_STEPS : POLL_STEPS;
       if (this.#left < 0) this.#check(place, describeStack);
     };
   }
@@ -166,7 +171,7 @@ export class StepCounter {
       .split('\n')
       .filter((frame) => frame !== '' && !frame.startsWith('at async '));
     if (frames.length === 0) return;
-    const isLoop = place % STEP_KINDS === STEP_KIND.loop;
+    const isLoop = [STEP_KIND.loop, STEP_KIND.poll].some((kind) => kind === place % STEP_KINDS);
     const rank = (2 * frames.length + (isLoop ? 0 : 1)) * 0x1_0000_0000 + place;
     if (rank < (this.#blamed?.rank ?? Infinity)) this.#blamed = { stack: frames.join('\n'), rank };
   }

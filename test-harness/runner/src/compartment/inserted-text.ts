@@ -15,9 +15,9 @@ export interface TextPosition {
  */
 export const STEP_NAME = '__lockstepStep';
 /** A step passes its position in the text, times {@link STEP_KINDS}, plus one of these numbers. */
-export const STEP_KIND = { call: 0, loop: 1, await: 2, catch: 3 } as const;
-/** The number of kinds of steps. It's a power of two. */
-export const STEP_KINDS = 4;
+export const STEP_KIND = { call: 0, loop: 1, await: 2, catch: 3, poll: 4 } as const;
+/** A power of two above all kinds of steps. */
+export const STEP_KINDS = 8;
 
 /** Code instrumented for debugging calls this at the start of every function, to find out whether to stop. */
 export const STOP_NAME = '__lockstepStop';

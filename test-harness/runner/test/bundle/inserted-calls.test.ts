@@ -3,6 +3,7 @@ import { instrumentCoverage, instrumentStops, instrumentSteps } from '../../src/
 import {
   PLACE_NAME,
   positionWithout,
+  STEP_KIND,
   STEP_KINDS,
   STEP_NAME,
   STOP_NAME,
@@ -37,6 +38,13 @@ it('calls, catches and awaits are steps too', async () => {
   })`);
   expect(await run(`return ${js}()`, (place) => kinds.push(place % STEP_KINDS))).toEqual({ a: 1, b: 2 });
   expect(kinds).toEqual([0, 3, 2, 0, 0]);
+});
+
+it('a loop polls the clock only if its condition reads it', () => {
+  const kinds: number[] = [];
+  const { js } = instrumentSteps('let n = 2; while (Date.now() && n--); for (const one of [1]) Date.now();');
+  run(js, (place) => kinds.push(place % STEP_KINDS));
+  expect(kinds).toEqual([STEP_KIND.poll, STEP_KIND.poll, STEP_KIND.loop]);
 });
 
 it('a position in instrumented code maps back to the original', () => {

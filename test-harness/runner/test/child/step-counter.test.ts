@@ -33,6 +33,7 @@ describe('the step counter', () => {
   it.each([
     ['await', 200],
     ['catch', 20],
+    ['poll', 500],
   ] as const)('counts each %s as several steps', (kind, fitting) => {
     const { take } = makeCounter();
     take(fitting, STEP_KIND[kind]);
