@@ -26,7 +26,7 @@ describe('the launcher', () => {
     expect(stdout).toMatch(/^Usage: lockstep /);
   });
 
-  it('loads only the command that was called', async () => {
+  it('loads only the command that was called', { tags: 'full' }, async () => {
     const files = new Map((await bundleCommandLine()).files);
     const loaded = new Set<string>();
     const load = (name = ''): void => {

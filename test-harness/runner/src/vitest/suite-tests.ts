@@ -28,6 +28,8 @@ export interface SuiteVitest extends Vitest {
 export interface SuiteTestsOptions {
   /** A submission's folder to test instead of the reference. */
   readonly impl?: string;
+  /** Runs only the first of the lab's general tests, which are slow, unless the environment chooses the seeds. */
+  readonly isSample?: boolean;
 }
 
 const FULL_SEEDS = 200;
@@ -49,7 +51,7 @@ const SEED_TIMEOUT_MS = 60_000;
 export async function suiteTests(
   labId: string,
   { afterAll, describe, test }: SuiteVitest,
-  { impl }: SuiteTestsOptions = {},
+  { impl, isSample = false }: SuiteTestsOptions = {},
 ): Promise<void> {
   const labs = await discoverLabs();
   const lab = labById(labs, labId);
@@ -70,9 +72,13 @@ export async function suiteTests(
     };
     test(name, body, ownSeeds.length * SEED_TIMEOUT_MS);
   };
+  const hasSeeds = ['SEED', 'SEEDS', 'FULL'].some((name) => process.env[`LOCKSTEP_${name}`]);
+  const general = lab.parts.flatMap(({ tests }) => tests).filter((one) => one.general === true);
+  const omitted = new Set(isSample && !hasSeeds ? general.slice(1) : []);
   for (const part of lab.parts) {
     describe(`part ${part.id}: ${part.title}`, () => {
-      for (const one of part.tests) define(one, seeds, one.id.slice(`${lab.id}/${part.id}/`.length));
+      for (const one of part.tests)
+        if (!omitted.has(one)) define(one, seeds, one.id.slice(`${lab.id}/${part.id}/`.length));
     });
   }
   if (pinned === undefined || process.env['LOCKSTEP_FULL'] !== '1') return;
