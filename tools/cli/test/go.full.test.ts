@@ -45,6 +45,15 @@ describe('a student who writes Go', { timeout: 300_000 }, () => {
     expect(readdirSync(join(cwd, 'mit'), { recursive: true })).toEqual(before);
   });
 
+  test('sees the line that sent a request if its handler neither saves nor sends', async () => {
+    const cwd = makeFolder(repository({ 'isUpToDate &&': '(isUpToDate || r.me >= 0) &&' }));
+    const lines = readFileSync(join(cwd, 'mit/src/raft1/raft.go'), 'utf8').split('\n');
+    const call = lines.findIndex((line) => line.includes('.Call(')) + 1;
+    const run = ['--test', 'raft/B/rejoin', '--seed', '2'];
+    const { out } = await lockstep(['test', 'raft', '--impl', 'mit', ...run], { cwd });
+    expect(/→s\d raft\.AppendEntries [^○●]*?raft1\/raft\.go:(\d+)/.exec(out)?.[1]).toBe(String(call));
+  });
+
   test('sees a compile error and then a pass while watching', async () => {
     const cwd = makeFolder(repository({ 'r.postpone()': 'r.later()' }));
     let waits = 0;

@@ -298,7 +298,7 @@ function recordingOf(
     trace: { nodes: nodesOf(trace), total, events },
     ...(held.length === 0 ? {} : { states: held }),
     phrases: phrases.entries(shownTexts([], held, why)),
-    ...(lines === undefined ? {} : { lines: linesOfEvents(lines, chosen) }),
+    ...(lines === undefined ? {} : { lines: linesOfEvents(lines, events) }),
   };
 }
 

@@ -1,3 +1,5 @@
+import type { TraceEvent } from './event.ts';
+
 /** One of the student's files, as it was during the run. */
 export interface SourceFile {
   readonly path: string;
@@ -44,11 +46,19 @@ export interface SourceLines {
   readonly events: readonly (readonly [sequence: number, step: number, action: number])[];
 }
 
-/** Keeps the lines of the chosen events only. */
+/** Maps each delivery to the event that sent its message. */
+function sendsOf(trace: readonly TraceEvent[]): Map<number, number> {
+  return new Map(
+    trace.filter(({ kind }) => kind === 'deliver').map(({ sequence, parent = 0 }) => [sequence, parent]),
+  );
+}
+
+/** Keeps only the lines of these events, and of the sends that they deliver. */
 export function linesOfEvents(
   { files, steps, events }: SourceLines,
-  chosen: ReadonlySet<number>,
+  trace: readonly TraceEvent[],
 ): SourceLines {
+  const chosen = new Set([...trace.map(({ sequence }) => sequence), ...sendsOf(trace).values()]);
   const kept = events.filter(([sequence, step]) => chosen.has(sequence) && step < steps.length);
   const used = [...new Set(kept.map(([, step]) => step))];
   return {
@@ -66,8 +76,14 @@ export class LineIndex {
   /** The different stacks of all writes. */
   readonly #writes: readonly Action['stack'][];
   readonly #events: ReadonlyMap<number, SourceLines['events'][number]>;
+  readonly #sends: ReadonlyMap<number, number>;
 
-  constructor({ files, steps, events }: SourceLines = { files: [], steps: [], events: [] }) {
+  /** @param trace lets a delivery without lines lead to the line that sent it. In Go, many handlers have none. */
+  constructor(
+    { files, steps, events }: SourceLines = { files: [], steps: [], events: [] },
+    trace: readonly TraceEvent[] = [],
+  ) {
+    this.#sends = sendsOf(trace);
     this.files = files.map(({ path, text }) => ({ path, lines: text.split(/\r\n|[\n\r\u2028\u2029]/) }));
     this.#steps = steps;
     const writes = steps.flatMap(({ actions }) => actions.filter(({ kind }) => kind === 'write'));
@@ -96,7 +112,8 @@ export class LineIndex {
   /** Returns the one line that stands for an event. Without an action, it's where the step began. */
   lineOf(sequence: number): number | undefined {
     const action = this.mainActionOf(sequence);
-    if (action === undefined) return this.stepOf(sequence)?.ran[0];
+    if (action === undefined)
+      return this.stepOf(sequence)?.ran[0] ?? this.actionOf(this.#sends.get(sequence) ?? 0)?.stack[0];
     return action.kind === 'write' ? this.#outsideHelpers(action.stack) : action.stack[0];
   }
 

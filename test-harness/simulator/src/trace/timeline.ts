@@ -3,7 +3,7 @@ import type { Phrase } from '@lockstep/sentences';
 import type { TraceEvent, TraceKind, WhyStep } from './event.ts';
 import { nodesOf } from './news.ts';
 import { Phrases } from './phrases.ts';
-import { LineIndex, type SourceLines } from './source-lines.ts';
+import { LineIndex } from './source-lines.ts';
 import { sayRow, timelineRows, type Row, type RowKind } from './timeline-rows.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
 
@@ -152,7 +152,7 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
 /** Draws the steps that led to a failure as a timeline. */
 export function renderWhy(
   steps: readonly WhyStep[],
-  options: Omit<TimelineOptions, 'rows' | 'toEnd'> & { readonly lines?: SourceLines | undefined } = {},
+  options: Omit<TimelineOptions, 'rows' | 'toEnd'> & { readonly lines?: LineIndex } = {},
 ): string[] {
   const { phrases = new Phrases() } = options;
   const rows = steps.map((step) => rowOf(step, phrases));
@@ -162,7 +162,7 @@ export function renderWhy(
     rows,
     { ...options, phrases },
   );
-  const index = new LineIndex(options.lines);
+  const index = options.lines ?? new LineIndex();
   const placeOf = ({ sequence, kind }: Row): string | undefined => {
     const line = kind === 'violation' ? undefined : index.lineOf(sequence);
     return line === undefined ? undefined : visibleText(index.nameOf(line));

@@ -4,6 +4,7 @@ import {
   emptyReplies,
   failedAt,
   summaryOf,
+  LineIndex,
   nodesOf,
   Phrases,
   visibleText,
@@ -74,7 +75,8 @@ function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: Fail
   const { why = [] } = failure;
   const phrases = new Phrases([...(recorded?.phrases ?? []), ...(failure.phrases ?? [])]);
   if (window !== undefined) showWindow(io, events, window, { nodes, phrases });
-  else if (rows === undefined && why.length > 1) showWhy(io, why, { nodes, phrases, lines: failure.lines });
+  else if (rows === undefined && why.length > 1)
+    showWhy(io, why, { nodes, phrases, lines: new LineIndex(failure.lines, events) });
   else showListing(io, events, { nodes, phrases, rows: rows ?? ROWS, toEnd: rows !== undefined });
 }
 

@@ -6,7 +6,7 @@ import {
   timelineLegend,
   worded,
   type Phrases,
-  type SourceLines,
+  type LineIndex,
   type TimelineOptions,
   type TimelineStyle,
   type TraceEvent,
@@ -42,7 +42,7 @@ export function showListing(io: Io, events: readonly TraceEvent[], options: List
 export function showWhy(
   io: Io,
   steps: readonly WhyStep[],
-  options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: SourceLines | undefined },
+  options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: LineIndex },
 ): void {
   showLines(io, renderWhy(steps, { ...options, ...styleFor(io) }));
 }

@@ -71,7 +71,7 @@ export class Run {
       if (effects === undefined) this.#effects.set(cause, [i]);
       else effects.push(i);
     }
-    this.lines = new LineIndex(view.lines);
+    this.lines = new LineIndex(view.lines, view.trace);
     this.history = new History(view.states);
     this.messages = this.#findMessages();
     this.roles = this.#spansOf((name) => name.endsWith('/role'));

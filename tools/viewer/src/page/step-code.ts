@@ -18,7 +18,8 @@ export interface StepCode extends StepLines {
 /** Returns what the student's code did in a step. The lists are empty if none of it ran. */
 export function codeOf({ steps, lines, view }: Run, step: number): StepCode {
   const events = steps[step]?.events.filter((event) => lines.stepOf(event.sequence) !== undefined) ?? [];
-  const { sequence = 0 } = events.find((event) => event.sequence === view.failure?.event) ?? events[0] ?? {};
+  const { sequence = 0 } =
+    events.find((event) => event.sequence === view.failure?.event) ?? events[0] ?? steps[step]?.opener ?? {};
   return { ran: [], partly: [], actions: [], ...lines.stepOf(sequence), main: lines.lineOf(sequence) };
 }
 
