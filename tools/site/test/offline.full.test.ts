@@ -24,6 +24,7 @@ test('a lab opens while the server answers 503', async ({ open, openLab, site })
 
 test('after a redeploy, the new version works offline while the old worker is still active', async ({
   open,
+  openLab,
   site,
 }) => {
   const tab = await open('#/course');
@@ -43,6 +44,6 @@ test('after a redeploy, the new version works offline while the old worker is st
   site.close();
   await tab.read(`location.hash = '#/lab/zab'`);
   await tab.text('.sheet', 'Redeployed Zab');
-  await tab.page.reload();
-  await tab.text('.sheet', 'Redeployed Zab');
+  // A reload could interrupt the editor's downloads, which Firefox reports as errors.
+  await (await openLab('#/lab/zab')).text('.sheet', 'Redeployed Zab');
 });
