@@ -8,14 +8,22 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /**
  * Each package with a test folder is one project, under its Nx name. So `vitest run --project raft` and `nx test
  * raft` run the same files. Files named `*.full.test.ts`, and tests with the tag `full`, run only when
- * LOCKSTEP_FULL is 1.
+ * LOCKSTEP_FULL is 1. `*.ci.test.ts` and the tag `ci` also run when LOCKSTEP_CI is 1.
  *
  * With `--mode together`, as in `npm test`, all packages form one project. Projects share neither processes nor
  * modules, and reloading them for each package would take a quarter of the time.
  */
 const root = dirname(fileURLToPath(import.meta.url));
 const full = process.env['LOCKSTEP_FULL'] === '1';
-const excluded = [...configDefaults.exclude, ...(full ? [] : ['**/*.full.test.ts'])];
+const ci = full || process.env['LOCKSTEP_CI'] === '1';
+const excluded = [
+  ...configDefaults.exclude,
+  ...(ci ? [] : ['**/*.ci.test.ts']),
+  ...(full ? [] : ['**/*.full.test.ts']),
+];
+
+/** A timeout only ends a test that is stuck. It's far more than any test needs on a slow, busy machine. */
+const STUCK_MS = (full ? 60 : 15) * 60_000;
 
 /** The slowest files start first. If one started last, it would leave the other core idle. */
 const LONGEST = [
@@ -122,10 +130,14 @@ export default defineConfig(({ mode }) => ({
     // A full run gets one more worker, because the chaos tests occupy one for 40 minutes.
     maxWorkers: availableParallelism() + (full ? 1 : 0),
     sequence: { sequencer: LongestFirst },
-    testTimeout: full ? 1_800_000 : 60_000,
-    hookTimeout: full ? 300_000 : 60_000,
+    testTimeout: STUCK_MS,
+    hookTimeout: STUCK_MS,
+    expect: { poll: { timeout: STUCK_MS } },
     exclude: excluded,
-    tags: [{ name: 'full', description: 'Too slow for `npm test`.', skip: !full }],
+    tags: [
+      { name: 'ci', description: 'Too slow for `npm test`.', skip: !ci },
+      { name: 'full', description: 'Too slow for CI.', skip: !full },
+    ],
     ...(mode === 'together' ? { projects: together() } : { projects: packageFolders().map(projectOf) }),
   },
 }));

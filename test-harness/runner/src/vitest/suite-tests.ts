@@ -28,7 +28,7 @@ export interface SuiteVitest extends Vitest {
 export interface SuiteTestsOptions {
   /** A submission's folder to test instead of the reference. */
   readonly impl?: string;
-  /** Runs only the first of the lab's general tests, which are slow, unless the environment chooses the seeds. */
+  /** Runs only the first of the lab's general tests, which are slow, except in CI or if the seeds are chosen. */
   readonly isSample?: boolean;
 }
 
@@ -72,9 +72,9 @@ export async function suiteTests(
     };
     test(name, body, ownSeeds.length * SEED_TIMEOUT_MS);
   };
-  const hasSeeds = ['SEED', 'SEEDS', 'FULL'].some((name) => process.env[`LOCKSTEP_${name}`]);
+  const isWhole = ['SEED', 'SEEDS', 'CI', 'FULL'].some((name) => process.env[`LOCKSTEP_${name}`]);
   const general = lab.parts.flatMap(({ tests }) => tests).filter((one) => one.general === true);
-  const omitted = new Set(isSample && !hasSeeds ? general.slice(1) : []);
+  const omitted = new Set(isSample && !isWhole ? general.slice(1) : []);
   for (const part of lab.parts) {
     describe(`part ${part.id}: ${part.title}`, () => {
       for (const one of part.tests)
