@@ -1,4 +1,4 @@
-/** `npm run exports` adds today's import paths and names to the list of released exports. Run it for each release. */
+/** `npm run exports` adds today's import paths and names to the list of released exports. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
@@ -11,7 +11,7 @@ const LIST = fileURLToPath(new URL('../test/fixtures/released-exports.json', imp
 /** Reads the values and types that any release exported, by import path. */
 export function releasedExports(): Map<string, string[]> {
   const list = JSON.parse(readFileSync(LIST, 'utf8')) as Record<string, string>;
-  return new Map(Object.entries(list).map(([specifier, names]) => [specifier, names.split(' ')]));
+  return new Map(Object.entries(list).map(([specifier, names]) => [specifier, names.match(/\S+/g) ?? []]));
 }
 
 /** Lists a module's exports. It parses the module instead of importing it, because types don't exist at run time. */
@@ -57,7 +57,8 @@ function specifiersOf(manifest: string): string[] {
   });
 }
 
-if (process.argv[1] === import.meta.filename) {
+/** Adds today's import paths and names to the list. */
+export function recordExports(): void {
   const released = releasedExports();
   const manifests = ['libs', 'labs', 'test-harness', 'tools']
     .flatMap((group) => filesIn(join(process.cwd(), group)))
@@ -67,3 +68,5 @@ if (process.argv[1] === import.meta.filename) {
   const rows = [...released.keys()].toSorted().map((key) => [key, released.get(key)?.toSorted().join(' ')]);
   writeFileSync(LIST, `${JSON.stringify(Object.fromEntries(rows), undefined, 2)}\n`);
 }
+
+if (process.argv[1] === import.meta.filename) recordExports();

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults } from '@lockstep/grader';
-import { CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
+import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
 import { expect, test } from 'vitest';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
@@ -10,6 +10,8 @@ import { lockstep, makeFolder, ROOT } from './run-cli.ts';
  * `handed-in` holds the students' code. Don't edit it: runs are stored under its hash.
  */
 const FIXTURES = join(ROOT, 'tools/grader/test/fixtures');
+
+const CORRECTED = [...CORRECTED_TESTS, ...CORRECTED_SINCE_663D50AF];
 
 /** Fields that a later version may change without changing a grade. */
 const NOT_PART_OF_A_GRADE = new Set([
@@ -28,7 +30,7 @@ function grades(folder: string): unknown {
   for (const { tests } of [...results.labs, ...results.submissions.flatMap(({ labs }) => labs)])
     tests.sort((a, b) => (a.id < b.id ? -1 : 1));
   for (const one of results.submissions.flatMap(({ labs }) => labs).flatMap(({ tests }) => tests))
-    if (CORRECTED_TESTS.some((id) => id === one.id || id.startsWith(`${one.id}/`))) delete one.failure;
+    if (CORRECTED.some((id) => id === one.id || id.startsWith(`${one.id}/`))) delete one.failure;
   return JSON.parse(
     JSON.stringify(results, (key, value: unknown) => (NOT_PART_OF_A_GRADE.has(key) ? undefined : value)),
   );
@@ -64,7 +66,7 @@ test.each([
     const repeated = Object.entries(storedRuns(cwd))
       .flatMap(([name, lines]) => (name in before ? [] : lines.trim().split('\n')))
       .map((line) => (JSON.parse(line) as { test: string }).test);
-    expect(repeated.filter((id) => !CORRECTED_TESTS.includes(id))).toEqual([]);
+    expect(repeated.filter((id) => !CORRECTED.includes(id))).toEqual([]);
   },
 );
 

@@ -8,7 +8,7 @@ import {
   withStoredRuns,
   type Expected,
 } from '../src/index.ts';
-import { CORRECTED_TESTS } from '../src/released/corrected-verdicts.ts';
+import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '../src/released/corrected-verdicts.ts';
 import { RELEASED_TESTS, RELEASES } from '../src/released/releases.ts';
 import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass } from './helpers.ts';
 
@@ -153,6 +153,11 @@ test.each([
   expect(Object.values(points)).not.toContain(0);
 });
 
+test('a class keeps the points that its own release gave to a test', async () => {
+  const [kv] = (await discoverLabs()).filter(({ id }) => id === 'kv');
+  expect([3, 4, 5].map((release) => pointsOf({}, release, kv)['kv/B/minority'])).toEqual([3, 3, 2]);
+});
+
 test("an older class's stored runs don't have to reach a situation that was added later", () => {
   const situations = {
     'a majority agreed while the others were away': 'always',
@@ -196,5 +201,7 @@ test('every corrected test exists', async () => {
     ...(lab.replaced ?? []),
     ...(lab.searched ?? []),
   ]);
-  expect(all.map(({ id }) => id)).toEqual(expect.arrayContaining([...CORRECTED_TESTS]));
+  expect(all.map(({ id }) => id)).toEqual(
+    expect.arrayContaining([...CORRECTED_TESTS, ...CORRECTED_SINCE_663D50AF]),
+  );
 });

@@ -2,7 +2,7 @@ import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { fitsPattern, patternsOf } from '../config/patterns.ts';
 import type { LabConfig } from '../config/schema.ts';
 import { testsOf } from '../runs/implementation.ts';
-import { RELEASED_TESTS, RELEASES, searchesOf } from './releases.ts';
+import { RELEASES, scoredTestsOf, scoringOf, searchesOf, type ReleasedTest } from './releases.ts';
 import { reclaimPoints, replacedTestsMatching, restoreTests, successorsOf } from './replaced-tests.ts';
 
 /** How the tests of one class differ from the current ones. */
@@ -61,12 +61,13 @@ export function classTests(
   return { later, restored: restoredIds, displaced, apply };
 }
 
-/** Undoes what has changed since the last release, except that new tests stay in the lab. */
+/** Undoes what has changed since a release, except that new tests stay in the lab. */
 function asReleased(lab: LabInfo, release: number): LabInfo {
-  const lastTests = RELEASES.at(-1)?.[lab.id]?.tests ?? [];
-  const position = ({ id }: TestInfo): number => RELEASED_TESTS.get(id)?.position ?? RELEASED_TESTS.size;
+  const lastTests = scoredTestsOf(release, lab.id);
+  const scoring = scoringOf(release);
+  const position = ({ id }: TestInfo): number => scoring.get(id)?.position ?? scoring.size;
   const undo = (tests: readonly TestInfo[]): TestInfo[] =>
-    tests.map(testAsReleased).sort((a, b) => position(a) - position(b));
+    tests.map((test) => testAsReleased(test, scoring.get(test.id))).sort((a, b) => position(a) - position(b));
   const replacedSince = (lab.replaced ?? []).filter(({ id }) => lastTests.includes(id));
   const { parts, replaced = [] } = restoreTests(lab, replacedSince);
   const searched = lab.searched?.filter(({ id }) => searchesOf(release).includes(id)) ?? [];
@@ -79,8 +80,7 @@ function asReleased(lab: LabInfo, release: number): LabInfo {
 }
 
 /** Stored runs can't have reached a situation that was added later, so such a situation isn't required. */
-function testAsReleased(test: TestInfo): TestInfo {
-  const then = RELEASED_TESTS.get(test.id);
+function testAsReleased(test: TestInfo, then: ReleasedTest | undefined): TestInfo {
   if (then === undefined) return test;
   const situations = Object.entries(test.situations).filter(([name]) => then.situations.includes(name));
   return { ...test, points: then.points, situations: Object.fromEntries(situations) };

@@ -122,6 +122,9 @@ export const CORRECTED_TESTS: readonly string[] = [
   'shardkv/search/worlds',
 ];
 
+/** Tests that failed correct code in 663d50af or earlier. */
+export const CORRECTED_SINCE_663D50AF: readonly string[] = [];
+
 /** Selects the stored failures that one bug fix may affect. */
 interface Correction {
   /** The number of the last release that had the bug. */
@@ -138,6 +141,7 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 4, affects: ({ test }) => CORRECTED_TESTS.includes(test) },
   // These releases decided by the clock whether code hangs.
   { until: 4, affects: ({ verdict }) => verdict.status === 'fail' && verdict.kind === 'hang' },
+  { until: 5, affects: ({ test }) => CORRECTED_SINCE_663D50AF.includes(test) },
 ];
 
 /**

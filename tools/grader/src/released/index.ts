@@ -3,10 +3,10 @@
  * first graded it. This is what a lab's author must do for that:
  *
  * - **To add a test**, do nothing here. Older classes aren't graded on it. You may move points from other tests to it,
- *   and add situations to other tests, because older classes use the values in `tests-*.json`. Never edit that file.
+ *   and add situations to other tests, because older classes use the values in the JSON files. Never edit those.
  * - **To replace a test**, keep it in its part with its id and its points, and set its `replacedBy`. Older classes are
  *   still graded on it. Never delete or rename a released test, including one of the search.
- * - **To correct a test** that failed correct code, add its id to `CORRECTED_TESTS` in `corrected-verdicts.ts`. The
+ * - **To correct a test** that failed correct code, add its id to the newest list in `corrected-verdicts.ts`. The
  *   grader then runs its stored failures again. Stored passes stay, so a stricter test costs an older class nothing.
  */
 

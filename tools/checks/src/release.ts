@@ -1,0 +1,38 @@
+/** `npm run release` records what this version promises: its exports, tests, points and the keys of its stored runs. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildReference, discoverLabs, runIdentity, type LabInfo } from '@lockstep/test-harness/runner';
+import { ROOT } from './files.ts';
+import { recordExports } from './released-exports.ts';
+
+/** Returns a `LabRecord`, which the grader's releases.ts defines. */
+async function recordOf(lab: LabInfo): Promise<object> {
+  const built = await buildReference(lab);
+  if (!built.ok) throw new Error(built.message);
+  const graded = lab.parts.flatMap(({ tests }) => tests);
+  const scoring = [...graded, ...(lab.replaced ?? [])].map(({ id, points, situations }) => [
+    id,
+    [points, ...Object.keys(situations)],
+  ]);
+  return {
+    runs: { identity: await runIdentity(lab, []), reference: built.bundle.hash },
+    tests: graded.map(({ id }) => id),
+    searched: (lab.searched ?? []).map(({ id }) => id),
+    scoring: Object.fromEntries(scoring),
+  };
+}
+
+const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { version: string };
+const file = `tools/grader/src/released/release-${version}.json`;
+if (existsSync(join(ROOT, file))) {
+  console.error(`${version} is released already. Run "npm version minor --no-git-tag-version" first.`);
+  process.exit(1);
+}
+const labs: Record<string, object> = {};
+for (const lab of await discoverLabs()) labs[lab.id] = await recordOf(lab);
+const oneListPerLine = JSON.stringify(labs, undefined, 2).replace(/\[\n[^]*?\n *\]/g, (list) =>
+  JSON.stringify(JSON.parse(list)),
+);
+writeFileSync(join(ROOT, file), `${oneListPerLine}\n`);
+recordExports();
+console.log(`Wrote ${file}. Add it to RECORDS in releases.ts, in the same folder.`);
