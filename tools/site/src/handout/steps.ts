@@ -8,7 +8,7 @@ export interface PartTests {
 
 /** One step of a handout. */
 export interface Step {
-  /** The step's number, such as `7`. Unnumbered steps count within their part: `0.1`, `0.2`. */
+  /** The step's number, such as `7` or `8a`. Unnumbered steps count within their part: `0.1`, `0.2`. */
   readonly id: string;
   readonly title: string;
   /** The part that most tests of the step's section are in. A step may also have tests of another part. */
@@ -30,7 +30,7 @@ export interface Section {
 }
 
 /** A step begins with `**7. Title.**`, or with `<!-- step: Title. Tests: … -->` if readers shouldn't see a number. */
-const NUMBERED = /^\*\*(\d+)\. ([^]+?)\*\*/;
+const NUMBERED = /^\*\*(\d+[a-z]?)\. ([^]+?)\*\*/;
 const UNNUMBERED = /^<!-- step: (.+?)(?:[.。].*)?-->/;
 /** A list of tests, up to the end of its paragraph. */
 const TEST_LIST = /(?:\bTests:|测试：)[^]*?(?:\n\s*\n|$)/g;
@@ -66,6 +66,14 @@ export function sectionsOf(handout: string, parts: readonly PartTests[]): Sectio
 /** Lists the steps of a handout, in order. */
 export function stepsOf(handout: string, parts: readonly PartTests[]): Step[] {
   return sectionsOf(handout, parts).flatMap(({ steps }) => steps);
+}
+
+/** Finds a step by its number. If step 8 was split into 8a and 8b, then 8 means 8a. */
+export function findStep<T extends Pick<Step, 'id'>>(
+  steps: readonly T[],
+  id: string | undefined,
+): T | undefined {
+  return steps.find((step) => step.id === id) ?? steps.find((step) => step.id === `${id}a`);
 }
 
 /** Lists the tests that belong to none of the steps. */

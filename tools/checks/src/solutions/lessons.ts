@@ -1,0 +1,90 @@
+import type { Files } from '@lockstep/site/formats';
+import { stepsOf } from '@lockstep/site/handout/steps';
+import { applyBug, parseBug, type Bug } from '@lockstep/test-harness/load';
+import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  diffOf,
+  readFiles,
+  readSolution,
+  storedSteps,
+  type WorkedStep,
+} from '../../../cli/src/solution/stored.ts';
+
+const HARDER_FAULTS = '<!-- harder faults -->';
+const OPTIONAL = '<!-- optional -->';
+
+/** A handout's step with its solution. */
+export interface Lesson extends WorkedStep {
+  readonly part: string;
+  /** Only a `required` step must have a test that the code before it fails. */
+  readonly kind: 'required' | 'harder faults' | 'optional';
+  /** Targeted tests come first, because they're quick and their reports are the clearest. */
+  readonly tests: readonly TestInfo[];
+  /** The mistakes that the step warns of, as edits to its solution. */
+  readonly mistakes: readonly Bug[];
+}
+
+/** Reads the steps that have a solution, and lists what's wrong with the files. It runs no tests. */
+export function readLessons(lab: LabInfo): { lessons: Lesson[]; problems: string[] } {
+  const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
+  const tests = parts.flatMap((part) => part.tests);
+  const steps = stepsOf(readFileSync(join(lab.folder, 'README.md'), 'utf8'), parts);
+  const folder = join(lab.folder, 'steps', 'mistakes');
+  const mistakes = Object.entries(existsSync(folder) ? readFiles(folder) : {});
+  const lessons = readSolution(lab.folder).flatMap((worked): Lesson[] => {
+    const step = steps.find(({ id }) => id === worked.id);
+    if (step === undefined) return [];
+    const kind = step.text.includes(HARDER_FAULTS)
+      ? 'harder faults'
+      : step.text.includes(OPTIONAL)
+        ? 'optional'
+        : 'required';
+    const own = step.tests.flatMap((id) => tests.filter((test) => test.id === id));
+    own.sort((a, b) => Number(a.general ?? false) - Number(b.general ?? false));
+    const warned = mistakes.filter(([path]) => path.startsWith(`${step.id}/`));
+    return [
+      {
+        ...worked,
+        part: step.part,
+        kind,
+        tests: own,
+        mistakes: warned.map(([path, text]) => parseBug(text, path)),
+      },
+    ];
+  });
+  const [wanted, stored] = [steps.map(({ id }) => id).join(' '), storedSteps(lab.folder).join(' ')];
+  const problems = [
+    ...(wanted === stored
+      ? []
+      : [`The handout has the steps ${wanted}, but the solution has ${stored || 'none'}.`]),
+    ...mistakes
+      .filter(([path]) => !steps.some(({ id }) => path.startsWith(`${id}/`)))
+      .map(([path]) => `The mistake ${path} isn't in the folder of a step.`),
+    ...lessons.flatMap((lesson) => problemsOf(lesson).map((problem) => `Step ${lesson.id} ${problem}`)),
+  ];
+  return { lessons, problems };
+}
+
+/** Returns a step's solution with a mistake in it. */
+export function withMistake({ after }: Lesson, mistake: Bug): Files {
+  return Object.fromEntries(applyBug(mistake, new Map(Object.entries(after))));
+}
+
+function problemsOf(lesson: Lesson): string[] {
+  const { kind, before, after, tests, mistakes } = lesson;
+  const problems: string[] = [];
+  const isSame = diffOf(before, after) === '';
+  if (kind === 'harder faults' && !isSame) problems.push(`is marked ${HARDER_FAULTS}, but changes the code.`);
+  if (kind === 'required' && isSame) problems.push(`changes no code, but isn't marked ${HARDER_FAULTS}.`);
+  if (kind !== 'optional' && tests.length === 0) problems.push(`has no test, but isn't marked ${OPTIONAL}.`);
+  for (const mistake of mistakes) {
+    try {
+      withMistake(lesson, mistake);
+    } catch (error) {
+      problems.push(`has an outdated mistake. ${(error as Error).message}`);
+    }
+  }
+  return problems;
+}

@@ -1,0 +1,58 @@
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { submissionCompilerOptions } from '../../../cli/src/shared/submission-types.ts';
+import { unpack } from './folders.ts';
+
+const FORMAT = ['-c', join(REPO_ROOT, '.oxfmtrc.json'), '**/*.ts'];
+const LINT = [
+  ...[
+    'correctness',
+    'eqeqeq',
+    'prefer-const',
+    'no-explicit-any',
+    'no-non-null-assertion',
+    'ban-ts-comment',
+  ].flatMap((rule) => ['-D', rule]),
+  // Unfinished code has declarations that only a later step uses.
+  ...['no-unused-vars', 'no-unused-private-class-members'].flatMap((rule) => ['-A', rule]),
+  '--format=unix',
+];
+
+/** Formats an unpacked solution, and throws if it has a syntax error. */
+export function format(folder: string): void {
+  const [problem] = problemsOf(folder, 'oxfmt/bin/oxfmt', FORMAT);
+  if (problem !== undefined) throw new Error(problem);
+}
+
+/** Type-checks every step of these labs as a student's editor would, lints it and checks its format. */
+export function checkStyle(labFolders: readonly string[]): string[] {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-steps-'));
+  try {
+    for (const lab of labFolders) unpack(lab, join(folder, basename(lab)));
+    const api = join(REPO_ROOT, 'libs/api/src');
+    const settings = {
+      compilerOptions: submissionCompilerOptions(api),
+      include: ['**/*.ts', join(api, 'globals.d.ts')],
+    };
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(settings));
+    return [
+      ...problemsOf(folder, 'typescript-native/bin/tsc', ['--pretty', 'false', '--checkers', '1']),
+      ...problemsOf(folder, 'oxlint/bin/oxlint', LINT),
+      ...problemsOf(folder, 'oxfmt/bin/oxfmt', ['--check', ...FORMAT]),
+    ];
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+function problemsOf(cwd: string, program: string, args: readonly string[]): string[] {
+  const script = join(REPO_ROOT, 'node_modules', program);
+  const { status, stdout, stderr } = spawnSync(process.execPath, [script, ...args], {
+    cwd,
+    encoding: 'utf8',
+  });
+  return status === 0 ? [] : [`${basename(program)}:\n${stdout}${stderr}`.trim()];
+}

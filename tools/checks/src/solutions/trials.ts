@@ -1,0 +1,113 @@
+import {
+  homeSeed,
+  isVoid,
+  jobBase,
+  ReferenceShelf,
+  scoreLab,
+  type Engine,
+  type Loaded,
+  type TestScore,
+} from '@lockstep/grader';
+import type { Files } from '@lockstep/site/formats';
+import { ChildKeeper, type LabInfo, type Row, type TestInfo } from '@lockstep/test-harness/runner';
+
+/** A void run is replaced by another seed this many times at most. */
+const SPARE_SEEDS = 10;
+
+/** A failed run. */
+export interface Failed {
+  readonly property: string;
+  /** Names the test and the seed, and quotes the violation. */
+  readonly text: string;
+}
+
+/** Runs versions of one lab's solution, one run at a time in one child. No run is executed twice. */
+export class Trials {
+  readonly #engine: Engine;
+  readonly #lab: LabInfo;
+  readonly #references: ReferenceShelf;
+  readonly #keeper = new ChildKeeper();
+  readonly #loaded = new Map<string, Loaded>();
+  readonly #rows = new Map<string, Row>();
+
+  constructor(engine: Engine, labs: readonly LabInfo[], lab: LabInfo) {
+    this.#engine = engine;
+    this.#lab = lab;
+    this.#references = new ReferenceShelf(engine, labs);
+  }
+
+  /** Tries each seed on all tests, and stops at the first failure. */
+  async firstFailure(files: Files, tests: readonly TestInfo[], seeds: number): Promise<Failed | undefined> {
+    for (let i = 0; i < seeds; i++) {
+      for (const test of tests) {
+        const { verdict, seed } = await this.#run(files, test, i);
+        if (verdict.status === 'pass') continue;
+        const { property, message } = verdict;
+        return { property, text: `${test.id} with seed ${seed} (${property}): ${message}` };
+      }
+    }
+    return undefined;
+  }
+
+  /** True if some run reaches the situations without which a pass doesn't count. */
+  async reaches(files: Files, test: TestInfo): Promise<boolean> {
+    for (let i = 0; i <= SPARE_SEEDS; i++) if (!isVoid(test, await this.#run(files, test, i))) return true;
+    return false;
+  }
+
+  /** Scores the code as the grader does by default, but with the seeds of `lockstep test`. */
+  async scores(files: Files, tests: readonly TestInfo[], seeds: number): Promise<readonly TestScore[]> {
+    const { scores, internalError } = await scoreLab(this.#engine, await this.#load(files), {
+      tests,
+      seedsOf: () => seeds,
+      seedAt: (_, index) => homeSeed(index),
+      credit: 'all-seeds',
+      untilDecided: true,
+      references: this.#references,
+    });
+    if (internalError !== undefined) throw new Error(internalError);
+    return scores;
+  }
+
+  async close(): Promise<void> {
+    await this.#keeper.close();
+  }
+
+  async #run(files: Files, test: TestInfo, index: number): Promise<Row> {
+    const loaded = await this.#load(files);
+    const key = `${loaded.bundle.hash} ${test.id} ${index}`;
+    const known = this.#rows.get(key);
+    if (known !== undefined) return known;
+    const job = { ...jobBase(loaded), runs: [{ test: test.id, seed: homeSeed(index) }] };
+    const { rows, internalError } = await this.#engine.runJob(job, () => undefined, { keeper: this.#keeper });
+    const [row] = rows;
+    if (row === undefined) throw new Error(internalError ?? `${test.id} gave no result`);
+    this.#rows.set(key, row);
+    return row;
+  }
+
+  async #load(files: Files): Promise<Loaded> {
+    const key = JSON.stringify(files);
+    const known = this.#loaded.get(key);
+    if (known !== undefined) return known;
+    const lab = this.#lab;
+    const sources = {
+      name: 'solution',
+      root: lab.folder,
+      files: new Map(Object.entries(files)),
+      unread: new Map(),
+    };
+    const built = await this.#engine.buildSources(sources, lab);
+    if (!built.ok) throw new Error(built.message);
+    const layers = await this.#references.layersOf(lab);
+    const loaded: Loaded = {
+      lab,
+      source: { kind: 'folder', path: lab.folder },
+      bundle: built.bundle,
+      layers,
+      suites: [],
+    };
+    this.#loaded.set(key, loaded);
+    return loaded;
+  }
+}
