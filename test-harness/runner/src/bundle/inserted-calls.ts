@@ -1,4 +1,4 @@
-import { parse } from 'acorn';
+import { parse, type AnyNode } from 'acorn';
 import { simple } from 'acorn-walk';
 import {
   BRACKETS,
@@ -9,6 +9,7 @@ import {
   STOP,
   unusedName,
 } from '../compartment/inserted-text.ts';
+import { allocationsIn } from './allocations.ts';
 
 export { instrumentLines, type LineAt } from './line-calls.ts';
 
@@ -37,14 +38,14 @@ export interface CountedCode {
 }
 
 /**
- * Inserts a call for each step: every function call, loop iteration, `await` and `catch`. Line numbers don't change.
- * Code that can't be parsed is returned unchanged, and only the limit on CPU time applies to it.
+ * Inserts a call for each step: every function call, loop iteration, `await`, `catch` and allocation. Line numbers
+ * don't change. Code that can't be parsed is returned unchanged, and only the limit on CPU time applies to it.
  */
 export function instrumentSteps(js: string, sourceType: SourceType = 'script'): CountedCode {
   const stepName = unusedName(STEP_NAME, js);
   const visitors: Visitors = (insert) => {
     const before = (part: Part, kind: keyof typeof STEP_KIND): void => {
-      const call = `${stepName}(${part.start * STEP_KINDS + STEP_KIND[kind]})`;
+      const call = `${stepName}(${placeOf(part, kind)})`;
       if (part.type === 'BlockStatement') insert([part.start + 1, `${call};`]);
       else insert(...around(part, call, kind === 'loop' || kind === 'poll' ? 'block' : 'value'));
     };
@@ -59,9 +60,18 @@ export function instrumentSteps(js: string, sourceType: SourceType = 'script'): 
       Function: ({ body }: { readonly body: Part }) => before(body, 'call'),
       CatchClause: ({ body }: { readonly body: Part }) => before(body, 'catch'),
       AwaitExpression: ({ argument }: { readonly argument: Part }) => before(argument, 'await'),
+      // The root is visited last, so these calls end up inside any other insertion at the same position.
+      Program: (tree: AnyNode): void => {
+        for (const { part, kind } of allocationsIn(tree))
+          insert([part.start, ` ${stepName}(${placeOf(part, kind)},`], [part.end, BRACKETS.value[1]]);
+      },
     };
   };
   return { js: withInserted(js, visitors, sourceType), stepName };
+}
+
+function placeOf({ start }: Part, kind: keyof typeof STEP_KIND): number {
+  return start * STEP_KINDS + STEP_KIND[kind];
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Violation } from '@lockstep/simulator/suite';
+import { hostWork, WORK_STEPS } from '@lockstep/simulator/world';
 import { STEP_KIND, STEP_KINDS } from '../compartment/inserted-text.ts';
 import { broken } from '../run/words.ts';
 
@@ -31,7 +32,7 @@ const POLL_STEPS = 20;
 /** The number of steps between two looks at the budget. */
 const BATCH = 256;
 /** We look for the code to blame in the last part of the budget. */
-const SAMPLED = { steps: 0.001, cpuMs: 0.2 } as const;
+const SAMPLED = { steps: 0.001, work: 0.02, cpuMs: 0.2 } as const;
 
 /** Which budget the code has exceeded, and where. */
 export interface Overrun {
@@ -57,7 +58,10 @@ interface Sample {
   readonly rank: number;
 }
 
-/** Counts the steps of code from `instrumentSteps`, and stops the code when it exceeds the budget. */
+/**
+ * Counts the steps of code from `instrumentSteps`, and stops the code when it exceeds the budget. In each event, the
+ * code's own steps and its {@link hostWork} must both fit the budget. The budget of a run counts only its own steps.
+ */
 export class StepCounter {
   readonly #platform: CounterPlatform;
   #budget = STEP_BUDGET;
@@ -116,23 +120,26 @@ export class StepCounter {
    *
    * @param describeStack maps a stack trace of this code to its sources.
    */
-  hook(describeStack: DescribeStack): (place: unknown) => void {
-    return (given) => {
+  hook(describeStack: DescribeStack): (place: unknown, value?: unknown) => unknown {
+    return (given, value) => {
       // Untrusted code could pass anything.
       const place = typeof given === 'number' ? given : 0;
       const kind = place & (STEP_KINDS - 1);
       if (kind <= STEP_KIND.loop) this.#left--;
-      else
-        this.#left -=
-          kind === STEP_KIND.await ? AWAIT_STEPS : kind === STEP_KIND.catch ? CATCH_STEPS : POLL_STEPS;
+      else if (kind >= STEP_KIND.copy) hostWork.steps += allocationSteps(value, kind);
+      else if (kind === STEP_KIND.catch) {
+        this.#left -= CATCH_STEPS;
+        hostWork.steps += WORK_STEPS.error;
+      } else this.#left -= kind === STEP_KIND.await ? AWAIT_STEPS : POLL_STEPS;
       if (this.#left < 0) this.#check(place, describeStack);
+      return value;
     };
   }
 
   #reset(isLooking: boolean): void {
     if (!this.#isLooking) this.#runSteps += this.#eventSteps + this.#batch - this.#left;
     this.#isLooking = isLooking;
-    this.#eventSteps = this.#batch = this.#left = 0;
+    this.#eventSteps = this.#batch = this.#left = hostWork.steps = 0;
     this.#eventBeganMs = this.#platform.cpuMs();
     this.#sampleFor(undefined);
   }
@@ -142,11 +149,13 @@ export class StepCounter {
     const used = (this.#eventSteps += this.#batch - this.#left);
     this.#batch = this.#left = 0;
     const usedMs = this.eventCpuMs;
-    if (used > steps * (1 - SAMPLED.steps)) this.#sampleFor('steps');
+    const work = hostWork.steps;
+    if (used > steps * (1 - SAMPLED.steps) || work > steps * (1 - SAMPLED.work)) this.#sampleFor('steps');
     else if (usedMs > cpuMs * (1 - SAMPLED.cpuMs)) this.#sampleFor('cpuMs');
     if (this.#sampling === undefined) this.#batch = this.#left = Math.min(BATCH, steps - used);
     else this.#sample(place, describeStack);
-    if (used > steps || usedMs > cpuMs) this.#platform.stop({ of: 'event', stack: this.stack });
+    if (used > steps || work > steps || usedMs > cpuMs)
+      this.#platform.stop({ of: 'event', stack: this.stack });
     if (!this.#isLooking && this.#runSteps + used > RUN_FACTOR.steps * steps)
       this.#platform.stop({ of: 'run', stack: describeStack(new Error('a step')) });
   }
@@ -175,6 +184,15 @@ export class StepCounter {
     const rank = (2 * frames.length + (isLoop ? 0 : 1)) * 0x1_0000_0000 + place;
     if (rank < (this.#blamed?.rank ?? Infinity)) this.#blamed = { stack: frames.join('\n'), rank };
   }
+}
+
+/** What an allocation adds to {@link hostWork}. */
+function allocationSteps(value: unknown, kind: number): number {
+  if (ArrayBuffer.isView(value)) return 20 + (kind === STEP_KIND.object ? 0 : value.byteLength >>> 4);
+  // A new array may be sparse, and a slice of a string shares its characters. Their lengths say nothing.
+  const elements = kind !== STEP_KIND.object && Array.isArray(value) ? value.length >>> 0 : 0;
+  if (kind !== STEP_KIND.built) return 4 + elements;
+  return 20 + (typeof value === 'string' ? value.length : 3 * elements);
 }
 
 /**

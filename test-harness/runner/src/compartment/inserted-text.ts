@@ -14,8 +14,20 @@ export interface TextPosition {
  * underscores that keep it apart from the code's own names.
  */
 export const STEP_NAME = '__lockstepStep';
-/** A step passes its position in the text, times {@link STEP_KINDS}, plus one of these numbers. */
-export const STEP_KIND = { call: 0, loop: 1, await: 2, catch: 3, poll: 4 } as const;
+/**
+ * A step passes its position in the text, times {@link STEP_KINDS}, plus one of these numbers. The last three are
+ * allocations, which also pass their value and get it back.
+ */
+export const STEP_KIND = {
+  call: 0,
+  loop: 1,
+  await: 2,
+  catch: 3,
+  poll: 4,
+  copy: 5,
+  built: 6,
+  object: 7,
+} as const;
 /** A power of two above all kinds of steps. */
 export const STEP_KINDS = 8;
 
@@ -67,6 +79,7 @@ export const BRACKETS = {
 const ANY_INSERTED = new RegExp(
   [
     ...[STOP, ...BRACKETS.block, ...BRACKETS.value].map((text) => text.replace(/[(){}*]/g, String.raw`\$&`)),
+    String.raw` ${STEP_NAME}_*\(\d+,`,
     String.raw`(?:${PLACE_NAME}|${STEP_NAME}_*)\(\d+\)[,;]`,
     String.raw`/\*\[\*/.*?(?:/\*\]\*/|$)`,
   ].join('|'),

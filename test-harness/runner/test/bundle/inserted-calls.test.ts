@@ -47,6 +47,18 @@ it('a loop polls the clock only if its condition reads it', () => {
   expect(kinds).toEqual([STEP_KIND.poll, STEP_KIND.poll, STEP_KIND.loop]);
 });
 
+it('an allocation keeps its value and its position', () => {
+  const line =
+    'let a = [[1], { ...{ b: 2 } }]; if (a) a = a.slice(0); for (; ; ) return[a?.slice(1), Object.keys(a), end];';
+  const { js } = instrumentSteps(`((end) => { ${line} })`);
+  const kinds: number[] = [];
+  const result = run(`return ${js}(7)`, (place, value?: unknown) => (kinds.push(place % STEP_KINDS), value));
+  expect(result).toEqual([[{ b: 2 }], ['0', '1'], 7]);
+  expect(kinds.filter((kind) => kind === STEP_KIND.copy)).toHaveLength(3);
+  const { column } = positionWithout({ line: 1, column: js.lastIndexOf('end') + 1 }, js);
+  expect(column).toBe(`((end) => { ${line}`.lastIndexOf('end') + 1);
+});
+
 it('a position in instrumented code maps back to the original', () => {
   const line = 'for (;;) { for (;;) f(() => 1); [2].map((x) => x).map(boom); }';
   const { js } = instrumentSteps(instrumentCoverage(`let x;\n${line}`).js);

@@ -102,3 +102,22 @@ it.each(isFull ? ENDLESS : ENDLESS.slice(0, 4))('a hang in %s names its line', a
   const { rows } = await run(soon(code), { limits: SMALL, tellLoops: true });
   expect(rows.map(summary)).toEqual([`hang on n1 at 5 ms in line ${line}`]);
 });
+
+it.each([
+  ['prints', 'console.log("waiting", { i, votes: [1, 2] })'],
+  ['sends', 'void host.peer(host.id).echo(i).catch(() => 0)'],
+  ['writes', 'void host.disk.write({ i })'],
+  ['copies', 'structuredClone({ i, list: [1, 2] })'],
+  ['allocates', 'new Array(1000).fill(i)'],
+])('a loop that %s uses up the budget in few iterations', { tags: 'ci' }, async (_, body) => {
+  const loop = async (count: number) =>
+    (await run(soon(`for (let i = 0; i < ${count}; i++) ${body};`), { limits: SMALL, tellLoops: true })).rows;
+  expect((await loop(10_000)).map(summary)).toEqual(['hang on n1 at 5 ms in line 3']);
+  expect((await loop(100)).map(summary)).toEqual(['pass']);
+});
+
+it("doesn't charge for an array that the code's own method only returns", { tags: 'ci' }, async () => {
+  const code = `const all = new Array(1000).fill(0); const log = { slice: () => all };
+for (let i = 0; i < 10_000; i++) log.slice();`;
+  expect((await run(soon(code), { limits: SMALL, tellLoops: true })).rows.map(summary)).toEqual(['pass']);
+});

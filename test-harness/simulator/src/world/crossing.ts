@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Violation } from '../suite/verdict.ts';
 import { broken as violation } from '../suite/words.ts';
+import { hostWork, WORK_STEPS } from './host-work.ts';
 
 /*
  * Code under test can call the Host when its stack is almost full. Our code may then overflow the stack halfway
@@ -41,6 +42,7 @@ export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R):
 export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R): (a: A, b: B) => R {
   return (a, b) => {
     crossings.entered++;
+    hostWork.steps += WORK_STEPS.call;
     let result: R;
     try {
       result = run(a, b);

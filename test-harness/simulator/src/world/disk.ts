@@ -9,6 +9,7 @@ import type { Copied } from './copy.ts';
 import { crossing } from './crossing.ts';
 import type { Past } from './happened-before.ts';
 import type { DiskDraw, DiskModel } from '../faults/disk-model.ts';
+import { hostWork, WORK_STEPS } from './host-work.ts';
 import { NodeWork } from './node.ts';
 import type { Incarnation, SimNode, WritesAtCrash } from './node.ts';
 import { MILLION } from './network.ts';
@@ -92,9 +93,11 @@ export class SimDisk {
     const { world } = this.#node;
     // An invalid batch throws here, before it has any effect.
     const copied = copyValue(batch, 'the batch');
+    hostWork.steps += copied.bytes;
     const submit = (resolve: () => void, reject: (error: DiskError) => void): void => {
       if (!incarnation.effect()) return;
       const operation = ++incarnation.diskOperations;
+      hostWork.steps += WORK_STEPS.operation;
       const entries = toEntries(copied);
       const past = world.happenedBefore?.sent(this.#node.index);
       const { bytes } = copied;
@@ -247,7 +250,8 @@ export class SimDisk {
   #respond(incarnation: Incarnation, what: string | Sentence, value: unknown): Promise<unknown> {
     const { world } = this.#node;
     const operation = ++incarnation.diskOperations;
-    const copy = copyValue(value, 'the stored value').value;
+    const { value: copy, bytes } = copyValue(value, 'the stored value');
+    hostWork.steps += WORK_STEPS.operation + bytes;
     const latency = Math.max(1, Math.floor(this.#model.readLatencyUs(this.#draw(incarnation, operation))));
     const submit = (resolve: (value: unknown) => void): void => {
       const describe = (): Sentence => say('has read', { what });

@@ -19,6 +19,7 @@ import { SITE } from './chooser.ts';
 import { copyPlain, copyValue, lastCopy } from './copy.ts';
 import { crossing, guardAll } from './crossing.ts';
 import type { Deadlines } from './deadlines.ts';
+import { hostWork, WORK_STEPS } from './host-work.ts';
 import { NodeWork } from './node.ts';
 import type { Incarnation, ScopeState, SimNode } from './node.ts';
 import { kindOf } from './kind-of.ts';
@@ -106,6 +107,7 @@ function ignore(): void {}
 
 /** Returns a rejected promise that counts as handled, so callers don't have to await it. */
 function rejected<T>(error: Error): Promise<T> {
+  hostWork.steps += WORK_STEPS.error;
   const promise = Promise.reject<T>(error);
   promise.then(undefined, ignore);
   return promise;
@@ -171,7 +173,9 @@ function startCall(
     return rejected(new RpcError('invalid-argument', `${to.method}: ${why}`));
   }
   const { bytes, hash } = lastCopy;
+  hostWork.steps += bytes;
   if (!incarnation.effect()) return never();
+  hostWork.steps += WORK_STEPS.operation;
   const durationUs = Math.max(1, node.clock.trueUs(timeoutMs));
   const call = new Call(incarnation, callee, to.scope, to.method, world.nowUs + durationUs);
   deadlines.add(call, durationUs);
@@ -220,6 +224,7 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
   const { node } = incarnation;
   const dueUs = dueAt(world, node, world.nowUs + node.clock.trueUs(ms));
   const work = new TimerWork(incarnation, run, ms);
+  hostWork.steps += WORK_STEPS.timer;
   node.account.timers++;
   incarnation.pendingTimers++;
   if (incarnation.pendingTimers > world.limits.timers) {

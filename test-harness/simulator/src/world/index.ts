@@ -6,3 +6,4 @@ export type { Copied } from './copy.ts';
 export { OVERFLOW, STACK_PROPERTY } from './crossing.ts';
 export type { Counters } from '../suite/counters.ts';
 export { UNHANDLED_GRACE_MS } from './rejections.ts';
+export { hostWork, WORK_STEPS } from './host-work.ts';

@@ -22,6 +22,9 @@ const BATCH = 4;
  */
 const RETRACE_MS = 15_000;
 
+/** The budget for recording a hang whose place is known. */
+const SMALL_BUDGET = { eventSteps: 30_000_000, eventCpuMs: 2000 };
+
 /** The watchdog may stop the recording of a longer run, and start it again with counted steps. */
 const LONG_RUN_EVENTS = 50_000;
 
@@ -147,24 +150,33 @@ async function* recordEach(
   }
 }
 
-/** Repeats runs that killed their process, with recording on, until the time limit. */
-function retrace(
+/**
+ * Repeats runs that killed their process, with recording on, until the time limit. We know where a run hung, so a small
+ * budget is enough to get there, unless it stops the run at an earlier event.
+ */
+async function retrace(
   engine: Engine,
   loaded: Loaded,
   runs: readonly FailingRow[],
   signal: AbortSignal | undefined,
 ): Promise<Row[]> {
-  if (runs.length === 0) return Promise.resolve([]);
-  return record(
-    engine,
-    loaded,
-    runs,
-    { signal },
-    {
-      areLost: true,
-      limits: { lostMs: RETRACE_MS },
-    },
-  );
+  const repeat = async (some: readonly FailingRow[], budget = {}): Promise<Row[]> => {
+    const settings = { areLost: true, limits: { lostMs: RETRACE_MS, ...budget } };
+    return some.length === 0 ? [] : record(engine, loaded, some, { signal }, settings);
+  };
+  const hung = runs.filter(({ verdict }) => verdict.status === 'fail' && verdict.kind === 'hang');
+  const ends = new Set(hung.map(endOf));
+  const quick = (await repeat(hung, SMALL_BUDGET)).filter((row) => ends.has(endOf(row)));
+  return [...quick, ...(await repeat(runs.filter((row) => !quick.some((one) => keyOf(one) === keyOf(row)))))];
+}
+
+/** Identifies a run, and the time and place at which it was stopped. */
+function endOf(row: Row): string {
+  const { verdict } = row;
+  return JSON.stringify([
+    keyOf(row),
+    verdict.status === 'fail' && [verdict.node, verdict.atMs, verdict.stack],
+  ]);
 }
 
 /** Adds the recording to a run that crashed its process: the events, and the loop in which it hung. */

@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { hostWork, WORK_STEPS } from '@lockstep/simulator/world';
 
 /** The built-in getters for a typed array's kind, buffer and offset, which an instance can't override. */
 const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object;
@@ -22,12 +23,14 @@ class Cloner {
   readonly #made = new Map<object, object>();
 
   clone(value: unknown): unknown {
+    hostWork.steps += WORK_STEPS.clonedValue;
     if (typeof value === 'symbol') throw cloneError(String(value));
     if (typeof value === 'function') throw cloneError('a function');
     if (typeof value !== 'object' || value === null) return value;
     const known = this.#made.get(value);
     if (known !== undefined) return known;
     if (types.isProxy(value)) throw cloneError('a Proxy');
+    hostWork.steps += WORK_STEPS.clonedObject;
     return this.#atom(value) ?? this.#container(value);
   }
 

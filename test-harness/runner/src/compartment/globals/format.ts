@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { hostWork, WORK_STEPS } from '@lockstep/simulator/world';
 
 /** Limits on one line of `console.log`. */
 const MAX_CHARS = 2000;
@@ -22,6 +23,7 @@ export function formatLine(values: readonly unknown[], locate: Locate): string {
     parts = [text, ...rest.slice(used).map((value) => printer.top(value))];
   } else parts = values.map((value) => printer.top(value));
   const line = parts.join(' ');
+  hostWork.steps += WORK_STEPS.line;
   return line.length > MAX_CHARS ? `${line.slice(0, MAX_CHARS - 1)}…` : line;
 }
 
@@ -66,6 +68,7 @@ class Printer {
   }
 
   print(value: unknown, depth: number): string {
+    hostWork.steps += WORK_STEPS.printedValue;
     if (this.#room <= 0) return '…';
     if (typeof value === 'string') return this.#spend(quote(value));
     if (typeof value === 'bigint') return this.#spend(`${String(value).slice(0, MAX_STRING)}n`);
