@@ -22,7 +22,7 @@ export { unexecutedLines } from './bundle/unexecuted-lines.ts';
 export type { LineRange } from './bundle/unexecuted-lines.ts';
 export { ChildKeeper } from './process/child-keeper.ts';
 export { WaitingChildren } from './process/waiting-children.ts';
-export { osWalls, useOsWalls } from './process/os-walls.ts';
+export { bubblewrapRefusal, osWalls, useOsWalls } from './process/os-walls.ts';
 export type { OsWall } from './process/os-walls.ts';
 export type { AskedRun, Job, JobOutcome, Limits, Row, RunDefect, Searched } from './protocol/job.ts';
 export type { LabInfo, PartInfo, TestInfo } from './lab-info.ts';

@@ -1,5 +1,6 @@
 // Finds the usual cache folder. This is separate from places.mjs so that the launcher loads as little as possible.
-import { accessSync, chmodSync, constants, existsSync, mkdirSync, statSync } from 'node:fs';
+import { accessSync, chmodSync, constants, existsSync, mkdirSync, realpathSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 /** Reports whether `root` is a checkout, whose sources may change. An installed package has no lockfile. */
@@ -7,12 +8,19 @@ export function isCheckout(root) {
   return existsSync(join(root, 'package-lock.json'));
 }
 
-/** Returns `LOCKSTEP_CACHE` if it's set, or else the checkout's cache folder if that is writable. */
+/**
+ * Returns `LOCKSTEP_CACHE` if it's set, or else the checkout's cache folder if that is writable. It's a real path,
+ * because children start in another folder, and Node's permissions refuse a script behind a link.
+ */
 export function ownCache(root) {
   const named = process.env['LOCKSTEP_CACHE'];
-  if (named) return named;
+  if (named) {
+    const folder = named.replace(/^~(?=$|[\\/])/, () => homedir());
+    mkdirSync(folder, { recursive: true });
+    return realpathSync(folder);
+  }
   const own = join(root, '.lockstep', 'cache');
-  return isCheckout(root) && isOurs(own) ? own : undefined;
+  return isCheckout(root) && isOurs(own) ? realpathSync(own) : undefined;
 }
 
 /**

@@ -2,7 +2,7 @@
 // compiled.
 import envPaths from 'env-paths';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { isOurs, ownCache } from './own-cache.mjs';
@@ -34,5 +34,6 @@ export function cacheFolder(root) {
     envPaths('lockstep', { suffix: '' }).cache,
     join(tmpdir(), `lockstep-${uid ?? 'cache'}`),
   ];
-  return folders.map((folder) => join(folder, name)).find(isOurs) ?? join(root, '.lockstep', 'cache');
+  const usable = folders.map((folder) => join(folder, name)).find(isOurs);
+  return usable === undefined ? join(root, '.lockstep', 'cache') : realpathSync(usable);
 }

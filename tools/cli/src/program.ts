@@ -20,6 +20,7 @@ import { addReplay } from './replay/command.ts';
 import { addResults } from './results/command.ts';
 import { addRun } from './run/command.ts';
 import { exitHelp } from './shared/exit-help.ts';
+import { expandHome } from './shared/home.ts';
 import { said, type Io } from './shared/io.ts';
 import { addSite } from './site/command.ts';
 import { addSubmit } from './submit/command.ts';
@@ -58,7 +59,11 @@ const GROUPS = [
 export function makeProgram(io: Io, settle: Settle): Command {
   const say = (text: string): string => said(io, text);
   const program = new Command('lockstep')
-    .description('Graded labs in distributed systems. Test your code, debug a failure, or grade a class.')
+    .description(
+      "Graded labs in distributed systems, in TypeScript or as MIT's 6.5840 in Go. Test your code, debug a " +
+        'failure, or grade a class.',
+    )
+    .hook('preAction', (_, command) => expandHome(command))
     .exitOverride()
     .configureOutput({
       writeOut: (text) => io.out(text.trimEnd()),

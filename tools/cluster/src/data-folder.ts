@@ -1,9 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { DiskError, type NodeId } from '@lockstep/api';
-import { lockDirectory, MAX_SOCKET_PATH_BYTES, type DirectoryLock, type PeerAddress } from '@lockstep/host';
+import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
 import { findRestored, type Restored } from './backup/restore.ts';
 import { ClusterRefused, type BackupKind } from './messages.ts';
 
@@ -33,13 +31,14 @@ export class DataFolder {
   /** The id of the restored backup. */
   readonly begunWith: string | undefined;
   readonly #lock: DirectoryLock;
-  #sockets: string | undefined;
+  readonly #sockets: SocketFolder;
 
-  private constructor(path: string, lock: DirectoryLock, { files, id }: Restored) {
+  private constructor(path: string, lock: DirectoryLock, sockets: SocketFolder, { files, id }: Restored) {
     this.path = path;
     this.restored = files;
     this.begunWith = id;
     this.#lock = lock;
+    this.#sockets = sockets;
   }
 
   /**
@@ -54,7 +53,7 @@ export class DataFolder {
     try {
       const restored = await findRestored(path, kind);
       await checkManifest(path, folder, identity);
-      return new DataFolder(path, lock, restored);
+      return new DataFolder(path, lock, await SocketFolder.open(path), restored);
     } catch (error) {
       await lock.release();
       throw error;
@@ -70,14 +69,9 @@ export class DataFolder {
     return path;
   }
 
-  /**
-   * Returns a Unix socket for each process. The sockets go into a temporary folder if the paths here are too long.
-   */
+  /** Returns a Unix socket for each process. */
   makeAddresses(ids: readonly NodeId[]): Record<NodeId, PeerAddress> {
-    const longest = Math.max(...ids.map((id) => Buffer.byteLength(join(this.path, `${id}.sock`))));
-    if (longest > MAX_SOCKET_PATH_BYTES) this.#sockets = mkdtempSync(join(tmpdir(), 'lockstep-run-'));
-    const folder = this.#sockets ?? this.path;
-    return Object.fromEntries(ids.map((id) => [id, { path: join(folder, `${id}.sock`) }]));
+    return this.#sockets.addressesOf(ids);
   }
 
   /** Returns a Unix socket for one process. */
@@ -87,7 +81,7 @@ export class DataFolder {
 
   /** Unlocks the folder. All of the cluster's processes must have exited. */
   async close(): Promise<void> {
-    if (this.#sockets !== undefined) rmSync(this.#sockets, { recursive: true, force: true });
+    this.#sockets.clean();
     await this.#lock.release();
   }
 }

@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { createReadStream, mkdirSync, rmSync } from 'node:fs';
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DiskError, outputPath } from '@lockstep/api';
-import { lockDirectory, MAX_SOCKET_PATH_BYTES, type DirectoryLock, type PeerAddress } from '@lockstep/host';
+import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
 import { JobRefused } from './job-spec.ts';
 import { relate, type Relation } from './same-job.ts';
 
@@ -20,7 +19,6 @@ const SCRATCH = 'outputs';
 const CODE = ['app.mjs', 'mapreduce.cjs'] as const;
 /** The name of a committed output. */
 const COMMITTED = /^part-\d+$/;
-const LONGEST_SOCKET_NAME = '/coordinator.sock';
 
 interface Manifest {
   readonly version: string;
@@ -51,14 +49,21 @@ export class Workspace {
   readonly found: Found;
   /** If the relation isn't `same`, the job must write to {@link scratch} and then call {@link adopt}. */
   readonly relation: Relation;
-  #sockets: string | undefined;
+  readonly #sockets: SocketFolder;
 
-  private constructor(out: string, job: Claim, lock: DirectoryLock, found: Found, relation: Relation) {
+  private constructor(
+    out: string,
+    job: Claim,
+    { lock, sockets }: { readonly lock: DirectoryLock; readonly sockets: SocketFolder },
+    found: Found,
+    relation: Relation,
+  ) {
     this.#out = out;
     this.#control = join(out, CONTROL);
     this.#reduceTasks = job.reduceTasks;
     this.#job = job.fingerprint;
     this.#lock = lock;
+    this.#sockets = sockets;
     this.found = found;
     this.relation = relation;
   }
@@ -87,7 +92,8 @@ export class Workspace {
         await writeManifest(control, job.fingerprint);
       const isComplete = (await committedIn(out, job.reduceTasks)) === job.reduceTasks;
       const found = isNew ? 'new' : isComplete ? 'finished' : 'unfinished';
-      const workspace = new Workspace(out, job, lock, found, relation);
+      const sockets = await SocketFolder.open(control);
+      const workspace = new Workspace(out, job, { lock, sockets }, found, relation);
       await workspace.clean();
       return workspace;
     } catch (error) {
@@ -144,12 +150,9 @@ export class Workspace {
     return folder;
   }
 
-  /** Returns a Unix socket for each node. The sockets go into a temporary folder if the paths here are too long. */
+  /** Returns a Unix socket for each node. */
   makeAddresses(ids: readonly string[]): Record<string, PeerAddress> {
-    const isShort = Buffer.byteLength(this.#control + LONGEST_SOCKET_NAME) <= MAX_SOCKET_PATH_BYTES;
-    if (!isShort) this.#sockets = mkdtempSync(join(tmpdir(), 'lockstep-mr-'));
-    const folder = this.#sockets ?? this.#control;
-    return Object.fromEntries(ids.map((id) => [id, { path: join(folder, `${id}.sock`) }]));
+    return this.#sockets.addressesOf(ids);
   }
 
   /** Removes everything except the outputs and the manifest. All of the job's processes must have exited. */
@@ -161,7 +164,7 @@ export class Workspace {
       if (name === NODES || CODE.some((code) => code === name) || name.endsWith('.sock'))
         await rm(join(this.#control, name), { recursive: true, force: true });
     }
-    if (this.#sockets !== undefined) rmSync(this.#sockets, { recursive: true, force: true });
+    this.#sockets.clean();
   }
 
   /** Cleans up and unlocks the folder. */

@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { chownSync, existsSync, mkdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { keepNote, readNote } from '../cache.ts';
@@ -49,7 +49,8 @@ export interface SandboxedCommand {
 export const STACK_MB = 8;
 
 const NOBODY = '65534';
-const PROBE_MS = 5000;
+/** Only a stuck probe takes this long. A busy machine must not lose a layer. */
+const PROBE_MS = 60_000;
 
 /**
  * The cache entry that lists the layers that worked last time. We cache them because testing a layer means starting
@@ -188,12 +189,22 @@ function existing(walls: readonly OsWall[]): OsWall[] {
   return walls.filter((wall) => find(PROGRAMS[wall]) !== undefined);
 }
 
-/** Reports whether Node starts inside these layers. */
-function works(walls: readonly OsWall[]): boolean {
+/** Returns the error of a `bwrap` that is installed, but that the system doesn't allow to run. */
+export function bubblewrapRefusal(): string | undefined {
+  if (mode === 'off' || find('bwrap') === undefined || osWalls().includes('bubblewrap')) return undefined;
+  const { error, stderr, status } = startNode(['bubblewrap']);
+  return error?.message ?? (stderr.trim().split('\n')[0] || `exit status ${status}`);
+}
+
+function startNode(walls: readonly OsWall[]): SpawnSyncReturns<string> {
   const needs: Needs = { script: process.execPath, reads: [], dataMb: 512 + RESERVED_MB, stackMb: STACK_MB };
   const { command, args } = sandboxed([process.execPath, '--version'], needs, walls);
-  const options = { cwd: '/', env: {}, timeout: PROBE_MS, encoding: 'utf8' } as const;
-  const { status, stdout } = spawnSync(command, args, options);
+  return spawnSync(command, args, { cwd: '/', env: {}, timeout: PROBE_MS, encoding: 'utf8' });
+}
+
+/** Reports whether Node starts inside these layers. */
+function works(walls: readonly OsWall[]): boolean {
+  const { status, stdout } = startNode(walls);
   const isRunning = status === 0 && stdout.trim() === process.version;
   return isRunning && (!walls.includes('other-user') || isOpenToOthers());
 }

@@ -222,7 +222,7 @@ async function run(
     ),
   );
   // With a queue, each worker prints its own sandbox.
-  if (options.queue === undefined) progress.line(said(io, describeSandbox()));
+  if (options.queue === undefined) for (const line of describeSandbox()) progress.line(said(io, line));
   for (const note of grading.notes) io.err(visibleText(said(io, note)));
   if (submissions.length > 1)
     io.err(said(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));

@@ -1,5 +1,5 @@
 import type { Engine, FolderOptions } from '@lockstep/grader';
-import { osWalls, type LabInfo } from '@lockstep/test-harness/runner';
+import { bubblewrapRefusal, osWalls, type LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../shared/exit.ts';
 import { engine } from '../shared/harness.ts';
 import { defaultJobs } from '../shared/options.ts';
@@ -52,8 +52,15 @@ export async function withQueueErrors<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Lists the sandbox layers that this machine's operating system provides. */
-export function describeSandbox(): string {
-  const walls = osWalls();
-  return `operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
+/** Lists the sandbox layers that this machine's operating system provides, and says why `bwrap` isn't among them. */
+export function describeSandbox(
+  walls: readonly string[] = osWalls(),
+  refusal: string | undefined = bubblewrapRefusal(),
+): string[] {
+  const layers = `operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
+  if (refusal === undefined) return [layers];
+  return [
+    layers,
+    `bwrap isn't used, because it failed with "${refusal}". It needs user namespaces; see docs/sandbox.md.`,
+  ];
 }

@@ -8,7 +8,7 @@ import type { TestOptions } from './test.ts';
 export function addTest(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('test')
-    .description("Run a lab's tests on an implementation, and explain any failures.")
+    .description("Run a lab's tests on your code in TypeScript or Go, and explain any failures.")
     .argument('<labs...>', 'the lab, e.g. raft; you can name several')
     .option(
       '--impl <folder>',

@@ -1,4 +1,5 @@
 import { watch } from 'chokidar';
+import { statfsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { CODE_CHANGED } from '../shared/interrupt.ts';
@@ -9,6 +10,19 @@ const SETTLE_MS = 120;
 
 /** The kinds of files that a submission or a suite can contain. */
 const SOURCE = /\.(?:ts|mts|json|go|mod)$/i;
+
+/** Linux's numbers for file systems that another system can change without an event. WSL's drives use 9P or FUSE. */
+const SHARED = { '9p': 0x01021997, fuse: 0x65735546, nfs: 0x6969, cifs: 0xff534d42, smb2: 0xfe534d42 };
+
+/** Reports whether changes to a path may raise no events. */
+export function needsPolling(path: string, statfs: (path: string) => { type: number } = statfsSync): boolean {
+  try {
+    return Object.values(SHARED).includes(statfs(path).type >>> 0);
+  } catch {
+    // The run itself reports a missing folder.
+    return false;
+  }
+}
 
 /**
  * Runs `work` now and after every change to these folders and files, until interrupted. A change aborts the current
@@ -26,6 +40,7 @@ export async function watchFolders(
   const own = new Set(reports.map((path) => resolve(path)));
   const watcher = watch(places, {
     ignoreInitial: true,
+    usePolling: places.some((place) => needsPolling(place)),
     ignored: (name, stats) => {
       // Windows reports the path with different separators.
       const path = resolve(name);

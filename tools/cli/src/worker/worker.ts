@@ -18,7 +18,7 @@ export async function worker(io: Io, { queue, jobs = defaultJobs() }: WorkerOpti
   const { work } = await import('@lockstep/queue');
   const labs = await engine.discoverLabs();
   const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
-  say(describeSandbox());
+  for (const line of describeSandbox()) say(line);
   await interruptible((signal) =>
     withQueueErrors(() =>
       work(engine, {
