@@ -1,7 +1,7 @@
 /** `npm run exports` adds today's import paths and names to the list of released exports. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, relative, sep } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { filesIn } from './files.ts';
@@ -38,23 +38,15 @@ function declaredExports(statement: ts.Statement): string[] {
   return [statement.getChildren().find(ts.isIdentifier)?.text ?? ''];
 }
 
-/** Lists the import paths of a package, with each `*` in its `exports` expanded. */
+/** Lists the import paths of a package. */
 function specifiersOf(manifest: string): string[] {
   const { name, exports = {} } = JSON.parse(readFileSync(manifest, 'utf8')) as {
     name: string;
     exports?: Record<string, string | object>;
   };
-  const folder = dirname(manifest);
-  const files = filesIn(folder).map((path) => `./${relative(folder, path).split(sep).join('/')}`);
-  return Object.entries(exports).flatMap(([subpath, target]) => {
-    // A conditional export offers only global types.
-    if (typeof target !== 'string') return [];
-    const pattern = new RegExp(`^${target.replaceAll('.', '\\.').replace('*', '(.+)')}$`);
-    const matches = files
-      .filter((file) => !file.endsWith('.d.ts'))
-      .flatMap((file) => pattern.exec(file)?.slice(-1) ?? []);
-    return matches.map((match) => name + subpath.slice(1).replace('*', match));
-  });
+  // A conditional export offers only global types.
+  const paths = Object.keys(exports).filter((subpath) => typeof exports[subpath] === 'string');
+  return paths.map((subpath) => name + subpath.slice(1));
 }
 
 /** Adds today's import paths and names to the list. */

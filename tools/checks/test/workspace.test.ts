@@ -10,6 +10,7 @@ interface Manifest {
   readonly version: string;
   readonly private?: boolean;
   readonly type?: string;
+  readonly exports?: object;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
@@ -36,6 +37,11 @@ test('packages are private modules without a version', () => {
   // Nx loads its plugins with `require`.
   const others = manifests.filter(({ type }) => type !== 'module');
   expect(others.map(({ name }) => name)).toEqual(['@lockstep/nx-plugin']);
+});
+
+test("packages list their import paths, so that a new file isn't promised by accident", () => {
+  for (const { name, exports = {} } of manifests)
+    expect(Object.keys(exports).join(), name).not.toContain('*');
 });
 
 test('packages pin their dependencies', () => {
