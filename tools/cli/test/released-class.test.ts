@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { readResults } from '@lockstep/grader';
 import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
 import { expect, test } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 /**
@@ -15,6 +16,7 @@ const CORRECTED = [...CORRECTED_TESTS, ...CORRECTED_SINCE_663D50AF];
 
 /** Fields that a later version may change without changing a grade. */
 const NOT_PART_OF_A_GRADE = new Set([
+  'lockstepVersion',
   'nodeMajor',
   'title',
   'about',
@@ -61,6 +63,7 @@ test.each([
     });
     expect([status, err]).toEqual([0, expect.any(String)]);
     expect(grades(cwd)).toEqual(grades(released));
+    expect(readFileSync(join(cwd, 'out/report.html'), 'utf8')).toContain(`Lockstep ${manifest.version}.`);
     const before = storedRuns(released);
     expect(storedRuns(cwd)).toMatchObject(before);
     const repeated = Object.entries(storedRuns(cwd))

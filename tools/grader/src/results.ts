@@ -195,6 +195,10 @@ const submission = z.strictObject({
 /** The scores of a class. The same inputs give the same bytes, so timings are in `times.json`. */
 export const resultsSchema = z.strictObject({
   version: z.literal(RESULTS_VERSION),
+  lockstepVersion: z
+    .string()
+    .optional()
+    .describe('The version of Lockstep that graded the class. Absent for 1.0.0.'),
   nodeMajor: z.int().describe('The major version of Node that graded the class.'),
   credit: z.enum(CREDIT_POLICIES).describe('The policy for partial credit.'),
   seeds: z.int().describe('The default number of seeds per test. Some tests run extra seeds.'),

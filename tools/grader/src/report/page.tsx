@@ -119,6 +119,7 @@ function explanationOf({
   submissions,
   seeds,
   hasSecretSeeds,
+  lockstepVersion = '1.0.0',
   nodeMajor,
   credit,
   untilDecided,
@@ -127,6 +128,7 @@ function explanationOf({
   const link = hasSecretSeeds ? '' : ' and links to a failing run';
   return [
     `${count(submissions.length, 'submission')}, graded with ${used} per test on Node ${nodeMajor}.`,
+    `The grader was Lockstep ${lockstepVersion}.`,
     CREDIT[credit],
     `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +
       'missed the situation under test.',
