@@ -9,7 +9,10 @@ export interface TraceHints {
   readonly replicationScopes?: readonly string[];
   /** Set this if the lab uses another lab's sentences, but its handout has other words for the same things. */
   readonly vocabulary?: Vocabulary;
-  /** Has no effect. A sharded lab's explainers choose the timeline's steps about shards. */
+  /**
+   * @deprecated Has no effect. The lab's `explainers` choose the timeline's steps about shards, also for the tests of
+   * a teacher's suite.
+   */
   readonly sharding?: { readonly field: string; readonly reassigned: string };
 }
 
