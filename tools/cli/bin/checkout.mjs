@@ -13,7 +13,7 @@ const OWN_INPUTS = ['tools/cli/bin/checkout.mjs', 'node_modules/esbuild/package.
 /** Returns the URL of the command line's entry module, building it if needed. */
 export async function commandLineOfCheckout() {
   if (!existsSync(join(root, 'node_modules/esbuild'))) {
-    throw new Error(`The dependencies aren't installed. Run "npm ci" in ${root}.`);
+    throw new Error(`The dependencies aren't installed. Run "npm start" or "npm ci" in ${root}.`);
   }
   const folder =
     ownCache(root) ?? (await import('../../../test-harness/runner/src/places.mjs')).cacheFolder(root);

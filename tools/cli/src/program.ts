@@ -25,6 +25,7 @@ import { said, type Io } from './shared/io.ts';
 import { addSite } from './site/command.ts';
 import { addSubmit } from './submit/command.ts';
 import { addTest } from './test/command.ts';
+import { addTour } from './tour/command.ts';
 import { addView } from './view/command.ts';
 import { addWorker } from './worker/command.ts';
 
@@ -36,6 +37,7 @@ const GROUPS = [
   [
     'For students:',
     [
+      addTour,
       addSite,
       addDemo,
       addLabs,

@@ -16,6 +16,7 @@ const OWN: Readonly<Record<string, Meanings>> = {
     unknown: 'the outcome is unknown',
     interrupted: 'interrupted',
   },
+  'lockstep tour': { interrupted: 'interrupted' },
   'lockstep demo': { interrupted: 'interrupted' },
   'lockstep view': { interrupted: 'interrupted' },
   'lockstep test': {

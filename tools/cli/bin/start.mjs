@@ -1,0 +1,20 @@
+// `npm start` must work before anything is installed, so this is plain JavaScript without dependencies.
+import { spawnSync } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+/** @type {(path: string) => number} */
+const changedAt = (path) => statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+// npm writes this file last, so an interrupted or outdated installation is repeated too.
+if (changedAt('node_modules/.package-lock.json') < changedAt('package-lock.json')) {
+  process.stderr.write('lockstep: installing the dependencies with "npm ci"\n');
+  // On Windows, npm is a batch file.
+  const { status } = spawnSync('npm ci', { cwd: root, stdio: 'inherit', shell: true });
+  if (status !== 0) process.exit(status ?? 1);
+}
+process.argv.splice(2, 0, 'tour');
+await import('./lockstep.mjs');

@@ -1,0 +1,32 @@
+import { demo } from '../demo/demo.ts';
+import { EXIT } from '../shared/exit.ts';
+import { ownCommand } from '../shared/harness.ts';
+import { said, type Io } from '../shared/io.ts';
+import { DEFAULT_SEEDS } from '../test/seed-option.ts';
+import { test } from '../test/test.ts';
+
+/** Shows a newcomer a passing run and a failing one. The expected failure counts as success. */
+export async function tour(io: Io): Promise<number> {
+  const heading = (text: string): void => io.out(`\n${io.colors.bold(text)}\n`);
+  heading(said(io, '1. Our Raft takes the tests of leader election'));
+  const tested = await test(
+    io,
+    'raft',
+    { part: 'A', seeds: DEFAULT_SEEDS, firstSeed: 1 },
+    Promise.resolve([]),
+  );
+  if (tested !== EXIT.ok) return tested;
+  heading(said(io, '2. With one small bug, it fails'));
+  const shown = await demo(io, 'two-leaders');
+  if (shown !== EXIT.ok) return shown;
+  heading(said(io, '3. Your turn'));
+  const choices = [
+    [said(io, 'Take the course in your browser:'), 'site'],
+    [said(io, 'Write a Raft in your own editor:'), 'new raft'],
+    [said(io, "Test your Go solution of MIT's lab:"), 'test raft --impl ~/6.5840'],
+    [said(io, 'See how to grade a class:'), 'grade --help'],
+  ];
+  for (const [what, command] of choices)
+    io.out(`  ${what}\n    ${io.colors.bold(`${ownCommand()} ${command}${io.languageOption ?? ''}`)}`);
+  return EXIT.ok;
+}

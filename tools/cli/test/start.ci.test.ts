@@ -1,0 +1,25 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { lockstep, makeFolder, ROOT } from './run-cli.ts';
+
+test('the tour passes tests, explains a failure, and says what to do next', async () => {
+  const { status, out } = await lockstep(['tour'], { cwd: makeFolder() });
+  expect(status).toBe(0);
+  expect(out).toMatch(/✓ raft\/A\/initial-election[^]*as a page: [^]* new raft/);
+});
+
+test('npm start installs the dependencies only if they are missing', () => {
+  const script = 'tools/cli/bin/start.mjs';
+  const cwd = makeFolder({
+    [script]: readFileSync(join(ROOT, script), 'utf8'),
+    'tools/cli/bin/lockstep.mjs': 'console.log(...process.argv.slice(2));',
+    'package-lock.json': '{}',
+    npm: '#!/bin/sh\necho npm "$@"; mkdir node_modules; touch node_modules/.package-lock.json',
+  });
+  chmodSync(join(cwd, 'npm'), 0o755);
+  const env = { PATH: `${cwd}${delimiter}${process.env['PATH']}` };
+  const start = () => String(spawnSync(process.execPath, [script, '--lang', 'en'], { cwd, env }).stdout);
+  expect([start(), start()]).toEqual(['npm ci\ntour --lang en\n', 'tour --lang en\n']);
+});
