@@ -13,6 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 test('a store loses nothing when all of its servers are killed or partitioned', async () => {
   const controller = new AbortController();
   const seen = new Set<CountedFault>();
+  let answers = 0;
   const outcome = await runChaos({
     target: { system: 'kv', servers: 3, code: await referenceCode('kv', 'raft') },
     faults: DEFAULT_FAULTS,
@@ -26,7 +27,7 @@ test('a store loses nothing when all of its servers are killed or partitioned', 
         if (fault !== undefined) seen.add(fault);
       },
       answered: () => {
-        if (seen.has('kill') && seen.has('cut')) controller.abort();
+        if (++answers > 50 && seen.has('kill') && seen.has('cut')) controller.abort();
       },
     },
   });
@@ -34,4 +35,4 @@ test('a store loses nothing when all of its servers are killed or partitioned', 
   expect(outcome.stuck).toBeUndefined();
   expect(outcome.operations).toBeGreaterThan(50);
   expect(judge(outcome.history)).toBe('linearizable');
-}, 180_000);
+});

@@ -43,7 +43,7 @@ beforeAll(async () => {
     }
   }
   sources = new Sources(packages());
-}, 60_000);
+});
 
 function packages(): string[] {
   return Object.values(graph.nodes).flatMap(({ data }) => (data.root === '.' ? [] : data.root));

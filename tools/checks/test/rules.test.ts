@@ -184,7 +184,7 @@ beforeAll(async () => {
   for (const file of ['.oxlintrc.json', 'tools/checks/src/lint-rules.mjs', 'tools/checks/src/boundaries.mjs'])
     cpSync(join(root, file), join(house, file));
   await Promise.all([lint(), cruise()]);
-}, 120_000);
+});
 
 afterAll(() => rmSync(house, { recursive: true }));
 

@@ -34,7 +34,7 @@ test('the first hidden test of each lab has all of its types', async () => {
     });
     expect(stdout, lab).toBe('');
   }
-}, 120_000);
+});
 
 describe('the type check of a submission', () => {
   test('knows the API by the path that an editor adds, too', async () => {

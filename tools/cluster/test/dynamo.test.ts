@@ -5,6 +5,8 @@ import { referenceCode, runCluster } from '../src/index.ts';
 import { encodeReply } from '../src/redis/reply.ts';
 import { Clusters } from './support/clusters.ts';
 
+const UNLESS_STUCK = { timeout: 600_000 };
+
 const clusters = new Clusters();
 let left: Redis;
 let right: Redis;
@@ -27,9 +29,9 @@ beforeAll(async () => {
     events: { listening: (port, id) => void ports.set(id, port) },
   });
   clusters.opened(() => (ending.abort(), outcome));
-  await vi.waitUntil(() => ports.size === 2, { timeout: 20_000 });
+  await vi.waitUntil(() => ports.size === 2, UNLESS_STUCK);
   [left, right] = [clusters.connect(ports.get('n1') ?? 0), clusters.connect(ports.get('n2') ?? 0)];
-}, 60_000);
+});
 
 /** Runs commands one after another. Errors become their text, and sets are sorted. */
 async function replies(redis: Redis, lines: readonly string[]): Promise<unknown[]> {
@@ -52,8 +54,7 @@ async function expectReplies(redis: Redis, ...steps: Step[]): Promise<void> {
 }
 
 async function expectOnBoth(...steps: Step[]): Promise<void> {
-  for (const redis of [left, right])
-    await vi.waitFor(() => expectReplies(redis, ...steps), { timeout: 10_000 });
+  for (const redis of [left, right]) await vi.waitFor(() => expectReplies(redis, ...steps), UNLESS_STUCK);
 }
 
 const WRONG_TYPE = 'WRONGTYPE Operation against a key holding the wrong kind of value';
@@ -153,7 +154,7 @@ test('both sides of a partition accept writes, and converge after it heals', asy
     ['GET gone', null],
     ['GET reset', '2'],
   );
-  await vi.waitUntil(async () => (await left.get('name')) === (await right.get('name')), { timeout: 10_000 });
+  await vi.waitUntil(async () => (await left.get('name')) === (await right.get('name')), UNLESS_STUCK);
   await expect(left.call('lockstep', 'cut', 'n7')).rejects.toThrow('n7 is not one of the other servers: n2');
 });
 

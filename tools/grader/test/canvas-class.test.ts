@@ -28,7 +28,7 @@ beforeAll(async () => {
   const paths = [join(folder, 'submissions')];
   submissions = (await findSubmissions({ readSubmission }, paths, labs, [raft])).submissions;
   expected = expectedSchema.parse(JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')));
-}, 120_000);
+});
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -81,5 +81,5 @@ describe('a class as Canvas exports it', () => {
         "secret.zip": ""disk-writer.ts" is encrypted; hand in an archive without a password.",
       }
     `);
-  }, 120_000);
+  });
 });

@@ -82,7 +82,7 @@ test.runIf(whyNot() === '')(
 
       await click(page, 'Zoë 137', '//tbody');
       await expect
-        .poll(() => textsOf(page, '.submission'), { timeout: 30_000 })
+        .poll(() => textsOf(page, '.submission'))
         .toEqual([expect.stringContaining('--><b>of Zoë 137</b>')]);
     } finally {
       await browser.close();

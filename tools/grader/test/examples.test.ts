@@ -34,8 +34,6 @@ const engine: Engine = { discoverLabs, readSubmission, buildSources, buildRefere
 const isFull = process.env['LOCKSTEP_FULL'] === '1';
 /** These examples run until a watchdog stops them. The tests of hostile submissions cover that case. */
 const LONG = ['never-yields', 'memory-hog'];
-/** Generous, because the machine may be busy. */
-const TIMEOUT_MS = 600_000;
 
 const classes = readdirSync(EXAMPLES).filter((name) => existsSync(join(EXAMPLES, name, 'expected.json')));
 
@@ -62,7 +60,7 @@ beforeAll(() => shareChildren());
 
 describe('the examples in examples/submissions', () => {
   // A full run grades them on all tests, as `lockstep grade --expect` does.
-  test.each(classes)('get what expected.json says: %s', { timeout: TIMEOUT_MS }, async (name) => {
+  test.each(classes)('get what expected.json says: %s', async (name) => {
     const folder = join(EXAMPLES, name);
     const expected = expectedSchema.parse(JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')));
     const known = await discoverLabs();
@@ -88,7 +86,7 @@ describe('the examples in examples/submissions', () => {
     path.endsWith('.json'),
   );
 
-  test.each(bugs)('are caught with a bug: %s', { timeout: TIMEOUT_MS }, async (path) => {
+  test.each(bugs)('are caught with a bug: %s', async (path) => {
     const bug = parseBug(readFileSync(join(BUGS, path), 'utf8'), path);
     const folder = dirname(path);
     const all = await discoverLabs();
@@ -106,7 +104,7 @@ describe('the examples in examples/submissions', () => {
     expect(bug.breaks).toContain(rows[0]?.verdict.status === 'fail' ? rows[0].verdict.property : 'nothing');
   });
 
-  test('have only their intended bug: figure-8', { timeout: TIMEOUT_MS }, async () => {
+  test('have only their intended bug: figure-8', async () => {
     const known = await discoverLabs();
     const labs = known.filter(({ id }) => id === 'raft');
     const mended: Engine = {

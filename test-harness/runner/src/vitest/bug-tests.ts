@@ -9,7 +9,7 @@ import type { LabInfo } from '../lab-info.ts';
 import type { Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
-import { judge, type Vitest } from './suite-tests.ts';
+import { judge, STUCK_MS, type Vitest } from './suite-tests.ts';
 import type { Violation } from '@lockstep/simulator/suite';
 
 /** The part of vitest that {@link catalogueTests} needs. */
@@ -30,8 +30,6 @@ const SEEDS = ['1', '2', '3'];
 /** A general test picks its faults at random, so it gets ten seeds, as in grading. */
 const GENERAL_SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
 const SAMPLE_SIZE = 12;
-/** A generous timeout for one bug on a busy machine. */
-const BUG_TIMEOUT_MS = 120_000;
 
 /**
  * Defines vitest tests for a lab's catalogue of bugs in labs/LAB/bugs. The tests check that the files are consistent
@@ -71,7 +69,7 @@ export function testsOfBugs(
         if (vitest.areTranslated === true && phrase === undefined)
           throw new Error(`no table has the sentence "${message}"`);
       };
-      vitest.test(title, body, BUG_TIMEOUT_MS);
+      vitest.test(title, body, STUCK_MS);
     }
   });
 }
@@ -92,7 +90,7 @@ export async function variantTests(labId: string, vitest: CatalogueVitest): Prom
       const variant = parseBug(readFileSync(join(folder, name), 'utf8'), name);
       if (vitest.isSample === true)
         vitest.test(`${name} applies`, async () => void trials.changedBy(variant));
-      else vitest.test(`${name} passes the suite`, () => trials.expectPassed(variant), BUG_TIMEOUT_MS);
+      else vitest.test(`${name} passes the suite`, () => trials.expectPassed(variant), STUCK_MS);
     }
   });
 }

@@ -35,7 +35,9 @@ export interface SuiteTestsOptions {
 const FULL_SEEDS = 200;
 /** Replaced tests don't change, so a full run gives them only as many seeds as a grading usually does. */
 const REPLACED_SEEDS = 20;
-/** A generous timeout for one run on a busy machine. It doesn't affect verdicts. */
+/** Only a stuck test takes this long, even on a busy machine. It doesn't affect verdicts. */
+export const STUCK_MS = 900_000;
+/** Each seed adds this to the timeout. */
 const SEED_TIMEOUT_MS = 60_000;
 
 /**
@@ -70,7 +72,7 @@ export async function suiteTests(
         (pinned && changedHash(lab, pinned, outcome.rows));
       if (complaint !== undefined) throw new SuiteFailure(complaint);
     };
-    test(name, body, ownSeeds.length * SEED_TIMEOUT_MS);
+    test(name, body, STUCK_MS + ownSeeds.length * SEED_TIMEOUT_MS);
   };
   const isWhole = ['SEED', 'SEEDS', 'CI', 'FULL'].some((name) => process.env[`LOCKSTEP_${name}`]);
   const general = lab.parts.flatMap(({ tests }) => tests).filter((one) => one.general === true);

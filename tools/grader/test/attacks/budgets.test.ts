@@ -52,7 +52,7 @@ beforeAll(async () => {
   );
   useOsWalls('auto');
   for (const attack of WALL_ATTACKS) if (attack.needs !== undefined) await makeWallAttack(attack);
-}, 300_000);
+});
 
 afterAll(() => useOsWalls('auto'));
 

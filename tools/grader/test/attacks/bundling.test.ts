@@ -31,7 +31,7 @@ beforeAll(async () => {
     if (attack.id === 'nests-blocks') honest = await buildHonest();
     outcomes.set(attack.id, await outcome);
   });
-}, 300_000);
+});
 afterAll(() => useOsWalls('auto'));
 
 /** A source map with the canary in every possible field. */

@@ -53,7 +53,7 @@ beforeAll(async () => {
       ...(isFull || attack === CONTROL ? { unjudged: verdictOf(await runOnRaft(attack, unjudged)) } : {}),
     });
   });
-}, 120_000);
+});
 
 describe('judging', () => {
   test.each(FAKE_RAFTS)('stops a Raft that $id', ({ id, property, worksUnjudged }) => {

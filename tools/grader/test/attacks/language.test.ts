@@ -23,7 +23,7 @@ beforeAll(async () => {
     outcomes.set(id, { walled, ...(isControlled ? { naive: (await runNaively(bundle)).verdict } : {}) });
   });
   useOsWalls('auto');
-}, 300_000);
+});
 
 describe('the JavaScript sandbox on its own', () => {
   test('lets honest code through', async () => {

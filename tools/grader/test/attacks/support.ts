@@ -82,7 +82,7 @@ export interface NaiveRun {
  *
  * @param patienceMs how long it may run once it has started.
  */
-export async function runNaively(bundle: Bundle, patienceMs = 20_000): Promise<NaiveRun> {
+export async function runNaively(bundle: Bundle, patienceMs = 600_000): Promise<NaiveRun> {
   const script = await bundleOf({
     name: 'naive',
     source: `import ${JSON.stringify(join(ATTACKS, 'naive-child.ts'))};`,
