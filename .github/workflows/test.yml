@@ -4,28 +4,51 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 3 * * 0'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 45 || 360 }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 24
           cache: npm
-      # The tests of queues and clusters are skipped without Redis and its client.
+      - id: go
+        run: echo "version=$(cat .ci/go-version)" >> "$GITHUB_OUTPUT"
+      - uses: actions/setup-go@v6
+        with:
+          go-version: ${{ steps.go.outputs.version }}
+          cache: false
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server redis-tools
-      - run: npm ci
-      - run: npm test
+      - run: bash .ci/run
+      - name: The weekly full run
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: |
+          sudo apt-get install --yes --no-install-recommends wine wine64 webkit2gtk-driver xvfb
+          npm run test:full
+
+  # The grader opens students' archives, so a known hole in a dependency matters.
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm audit --package-lock-only --audit-level=moderate
 
   # The commands that a student needs, on the systems that students have.
   student:
@@ -41,8 +64,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci
-      - run: npx lockstep test raft --part A
+      - run: npm start
       - run: npx lockstep new raft
       - run: npx lockstep test raft --impl examples/submissions/raft/async-loops --part A --seeds 1
       - run: npx lockstep submit raft

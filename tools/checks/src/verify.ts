@@ -2,7 +2,7 @@
  * `npm test` has Nx run every check and every package's tests, or reuse cached results. The last line, `N passed, N
  * failed`, counts all tests including cached ones. A failed check counts as one failure.
  *
- *   npm test                      everything
+ *   npm test                      the checks and the quick tests; LOCKSTEP_CI=1 adds the tests of CI
  *   npm test -- boundaries types  only these steps
  *   npm run check                 everything but the tests
  *   npm run test:full             many seeds, the translations and each package's `test:full`, with verbose output
@@ -15,6 +15,7 @@ import { parseArgs } from 'node:util';
 import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
+import { missingPrograms } from './programs.ts';
 
 /** The Nx targets for each step. */
 const STEPS: Readonly<Record<string, readonly string[]>> = {
@@ -42,8 +43,15 @@ function main(): number {
     (positionals.length === 0 ? all : positionals).flatMap((name) => STEPS[name] ?? []),
   );
   if (values.full) targets.add('translations').add('test:full');
+  const missing = targets.has('test') ? missingPrograms().join(', ') : '';
+  if (missing !== '' && process.env['LOCKSTEP_CI'] === '1') {
+    process.stdout.write(`CI skips no tests, so install these programs: ${missing}.\n0 passed, 1 failed\n`);
+    return 1;
+  }
   const status = runNx([...targets], values.full);
   const { passed, failed } = addUp(read('.nx/cache/run.json'), status, (path) => read(path));
+  if (missing !== '')
+    process.stdout.write(`\nSkipped the tests that need these missing programs: ${missing}.\n`);
   process.stdout.write(`\n${passed} passed, ${failed} failed\n`);
   return failed > 0 || (passed === 0 && targets.has('test')) ? 1 : 0;
 }
@@ -58,9 +66,6 @@ function runNx(targets: readonly string[], isFull: boolean): number {
     GOGC: '400',
     ...process.env,
     ...(isFull ? { LOCKSTEP_FULL: '1' } : {}),
-    // If Node can't strip types, Nx falls back to ts-node for our plugin. It prints a warning each time unless we
-    // request ts-node explicitly.
-    ...('typescript' in process.features ? {} : { NX_PREFER_TS_NODE: 'true' }),
   };
   const line = [
     'run-many',
