@@ -13,7 +13,6 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 test('a store loses nothing when all of its servers are killed or partitioned', async () => {
   const controller = new AbortController();
   const seen = new Set<CountedFault>();
-  let answers = 0;
   const outcome = await runChaos({
     target: { system: 'kv', servers: 3, code: await referenceCode('kv', 'raft') },
     faults: DEFAULT_FAULTS,
@@ -26,8 +25,8 @@ test('a store loses nothing when all of its servers are killed or partitioned', 
       noted: (_, fault) => {
         if (fault !== undefined) seen.add(fault);
       },
-      answered: () => {
-        if (++answers > 50 && seen.has('kill') && seen.has('cut')) controller.abort();
+      answered: (operations) => {
+        if (operations > 50 && seen.has('kill') && seen.has('cut')) controller.abort();
       },
     },
   });

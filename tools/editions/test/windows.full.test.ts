@@ -9,6 +9,7 @@ import { emptyFolder, hashesIn, install, run } from './installed.ts';
 const hasWine = ['wine', 'ld'].every((program) => spawnSync(program, ['--version']).status === 0);
 const labs = await discoverLabs();
 
+// oxlint-disable-next-line no-restricted-properties -- its name says why it's skipped
 describe.runIf(hasWine)(
   `Node for Windows, under Wine${hasWine ? '' : ' (skipped: needs wine and binutils)'}`,
   () => {
