@@ -23,6 +23,7 @@ import { exitHelp } from './shared/exit-help.ts';
 import { expandHome } from './shared/home.ts';
 import { said, type Io } from './shared/io.ts';
 import { addSite } from './site/command.ts';
+import { addSolution } from './solution/command.ts';
 import { addSubmit } from './submit/command.ts';
 import { addTest } from './test/command.ts';
 import { addTour } from './tour/command.ts';
@@ -46,6 +47,7 @@ const GROUPS = [
       addReplay,
       addView,
       addExplore,
+      addSolution,
       addSubmit,
       addCompare,
       addGuest,

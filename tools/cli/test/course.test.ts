@@ -24,6 +24,7 @@ describe('the package for the students of a course', () => {
     'libs/raft/src/rules.ts',
     'labs/raft/bugs/votes-twice.json',
     'labs/raft/mutants.json',
+    'labs/raft/steps/1.diff',
     'labs/paxos/lab.ts',
   ])('contains no solution, such as %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(false));
 
@@ -58,6 +59,7 @@ describe('the package for the students of a course', () => {
     const paths = [
       'dist/programs/reference-raft.json',
       'libs/raft/src/index.ts',
+      'labs/raft/steps/1.diff',
       'labs/raft/bugs/votes-twice.json',
       'labs/raft/mutants.json',
       'dist/programs/log-1d8531b14b8da52a.json',

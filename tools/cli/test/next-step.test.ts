@@ -13,6 +13,9 @@ const STEPS = [['a'], ['b', 'c'], ['d']].map((tests, i) => ({
 test.each([
   [{ a: 'pass', c: 'fail', d: 'fail' }, '2'],
   [{ a: 'void', b: 'pass' }, '1'],
+  [{ a: 'not-run', b: 'void', d: 'fail' }, '3'],
+  [{ a: 'pass', b: 'not-run', d: 'not-run' }, '2'],
+  [{ a: 'not-run', hidden: 'fail' }, undefined],
   [{ a: 'pass' }, '2'],
   [{ b: 'pass' }, '2'],
   [{ b: 'pass', c: 'pass' }, '3'],

@@ -121,6 +121,32 @@ console.log(verdict, typeof wrong);`,
 });
 
 describe('a course', { timeout: TIMEOUT_MS }, () => {
+  it('has no worked solution, in its package or on its site, until the teacher releases a part', async () => {
+    const teacher = await projectWith(tarball);
+    const course = join(teacher, 'course');
+    const solution = (cwd: string, step: string) =>
+      lockstep(cwd, 'solution', 'mapreduce', '--step', step, '--yes');
+    expect((await solution(teacher, '4')).output).toContain('forgetOutput');
+    // Names that the solution introduces in parts A and B.
+    const namesInCourse = async (): Promise<string[]> => {
+      await install(course);
+      expect(await lockstep(course, 'site', '--out', 'public')).toMatchObject({ status: 0 });
+      const texts = filesBelow(course).map((path) => readFileSync(path, 'utf8'));
+      return ['class PairBuffer', 'forgetOutput'].filter((name) => texts.some((text) => text.includes(name)));
+    };
+    await lockstep(teacher, 'course', 'course', '--labs', 'mapreduce');
+    expect(await namesInCourse()).toEqual([]);
+    expect((await solution(course, '0.2')).output).toContain('your teacher decides');
+
+    await lockstep(teacher, 'course', 'course', '--update', '--solutions', 'mapreduce:A');
+    await lockstep(teacher, 'course', 'course', '--update');
+    expect(await namesInCourse()).toEqual(['class PairBuffer']);
+    expect(readdirSync(join(course, 'public/assets')).join()).toContain('steps-mapreduce');
+    expect(await lockstep(course, 'new', 'mapreduce', '--step', '4')).toMatchObject({ status: 0 });
+    expect(await lockstep(course, 'new', 'mapreduce', '--step', '5')).toMatchObject({ status: 2 });
+    expect(await solution(course, '4')).toMatchObject({ status: 2 });
+  });
+
   it('has failing starters, accepts correct work, and contains none of its references', async () => {
     const teacher = await projectWith(tarball);
     const made = await lockstep(teacher, 'course', 'course', '--labs', 'raft,kv');

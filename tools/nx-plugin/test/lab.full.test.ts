@@ -93,6 +93,13 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     expect(stdout).toContain('not implemented');
   });
 
+  test('has a worked solution that proves its steps', async () => {
+    const script = 'tools/checks/src/solutions/main.ts';
+    const { stdout } = expectSuccess(await workspace.run('tsx', script, 'check', LAB, '--so-far'));
+    expect(stdout).toContain('step 2: the mistake write-not-awaited fails');
+    expectSuccess(await workspace.run('tsx', script, 'style', LAB));
+  });
+
   test('lockstep bugs shows that the suite catches its bug', async () => {
     const { stdout } = expectSuccess(await workspace.run('lockstep', 'bugs', LAB));
     expect(stdout).toContain('confirms-too-early');

@@ -183,6 +183,8 @@ export interface LabContent {
   readonly starter: Files;
   /** The source files that the handout links to, in {@link LINKED_FOLDER}. */
   readonly linked: Files;
+  /** The ids of the steps whose worked solution the site has. */
+  readonly solved?: readonly string[];
 }
 
 /** A bug from a lab's catalogue, without its patch. */
@@ -210,8 +212,11 @@ export const LINKED_FOLDER = '.handout';
 /** The folder in which the editor shows the reference. */
 export const SOLUTION_FOLDER = '.solution';
 
-/** The name of the asset with a lab's {@link Mistake}s, or with the sources of its reference. A course has neither. */
-export function helpAsset(kind: 'mistakes' | 'solution', lab: string): string {
+/** An anchor of the page with a lab's limits, whatever its title. */
+export const LIMITS_ANCHOR = 'limits-page';
+
+/** The name of the asset with a lab's {@link Mistake}s, the sources of its reference, or its worked steps. */
+export function helpAsset(kind: 'mistakes' | 'solution' | 'steps', lab: string): string {
   return `${kind}-${lab}.json`;
 }
 

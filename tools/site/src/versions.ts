@@ -18,6 +18,8 @@ export interface Version {
   readonly files: Files;
   /** The parts whose tests all passed on exactly these files. */
   readonly passed: readonly string[];
+  /** Set on the student's own code when they continue from ours. It's never deleted. */
+  readonly isKept?: true;
 }
 
 /** Where the latest change is saved: permanently, until the tab closes, or only in this page's memory. */
@@ -99,6 +101,13 @@ export class Versions {
     this.#safety.set(lab, this.#write({ id: draft.id, lab, at, files, passed: [] }));
     if (isNew) this.#drafts.delete(lab);
     for (const old of spare(this.list(lab)).slice(KEPT)) this.#remove(old);
+  }
+
+  /** Keeps a lab's newest version for good. Later edits start a new version. */
+  keep(lab: string): void {
+    const [latest] = this.list(lab);
+    this.#drafts.delete(lab);
+    if (latest !== undefined) this.#write({ ...latest, isKept: true });
   }
 
   /** Records that these files passed these parts. The work may have changed since the tests began. */
@@ -186,15 +195,15 @@ function shrinks(before: Files, after: Files): boolean {
 }
 
 /**
- * Lists the versions that may be deleted, newest first. A lab's newest version is always kept, and so is the last
- * version that passed each part.
+ * Lists the versions that may be deleted, newest first. A lab's newest version is always kept, and so are the last
+ * version that passed each part and those marked `isKept`.
  */
 function spare(versions: readonly Version[]): Version[] {
   const seen = new Set<string>();
-  return versions.filter(({ lab, passed }) => {
+  return versions.filter(({ lab, passed, isKept }) => {
     const claims = ['', ...passed].map((part) => `${lab}/${part}`).filter((claim) => !seen.has(claim));
     for (const claim of claims) seen.add(claim);
-    return claims.length === 0;
+    return claims.length === 0 && isKept !== true;
   });
 }
 

@@ -68,7 +68,8 @@ test('files are created, renamed and deleted, and the history previews and resto
   await choose('Delete');
   expect(Object.keys(await saved(tab)).sort()).toEqual(['raft.ts', 'rpc.ts']);
   await tab.click('History');
-  expect(await tab.text('.preview', 'entries.ts')).toContain('+// mine');
+  await tab.text('.preview', 'entries.ts');
+  await tab.text('.preview [data-change="+"]', '// mine');
   await tab.click('The starter');
   await tab.text('.preview', 'your current code');
   await tab.click('Restore');

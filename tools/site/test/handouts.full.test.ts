@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Document, LabContent } from '../src/formats.ts';
 import { siteText } from '../src/handout/site-text.ts';
-import { destinationOf } from '../src/page/lab/outline.ts';
+import { destinationOf, limitsPage } from '../src/page/lab/outline.ts';
 import { hostSite } from './visit.ts';
 
 const labs = await discoverLabs();
@@ -53,6 +53,12 @@ describe.each(['en', 'zh-CN'])('the pages in %s', (language) => {
     expect(
       links.filter(([, id = '', anchor]) => !destinationOf(contentOf(id), anchor)).map(([all]) => all),
     ).toEqual([]);
+  });
+
+  test.each(labs)('of $id have the limits, and a solution to each step', ({ id }) => {
+    const content = contentOf(id);
+    expect(limitsPage(content)?.html).toMatch(/\d/);
+    expect(content.solved).toEqual(content.pages.flatMap(({ step }) => step?.id ?? []));
   });
 
   test('of the course have no word of the terminal, and link to the mistakes and the solution', () => {

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -18,4 +18,14 @@ test.each(['md', 'zh-CN.md'])('the page of limits ends README.%s, and links to i
   });
   expect(html).toContain('<a href="#/lab/toy/calls">own</a> <a href="#/lab/raft/ranges">other</a>');
   expect(html).toContain('<h3 id="h-calls">Calls</h3><p>6 calls</p>');
+});
+
+test("a handout gets the limits that it shares with a lab that the site doesn't have", () => {
+  const folder = mkdtempSync(join(tmpdir(), 'handout-'));
+  for (const lab of ['toy', 'raft']) mkdirSync(join(folder, lab));
+  writeFileSync(join(folder, 'toy/README.md'), '# Toy\n\n[shared](../raft/limits.md)\n');
+  writeFileSync(join(folder, 'raft/limits.md'), '# Limits\n\n6 calls\n');
+  const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
+  const { html } = renderDocument(join(folder, 'toy/README.md'), setting);
+  expect(html).toMatch(/<a href="#\/lab\/toy\/limits-page">shared[^]*6 calls/);
 });

@@ -133,8 +133,8 @@ export async function write(tab: Tab, edits: readonly Edit[]): Promise<void> {
 
 /** Presses the step's own button, and returns the results once the tests have ended. */
 export async function testStep(tab: Tab): Promise<string> {
+  // The click itself renders the progress bar. Waiting for the bar would miss a quick run.
   await tab.page.click('.test-step');
-  await tab.page.waitForSelector('.results progress');
   return ended(tab);
 }
 

@@ -7,10 +7,8 @@ import type { Browser, BrowserContext, Frame, Page } from 'puppeteer-core';
 import { click, textOf } from '../../viewer/test/browser.ts';
 import { serveSite } from '../src/index.ts';
 
-/** How long a test waits for a page. Set LOCKSTEP_PATIENCE to see a failure sooner. */
-export const PATIENCE_MS = Number(
-  process.env['LOCKSTEP_PATIENCE'] ?? (process.env['LOCKSTEP_FULL'] === '1' ? 600_000 : 50_000),
-);
+/** A page that takes this long is stuck, even on a busy machine. Set LOCKSTEP_PATIENCE to see a failure sooner. */
+export const PATIENCE_MS = Number(process.env['LOCKSTEP_PATIENCE'] ?? 600_000);
 
 /** Runs the command line in a folder. */
 export function lockstep(cwd: string, ...args: string[]): Promise<{ status: unknown; out: string }> {

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { click } from '../../viewer/test/browser.ts';
 import { chord, ended, find, pasteAll, RAFT_STEPS, testStep, write } from './student.ts';
+import { PATIENCE_MS } from './tab.ts';
 import { testIn } from './visit.ts';
 
 const test = testIn('chromium');
@@ -19,7 +20,7 @@ test('an event and its line link both ways, also after an edit has moved the lin
   await tab.text('.is-event', 'return { term: this.currentTerm, voteGranted }');
   await tab.text('.cm-activeLine.has-run', 'const voteGranted');
   await chord(tab, 'Alt', 'Enter');
-  await expect.poll(() => tab.text('.source .step', '', timeline), { timeout: 30_000 }).not.toBe(first);
+  await expect.poll(() => tab.text('.source .step', '', timeline), { timeout: PATIENCE_MS }).not.toBe(first);
 
   await tab.click('rpc.ts', '//*[contains(@class, "file-tabs")]');
   await click(timeline, 'raft.ts:', '//aside');

@@ -158,3 +158,13 @@ test("one course's changes leave that work as it was for the others", () => {
   expect(texts(course)[0]).toBe('new 19');
   expect(courseAt('/2026/', local).list()).toEqual(before);
 });
+
+test('kept code outlasts any number of later versions, also in a full storage', () => {
+  const tab = tabOn(storeOf(600));
+  tab.save('raft', code('mine'));
+  tab.keep('raft');
+  tab.save('raft', code('ours'));
+  for (let i = 0; i < 30; i++) tab.save('raft', code(`edit ${i}`), true);
+  expect([texts(tab)[0], texts(tab).at(-1)]).toEqual(['edit 29', 'mine']);
+  expect(texts(tab)).not.toContain('ours');
+});

@@ -26,12 +26,13 @@ let built: Promise<string> | undefined;
 
 /**
  * Serves the site, which is built once per process unless LOCKSTEP_SITE names a folder that has it. Each lab takes
- * seconds to build, so a quick run has only Raft.
+ * seconds to build, so only a full run has them all.
  */
 export async function hostSite(): Promise<Hosted> {
   const ready = process.env['LOCKSTEP_SITE'];
   if (ready !== undefined) return host(ready);
-  built ??= build(process.env['LOCKSTEP_FULL'] === '1' ? [] : ['--labs', 'raft']);
+  const labs = process.env['LOCKSTEP_CI'] === '1' ? 'raft,primary-backup' : 'raft';
+  built ??= build(process.env['LOCKSTEP_FULL'] === '1' ? [] : ['--labs', labs]);
   return host(await built);
 }
 

@@ -1,17 +1,12 @@
 /* Maintainers edit a worked solution as whole folders, one for each step. */
+import { diffOf, workedSteps } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import {
-  compareSteps,
-  diffOf,
-  diffPath,
-  readFiles,
-  readSolution,
-  storedSteps,
-} from '../../../cli/src/solution/stored.ts';
+import { readFiles } from '../../../cli/src/shared/read-files.ts';
+import { compareSteps, diffPath, readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
 
 const STARTER = 'starter';
 
@@ -63,7 +58,7 @@ export function carry(labFolder: string, folder: string, from: string): void {
 }
 
 function storedVersions(labFolder: string): Map<string, Files> {
-  const steps = readSolution(labFolder).map(({ id, after }) => [id, after] as const);
+  const steps = workedSteps(readSolution(labFolder)).map(({ id, after }) => [id, after] as const);
   return new Map([[STARTER, readSources(join(labFolder, STARTER))], ...steps]);
 }
 

@@ -1,16 +1,12 @@
+import { diffOf, workedSteps, type WorkedStep } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
 import { stepsOf } from '@lockstep/site/handout/steps';
 import { applyBug, parseBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  diffOf,
-  readFiles,
-  readSolution,
-  storedSteps,
-  type WorkedStep,
-} from '../../../cli/src/solution/stored.ts';
+import { readFiles } from '../../../cli/src/shared/read-files.ts';
+import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
 
 const HARDER_FAULTS = '<!-- harder faults -->';
 const OPTIONAL = '<!-- optional -->';
@@ -33,7 +29,7 @@ export function readLessons(lab: LabInfo): { lessons: Lesson[]; problems: string
   const steps = stepsOf(readFileSync(join(lab.folder, 'README.md'), 'utf8'), parts);
   const folder = join(lab.folder, 'steps', 'mistakes');
   const mistakes = Object.entries(existsSync(folder) ? readFiles(folder) : {});
-  const lessons = readSolution(lab.folder).flatMap((worked): Lesson[] => {
+  const lessons = workedSteps(readSolution(lab.folder)).flatMap((worked): Lesson[] => {
     const step = steps.find(({ id }) => id === worked.id);
     if (step === undefined) return [];
     const kind = step.text.includes(HARDER_FAULTS)

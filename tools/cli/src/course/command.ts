@@ -13,6 +13,10 @@ export function addCourse(program: Command, io: Io, settle: (status: number) => 
     .option('--labs <ids>', 'the labs to include, e.g. raft,kv (default: all)')
     .option('--reference <ids>', 'include the compiled solutions to these labs, e.g. after their deadline')
     .option(
+      '--solutions <parts>',
+      'release the worked solutions up to these parts, e.g. raft:B, or raft for the whole lab',
+    )
+    .option(
       '--update',
       "update Lockstep and the suites in an existing course, without changing anyone's work",
     )

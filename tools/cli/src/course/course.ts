@@ -11,6 +11,7 @@ import { said, type Io } from '../shared/io.ts';
 import { wordsOf } from '../shared/options.ts';
 import { refreshTypes, writeWork } from '../new/new.ts';
 import { isEditionFile, packEdition, place } from './edition.ts';
+import { chooseParts, releasedDiffs, type ReleasedParts } from './solutions.ts';
 import {
   GIT_IGNORE,
   handoutText,
@@ -27,6 +28,7 @@ export interface CourseOptions {
   /** Ids, separated by commas. */
   readonly labs?: string;
   readonly reference?: string;
+  readonly solutions?: string;
   readonly update?: true;
 }
 
@@ -39,14 +41,22 @@ export async function makeCourse(io: Io, folder: string, options: CourseOptions)
   const given = givenReferences(target, options).map((id) => findLab(all, id));
   const own = labs.filter((lab) => !given.includes(lab));
   const below = [...new Set([...given, ...labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)))])];
+  const solutions = {
+    ...readManifest(target).lockstep?.solutions,
+    ...chooseParts(all, labs, options.solutions ?? ''),
+  };
   if (IS_CHECKOUT) makePrograms(io);
   const packages = join(target, 'lockstep');
   const before = existsSync(packages) ? readdirSync(packages).filter(isEditionFile) : [];
-  const edition = { own, below: below.filter((lab) => !own.includes(lab)) };
+  const edition = {
+    own,
+    below: below.filter((lab) => !own.includes(lab)),
+    released: releasedDiffs(labs, solutions),
+  };
   const tarball = await packEdition(REPO_ROOT, edition, packages);
   for (const name of before) if (name !== tarball) rmSync(join(packages, name));
   const added = labs.filter(({ id }) => !hasLab(target, id));
-  writeOurs(target, labs, tarball, given);
+  writeOurs(target, labs, tarball, given, solutions);
   if (options.update !== true) writeTheirs(target, labs);
   // A course from an earlier release doesn't have this workflow yet.
   const site = join(target, '.github/workflows/site.yml');
@@ -56,6 +66,8 @@ export async function makeCourse(io: Io, folder: string, options: CourseOptions)
     if (added.includes(lab)) writeWork(io, work, lab);
     else if (existsSync(work)) refreshTypes(io, work);
   }
+  for (const [id, part] of Object.entries(solutions))
+    io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   if (options.update === true) reportUpdate(io, target, added);
   else report(io, target, labs);
   return EXIT.ok;
@@ -64,7 +76,7 @@ export async function makeCourse(io: Io, folder: string, options: CourseOptions)
 /** The fields of the course's package.json that an update reads. */
 interface CourseManifest {
   readonly dependencies?: Readonly<Record<string, string>>;
-  readonly lockstep?: { readonly references?: readonly string[] };
+  readonly lockstep?: { readonly references?: readonly string[]; readonly solutions?: ReleasedParts };
 }
 
 function readManifest(target: string): CourseManifest {
@@ -83,13 +95,19 @@ function writeOurs(
   labs: readonly LabInfo[],
   tarball: string,
   given: readonly LabInfo[],
+  solutions: ReleasedParts,
 ): void {
   const path = join(target, 'package.json');
   if (!existsSync(path)) place(path, manifestText(tarball, '>=20.20'));
   const manifest = readManifest(target);
   const dependencies = { ...manifest.dependencies, lockstep: `file:lockstep/${tarball}` };
   const references = given.map(({ id }) => id);
-  const lockstep = references.length === 0 ? {} : { lockstep: { ...manifest.lockstep, references } };
+  const released = {
+    ...(references.length > 0 && { references }),
+    ...(Object.keys(solutions).length > 0 && { solutions }),
+  };
+  const lockstep =
+    Object.keys(released).length === 0 ? {} : { lockstep: { ...manifest.lockstep, ...released } };
   place(path, toJson({ ...manifest, dependencies, ...lockstep }));
   for (const lab of labs) {
     for (const name of readdirSync(lab.folder).filter(isOfHandout)) {

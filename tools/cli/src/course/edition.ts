@@ -13,6 +13,8 @@ export interface Edition {
   readonly own: readonly LabInfo[];
   /** Lower layers that students don't write. The package contains their compiled references. */
   readonly below: readonly LabInfo[];
+  /** The paths of the worked steps that the teacher has released. */
+  readonly released?: readonly string[];
 }
 
 /**
@@ -25,7 +27,7 @@ const FOR_OTHER_SUITES = /^labs\/[^/]+\/(lab\.ts|package\.json|limits\.|(explain
 const NOT_FOR_STUDENTS = [
   /^docs\//,
   /^libs\/(?!(api|sentences|linearizability|guest-machine)\/)/,
-  /^labs\/[^/]+\/(bugs|mutants\.json|starter\/\.)/,
+  /^labs\/[^/]+\/(bugs|steps|mutants\.json|starter\/\.)/,
   /^dist\/programs\/(reference|log)-/,
 ];
 
@@ -35,10 +37,14 @@ const NOT_FOR_STUDENTS = [
  * @param path relative to the package's root, with `/`.
  * @param shared the folders in `labs` that the course's suites import.
  */
-export function isInEdition(path: string, { own, below }: Edition, shared: readonly string[] = []): boolean {
+export function isInEdition(
+  path: string,
+  { own, below, released = [] }: Edition,
+  shared: readonly string[] = [],
+): boolean {
   const labs = [...own, ...below].map(({ id }) => id);
   const compiled = below.map((lab) => prebuiltReference(lab, 'dist/programs').split(sep).join('/'));
-  if (compiled.includes(path)) return true;
+  if (compiled.includes(path) || released.includes(path)) return true;
   if (NOT_FOR_STUDENTS.some((pattern) => pattern.test(path))) return false;
   const [, lab] =
     /^labs\/([^/]+)\//.exec(path) ?? /^dist\/programs\/(?:run|site-lab)-(.*?)-[0-9a-f]{16}/.exec(path) ?? [];
@@ -88,7 +94,7 @@ function packageFiles(root: string, patterns: readonly string[]): string[] {
     const text = pattern
       .replace(/\/\*\*$/, '')
       .replaceAll('.', '\\.')
-      .replaceAll('*', '[^/]+');
+      .replaceAll('*', '[^/]*');
     return new RegExp(`^${text}(/|$)`);
   });
   const tops = new Set(patterns.map((pattern) => pattern.split('/')[0] ?? ''));

@@ -1,5 +1,10 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { Io } from '../shared/io.ts';
+
+interface NewOptions {
+  readonly suite?: true;
+  readonly step?: string;
+}
 
 /** Adds `lockstep new`. */
 export function addNew(program: Command, io: Io, settle: (status: number) => void): void {
@@ -8,12 +13,18 @@ export function addNew(program: Command, io: Io, settle: (status: number) => voi
     .description("Create a folder with a lab's starter code. Existing files are never overwritten.")
     .argument('<lab>', 'the lab, e.g. raft')
     .argument('[folder]', 'the folder to create (default: work/<lab>)')
+    .addOption(
+      new Option('--step <number>', 'start at this step, with our solution to the steps before it').conflicts(
+        'suite',
+      ),
+    )
     .option(
       '--suite',
       'create a folder for your own tests instead, to use with "test --suite" and "grade --suite"',
     )
-    .action(async (lab: string, folder: string | undefined, { suite }: { readonly suite?: true }) => {
-      const { makeSuite, makeWork } = await import('./new.ts');
-      settle(await (suite === true ? makeSuite : makeWork)(io, lab, folder));
+    .action(async (lab: string, folder: string | undefined, { suite, step }: NewOptions) => {
+      const { makeSuite, makeWork, startAtStep } = await import('./new.ts');
+      if (step !== undefined) settle(await startAtStep(io, lab, step, folder));
+      else settle(await (suite === true ? makeSuite : makeWork)(io, lab, folder));
     });
 }

@@ -1,13 +1,15 @@
 import { IS_CHECKOUT, type LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { toJson, workFolder } from '@lockstep/grader';
 import { API_FOLDER, type Files } from '@lockstep/site/formats';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, isInside, nextCommand, REPO_ROOT, shortPath, shellWord } from '../shared/harness.ts';
 import { said, type Io, type Speech } from '../shared/io.ts';
+import { readFiles } from '../shared/read-files.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
+import { showStep } from '../test/next-step.ts';
 import { withComments } from './comments.ts';
 import { sampleSuite, suiteSettings } from './suite-sample.ts';
 
@@ -15,12 +17,50 @@ import { sampleSuite, suiteSettings } from './suite-sample.ts';
 export async function makeWork(io: Io, labId: string, folder: string | undefined): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
   const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
-  if (existsSync(target) && !statSync(target).isDirectory()) {
-    throw new UsageError(`${shortPath(target)} is a file. Choose a folder for your work.`);
-  }
+  refuseFile(target);
   showWritten(io, target, writeWork(io, target, lab));
   showNext(io, lab, target);
   return EXIT.ok;
+}
+
+/** Creates a work folder with our solution to the steps before one step. */
+export async function startAtStep(
+  io: Io,
+  labId: string,
+  typed: string,
+  folder: string | undefined,
+): Promise<number> {
+  const { chooseStep, solutionTo } = await import('../solution/choose-step.ts');
+  const lab = findLab(await engine.discoverLabs(), labId);
+  const { step, previous } = chooseStep(io, lab, typed);
+  const code = previous === undefined ? starterFiles(io, lab) : solutionTo(lab, previous).after;
+  const usual = resolve(workRoot(), workFolder(lab));
+  const target = resolve(folder ?? (existsSync(usual) ? `${usual}-step-${step.id}` : usual));
+  refuseFile(target);
+  // Adding only the missing files would mix two solutions.
+  if (Object.keys(code).some((path) => existsSync(join(target, path))))
+    throw new UsageError(
+      `${shortPath(target)} already has code, so nothing was written. ` +
+        `Name a new folder: ${nextCommand(io, `new ${lab.id} FOLDER --step ${step.id}`)}`,
+    );
+  showWritten(io, target, writeWork(io, target, lab, code));
+  if (previous !== undefined)
+    io.out(
+      said(
+        io,
+        `This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
+      ),
+    );
+  showStep(io, lab, step);
+  io.out(
+    `  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} --part ${step.part} --watch`)}`,
+  );
+  return EXIT.ok;
+}
+
+function refuseFile(target: string): void {
+  if (existsSync(target) && !statSync(target).isDirectory())
+    throw new UsageError(`${shortPath(target)} is a file. Choose a folder for your work.`);
 }
 
 /** Creates a folder with a sample test for a lab. */
@@ -49,9 +89,14 @@ export interface Written {
   readonly kept: readonly string[];
 }
 
-/** Adds the lab's starter, editor settings and types to a folder. Only the types are overwritten. */
-export function writeWork(io: Io, target: string, lab: LabInfo): Written {
-  const copies = Object.entries(starterFiles(io, lab)).map(([path, text]) => [
+/** Adds the code, editor settings and types to a folder. Only the types are overwritten. */
+export function writeWork(
+  io: Io,
+  target: string,
+  lab: LabInfo,
+  code: Files = starterFiles(io, lab),
+): Written {
+  const copies = Object.entries(code).map(([path, text]) => [
     path,
     (file: string) => writeFileSync(file, text),
   ]);
@@ -77,9 +122,10 @@ export function contractFiles(io: Speech): Files {
 }
 
 function translatedFiles(io: Speech, folder: string): Files {
-  const read = (path: string): string =>
-    withComments(readFileSync(join(folder, path), 'utf8'), (text) => said(io, text));
-  return Object.fromEntries(filesIn(folder).map((path) => [path, read(path)]));
+  const translated = (source: string): string => withComments(source, (text) => said(io, text));
+  return Object.fromEntries(
+    Object.entries(readFiles(folder)).map(([path, source]) => [path, translated(source)]),
+  );
 }
 
 /** For each path, a function that writes the file. */
@@ -102,13 +148,6 @@ function addFiles(target: string, makers: Makers): Written {
     throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
   }
   return { added, kept };
-}
-
-function filesIn(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((item) => item.isFile())
-    .map((item) => relative(folder, join(item.parentPath, item.name)).split(sep).join('/'))
-    .sort();
 }
 
 /** Copies the sources of `@lockstep/api` into a work folder, so that an editor finds them wherever the folder is. */

@@ -17,6 +17,7 @@ import { siteWords, speech } from '../language/translate.ts';
 import { contractFiles, starterFiles } from '../new/new.ts';
 import { said } from '../shared/io.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
+import { storedSteps } from '../solution/stored.ts';
 import { findHandout } from '../test/handout-order.ts';
 import { labFacts } from './lab-facts.ts';
 import type { ShownRuns } from './shown-runs.ts';
@@ -51,7 +52,7 @@ export function textsIn(
     const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
     const handout = { title: say(lab.title), path, original, parts, starter };
-    return { ...renderHandout(handout, settingOf(lab.id)), parts, starter };
+    return { ...renderHandout(handout, settingOf(lab.id)), parts, starter, solved: storedSteps(lab.folder) };
   };
   const contents = new Map(labs.map((lab) => [lab.id, contentOf(lab)]));
   const catalogue: Catalogue = {

@@ -1,19 +1,21 @@
-import { helpAsset, type Files, type Mistake } from '@lockstep/site/formats';
+import { helpAsset, type Mistake } from '@lockstep/site/formats';
 import { parseBug } from '@lockstep/test-harness/load';
 import { readReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readSolution, storedSteps } from '../solution/stored.ts';
 
 /**
  * Returns the assets that help a stuck student, by name. The students' edition has neither the bug catalogues nor the
- * sources of any reference, so a course's site gets none.
+ * sources of any reference, so a course's site gets only the worked steps that the teacher has released.
  */
-export function helpFor(lab: LabInfo): [string, Mistake[] | Files][] {
-  const assets: [string, Mistake[] | Files][] = [];
+export function helpFor(lab: LabInfo): [string, object][] {
+  const assets: [string, object][] = [];
   const mistakes = mistakesIn(join(lab.folder, 'bugs'));
   if (mistakes.length > 0) assets.push([helpAsset('mistakes', lab.id), mistakes]);
   if (existsSync(lab.reference))
     assets.push([helpAsset('solution', lab.id), Object.fromEntries(readReference(lab).files)]);
+  if (storedSteps(lab.folder).length > 0) assets.push([helpAsset('steps', lab.id), readSolution(lab.folder)]);
   return assets;
 }
 

@@ -1,4 +1,4 @@
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { stepsOf, type Step } from '@lockstep/site/handout/steps';
 import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -21,6 +21,13 @@ export function findHandout(
 export function readHandout(lab: Pick<LabInfo, 'id' | 'folder'>): string {
   const path = findHandout(lab);
   return path === undefined ? '' : readFileSync(path, 'utf8');
+}
+
+/** Lists the steps of a lab's handout, in this language if it's translated. */
+export function readSteps(lab: LabInfo, language?: string): Step[] {
+  const path = findHandout(lab, language);
+  const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
+  return path === undefined ? [] : stepsOf(readFileSync(path, 'utf8'), parts);
 }
 
 /**

@@ -1,31 +1,62 @@
-import { stepsOf, type Step } from '@lockstep/site/handout/steps';
+import { limitsPages } from '@lockstep/site/handout/site-text';
+import type { Step } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { readFileSync } from 'node:fs';
-import { shortPath } from '../shared/harness.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { nextCommand, shortPath } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
-import { findHandout } from './handout-order.ts';
+import { storedSteps } from '../solution/stored.ts';
+import { findHandout, readSteps } from './handout-order.ts';
 import type { TestReport } from './suite-report.ts';
 
 type Result = Pick<TestReport, 'id' | 'status'>;
 
-/** Returns the first step with a failed test. If none failed, it returns the step that follows the tests that ran. */
+/**
+ * Returns the first step with a failed test, or else with a void or unfinished one. If all tests passed, it returns
+ * the step that follows them.
+ */
 export function nextStep(steps: readonly Step[], results: readonly Result[]): Step | undefined {
   const statusOf = (test: string): Result['status'] | undefined =>
     results.find(({ id }) => id === test)?.status;
-  const failed = steps.find(({ tests }) => tests.some((test) => (statusOf(test) ?? 'pass') !== 'pass'));
+  const firstWith = (status: Result['status']): Step | undefined =>
+    steps.find(({ tests }) => tests.some((test) => statusOf(test) === status));
+  if (results.some(({ status }) => status === 'fail')) return firstWith('fail');
+  const open = firstWith('void') ?? firstWith('not-run');
   const last = steps.findLastIndex(({ tests }) => tests.some((test) => statusOf(test) !== undefined));
-  if (failed !== undefined || last < 0) return failed;
+  if (open !== undefined || last < 0) return open;
   return steps
     .slice(last)
     .find(({ tests }) => tests.length === 0 || tests.some((test) => statusOf(test) === undefined));
 }
 
-/** Names the handout's step that the student should work on. */
-export function showNextStep(io: Io, lab: LabInfo, results: readonly Result[]): void {
-  const path = findHandout(lab, io.page?.tag);
-  if (path === undefined) return;
-  const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
-  const step = nextStep(stepsOf(readFileSync(path, 'utf8'), parts), results);
+/** Names the handout's step that the student should work on, and the help for its failures. */
+export function showNextStep(io: Io, lab: LabInfo, results: readonly TestReport[]): void {
+  const step = nextStep(readSteps(lab, io.page?.tag), results);
   if (step === undefined) return;
+  const failures = results
+    .filter(({ id }) => step.tests.includes(id))
+    .flatMap(({ runs }) => runs.flatMap(({ verdict }) => (verdict.status === 'fail' ? [verdict] : [])));
+  const limits = failures.some(({ kind }) => kind === 'budget') ? findLimits(io, lab) : undefined;
+  if (limits !== undefined) io.out(said(io, `The limits of this lab are in ${shortPath(limits)}.`));
+  showStep(io, lab, step);
+  // A student who hasn't written the step yet isn't stuck.
+  if (
+    failures.some(({ notImplemented }) => notImplemented !== true) &&
+    storedSteps(lab.folder).includes(step.id)
+  )
+    io.out(said(io, `If its hints don't help: ${nextCommand(io, `solution ${lab.id} --step ${step.id}`)}`));
+}
+
+/** Names a step, with its place in the handout. */
+export function showStep(io: Io, lab: LabInfo, step: Step): void {
+  const path = findHandout(lab, io.page?.tag) ?? lab.folder;
   io.out(said(io, `Work on step ${step.id}, "${step.title}" (${shortPath(path)}:${step.line}).`));
+}
+
+function findLimits(io: Io, lab: LabInfo): string | undefined {
+  const handout = findHandout(lab, io.page?.tag);
+  if (handout === undefined) return undefined;
+  return limitsPages(basename(handout), readFileSync(handout, 'utf8'))
+    .map((page) => join(dirname(handout), page))
+    .find((path) => existsSync(path));
 }

@@ -167,7 +167,9 @@ export async function prepareSuite(
   const loaded = { ...implementation, lab: withNamedTests(implementation.lab, choice) };
   const tests = chooseTests(loaded.lab, choice);
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
-  const requests = seeds.flatMap((seed) => tests.map(({ id }) => ({ test: id, seed })));
+  // Stopping at a later step's test would hide the step that the student is working on.
+  const ordered = options.bail === true ? inHandoutOrder(tests, readHandout(lab)) : tests;
+  const requests = seeds.flatMap((seed) => ordered.map(({ id }) => ({ test: id, seed })));
   const tellPlaces = options.reached === true;
   const base = { ...jobBase(loaded), tellPlaces, ...(together === undefined ? {} : { together }) };
   return { lab, options, loaded, tests, range, seeds, base, requests };

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import {
+  LIMITS_ANCHOR,
   LINKED_FOLDER,
   type Action,
   type Files,
@@ -11,6 +12,7 @@ import {
 import { sectionsOf, testsWithoutStep, type Section, type Step } from '../handout/steps.ts';
 import {
   anchorOf,
+  findLimits,
   readDocument,
   renderText,
   type LabSetting,
@@ -33,6 +35,9 @@ export interface Handout {
 /** A sentence that only lists tests. A step's page shows its tests anyway. */
 const TEST_LIST = /(?:\bTests:|对应测试：)\s*(?:`[^`]+`(?:,|、|\s|and|和)*)+[.。]/g;
 
+/** Earlier handouts had their limits in sections with these ids, and links to those still work. */
+const LIMITS_ANCHORS = [LIMITS_ANCHOR, 'what-is-measured', 'the-range-of-the-tests'];
+
 /** Splits a handout into a page for each step and for each other section, and adds the files that it links to. */
 export function renderHandout(handout: Handout, setting: Setting): Pick<LabContent, 'pages' | 'linked'> {
   const { path, original, parts, starter } = handout;
@@ -40,11 +45,16 @@ export function renderHandout(handout: Handout, setting: Setting): Pick<LabConte
     sectionsOf(file === undefined ? '' : readDocument(file, setting), parts);
   const [own, english] = [read(path), read(original)];
   const sections = withAllTests(own, parts);
+  const limits = path !== undefined && findLimits(path) !== undefined ? own.at(-1) : undefined;
   const included = new Included(setting);
   const inLab: LabSetting = { ...setting, starter, include: (file) => included.add(file) };
   const pages = sections.flatMap((section, i): HandoutPage[] => {
     const [first] = section.steps;
-    const anchors = [anchorOf(section.title), ...anchorsIn(section.text)];
+    const anchors = [
+      anchorOf(section.title),
+      ...anchorsIn(section.text),
+      ...(section === limits ? LIMITS_ANCHORS : []),
+    ];
     const render = (text: string, actions?: Action[]): ReturnType<typeof renderText> =>
       renderText(text, path ?? '', inLab, actions);
     if (first !== undefined)

@@ -2,8 +2,8 @@ import { markup } from '@lockstep/simulator/text';
 import { Marked, Renderer, type RendererObject } from 'marked';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { API_FOLDER, helpAsset, type Action, type Document, type Files } from '../formats.ts';
-import { siteText, withRunnableCommands } from '../handout/site-text.ts';
+import { API_FOLDER, helpAsset, LIMITS_ANCHOR, type Action, type Document, type Files } from '../formats.ts';
+import { limitsPages, siteText, withRunnableCommands } from '../handout/site-text.ts';
 import { pasteAfter } from './pastes.ts';
 
 /** The context that is needed to render a document for the site. */
@@ -32,15 +32,24 @@ export interface LabSetting extends Setting {
 /** Matches the page with a lab's limits in a link. Without the page's name, the link leads to that lab's handout. */
 const LIMITS_PAGE = /\blimits(\.[\w-]+)?\.md/;
 
-/**
- * Reads a document as the site shows it. If it's a handout with a page of limits beside it, that page becomes its last
- * section.
- */
+/** Returns the path of a handout's page of limits, relative to the handout. */
+export function findLimits(path: string): string | undefined {
+  return limitsPages(basename(path), readFileSync(path, 'utf8')).find((page) =>
+    existsSync(join(dirname(path), page)),
+  );
+}
+
+/** Reads a document as the site shows it. A handout's page of limits becomes its last section. */
 export function readDocument(path: string, setting: Setting): string {
-  const page = join(dirname(path), basename(path).replace(/^README/, 'limits'));
-  const limits = page !== path && existsSync(page) ? readFileSync(page, 'utf8').replace(/^#/gm, '##') : '';
-  const text = siteText(`${readFileSync(path, 'utf8')}\n${limits}`);
-  return withRunnableCommands(text, (command) => setting.actionOf(command) !== undefined);
+  let text = readFileSync(path, 'utf8');
+  const page = findLimits(path);
+  if (page !== undefined) {
+    const limits = readFileSync(join(dirname(path), page), 'utf8')
+      .replace(/^\uFEFF?#/gm, '##')
+      .replaceAll('](README', `](${dirname(page)}/README`);
+    text = `${text.replaceAll(`](${page}`, '](limits.md')}\n${limits}`;
+  }
+  return withRunnableCommands(siteText(text), (command) => setting.actionOf(command) !== undefined);
 }
 
 /** Renders a whole document, such as the course page. */
@@ -146,7 +155,9 @@ function sample(code: string, { say }: Setting, paste?: readonly [action: number
 
 function targetOf(href: string, path: string, setting: LabSetting): Target | undefined {
   const { route, routes } = setting;
-  const [file = '', anchor] = href.replace(LIMITS_PAGE, '').split('#');
+  const [file = '', anchor = LIMITS_PAGE.test(href) ? LIMITS_ANCHOR : undefined] = href
+    .replace(LIMITS_PAGE, '')
+    .split('#');
   const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
   if (contract !== undefined && route.startsWith('#/lab/')) return { file: `${API_FOLDER}/${contract}` };
   const whole = join(dirname(path), file).replaceAll('\\', '/');
@@ -156,7 +167,7 @@ function targetOf(href: string, path: string, setting: LabSetting): Target | und
   if (routes.has(lab))
     return setting.hasAsset?.(helpAsset(kind, lab)) === true ? { route: `#/lab/${lab}/${kind}` } : undefined;
   const [, name = ''] = /(?:^|\/)([\w-]+)(?:\/README[\w.-]*\.md|\.md|\/)?$/.exec(file) ?? [];
-  const page = file === '' ? route : routes.get(name);
+  const page = file === '' || file.startsWith('./README') ? route : routes.get(name);
   if (page !== undefined) return { route: anchor === undefined ? page : `${page}/${anchor}` };
   // Another lab's handout has a page of its own, or none.
   return /\/labs\/[\w-]+\/(README[\w.-]*\.md)?$/.test(whole) ? undefined : setting.include?.(whole);

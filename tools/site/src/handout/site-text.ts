@@ -63,3 +63,14 @@ export function terminalLines(document: string): string[] {
     .filter((line) => /\bnpx |\bnpm |`--|\bterminal\b|终端/.test(line));
   return [...misplaced, ...shown];
 }
+
+/**
+ * Lists the relative paths where a handout's limits may be, best first: beside it, or with a lab that it links to.
+ *
+ * @param name the document's file name, such as `README.zh-CN.md`.
+ */
+export function limitsPages(name: string, handout: string): string[] {
+  if (!name.startsWith('README')) return [];
+  const linked = handout.match(/(?<=\]\()\.\.\/[\w-]+\/limits(?:\.[\w-]+)?\.md/g) ?? [];
+  return [name.replace('README', 'limits'), 'limits.md', ...linked];
+}

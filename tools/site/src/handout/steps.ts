@@ -76,6 +76,11 @@ export function findStep<T extends Pick<Step, 'id'>>(
   return steps.find((step) => step.id === id) ?? steps.find((step) => step.id === `${id}a`);
 }
 
+/** True if a list of numbers has this step, or the step that it was split from. */
+export function includesStep(ids: readonly string[], id: string): boolean {
+  return ids.includes(id) || ids.includes(id.replace(/(?<=\d)[a-z]$/, ''));
+}
+
 /** Lists the tests that belong to none of the steps. */
 export function testsWithoutStep(steps: readonly Step[], parts: readonly PartTests[]): string[] {
   const named = new Set(steps.flatMap(({ tests }) => tests));

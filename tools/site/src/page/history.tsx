@@ -1,14 +1,11 @@
 import { say } from '@lockstep/viewer/page/words';
-import { structuredPatch } from 'diff';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Files } from '../formats.ts';
 import { isSame } from '../versions.ts';
+import { Changes } from './changes.tsx';
 import { useSite } from './context.ts';
 import { VERSIONS, type Work } from './work.ts';
-
-/** Comparing takes quadratic time, so the preview gives up on files with more changed lines. */
-const MAX_CHANGES = 3_000;
 
 interface Props {
   readonly work: Work;
@@ -22,12 +19,13 @@ export function History({ work, starter, onClose }: Props): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   const [versions] = useState(() => [
-    ...VERSIONS.list(work.lab).map(({ at, files, passed }) => ({
+    ...VERSIONS.list(work.lab).map(({ at, files, passed, isKept = false }) => ({
       files,
       name: new Date(at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' }),
       passed,
+      isKept,
     })),
-    { files: starter, name: say('The starter'), passed: [] },
+    { files: starter, name: say('The starter'), passed: [], isKept: false },
   ]);
   const isCurrent = ({ files }: { readonly files: Files }): boolean => isSame(files, work.files());
   const [shown, setShown] = useState(() => versions.find((version) => !isCurrent(version)) ?? versions[0]);
@@ -54,6 +52,7 @@ export function History({ work, starter, onClose }: Props): VNode {
                   <span class="good">✓ {say('passed part {1}', version.passed.join(', '))}</span>
                 )}
               </small>
+              {version.isKept && <small>{say('your code, before you continued from ours')}</small>}
             </button>
             {isCurrent(version) ? (
               <small class="soft">{say('current')}</small>
@@ -71,33 +70,14 @@ export function History({ work, starter, onClose }: Props): VNode {
 }
 
 function Preview({ from, to }: { readonly from: Files; readonly to: Files }): VNode {
-  const changed = Object.keys({ ...from, ...to }).filter((path) => from[path] !== to[path]);
   return (
     <div class="preview" tabIndex={0}>
       <p class="soft">
-        {changed.length === 0
+        {isSame(from, to)
           ? say('This is your current code.')
           : say('Restoring this version makes these changes:')}
       </p>
-      {changed.sort().map((path) => {
-        const options = { context: 3, maxEditLength: MAX_CHANGES, stripTrailingCr: true };
-        const patch = structuredPatch('', '', from[path] ?? '', to[path] ?? '', '', '', options);
-        return (
-          <>
-            <h3>{path}</h3>
-            {patch === undefined && <p>{say('There are too many changes to show.')}</p>}
-            {patch?.hunks.map(({ lines }) => (
-              <pre>
-                {lines
-                  .filter((line) => !line.startsWith('\\'))
-                  .map((line) => (
-                    <span data-change={line[0]}>{line}</span>
-                  ))}
-              </pre>
-            ))}
-          </>
-        );
-      })}
+      <Changes from={from} to={to} />
     </div>
   );
 }

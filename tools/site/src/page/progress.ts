@@ -1,4 +1,5 @@
 import type { LabSummary } from '../formats.ts';
+import { findStep, includesStep } from '../handout/steps.ts';
 import { VERSIONS } from './work.ts';
 
 /** What a student has achieved in a lab. A later failure takes nothing away. */
@@ -54,7 +55,7 @@ export function progressOf(lab: LabSummary): Progress {
     points: achieved.points,
     maxPoints: sumOfPoints(steps),
     parts: achieved.parts,
-    step: left.length === 0 ? undefined : (place?.step ?? left[0]?.id),
+    step: left.length === 0 ? undefined : (findStep(steps, place?.step) ?? left[0])?.id,
     href: `#/lab/${id}`,
     at: Math.max(place?.at ?? 0, latest?.at ?? 0),
   };
@@ -63,7 +64,10 @@ export function progressOf(lab: LabSummary): Progress {
 /** Returns what a student has achieved. Work from before the site had steps knows only its passed parts. */
 export function achievedIn({ id, steps = [] }: LabSummary): Achieved {
   const saved = VERSIONS.note(`achieved/${id}`) as Partial<Achieved> | null | undefined;
-  if ([saved?.tests, saved?.steps, saved?.parts].every(Array.isArray)) return saved as Achieved;
+  if ([saved?.tests, saved?.steps, saved?.parts].every(Array.isArray)) {
+    const ticked = steps.filter((step) => includesStep(saved?.steps ?? [], step.id));
+    return { ...(saved as Achieved), steps: ticked.map((step) => step.id) };
+  }
   const parts = [...new Set(VERSIONS.list(id).flatMap(({ passed }) => passed))].sort();
   const done = steps.filter(({ part }) => parts.includes(part));
   return { tests: [], steps: done.map((step) => step.id), parts, points: sumOfPoints(done) };

@@ -3,7 +3,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { useBench } from './bench.ts';
-import { stepOfTest } from './outline.ts';
+import { limitsPage, stepOfTest } from './outline.ts';
 import type { Result } from './scores.ts';
 
 interface Props {
@@ -18,6 +18,7 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
   const { content, run, showTimeline, href } = useBench();
   const { failure, unreached, seed = '1' } = result ?? {};
   const step = stepOfTest(content, test.id)?.step;
+  const limits = result?.breaksLimit === true ? limitsPage(content) : undefined;
   const told = (cause: Parameters<RunTranslator['verdict']>[0]): VNode => (
     <WithPlaces text={translator.verdict(cause)} />
   );
@@ -56,6 +57,11 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
         {failure !== undefined && step !== undefined && (
           <a href={href(`hints-${step.id}`)} onClick={onHints}>
             {step.hasHints ? say('Hints for step {1}', step.id) : say('Help for step {1}', step.id)}
+          </a>
+        )}
+        {limits !== undefined && (
+          <a href={href(limits.id)} onClick={onHints}>
+            {limits.title}
           </a>
         )}
         <button type="button" onClick={() => run({ scope: test.id, seed })}>

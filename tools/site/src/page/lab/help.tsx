@@ -16,14 +16,16 @@ import { useLoaded, useSite } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
 import { useBench } from './bench.ts';
 import { shortcut } from './marks.tsx';
-import { stepPages } from './outline.ts';
+import { isSolved, limitsPage, stepBefore, stepPages, type StepPage } from './outline.ts';
 
 /** Lists the help pages that this site has for a lab. */
 export function helpPages(lab: string): { readonly id: string; readonly title: string }[] {
   return [
     { id: 'api', title: say('The API and the editor') },
     ...(hasAsset(helpAsset('mistakes', lab)) ? [{ id: 'mistakes', title: say('Common mistakes') }] : []),
-    ...(hasAsset(helpAsset('solution', lab)) ? [{ id: 'solution', title: say('Our solution') }] : []),
+    ...(hasAsset(helpAsset('solution', lab))
+      ? [{ id: 'solution', title: say('The reference solution') }]
+      : []),
   ];
 }
 
@@ -42,12 +44,15 @@ export function HelpPage({ id }: { readonly id: string }): VNode {
 }
 
 /** The help at the end of a step. */
-export function Stuck({ tests }: { readonly tests: readonly string[] }): VNode {
+export function Stuck({ page }: { readonly page: StepPage }): VNode {
+  const { step } = page;
   const { lab, content, href } = useBench();
-  const mistakes = useMistakes().filter(({ test }) => tests.includes(test));
+  const mistakes = useMistakes().filter(({ test }) => step.tests.includes(test));
   const pages = [
-    ...content.pages.filter(({ id }) => ['the-contract', 'when-a-test-fails'].includes(id)),
-    ...helpPages(lab.id),
+    ...content.pages.filter(
+      (one) => ['the-contract', 'when-a-test-fails'].includes(one.id) || one === limitsPage(content),
+    ),
+    ...helpPages(lab.id).filter(({ id }) => id !== 'solution'),
   ];
   return (
     <section class="stuck">
@@ -62,6 +67,18 @@ export function Stuck({ tests }: { readonly tests: readonly string[] }): VNode {
         {pages.map(({ id, title }) => (
           <a href={href(id)}>{title}</a>
         ))}
+      </p>
+      <p>
+        {isSolved(content, page) && (
+          <a class="button" href={href(`solution-${step.id}`)}>
+            {say('Solution to this step')}
+          </a>
+        )}
+        {isSolved(content, stepBefore(content, page)) && (
+          <a class="button" href={href(`start-${step.id}`)}>
+            {say('Start here with our code')}
+          </a>
+        )}
       </p>
     </section>
   );

@@ -1,5 +1,13 @@
 /* Questions about a lab's pages and steps. */
-import type { HandoutPage, LabContent, PageStep, Part, TestSummary } from '../../formats.ts';
+import {
+  LIMITS_ANCHOR,
+  type HandoutPage,
+  type LabContent,
+  type PageStep,
+  type Part,
+  type TestSummary,
+} from '../../formats.ts';
+import { findStep } from '../../handout/steps.ts';
 
 /** A page that is a step. */
 export type StepPage = HandoutPage & { readonly step: PageStep };
@@ -9,7 +17,7 @@ export const HELP_PAGES = ['api', 'mistakes', 'solution'] as const;
 
 /** Where an address leads. */
 export interface Destination {
-  /** The id of a handout's page, one of {@link HELP_PAGES}, or `done-` and a part's id. */
+  /** The id of a handout's page, one of {@link HELP_PAGES}, `done-A`, `solution-7` or `start-7`. */
   readonly page: string;
   /** A selector for the element to scroll to. */
   readonly target?: string;
@@ -20,14 +28,41 @@ export function stepPages({ pages }: LabContent): StepPage[] {
   return pages.filter((page): page is StepPage => page.step !== undefined);
 }
 
-/** Resolves the last piece of an address: a page's id, a heading's anchor, `start`, or `hints-` and a step's id. */
+/** Finds the step that an address such as `step-7`, `hints-7`, `solution-7` or `start-7` is about. */
+export function stepAt(
+  content: LabContent,
+  anchor: string,
+): { readonly kind: string; readonly page: StepPage } | undefined {
+  const [, kind, id] = /^(step|hints|solution|start)-(.+)/.exec(anchor) ?? [];
+  const page = findStep(stepPages(content), `step-${id}`);
+  return kind === undefined || page === undefined ? undefined : { kind, page };
+}
+
+/** The step before another. */
+export function stepBefore(content: LabContent, page: StepPage): StepPage | undefined {
+  const steps = stepPages(content);
+  return steps[steps.indexOf(page) - 1];
+}
+
+/** True if the site has the worked solution to a step. */
+export function isSolved({ solved = [] }: LabContent, page: StepPage | undefined): boolean {
+  return page !== undefined && solved.includes(page.step.id);
+}
+
+/** The page with the lab's limits. */
+export function limitsPage({ pages }: LabContent): HandoutPage | undefined {
+  return pages.find(({ anchors }) => anchors.includes(LIMITS_ANCHOR));
+}
+
+/** Resolves the last piece of an address: a page's id, a heading's anchor, `start`, or what {@link stepAt} finds. */
 export function destinationOf(content: LabContent, anchor: string | undefined): Destination | undefined {
   if (anchor === undefined) return undefined;
   const { pages, parts } = content;
   const ids = [...pages.map(({ id }) => id), ...HELP_PAGES, ...parts.map(({ id }) => `done-${id}`)];
   if (ids.includes(anchor)) return { page: anchor };
-  const hinted = pages.find(({ step }) => step !== undefined && anchor === `hints-${step.id}`);
-  if (hinted !== undefined) return { page: hinted.id, target: '.text details, .stuck' };
+  const about = stepAt(content, anchor);
+  if (about?.kind === 'hints') return { page: about.page.id, target: '.text details, .stuck' };
+  if (about !== undefined) return { page: `${about.kind}-${about.page.step.id}` };
   const page =
     anchor === 'start' ? stepPages(content)[0] : pages.find(({ anchors }) => anchors.includes(anchor));
   return page === undefined ? undefined : { page: page.id, target: `[id="h-${anchor}"]` };

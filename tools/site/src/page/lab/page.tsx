@@ -7,9 +7,10 @@ import { Finished } from './finished.tsx';
 import { HelpPage } from './help.tsx';
 import { Icon } from './marks.tsx';
 import { useMemory } from './memory.ts';
-import type { Destination, StepPage } from './outline.ts';
+import { stepAt, type Destination, type StepPage } from './outline.ts';
 import { Step, StepFooter } from './step.tsx';
 import { Text } from './text.tsx';
+import { Worked } from './worked.tsx';
 
 /** The open page of the handout, above the buttons that lead on. */
 export function Page({ destination }: { readonly destination: Destination }): VNode {
@@ -23,6 +24,7 @@ export function Page({ destination }: { readonly destination: Destination }): VN
   const isFinished = part !== undefined && trials.achieved.parts.includes(part.id);
   const [previous, next] = page === undefined ? [] : [content.pages[at - 1], content.pages[at + 1]];
   const isAside = page === undefined || at > content.pages.findLastIndex(({ step }) => step !== undefined);
+  const worked = page === undefined ? stepAt(content, id) : undefined;
   const onward = isAside ? current : next;
   return (
     <div class="handout">
@@ -36,7 +38,8 @@ export function Page({ destination }: { readonly destination: Destination }): VN
           </>
         )}
         {part !== undefined && <Finished part={part} isFinished={isFinished} />}
-        {page === undefined && part === undefined && <HelpPage id={id} />}
+        {worked !== undefined && <Worked page={worked.page} isStart={worked.kind === 'start'} />}
+        {(page ?? part ?? worked) === undefined && <HelpPage id={id} />}
       </div>
       {page?.step !== undefined ? (
         <StepFooter page={page as StepPage} back={<Back page={previous} />} next={next} />

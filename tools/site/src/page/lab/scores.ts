@@ -24,6 +24,8 @@ export interface Result {
     FailureView,
     'headline' | 'summary' | 'message' | 'phrase' | 'earlier' | 'hints' | 'stack'
   >;
+  /** True if the failure is about one of the lab's limits. */
+  readonly breaksLimit?: boolean;
   /** A situation that a run didn't reach. */
   readonly unreached?: string | undefined;
   /** The values that the run with `seed` measured. */
@@ -72,7 +74,11 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
   };
   if (failed?.verdict.status !== 'fail') return result;
   const plain = { ...failed.verdict, headline: failed.headline ?? '', hints: [] };
-  return { ...result, failure: run.explanations.get(id) ?? plain };
+  return {
+    ...result,
+    failure: run.explanations.get(id) ?? plain,
+    breaksLimit: failed.verdict.kind === 'budget',
+  };
 }
 
 /** Lists the parts whose tests have all passed on this code, with at least so many seeds. */
@@ -111,11 +117,12 @@ export function withResults(
   const all = stepPages(content).map(({ step }) => step);
   const hasPassed = (own: readonly string[] = []): boolean =>
     own.length > 0 && own.every((id) => tests.includes(id));
+  // A step keeps its tick if a later version gives it another test.
   // A step without tests is also done once the step that it prepares is done.
-  const steps = all.filter(({ id, tests: own }, i) =>
-    own.length > 0
-      ? hasPassed(own)
-      : [...before.steps, ...confirmed.steps].includes(id) || hasPassed(all[i + 1]?.tests),
+  const steps = all.filter(
+    ({ id, tests: own }, i) =>
+      before.steps.includes(id) ||
+      (own.length > 0 ? hasPassed(own) : confirmed.steps.includes(id) || hasPassed(all[i + 1]?.tests)),
   );
   return {
     tests,

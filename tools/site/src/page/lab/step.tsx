@@ -53,7 +53,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
           {preface}
         </details>
       )}
-      <Stuck tests={step.tests} />
+      <Stuck page={page} />
     </>
   );
 }

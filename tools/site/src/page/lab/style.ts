@@ -108,13 +108,14 @@ const HANDOUT = `
   font-size: 14px; line-height: 1.45; }
 .goals li + li { border-top: 1px solid var(--line); } .goals b { font-weight: 600; }
 .goals .mark { margin-top: .1em; } .goals li p { grid-column: 2 / 4; margin: 0; font-size: 13.5px; }
+.stuck > p:has(.button) { gap: .5rem; margin-top: .9rem; }
 .stuck > p { display: flex; flex-wrap: wrap; gap: .2rem 1.2rem; margin-top: .6rem; font-size: 14px; }
 .mistakes li { padding: .6rem 0; border-top: 1px solid var(--line); font-size: 14px; line-height: 1.45; }
 .mistakes b { font-weight: 600; } .sheet .mistakes li > code { padding: 0; background: none; }
 .sheet .files { display: flex; flex-wrap: wrap; gap: .4rem; } .sheet .files button { padding: .2rem .6rem; }
 .sheet .files button code { padding: 0; background: none; }
 .sheet .warning { padding: .6rem 1rem 1rem; border-left: 4px solid var(--some); background: var(--panel); }
-.sheet .warning .button { margin-top: .6rem; }
+.changes + .warning { margin-top: 1.2rem; } .sheet .warning .button { margin-top: .6rem; }
 .handout footer { display: flex; align-items: center; gap: .5rem; padding: .6rem 1rem;
   border-top: 1px solid var(--line); transition: background .4s; }
 .handout footer .last { margin-left: auto; }
@@ -219,11 +220,16 @@ const CODE = `
 .history li { display: flex; align-items: center; padding-right: .6rem; border-radius: .45rem; font-size: 14px; }
 .history .shown { background: var(--link-tint); } .history .version small { display: block; }
 .history .version { flex: 1; padding: .4rem .6rem; border: 0; background: none; text-align: left; }
-.preview { padding: .5rem 1rem; overflow: auto; font-size: 14px; } .preview h3 { margin-top: .8rem; }
-.preview pre { margin: .4rem 0; border: 1px solid var(--line); border-radius: .4rem; font-size: 12.5px; }
-.preview pre span { display: block; padding: 0 .5rem; white-space: pre-wrap; }
-.preview [data-change="+"] { background: var(--good-tint); color: var(--good); }
-.preview [data-change="-"] { background: var(--bad-tint); color: var(--bad); }
+.preview { padding: .5rem 1rem; overflow: auto; font-size: 14px; }
+.changes h3 { margin: 1rem 0 0; font-size: 14px; }
+.changes pre { margin: .4rem 0; border: 1px solid var(--line); border-radius: .4rem; font-size: 12.5px;
+  line-height: 1.5; overflow: hidden; }
+.changes [data-change] { display: block; position: relative; padding: 0 .5rem 0 calc(2.5ch + var(--indent));
+  text-indent: calc(0px - var(--indent)); white-space: pre-wrap; overflow-wrap: anywhere; }
+.changes [data-change]::before { content: attr(data-change); position: absolute; left: .7ch; text-indent: 0; }
+.changes [data-change=" "] { color: var(--soft); }
+.changes [data-change="+"] { background: var(--good-tint); } .changes [data-change="+"]::before { color: var(--good); }
+.changes [data-change="-"] { background: var(--bad-tint); color: var(--bad); }
 
 #site .cm-editor { height: 100%; font-size: 13px; outline: none; }
 #site .cm-scroller { font-family: ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace;

@@ -16,7 +16,7 @@ import type { Subject } from '../runner.ts';
 import { passedParts, useTesting, type TestRun } from '../testing.ts';
 import { VERSIONS, type Work } from '../work.ts';
 import { useMemory } from './memory.ts';
-import { partsIn, STEP, type Scope } from './outline.ts';
+import { partsIn, STEP, stepOfTest, type Scope } from './outline.ts';
 import {
   COUNTING_SEEDS,
   fingerprint,
@@ -137,14 +137,16 @@ function isClean(run: TestRun): boolean {
   return run.seeds >= COUNTING_SEEDS && passedParts(run).length === run.parts.length;
 }
 
-/** Returns a part of this run whose tests have all passed, but never on the same code. */
-function partToConfirm({ parts }: LabContent, achieved: Achieved, run: TestRun): string | undefined {
-  return parts.find(
+/** Returns a part of this run whose steps have all passed, but never on the same code. */
+function partToConfirm(content: LabContent, achieved: Achieved, run: TestRun): string | undefined {
+  const hasPassed = (test: string): boolean =>
+    achieved.tests.includes(test) || achieved.steps.includes(stepOfTest(content, test)?.step.id ?? '');
+  return content.parts.find(
     ({ id, tests }) =>
       isClean(run) &&
       !achieved.parts.includes(id) &&
       run.parts.some((part) => part.id === id && part.tests.length < tests.length) &&
-      tests.every((test) => achieved.tests.includes(test.id)),
+      tests.every((test) => hasPassed(test.id)),
   )?.id;
 }
 

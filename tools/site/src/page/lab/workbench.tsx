@@ -11,7 +11,15 @@ import { CodePane } from './code-pane.tsx';
 import { Contents, Header } from './contents.tsx';
 import { Controls } from './controls.tsx';
 import { useMemory } from './memory.ts';
-import { destinationOf, partsIn, STEP, stepPages, type Destination, type StepPage } from './outline.ts';
+import {
+  destinationOf,
+  partsIn,
+  STEP,
+  stepAt,
+  stepPages,
+  type Destination,
+  type StepPage,
+} from './outline.ts';
 import { Page } from './page.tsx';
 import { usePanes, type Panes } from './panes.ts';
 import { startOfWork, type Opened } from './places.ts';
@@ -108,13 +116,8 @@ function currentStep(
 ): StepPage | undefined {
   const steps = stepPages(content);
   const left = steps.filter(({ step }) => !achieved.steps.includes(step.id));
-  const last = lastPlaceIn(lab.id)?.step;
-  return (
-    steps.find(({ id }) => id === page) ??
-    left.find(({ step }) => step.id === last) ??
-    left[0] ??
-    steps.at(-1)
-  );
+  const last = stepAt(content, `step-${lastPlaceIn(lab.id)?.step}`)?.page;
+  return stepAt(content, page)?.page ?? left.find((one) => one === last) ?? left[0] ?? steps.at(-1);
 }
 
 /** The share of the window that each pane has, in percent. A timeline and a failure need more room. */

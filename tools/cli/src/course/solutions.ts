@@ -1,0 +1,43 @@
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { findLab } from '../shared/choose.ts';
+import { UsageError } from '../shared/exit.ts';
+import { wordsOf } from '../shared/options.ts';
+import { readSteps } from '../test/handout-order.ts';
+
+/** For each lab, the last part whose worked solution the teacher has released. */
+export type ReleasedParts = Readonly<Record<string, string>>;
+
+/** Parses `--solutions`, such as `mapreduce,raft:B`. */
+export function chooseParts(
+  all: readonly LabInfo[],
+  course: readonly LabInfo[],
+  option: string,
+): ReleasedParts {
+  const chosen = wordsOf(option.normalize('NFKC')).map((word) => {
+    const [id = '', typed] = word.split(/[:/](.*)/);
+    const lab = findLab(all, id);
+    if (!course.includes(lab)) throw new UsageError(`${lab.id} isn't in this course. Add it with --labs.`);
+    const parts = partsOf(lab);
+    const part =
+      typed === undefined ? parts.at(-1) : parts.find((one) => one.toLowerCase() === typed.toLowerCase());
+    if (part === undefined)
+      throw new UsageError(`Can't release "${word}". The parts of ${lab.id} are ${parts.join(', ')}.`);
+    return [lab.id, part];
+  });
+  return Object.fromEntries(chosen);
+}
+
+/** Lists the paths of the released diffs in the package. Releasing a part also releases the parts before it. */
+export function releasedDiffs(labs: readonly LabInfo[], released: ReleasedParts): string[] {
+  return labs.flatMap((lab) => {
+    const parts = partsOf(lab);
+    const finished = parts.slice(0, parts.indexOf(released[lab.id] ?? '') + 1);
+    return readSteps(lab)
+      .filter(({ part }) => finished.includes(part))
+      .map(({ id }) => `labs/${lab.id}/steps/${id}.diff`);
+  });
+}
+
+function partsOf({ firstSteps, parts }: LabInfo): string[] {
+  return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].map(({ id }) => id);
+}
