@@ -28,11 +28,12 @@ export interface Language {
    * Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run.
    *
    * @param options with `isOwn`, the code is the user's own, and may use the libraries that the user has downloaded.
+   *   `env` has the program's environment variables, as `NAME=value`.
    */
   build(
     sources: Sources,
     lab: Pick<LabInfo, 'id'>,
-    options?: { readonly isOwn?: boolean },
+    options?: { readonly isOwn?: boolean; readonly env?: readonly string[] },
   ): Promise<BuildOutcome>;
 }
 

@@ -8,13 +8,10 @@ import { digestSources, mapWithSources, type Sources } from '@lockstep/test-harn
 import type { BuildOutcome, Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { compile, CompilerStopped } from './build/compile.ts';
-import { withMemoryLimit } from './build/memory.ts';
-import { refuseDirectives } from './build/directives.ts';
+import { CompilerStopped } from './build/compile.ts';
+import { buildProgram } from './build/program.ts';
 import { findToolchain } from './build/toolchain.ts';
 import { ruleOf } from './rules.ts';
-import { MEMORY_MIB } from './run/protocol.ts';
 import { describeChanges, ownFiles, withAdditions } from './source/course-files.ts';
 import { withCachedModules } from './source/modules.ts';
 import { findSolution, type Solution } from './source/solution.ts';
@@ -37,14 +34,14 @@ export const go: Language = {
   ],
   warnings: ({ files }) => describeChanges(files),
   ownFiles: ({ id }, { files }) => ownFiles(files, id),
-  async build(sources, lab, { isOwn = false } = {}) {
+  async build(sources, lab, { isOwn = false, env = [] } = {}) {
     const solution = solutionFor(lab.id, sources.files);
     try {
       if (typeof solution === 'string') throw new Unbuildable(solution);
       const { moduleCache } = findToolchain();
       const files =
         isOwn && moduleCache !== '' ? withCachedModules(sources.files, moduleCache) : sources.files;
-      return await build({ ...sources, files }, solution);
+      return await build({ ...sources, files }, solution, env);
     } catch (error) {
       if (error instanceof CompilerStopped)
         return { ok: false, code: 'build-crashed', message: error.message };
@@ -60,26 +57,25 @@ function solutionFor(lab: string, files: Sources['files']): Solution | string {
   return typeof raft === 'string' || lab === 'raft' ? raft : withStore(files, raft);
 }
 
-async function build({ name, files, unread }: Sources, solution: Solution): Promise<BuildOutcome> {
+async function build(
+  { name, files, unread }: Sources,
+  solution: Solution,
+  env: readonly string[],
+): Promise<BuildOutcome> {
   for (const [path, reason] of unread)
     if ([solution.folder, solution.store].includes(posix.dirname(path)) && path.endsWith('.go'))
       throw new Unbuildable(`${path} ${reason}.`);
   const toolchain = findToolchain();
   const isStandard = (path: string): boolean =>
     /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
-  const options = { minor: toolchain.minor, isStandard };
-  const workspace = makeWorkspace(files, solution, { ...options, hasHooks: true });
-  refuseDirectives(workspace);
-  const module = await compile(workspace, toolchain).catch((error: unknown) => {
-    if (!(error instanceof Unbuildable)) throw error;
-    // Without our hooks, Go's messages have the right columns. If only the hooks were at fault, we do without them.
-    return compile(makeWorkspace(files, solution, { ...options, hasHooks: false }), toolchain);
-  });
-  const program = gzipSync(withMemoryLimit(module, MEMORY_MIB), { level: 1 }).toString('base64');
+  const workspace = makeWorkspace(files, solution, { minor: toolchain.minor, isStandard });
+  const program = await buildProgram(workspace, toolchain, env);
   const js = `var __lockstepExports = ${JSON.stringify({ edition: solution.edition, program })};`;
   const sources = [...files.keys()].filter(
     (path) => path.endsWith('.go') && workspace.has(`solution/${path}`),
   );
+  const own = [...files].filter(([path]) => sources.includes(path) || posix.basename(path) === 'go.mod');
+  if (env.length > 0) own.push(['', env.join('\0')]);
   const map = mapWithSources(JSON.stringify({ version: 3, sources, names: [], mappings: '' }), files);
-  return { ok: true, bundle: { name, hash: digestSources(workspace), js, map } };
+  return { ok: true, bundle: { name, hash: digestSources(own), js, map } };
 }

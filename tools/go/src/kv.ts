@@ -23,7 +23,7 @@ export function adapt(lab: KvLab): KvLab {
   return {
     ...lab,
     traceHints: { ...lab.traceHints, vocabulary },
-    explainers: [...(lab.explainers ?? []), sentEntries],
+    explainers: [() => run.shared.warnings.explain(), ...(lab.explainers ?? []), sentEntries],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     searched: (lab.searched ?? []).map(adaptTest),

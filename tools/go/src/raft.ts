@@ -6,6 +6,7 @@ import type { RaftSeen, Refused } from '@lockstep/lab-raft/seen';
 import type { BootContext, Judge, Lab, ScriptWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { failing, judged, noCrash, underRule, type GoFailed } from './run/judging.ts';
 import { RaftPeer, type Run, type SlowStart } from './run/raft-peer.ts';
+import { Shared } from './run/server.ts';
 import { sizeInGob } from './run/state.ts';
 import { vocabulary } from './run/vocabulary.ts';
 
@@ -33,6 +34,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
   return {
     ...lab,
     traceHints: { ...lab.traceHints, vocabulary },
+    explainers: [() => run.shared.warnings.explain(), ...(lab.explainers ?? [])],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     scenarios: (lab.scenarios ?? []).map(adaptTest),
@@ -40,6 +42,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     judges(world) {
       run = {
         terms: new Map(),
+        shared: new Shared(),
         servers: new Map(),
         resumed: new Map(),
         hasMissedStatus: false,

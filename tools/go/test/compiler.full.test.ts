@@ -97,10 +97,28 @@ describe('the compiler', FIRST_BUILD, () => {
   });
 });
 
+describe("the shell's Go", () => {
+  it("isn't switched by the files of the current folder", (context) => {
+    context.skip(!hasGo, "Go isn't installed");
+    const [folder, before] = [mkdtempSync(join(tmpdir(), 'lockstep-go-test-')), process.cwd()];
+    const { version } = findToolchain();
+    writeFileSync(join(folder, 'go.mod'), 'module example\ngo 1.99.0\n');
+    writeFileSync(join(folder, 'go'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+    process.chdir(folder);
+    try {
+      const env = { ...process.env, PATH: `.::${process.env['PATH']}`, GOTOOLCHAIN: 'path', GOPROXY: 'off' };
+      expect(askGo(env).version).toBe(version);
+    } finally {
+      process.chdir(before);
+    }
+  });
+});
+
 describe('an unusable Go', () => {
   it.each([
     ['echo go1.21.5; echo /go', 'The "go" on the PATH is go1.21.5.'],
-    ['echo; echo /go', 'is go1.15 or older.'],
+    ['echo go1.22.2; echo /go', 'go env -w GOTOOLCHAIN='],
+    ['echo "flag provided but not defined: -C" >&2; exit 2', 'is go1.19 or older.'],
     ['echo "cannot find GOROOT" >&2; exit 2', '"go env" failed: cannot find GOROOT'],
     ['echo go1.25.0; echo /nowhere', 'The standard library is missing from /nowhere.'],
   ])('that does "%s" is named as the cause', (script, cause) => {

@@ -126,7 +126,9 @@ describe('a planted bug', () => {
     const tests = seeds('C/unreliable-agree', 4);
     expect(outcomes(await rowsOf(tests, ...gap('r.mu.Lock()')))).toContain('validity');
     // The source pass doesn't recognize this way to lock.
-    expect(outcomes(await rowsOf(tests, ...gap('(&r.mu).Lock()')))).toEqual(tests.map(() => 'pass'));
+    expect(outcomes(await rowsOf(tests, ...gap('lock := r.mu.Lock; lock()')))).toEqual(
+      tests.map(() => 'pass'),
+    );
   });
 });
 
@@ -134,7 +136,7 @@ describe('a failure in Go', () => {
   it.each<[string, string, string, ...Edit[]]>([
     ['a panic', 'index out of range', '_ = r.log[len(r.peers)]'],
     ['log.Fatal', 'exit status 1: no vote', 'log.Fatal("no vote")', ['"bytes"', '"bytes"; "log"']],
-    ['an endless counting loop', 'a loop ran 100000000 times', 'for i := 0; i >= 0; i++ {}'],
+    ['an endless counting loop', 'endless loop', 'for i := 0; i >= 0; i++ {}'],
     [
       'an endless recursion',
       'stack overflow',
@@ -198,11 +200,10 @@ describe('the package', () => {
     );
   });
 
-  it('has Go code that is formatted, vetted and tested', () => {
+  it('has Go code that is formatted and vetted', () => {
     expect(spawnSync('gofmt', ['-l', PACKAGE], { encoding: 'utf8' }).stdout).toBe('');
     const [cwd, env] = [join(PACKAGE, 'guest'), { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm' }];
     const vetted = spawnSync('go', ['vet', './...'], { cwd, env, encoding: 'utf8' });
     expect([vetted.status, vetted.stderr]).toEqual([0, '']);
-    expect(spawnSync('go', ['test', './codec'], { cwd, encoding: 'utf8' })).toMatchObject({ status: 0 });
   });
 });

@@ -1,33 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { askGo } from '../src/build/toolchain.ts';
 import { ruleOf } from '../src/rules.ts';
-import { hooksFor } from '../src/source/instrument.ts';
 import { findSolution } from '../src/source/solution.ts';
 import { addedMethods } from '../src/source/persister.ts';
-import { edited, tokensOf } from '../src/source/tokens.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
-const hooked = (source: string): string => edited(source, hooksFor(tokensOf(source)));
 const MAKE = 'package raft\nfunc Make() {}\n';
 const SNAPSHOTS = `${MAKE}func (r *Raft) Snapshot() { m.SnapshotValid = true }\n`;
-
-describe('the source pass', () => {
-  it('finds the body of a loop whose header has a literal', () => {
-    expect(hooked('for range []int{1} {\n}\n')).toBe('for range []int{1} { lockstepTurn();\n}\n');
-  });
-
-  it('keeps a label next to a loop that may be waiting', () => {
-    expect(hooked('f()\nouter:\nfor !done {\n}\n')).toBe(
-      'f()\n{ var lockstepState lockstepLoop; outer:\nfor !done { lockstepState.Turn();\n} }\n',
-    );
-  });
-
-  it('pauses before Lock, but leaves comments and strings alone', () => {
-    expect(hooked('f("for {}") // for {}\nrf.mu.Lock()\n')).toBe(
-      'f("for {}") // for {}\nlockstepGap(5); rf.mu.Lock()\n',
-    );
-  });
-});
 
 describe('a Go submission', () => {
   it.each([
@@ -41,7 +20,7 @@ describe('a Go submission', () => {
 
   it('is told to vendor a module that it would have to download', () => {
     const files = new Map([['raft.go', `import "example.org/zap"\n${MAKE}`]]);
-    const options = { minor: 24, hasHooks: true, isStandard: () => false };
+    const options = { minor: 24, isStandard: () => false };
     expect(() => makeWorkspace(files, { folder: '.', edition: '2020' }, options)).toThrow('go mod vendor');
   });
 

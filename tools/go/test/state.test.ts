@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stateOf, StoredState } from '../src/run/state.ts';
 
 const state = (entries: readonly string[], term = 2): string =>
-  `term=${term}\nvotedFor=0\nlog=[${entries.length === 0 ? '' : `\t${entries.join(',\t')}\r`}]\n`;
+  `term int=${term}\nvotedFor int=0\nlog []{Term:int;}=[${entries.length === 0 ? '' : `\t${entries.join(',\t')}\r`}]\n`;
 
 describe('persisted state', () => {
   it('writes only the log entry that is new', () => {
@@ -21,8 +21,9 @@ describe('persisted state', () => {
       for (let count = below(3); count > 0; count--)
         log[log.length - below(Math.min(log.length + 1, 2))] = choices[below(4)] ?? '';
       const saved =
-        [state(log, below(2)), 'a=1\na=2\n', 'from=another\nencoder\n', ''][Math.max(0, below(30) - 26)] ??
-        '';
+        [state(log, below(2)), 'a int=1\na uint=2\n', 'term=1\nlog=a b\n', 'from=another\nencoder\n', ''][
+          Math.max(0, below(30) - 25)
+        ] ?? '';
       for (const [name, value] of Object.entries(stored.changeTo(saved))) {
         expect(value).not.toEqual(disk.get(name));
         if (value === undefined) disk.delete(name);

@@ -1,7 +1,11 @@
-import { basename } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join, sep } from 'node:path';
 import { bundleOf } from '../bundle/program-cache.ts';
 import type { LabInfo } from '../lab-info.ts';
 import { BUILD_PROGRAM, labProgram } from '../bundle/programs.ts';
+import type { Dialect } from '../language.ts';
+import { REPO_ROOT } from '../repo.ts';
+import { digestSources } from '../submission/sources.ts';
 
 /**
  * Identifies everything that decides a run's result apart from the implementation, the test and the seed. It hashes
@@ -18,7 +22,22 @@ export async function runIdentity(
   const bundles = await Promise.all(programs.map((program) => bundleOf(program)));
   // A bundle's name ends with its content hash.
   const hashes = bundles.map((path) => contentHash(path));
-  return [...hashes, ...(lab.dialect === undefined ? [] : [lab.dialect.compiler])].join(' ');
+  return [...hashes, ...(lab.dialect === undefined ? [] : identityOf(lab.dialect))].join(' ');
+}
+
+const ofLanguages = new Map<string, string>();
+
+/** A program in another language also contains that language's `guest` folder, and is put together by its `src`. */
+function identityOf({ id, edition, compiler }: Dialect): string[] {
+  const read = (part: string): [string, string][] => {
+    const folder = join(REPO_ROOT, 'tools', id, part);
+    return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith('.ts') || path.endsWith(`.${id}`))
+      .map((path) => [path.replaceAll(sep, '/'), readFileSync(join(folder, path), 'utf8')]);
+  };
+  const digest = ofLanguages.get(id) ?? digestSources(['guest', 'src'].flatMap(read)).slice(0, 16);
+  ofLanguages.set(id, digest);
+  return [digest, edition, compiler];
 }
 
 function contentHash(path: string): string {

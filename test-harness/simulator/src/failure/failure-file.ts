@@ -145,6 +145,7 @@ export const failureSchema = z.strictObject({
       kind: z.enum(['reference', 'folder']),
       path: z.string().exactOptional().describe('The folder, relative to where the command ran.'),
       patch: z.string().exactOptional().describe('The bug file that was applied to the reference.'),
+      env: z.array(z.string()).exactOptional().describe('The variables given with `--env`, as `NAME=value`.'),
     })
     .describe('Where the implementation was loaded from.'),
   layers: z

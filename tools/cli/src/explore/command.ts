@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Io } from '../shared/io.ts';
-import { collect, parseCount, parseMinutes } from '../shared/options.ts';
+import { collect, envOption, parseCount, parseMinutes } from '../shared/options.ts';
 import type { ExploreOptions } from './explore.ts';
 
 /** Adds `lockstep explore`. */
@@ -30,6 +30,7 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
     .option('--seed <seed>', "the seed for the nodes' own random numbers", '1')
     .option('--jobs <n>', 'how many processes to run at once (default: one per core)', parseCount)
     .option('--all', 'continue after the first violation')
+    .addOption(envOption())
     .action(async (lab: string, options: ExploreOptions) => {
       const { explore } = await import('./explore.ts');
       settle(await explore(io, lab, options));

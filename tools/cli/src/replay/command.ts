@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import { said, type Io } from '../shared/io.ts';
-import { parseCount, parseTime, WINDOW_ROWS } from '../shared/options.ts';
+import { envOption, parseCount, parseTime, WINDOW_ROWS } from '../shared/options.ts';
 import type { ReplayOptions } from './replay.ts';
 
 /** Adds `lockstep replay`. */
@@ -16,7 +16,11 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     .argument('<failure.json>', 'a failure file from test or grade, or a file or link shared from the site')
     .option('--impl <folder>', 'the implementation to run (default: the one that failed)')
     .addOption(
-      new Option('--recorded', 'run the version of the code that failed').conflicts(['impl', 'inspectBrk']),
+      new Option('--recorded', 'run the version of the code that failed').conflicts([
+        'impl',
+        'inspectBrk',
+        'env',
+      ]),
     )
     .option(
       '--last <rows>',
@@ -37,6 +41,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     )
     .option('--to <time>', 'list events up to this virtual time (from 0, unless --from is given)', parseTime)
     .addHelpText('after', `\n${closing}`)
+    .addOption(envOption())
     .action(async (file: string, options: ReplayOptions) => {
       const { replay } = await import('./replay.ts');
       settle(await replay(io, file, options));

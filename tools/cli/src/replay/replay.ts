@@ -19,6 +19,7 @@ import { shrinkAndShow } from './shrink.ts';
 /** The options of `lockstep replay`. */
 export interface ReplayOptions {
   readonly impl?: string;
+  readonly env?: readonly string[];
   /** How many of the run's last rows to print. By default, only the events that led to the failure are printed. */
   readonly last?: number;
   /** Run the code as it was when it failed. */
@@ -56,7 +57,8 @@ export async function replay(io: Io, source: string, options: ReplayOptions): Pr
         );
   chooseTests(loaded.lab, { pattern: failure.test.id });
   const now = await failureContext(engine, loaded);
-  for (const line of whatChanged(failure, now)) io.err(io.errColors.yellow(visibleText(said(io, line))));
+  for (const line of whatChanged(failure, now, loaded.bundle))
+    io.err(io.errColors.yellow(visibleText(said(io, line))));
   if (options.inspectBrk === true) {
     io.err(
       said(io, 'Waiting for a debugger: attach an editor to the address below, or open chrome://inspect.'),

@@ -1,4 +1,4 @@
-import { COMPARED_MAJORS } from '@lockstep/test-harness/runner';
+import { COMPARED_MAJORS, type Bundle } from '@lockstep/test-harness/runner';
 import { NotAFailureFile, parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -39,7 +39,7 @@ export function whatToLoad(
   failure: Failure,
   file: string,
   tests: readonly string[],
-  { impl, debug = false }: Pick<ImplementationOptions, 'impl' | 'debug'>,
+  { impl, debug = false, env = failure.source.env }: Pick<ImplementationOptions, 'impl' | 'debug' | 'env'>,
 ): ImplementationOptions {
   const { source, layers } = failure;
   const own = impl ?? (source.kind === 'folder' ? findPath(source.path ?? '.', file) : undefined);
@@ -50,6 +50,7 @@ export function whatToLoad(
   return {
     ...(own === undefined ? {} : { impl: own }),
     ...(own !== undefined || source.patch === undefined ? {} : { patch: findPath(source.patch, file) }),
+    ...(env && { env }),
     with: below,
     suite: findSuites(failure, file, tests),
     debug,
@@ -94,10 +95,32 @@ function lookFor(path: string, file: string): string | undefined {
   }
 }
 
+function hasSameEnv(failure: Failure, now: Context): boolean {
+  return JSON.stringify(failure.source.env) === JSON.stringify(now.source.env);
+}
+
+/**
+ * In another language, the hash also depends on `--env`, and on which files a version of Lockstep compiles. If those
+ * may differ, only the sources in the failure file can show a change.
+ */
+function hasOtherCode(failure: Failure, now: Context, bundle: Bundle | undefined): boolean {
+  if (now.implementation.hash === failure.implementation.hash) return false;
+  if (failure.dialect === undefined || (failure.runIdentity === now.runIdentity && hasSameEnv(failure, now)))
+    return true;
+  const { sources = [], sourcesContent = [] } = JSON.parse(bundle?.map ?? '{}') as Partial<
+    Record<'sources' | 'sourcesContent', string[]>
+  >;
+  return (failure.lines?.files ?? []).some(
+    ({ path, text }) => (sourcesContent[sources.indexOf(path)] ?? text) !== text,
+  );
+}
+
 /** Lists what has changed since the failure was recorded. If nothing has, the replay must be identical. */
-export function whatChanged(failure: Failure, now: Context): string[] {
+export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): string[] {
   const changed: string[] = [];
-  if (now.implementation.hash !== failure.implementation.hash) {
+  if (!hasSameEnv(failure, now))
+    changed.push('The failure was recorded with other values for --env, so runs may differ.');
+  if (hasOtherCode(failure, now, bundle)) {
     changed.push(
       'The code has changed since the failure was recorded, so this is a new run with the same seed.',
     );

@@ -60,6 +60,7 @@ export async function loadImplementation(
     const path = isAbsolute(outputFolder({ lab: adapted, source })) ? { path: resolve(impl ?? '.') } : {};
     return { lab: adapted, bundle, found, layers: {}, source: { ...source, ...path }, suites };
   }
+  if (options.env !== undefined) throw new UsageError('--env works only with Go.');
   const layers = await loadLayers(labs, lab, options);
   const common = { lab: whole, source: sourceOf(options), suites };
   if (options.patch !== undefined) {
@@ -159,7 +160,8 @@ function buildMain(
   return buildReference(lab, undefined, options);
 }
 
-function sourceOf({ impl, patch }: ImplementationOptions): Source {
-  if (impl !== undefined) return { kind: 'folder', path: shortPath(resolve(impl)) };
+function sourceOf({ impl, patch, env }: ImplementationOptions): Source {
+  if (impl !== undefined)
+    return { kind: 'folder', path: shortPath(resolve(impl)), ...(env && { env: [...env] }) };
   return { kind: 'reference', ...(patch === undefined ? {} : { patch: shortPath(resolve(patch)) }) };
 }

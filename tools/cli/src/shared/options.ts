@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 import { availableParallelism } from 'node:os';
 
 /** The default number of seeds per test when grading. */
@@ -94,4 +94,15 @@ export function parseEncoding(text: string): string {
   } catch {
     throw new InvalidArgumentError('It must be an encoding such as windows-1252, gb18030 or shift_jis.');
   }
+}
+
+/** Returns the option `--env`. As in a shell, the last value for a name counts. */
+export function envOption(): Option {
+  const about = 'set an environment variable for code in Go, e.g. VERBOSE=1; may be repeated';
+  return new Option('--env <name=value>', about).argParser((pair, earlier: readonly string[] = []) => {
+    const start = /^[^=]+=/.exec(pair)?.[0];
+    if (start === undefined)
+      throw new InvalidArgumentError('It must be a name and a value, as in VERBOSE=1.');
+    return [...earlier.filter((one) => !one.startsWith(start)), pair].sort();
+  });
 }

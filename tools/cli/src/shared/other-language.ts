@@ -24,6 +24,8 @@ export interface LanguageOptions {
   readonly announce?: (sentence: string) => void;
   /** Builds only from the submission's files, as the grader does. */
   readonly isForGrader?: boolean;
+  /** The program's environment variables, as `NAME=value`. */
+  readonly env?: readonly string[];
   /** Set if the command supports only TypeScript. */
   readonly refusal?: UsageError | undefined;
 }
@@ -57,7 +59,7 @@ export async function loadOtherLanguage(
   lab: LabInfo,
   whole: LabInfo,
   impl: string,
-  { announce, refusal, isForGrader = false }: LanguageOptions = {},
+  { announce, refusal, isForGrader = false, env = [] }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
   if (existsSync(join(impl, lab.entry))) return undefined;
   const path = withModule(impl);
@@ -72,7 +74,7 @@ export async function loadOtherLanguage(
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources)];
     for (const sentence of found) announce?.(visibleText(sentence));
-    const built = await language.build(read.sources, lab, { isOwn: !isForGrader });
+    const built = await language.build(read.sources, lab, { isOwn: !isForGrader, env });
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { Io } from '../shared/io.ts';
-import { collect, defaultJobs, join, parseCount } from '../shared/options.ts';
+import { collect, defaultJobs, envOption, join, parseCount } from '../shared/options.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom } from './seed-option.ts';
 import type { TestOptions } from './test.ts';
 
@@ -52,26 +52,28 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--reached', 'also list the lines of the implementation that no run executed')
     .option('--bail', 'stop at the first failure')
     .option('--watch', 'run again whenever your code changes')
-    .action(async (given: readonly string[], options: TestOptions) => {
-      const { startEarly } = await import('@lockstep/test-harness/early');
-      const labs = [...new Set(given)];
-      const [lab = ''] = labs;
-      const areSeveral = given.length > 1;
-      // Reusing children between changes or labs keeps their code optimized.
-      const isKept = options.watch === true || areSeveral;
-      // A single test may be a single run, which needs only one child process.
-      const children = options.test !== undefined && !isKept ? 1 : (options.jobs ?? defaultJobs());
-      const early = startEarly(labs, options.suite ?? [], children, isKept ? undefined : 1);
-      try {
-        if (areSeveral) {
-          const { testSeveral } = await import('./several.ts');
-          settle(await testSeveral(io, labs, options, early));
-        } else {
-          const { test } = await import('./test.ts');
-          settle(await test(io, lab, options, early));
-        }
-      } finally {
-        for (const keeper of await early) await keeper.close();
-      }
-    });
+    .addOption(envOption())
+    .action(async (given: readonly string[], options: TestOptions) => settle(await run(io, given, options)));
+}
+
+async function run(io: Io, given: readonly string[], options: TestOptions): Promise<number> {
+  const { startEarly } = await import('@lockstep/test-harness/early');
+  const labs = [...new Set(given)];
+  const [lab = ''] = labs;
+  const areSeveral = given.length > 1;
+  // Reusing children between changes or labs keeps their code optimized.
+  const isKept = options.watch === true || areSeveral;
+  // A single test may be a single run, which needs only one child process.
+  const children = options.test !== undefined && !isKept ? 1 : (options.jobs ?? defaultJobs());
+  const early = startEarly(labs, options.suite ?? [], children, isKept ? undefined : 1);
+  try {
+    if (areSeveral) {
+      const { testSeveral } = await import('./several.ts');
+      return await testSeveral(io, labs, options, early);
+    }
+    const { test } = await import('./test.ts');
+    return await test(io, lab, options, early);
+  } finally {
+    for (const keeper of await early) await keeper.close();
+  }
 }

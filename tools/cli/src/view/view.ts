@@ -97,7 +97,8 @@ async function load(
       ? await loadRecorded(labs, lab, failure, file)
       : await loadImplementation(labs, lab, whatToLoad(failure, file, testIds(lab), own));
   const now = await failureContext(engine, loaded);
-  for (const line of whatChanged(failure, now)) io.err(io.errColors.yellow(visibleText(said(io, line))));
+  for (const line of whatChanged(failure, now, loaded.bundle))
+    io.err(io.errColors.yellow(visibleText(said(io, line))));
   return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file };
 }
 

@@ -41,8 +41,9 @@ const (
 	OutText
 	OutExit
 	OutEndless
-	OutDropped
+	OutWarning
 	OutResult
+	OutFlood
 )
 
 // Input is one message from the host.
@@ -96,7 +97,8 @@ func Bit(is bool) int {
 //go:wasmexport step
 func step() {
 	steps++
-	turns, locks = 0, 0
+	locks = 0
+	resetBudget()
 	Receive()
 	waitUntilIdle()
 	if Look != nil && wantsLook() != 0 {
@@ -121,6 +123,7 @@ func Receive() {
 func dispatch(input Input) {
 	switch input.Kind {
 	case InRequest:
+		checkFlood()
 		go handle(input)
 	case InReply, InNoReply:
 		finishCall(input)

@@ -4,25 +4,23 @@ import (
 	"math/rand/v2"
 	"runtime/debug"
 	"time"
-
-	"lockstep/codec"
 )
 
-// The solution's code calls the functions in this file; see instrument.ts.
+// The solution's code calls the functions in this file and in budget.go; see package instrument.
 
 const (
-	// A step that runs this many loop iterations is in an endless loop.
-	mostTurns = 100_000_000
 	// A loop that runs this many iterations without blocking is waiting for something. No log is that long.
 	firstPatience = 30_000
 	leastPatience = 4
-	longestRest   = 5 * time.Millisecond
+	// So is a loop that spends this much of the budget. It rests, instead of using the budget up.
+	firstAllowance = stepBudget / 20
+	longestRest    = 5 * time.Millisecond
 	// The pauses before Lock take at most this much of each window.
 	mostPaused, pauseWindow = 10 * time.Millisecond, 100 * time.Millisecond
 )
 
 var (
-	turns, locks int
+	locks int
 	// The number of calls from the service into the solution that haven't returned.
 	serviceCalls int
 	// Each call of Lock in the source draws once in each window, and pauses with a chance of one in this many. 0 means never.
@@ -33,30 +31,21 @@ var (
 	booted              = time.Now()
 )
 
-// Turn counts an iteration of a loop that should end by itself.
-func Turn() {
-	turns++
-	if turns > mostTurns {
-		stopEndless()
-	}
-}
-
-func stopEndless() {
-	Emit(OutEndless, mostTurns, 0, 0, "", debug.Stack())
-}
-
 // Loop is the state of a loop that may be waiting for another goroutine, or for the clock. WebAssembly has no preemption
 // and virtual time stands still while code runs, so such a loop has to sleep.
-type Loop struct{ step, count, rests int }
+type Loop struct{ step, count, rests, spentBefore int }
+
+// Enter comes before the loop.
+func (l *Loop) Enter() { l.step = -1 }
 
 // Turn counts an iteration.
 func (l *Loop) Turn() {
 	if l.step != steps {
-		*l = Loop{step: steps}
+		*l = Loop{step: steps, spentBefore: spent}
 	}
 	Turn()
 	l.count++
-	if l.count > max(firstPatience>>min(l.rests, 30), leastPatience) {
+	if l.count > leastPatience && (l.count > firstPatience>>l.rests || spent-l.spentBefore > firstAllowance>>l.rests) {
 		l.spin()
 	}
 }
@@ -67,12 +56,13 @@ func (l *Loop) Turn() {
 func (l *Loop) spin() {
 	l.rests++
 	time.Sleep(min(time.Duration(l.rests)*50*time.Microsecond, longestRest))
-	l.step, l.count = steps, 0
+	l.step, l.count, l.spentBefore = steps, 0, spent
 }
 
 // Gap sometimes pauses before a call of Lock, as a thread does when the operating system runs another one. The calls
 // that run rarely, as in an election, pause as often as those in a busy loop.
 func Gap(place int) {
+	checkFlood()
 	locks++
 	// To pause before a step's first Lock would only delay the event, which the network does already.
 	if locks == 1 || gapEvery == 0 || serviceCalls > 0 {
@@ -108,10 +98,13 @@ func WithoutGaps(call func()) {
 // Exiting reports the place of a call such as log.Fatal, which ends the program without a stack trace.
 func Exiting() { Emit(OutExit, 0, 0, 0, "", debug.Stack()) }
 
-var names []string
+var announced, names []string
 
 // Encoding announces the names of the values that the next statement passes to Encode.
-func Encoding(next ...string) { names = next }
+func Encoding(next ...string) {
+	announced = append(announced[:0], next...)
+	names = announced
+}
 
 // NextName returns the name of the value that is being encoded.
 func NextName() string {
@@ -123,8 +116,14 @@ func NextName() string {
 	return name
 }
 
-// Registering lets labgob know a type that the solution registers with encoding/gob.
-func Registering(value any) any {
-	codec.Register("", value)
-	return value
+// Seed returns the seed for a new random generator. In the course's tests all servers draw from the same global generator,
+// and so get different numbers. Here each has its own copy, so the seeds must differ.
+func Seed(seed int64, isGlobal bool) int64 {
+	if isGlobal || steps == 0 {
+		return seed ^ rand.Int64()
+	}
+	return seed
 }
+
+// UnsignedSeed is Seed for math/rand/v2.
+func UnsignedSeed(seed uint64, isGlobal bool) uint64 { return uint64(Seed(int64(seed), isGlobal)) }

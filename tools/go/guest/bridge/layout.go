@@ -31,7 +31,8 @@ func Addresses(pointer any) (value, typ int) {
 	return int(v.Pointer()), int(addressOf(v.Type().Elem()))
 }
 
-func addressOf(t reflect.Type) uintptr { return reflect.ValueOf(t).Pointer() }
+// A reflect.Type is an interface, whose second word points to the type.
+func addressOf(t reflect.Type) uintptr { return (*[2]uintptr)(unsafe.Pointer(&t))[1] }
 
 //go:wasmexport describe
 func describe(address uint32) {
@@ -55,6 +56,6 @@ func describe(address uint32) {
 			described.Fields = append(described.Fields, fieldLayout{f.Name, f.Offset, addressOf(f.Type)})
 		}
 	}
-	text, _ := codec.Append(nil, described)
+	_, text, _ := codec.Append(nil, described)
 	Emit(OutText, 0, 0, 0, "", text)
 }

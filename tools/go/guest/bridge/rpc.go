@@ -3,6 +3,7 @@ package bridge
 import (
 	"fmt"
 	"reflect"
+	"strings"
 	"sync"
 
 	"lockstep/codec"
@@ -23,8 +24,24 @@ type handler struct {
 	isByValue   bool
 }
 
-func init() {
-	codec.OnDropped = func(field string) { Emit(OutDropped, 0, 0, 0, field, nil) }
+// How the course's labrpc differs between years. The main package sets these.
+var (
+	// UsesLabgob is true if calls get labgob's checks.
+	UsesLabgob = true
+	// ConvertsArguments is false if the arguments must have the very type of the handler's parameter.
+	ConvertsArguments bool
+)
+
+func encode(value any) (shape string, text []byte, err error) {
+	CheckNames(value)
+	return codec.Append(takeBuffer(), value)
+}
+
+func decode(shape string, text []byte, target any, isChecked bool) error {
+	if isChecked && UsesLabgob {
+		return DecodeChecked(shape, text, target)
+	}
+	return codec.DecodeShaped(shape, text, target)
 }
 
 // The host copies each message at once, so all messages share one buffer.
@@ -37,7 +54,8 @@ func takeBuffer() (taken []byte) {
 
 // Call sends a request to a server, and blocks until the host reports a reply or a loss.
 func Call(server int, method string, args, reply any) bool {
-	data, err := codec.Append(takeBuffer(), args)
+	checkFlood()
+	shape, data, err := encode(args)
 	if err != nil {
 		panic(fmt.Sprintf("can't send the arguments of %s: %v", method, err))
 	}
@@ -47,16 +65,20 @@ func Call(server int, method string, args, reply any) bool {
 	id := lastCall
 	calls[id] = done
 	callsMu.Unlock()
-	emitWithCallers(OutCall, id, server, method, data)
+	emitWithCallers(OutCall, id, server, method+"\t"+shape, data)
 	buffer = data
 	answer := <-done
 	if answer.Kind == InNoReply {
 		if answer.B != 0 {
-			panic(fmt.Sprintf("there is no RPC handler %s", method))
+			panic(fmt.Sprintf("there is no RPC handler %s; there are only %s", method, answer.Data))
 		}
 		return false
 	}
-	if err := codec.Decode(answer.Data, reply); err != nil {
+	parameter, shape, _ := strings.Cut(answer.Name, "\t")
+	if given := reflect.TypeOf(args).String(); given != parameter && !ConvertsArguments {
+		panic(fmt.Sprintf("%s takes a %s, but Call was given a %s", method, parameter, given))
+	}
+	if err := decode(shape, answer.Data, reply, true); err != nil {
 		panic(fmt.Sprintf("can't read the reply of %s: %v", method, err))
 	}
 	return true
@@ -83,25 +105,28 @@ func Serve(receiver any) {
 				h.args = h.args.Elem()
 			}
 			handlers[name] = h
-			Emit(OutServe, 0, 0, 0, name, nil)
+			signature := t.In(1).String() + "\t" + codec.ShapeOf(t.In(1)) + "\t" + codec.ShapeOf(t.In(2))
+			Emit(OutServe, 0, 0, 0, name, []byte(signature))
 		}
 	}
 }
 
 func handle(request Input) {
-	h := handlers[request.Name]
+	name, shape, _ := strings.Cut(request.Name, "\t")
+	h := handlers[name]
 	args, reply := reflect.New(h.args), reflect.New(h.reply)
-	if err := codec.Decode(request.Data, args.Interface()); err != nil {
-		panic(fmt.Sprintf("can't read the arguments of %s: %v", request.Name, err))
+	// For a parameter that is a pointer, the course's labgob sees only nil, and so checks nothing.
+	if err := decode(shape, request.Data, args.Interface(), h.isByValue); err != nil {
+		panic(fmt.Sprintf("can't read the arguments of %s: %v", name, err))
 	}
 	if h.isByValue {
 		args = args.Elem()
 	}
 	h.method.Call([]reflect.Value{h.receiver, args, reply})
-	data, err := codec.Append(takeBuffer(), reply.Interface())
+	shape, data, err := encode(reply.Interface())
 	if err != nil {
-		panic(fmt.Sprintf("can't send the reply of %s: %v", request.Name, err))
+		panic(fmt.Sprintf("can't send the reply of %s: %v", name, err))
 	}
-	Emit(OutReply, request.A, 0, 0, "", data)
+	Emit(OutReply, request.A, 0, 0, shape, data)
 	buffer = data
 }

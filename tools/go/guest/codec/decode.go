@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 	"unsafe"
 )
@@ -13,19 +14,10 @@ type decoder struct {
 	at   int
 }
 
-// Decode reads one value into the variable that target points to. A nil target discards the value.
-func Decode(data []byte, target any) (err error) {
-	defer catch(&err)
-	if target == nil {
-		return nil
-	}
-	v := reflect.ValueOf(target)
-	if v.Kind() != reflect.Pointer || v.IsNil() {
-		panic(failure("the destination must be a pointer, not a %s", v.Type()))
-	}
-	d := decoder{text: unsafe.String(unsafe.SliceData(data), len(data))}
-	d.value(planOf(v.Type().Elem()), v.UnsafePointer())
-	return nil
+// decodes reads JSON into a variable that has the sender's shape. The variable must be flat or zero.
+func decodes(text []byte, pointer reflect.Value) bool {
+	d := decoder{text: unsafe.String(unsafe.SliceData(text), len(text))}
+	return succeeds(func() { d.value(planOf(pointer.Type().Elem()), pointer.UnsafePointer()) })
 }
 
 // next returns the next byte that isn't a mark, or 0 at the end.
@@ -46,23 +38,15 @@ func (d *decoder) skips(word string) bool {
 	return true
 }
 
-func (d *decoder) expect(c byte, p *plan) {
-	if d.next() != c {
-		panic(d.mismatch(p))
-	}
+func (d *decoder) expect(c byte) {
+	require(d.next() == c)
 	d.at++
-}
-
-func (d *decoder) mismatch(p *plan) codecError {
-	return failure("expected a %s, but found %.40s", p.typ, d.text[min(d.at, len(d.text)):])
 }
 
 // more reports whether another element follows, and consumes the comma or the closing bracket.
 func (d *decoder) more(closing byte) bool {
 	c := d.next()
-	if c == 0 {
-		panic(failure("the data ends too early"))
-	}
+	require(c != 0)
 	if c == ',' || c == closing {
 		d.at++
 	}
@@ -72,23 +56,18 @@ func (d *decoder) more(closing byte) bool {
 func (d *decoder) value(p *plan, at unsafe.Pointer) {
 	switch p.kind {
 	case reflect.Int, reflect.Int64:
-		*(*int64)(at) = d.integer(p)
+		*(*int64)(at) = d.integer()
 	case reflect.Bool:
 		if *(*bool)(at) = d.skips("true"); !*(*bool)(at) && !d.skips("false") {
-			panic(d.mismatch(p))
+			panic(giveUp{})
 		}
 	case reflect.String:
-		*(*string)(at) = d.string(p)
+		*(*string)(at) = d.string()
 	case reflect.Struct:
 		d.object(p, at)
 	case reflect.Pointer:
 		to := (*unsafe.Pointer)(at)
-		if d.skips("null") {
-			return
-		}
-		if *to == nil {
-			*to = reflect.New(p.element.typ).UnsafePointer()
-		}
+		*to = reflect.New(p.element.typ).UnsafePointer()
 		d.value(p.element, *to)
 	case reflect.Interface:
 		d.dynamic(p, at)
@@ -101,32 +80,32 @@ func (d *decoder) reflected(p *plan, v reflect.Value) {
 	var err error
 	switch {
 	case p.kind == reflect.Slice && p.element.kind == reflect.Uint8:
-		v.SetBytes([]byte(d.string(p)))
+		if data := []byte(d.string()); len(data) > 0 {
+			v.SetBytes(data[:len(data):len(data)])
+		}
 	case p.kind == reflect.Slice || p.kind == reflect.Array:
 		d.list(p, v)
 	case p.kind == reflect.Map:
 		d.table(p, v)
 	case v.CanInt():
-		v.SetInt(d.integer(p))
+		v.SetInt(d.integer())
 	case v.CanUint():
 		var n uint64
-		n, err = strconv.ParseUint(d.number(p), 10, 64)
+		n, err = strconv.ParseUint(d.number(), 10, 64)
 		v.SetUint(n)
 	case v.CanFloat():
 		var f float64
-		f, err = strconv.ParseFloat(d.number(p), 64)
+		f, err = strconv.ParseFloat(d.number(), 64)
 		v.SetFloat(f)
 	default:
-		panic(d.mismatch(p))
+		panic(giveUp{})
 	}
-	if err != nil {
-		panic(codecError{err})
-	}
+	require(err == nil)
 }
 
-func (d *decoder) number(p *plan) string {
+func (d *decoder) number() string {
 	if d.next() == '"' {
-		return d.string(p)
+		return d.string()
 	}
 	from := d.at
 	for d.at < len(d.text) {
@@ -138,7 +117,7 @@ func (d *decoder) number(p *plan) string {
 	return d.text[from:d.at]
 }
 
-func (d *decoder) integer(p *plan) int64 {
+func (d *decoder) integer() int64 {
 	from, small := d.at, int64(0)
 	for text, i := d.text, from; i < len(text) && i < from+18; i++ {
 		if c := text[i]; '0' <= c && c <= '9' {
@@ -150,16 +129,13 @@ func (d *decoder) integer(p *plan) int64 {
 			break
 		}
 	}
-	n, err := strconv.Atoi(d.number(p))
-	if err != nil {
-		d.at = from
-		panic(d.mismatch(p))
-	}
+	n, err := strconv.Atoi(d.number())
+	require(err == nil)
 	return int64(n)
 }
 
-func (d *decoder) string(p *plan) string {
-	d.expect('"', p)
+func (d *decoder) string() string {
+	d.expect('"')
 	var text []byte
 	from := d.at
 	for d.at += plainWords(d.text[from:]); d.at < len(d.text); {
@@ -177,7 +153,7 @@ func (d *decoder) string(p *plan) string {
 			d.at++
 		}
 	}
-	panic(failure("the data ends too early"))
+	panic(giveUp{})
 }
 
 func (d *decoder) escape(text []byte) []byte {
@@ -189,9 +165,7 @@ func (d *decoder) escape(text []byte) []byte {
 		}
 	}
 	r, err := strconv.ParseUint(rest[min(1, len(rest)):min(5, len(rest))], 16, 16)
-	if err != nil {
-		panic(codecError{err})
-	}
+	require(err == nil)
 	d.at += 6
 	if r&^0xff == firstRawByte {
 		return append(text, byte(r))
@@ -200,15 +174,13 @@ func (d *decoder) escape(text []byte) []byte {
 }
 
 func (d *decoder) object(p *plan, at unsafe.Pointer) {
-	if p.isCustom {
-		d.custom(reflect.NewAt(p.typ, at).Interface(), []byte(d.string(p)))
+	if p.isTime {
+		require((*time.Time)(at).GobDecode([]byte(d.string())) == nil)
 		return
 	}
-	d.expect('{', p)
+	d.expect('{')
 	for i := 0; d.more('}'); i++ {
-		if f := d.field(p, i); f == nil {
-			d.skipValue(p)
-		} else if !d.skipsZero(f.plan) {
+		if f := d.field(p, i); !d.skipsZero(f.plan) {
 			d.value(f.plan, unsafe.Add(at, f.offset))
 		}
 	}
@@ -221,11 +193,10 @@ func (d *decoder) field(p *plan, expected int) *field {
 			return f
 		}
 	}
-	d.string(p)
-	d.expect(':', p)
-	return nil
+	panic(giveUp{})
 }
 
+// skipsZero skips the value of a field if gob wouldn't have sent it.
 func (d *decoder) skipsZero(p *plan) bool {
 	switch c := d.next(); {
 	case c == 'n':
@@ -243,48 +214,16 @@ func (d *decoder) skipsZero(p *plan) bool {
 	}
 }
 
-func (d *decoder) skipValue(p *plan) {
-	for depth := 0; ; {
-		switch c := d.next(); {
-		case c == 0 || depth == 0 && (c == ',' || c == '}'):
-			return
-		case c == '"':
-			d.string(p)
-			continue
-		case c == '{' || c == '[':
-			depth++
-		case c == '}' || c == ']':
-			depth--
-		}
-		d.at++
-	}
-}
-
-func (d *decoder) custom(target any, data []byte) {
-	var err error
-	if own, ok := target.(gobCustom); ok {
-		err = own.GobDecode(data)
-	} else {
-		err = target.(custom).UnmarshalBinary(data)
-	}
-	if err != nil {
-		panic(codecError{err})
-	}
-}
-
 func (d *decoder) list(p *plan, v reflect.Value) {
-	d.expect('[', p)
+	d.expect('[')
 	if p.kind == reflect.Array {
 		for i := 0; d.more(']'); i++ {
-			if i == v.Len() {
-				panic(d.mismatch(p))
-			}
+			require(i != v.Len())
 			d.value(p.element, v.Index(i).Addr().UnsafePointer())
 		}
 		return
 	}
 	s := (*sliceHeader)(v.Addr().UnsafePointer())
-	room := s.cap
 	for s.len = 0; d.more(']'); s.len++ {
 		if s.len == s.cap {
 			v.Grow(1 + s.len)
@@ -292,26 +231,22 @@ func (d *decoder) list(p *plan, v reflect.Value) {
 		d.value(p.element, unsafe.Add(s.data, uintptr(s.len)*p.element.size))
 	}
 	// gob allocates no spare room, so an append to the result makes a copy.
-	if s.cap != room {
-		s.cap = s.len
-	}
+	s.cap = s.len
 }
 
 func (d *decoder) table(p *plan, m reflect.Value) {
-	if m.IsNil() {
-		m.Set(reflect.MakeMap(p.typ))
-	}
+	m.Set(reflect.MakeMap(p.typ))
 	if d.skips("null") {
 		return
 	}
-	for d.expect('{', p); d.more('}'); {
+	for d.expect('{'); d.more('}'); {
 		key, value := reflect.New(p.key.typ), reflect.New(p.element.typ)
-		if name := d.string(p); p.key.kind == reflect.String {
+		if name := d.string(); p.key.kind == reflect.String {
 			key.Elem().SetString(name)
 		} else {
 			(&decoder{text: name}).value(p.key, key.UnsafePointer())
 		}
-		d.expect(':', p)
+		d.expect(':')
 		d.value(p.element, value.UnsafePointer())
 		m.SetMapIndex(key.Elem(), value.Elem())
 	}
@@ -319,22 +254,21 @@ func (d *decoder) table(p *plan, m reflect.Value) {
 
 func (d *decoder) dynamic(p *plan, at unsafe.Pointer) {
 	if d.next() == '"' && p.typ.NumMethod() == 0 {
-		*(*any)(at) = d.string(p)
+		*(*any)(at) = d.string()
 		return
 	}
 	target := reflect.NewAt(p.typ, at).Elem()
 	if d.skips("null") {
-		target.SetZero()
 		return
 	}
-	d.expect('{', p)
-	t := registeredType(d.string(p))
+	d.expect('{')
+	t := registeredType(d.string())
 	if !t.AssignableTo(p.typ) {
-		panic(d.mismatch(p))
+		panic(giveUp{})
 	}
-	d.expect(':', p)
+	d.expect(':')
 	value := reflect.New(t)
 	d.value(planOf(t), value.UnsafePointer())
-	d.expect('}', p)
+	d.expect('}')
 	target.Set(value.Elem())
 }

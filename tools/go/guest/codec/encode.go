@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 	"unsafe"
 )
@@ -17,8 +18,8 @@ const (
 	firstRawByte = 0xf700
 	// The host uses this character as a placeholder; see state.ts.
 	reserved = '…'
-	// A value this deep refers to itself.
-	mostDepth = 200
+	// A value this deep may refer to itself.
+	mostDepth = 50
 )
 
 type encoder struct {
@@ -37,28 +38,16 @@ type sliceHeader struct {
 	len, cap int
 }
 
-// Append appends the encoding of a value.
-func Append(text []byte, value any) ([]byte, error) {
-	return (&encoder{text: text}).run(value)
-}
-
-// AppendMarked is like Append, but marks the elements of the value's first list.
-func AppendMarked(text []byte, value any) ([]byte, error) {
-	return (&encoder{text: text, marksList: true}).run(value)
-}
-
-func (e *encoder) run(value any) (text []byte, err error) {
-	defer catch(&err)
+func (e *encoder) top(value any) {
 	v := reflect.ValueOf(value)
-	if !v.IsValid() || v.Kind() == reflect.Pointer && v.IsNil() {
-		panic(failure("the value is nil"))
-	}
-	if v.Kind() == reflect.Pointer {
-		e.value(planOf(v.Type().Elem()), v.UnsafePointer())
-	} else {
+	require(v.IsValid())
+	if v.Kind() != reflect.Pointer {
 		e.boxed(value)
+		return
 	}
-	return e.text, nil
+	p := planOf(v.Type().Elem())
+	require(p.shape != "" && !v.IsNil())
+	e.value(p, v.UnsafePointer())
 }
 
 // The layout of an interface in memory.
@@ -66,7 +55,9 @@ type interfaceHeader struct{ table, data unsafe.Pointer }
 
 // boxed encodes the contents of an interface. An interface points to its value, unless the value is a pointer itself.
 func (e *encoder) boxed(value any) {
-	if p := planOf(reflect.TypeOf(value)); p.size != wordSize || p.kind == reflect.Int {
+	p := planOf(reflect.TypeOf(value))
+	require(p.shape != "")
+	if p.size != wordSize || p.kind == reflect.Int {
 		e.value(p, (*interfaceHeader)(unsafe.Pointer(&value)).data)
 	} else {
 		e.copyOf(reflect.ValueOf(value))
@@ -86,7 +77,7 @@ func (e *encoder) value(p *plan, at unsafe.Pointer) {
 		e.integer(*(*int64)(at))
 	case reflect.Int8, reflect.Int16, reflect.Int32:
 		e.integer(reflect.NewAt(p.typ, at).Elem().Int())
-	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uintptr:
+	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64:
 		if n := reflect.NewAt(p.typ, at).Elem().Uint(); n <= mostExact {
 			e.integer(int64(n))
 		} else {
@@ -113,15 +104,15 @@ func (e *encoder) value(p *plan, at unsafe.Pointer) {
 		e.sawMutable = true
 		e.table(reflect.NewAt(p.typ, at).Elem())
 	case reflect.Pointer:
-		e.pointer(p.element, *(*unsafe.Pointer)(at))
+		require(*(*unsafe.Pointer)(at) != nil)
+		e.sawMutable = true
+		e.value(p.element, *(*unsafe.Pointer)(at))
 	case reflect.Interface:
 		if p.typ.NumMethod() == 0 {
 			e.dynamic(*(*any)(at))
 		} else {
 			e.dynamic(reflect.NewAt(p.typ, at).Elem().Interface())
 		}
-	default:
-		panic(failure("a %s can't be encoded", p.typ))
 	}
 }
 
@@ -141,30 +132,16 @@ func (e *encoder) integer(n int64) {
 }
 
 func (e *encoder) float(f float64) {
-	if text := strconv.FormatFloat(f, 'g', -1, 64); math.IsNaN(f) || math.IsInf(f, 0) {
-		e.text = appendString(e.text, text)
-	} else {
-		e.text = append(e.text, text...)
-	}
-}
-
-func (e *encoder) pointer(element *plan, to unsafe.Pointer) {
-	if to == nil {
-		e.text = append(e.text, "null"...)
-		return
-	}
-	e.sawMutable = true
-	if e.depth++; e.depth > mostDepth {
-		panic(failure("a %s refers to itself", element.typ))
-	}
-	e.value(element, to)
-	e.depth--
+	// The host's JSON would lose these three.
+	require(!math.IsNaN(f) && !math.IsInf(f, 0) && (f != 0 || !math.Signbit(f)))
+	e.text = strconv.AppendFloat(e.text, f, 'g', -1, 64)
 }
 
 func (e *encoder) object(p *plan, at unsafe.Pointer) {
-	if p.isCustom {
-		e.sawMutable = true
-		e.custom(reflect.NewAt(p.typ, at).Interface())
+	if p.isTime {
+		data, err := (*time.Time)(at).GobEncode()
+		require(err == nil)
+		e.text = appendString(e.text, string(data))
 		return
 	}
 	e.text = append(e.text, '{')
@@ -174,23 +151,13 @@ func (e *encoder) object(p *plan, at unsafe.Pointer) {
 			e.text = append(e.text, ',')
 		}
 		e.text = append(e.text, f.label...)
-		e.value(f.plan, unsafe.Add(at, f.offset))
+		if inner := unsafe.Add(at, f.offset); f.plan.kind == reflect.Pointer && *(*unsafe.Pointer)(inner) == nil {
+			e.text = append(e.text, "null"...)
+		} else {
+			e.value(f.plan, inner)
+		}
 	}
 	e.text = append(e.text, '}')
-}
-
-func (e *encoder) custom(value any) {
-	var data []byte
-	var err error
-	if own, ok := value.(gobCustom); ok {
-		data, err = own.GobEncode()
-	} else {
-		data, err = value.(custom).MarshalBinary()
-	}
-	if err != nil {
-		panic(codecError{err})
-	}
-	e.text = appendString(e.text, string(data))
 }
 
 func (e *encoder) list(element *plan, first unsafe.Pointer, count int) {
@@ -240,7 +207,10 @@ func (e *encoder) dynamic(value any) {
 		e.text = appendString(e.text, known)
 	default:
 		e.text = append(appendString(append(e.text, '{'), registeredName(reflect.TypeOf(value))), ':')
+		e.depth++
+		require(e.depth < mostDepth)
 		e.boxed(value)
+		e.depth--
 		e.text = append(e.text, '}')
 	}
 }

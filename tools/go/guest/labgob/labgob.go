@@ -1,84 +1,48 @@
-// Package labgob encodes persisted state and snapshots as text, with one line "name=value" for each call of Encode.
+// Package labgob is package gob with the checks of the course's labgob.
 package labgob
 
 import (
-	"bufio"
-	"bytes"
-	"errors"
 	"io"
 	"reflect"
-	"sync"
 
 	"lockstep/bridge"
-	"lockstep/codec"
+	"lockstep/gob"
 )
 
 // LabEncoder writes values to a stream.
-type LabEncoder struct{ to io.Writer }
+type LabEncoder struct{ plain gob.Encoder }
 
 // LabDecoder reads what a LabEncoder wrote.
-type LabDecoder struct{ from lineReader }
-
-type lineReader interface {
-	ReadBytes(delimiter byte) ([]byte, error)
-}
-
-var (
-	mu sync.Mutex
-	// A solution encodes its whole log again and again, so all encoders share one buffer.
-	line []byte
-)
+type LabDecoder struct{ plain gob.Decoder }
 
 // NewEncoder returns an encoder that writes to a stream.
-func NewEncoder(to io.Writer) *LabEncoder { return &LabEncoder{to} }
+func NewEncoder(to io.Writer) *LabEncoder { return &LabEncoder{*gob.NewEncoder(to)} }
 
 // Encode writes one value.
 func (encoder *LabEncoder) Encode(value any) error {
-	name := bridge.NextName()
-	mu.Lock()
-	buffer := line
-	line = nil
-	mu.Unlock()
-	buffer, err := codec.AppendMarked(append(append(buffer[:0], name...), '='), value)
-	if err != nil {
-		return err
-	}
-	buffer = append(buffer, '\n')
-	_, err = encoder.to.Write(buffer)
-	mu.Lock()
-	line = buffer
-	mu.Unlock()
-	return err
+	bridge.CheckNames(value)
+	return encoder.plain.Encode(value)
 }
 
 // EncodeValue is Encode for a reflected value.
 func (encoder *LabEncoder) EncodeValue(value reflect.Value) error {
-	return encoder.Encode(value.Interface())
+	bridge.CheckNames(value.Interface())
+	return encoder.plain.EncodeValue(value)
 }
 
 // NewDecoder returns a decoder that reads from a stream.
-func NewDecoder(from io.Reader) *LabDecoder {
-	if lines, ok := from.(lineReader); ok {
-		return &LabDecoder{lines}
-	}
-	return &LabDecoder{bufio.NewReader(from)}
-}
+func NewDecoder(from io.Reader) *LabDecoder { return &LabDecoder{*gob.NewDecoder(from)} }
 
 // Decode reads the next value into the variable that target points to.
 func (decoder *LabDecoder) Decode(target any) error {
-	text, err := decoder.from.ReadBytes('\n')
-	if err != nil {
-		return err
-	}
-	_, value, ok := bytes.Cut(text, []byte{'='})
-	if !ok {
-		return errors.New("labgob didn't write this data")
-	}
-	return codec.Decode(value, target)
+	return gob.DecodeWith(&decoder.plain, target, bridge.DecodeChecked)
 }
 
 // Register allows the value's type in interfaces.
-func Register(value any) { codec.Register("", value) }
+func Register(value any) { RegisterName("", value) }
 
 // RegisterName is Register with a name for the type.
-func RegisterName(name string, value any) { codec.Register(name, value) }
+func RegisterName(name string, value any) {
+	bridge.CheckNames(value)
+	gob.RegisterName(name, value)
+}

@@ -5,7 +5,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Unbuildable } from '../source/workspace.ts';
-import type { Toolchain } from './toolchain.ts';
+import { GO, type Toolchain } from './toolchain.ts';
 
 /** The limits for each of the compiler's processes. */
 const LIMITS = { dataMb: 4096, cpuSeconds: 120, fileMb: 256 };
@@ -66,7 +66,7 @@ async function compileNow(
       mkdirSync(dirname(join(code, path)), { recursive: true });
       writeFileSync(join(code, path), text);
     }
-    const program = join(go.root, 'bin', process.platform === 'win32' ? 'go.exe' : 'go');
+    const program = join(go.root, 'bin', GO);
     const target = join(out, 'solution.wasm');
     const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', LINKER_FLAGS, '-o', target];
     const env = environment(go, out, cache);

@@ -3,13 +3,14 @@ import type { NodeId } from '@lockstep/api';
 import { ViolationError } from '@lockstep/test-harness/suite';
 import type { BootContext, Judge, ScriptWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { ruleOf } from '../rules.ts';
-import type { GoServer } from './server.ts';
+import type { GoServer, Shared } from './server.ts';
 import { broken } from './words.ts';
 
 /** The state of one run. */
 export interface Judged {
   /** The latest boot of each machine. */
   readonly servers: Map<NodeId, GoServer>;
+  readonly shared: Shared;
   failure?: Violation;
   /** Set while a failure of the script is only advice. */
   advise?: (error: unknown) => void;

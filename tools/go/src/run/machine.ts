@@ -1,4 +1,7 @@
-import { gunzipSync } from 'node:zlib';
+import { Descriptors, HOME, IDLE, START } from '../files/descriptors.ts';
+import { ERRNO, type FileSystem } from '../files/file-system.ts';
+import { fileCalls } from '../files/wasi.ts';
+import { unpackProgram, type Program } from './program.ts';
 import type { Message } from './protocol.ts';
 
 interface Exports {
@@ -24,25 +27,39 @@ export interface Owner {
   wantsLook(): boolean;
   /** Returns 32 random bits. */
   random(): number;
+  /** Files that the program shares with others. By default, it has its own until it ends. */
+  readonly files?: FileSystem;
 }
 
 /** The program has ended by a panic, a fatal error or `os.Exit`. */
 export class Exit extends Error {}
 
-const [FOLDER, EMPTY_FILE, HOSTS_FILE, IDLE] = [3, 4, 5, 100];
-/** A solution may start a profiling server on localhost. Go's network is only simulated in WebAssembly. */
-const HOSTS = '127.0.0.1 localhost\n';
-/** See `startingStackSize` in guest/bridge. */
-const ENVIRONMENT = 'GODEBUG=adaptivestackstart=0\0';
-const [BAD_DESCRIPTOR, NO_SUCH_FILE, NOT_SUPPORTED] = [8, 44, 52];
+/** The message of an {@link Exit} when a step has used up its budget. */
+export const ENDLESS = 'endless loop: the code kept running without ever blocking';
+
+/** What calls into the host cost, in loop iterations. See guest/bridge/budget.go. */
+const COST = { call: 500, clock: 20, fileByte: 1 / 4, outputByte: 1 / 64 };
+/** Twice the budget. Only code without hooks, such as a library's, gets this far. */
+const MOST_SPENT = 200_000_000;
+/** See `startingStackSize` in guest/bridge. Of two variables with one name, Go uses the first. */
+const FIXED_ENV = ['GODEBUG=adaptivestackstart=0', `PWD=${START}`];
 const YEAR_2025_NS = 1_735_689_600_000_000_000n;
-const MOST_PRINTED = 1 << 20;
+const [MOST_PRINTED, MOST_AFTER_FATAL] = [1 << 20, 1 << 16];
 /** Wiping more memory than this takes longer than creating an instance. */
 const MOST_REUSED_BYTES = 24 << 20;
 
-let loaded: { program: string; module: object; image?: Buffer; machines: Map<string, Machine> } | undefined;
+interface Compiled {
+  readonly module: object;
+  readonly env: readonly string[];
+}
 
-/** A WebAssembly instance of a solution, with a system interface (WASI) that has no files and no real time. */
+let loaded: (Compiled & { program: string; image?: Buffer; machines: Map<string, Machine> }) | undefined;
+
+function compiled({ wasm, env }: Program): Compiled {
+  return { module: new Module(wasm), env: [...FIXED_ENV, ...env, `HOME=${HOME}`].map((pair) => `${pair}\0`) };
+}
+
+/** A WebAssembly instance of a Go program, with a system interface (WASI) that has no real files and no real time. */
 export class Machine {
   /** The program's clock. */
   nowNs = 0;
@@ -55,6 +72,10 @@ export class Machine {
   readonly inputs: Message[] = [];
   readonly #go: Exports;
   #owner: Owner;
+  #descriptors: Descriptors | undefined;
+  /** The address at which the program counts what this step has spent. */
+  #meter = 0;
+  #mayPrint = Infinity;
   #bytes: Buffer = Buffer.alloc(0);
   #view = new DataView(new ArrayBuffer(0));
 
@@ -63,25 +84,31 @@ export class Machine {
     if (loaded?.program !== program)
       loaded = {
         program,
-        module: new Module(gunzipSync(Buffer.from(program, 'base64'))),
+        ...compiled(unpackProgram(program)),
         machines: new Map(),
       };
     const [old, { image }] = [loaded.machines.get(server), loaded];
     if (old === undefined || image === undefined || old.isInside || old.size > MOST_REUSED_BYTES) {
-      const made = new Machine(loaded.module, owner);
+      const made = new Machine(loaded, owner);
       loaded.image ??= Buffer.from(made.#memory);
       loaded.machines.set(server, made);
       return made;
     }
     image.copy(old.#memory.fill(0, image.length));
     [old.#owner, old.printed, old.inputs.length] = [owner, '', 0];
+    [old.#descriptors, old.#meter] = [undefined, 0];
     return old;
   }
 
-  private constructor(module: object, owner: Owner) {
+  /** Returns a machine that takes no part in a run. */
+  static alone(program: Program, owner: Owner): Machine {
+    return new Machine(compiled(program), owner);
+  }
+
+  private constructor({ module, env }: Compiled, owner: Owner) {
     this.#owner = owner;
-    const missing = Module.imports(module).map(({ name }) => [name, () => NOT_SUPPORTED] as const);
-    const wasi = { ...Object.fromEntries(missing), ...this.#runtime(), ...this.#files() };
+    const missing = Module.imports(module).map(({ name }) => [name, () => ERRNO.ENOSYS] as const);
+    const wasi = { ...Object.fromEntries(missing), ...this.#runtime(env), ...this.#files() };
     this.#go = new Instance(module, { wasi_snapshot_preview1: wasi, lockstep: this.#bridge() }).exports;
   }
 
@@ -114,6 +141,7 @@ export class Machine {
 
   /** Passes the queued inputs to the program, and runs it until all goroutines are blocked. */
   step(): void {
+    this.#mayPrint = Infinity;
     this.isInside = true;
     this.#go.step();
     this.isInside = false;
@@ -142,15 +170,26 @@ export class Machine {
     return 0;
   }
 
+  #charge(cost: number): void {
+    if (this.#meter === 0) return;
+    const spent = this.#words.getUint32(this.#meter, true) + cost;
+    if (spent > MOST_SPENT) throw new Exit(ENDLESS);
+    this.#put(this.#meter, spent);
+  }
+
   #bridge(): object {
     return {
+      meter: (at: number) => void (this.#meter = at),
       emit: (
         kind: number,
         a: number,
         b: number,
         c: number,
         ...[name = 0, length = 0, at = 0, size = 0]: number[]
-      ) => this.#owner.output({ kind, a, b, c, name: this.#read(name, length), data: this.#read(at, size) }),
+      ) => {
+        this.#owner.output({ kind, a, b, c, name: this.#read(name, length), data: this.#read(at, size) });
+        this.#charge(COST.call + (length + size) * COST.outputByte);
+      },
       peek: (header: number) => {
         const [input] = this.inputs;
         if (input === undefined) return 0;
@@ -166,25 +205,30 @@ export class Machine {
     };
   }
 
-  #runtime(): object {
+  #runtime(env: readonly string[]): object {
     return {
       args_sizes_get: (count: number, size: number) => this.#put(count, 1) + this.#put(size, 4),
       args_get: (list: number, text: number) => this.#put(list, text) + this.#put(text, 0x6f67),
       environ_sizes_get: (count: number, size: number) =>
-        this.#put(count, 1) + this.#put(size, ENVIRONMENT.length),
+        this.#put(count, env.length) + this.#put(size, Buffer.byteLength(env.join(''))),
       environ_get: (list: number, text: number) => {
-        this.#memory.write(ENVIRONMENT, text, 'latin1');
-        return this.#put(list, text);
+        for (const [i, pair] of env.entries()) {
+          this.#put(list + 4 * i, text);
+          text += this.#memory.write(pair, text);
+        }
+        return 0;
       },
       sched_yield: () => 0,
       // Each reading takes a nanosecond, so no two are equal.
       clock_time_get: (clock: number, _precision: bigint, at: number) => {
+        this.#charge(COST.clock);
         const now = ++this.nowNs;
         if (clock !== 0) return this.#put(at, now >>> 0) + this.#put(at + 4, Math.floor(now / 2 ** 32));
         this.#words.setBigUint64(at, YEAR_2025_NS + BigInt(now), true);
         return 0;
       },
       random_get: (at: number, size: number) => {
+        this.#charge(COST.clock + size);
         for (let i = 0; i < size; i++) this.#words.setUint8(at + i, this.#owner.random() >>> 24);
         return 0;
       },
@@ -217,42 +261,19 @@ export class Machine {
     return 1;
   }
 
-  /** Solutions open log files. Every file is empty, and whatever is written to one counts as printed. */
   #files(): object {
-    let unread = '';
-    return {
-      fd_fdstat_get: (descriptor: number, at: number) => {
-        const isNonBlocking = descriptor === IDLE;
-        this.#memory.fill(0, at, at + 24).writeUInt8(isNonBlocking ? 4 : 0, at + 2);
-        return 0;
-      },
-      fd_fdstat_set_flags: () => 0,
-      fd_prestat_get: (descriptor: number, at: number) =>
-        descriptor === FOLDER ? this.#put(at, 0) + this.#put(at + 4, 1) : BAD_DESCRIPTOR,
-      fd_prestat_dir_name: (_descriptor: number, at: number) => this.#memory.write('/', at) - 1,
-      path_open: (...given: number[]) => {
-        const isHosts = this.#read(given[2] ?? 0, given[3] ?? 0) === 'etc/hosts';
-        if (isHosts) unread = HOSTS;
-        return this.#put(given[8] ?? 0, isHosts ? HOSTS_FILE : EMPTY_FILE);
-      },
-      path_filestat_get: () => NO_SUCH_FILE,
-      path_create_directory: () => 0,
-      fd_close: () => 0,
-      fd_read: (descriptor: number, part: number, _count: number, read: number) => {
-        const text = descriptor === HOSTS_FILE ? unread.slice(0, this.#words.getUint32(part + 4, true)) : '';
-        unread = unread.slice(text.length);
-        return this.#put(read, this.#memory.write(text, this.#words.getUint32(part, true)));
-      },
-      fd_write: (_descriptor: number, parts: number, count: number, written: number) => {
-        let total = 0;
-        for (let at = parts; at < parts + 8 * count; at += 8) {
-          const size = this.#words.getUint32(at + 4, true);
-          if (this.printed.length > MOST_PRINTED) this.printed = this.printed.slice(-MOST_PRINTED / 2);
-          this.printed += this.#read(this.#words.getUint32(at, true), Math.min(size, MOST_PRINTED));
-          total += size;
-        }
-        return this.#put(written, total);
-      },
+    const print = (bytes: Buffer): void => {
+      const text = bytes.toString('latin1', 0, MOST_PRINTED);
+      // After a fatal error, Go's runtime prints the stacks of all goroutines. The first ones are enough.
+      if (text === 'fatal error: ') this.#mayPrint = MOST_AFTER_FATAL;
+      if ((this.#mayPrint -= text.length) < 0) throw new Exit('fatal error');
+      if (this.printed.length > MOST_PRINTED) this.printed = this.printed.slice(-MOST_PRINTED / 2);
+      this.printed += text;
     };
+    return fileCalls({
+      memory: () => this.#memory,
+      descriptors: () => (this.#descriptors ??= new Descriptors(print, this.#owner.files)),
+      charge: (bytes) => this.#charge(COST.call + bytes * COST.fileByte),
+    });
   }
 }

@@ -25,8 +25,9 @@ export const OUTPUT = {
   text: 9,
   exit: 10,
   endless: 11,
-  dropped: 12,
+  warning: 12,
   result: 13,
+  flood: 14,
 } as const;
 
 /** An input or an output. Each character of `name` and `data` stands for one byte. */

@@ -72,6 +72,7 @@ export class RaftPeer implements Raft {
     this.#setup = setup;
     this.#watchdog = new Watchdog(host, setup.fail, () => this.#go.blocked());
     this.#go = new GoServer(program, host, servers, {
+      shared: setup.run.shared,
       show: setup.show,
       fromLines: setup.fromLines,
       output: (message) => this.#output(message),

@@ -1,14 +1,24 @@
 import type { Host, NodeId, RpcError, Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { callersAt } from './callers.ts';
+import { crashOf } from './crash.ts';
 import { Fields, type Show } from './fields.ts';
-import { Exit, Machine } from './machine.ts';
-import { INPUT, MEMORY_MIB, OUTPUT, toAscii, type Message } from './protocol.ts';
-import { blockedGoroutines, ownFrames } from './stacks.ts';
+import { fromPayload, signatureOf, toPayload, type Handlers } from './handlers.ts';
+import { ENDLESS, Exit, Machine } from './machine.ts';
+import { INPUT, OUTPUT, type Message } from './protocol.ts';
+import { blockedGoroutines } from './stacks.ts';
 import { stateOf, StoredState } from './state.ts';
+import { Warnings } from './warnings.ts';
+
+/** What the Go programs of one run have in common. */
+export class Shared {
+  readonly handlers: Handlers = new Map();
+  readonly warnings = new Warnings();
+}
 
 /** What a lab adds to a {@link GoServer}. */
 export interface Listener {
+  readonly shared: Shared;
   /** Receives the lab's own outputs at once. Whatever other machines can notice must go through `hold`. */
   output(message: Required<Message>): void;
   /** Called after each step. `isLooking` is true if a call of `GetState` is blocked. */
@@ -47,7 +57,7 @@ export class GoServer {
   readonly #go: Machine;
   readonly #fields: Fields | undefined;
   readonly #services = new Map<Host, Service>();
-  readonly #replies = new Map<number, (reply: unknown) => void>();
+  readonly #replies = new Map<number, (json: string, shape: string) => void>();
   /** Output commit: whatever the program emits after a save waits until that save is durable. */
   readonly #held: { readonly save: number; readonly act: () => void }[] = [];
   readonly #stored = new StoredState();
@@ -172,16 +182,12 @@ export class GoServer {
       run();
       return true;
     } catch (error) {
-      const printed = decoded(this.#go.printed);
-      const report = /^(?:panic|fatal error): [^]*/m.exec(printed)?.[0];
-      if (report === undefined && !(error instanceof Exit)) throw error;
-      // Below its limit, an instance can run out of memory only if this machine does.
-      if (/cannot allocate (\d{1,6})-byte/.test(printed) && this.#go.size < (MEMORY_MIB / 2) * 2 ** 20)
-        throw error;
-      const last = printed.trimEnd().split('\n').at(-1) ?? '';
-      const trace = report?.split('\n\n').find((part) => ownFrames(part).length > 0) ?? this.#exitTrace;
-      const exit = `${(error as Error).message}${last === '' ? '' : `: ${last}`}`;
-      this.#listener.crashed(report?.split('\n')[0] ?? exit, ownFrames(trace));
+      const remains = {
+        printed: decoded(this.#go.printed),
+        memoryBytes: this.#go.size,
+        trace: this.#exitTrace,
+      };
+      this.#listener.crashed(...crashOf(error, remains));
       return false;
     }
   }
@@ -211,11 +217,11 @@ export class GoServer {
       }
       case OUTPUT.reply:
         return this.hold(() => {
-          this.#replies.get(a)?.(JSON.parse(data));
+          this.#replies.get(a)?.(data, name);
           this.#replies.delete(a);
         });
       case OUTPUT.serve:
-        return this.#serve(name);
+        return this.#serve(name, data);
       case OUTPUT.save:
         if (data === this.saved.state && name === this.saved.snapshot) return;
         this.#saves++;
@@ -225,9 +231,14 @@ export class GoServer {
         return void (this.#exitTrace = data);
       case OUTPUT.endless:
         this.#exitTrace = data;
-        throw new Exit(`a loop ran ${a} times without blocking`);
-      case OUTPUT.dropped:
-        return this.#host.log.warn(`labgob drops the field ${name}, because its name isn't capitalized`);
+        throw new Exit(ENDLESS);
+      case OUTPUT.flood:
+        this.#exitTrace = data;
+        throw new Exit(`fatal error: out of memory, with ${a} goroutines that haven't ended`);
+      case OUTPUT.warning: {
+        const warning = this.#listener.shared.warnings.add(a, decoded(name));
+        return warning && this.#host.log.warn(String(warning));
+      }
       default:
         if (kind === OUTPUT.booted) this.#fields?.watch(a, message.b);
         if (kind === OUTPUT.booted) for (const [host, service] of this.#services) host.serve(service);
@@ -243,12 +254,25 @@ export class GoServer {
     return (act) => fromLines(stack, act);
   }
 
-  #call({ a, b, name, data }: Required<Message>): void {
+  #call({ a, b, name: typed, data }: Required<Message>): void {
+    const [[name = '', argsShape = ''], { handlers }] = [typed.split('\t'), this.#listener.shared];
+    const unknown = (): void =>
+      this.send({ kind: INPUT.noReply, a, b: 1, data: [...handlers.keys()].join(', ') });
     const call = this.#hostFor(name).peer<Service>(this.#servers[b] ?? '')[methodOf(name)];
-    void call?.(JSON.parse(data), CALL).then(
-      (reply) => this.send({ kind: INPUT.reply, a, data: toAscii(reply) }),
-      ({ code }: RpcError) =>
-        this.send({ kind: INPUT.noReply, a, b: Number(code === 'unknown-method'), name }),
+    void call?.(toPayload(data, argsShape, handlers.get(name)?.argsShape), CALL).then(
+      (payload) => {
+        // The network carries only the method's name, so a wrong name of the service shows here.
+        const handler = handlers.get(name);
+        if (handler === undefined) return unknown();
+        const reply = fromPayload(payload, handler.replyShape);
+        return this.send({
+          kind: INPUT.reply,
+          a,
+          name: `${handler.parameter}\t${reply.shape}`,
+          data: reply.data,
+        });
+      },
+      ({ code }: RpcError) => (code === 'unknown-method' ? unknown() : this.send({ kind: INPUT.noReply, a })),
     );
   }
 
@@ -256,14 +280,20 @@ export class GoServer {
     return this.#listener.hostFor?.(method) ?? this.#host;
   }
 
-  #serve(name: string): void {
+  #serve(name: string, types: string): void {
+    const signature = signatureOf(types);
+    this.#listener.shared.handlers.set(name, signature);
     const host = this.#hostFor(name);
     const service = this.#services.get(host) ?? {};
     this.#services.set(host, service);
     service[methodOf(name)] = (args) =>
       new Promise((resolve) => {
-        this.#replies.set(++this.#requests, resolve);
-        this.send({ kind: INPUT.request, a: this.#requests, name, data: toAscii(args) });
+        this.#replies.set(++this.#requests, (json, shape) =>
+          resolve(toPayload(json, shape, signature.replyShape)),
+        );
+        const { shape, data } = fromPayload(args, signature.argsShape);
+        // A program that version 1.0.0 compiled has no shapes.
+        this.send({ kind: INPUT.request, a: this.#requests, name: `${name}\t${shape}`.trimEnd(), data });
       });
   }
 

@@ -1,7 +1,7 @@
 import { toAscii } from './protocol.ts';
 
 /*
- * A solution saves its whole state each time, as one line `name=value` for each call of labgob's Encode. We store each
+ * A solution saves its whole state each time, as one line `name shape=value` for each call of Encode. We store each
  * value and each log entry under its own name, and write only those that changed, in one atomic batch. So a timeline
  * shows `currentTerm` and `log/7`. State that another encoder wrote is stored whole.
  */
@@ -21,7 +21,7 @@ interface Value {
 const NO_VALUE: Value = { text: '', list: '', ends: [] };
 
 function isLines(state: string): boolean {
-  return /^\w+=/.test(state) && state.endsWith('\n');
+  return /^\w+(?: [^\n =]+)?=/.test(state) && state.endsWith('\n');
 }
 
 /** Remembers which state a disk holds. */
@@ -30,14 +30,23 @@ export class StoredState {
 
   /** Returns the batch that replaces the state on the disk with this one. */
   changeTo(state: string): Record<string, unknown> {
-    const batch: [string, unknown][] = [];
-    const before = this.#values;
-    this.#values = new Map();
-    for (const [name, line] of linesOf(state)) {
-      this.#values.set(name, changed(name, before.get(name) ?? NO_VALUE, line, batch));
-      before.delete(name);
+    try {
+      return this.#replace(linesOf(state));
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      // A solution's own format can look like ours.
+      return this.#replace(whole(state));
     }
+  }
+
+  #replace(lines: ReadonlyMap<string, string>): Record<string, unknown> {
+    const batch: [string, unknown][] = [];
+    const [before, after] = [this.#values, new Map<string, Value>()];
+    for (const [name, line] of lines)
+      after.set(name, changed(name, before.get(name) ?? NO_VALUE, line, batch));
+    this.#values = after;
     for (const [name, { ends }] of before) {
+      if (after.has(name)) continue;
       batch.push([name, undefined]);
       for (const i of ends.keys()) batch.push([`${name}/${i}`, undefined]);
     }
@@ -45,18 +54,29 @@ export class StoredState {
   }
 }
 
+function whole(state: string): Map<string, string> {
+  return new Map([[RAW, toAscii(state)]]);
+}
+
 function linesOf(state: string): Map<string, string> {
   if (state === '') return new Map();
-  if (!isLines(state)) return new Map([[RAW, toAscii(state)]]);
-  const lines = new Map<string, string>();
+  if (!isLines(state)) return whole(state);
+  const [lines, heads] = [new Map<string, string>(), [] as string[]];
   for (let from = 0; from < state.length;) {
     const [equals, end] = [state.indexOf('=', from), state.indexOf('\n', from)];
-    if (equals < 0 || equals > end) return new Map([[RAW, toAscii(state)]]);
-    const given = state.slice(from, equals);
-    lines.set(lines.has(given) ? `${given}#${lines.size}` : given, state.slice(equals + 1, end));
+    if (equals < 0 || equals > end) return whole(state);
+    const head = state.slice(from, equals);
+    const given = nameIn(head);
+    const name = lines.has(given) ? `${given}#${lines.size}` : given;
+    lines.set(name, state.slice(equals + 1, end));
+    heads.push(name + head.slice(given.length));
     from = end + 1;
   }
-  return lines.set(NAMES, JSON.stringify([...lines.keys()]));
+  return lines.set(NAMES, JSON.stringify(heads));
+}
+
+function nameIn(head: string): string {
+  return head.split(' ', 1)[0] ?? '';
 }
 
 /** Adds the differences in one value to the batch. The work depends on how many entries changed. */
@@ -102,7 +122,8 @@ function shown(name: string, text: string): unknown {
 export function stateOf(disk: ReadonlyMap<string, unknown>): string {
   const raw = disk.get(RAW);
   if (typeof raw === 'string') return raw;
-  const lines = ((disk.get(NAMES) ?? []) as readonly string[]).map((name) => {
+  const lines = ((disk.get(NAMES) ?? []) as readonly string[]).map((head) => {
+    const name = nameIn(head);
     const entries: string[] = [];
     while (disk.has(`${name}/${entries.length}`))
       entries.push(toAscii(disk.get(`${name}/${entries.length}`)));
@@ -111,7 +132,7 @@ export function stateOf(disk: ReadonlyMap<string, unknown>): string {
       () => `[\t${entries.join(',\t')}\r]`,
     );
     const value = /^voted?For$/i.test(name) ? text.replace(/^"s(\d+)"$/, '$1') : text;
-    return `${name.replace(/#.*/, '')}=${value}\n`;
+    return `${head.replace(/#\d+/, '')}=${value}\n`;
   });
   return lines.join('');
 }
@@ -125,8 +146,13 @@ const COMMAND_BYTES = 12;
  */
 export function sizeInGob(state: string): number {
   if (!isLines(state)) return state.length / 4;
-  const values = state.replace(/^\w+=|"\w+":/gm, '');
   let size = 0;
+  // The codec has left these values to gob.
+  const plain = state.replace(/^\w+ gob=(.*)/gm, (_, bytes: string) => {
+    size += bytes.replace(/\\u..../g, '.').length / 4;
+    return '';
+  });
+  const values = plain.replace(/^[^\n=]+=|"\w+":/gm, '');
   for (const [value] of values.matchAll(/"(?:\\.|[^"\\])*"|[1-9]\d*|true/g))
     size += value.startsWith('"') ? Math.min(value.length, COMMAND_BYTES) : 2;
   return size;

@@ -1,7 +1,6 @@
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
-import { hooksFile, hooksFor } from './instrument.ts';
 import { addedMethods } from './persister.ts';
 import { borrowedDeclarations, filesIn, isTesters, languageVersion } from './solution.ts';
 import type { Files, Solution } from './solution.ts';
@@ -20,8 +19,6 @@ export class Unbuildable extends Error {}
 export interface WorkspaceOptions {
   /** The compiler's minor version, such as 24. */
   readonly minor: number;
-  /** Inserts the hooks of instrument.ts. */
-  readonly hasHooks: boolean;
   readonly isStandard: (path: string) => boolean;
 }
 
@@ -64,10 +61,8 @@ export function makeWorkspace(
         length: quoted.length,
         text: JSON.stringify(resolve(quoted.slice(1, -1), path)),
       }));
-      const hasHooks = options.hasHooks && !/(?:^|\/)vendor\//.test(path);
-      workspace.set(placeOf(path), edited(text, [...imports, ...(hasHooks ? hooksFor(tokens) : [])]));
+      workspace.set(placeOf(path), edited(text, imports));
       const name = tokens[1]?.text ?? 'main';
-      if (hasHooks && name !== 'main') workspace.set(`${placeOf(folder)}/lockstep_hooks.go`, hooksFile(name));
       if (borrowed.length > 0 && name !== 'main')
         workspace.set(
           `${placeOf(folder)}/lockstep_borrowed.go`,

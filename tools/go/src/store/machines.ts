@@ -26,6 +26,7 @@ export function programOn(
   const [raft, store] = [host.scope(RAFT_SCOPE), host.scope(STORE_SCOPE)];
   const watchdog = new Watchdog(host, failing(run, context), () => go.blocked());
   const go: GoServer = new GoServer(exports['program'] as string, raft, servers, {
+    shared: run.shared,
     show: context.show,
     fromLines: context.fromLines,
     output,

@@ -1,4 +1,5 @@
 import type { Judged } from '../run/judging.ts';
+import { Shared } from '../run/server.ts';
 
 /** What the machines of one run share with the test. The solution can't reach it. */
 export interface StoreRun extends Judged {
@@ -16,5 +17,5 @@ export interface StoreRun extends Judged {
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
   const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
-  return { servers: new Map(), hasVersions: false, versions: new Map(), ...counts };
+  return { shared: new Shared(), servers: new Map(), hasVersions: false, versions: new Map(), ...counts };
 }

@@ -1,0 +1,56 @@
+import { digestSources } from '@lockstep/test-harness/load';
+import { cacheFolderHere } from '@lockstep/test-harness/programs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { standardFiles, START } from '../files/descriptors.ts';
+import { contentsOf } from '../files/file-system.ts';
+import { Machine } from '../run/machine.ts';
+import { compile, CompilerStopped } from './compile.ts';
+import { withMemoryLimit } from './memory.ts';
+import type { Toolchain } from './toolchain.ts';
+
+type Workspace = ReadonlyMap<string, string>;
+
+const PASS_MIB = 512;
+
+/** Returns a workspace with the hooks of guest/bridge in the solution's files. guest/instrument does the work. */
+export async function instrument(workspace: Workspace, go: Toolchain): Promise<Workspace> {
+  const own = [...workspace]
+    .filter(([path]) => /^solution\/.*\.go$/.test(path))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([path, text], i) => ({ path, text, copy: `${START}/${isLibrary(path) ? 'v' : ''}${i}` }));
+  const files = standardFiles();
+  const owner = { files, output: () => undefined, wantsLook: () => false, random: () => 1 << 24 };
+  const machine = Machine.alone({ wasm: await sourcePass(workspace, go), env: [] }, owner);
+  try {
+    for (const { copy, text } of own) files.write(files.create(copy, 'file'), 0, Buffer.from(text));
+    machine.initialize();
+    machine.step();
+  } catch (error) {
+    throw new CompilerStopped(
+      `Lockstep couldn't add its hooks to the code: ${machine.printed.split('\n')[0] || String(error)}`,
+    );
+  }
+  return new Map([
+    ...workspace,
+    ...own.map(({ path, copy }) => [path, contentsOf(files.get(copy)).toString()] as const),
+  ]);
+}
+
+/** A pause inside our Persister would make a save look asynchronous. */
+function isLibrary(path: string): boolean {
+  return path.includes('/vendored/') || posix.basename(path) === 'lockstep_persister.go';
+}
+
+/** The user's own Go builds the pass, so that it knows the same syntax as the compiler. */
+async function sourcePass(workspace: Workspace, go: Toolchain): Promise<Buffer> {
+  const sources = new Map([['go.mod', `// ${go.version}\nmodule instrument\ngo 1.24\n`]]);
+  for (const [path, text] of workspace)
+    if (path.startsWith('instrument/')) sources.set(posix.basename(path), text);
+  const kept = join(cacheFolderHere(), `go-instrument-${digestSources(sources).slice(0, 16)}.wasm`);
+  if (existsSync(kept)) return readFileSync(kept);
+  const wasm = withMemoryLimit(await compile(sources, go), PASS_MIB);
+  writeFileSync(`${kept}.${process.pid}`, wasm);
+  renameSync(`${kept}.${process.pid}`, kept);
+  return wasm;
+}

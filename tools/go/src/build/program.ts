@@ -1,0 +1,24 @@
+import { packProgram } from '../run/program.ts';
+import { MEMORY_MIB } from '../run/protocol.ts';
+import { Unbuildable } from '../source/workspace.ts';
+import { compile, CompilerStopped } from './compile.ts';
+import { refuseDirectives } from './directives.ts';
+import { instrument } from './instrument.ts';
+import { withMemoryLimit } from './memory.ts';
+import type { Toolchain } from './toolchain.ts';
+
+/** Turns a workspace into the text that a `Machine` runs. It throws the errors of {@link compile}. */
+export async function buildProgram(
+  workspace: ReadonlyMap<string, string>,
+  go: Toolchain,
+  env: readonly string[],
+): Promise<string> {
+  refuseDirectives(workspace);
+  const module = await compile(await instrument(workspace, go), go).catch(async (error: unknown) => {
+    if (!(error instanceof Unbuildable)) throw error;
+    // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.
+    await compile(workspace, go);
+    throw new CompilerStopped(`Lockstep couldn't add its hooks to the code: ${error.message}`);
+  });
+  return packProgram({ wasm: withMemoryLimit(module, MEMORY_MIB), env });
+}

@@ -1,0 +1,128 @@
+import { posix } from 'node:path';
+import { contentsOf, entriesOf, fail, FileSystem, type Inode } from './file-system.ts';
+
+/** The descriptor of the root folder, and the one on which guest/bridge waits. Files get the numbers after those. */
+export const [ROOT, IDLE] = [3, 100];
+/** A program's home folder, and its current folder at the start. */
+export const [HOME, START] = ['/home/user', '/home/user/src/lab'];
+const NULL = '/dev/null';
+const MOST_OPEN = 100_000;
+
+/** The flags of `open`. */
+export type Mode = Readonly<
+  Partial<
+    Record<'reads' | 'writes' | 'appends' | 'creates' | 'truncates' | 'isExclusive' | 'isFolder', boolean>
+  >
+>;
+
+/** An open file or folder. */
+export interface Opened {
+  readonly path: string;
+  readonly inode: Inode;
+  readonly mode: Mode;
+  position: number;
+  /** A folder's entries when the listing began. Removing one of them then can't hide the next. */
+  listing?: readonly (readonly [string, Inode])[];
+}
+
+/** Returns a file system with what Go's standard library expects to find. */
+export function standardFiles(): FileSystem {
+  const files = new FileSystem();
+  for (const folder of [START, '/tmp', '/var/tmp', '/dev', '/etc']) files.createFolders(folder);
+  files.create(NULL, 'file');
+  // A solution may start a profiling server on localhost. Go's network is only simulated in WebAssembly.
+  files.write(files.create('/etc/hosts', 'file'), 0, Buffer.from('127.0.0.1 localhost\n'));
+  return files;
+}
+
+/** The open files of one program. */
+export class Descriptors {
+  readonly #opened = new Map<number, Opened>();
+  readonly #print: (bytes: Buffer) => void;
+  readonly #isForLogs: boolean;
+  #files: FileSystem | undefined;
+  #latest = IDLE;
+
+  /**
+   * @param shared without it, the program gets files of its own, which we take for debug logs. What it writes then
+   *   counts as printed. It can write to any path, because the student's machine may have that folder.
+   */
+  constructor(print: (bytes: Buffer) => void, shared?: FileSystem) {
+    [this.#print, this.#files, this.#isForLogs] = [print, shared, shared === undefined];
+  }
+
+  get files(): FileSystem {
+    return (this.#files ??= standardFiles());
+  }
+
+  get(descriptor: number): Opened {
+    return this.#opened.get(descriptor) ?? fail('EBADF');
+  }
+
+  /** Resolves a path against an open folder. */
+  resolve(folder: number, path: string): string {
+    const whole = posix.resolve(folder === ROOT ? '/' : this.get(folder).path, path);
+    return whole.length < 1024 ? whole : fail('ENAMETOOLONG');
+  }
+
+  open(path: string, mode: Mode): number {
+    const { files } = this;
+    if (this.#opened.size >= MOST_OPEN) fail('EMFILE');
+    const creates = mode.creates === true || (this.#isForLogs && mode.appends === true);
+    if (creates && this.#isForLogs) files.createFolders(posix.dirname(path));
+    const isNew = creates && (mode.isExclusive === true || files.find(path) === undefined);
+    const inode = isNew ? files.create(path, 'file') : files.get(path);
+    if (mode.isFolder === true) entriesOf(inode);
+    else if (mode.writes === true && inode.entries !== undefined) fail('EISDIR');
+    if (mode.truncates === true) files.resize(inode, 0);
+    inode.holders++;
+    this.#opened.set(++this.#latest, { path, inode, mode, position: 0 });
+    return this.#latest;
+  }
+
+  close(descriptor: number): void {
+    if (descriptor < ROOT) return;
+    this.files.release(this.get(descriptor).inode);
+    this.#opened.delete(descriptor);
+  }
+
+  /** Returns the number of bytes read. With an offset, the descriptor's position stays. */
+  read(descriptor: number, into: Buffer, offset?: number): number {
+    if (descriptor < ROOT) return 0;
+    const opened = this.get(descriptor);
+    if (opened.mode.reads !== true) fail('EBADF');
+    const count = contentsOf(opened.inode)
+      .subarray(offset ?? opened.position)
+      .copy(into);
+    if (offset === undefined) opened.position += count;
+    return count;
+  }
+
+  /** Like {@link read}. */
+  write(descriptor: number, bytes: Buffer, offset?: number): number {
+    const opened = descriptor < ROOT ? undefined : this.#writable(descriptor);
+    if (opened?.path === NULL) return bytes.length;
+    if (opened === undefined || this.#isForLogs) this.#print(bytes);
+    if (opened === undefined) return bytes.length;
+    const position = opened.mode.appends === true ? opened.inode.size : (offset ?? opened.position);
+    this.files.write(opened.inode, position, bytes);
+    if (offset === undefined) opened.position = position + bytes.length;
+    return bytes.length;
+  }
+
+  truncate(descriptor: number, size: number): void {
+    this.files.resize(this.#writable(descriptor).inode, size);
+  }
+
+  /** @param whence 0 counts from the start, 1 from the position, and 2 from the end. */
+  seek(descriptor: number, offset: number, whence: number): number {
+    const opened = this.get(descriptor);
+    const position = offset + (whence === 0 ? 0 : whence === 1 ? opened.position : opened.inode.size);
+    return (opened.position = position < 0 ? fail('EINVAL') : position);
+  }
+
+  #writable(descriptor: number): Opened {
+    const opened = this.get(descriptor);
+    return opened.mode.writes === true && opened.inode.entries === undefined ? opened : fail('EBADF');
+  }
+}

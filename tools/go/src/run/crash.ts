@@ -1,0 +1,37 @@
+import { Exit } from './machine.ts';
+import { MEMORY_MIB } from './protocol.ts';
+import { ownFrames } from './stacks.ts';
+
+/** What a program leaves behind when an error ends its step. */
+export interface Remains {
+  readonly printed: string;
+  readonly memoryBytes: number;
+  /** The stack trace that a hook reported last. */
+  readonly trace: string;
+}
+
+/** Says why and where a program has ended. Throws the error again if the program isn't at fault. */
+export function crashOf(
+  error: unknown,
+  { printed, memoryBytes, trace }: Remains,
+): [error: string, frames: string[]] {
+  const share = memoryBytes / (MEMORY_MIB * 2 ** 20);
+  // Below its limit, an instance can run out of memory only if this machine does.
+  if (/cannot allocate (\d{1,6})-byte/.test(printed) && share < 0.5) throw error;
+  // The program's last line may lack its line break.
+  const report = (
+    /^(?:panic|fatal error): [^]*/m.exec(printed) ??
+    /(?:panic|fatal error): .*\n[^]*^goroutine [^]*/m.exec(printed)
+  )?.[0];
+  if (report !== undefined) {
+    const own = report.split('\n\n').find((part) => ownFrames(part).length > 0);
+    return [report.split('\n')[0] ?? '', ownFrames(own ?? trace)];
+  }
+  if (error instanceof Exit) {
+    const last = printed.trimEnd().split('\n').at(-1) ?? '';
+    return [`${error.message}${last === '' ? '' : `: ${last}`}`, ownFrames(trace)];
+  }
+  // Go's runtime may lack the memory to print its report.
+  if ((error as Error).name === 'RuntimeError' && share > 0.9) return ['fatal error: out of memory', []];
+  throw error;
+}

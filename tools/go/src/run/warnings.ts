@@ -1,0 +1,28 @@
+import type { Sentence } from '@lockstep/sentences';
+import { paragraph, type Finding } from '@lockstep/test-harness/explain';
+import { say } from './words.ts';
+
+/** In the order of guest/bridge/checks.go. */
+const WARNINGS = ['labgob/lower case', 'labgob/not zero', 'labgob/kept old'] as const;
+const MOST_EXPLAINED = 3;
+
+/** The warnings of labgob in one run. */
+export class Warnings {
+  readonly #given = new Set<string>();
+  readonly #losses: Sentence[] = [];
+
+  /** Returns the warning, unless a machine has given it before. */
+  add(kind: number, name: string): Sentence | undefined {
+    const [id, key] = [WARNINGS[kind], `${kind} ${name}`];
+    if (id === undefined || this.#given.has(key)) return undefined;
+    this.#given.add(key);
+    const sentence = say(id, { name });
+    if (id !== 'labgob/not zero') this.#losses.push(sentence);
+    return sentence;
+  }
+
+  /** A failure repeats the warnings about data that didn't arrive. */
+  explain(): Finding[] {
+    return paragraph(this.#losses.slice(0, MOST_EXPLAINED));
+  }
+}

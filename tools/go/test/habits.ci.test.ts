@@ -1,0 +1,89 @@
+import { discoverLabs, runJob, type Row } from '@lockstep/test-harness/runner';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { go } from '../src/index.ts';
+import { exampleFiles, sourcesOf } from './example-files.ts';
+import { PACKAGE } from './example.ts';
+
+const read = (name: string): string => readFileSync(join(PACKAGE, 'test/fixtures/habits', name), 'utf8');
+const SOURCES = sourcesOf({
+  ...exampleFiles({ 'go r.tick()': 'go r.habit()' }),
+  'raft1/habits.go': read('habits.go'),
+  'raft1/files.go': read('files.go'),
+});
+let building: ReturnType<typeof go.build> | undefined;
+
+async function verdictOf(habit: string, record = false): Promise<Row['verdict'] | undefined> {
+  const built = await (building ??= go.build(SOURCES, { id: 'raft' }, { env: ['HABIT=?'] }));
+  const lab = (await discoverLabs('raft')).find(({ id }) => id === 'raft');
+  const dialect = lab && go.recognize(lab, SOURCES);
+  if (lab === undefined || typeof dialect !== 'object' || !built.ok) throw new Error(JSON.stringify(built));
+  const implementation = { ...built.bundle, js: built.bundle.js.replace('HABIT=?', `HABIT=${habit}`) };
+  const runs = [{ test: 'raft/A/initial-election', seed: '1' }];
+  const { rows } = await runJob(
+    { lab: { ...lab, dialect }, implementation, layers: {}, runs, record, inspect: record },
+    () => undefined,
+  );
+  return rows[0]?.verdict;
+}
+
+describe('a program in Go', () => {
+  it.each([
+    'uses files',
+    'reads a reply into another type',
+    'sends a recursive type',
+    'mixes gob and labgob',
+    'seeds a global generator with the time',
+    'prints while it polls',
+    'leaks goroutines',
+  ])('works if it %s', async (habit) => {
+    expect(await verdictOf(habit)).toMatchObject({ message: expect.stringContaining(`done: ${habit}`) });
+  });
+
+  it.each([
+    ['passes arguments by value', 'Raft.Echo takes a *raft.Note, but Call was given a raft.Note'],
+    ['misspells the service', 'there is no RPC handler raft.Echo'],
+    ['has a lower-case field in a reply', "Sloppy.term, because its name isn't capitalized"],
+    ['reads an int as unsigned', 'gob: decoding into local type *uint64'],
+    ['prints forever', 'endless loop'],
+    ['allocates forever', 'endless loop'],
+    ['saves forever', 'endless loop'],
+    ['panics forever', 'endless loop'],
+    ['starts goroutines forever', "goroutines that haven't ended"],
+  ])('fails at the right line if it %s', async (habit, message) => {
+    const line =
+      read('habits.go')
+        .split('\n')
+        .findIndex((text) => text.endsWith(`// ${habit}`)) + 1;
+    expect(await verdictOf(habit)).toMatchObject({
+      message: expect.stringContaining(message),
+      stack: expect.stringContaining(`(raft1/habits.go:${line})`),
+    });
+  });
+
+  it("has labgob's warnings about lost data in its failure", async () => {
+    expect(JSON.stringify(await verdictOf('loses data', true))).toMatch(
+      /drops the field Sloppy.term.*Note.Count kept its old value/,
+    );
+  });
+
+  it("isn't run without its hooks, and isn't blamed if only they fail", async () => {
+    const files = { ...exampleFiles(), 'raft1/clash.go': 'package raft\nvar lockstepHooks int\n' };
+    expect(await go.build(sourcesOf(files), { id: 'raft' })).toMatchObject({
+      code: 'build-crashed',
+      message: expect.stringContaining("couldn't add its hooks"),
+    });
+  });
+});
+
+it('passes the tests of the codec and of the source pass', () => {
+  const options = {
+    cwd: join(PACKAGE, 'guest'),
+    env: { ...process.env, CGO_ENABLED: '0' },
+    encoding: 'utf8',
+  } as const;
+  const { status, stdout, stderr } = spawnSync('go', ['test', './codec', './instrument'], options);
+  expect(status === 0 ? '' : `failed: ${stdout}${stderr}`).toBe('');
+});
