@@ -209,8 +209,9 @@ export class HistoryReader {
     const time = this.#times.read(record[name]);
     const digits = digitsOf(time);
     if (digits === undefined) return time;
+    const advice = name === 'ret' ? '. If the operation never returned, write null or leave `ret` out' : '';
     throw this.#complaint(
-      `\`${name}\` ${digits} is too far from the first line's \`call\` to be represented exactly`,
+      `\`${name}\` ${digits} is too far from the first line's \`call\` to be represented exactly${advice}`,
     );
   }
 

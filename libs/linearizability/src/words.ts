@@ -32,6 +32,12 @@ const ENGLISH = {
   'never returned': '{operation} never returned',
   'at the same time': '{operation} ran at the same time',
   'more are involved': '{count} more operations are involved',
+  // A result that is out of date.
+  'stale read': '{operation} is a stale read: it missed {other}, which had returned before it started.',
+  'older read':
+    '{operation} is stale: it saw an older state than {other}, which had returned before it started.',
+  'stale update':
+    '{operation} acted on stale state: it fits only before {other}, which had returned before it started.',
   // Two operations that conflict.
   'two holders': '{operation} got the lock while {other} still held it.',
   'not locked': '{operation} released a lock that nobody held: {other} had already released it.',

@@ -37,7 +37,7 @@ function explainAll<State, Input, Output>(
   let explained = 0;
   fc.assert(
     fc.property(history, (operations) => {
-      const explanation = explain(model, operations);
+      const explanation = explain(model, operations, { isBrief: true });
       expect(explanation === undefined).toBe(isLinearizable(model, operations));
       if (explanation === undefined) return;
       explained += 1;
@@ -76,6 +76,16 @@ function explainAll<State, Input, Output>(
           cut((ret, index) => ret < until || (ret === until && index <= failing)),
         ),
       ).toBe(false);
+      const missedAt = operations[explanation.missed ?? -1]?.ret;
+      if (missedAt === undefined) return;
+      const fitsFrom = (call: number): boolean =>
+        isLinearizable(
+          model,
+          cut((ret, index) => ret < until || (ret === until && index <= failing)).map((one) =>
+            one === operations[failing] ? { ...one, call } : one,
+          ),
+        );
+      expect([fitsFrom(missedAt), fitsFrom(missedAt + 0.01)]).toEqual([true, false]);
     }),
     { numRuns: RUNS, seed: Number(process.env['LOCKSTEP_SEED'] ?? 20261123) },
   );
@@ -147,6 +157,25 @@ describe('in words', () => {
         'it started, and put(x, "a") by client 2 (0.0 to 100.3 ms) had returned before ' +
         'put(x, "b") by client 1 started; ' +
         'no other operation can explain this. This all happened between 0.0 and 501.3 ms.',
+    );
+  });
+  const briefly = (history: Operation<KvInput, KvOutput>[]) => explain(kv, history, { isBrief: true });
+  test('a stale read or compare-and-set among many writes of the same value', () => {
+    const others = [put(2, 'b', 6, 7), ...[0, 2, 4, 10, 12].map((at) => put(1, 'a', at, at + 1))];
+    const input = { op: 'cas', key: 'x', from: 'a', to: 'c' } as const;
+    expect(briefly([...others, get(3, 'a', 8, 9)])).toMatchObject({ failing: 6, missed: 0 });
+    expect(briefly([...others, { client: 3, call: 8, ret: 9, input, output: true }])?.sentence).toMatch(
+      /^cas.* fits only before put\(x, "b"\)/,
+    );
+  });
+  test('a read that is older than an earlier read', () => {
+    const history = [put(1, 'a', 0, 1), put(1, 'b', 2, 9), get(2, 'b', 3, 4), get(3, 'a', 5, 6)];
+    expect(briefly(history)?.sentence).toContain('saw an older state than get(x) = "b"');
+  });
+  test('a read from the future, with only a few of the later writes', () => {
+    const writes = [2, 4, 6, 8, 10, 12].map((at) => put(1, 'a', at, at + 1));
+    expect(briefly([get(3, 'a', 0, 1), ...writes])?.sentence).toMatch(
+      /^get.*, and 3 more operations are involved/,
     );
   });
   test('a value that was never written', () => {

@@ -45,6 +45,10 @@ describe('times with more digits than a number can hold', () => {
       expect(reader.end().map(({ call }) => reader.timeOf(call))).toEqual([`${start}01`, `${start}03`]);
     },
   );
+  test('are rejected with advice if a return lies centuries ahead', () => {
+    const line = '{"client":1,"op":"write","arg":1,"call":1766246400123456703,"ret":8000000000000000000}';
+    expect(() => verdictOf('register', line)).toThrow('never returned, write null or leave `ret` out.');
+  });
   test('are rejected if they are too far from the first one', () => {
     expect(() => verdictOf('kv', history(['0.', '17662464001234567']))).toThrow(
       "Line 2: `call` 1766246400123456703 is too far from the first line's `call` to be represented exactly.",

@@ -67,9 +67,7 @@ describe('lockstep check', () => {
     const html = join(folder, 'picture.html');
     const { status, out } = await lockstep('check', file('bad.jsonl', VIOLATED), '--html', html);
     expect(status).toBe(1);
-    expect(out).toContain(
-      'get(x) = "a" by client 4, but put(x, "b") by client 2 had returned before it started',
-    );
+    expect(out).toContain('get(x) = "a" by client 4 is a stale read: it missed put(x, "b") by client 2');
     expect(out).toContain('The longest linearizable prefix has 3 of 4 operations.');
     const page = readFileSync(html, 'utf8');
     expect(page).toContain('<span class="badge violated">');

@@ -13,6 +13,8 @@ export interface ExplainOptions {
   readonly stepsPerQuestion?: number;
   /** Converts the history's times to milliseconds. If given, the sentence includes each operation's time. */
   readonly msAt?: Clock;
+  /** Shortens the sentence: it names a stale operation and the one that it missed, or else only a few operations. */
+  readonly isBrief?: boolean;
   /** The result of `check` for this history, to avoid computing it again. */
   readonly verdict?: Verdict;
 }

@@ -1,5 +1,5 @@
 import type { Partition } from '../history.ts';
-import type { Model, Operation } from '../model.ts';
+import { isObserver, type Model, type Operation } from '../model.ts';
 import type { Sentence } from '@lockstep/sentences';
 import { show } from '../models/format.ts';
 import { say } from '../words.ts';
@@ -11,6 +11,7 @@ import { longestPrefix, type LongestPrefix } from './longest-prefix.ts';
 import { Names, type Clock } from './names.ts';
 import { prefixOf, returnsOf } from './prefix.ts';
 import { sentenceFor } from './sentence.ts';
+import { firstMissed } from './stale.ts';
 
 /** Why a history isn't linearizable. All indexes refer to the history. */
 export interface Explanation extends LongestPrefix {
@@ -24,10 +25,12 @@ export interface Explanation extends LongestPrefix {
   /** True if the model found two operations that conflict, such as two holders of a lock. */
   readonly hasConflict: boolean;
   /**
-   * The operations that the sentence describes. These are two conflicting operations, or a read of a value that
+   * The operations that prove the violation. These are two conflicting operations, or a read of a value that
    * nothing wrote, or else the core.
    */
   readonly culprits: readonly number[];
+  /** With `isBrief`, if the failing operation is stale: the first operation that it missed. */
+  readonly missed?: number;
   /** The explanation in English. */
   readonly sentence: string;
   /** The explanation as data, for translation. */
@@ -55,7 +58,11 @@ export function explain<State, Input, Output>(
   const unwritten = conflict === undefined ? explainUnwritten(model, broken, options.msAt) : undefined;
   const culprits = conflict?.pair ?? (unwritten === undefined ? core().indexes : [broken.failing]);
   const operations = culprits.flatMap((index) => partition.operations[index] ?? []);
-  const phrase = conflict?.phrase ?? unwritten ?? sentenceFor(model, operations, options.msAt);
+  const plain = conflict?.phrase ?? unwritten;
+  const failing = options.isBrief === true ? partition.operations[broken.failing] : undefined;
+  const stale =
+    plain === undefined && failing !== undefined ? explainStale(model, broken, options) : undefined;
+  const phrase = plain ?? stale?.phrase ?? sentenceFor(model, operations, options.msAt, failing);
   const inHistory = (index: number): number => partition.indexes[index] ?? 0;
   return {
     ...longestPrefix(broken, history),
@@ -67,6 +74,7 @@ export function explain<State, Input, Output>(
     },
     hasConflict: conflict !== undefined,
     culprits: culprits.map(inHistory),
+    ...(stale === undefined ? {} : { missed: inHistory(stale.missed) }),
     sentence: String(phrase),
     phrase,
   };
@@ -117,6 +125,21 @@ function explainConflict<State, Input, Output>(
     pair: pair.toSorted((a, b) => callOf(partition, a) - callOf(partition, b)),
     phrase: say(conflict.kind, { operation: names.of(operation), other: names.of(conflict.other) }),
   };
+}
+
+/** Describes the failing operation if its result is out of date. `missed` is an index into the partition. */
+function explainStale<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  broken: Broken<Input, Output>,
+  { stepsPerQuestion = STEPS_PER_QUESTION, verdict, msAt }: ExplainOptions,
+): { readonly missed: number; readonly phrase: Sentence } | undefined {
+  const missed = firstMissed(model, broken, Math.max(stepsPerQuestion, 2 * (verdict?.steps ?? 0))) ?? -1;
+  const { [broken.failing]: stale, [missed]: other } = broken.partition.operations;
+  if (stale === undefined || other === undefined) return undefined;
+  const names = new Names(model, msAt);
+  const values = { operation: names.of(stale), other: names.of(other) };
+  const read = isObserver(model, other) ? 'older read' : 'stale read';
+  return { missed, phrase: say(isObserver(model, stale) ? read : 'stale update', values) };
 }
 
 /** Describes the failing operation if it saw a value that nothing wrote. */

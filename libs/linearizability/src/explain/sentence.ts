@@ -6,23 +6,26 @@ import type { BreakingPoint } from './prefix.ts';
 
 /** A sentence with more operations than this is unreadable. */
 const MAX_NAMED = 8;
+/** The same limit for a brief sentence. */
+const MAX_BRIEF = 3;
 /** The maximum number of concurrent writes that a sentence lists as context. */
 const MAX_AROUND = 3;
 
 type Describing<Input, Output> = Pick<Model<never, Input, Output>, 'describe' | 'observes' | 'partition'>;
 
-/** Explains a minimal contradiction in one sentence. */
+/** Explains a minimal contradiction in one sentence. With `failing`, it is brief and blames that operation. */
 export function sentenceFor<Input, Output>(
   model: Describing<Input, Output>,
   core: readonly Operation<Input, Output>[],
   msAt?: Clock,
+  failing?: Operation<Input, Output>,
 ): Sentence {
   const names = new Names(model, msAt);
-  const culprit = culpritOf(model, core);
+  const culprit = core.find((one) => one === failing) ?? culpritOf(model, core);
   if (culprit === undefined) return say('no culprit', {});
   const operation = names.of(culprit);
   if (core.length === 1) return say('alone', { operation });
-  const shown = factsOf(core, culprit, names);
+  const shown = factsOf(failing === undefined ? core : nearest(core, culprit), culprit, names);
   const count = core.length - 1 - shown.length;
   const facts = listed(count > 0 ? [...shown, say('more are involved', { count })] : shown);
   return names.withPlace(say('contradiction', { operation, facts }));
@@ -87,6 +90,16 @@ function culpritOf<Input, Output>(
   const telling = completed.filter((operation) => isObserver(model, operation));
   const candidates = [telling, completed, core].find((list) => list.length > 0) ?? [];
   return candidates.toSorted((a, b) => returnOf(a) - returnOf(b)).at(-1);
+}
+
+/** Picks the few operations that returned last before the culprit, or ran with it. Later ones explain the least. */
+function nearest<T extends Operation<unknown, unknown>>(core: readonly T[], culprit: T): T[] {
+  const others = core.filter((one) => one !== culprit);
+  if (others.length <= MAX_BRIEF + 1) return others;
+  const started = others.filter(({ call }) => call <= returnOf(culprit));
+  return started.length > 0
+    ? started.toSorted((a, b) => compare(returnOf(a), returnOf(b))).slice(-MAX_BRIEF)
+    : others.slice(0, MAX_BRIEF);
 }
 
 /** Describes when the other operations ran relative to the culprit, starting with the latest. */

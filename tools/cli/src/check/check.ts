@@ -57,7 +57,8 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
     options.limitMs === undefined ? {} : { now: () => performance.now(), deadline: began + options.limitMs };
   const verdict = check(model, history, { limit: { configurations: MAX_CONFIGURATIONS, ...time } });
   const milliseconds = performance.now() - began;
-  const explanation = verdict.verdict === 'violated' ? explain(model, history, { verdict }) : undefined;
+  const explanation =
+    verdict.verdict === 'violated' ? explain(model, history, { verdict, isBrief: true }) : undefined;
   const picture = pictureFor(options, verdict);
   if (picture !== undefined) {
     const drawn = history.map((operation) => withShownTimes(reader, operation));
@@ -192,7 +193,8 @@ function show(io: Io, found: Found, options: CheckOptions): void {
     );
   if (explanation !== undefined) {
     io.out(visibleText(said(io, explanation.phrase)));
-    for (const index of explanation.culprits) {
+    const { failing, missed, culprits } = explanation;
+    for (const index of missed === undefined ? culprits : [failing, missed]) {
       const operation = history[index];
       if (operation === undefined) continue;
       const { client, call, ret } = operation;
@@ -200,7 +202,7 @@ function show(io: Io, found: Found, options: CheckOptions): void {
       const who = `client ${visibleText(String(client))}, called at ${reader.timeOf(call)}, ${when}`;
       io.out(`  ${visibleText(describeOperation(model, operation))}  ${dim(who)}`);
     }
-    if (!isMinimal(explanation))
+    if (missed === undefined && !isMinimal(explanation))
       io.out(dim(said(io, 'The search hit a limit, so some of these operations may be unnecessary.')));
     for (const hint of hintsFor(found, explanation, options)) io.out(dim(said(io, hint)));
     const { prefixLength } = explanation;
