@@ -35,6 +35,15 @@ test('view replays a failure and writes its page to the given path', async () =>
   expect(status).toBe(0);
 });
 
+test('view opens a failure whose folder is gone, unless it was asked to run that code', async () => {
+  const moved = { ...(JSON.parse(recorded) as object), source: { kind: 'folder', path: 'gone' } };
+  const cwd = makeFolder({ [FILE]: JSON.stringify(moved) });
+  const { status, err } = await lockstep(['view', FILE, '--out', 'page.html'], { cwd });
+  expect(err).toContain("The run isn't replayed");
+  expect([status, existsSync(join(cwd, 'page.html'))]).toEqual([0, true]);
+  expect((await lockstep(['view', FILE, '--impl', 'gone'], { cwd })).status).toBe(2);
+});
+
 test('a served run can be changed by anyone with its address, and saved as a failure file', async () => {
   const cwd = makeFolder({ [FILE]: recorded });
   const ask = async (address: string, overrides: object): Promise<string> => {

@@ -65,7 +65,7 @@ export async function view(io: Io, what: string, options: ViewOptions): Promise<
   });
 }
 
-/** A failure in another language opens even without its compiler or its code, but then it isn't replayed. */
+/** A failure opens even without its code or its compiler, but then it isn't replayed. */
 async function fromFile(
   io: Io,
   file: string,
@@ -76,7 +76,9 @@ async function fromFile(
     return await load(io, failure, file, options);
   } catch (error) {
     const isUnavailable = error instanceof UsageError && !(error instanceof BrokenWork);
-    if (!isUnavailable || failure.dialect === undefined || options.serve === true) throw error;
+    // TypeScript needs no compiler, so the error is about the code that the user asked for.
+    const isAskedFor = failure.dialect === undefined && (options.impl ?? options.recorded) !== undefined;
+    if (!isUnavailable || isAskedFor || options.serve === true) throw error;
     io.err(said(io, error.message));
     io.err(said(io, "The run isn't replayed, so the page shows only the events that the file has."));
     return { failure: viewOfFailure(failure, viewCommands(io, failure, file).slice(1)) };
