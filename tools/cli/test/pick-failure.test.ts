@@ -2,11 +2,11 @@ import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
 import type { WrittenFailure } from '../src/test/failures.ts';
-import { pickFailure, shortestFailures } from '../src/test/pick-failure.ts';
+import { inOrderOf, shortestFailures } from '../src/test/pick-failure.ts';
 import { inHandoutOrder } from '../src/test/handout-order.ts';
 import { earlyReport, LastFailures } from '../src/test/last-failures.ts';
 import { firstUnwritten } from '../src/test/unwritten.ts';
-import { showFurther } from '../src/test/further-failures.ts';
+import { showCauses } from '../src/test/causes.ts';
 import type { SuiteReport } from '../src/test/suite-report.ts';
 import { showSuite } from '../src/test/suite-table.ts';
 import { quietIo } from './run-cli.ts';
@@ -116,16 +116,11 @@ describe('the failure that is shown in full', () => {
       failing('raft/A/two', '1', 30),
       failing('raft/A/one', '4', 500),
     ];
-    const picked = pickFailure(
+    const [first] = inOrderOf(
       tests,
       rows.map((row) => written(row)),
     );
-    expect(picked?.shown.failure.test.id).toBe('raft/A/one');
-    expect(picked?.which).toBe("Showing the first of 3 failed tests, in the handout's order.");
-  });
-
-  test('needs no introduction if it is the only one', () => {
-    expect(pickFailure(tests, [written(failing('raft/B/four', '1', 7))])?.which).toBeUndefined();
+    expect(first?.failure.test.id).toBe('raft/A/one');
   });
 });
 
@@ -174,70 +169,64 @@ describe('the first part that is not written', () => {
   });
 });
 
-describe('the list of further failures', () => {
-  function listed(columns: number, ...failures: WrittenFailure[]): string[] {
-    const { io, said } = quietIo(columns);
-    showFurther(io, failures);
-    return said;
+describe('the last screen', () => {
+  function listed(...verdicts: object[]): string[] {
+    const { io, said } = quietIo(80);
+    showCauses(
+      io,
+      verdicts.map((verdict, i) => written(failing(`raft/A/t${i}`, '1', 5, verdict))),
+    );
+    return said.slice(1);
   }
-  const agreement = (id: string, message: string): WrittenFailure =>
-    written(failing(id, '1', 5, { property: 'agreement', message }));
 
-  test('merges failures that differ only in numbers and names, and lists each test with its file', () => {
-    const lines = listed(
-      100,
-      agreement('raft/A/one', 'n1 applied "x" at index 3'),
-      agreement('raft/B/three', 'n2 applied "y" at index 41'),
-      agreement('raft/B/four', 'nobody applied anything'),
-      written(failing('raft/A/two', '1', 5, { property: 'election safety', message: 'two leaders' })),
-    );
-    expect(lines).toEqual([
-      '4 further tests failed. To see a timeline, replace FILE with a file from this list:',
-      '  npx lockstep replay .lockstep/failures/FILE',
-      '  agreement (3 tests)',
-      '    n1 applied "x" at index 3',
-      '      raft/A/one, seed 1    raft-A-one-1.json',
-      '      raft/B/three, seed 1  raft-B-three-1.json',
-      '      raft/B/four, seed 1   raft-B-four-1.json',
-      '        nobody applied anything',
-      '  election safety (1 test)',
-      '    two leaders',
-      '      raft/A/two, seed 1  raft-A-two-1.json',
+  test('names each cause once, and says where to start', () => {
+    const other = { property: 'lost entry', message: 'n1 lost "a. b" at 1.5 ms. n2 has it.' };
+    expect(listed({ property: 'gap' }, other, { property: 'gap' })).toEqual([
+      'What went wrong:',
+      '  • gap  (raft/A/t0 and 1 more)',
+      '  • lost entry  (raft/A/t1)',
+      '    n1 lost "a. b" at 1.5 ms.',
+      '    npx lockstep replay .lockstep/failures/raft-A-t1-1.json',
+      'Start with raft/A/t0. Its report is above.',
     ]);
   });
 
-  test('names an earlier uncaught exception instead of the violation', () => {
-    const explanation = {
-      kind: 'crash',
-      property: 'uncaught exception',
-      message: 'n1 threw at a.ts:3',
-      atMs: 0,
-    };
-    const lines = listed(100, written(failing('raft/A/one', '1', 5, { explanation })));
-    expect(lines.slice(2, 4)).toEqual(['  uncaught exception (1 test)', '    n1 threw at a.ts:3']);
-  });
-
-  test('puts a file below its test where both are too wide for one line', () => {
+  test('groups by the earlier exception instead of the violation, and keeps different exceptions apart', () => {
+    const threw = (property: string, message: string): object => ({
+      property,
+      explanation: { kind: 'crash', property: 'uncaught exception', message, atMs: 0 },
+    });
     const lines = listed(
-      54,
-      ...['raft/A/one', 'raft/B/the-one-with-the-name'].map((id) => agreement(id, '')),
+      threw('a', 'n1 threw TypeError'),
+      threw('b', 'n2 threw TypeError'),
+      threw('a', 'n1 threw RangeError'),
     );
-    expect(lines.slice(-3)).toEqual([
-      '      raft/A/one, seed 1  raft-A-one-1.json',
-      '      raft/B/the-one-with-the-name, seed 1',
-      '        raft-B-the-one-with-the-name-1.json',
+    expect(lines.slice(1, 3)).toEqual([
+      '  • uncaught exception  (raft/A/t0 and 1 more)',
+      '  • uncaught exception  (raft/A/t2)',
     ]);
   });
 
-  test.each([40, 80, 200])('uses at most two lines of %i columns for each message', (columns) => {
-    const long = 'it waited for a leader that '.repeat(60);
-    const lines = listed(columns, agreement('raft/A/one', long), agreement('raft/B/three', `${long}again`));
-    const own = lines.slice(2);
-    expect(Math.max(...own.map((line) => line.length))).toBeLessThanOrEqual(columns);
-    expect(own.length).toBeLessThanOrEqual(1 + 2 + 2 * 2);
-    expect(own.join('\n')).toContain('…');
-    expect(own.join('\n')).toContain('raft-B-three-1.json');
+  test.each([4, 60])('fits ten causes with %i clauses each, and cuts off no sentence', (clauses) => {
+    const message = `It began, ${'it waited for a leader, '.repeat(clauses)}and ended.`;
+    const lines = listed(...Array.from({ length: 10 }, (_, i) => ({ property: `rule ${i}`, message })));
+    const having = (text: string): number => lines.filter((line) => line.includes(text)).length;
+    expect(lines.length).toBeLessThanOrEqual(17);
+    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
+    expect(having('•')).toBe(10);
+    expect(having('ended.')).toBe(having('It began'));
   });
+});
+
+test('the table has no rows for tests that were not run', () => {
+  const { io, said } = quietIo(80);
+  const tests = [
+    { id: 'raft/A/one', part: 'A', status: 'pass', points: 1, passed: 0, runs: [] },
+    { id: 'raft/B/three', part: 'B', status: 'not-run', points: 1, passed: 0, runs: [] },
+  ];
+  showSuite(io, LAB, { tests } as never, []);
+  expect(said.join()).toContain('raft/A/one');
+  expect(said.join()).not.toMatch(/Part B|three/);
 });
 
 test('the table names the property of the run that is described below it', () => {

@@ -225,7 +225,7 @@ describe('a test that fails', () => {
     expect(out).toContain('n1: is it on?');
     expect(out).toContain(`replay ${FILE}`);
     expect(out).toMatch(/Shrink it: .*replay \.lockstep\/failures\/raft-A-initial-election-1\.json --shrink/);
-    expect(out).not.toContain('Showing the first');
+    expect(out).not.toContain('Start with');
     expect(out).toContain('About the test:');
     expect(out + err).not.toContain(ESCAPE);
     expect(junit).toContain('<failure type="liveness');

@@ -1,9 +1,9 @@
-import { ADVICE_TITLE, describeAdvice, describeSkipped, listAdvice } from '@lockstep/grader/runs/languages';
+import { ADVICE_TITLE, describeAdvice, listAdvice } from '@lockstep/grader/runs/languages';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
-import { wrap } from '@lockstep/test-harness/trace';
 import { skippedOf, type TestChoice } from '../shared/choose.ts';
 import { nextCommand, shellWord } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
+import { count } from '../shared/table.ts';
 
 /** Lists the tests in which the code missed a demand that its own course doesn't make. */
 export function showAdvice(io: Io, rows: readonly Row[], impl = '.'): void {
@@ -17,9 +17,11 @@ export function showAdvice(io: Io, rows: readonly Row[], impl = '.'): void {
   io.out(`  ${nextCommand(io, command)}`);
 }
 
-/** Says why some of the chosen tests didn't run. */
+/** Counts the chosen tests that don't apply to this code. Asking for one of them alone prints the reason. */
 export function showSkipped(io: Io, lab: LabInfo, choice: TestChoice): void {
-  const sentences = describeSkipped(skippedOf(lab, choice));
-  if (sentences.length > 0) io.out('');
-  for (const line of sentences.flatMap((sentence) => wrap(said(io, sentence), io.columns))) io.out(line);
+  const skipped = skippedOf(lab, choice);
+  const [first] = skipped;
+  if (first === undefined) return;
+  io.out('');
+  io.out(said(io, `${count(skipped.length, 'test')} skipped. To see why, name one: --test ${first.id}`));
 }

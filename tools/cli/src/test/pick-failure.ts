@@ -16,26 +16,12 @@ export function shortestFailures(tests: readonly TestInfo[], rows: readonly Row[
   });
 }
 
-/** The failure to show in full. */
-export interface Shown<T> {
-  readonly shown: T;
-  /** A sentence that says which failure this is. Absent if only one test failed. */
-  readonly which?: string;
-}
-
-/**
- * Picks the failure to show in full: the first in the handout's order, because later tests build on earlier ones.
- *
- * @param tests in the handout's order.
- */
-export function pickFailure<T extends { readonly failure: Failure }>(
+/** Sorts failures into the order of their tests. */
+export function inOrderOf<T extends { readonly failure: Failure }>(
   tests: readonly TestInfo[],
   failures: readonly T[],
-): Shown<T> | undefined {
-  const [shown] = tests.flatMap(({ id }) => failures.filter(({ failure }) => failure.test.id === id));
-  if (shown === undefined) return undefined;
-  if (failures.length === 1) return { shown };
-  return { shown, which: `Showing the first of ${failures.length} failed tests, in the handout's order.` };
+): T[] {
+  return tests.flatMap(({ id }) => failures.filter(({ failure }) => failure.test.id === id));
 }
 
 /** True if the run failed because the code threw `NotImplemented`. */

@@ -1,6 +1,6 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { plainName } from '@lockstep/test-harness/text';
-import { displayWidth, fit, summaryOf, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
+import { displayWidth, summaryOf, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
@@ -12,8 +12,6 @@ type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 
 const COLUMN_GAP = 2;
 /** The minimum width of the result column, even if the line then overflows the screen. */
 const MIN_RESULT_WIDTH = 15;
-/** The maximum width of a measured value. */
-const WIDEST_BOUNDS = 48;
 
 const VOID =
   'void: no property was violated, but the run never reached the situation that the test is about, so ' +
@@ -27,16 +25,14 @@ const VOID =
  */
 export function showSuite(io: Io, lab: LabInfo, report: SuiteReport, failures: readonly Failure[]): void {
   const heads = ['test', 'seeds', 'points'].map((title) => said(io, title));
+  // The summary line counts the other tests.
+  const finished = report.tests.filter(({ status }) => status !== 'not-run');
   const parts = lab.parts.flatMap((part) => {
-    const tests = report.tests.filter(({ part: id }) => id === part.id);
+    const tests = finished.filter(({ part: id }) => id === part.id);
     const head = io.colors.bold(said(io, `Part ${part.id}: ${part.title}`));
     return tests.length === 0 ? [] : [{ head, tests }];
   });
-  const firstCells = [
-    heads,
-    ...parts.map(({ head }) => [head]),
-    ...report.tests.map((one) => cellsOf(io, one)),
-  ];
+  const firstCells = [heads, ...parts.map(({ head }) => [head]), ...finished.map((one) => cellsOf(io, one))];
   const taken = heads.map(
     (_, i) => Math.max(...firstCells.map((cells) => widthOf(cells[i] ?? ''))) + COLUMN_GAP,
   );
@@ -84,7 +80,7 @@ function testRow(
   failure: Failure | undefined,
 ): string[] {
   const isUnwritten = unwrittenIn(io, test) !== undefined;
-  const result = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, room, failure);
+  const result = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, failure);
   return [...cellsOf(io, test), wrap(result, room).join('\n')].map((cell, i) =>
     i > 0 && test.status === 'pass' ? io.colors.dim(cell) : cell,
   );
@@ -103,12 +99,10 @@ function mark({ colors, ascii }: Io, { status }: TestReport): string {
   return colors.yellow('?');
 }
 
-function resultOf(io: Io, test: TestReport, room: number, failure: Failure | undefined): string {
-  if (test.status === 'not-run')
-    return said(io, test.runs.length === 0 ? 'not run' : 'not run with all seeds');
+function resultOf(io: Io, test: TestReport, failure: Failure | undefined): string {
   if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
   const verdict = verdictOf(test);
-  if (verdict === undefined) return fit(boundsOf(io, test), Math.min(room, WIDEST_BOUNDS));
+  if (verdict === undefined) return boundsOf(io, test);
   return unwrittenIn(io, test) ?? said(io, summaryOf(failure?.verdict ?? verdict));
 }
 

@@ -36,14 +36,14 @@ import { count } from '../shared/table.ts';
 import { withModule } from '../shared/other-language.ts';
 import { showAdvice, showSkipped } from './advice.ts';
 import { blameLayer, showBlamedLayer } from './blame-layer.ts';
+import { showCauses } from './causes.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { writeFailures, type WrittenFailure } from './failures.ts';
-import { showFurther } from './further-failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
 import { earlyReport, LastFailures } from './last-failures.ts';
 import { showNextStep } from './next-step.ts';
-import { pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
+import { inOrderOf, shortestFailures } from './pick-failure.ts';
 import type { LabOutcome, LabRuns } from './run-together.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
 import { chooseSeeds, sameSeedsAgain, seedsOf, type SeedOptions, type SeedRange } from './seeds.ts';
@@ -210,15 +210,17 @@ export async function testOnce(
     { ...report, tests: report.tests.filter(isShown) },
     failures.map(({ failure }) => failure),
   );
-  showFailures(io, failures, pickFailure(inHandoutOrder(tests, readHandout(lab)), failures));
+  const ordered = inOrderOf(inHandoutOrder(tests, readHandout(lab)), failures);
+  showFirstFailure(io, ordered);
   showAdvice(io, outcome.rows, options.impl);
   showSkipped(io, loaded.lab, choiceOf(options));
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, outcome.rows);
+  showTypeErrors(io, options, await checking);
+  showCauses(io, ordered);
   showEnd(io, suite, report);
   if (range.isDrawn && base.together === undefined) io.out(said(io, sameSeedsAgain(range)));
   if (below !== undefined) showBlamedLayer(io, below);
-  showTypeErrors(io, options, await checking);
   if (signal.aborted) {
     io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
     return { status: EXIT.interrupted, report };
@@ -326,21 +328,12 @@ function listTypeErrors(io: Io, title: string, errors: readonly string[]): void 
   if (errors.length > MAX_TYPE_ERRORS) io.err(said(io, `  … and ${errors.length - MAX_TYPE_ERRORS} more`));
 }
 
-function showFailures(
-  io: Io,
-  failures: readonly WrittenFailure[],
-  picked: Shown<WrittenFailure> | undefined,
-): void {
-  if (picked === undefined) return;
-  const { shown, which } = picked;
+/** Only the first failure is shown in full, because later tests build on earlier ones. */
+function showFirstFailure(io: Io, [first]: readonly WrittenFailure[]): void {
+  if (first === undefined) return;
   io.out('');
-  if (which !== undefined) io.out(said(io, which));
-  const { failure, ...places } = shown;
+  const { failure, ...places } = first;
   showFailure(io, failure, places);
-  const others = failures.filter((one) => one !== shown);
-  if (others.length === 0) return;
-  io.out('');
-  showFurther(io, others);
 }
 
 function showEnd(io: Io, { lab, options, base }: SuiteRun, report: SuiteReport): void {
