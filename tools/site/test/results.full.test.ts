@@ -12,7 +12,7 @@ test('a failure leads to its timeline and its hints, and runs again alone with a
   const tab = await openLab('#/lab/raft/step-3', 'any-answer');
   await testStep(tab);
   await tab.click('Show the timeline');
-  await tab.text('h1', 'raft/A/many-elections', await tab.timeline());
+  await tab.text('.origin', 'raft/A/many-elections', await tab.timeline());
   await tab.click('Hints for step 3');
   await tab.page.waitForSelector('.text details[open]', { visible: true });
   const [, , third] = (await tab.hashes())['raft/A/many-elections']?.split(' ') ?? [];
@@ -23,7 +23,7 @@ test('a failure leads to its timeline and its hints, and runs again alone with a
   await tab.page.keyboard.press('Enter');
   await tab.page.waitForSelector(`[data-hashes="${third}"]`);
   await tab.click('Timeline');
-  await tab.text('h1', 'seed 3', await tab.timeline());
+  await tab.text('.origin', 'seed 3', await tab.timeline());
 });
 
 test('one seed earns no tick, and a passed test shows its limits', async ({ openLab }) => {

@@ -13,17 +13,17 @@ test('a failure shows its timeline, and a "what if" run opens from a link and re
   const tab = await openLab('#/lab/raft', 'any-answer');
   expect(await tab.run('A')).toContain('0 passed, 3 failed');
   const timeline = await tab.timeline();
-  const original = await tab.text('.run-pane .bar');
+  const original = await tab.shownHash();
   await (await timeline.waitForSelector('.options button'))?.click();
   await timeline.waitForSelector('.what-if li');
-  const [hash = ''] = /\w{16}/.exec(await tab.text('.run-pane .bar')) ?? [];
+  const hash = await tab.shownHash();
   expect(original).not.toContain(hash);
   await tab.click('Copy a link to this run');
   const link = String(
     await (await tab.page.waitForSelector('.run-pane input'))?.evaluate((input) => input.value),
   );
   const [reader, replayed] = await Promise.all([open(link), lockstep(folder, 'replay', link)]);
-  await reader.text('.run-pane .bar', hash);
+  expect(await reader.shownHash()).toBe(hash);
   expect(await reader.text('aside')).toContain('class Server implements Raft');
   expect(replayed.out).toContain(`${hash}, the same as in the browser`);
   expect(replayed.status).toBe(1);

@@ -139,6 +139,12 @@ export class Tab {
     await this.page.keyboard.up('Control');
   }
 
+  /** The trace hash of the run in the timeline. */
+  async shownHash(): Promise<string> {
+    await this.page.waitForSelector('.run-pane .bar');
+    return (await this.read<string>(`document.querySelector('.run-pane .bar').title`)).slice(-16);
+  }
+
   /** The frame that shows a run. */
   async timeline(): Promise<Frame> {
     const frame = await (await this.page.waitForSelector('.viewer iframe'))?.contentFrame();

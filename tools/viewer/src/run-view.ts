@@ -57,6 +57,14 @@ export interface FailureView extends Told {
   readonly node?: string;
   /** The sequence number of the event that decided the failure, if that isn't the violation. */
   readonly event?: number;
+  /** The first thing that went wrong, unless that is the violation itself. */
+  readonly mistake?: Told & {
+    /** Its place in `earlier`, where its sentence also has the headline and the time. */
+    readonly index?: number;
+    readonly headline: string;
+    readonly atMs: number;
+    readonly node?: string | undefined;
+  };
   /** Problems that came before the violation. The page shows them first. */
   readonly earlier?: readonly Told[];
   /** More sentences that help to explain the failure. */

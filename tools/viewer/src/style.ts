@@ -1,18 +1,20 @@
-/** The page's style sheet, with light and dark themes. It loads no fonts or images. */
+/** The page's style sheet, with light and dark themes. The site builds on it. It loads no fonts or images. */
 export const STYLE = `
 :root {
   color-scheme: light dark;
   --page: #ffffff; --ink: #1c2330; --soft: #5b6575; --line: #d9dee6; --panel: #f5f7fa;
   --good: #14733b; --bad: #b3261e; --some: #a05a00; --link: #1f5fbf; --down: #c3cad5; --news: #fff3cf;
+  --good-tint: #e9f6ee; --bad-tint: #fdf1f0; --link-tint: #edf3fd;
 }
 @media (prefers-color-scheme: dark) {
   :root {
     --page: #14181f; --ink: #e4e8ee; --soft: #9aa5b5; --line: #323a47; --panel: #1c222c;
     --good: #7fd6a0; --bad: #ff8a80; --some: #f0b45a; --link: #8ab8ff; --down: #4a5463; --news: #43391c;
+    --good-tint: #172a22; --bad-tint: #2a1d20; --link-tint: #1a2538;
   }
 }
 * { box-sizing: border-box; }
-body { margin: 0; padding: .75rem 1rem 3rem; background: var(--page); color: var(--ink);
+body { margin: 0; padding: .75rem 1.25rem 3rem; background: var(--page); color: var(--ink);
   font: 14px/1.45 system-ui, "Segoe UI", Roboto, "Helvetica Neue", sans-serif; }
 h1 { font-size: 1.15rem; margin: 0; font-weight: 600; overflow-wrap: anywhere; }
 h1 .soft, h2 .soft { font-weight: 400; font-size: .85em; }
@@ -31,49 +33,65 @@ button:hover { border-color: var(--soft); }
 :focus-visible { outline: 2px solid var(--link); outline-offset: 1px; }
 input[type=search] { background: var(--page); border: 1px solid var(--line); border-radius: .3rem;
   padding: .1rem .4rem; width: 9rem; }
-.verdict { margin: .4rem 0; padding: .4rem .7rem; background: var(--panel); border-left: 4px solid var(--bad);
-  border-radius: 0 .3rem .3rem 0; overflow-wrap: anywhere; max-width: 130ch; }
-.verdict.good { border-left-color: var(--good); color: inherit; }
-.verdict strong { color: var(--bad); }
+.origin { margin: 0; font-size: 13px; color: var(--soft); } .origin code { font-weight: 600; }
+.verdict { margin: .4rem 0; padding: .6rem .9rem .45rem; background: var(--bad-tint); border-radius: .6rem; }
+.verdict.good { background: var(--good-tint); }
+.verdict h1 { color: var(--bad); font-size: 1.3rem; font-weight: 700; line-height: 1.25; letter-spacing: -.02em; }
+.verdict h1::first-letter { text-transform: uppercase; }
+.verdict h1 .soft { margin-left: .4rem; font-size: 13px; letter-spacing: 0; white-space: nowrap; }
+.verdict pre { max-height: 6em; margin: .3rem 0; overflow: auto; }
+.verdict summary { color: var(--link); font-size: 13px; } .about-run { margin-top: 1rem; }
+.run-page h2 { font-size: .95rem; }
+.run-page :is(.tools, .what-if) :is(button, input:not([type=checkbox])) { padding: .15rem .6rem; font-size: 13px;
+  border: 1px solid var(--line); border-radius: .35rem; background: var(--page); }
+.run-page :is(.tools, .what-if) button:is(:hover, [aria-pressed=true]):enabled { border-color: var(--link);
+  color: var(--link); }
+.run-page .source .tools button.ran { background: var(--news); }
+.run-page .tools { font-size: 13px; } .run-page [role=search] { margin-left: auto; }
+.selected { padding: .4rem .8rem; border: 1px solid var(--line); border-top: 0;
+  border-radius: 0 0 .6rem .6rem; background: var(--link-tint); overflow-wrap: anywhere; }
+.quote { display: flex; align-items: baseline; gap: .8rem; } .quote > :first-child { flex: none; }
 a { color: var(--link); } nav { display: flex; gap: 1rem; margin-bottom: .4rem; }
 summary { cursor: pointer; color: var(--soft); }
 .keys { display: grid; grid-template-columns: max-content 1fr; gap: .1rem .8rem; }
-.tools { display: flex; flex-wrap: wrap; gap: .35rem .5rem; align-items: center; margin: .5rem 0 .3rem; }
-.tools [aria-pressed=true] { border-color: var(--link); color: var(--link); }
-.picture { position: relative; overflow: hidden; border: 1px solid var(--line); border-radius: .3rem;
+.tools { display: flex; flex-wrap: wrap; gap: .35rem .5rem; align-items: center; margin: .6rem 0 .4rem; }
+.picture { position: relative; overflow: hidden; border: 1px solid var(--line); border-radius: .6rem .6rem 0 0;
   cursor: crosshair; touch-action: pan-y; user-select: none; }
 .picture canvas { display: block; }
-.cursor { position: absolute; top: 0; bottom: 0; width: 0; border-left: 2px solid var(--ink);
+.cursor { position: absolute; top: 0; bottom: 0; width: 0; border-left: 20px solid var(--link); opacity: .16;
+  translate: -10px;
   pointer-events: none; }
 .parting { position: absolute; top: 0; bottom: 0; border-left: 2px dashed var(--some); pointer-events: none; }
 .options { display: flex; flex-wrap: wrap; gap: .3rem; max-height: 12rem; overflow: auto; margin: .3rem 0; }
 .options button { text-align: left; font-size: .9em; } .what-if input { width: 5rem; }
-.legend { font-size: .82em; } .mark { font-weight: 700; }
-.mark.accent { color: var(--link); } .mark.some { color: var(--some); } .mark.bad { color: var(--bad); }
-  .mark.down { color: var(--down); }
+.legend { font-size: .82em; } .run-page .legend { display: flex; flex-wrap: wrap; gap: 0 1rem; }
+.run-page .legend span::before { content: "● "; color: var(--key); }
 .panels { display: grid; grid-template-columns: minmax(20rem, 30rem) 1fr; gap: 0 1.5rem; align-items: start; }
 @media (max-width: 800px) { .panels { grid-template-columns: minmax(0, 1fr); } }
-.why { margin: 0; padding-left: 1.7rem; }
-.why li::marker { color: var(--link); font-weight: 700; }
-.why li:last-child::marker { color: var(--bad); }
-.why li > button { display: inline-block; vertical-align: top; }
-.why button { border-color: transparent; background: none; text-align: left; padding: .1rem .35rem; width: 100%;
-  overflow-wrap: anywhere; }
+.why { margin: 0; padding: 0; list-style: none; counter-reset: why; border: 1px solid var(--line);
+  border-radius: .6rem; overflow: hidden; }
+.why li { counter-increment: why; } .why li + li { border-top: 1px solid var(--line); }
+.why button { position: relative; display: block; width: 100%; padding: .3rem .6rem .3rem 2.3rem; border: 0;
+  border-radius: 0; background: none; text-align: left; overflow-wrap: anywhere; outline-offset: -2px; }
+.why button::before { content: counter(why); position: absolute; left: .6rem; top: .38rem; width: 18px;
+  border-radius: 50%; background: var(--link); color: var(--page); font: 700 11px/18px system-ui; text-align: center; }
+.why code { display: inline-block; } .why .fault button::before { background: var(--bad); }
 .why button:hover { background: var(--panel); }
-.why button[aria-current] { background: var(--news); }
+.why button[aria-current] { background: var(--link-tint); }
 .time { color: var(--soft); font-variant-numeric: tabular-nums; }
 .moment ul { margin: .2rem 0; padding-left: 1.2rem; } .moment li { overflow-wrap: anywhere; }
-.moment li.threw, .moment li.violation, .moment li.lost { color: var(--bad); }
+.moment li.threw, .moment li.violation { color: var(--bad); } .moment li.lost { color: var(--some); }
   .moment li.observe { font-weight: 600; }
 .moment li.disk-write, .moment li.send { color: var(--soft); }
 .link { border: none; background: none; color: var(--link); padding: 0; text-align: left; }
 .link:hover { text-decoration: underline; }
 .nodes { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(15.5rem, 100%), 1fr)); gap: .6rem;
   align-items: start; }
-.node { background: var(--panel); border: 1px solid var(--line); border-radius: .4rem; padding: .5rem .6rem;
+.node { border: 1px solid var(--line); border-radius: .6rem; padding: .5rem .7rem;
   min-width: 0; }
 .node.active { border-color: var(--link); }
-.role { font-weight: 500; font-size: .85em; border-radius: .3rem; padding: .05rem .4rem; margin-left: .5rem; }
+.role { display: inline-block;
+  font-weight: 500; font-size: .85em; border-radius: .3rem; padding: .05rem .4rem; margin-left: .5rem; }
 .role.down { background: var(--down); }
 .node dl { margin: 0; font-size: .88em; }
 .node dl > div { display: flex; gap: .5rem; padding: 0 .2rem; border-radius: .2rem; }
@@ -89,12 +107,11 @@ summary { cursor: pointer; color: var(--soft); }
 .source { min-width: 0; margin-top: .5rem; } .source p { font-size: .82em; }
 .source .tools { margin-top: .2rem; max-height: 4rem; overflow: auto; }
 .actions { margin: 0; padding: 0; list-style: none; font-size: .9em; height: 6em; overflow: auto; }
-.listing { position: relative; max-height: 22rem; overflow: auto; border: 1px solid var(--line); border-radius: .3rem;
+.listing { position: relative; max-height: 22rem; overflow: auto; border: 1px solid var(--line); border-radius: .6rem;
   font-size: 13px; }
 .listing > div { display: flex; align-items: baseline; gap: .5rem; border-left: 3px solid transparent; }
 .listing code { flex: 1; min-width: 0; white-space: pre-wrap; overflow-wrap: anywhere;
   padding-left: var(--indent); text-indent: calc(-1 * var(--indent)); }
-.source .step { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .listing button { flex: none; width: 2.3rem; padding: 0; border: none; background: none; color: var(--soft);
   text-align: right; font-variant-numeric: tabular-nums; user-select: none; }
 .listing button:hover { color: var(--link); text-decoration: underline; }
@@ -102,13 +119,13 @@ summary { cursor: pointer; color: var(--soft); }
 .listing > [aria-current] { outline: 1px solid var(--link); outline-offset: -1px; }
 .tag { max-width: 30%; padding-right: .4rem; color: var(--link); font-size: .85em; user-select: none; }
 .folded { display: flex; gap: .8rem; align-items: baseline; white-space: nowrap; }
-.folded .step { flex: none; max-width: 9rem; }
 .source.folded .actions { flex: 1; display: flex; gap: .8rem; height: auto; scrollbar-width: thin; }
 @media (min-width: 1200px) {
   .beside { display: grid; grid-template: auto auto 1fr / minmax(0, 1fr) min(40%, 52rem); column-gap: 1.2rem; }
   .beside .source { grid-area: 1 / 2 / 4; align-self: start; position: sticky; top: .5rem; margin: 0; }
-  .beside .actions { height: 7.5em; } .beside .listing { max-height: max(12rem, 100vh - 15.5rem); }
-  .beside .panels { grid-template-columns: minmax(18rem, 2fr) 3fr; }
+  .beside .quote { display: none; }
+  .beside .actions { height: 4.5em; } .beside .listing { max-height: max(12rem, 100vh - 12rem); }
+  .beside .panels { grid-template-columns: minmax(0, 5fr) minmax(0, 4fr); }
   .beside .nodes { grid-template-columns: repeat(auto-fill, minmax(13.5rem, 1fr)); }
 }
 @media (prefers-reduced-motion: no-preference) { .cursor { transition: left .08s; } }

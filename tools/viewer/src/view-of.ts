@@ -1,6 +1,8 @@
 import {
   causesOf,
   emptyReplies,
+  firstBroken,
+  firstMistake,
   headline,
   summaryOf,
   nodesOf,
@@ -13,6 +15,7 @@ import {
   type StateChange,
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
+import { isRoleState } from './page/roles.ts';
 import type { FailureView, RunView } from './run-view.ts';
 
 /** A recorded run. */
@@ -53,9 +56,7 @@ export function viewOf(
 ): RunView {
   const first = trace[0]?.sequence ?? 1;
   const known = new Phrases([...phrases, ...(failure?.phrases ?? [])]).addEvents(trace);
-  const roles = new Set(
-    states.flatMap(([, , , name, value]) => (name.endsWith('/role') ? (value ?? []) : [])),
-  );
+  const roles = new Set(states.flatMap(([, , , name, value]) => (isRoleState(name) ? (value ?? []) : [])));
   return {
     ...facts,
     ...(failure === undefined ? {} : { failure: failureView(failure, trace) }),
@@ -80,6 +81,15 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
   const { verdict, traceHash } = failure;
   const { message, phrase, atMs, node, stack } = verdict;
   const { before, after } = causesOf(failure);
+  const first = firstMistake(verdict);
+  const mistake = first && {
+    message: first.message,
+    ...(first.phrase && { phrase: first.phrase }),
+    index: before.findIndex(({ id }) => id === firstBroken(first).id),
+    headline: summaryOf(verdict),
+    atMs: first.atMs,
+    node: first.node,
+  };
   const hints = [...after, emptyReplies(verdict.kind, trace)];
   return {
     headline: headline(verdict),
@@ -89,6 +99,7 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
     ...(traceHash === '' && node === undefined ? {} : { atMs }),
     ...(node === undefined ? {} : { node }),
     ...(verdict.explanation?.event === undefined ? {} : { event: verdict.explanation.event }),
+    ...(mistake && { mistake }),
     earlier: before.map(toldBy),
     hints: hints.flatMap((hint) => (hint === undefined ? [] : [toldBy(hint)])),
     ...(stack === undefined ? {} : { stack }),

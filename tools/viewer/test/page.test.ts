@@ -58,13 +58,21 @@ test('a page is one small file that loads nothing', async () => {
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
   test("starts at the deciding step, and shows each node's state at the violation", async () => {
     const page = await open();
-    expect(await textOf(page, 'header')).toContain('state machine safety on n5');
+    expect(await textOf(page, 'h1')).toMatch(/committed too early/i);
     const decided = view.trace.find(({ sequence }) => sequence === view.failure?.event);
     expect(Number.parseFloat(await moment(page))).toBeCloseTo((decided?.atUs ?? 0) / 1000, 0);
     await page.click('.why li:last-child button');
     const held = await heldBy(page, 'n5');
     expect(held).toContain('leader of term 6');
     expect(held).toMatch(/2\s+committed "overwrites" \(term 2\)/);
+  });
+
+  test("shows the first mistake's message and node on a laptop, without scrolling", async () => {
+    const page = await open();
+    await page.setViewport({ width: 1366, height: 768 });
+    expect(await textOf(page, '.selected')).toMatch(/n2 raft.appendEntries reply/);
+    const bottom = `document.querySelector('.node.active:first-child h3').getBoundingClientRect().bottom`;
+    expect(await page.evaluate(bottom)).toBeLessThan(768);
   });
 
   test('jumps to each step that led to the failure', async () => {
@@ -98,7 +106,7 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     const file = join(folder, 'hostile.html');
     writeFileSync(file, await renderRunPage({ ...view, implementation }));
     const page = await open(file);
-    expect(await textOf(page, 'h1')).toContain(implementation);
+    expect(await textOf(page, '.origin')).toContain(implementation);
     expect(await page.title()).toContain('raft/E/figure-8-exact');
   });
 });

@@ -28,6 +28,13 @@ export function inLanguage(io: Speech, view: RunView): RunView {
           failure: {
             ...failure,
             headline: say(failure.headline),
+            ...(failure.mistake && {
+              mistake: {
+                ...failure.mistake,
+                headline: say(failure.mistake.headline),
+                message: saidVerdict(io, failure.mistake),
+              },
+            }),
             message: saidVerdict(io, failure),
             earlier: (failure.earlier ?? []).map((cause) => ({ message: saidVerdict(io, cause) })),
             hints: failure.hints.map((hint) => ({ message: saidVerdict(io, hint) })),

@@ -35,6 +35,8 @@ export class Editor {
   readonly #view: EditorView;
   readonly #states = new Map<string, EditorState>();
   #path: string | undefined;
+  /** During a preview, the student's viewpoints aren't updated. Moving the cursor or typing ends it. */
+  #isPreviewing = false;
 
   constructor(parent: Element, host: EditorHost) {
     this.#host = host;
@@ -44,7 +46,6 @@ export class Editor {
 
   show(path: string, text: string, isReadOnly: boolean): void {
     const isOther = path !== this.#path;
-    const viewpoint = this.#host.viewpoint(path);
     if (isOther) {
       if (this.#path !== undefined) this.#states.set(this.#path, this.#view.state);
       this.#path = path;
@@ -53,7 +54,27 @@ export class Editor {
     }
     const changes = difference(this.#view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
     if (changes !== undefined) this.#view.dispatch({ changes, annotations: FROM_PAGE.of(true) });
-    if (!isOther) return;
+    if (isOther) this.#restore(path);
+  }
+
+  /** Scrolls to a line, but remembers where the student was. */
+  preview(line: number): void {
+    const { doc } = this.#view.state;
+    this.#isPreviewing = true;
+    const { from } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+    this.#view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });
+  }
+
+  /** Scrolls back after {@link preview}. Returns false if the student has gone on working in the new place. */
+  endPreview(): boolean {
+    if (!this.#isPreviewing || this.#path === undefined) return false;
+    this.#isPreviewing = false;
+    this.#restore(this.#path);
+    return true;
+  }
+
+  #restore(path: string): void {
+    const viewpoint = this.#host.viewpoint(path);
     const { doc } = this.#view.state;
     const top = doc.line(Math.max(1, Math.min(viewpoint?.top ?? 1, doc.lines)));
     this.#view.dispatch({
@@ -96,7 +117,7 @@ export class Editor {
 
   #reportMove(): void {
     const view = this.#view;
-    if (this.#path === undefined || !view.dom.isConnected) return;
+    if (this.#path === undefined || this.#isPreviewing || !view.dom.isConnected) return;
     const { number: top } = view.state.doc.lineAt(view.lineBlockAtHeight(view.scrollDOM.scrollTop + 1).from);
     this.#host.onMove(this.#path, { cursor: view.state.selection.main.head, top });
   }
@@ -120,6 +141,7 @@ export class Editor {
       EditorView.contentAttributes.of({ 'aria-label': path }),
       EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
         if (transactions.some((one) => one.annotation(FROM_PAGE))) return;
+        if (docChanged || selectionSet) this.#isPreviewing = false;
         if (docChanged) host.onChange(path, state.doc.toString());
         if (selectionSet) requestAnimationFrame(() => this.#reportMove());
       }),

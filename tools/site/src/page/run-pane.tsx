@@ -167,7 +167,7 @@ function Share({ subject, current, formats }: ShareProps): VNode {
   const onClick = (asFile: boolean) => (): void =>
     void share(asFile).catch((error: unknown) => setStatus(messageOf(error)));
   return (
-    <div class="bar">
+    <div class="bar" title={current.traceHash && say('Trace hash: {1}', current.traceHash)}>
       <button type="button" onClick={onClick(false)}>
         {say('Copy a link to this run')}
       </button>
@@ -183,8 +183,7 @@ function Share({ subject, current, formats }: ShareProps): VNode {
         />
       )}
       <span class="soft" role="status">
-        {status} {subject.files !== undefined && say('A shared run contains the code.')}{' '}
-        {current.traceHash !== '' && say('Trace hash: {1}', current.traceHash)}
+        {status} {subject.files !== undefined && say('A shared run contains the code.')}
       </span>
     </div>
   );

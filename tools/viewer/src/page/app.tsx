@@ -3,9 +3,11 @@ import type { Ref, VNode } from 'preact';
 import { useCallback, useEffect, useImperativeHandle, useMemo, useState } from 'preact/hooks';
 import type { Rerunner } from '../what-if.ts';
 import { cursorAtStep, cursorAtTime, neighbour, isTyping, type Cursor } from './cursor.ts';
-import { Head } from './head.tsx';
+import { firstStep } from './first-step.ts';
+import { About, Head } from './head.tsx';
 import { Moment } from './moment.tsx';
 import type { Run } from './run.ts';
+import { Selected } from './selected.tsx';
 import { Source } from './source.tsx';
 import { stepsOfLine, type Editor } from './step-code.ts';
 import { States } from './states.tsx';
@@ -34,7 +36,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
     run: original,
   });
   const path = useMemo(() => run.view.why.map(({ sequence }) => run.stepOf(sequence)), [run]);
-  const [cursor, setCursor] = useState<Cursor>(() => cursorAtStep(run, beginning(run, path)));
+  const [cursor, setCursor] = useState<Cursor>(() => cursorAtStep(run, firstStep(run)));
   const goTo = useCallback((step: number) => setCursor(cursorAtStep(run, step)), [run]);
   useKeys(run, path, setCursor);
   const show = (next: Run, parting: number | undefined): void => {
@@ -50,11 +52,19 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
   };
   useImperativeHandle(handle, () => ({ selectLine: (place) => goToLine(run.lines.idOf(place)) }), [run]);
   const hasSource = run.lines.files.length > 0;
-  if (run.steps.length === 0) return <Head run={run} />;
+  if (run.steps.length === 0)
+    return (
+      <div class="run-page">
+        <Head run={run} />
+        <About run={run} />
+      </div>
+    );
   return (
-    <div class={hasSource && editor === undefined ? 'beside' : undefined}>
+    <div class={hasSource && editor === undefined ? 'run-page beside' : 'run-page'}>
       <Head run={run} />
-      <Timeline run={run} path={path} cursor={cursor} onMove={setCursor} partsAtUs={partsAtUs} />
+      <Timeline run={run} path={path} cursor={cursor} onMove={setCursor} partsAtUs={partsAtUs}>
+        <Selected run={run} step={cursor.step} editor={editor} />
+      </Timeline>
       {hasSource && <Source run={run} step={cursor.step} editor={editor} onLine={goToLine} />}
       <main class="panels">
         <div class="column">
@@ -63,23 +73,12 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
             <WhatIf rerunner={rerunner} original={original} run={run} cursor={cursor} onRun={show} />
           )}
           <Moment run={run} cursor={cursor} onPick={goTo} />
+          <About run={run} />
         </div>
         <States run={run} cursor={cursor} onPick={goTo} />
       </main>
     </div>
   );
-}
-
-/**
- * Returns the step to show first: the failure's deciding step, or else the violation. If the violation was only
- * detected at the end, it's the step before.
- */
-function beginning(run: Run, path: readonly number[]): number {
-  const { failure } = run.view;
-  const decided = run.stepOf(failure?.event);
-  if (decided >= 0) return decided;
-  const isFoundLater = failure !== undefined && failure.node === undefined;
-  return path.at(isFoundLater ? -2 : -1) ?? path.at(-1) ?? run.steps.length - 1;
 }
 
 /**

@@ -32,6 +32,27 @@ export function compressedAxis(steps: readonly Work[], endUs: number): Axis {
   };
 }
 
+/** The added room of a spread axis, as a multiple of the room that its moments had before. */
+const SPREAD = 4;
+
+/** Adds the same room between each two of the given moments, so that their markers and labels fit. */
+export function spreadAxis(axis: Axis, momentsUs: readonly number[]): Axis {
+  const places = [...new Set(momentsUs.map((atUs) => axis.positionOf(atUs)))].sort((a, b) => a - b);
+  if (places.length < 2) return axis;
+  const added = SPREAD * ((places.at(-1) ?? 0) - (places[0] ?? 0));
+  const before = [0, ...places, axis.length];
+  const after = [
+    0,
+    ...places.map((place, i) => place + (added * i) / (places.length - 1)),
+    axis.length + added,
+  ];
+  return {
+    length: axis.length + added,
+    positionOf: (atUs) => interpolate(before, after, axis.positionOf(atUs)),
+    timeAt: (position) => axis.timeAt(interpolate(after, before, position)),
+  };
+}
+
 /** Interpolates linearly at `x`. Both lists must be in ascending order. */
 function interpolate(xs: readonly number[], ys: readonly number[], x: number): number {
   let [low, high] = [0, xs.length - 1];

@@ -1,7 +1,9 @@
 import type { Role } from '@lockstep/simulator/trace';
 import type { Axis } from './axis.ts';
 import { barsOf, type Bar } from './bars.ts';
+import { isFault } from './first-step.ts';
 import { everything, type Focus } from './focus.ts';
+import { placeLabel, type Box } from './labels.ts';
 import { MARKER_RADIUS, spreadMarkers } from './markers.ts';
 import type { Message, Run, Span } from './run.ts';
 import { say } from './words.ts';
@@ -34,11 +36,13 @@ export interface Palette {
 export const TOP = 20;
 /** The space left of the lanes, for node names. */
 export const GUTTER = 52;
-const LANE = { least: 24, most: 54 };
+const LANE = { least: 30, most: 64 };
 /** The height that all lanes share. The path's picture is lower, so that a laptop shows its explanation too. */
-const ROOM = { everything: 380, path: 190 };
+const ROOM = { everything: 380, path: 210 };
 /** The height of a row of operations, including the gap below it. */
 const ROW = 12;
+/** The arrow of a lost message stops after this share of its way. */
+const LOST_AT = 0.6;
 
 /** Returns the height of each lane. */
 export function laneHeight(run: Run, { nodes, isPartial }: Focus = everything(run)): number {
@@ -71,6 +75,8 @@ export class Drawing {
   readonly #toUs: number;
   /** The bars of the operations that are in view. */
   readonly #bars: readonly Bar[];
+  /** The texts and markers drawn so far. An arrow's label must not cover them. */
+  readonly #taken: Box[] = [];
 
   constructor(
     context: CanvasRenderingContext2D,
@@ -111,12 +117,13 @@ export class Drawing {
     this.#drawRoles();
     this.#drawBands();
     this.#drawOperations();
-    const path = new Set(steps);
+    const path = new Set(steps.filter((step) => step >= 0));
     this.#drawMessages(path);
     this.#drawMarks(path);
     this.#drawPathMessages(path);
     this.#drawOperationLabels();
     this.#drawNumbers(steps);
+    this.#drawArrowLabels(path);
     context.restore();
     this.#drawNames();
   }
@@ -140,10 +147,10 @@ export class Drawing {
     context.fillStyle = this.#palette.soft;
     context.textAlign = 'center';
     let free = GUTTER;
-    for (let x = GUTTER + 40; x < width - 20; x += 20) {
+    for (let x = GUTTER + 40; x < Math.min(width - 30, this.#x(this.#run.endUs)); x += 20) {
       if (x < free) continue;
       const atUs = axis.timeAt(left + (x - GUTTER) / scale);
-      const text = formatTime(atUs, (this.#toUs - this.#fromUs) / 10);
+      const text = formatTime(atUs, Math.min(1_000, (this.#toUs - this.#fromUs) / 10));
       context.fillText(text, x, TOP / 2);
       context.fillRect(x, TOP - 4, 1, 4);
       free = x + 100;
@@ -162,9 +169,10 @@ export class Drawing {
     context.fillStyle = this.#palette.page;
     context.fillRect(0, TOP, GUTTER - 2, this.#view.height);
     context.fillStyle = this.#palette.ink;
+    context.font = '600 12px system-ui, sans-serif';
     context.textAlign = 'right';
     for (const node of this.#focus.nodes)
-      context.fillText(node.slice(0, 6), GUTTER - 8, this.#y(this.#run.lane(node)));
+      context.fillText(node, GUTTER - 8, this.#y(this.#run.lane(node)), GUTTER - 10);
   }
 
   #isSeen({ lane, fromUs, toUs }: Span): boolean {
@@ -178,15 +186,18 @@ export class Drawing {
     return [x, this.#y(span.lane) + top, Math.max(1, end - x), height];
   }
 
-  /** Draws a label in a rectangle if enough of it fits. It leaves room for a numbered marker at the left edge. */
-  #label(text: string, x: number, y: number, width: number, hasOutline = false): void {
-    const room = Math.floor((width - MARKER_RADIUS - 4) / 6);
-    if (room < 4) return;
-    const shown = text.length <= room ? text : `${text.slice(0, room - 1)}…`;
-    const place = [x + MARKER_RADIUS + 2, y, 6 * room] as const;
-    this.#context.textAlign = 'left';
-    if (hasOutline) this.#context.strokeText(shown, ...place);
-    this.#context.fillText(shown, ...place);
+  /** Draws the first of the texts that fits a rectangle. It leaves room for a numbered marker at the left edge. */
+  #label(texts: readonly string[], x: number, y: number, room: number, hasOutline = false): void {
+    const context = this.#context;
+    const left = x + MARKER_RADIUS + 2;
+    if (room < 3 * MARKER_RADIUS) return;
+    const text = texts.find((one) => left + context.measureText(one).width < x + room);
+    if (text === undefined) return;
+    const { width } = context.measureText(text);
+    this.#taken.push({ x: left + width / 2, y, width, height: 9 });
+    context.textAlign = 'left';
+    if (hasOutline) context.strokeText(text, left, y);
+    context.fillText(text, left, y);
   }
 
   /** Returns true if any operation overlaps the span. In that case, the operations' labels need the space. */
@@ -195,18 +206,25 @@ export class Drawing {
   }
 
   #drawRoles(): void {
-    const context = this.#context;
-    const half = this.#lane / 2 - 3;
     for (const span of this.#run.roles) {
       if (!this.#isSeen(span)) continue;
-      const [x, y, width, height] = this.#box(span, -half, 2 * half);
-      const role = this.#run.role(span.text);
-      context.fillStyle = roleColour(role, this.#palette.isDark);
-      context.fillRect(x, y, width, height);
-      context.fillStyle = role.leads ? this.#palette.ink : this.#palette.soft;
-      if (!role.name.startsWith('follower') && role.name !== 'not leader' && !this.#hasOperations(span))
-        this.#label(say(span.text), x, y + 6, width);
+      const sinceUs = this.#run.rivals.get(span);
+      this.#drawRole({ ...span, toUs: sinceUs ?? span.toUs }, false);
+      if (sinceUs !== undefined) this.#drawRole({ ...span, fromUs: sinceUs }, true);
     }
+  }
+
+  #drawRole(span: Span, isRival: boolean): void {
+    const context = this.#context;
+    const half = this.#lane / 2 - 3;
+    const [x, y, ownWidth, height] = this.#box(span, -half, 2 * half);
+    const width = isRival && span.toUs >= this.#run.endUs ? this.#view.width - x : ownWidth;
+    const role = this.#run.role(span.text);
+    context.fillStyle = roleColour(role, this.#palette.isDark, isRival);
+    context.fillRect(x, y, width, height);
+    context.fillStyle = role.leads ? this.#palette.ink : this.#palette.soft;
+    if (!role.name.startsWith('follower') && role.name !== 'not leader' && !this.#hasOperations(span))
+      this.#label([say(span.text)], x, y + 7, width);
   }
 
   #drawBands(): void {
@@ -219,8 +237,13 @@ export class Drawing {
       context.fillStyle = isWhole ? this.#palette.down : this.#palette.some;
       context.fillRect(x, y, width, height);
       context.fillStyle = isWhole ? this.#palette.ink : this.#palette.some;
-      if (this.#hasOperations(band)) continue;
-      this.#label(say(band.text), x, isWhole ? this.#y(band.lane) : y - 6, width);
+      if (isWhole && this.#hasOperations(band)) continue;
+      this.#label(
+        [say(band.text), ...(isWhole ? [] : [say('cut off')])],
+        x,
+        isWhole ? this.#y(band.lane) : y - 6,
+        width,
+      );
     }
   }
 
@@ -250,7 +273,7 @@ export class Drawing {
     for (const bar of this.#bars) {
       const [x, y, width, height] = this.#barBox(bar);
       const text = bar.count > 1 ? say('{1} operations', bar.count) : bar.text;
-      if (width > 60) this.#label(text, x, y + height / 2 + 0.5, width, true);
+      this.#label([text, text.replace(/\(.*/s, '')], x, y + height / 2 + 0.5, width, true);
     }
   }
 
@@ -267,14 +290,14 @@ export class Drawing {
       const key = ((start * (width + 999) + end) * lanes + message.from) * lanes + message.to;
       if (drawn.has(key)) continue;
       drawn.add(key);
-      if (path.has(message.setOff) && path.has(message.sentBy)) continue;
+      if (path.has(message.setOff)) continue;
       const colour = this.#colourOf(message);
       let stroke = strokes.get(colour);
       if (stroke === undefined) strokes.set(colour, (stroke = new Path2D()));
       this.#arrow(stroke, message, start, end, drawn.size < 1500);
     }
     context.lineWidth = 1;
-    context.globalAlpha = drawn.size > 1500 ? 0.25 : drawn.size > 300 ? 0.5 : 0.8;
+    context.globalAlpha = drawn.size > 1500 ? 0.25 : drawn.size > 300 || this.#focus.isPartial ? 0.5 : 0.8;
     for (const [colour, stroke] of strokes) {
       context.strokeStyle = colour;
       context.stroke(stroke);
@@ -283,16 +306,13 @@ export class Drawing {
   }
 
   #colourOf({ fate, isCopy }: Message): string {
-    if (fate === 'refused') return this.#palette.bad;
-    if (fate === 'lost' || fate === 'late' || isCopy) return this.#palette.some;
-    return this.#palette.soft;
+    return fate === 'delivered' && !isCopy ? this.#palette.soft : this.#palette.some;
   }
 
   #arrow(stroke: Path2D, message: Message, start: number, end: number, hasHead: boolean): void {
     const [from, to] = [this.#y(message.from), this.#y(message.to)];
     const isLost = message.fate === 'lost';
-    // The arrow of a lost message stops halfway.
-    const y = isLost ? from + (to - from) * 0.6 : to;
+    const y = isLost ? from + (to - from) * LOST_AT : to;
     const x = isLost ? Math.max(end, start) : end;
     stroke.moveTo(start, from);
     stroke.lineTo(x, y);
@@ -333,16 +353,45 @@ export class Drawing {
     }
   }
 
-  /** Draws a line between two steps on the failure path if the first caused the second. */
+  /** Draws the messages that triggered a step on the path. */
   #drawPathMessages(path: ReadonlySet<number>): void {
     const context = this.#context;
     context.strokeStyle = this.#palette.accent;
-    context.lineWidth = 2.5;
+    context.lineWidth = 2;
     for (const message of this.#messages) {
-      if (!path.has(message.setOff) || !path.has(message.sentBy)) continue;
+      if (!path.has(message.setOff)) continue;
       const stroke = new Path2D();
       this.#arrow(stroke, message, this.#x(message.sentUs), this.#x(message.endUs), true);
       context.stroke(stroke);
+    }
+  }
+
+  /** Names the messages of the path, the latest first, and then those that its steps sent in vain. */
+  #drawArrowLabels(path: ReadonlySet<number>): void {
+    const context = this.#context;
+    const { accent, some, page } = this.#palette;
+    context.font = '11px system-ui, sans-serif';
+    context.textAlign = 'center';
+    for (const x of [GUTTER, this.#view.width]) this.#taken.push({ x, y: 0, width: 0, height: Infinity });
+    const arrived = this.#messages.filter(({ setOff }) => path.has(setOff)).reverse();
+    const lost = this.#messages.filter(({ fate, sentBy }) => fate === 'lost' && path.has(sentBy));
+    for (const message of [...arrived, ...new Map(lost.map((one) => [one.sentBy, one])).values()]) {
+      const isLost = message.fate === 'lost';
+      const from = { x: this.#x(message.sentUs), y: this.#y(message.from) };
+      const to = {
+        x: this.#x(message.endUs),
+        y: from.y + (this.#y(message.to) - from.y) * (isLost ? LOST_AT : 1),
+      };
+      const text = labelOf(message);
+      const box = placeLabel(from, to, context.measureText(text).width + 6, this.#taken);
+      if (box === undefined) continue;
+      this.#taken.push(box);
+      context.fillStyle = page;
+      context.beginPath();
+      context.roundRect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height, 4);
+      context.fill();
+      context.fillStyle = isLost ? some : accent;
+      context.fillText(text, box.x, box.y + 0.5);
     }
   }
 
@@ -360,7 +409,8 @@ export class Drawing {
       return [{ i, x: this.#x(step.opener.atUs), y: this.#hasRow(lane) ? this.#y(lane) : TOP + 9 }];
     });
     for (const { i, x, y } of spreadMarkers(markers, GUTTER, this.#view.width)) {
-      context.fillStyle = i === steps.length - 1 ? bad : accent;
+      this.#taken.push({ x, y, width: 2 * MARKER_RADIUS, height: 2 * MARKER_RADIUS });
+      context.fillStyle = isFault(this.#run, i) ? bad : accent;
       context.beginPath();
       context.arc(x, y, MARKER_RADIUS, 0, 7);
       context.fill();
@@ -368,6 +418,12 @@ export class Drawing {
       context.fillText(String(i + 1), x, y + 0.5);
     }
   }
+}
+
+function labelOf({ method = '', isReply, fate }: Message): string {
+  const name = method.slice(method.lastIndexOf('.') + 1);
+  const text = isReply ? say('{1} reply{2}', name, '') : name;
+  return fate === 'lost' ? say('{1} lost', text) : text;
 }
 
 function overlap(a: Span, b: Span): boolean {
@@ -380,10 +436,12 @@ export function formatTime(atUs: number, stepUs: number): string {
   return `${(atUs / 1000).toFixed(decimals)} ms`;
 }
 
-/** Each term or epoch has its own colour, which is strongest for the leader. */
-export function roleColour({ name, leads, epoch }: Role, isDark: boolean): string {
-  const hue = (epoch * 137.5 + 200) % 360;
-  if (leads) return `hsl(${hue} 65% ${isDark ? 30 : 78}%)`;
-  if (name.startsWith('candidate')) return `hsl(${hue} 45% ${isDark ? 22 : 90}%)`;
+/** As in the playground, leaders are green, candidates amber and rival leaders red. Shades alternate by term. */
+export function roleColour({ name, leads, epoch }: Role, isDark: boolean, isRival = false): string {
+  const shade = (epoch % 2) * 4;
+  if (isRival) return isDark ? 'hsl(4 50% 32%)' : 'hsl(4 85% 84%)';
+  if (leads) return `hsl(145 42% ${isDark ? 17 + shade : 88 - shade}%)`;
+  if (name.startsWith('candidate'))
+    return isDark ? `hsl(38 35% ${15 + shade}%)` : `hsl(38 80% ${93 - shade}%)`;
   return `hsl(215 15% ${isDark ? 15 : 95}%)`;
 }

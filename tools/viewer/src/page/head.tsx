@@ -1,12 +1,13 @@
 import { visibleLines, visibleText } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { FailureView } from '../run-view.ts';
 import type { Run } from './run.ts';
 import { say } from './words.ts';
 
 /** Shows the test, the code that ran and the property that was violated. */
 export function Head({ run: { view } }: { readonly run: Run }): VNode {
-  const { test, seed, implementation, failure, commands, notes, links = [] } = view;
+  const { test, seed, implementation, failure, notes, links = [] } = view;
   return (
     <header>
       {links.length > 0 && (
@@ -16,41 +17,65 @@ export function Head({ run: { view } }: { readonly run: Run }): VNode {
           ))}
         </nav>
       )}
-      <h1>
-        <code>{test.id}</code>{' '}
-        <span class="soft">
-          {say('seed {1}', visibleText(seed))}, {visibleText(implementation)}
-        </span>
-      </h1>
+      <p class="origin">
+        <code>{test.id}</code> · {say('seed {1}', visibleText(seed))} · {visibleText(implementation)}
+        {notes.map((note) => ` · ${note}`)}
+      </p>
       {failure === undefined ? (
-        <p class="verdict good">{say('This run passes.')}</p>
+        <h1 class="verdict good">{say('This run passes.')}</h1>
       ) : (
-        <div class="verdict">
-          {failure.earlier?.map(({ message }) => (
-            <p>{visibleText(message)}</p>
-          ))}
-          <strong>{failure.headline}</strong>
-          {failure.node !== undefined && say(' on {1}', visibleText(failure.node))}
-          {failure.atMs === undefined ? ': ' : say(' at {1} ms: ', failure.atMs.toFixed(1))}
-          {visibleText(failure.message)}
-          {failure.hints.map(({ message }) => (
-            <p>{visibleText(message)}</p>
-          ))}
-          {failure.stack !== undefined && <pre>{visibleLines(failure.stack)}</pre>}
-        </div>
+        <Verdict failure={failure} />
       )}
-      {notes.map((note) => (
-        <p class="soft">{note}</p>
-      ))}
-      <details>
-        <summary>{say('Test description, commands and keys')}</summary>
-        <p>{test.about}</p>
-        {commands.map(({ name, command }) => (
-          <Command name={name} command={command} />
-        ))}
-        <Keys />
-      </details>
     </header>
+  );
+}
+
+/** Paragraphs beyond this many characters are folded, so that a laptop shows the picture too. */
+const UNFOLDED = 700;
+
+function Verdict({ failure }: { readonly failure: FailureView }): VNode {
+  const { mistake, earlier = [], hints, stack } = failure;
+  const { headline, node, atMs } = mistake ?? failure;
+  const violation =
+    mistake === undefined
+      ? failure.message
+      : say('Then the test failed ({1}): {2}', failure.headline, failure.message);
+  const texts = [
+    ...earlier.map(({ message }, i) => (i === mistake?.index ? mistake.message : message)),
+    violation,
+    ...hints.map(({ message }) => message),
+  ];
+  const shown = texts.filter((_, i) => i === 0 || texts.slice(0, i + 1).join('').length <= UNFOLDED).length;
+  const paragraphs = texts.map((text) => <p>{visibleText(text)}</p>);
+  const place = [node, atMs === undefined ? undefined : `${atMs.toFixed(1)} ms`].filter(Boolean);
+  return (
+    <div class="verdict">
+      <h1>
+        {visibleText(headline)} <span class="soft">{visibleText(place.join(' · '))}</span>
+      </h1>
+      {paragraphs.slice(0, shown)}
+      {shown < texts.length && (
+        <details>
+          <summary>{say('More about this failure')}</summary>
+          {paragraphs.slice(shown)}
+        </details>
+      )}
+      {stack !== undefined && <pre>{visibleLines(stack)}</pre>}
+    </div>
+  );
+}
+
+/** Describes the test, and lists the commands and keys. */
+export function About({ run: { view } }: { readonly run: Run }): VNode {
+  return (
+    <details class="about-run">
+      <summary>{say('Test description, commands and keys')}</summary>
+      <p>{view.test.about}</p>
+      {view.commands.map(({ name, command }) => (
+        <Command name={name} command={command} />
+      ))}
+      <Keys />
+    </details>
   );
 }
 

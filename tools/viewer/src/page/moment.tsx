@@ -15,7 +15,7 @@ interface Props {
 /** The maximum number of effects to list for a step. */
 const MAX_EFFECTS = 8;
 
-/** Shows the step at the cursor: its trigger, its actions and its effects. */
+/** Shows the step at the cursor: its cause, its actions and its effects. */
 export function Moment({ run, cursor, onPick }: Props): VNode {
   const step = run.steps[cursor.step];
   if (step === undefined) return <section />;
@@ -32,9 +32,6 @@ export function Moment({ run, cursor, onPick }: Props): VNode {
       {between > 0 && (
         <p class="soft">{say('The cursor is {1} after this step.', formatTime(between, 100))}</p>
       )}
-      <p class="title">
-        <strong>{visibleText(step.node ?? say('The test'))}</strong> {visibleText(titleOf(step))}
-      </p>
       {content !== undefined && <LongText text={visibleText(content)} summary={say('The whole message')} />}
       <ul>
         {step.events.slice(1).map((event) => (
@@ -84,6 +81,7 @@ function Link({ run, step, onPick }: Pick<Props, 'run' | 'onPick'> & { readonly 
 }
 
 function describe(event: TraceEvent): string {
+  if (event.kind === 'violation') return say('the test fails here');
   const message = readMessage(event);
   const text = visibleText(say(event.text));
   if (message === undefined) return event.kind === 'threw' ? say('an error: {1}', text) : text;

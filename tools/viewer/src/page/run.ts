@@ -12,6 +12,7 @@ import { unpack, type PackedRun } from '../columns.ts';
 import type { RunView } from '../run-view.ts';
 import type { Operation } from './bars.ts';
 import { History } from './history.ts';
+import { isRoleState, rivalsIn } from './roles.ts';
 import { say, sayMessage, setWords } from './words.ts';
 
 /** A message, from its sending to its delivery or loss. */
@@ -23,6 +24,7 @@ export interface Message {
   readonly fate: 'delivered' | 'late' | 'lost' | 'refused';
   readonly isReply: boolean;
   readonly isCopy: boolean;
+  readonly method?: string | undefined;
   /** The step that sent the message, and the step that the message triggered. Each is -1 if there is none. */
   readonly sentBy: number;
   readonly setOff: number;
@@ -48,6 +50,8 @@ export class Run {
   readonly history: History;
   readonly messages: readonly Message[];
   readonly roles: readonly Span[];
+  /** The roles of nodes that led the same term or epoch, each with the time from which it had a rival. */
+  readonly rivals: ReadonlyMap<Span, number>;
   /** Down, paused, cut off. */
   readonly bands: readonly (Span & { readonly kind: 'down' | 'paused' | 'cut' })[];
   readonly operations: readonly Operation[];
@@ -74,7 +78,8 @@ export class Run {
     this.lines = new LineIndex(view.lines, view.trace);
     this.history = new History(view.states);
     this.messages = this.#findMessages();
-    this.roles = this.#spansOf((name) => name.endsWith('/role'));
+    this.roles = this.#spansOf(isRoleState);
+    this.rivals = rivalsIn(this);
     this.bands = this.#findBands();
     this.operations = this.#findOperations();
   }
@@ -143,6 +148,7 @@ export class Run {
         fate:
           kind === 'lost' ? 'lost' : isRefused ? 'refused' : atUs - sentUs >= LATE_US ? 'late' : 'delivered',
         isReply: part?.isReply === true,
+        method: part?.method,
         isCopy: arrived.has(message),
         sentBy: this.stepOf(sending?.sequence),
         setOff: kind === 'lost' ? -1 : this.stepOf(sequence),
@@ -180,7 +186,14 @@ export class Run {
       text === 'all others' || text.split(', ').length * 2 >= this.view.nodes.length - 1;
     const cut = this.#spansOf((name) => name.startsWith('network/'))
       .filter(isCut)
-      .map((span) => ({ ...span, kind: 'cut' as const, text: say('cut off from {1}', say(span.text)) }));
+      .map((span) => ({
+        ...span,
+        kind: 'cut' as const,
+        text:
+          span.name === 'network/cut off from'
+            ? say('cut off from {1}', say(span.text))
+            : say("can't send to {1}", say(span.text)),
+      }));
     const paused = this.#spansOf((name) => name === 'machine/paused').map((span) => ({
       ...span,
       kind: 'paused' as const,
@@ -192,7 +205,7 @@ export class Run {
       // A node that never restarts is still down at the end of the run.
       toUs: span.toUs === this.endUs ? this.endUs + 1 : span.toUs,
     }));
-    return [...(known.length > 0 ? known : this.#crashes()), ...paused, ...cut];
+    return [...cut, ...(known.length > 0 ? known : this.#crashes()), ...paused];
   }
 
   /** Derives the downtimes from the events, for older recordings that don't store them. */
@@ -237,5 +250,5 @@ export function openRun(packed: PackedRun): Run {
 export function titleOf(step: Work): string {
   const message = messageOf(step);
   if (message !== undefined) return say('{1} from {2}', sayMessage(message), message.from);
-  return say(step.opener.text);
+  return step.opener.kind === 'violation' ? say('the test fails here') : say(step.opener.text);
 }

@@ -1,8 +1,7 @@
 import { visibleText, type Action } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { formatTime } from './drawing.ts';
-import { titleOf, type Run } from './run.ts';
+import type { Run } from './run.ts';
 import { codeOf, type Editor, type StepCode } from './step-code.ts';
 import { say } from './words.ts';
 
@@ -48,7 +47,6 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
   const [first] = code.ran;
   return (
     <aside class={isOpen ? 'source' : 'source folded'} aria-label={say('Your code')}>
-      <Title run={run} step={step} />
       <ul class="actions">
         {code.main === undefined && <li class="soft">{say('This step has no lines of your code.')}</li>}
         {first !== undefined && (
@@ -84,17 +82,6 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
   );
 }
 
-function Title({ run, step }: Pick<Props, 'run' | 'step'>): VNode | null {
-  const work = run.steps[step];
-  if (work === undefined) return null;
-  return (
-    <div class="step">
-      <span class="time">{formatTime(work.opener.atUs, 100)}</span>{' '}
-      <strong>{visibleText(work.node ?? say('The test'))}</strong> {visibleText(titleOf(work))}
-    </div>
-  );
-}
-
 interface ListingProps {
   readonly run: Run;
   readonly code: StepCode;
@@ -107,9 +94,10 @@ interface ListingProps {
 /** A wrapped line continues below its own start, but no further right than this column. */
 const MAX_INDENT = 14;
 
-function Listing({ run: { lines }, code, shown, onShow, onLine }: ListingProps): VNode {
+function Listing({ run, code, shown, onShow, onLine }: ListingProps): VNode {
+  const { lines } = run;
   const box = useRef<HTMLDivElement>(null);
-  const last = useRef(1);
+  const last = useRef(lastLineOnPath(run));
   const { file, line } = lines.placeOf((last.current = shown ?? last.current));
   const texts = useMemo(
     () =>
@@ -119,7 +107,7 @@ function Listing({ run: { lines }, code, shown, onShow, onLine }: ListingProps):
     [lines, file],
   );
   useLayoutEffect(() => {
-    if (shown !== undefined) reveal(box.current, line);
+    if (shown !== undefined || box.current?.scrollTop === 0) reveal(box.current, line);
   }, [shown, code]);
   const marked = new Set([
     ...code.ran,
@@ -165,6 +153,11 @@ function Listing({ run: { lines }, code, shown, onShow, onLine }: ListingProps):
       </div>
     </>
   );
+}
+
+/** If the page opens at a step without lines, the listing starts here. */
+function lastLineOnPath({ view, lines }: Run): number {
+  return view.why.flatMap(({ sequence }) => lines.lineOf(sequence) ?? []).at(-1) ?? 1;
 }
 
 /** Scrolls only the listing; `scrollIntoView` would move the page too. The lines before this one get more room. */

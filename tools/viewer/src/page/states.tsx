@@ -3,8 +3,10 @@ import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Cursor } from './cursor.ts';
 import { formatTime, roleColour } from './drawing.ts';
+import { firstStep } from './first-step.ts';
 import type { Held } from './history.ts';
 import { LongText } from './long-text.tsx';
+import { isRoleState } from './roles.ts';
 import { titleOf, type Run } from './run.ts';
 import { say, sayMessage } from './words.ts';
 
@@ -84,6 +86,11 @@ export function States({ run, cursor, onPick }: Props): VNode {
   }, [run, cursor]);
   const active = run.steps[cursor.step]?.node;
   const { near, others } = useMemo(() => nodesByInterest(run, active), [run, active]);
+  // The nodes nearest to the failure come first. If the order followed the cursor, the cards would keep moving.
+  const involved = useMemo(
+    () => [...run.view.why.flatMap(({ from, node }) => [from, node]), run.steps[firstStep(run)]?.node],
+    [run],
+  );
   const cards = (nodes: readonly string[]): VNode => (
     <div class="nodes">
       {nodes.map((node) => (
@@ -107,7 +114,7 @@ export function States({ run, cursor, onPick }: Props): VNode {
       <h2 id="states">
         {say('What each node holds')} <span class="soft">{say('at {1}', formatTime(cursor.atUs, 10))}</span>
       </h2>
-      {cards(near)}
+      {cards(near.toSorted((a, b) => involved.lastIndexOf(b) - involved.lastIndexOf(a)))}
       {others.length > 0 && (
         <details>
           <summary>{say('{1} other nodes', others.length)}</summary>
@@ -180,7 +187,10 @@ interface CardProps {
 
 function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }: CardProps): VNode {
   const groups = groupsOf(held, before);
-  const role = [...held].find(([name]) => name.endsWith('/role'))?.[1];
+  const role = [...held].find(([name]) => isRoleState(name))?.[1];
+  const isRival = [...run.rivals].some(
+    ([{ lane, text }, sinceUs]) => lane === run.lane(node) && text === role && sinceUs <= atUs,
+  );
   const dark = matchMedia('(prefers-color-scheme: dark)').matches;
   return (
     <article class={isActive ? 'node active' : 'node'}>
@@ -188,7 +198,7 @@ function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }:
         {visibleText(node)}
         {isDown && <span class="role down">{say('down')}</span>}
         {role !== undefined && (
-          <span class="role" style={{ background: roleColour(run.role(role), dark) }}>
+          <span class="role" style={{ background: roleColour(run.role(role), dark, isRival) }}>
             {visibleText(say(role))}
           </span>
         )}
@@ -206,7 +216,7 @@ function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }:
 function groupsOf(held: Held, before: Held): Map<string, string[]> {
   const groups = new Map<string, string[]>();
   for (const name of new Set([...held.keys(), ...before.keys()])) {
-    if (name.endsWith('/role') || name === 'machine/down' || name === RECEIVED) continue;
+    if (isRoleState(name) || name === 'machine/down' || name === RECEIVED) continue;
     const group = name.slice(0, Math.max(0, name.indexOf('/')));
     const names = groups.get(group);
     if (names === undefined) groups.set(group, [name]);

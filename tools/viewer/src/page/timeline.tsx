@@ -1,6 +1,6 @@
-import type { RefObject, VNode } from 'preact';
+import type { ComponentChildren, RefObject, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { compressedAxis, trueAxis, type Axis } from './axis.ts';
+import { compressedAxis, spreadAxis, trueAxis, type Axis } from './axis.ts';
 import { cursorAtStep, cursorAtTime, isTyping, type Cursor } from './cursor.ts';
 import {
   Drawing,
@@ -14,6 +14,7 @@ import {
   type Viewport,
 } from './drawing.ts';
 import { Find } from './find.tsx';
+import { firstStep } from './first-step.ts';
 import { everything, focusOn, type Focus } from './focus.ts';
 import { Legend } from './legend.tsx';
 import { titleOf, type Run } from './run.ts';
@@ -26,6 +27,8 @@ interface Props {
   readonly onMove: (cursor: Cursor) => void;
   /** The time at which this run diverges from the original. */
   readonly partsAtUs?: number | undefined;
+  /** The picture's caption. */
+  readonly children?: ComponentChildren;
 }
 
 /** The visible range of the axis, from 0 to 1. */
@@ -45,9 +48,13 @@ export function Timeline(props: Props): VNode {
   const { run, path, cursor, onMove } = props;
   const [isTrue, setTrue] = useState(false);
   const [showsAll, setShowsAll] = useState(false);
+  const moments = useMemo(() => momentsOf(run, path), [run, path]);
   const axis = useMemo(
-    () => (isTrue ? trueAxis(run.endUs) : compressedAxis(run.steps, run.endUs)),
-    [run, isTrue],
+    () =>
+      isTrue
+        ? trueAxis(run.endUs)
+        : spreadAxis(compressedAxis(run.steps, run.endUs), showsAll ? [] : moments),
+    [run, isTrue, showsAll],
   );
   const focus = useMemo(
     () => (showsAll || path.length === 0 ? everything(run) : focusOn(run, path)),
@@ -55,7 +62,7 @@ export function Timeline(props: Props): VNode {
   );
   const here = axis.positionOf(cursor.atUs) / axis.length;
   const [stretch, setStretch] = useState<Stretch>(WHOLE);
-  useLayoutEffect(() => setStretch(focus.isPartial ? around(run, axis, path) : WHOLE), [axis]);
+  useLayoutEffect(() => setStretch(focus.isPartial ? around(axis, moments) : WHOLE), [axis]);
   // Keep the cursor in view.
   useEffect(() => setStretch((now) => including(now, here)), [here]);
   const zoom = (factor: number, around = here): void => setStretch((now) => zoomed(now, factor, around));
@@ -78,7 +85,7 @@ export function Timeline(props: Props): VNode {
           <button
             type="button"
             aria-pressed={focus.isPartial}
-            onClick={() => (setStretch(around(run, axis, path)), setShowsAll(false))}
+            onClick={() => (setStretch(around(axis, moments)), setShowsAll(false))}
           >
             {say('Path to the failure')}
           </button>
@@ -97,10 +104,8 @@ export function Timeline(props: Props): VNode {
         <Find run={run} cursor={cursor} onFind={onFind} />
       </div>
       <Picture {...props} axis={axis} focus={focus} stretch={stretch} onStretch={setStretch} />
-      <Legend
-        hidden={focus.isPartial ? run.view.nodes.length - focus.nodes.length : undefined}
-        onShow={() => setShowsAll(true)}
-      />
+      {props.children}
+      <Legend />
     </section>
   );
 }
@@ -128,7 +133,7 @@ function Picture({
   const width = useWidth(canvas);
   const palette = usePalette();
   const height = pictureHeight(run, focus);
-  const view = viewportOf(axis, stretch, width, height);
+  const view = viewportOf(axis, stretch, width, height, run.rivals.size > 0 ? TAIL : 0);
   useLayoutEffect(() => {
     const context = contextOf(canvas.current, width, height);
     if (context !== undefined) new Drawing(context, run, view, palette, focus).draw(path);
@@ -190,10 +195,18 @@ function useWidth(element: RefObject<HTMLElement | null>): number {
 
 /** Pixels at each end of the timeline, so that a marker on the first or last event fits. */
 const MARGIN = 14;
+/** A run ends as soon as it has two leaders. This many pixels after its end show them side by side. */
+const TAIL = 125;
 
-function viewportOf(axis: Axis, { from, to }: Stretch, width: number, height: number): Viewport {
+function viewportOf(
+  axis: Axis,
+  { from, to }: Stretch,
+  width: number,
+  height: number,
+  tail: number,
+): Viewport {
   const units = Math.max(1e-9, (to - from) * axis.length);
-  const scale = Math.max(1, width - GUTTER - 2 * MARGIN) / units;
+  const scale = Math.max(1, width - GUTTER - 2 * MARGIN - Math.min(tail, width / 4)) / units;
   return { axis, left: from * axis.length - MARGIN / scale, scale, width, height };
 }
 
@@ -247,11 +260,24 @@ function including(stretch: Stretch, position: number): Stretch {
   return isSeen ? stretch : within(position - size / 2, size);
 }
 
-function around(run: Run, axis: Axis, path: readonly number[]): Stretch {
-  const places = path.map((step) => axis.positionOf(run.steps[step]?.opener.atUs ?? 0) / axis.length);
+/** Returns the times of the path's steps and of the step at which the page opens. */
+function momentsOf(run: Run, path: readonly number[]): number[] {
+  if (path.length === 0) return [];
+  const times = [...path, firstStep(run)].flatMap((step) => run.steps[step]?.opener.atUs ?? []);
+  const sent = run.messages.flatMap(({ setOff, sentUs }) =>
+    setOff >= 0 && path.includes(setOff) ? sentUs : [],
+  );
+  // The first arrow must start inside the picture.
+  return [Math.min(...times, ...sent), ...times];
+}
+
+/** A path of one step still needs some context, in units of the axis. */
+const CONTEXT = 40;
+
+function around(axis: Axis, moments: readonly number[]): Stretch {
+  const places = moments.map((atUs) => axis.positionOf(atUs) / axis.length);
   const [first, last] = [Math.min(...places), Math.max(...places)];
-  // A path of one step still needs some context.
-  const size = Math.min(1, Math.max(20 / run.steps.length, (last - first) * 1.1));
+  const size = Math.min(1, Math.max(CONTEXT / axis.length, (last - first) * 1.04));
   return within((first + last - size) / 2, size);
 }
 

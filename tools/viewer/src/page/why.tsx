@@ -2,6 +2,7 @@ import { visibleText } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
+import { isFault } from './first-step.ts';
 import type { Run } from './run.ts';
 import { say } from './words.ts';
 
@@ -19,8 +20,8 @@ export function Why({ run, path, cursor, onPick }: Props): VNode {
     <section aria-labelledby="why">
       <h2 id="why">{say('Why it failed')}</h2>
       <ol class="why">
-        {run.view.why.map(({ sequence, atUs, node, from, text }, i) => (
-          <li key={sequence}>
+        {run.view.why.map(({ sequence, atUs, node, from, kind, text }, i) => (
+          <li key={sequence} class={isFault(run, i) ? 'fault' : undefined}>
             <button
               type="button"
               aria-current={path[i] === cursor.step ? 'step' : undefined}
@@ -28,7 +29,8 @@ export function Why({ run, path, cursor, onPick }: Props): VNode {
             >
               <span class="time">{formatTime(atUs, 1_000)}</span>{' '}
               <strong>{visibleText([from, node].filter((one) => one !== undefined).join(' → '))}</strong>{' '}
-              {visibleText(say(text))} <Place run={run} line={run.lines.lineOf(sequence)} />
+              {kind === 'violation' ? say('the test fails here') : visibleText(say(text))}{' '}
+              <Place run={run} line={run.lines.lineOf(sequence)} />
             </button>
           </li>
         ))}

@@ -50,13 +50,7 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
   useLayoutEffect(() => editor?.show(path, text(), isReadOnly), [editor, path, text()]);
   const marks = lines.marksIn(path);
   useLayoutEffect(() => editor?.markRun(marks), [editor, path, text(), JSON.stringify(marks)]);
-  const first = useRef(opened);
-  useEffect(() => {
-    const { line, lastLine, isQuiet = false } = opened;
-    if (line !== undefined && isQuiet) editor?.reveal(line);
-    else if (line !== undefined) editor?.goTo(line, lastLine);
-    if (!isQuiet && opened !== first.current) editor?.focus();
-  }, [editor, opened]);
+  useOpenedLine(editor, opened, lines.isOpen);
   useEffect(() => () => editor?.destroy(), [editor]);
   return (
     <>
@@ -77,6 +71,26 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
       )}
     </>
   );
+}
+
+/** Moves the editor to the opened line, and back to the student's own place when the timeline closes. */
+function useOpenedLine(editor: Editor | undefined, opened: Opened, hasTimeline: boolean): void {
+  const { open } = useBench();
+  const { path, line, lastLine, isQuiet = false, isPreview = false } = opened;
+  const first = useRef(opened);
+  const ownPath = useRef(path);
+  if (!isPreview) ownPath.current = path;
+  useLayoutEffect(() => {
+    if (!isPreview) editor?.endPreview();
+    else if (hasTimeline) editor?.preview(line ?? 1);
+    else open({ path: editor?.endPreview() === true ? ownPath.current : path, isQuiet: true });
+  }, [editor, opened, hasTimeline]);
+  useEffect(() => {
+    if (isPreview) return;
+    if (line !== undefined && isQuiet) editor?.reveal(line);
+    else if (line !== undefined) editor?.goTo(line, lastLine);
+    if (!isQuiet && opened !== first.current) editor?.focus();
+  }, [editor, opened]);
 }
 
 function FileTabs({ path, isReadOnly }: { readonly path: string; readonly isReadOnly: boolean }): VNode {

@@ -8,6 +8,8 @@ export interface Opened {
   readonly lastLine?: number;
   /** Only scrolls there, without selecting the lines or taking the focus. */
   readonly isQuiet?: boolean;
+  /** Leaves the cursor alone, and scrolls back when the timeline closes. */
+  readonly isPreview?: boolean;
 }
 
 /** Whether a sample can be pasted, is in the code already, or has lost its place to the student's own code. */

@@ -8,6 +8,8 @@ import type { Panes } from './panes.ts';
 
 /** Links the timeline's events and the editor's lines, even if the student has edited the code since the run. */
 export interface RunLines extends Omit<EditorLink, 'onShortcut'> {
+  /** True while the timeline is in view. */
+  readonly isOpen: boolean;
   /** Returns nothing unless a timeline with this file's lines is open. */
   marksIn(path: string): RunMarks | undefined;
   /** Moves the timeline to the next event that ran a line. */
@@ -26,6 +28,7 @@ interface Shown {
 export function useRunLines(panes: Panes): RunLines {
   const { work, open } = useBench();
   const shown = useRef<Shown>(undefined);
+  const lastSelectedIn = useRef<Panes['wanted']>(undefined);
   const [selected, setSelected] = useState<Record<'main' | 'ran', readonly SourcePlace[]>>();
   const now = (): Shown | undefined => (shown.current?.wanted === panes.wanted ? shown.current : undefined);
   const movedIn = (path: string): Map<number, number> | undefined => {
@@ -38,9 +41,10 @@ export function useRunLines(panes: Panes): RunLines {
     if (moved === undefined) return;
     // For a line that has changed, count from the last one that hasn't.
     const [from, to] = [...moved].findLast(([old]) => old <= line) ?? [0, 0];
-    open({ path, line: to + line - from, isQuiet });
+    open({ path, line: to + line - from, isQuiet, isPreview: isQuiet });
   };
   return {
+    isOpen: panes.side === 'run',
     onLines: (lines, selectLine) => {
       // Undoing a "what if" change brings back the first run, so its lines stay linked.
       const linked = [...(now()?.linked ?? []), ...placesIn(lines)];
@@ -48,8 +52,10 @@ export function useRunLines(panes: Panes): RunLines {
     },
     onSelect: (place, ran) => {
       setSelected({ main: place === undefined ? [] : [place], ran });
-      // Never move the cursor of someone who may be typing.
-      if (place !== undefined && !document.activeElement?.closest('.editor')) show(place, true);
+      const isOpening = lastSelectedIn.current !== panes.wanted;
+      lastSelectedIn.current = panes.wanted;
+      // Follow only the events that the student selects, and never scroll under someone who may be typing.
+      if (place !== undefined && !isOpening && !document.activeElement?.closest('.editor')) show(place, true);
     },
     onOpen: (place) => show(place, false),
     marksIn: (path) => {

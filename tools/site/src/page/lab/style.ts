@@ -1,9 +1,7 @@
 const LAYOUT = `
-:root { --keyword: #8a2ba8; --string: #14733b; --number: #a05a00; --type: #0b6e7a; --selected: #cfe0fa;
-  --good-tint: #e9f6ee; --bad-tint: #fdf1f0; --link-tint: #edf3fd; }
+:root { --keyword: #8a2ba8; --string: #14733b; --number: #a05a00; --type: #0b6e7a; --selected: #cfe0fa; }
 @media (prefers-color-scheme: dark) {
-  :root { --keyword: #d9a0f0; --string: #9bd6a5; --number: #f0b45a; --type: #74d0dc; --selected: #2c4166;
-    --good-tint: #172a22; --bad-tint: #2a1d20; --link-tint: #1a2538; }
+  :root { --keyword: #d9a0f0; --string: #9bd6a5; --number: #f0b45a; --type: #74d0dc; --selected: #2c4166; }
 }
 .workbench { display: grid; overflow: hidden;
   grid-template: "sides split code" auto "side split code" minmax(0, 1fr) / var(--side) 1px minmax(0, 1fr); }

@@ -52,7 +52,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
   const [solution, showSolution] = useState<Files>();
   const open = (next: Opened): void => {
     setOpened(next);
-    file.note({ path: next.path });
+    if (next.isPreview !== true) file.note({ path: next.path });
     if (next.isQuiet !== true) panes.turnTo('code');
   };
   const run = async (change: Partial<Choice> = {}): Promise<void> => {

@@ -1,0 +1,29 @@
+import type { Run } from './run.ts';
+
+/** Returns the step at which a page opens: the first mistake if that is known, or else the step that failed. */
+export function firstStep(run: Run): number {
+  const { failure, why } = run.view;
+  const decided = run.stepOf(failure?.event);
+  if (decided >= 0) return decided;
+  const { atMs, node } = failure?.mistake ?? failure ?? {};
+  if (atMs !== undefined && (node !== undefined || failure?.mistake !== undefined)) {
+    const atUs = Math.round(atMs * 1000);
+    const step = run.steps.findLastIndex(
+      (one) => one.opener.atUs === atUs && one.opener.kind !== 'violation' && one.node === (node ?? one.node),
+    );
+    if (step >= 0) return step;
+    if (failure?.mistake !== undefined) return run.stepAt(atUs);
+  }
+  // The test noticed the failure later, so show the last thing that a node did on the way there.
+  const last = why.findLast((one) => one.kind !== 'violation' && one.node !== undefined) ?? why.at(-1);
+  return last === undefined ? run.steps.length - 1 : run.stepOf(last.sequence);
+}
+
+/** Reports whether an entry of the path is the violation, or the first mistake before it. */
+export function isFault(run: Run, entry: number): boolean {
+  const { failure, why } = run.view;
+  if (entry === why.length - 1) return true;
+  const step = run.stepOf(why[entry]?.sequence);
+  const isThen = run.steps[step]?.opener.atUs === Math.round((failure?.mistake?.atMs ?? NaN) * 1000);
+  return isThen && step === firstStep(run);
+}
