@@ -119,7 +119,8 @@ summary { cursor: pointer; color: var(--soft); }
 .listing > [aria-current] { outline: 1px solid var(--link); outline-offset: -1px; }
 .tag { max-width: 30%; padding-right: .4rem; color: var(--link); font-size: .85em; user-select: none; }
 .folded { display: flex; gap: .8rem; align-items: baseline; white-space: nowrap; }
-.source.folded .actions { flex: 1; display: flex; gap: .8rem; height: auto; scrollbar-width: thin; }
+.source.folded .actions { flex: 1; display: flex; flex-wrap: wrap; gap: 0 .8rem; height: 3.1em; }
+.run-page:has(.source) .selected { min-height: 3.5rem; }
 @media (min-width: 1200px) {
   .beside { display: grid; grid-template: auto auto 1fr / minmax(0, 1fr) min(40%, 52rem); column-gap: 1.2rem; }
   .beside .source { grid-area: 1 / 2 / 4; align-self: start; position: sticky; top: .5rem; margin: 0; }

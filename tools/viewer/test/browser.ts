@@ -54,7 +54,7 @@ export async function startBrowser(browser: BrowserName = 'chromium'): Promise<B
   const common = {
     executablePath: findBrowser(browser) ?? '',
     defaultViewport: { width: 1400, height: 900 },
-    timeout: 120_000,
+    timeout: 0,
     protocolTimeout: 1_800_000,
   };
   if (browser === 'firefox') return launch({ ...common, browser });

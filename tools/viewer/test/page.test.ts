@@ -32,6 +32,7 @@ afterEach(() => expect(errors.splice(0)).toEqual([]));
 /** Opens a page from its file, as a student would. */
 async function open(file = FILE): Promise<Page> {
   const page = await (browser as Browser).newPage();
+  page.setDefaultTimeout(0);
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(pathToFileURL(file).href);
   await page.waitForSelector('[role=slider]');

@@ -120,19 +120,15 @@ const isFull = process.env['LOCKSTEP_FULL'] === '1';
 const seeds = isFull ? ['1', '2', '3', '4', '5'] : ['1'];
 const chosen = BUGS.filter(([, bug]) => isFull || QUICK.has(bug));
 
-test.each(chosen)(
-  'the path to a failure names its cause: %s, %s',
-  async (lab, bug, says) => {
-    const paths = await pathsOf(lab, bug, seeds);
-    expect(paths.length).toBeGreaterThan(0);
-    for (const path of paths) {
-      expect(path.length).toBeLessThanOrEqual(MAX_STEPS);
-      const lines = path.map(({ from, node, text }) => {
-        const who = [from, node].filter((one) => one !== undefined).join('→');
-        return who === '' ? text : `${who}: ${text}`;
-      });
-      expect(lines.join('\n')).toMatch(says);
-    }
-  },
-  120_000,
-);
+test.each(chosen)('the path to a failure names its cause: %s, %s', async (lab, bug, says) => {
+  const paths = await pathsOf(lab, bug, seeds);
+  expect(paths.length).toBeGreaterThan(0);
+  for (const path of paths) {
+    expect(path.length).toBeLessThanOrEqual(MAX_STEPS);
+    const lines = path.map(({ from, node, text }) => {
+      const who = [from, node].filter((one) => one !== undefined).join('→');
+      return who === '' ? text : `${who}: ${text}`;
+    });
+    expect(lines.join('\n')).toMatch(says);
+  }
+});

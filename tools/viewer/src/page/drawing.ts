@@ -146,11 +146,13 @@ export class Drawing {
     const context = this.#context;
     context.fillStyle = this.#palette.soft;
     context.textAlign = 'center';
-    let free = GUTTER;
+    let [free, last] = [GUTTER, ''];
     for (let x = GUTTER + 40; x < Math.min(width - 30, this.#x(this.#run.endUs)); x += 20) {
       if (x < free) continue;
       const atUs = axis.timeAt(left + (x - GUTTER) / scale);
       const text = formatTime(atUs, Math.min(1_000, (this.#toUs - this.#fromUs) / 10));
+      if (text === last) continue;
+      last = text;
       context.fillText(text, x, TOP / 2);
       context.fillRect(x, TOP - 4, 1, 4);
       free = x + 100;
