@@ -35,5 +35,6 @@ export type { RunJobOptions } from './run/attempt.ts';
 export { COMPARED_MAJORS, PERMISSION_FLAG, readFlags } from './process/node-version.ts';
 export { cacheFolderHere, dependencyFolder, IS_CHECKOUT, REPO_ROOT } from './repo.ts';
 export type { BoundResult, Implementation, RunOptions, RunResult } from '@lockstep/simulator/suite';
+export { isOtherEntry, isOtherSource, LANGUAGE_FILES } from './language-files.ts';
 export { MissingCompiler } from './language.ts';
 export type { Dialect, Language } from './language.ts';

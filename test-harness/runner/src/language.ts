@@ -4,7 +4,7 @@ import type { Sources } from './submission/sources.ts';
 
 /** Says that a submission is in a language other than TypeScript. */
 export interface Dialect {
-  /** The language's package is `tools/ID`. `adapt` in its `src/LAB.ts` adapts that lab in the run child. */
+  /** The language's package is `tools/ID`. Its `src/labs/LAB/adapt.ts` adapts that lab in the run child. */
   readonly id: 'go';
   /** Which version of its course's interface the submission has. */
   readonly edition: string;
@@ -14,16 +14,26 @@ export interface Dialect {
 
 /** What the commands need from a language other than TypeScript. */
 export interface Language {
-  /** Returns the submission's dialect, or a sentence that says why it has nothing for this lab. */
-  recognize(lab: LabInfo, sources: Sources): Dialect | string;
+  /** Returns the name of the edition that a teacher means by a year or a name, if there is one. */
+  editionNamed(name: string): string | undefined;
+  /** Lists the editions that a submission may have been written for, the most likely first. It needs no compiler. */
+  editionsOf(lab: Pick<LabInfo, 'id'>, sources: Sources): readonly string[];
+  /**
+   * Returns the submission's dialect, or a sentence that says why it has nothing for this lab.
+   *
+   * @param edition the edition to use, if the submission can be built for it.
+   */
+  recognize(lab: LabInfo, sources: Sources, edition?: string): Dialect | string;
   /** Returns sentences about what was recognized. */
   describe(dialect: Dialect, sources: Sources): readonly string[];
   /** Returns a sentence for each file of the course that the student has changed, although it won't be used. */
   warnings(sources: Sources): readonly string[];
   /** Returns the files that the student wrote for this lab, for plagiarism checks. It needs no compiler. */
-  ownFiles(lab: LabInfo, sources: Sources): ReadonlyMap<string, string>;
+  ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
+  /** False if the adapted lab can't observe this test's situations. */
+  seesSituations(test: string, dialect: Dialect): boolean;
   /**
    * Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run.
    *
@@ -32,7 +42,7 @@ export interface Language {
    */
   build(
     sources: Sources,
-    lab: Pick<LabInfo, 'id'>,
+    lab: Pick<LabInfo, 'id' | 'dialect'>,
     options?: { readonly isOwn?: boolean; readonly env?: readonly string[] },
   ): Promise<BuildOutcome>;
 }

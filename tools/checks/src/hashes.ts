@@ -1,10 +1,12 @@
 /** `npm run hashes [-- LAB...]` rewrites the tables of trace hashes, and lists the tests whose rows changed. */
-import { discoverLabs } from '@lockstep/test-harness/runner';
+import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { pinTraceHashes, readTraceHashes } from '@lockstep/test-harness/vitest';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
 
 const labs = await discoverLabs();
 const asked = process.argv.slice(2);
-const unknown = asked.find((id) => !labs.some((lab) => lab.id === id));
+const unknown = asked.find((id) => id !== 'go' && !labs.some((lab) => lab.id === id));
 if (unknown !== undefined) {
   console.error(`There is no lab "${unknown}". The labs are ${labs.map(({ id }) => id).join(', ')}.`);
   process.exit(2);
@@ -17,3 +19,8 @@ for (const lab of labs.filter(({ id }) => asked.length === 0 || asked.includes(i
   console.log(`${lab.id}: ${after.size} tests, ${added.length} new, ${changed.length} changed`);
   for (const [id] of changed) console.log(`  ${id}${after.has(id) ? '' : ' is gone'}`);
 }
+// Go's table needs a certain compiler, so it's rewritten only on request.
+if (asked.includes('go'))
+  execFileSync(process.execPath, [...process.execArgv, join(REPO_ROOT, 'tools/go/test/pin-hashes.ts')], {
+    stdio: 'inherit',
+  });

@@ -1,9 +1,10 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readResults } from '@lockstep/grader';
+import { readResults, type Results } from '@lockstep/grader';
 import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
 import { expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
+import { needGo } from '../../go/test/example.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 /**
@@ -82,3 +83,35 @@ test("a student of a released class can't be regraded with another secret", asyn
   const { status, err } = await lockstep(args, { cwd });
   expect([status, err]).toEqual([2, expect.stringContaining('another course secret')]);
 });
+
+test(
+  'a class graded by 663d50af keeps its points in TypeScript, and is told what changed in Go',
+  { tags: 'ci' },
+  async (context) => {
+    needGo(context);
+    const [cwd, released] = [makeFolder(), join(FIXTURES, 'released-class-663d50af')];
+    cpSync(released, cwd, { recursive: true });
+    for (const name of ['ali', 'okhan'])
+      cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
+    const { out } = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
+    const [before, after] = [released, cwd].map((folder) => {
+      const { labs, submissions } = grades(folder) as Results;
+      const inTypeScript = submissions.filter(({ name }) => ['ali', 'okhan'].includes(name));
+      return {
+        labs,
+        inTypeScript,
+        points: Object.fromEntries(submissions.map((row) => [row.name, row.points])),
+      };
+    });
+    expect(after).toMatchObject({ ...before, points: { ...before?.points, elections: 4 } });
+    // This test had 3 points in the release before.
+    expect(after?.labs.flatMap(({ tests }) => tests).find(({ id }) => id === 'kv/B/minority')?.points).toBe(
+      2,
+    );
+    expect(storedRuns(cwd)).toMatchObject(storedRuns(released));
+    expect(out).toMatch(/elections +6 → 4 +raft: the rules for Go were corrected/);
+    expect(out).toContain('raft/E/first-entry: 1 → 0');
+    expect(out).toContain('1 result of 4 changed');
+    expect(out).not.toContain('the code changed');
+  },
+);

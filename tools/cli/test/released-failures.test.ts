@@ -1,6 +1,8 @@
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { needGo } from '../../go/test/example.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 /** Failure files as each release wrote them, and the code that failed. Never regenerate or edit them. */
@@ -20,4 +22,13 @@ describe.each([
     expect(out).toContain(`Trace hash: ${hash}, the same`);
     expect(status).toBe(1);
   });
+});
+
+test('a stored failure in Go opens, and its replay finds the same bug', { tags: 'ci' }, async (context) => {
+  needGo(context);
+  const cwd = makeFolder();
+  cpSync(RELEASED, cwd, { recursive: true });
+  writeFileSync(join(cwd, 'go.json'), gunzipSync(readFileSync(join(cwd, '663d50af-go-raft.json.gz'))));
+  const { status, out } = await lockstep(['replay', 'go.json'], { cwd });
+  expect([status, out]).toEqual([1, expect.stringContaining('two votes in one term')]);
 });

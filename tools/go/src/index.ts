@@ -1,6 +1,6 @@
 /**
  * Lets Lockstep test Go solutions of MIT's Raft and key/value labs. This is the parent process's side. The run child
- * loads raft.ts or kv.ts.
+ * loads a lab's adapt.ts.
  *
  * @packageDocumentation
  */
@@ -11,29 +11,39 @@ import { join, posix } from 'node:path';
 import { CompilerStopped } from './build/compile.ts';
 import { buildProgram } from './build/program.ts';
 import { findToolchain } from './build/toolchain.ts';
-import { ruleOf } from './rules.ts';
+import { editionNamed, findEdition, type Edition } from './editions.ts';
+import { LABS, solutionFor } from './labs/index.ts';
+import { UNLISTED, type Rule } from './rules.ts';
 import { describeChanges, ownFiles, withAdditions } from './source/course-files.ts';
 import { withCachedModules } from './source/modules.ts';
-import { findSolution, type Solution } from './source/solution.ts';
-import { withStore } from './source/store.ts';
+import type { Solution } from './source/solution.ts';
 import { makeWorkspace, Unbuildable } from './source/workspace.ts';
 
 /** Go, as a language of submissions. */
 export const go: Language = {
-  recognize(lab, { files }) {
+  editionNamed: (name) => findEdition(name)?.name,
+  editionsOf({ id }, { files }) {
+    const solution = solutionFor(id, files);
+    return typeof solution === 'string' ? [] : solution.editions.map(({ name }) => name);
+  },
+  recognize(lab, { files }, wanted) {
     const solution = solutionFor(lab.id, files);
     if (typeof solution === 'string') return solution;
-    return { id: 'go', edition: solution.edition, compiler: findToolchain().version };
+    return { id: 'go', edition: editionFor(solution, wanted).name, compiler: findToolchain().version };
   },
   whySkipped(test, { edition }) {
-    const { use, why } = ruleOf(test, edition);
-    return use === 'skipped' ? why : undefined;
+    const rule = ruleOf(test, edition);
+    return rule.use === 'skipped' ? rule.why : undefined;
   },
+  seesSituations: (test, { edition }) => !('hidesSituations' in ruleOf(test, edition)),
   describe: ({ edition, compiler }) => [
     `Found Go code with MIT's interface of ${edition}. Compiling it with ${compiler}.`,
   ],
   warnings: ({ files }) => describeChanges(files),
-  ownFiles: ({ id }, { files }) => ownFiles(files, id),
+  ownFiles({ id }, { files }) {
+    const solution = solutionFor(id, files);
+    return typeof solution === 'string' ? new Map() : ownFiles(files, solution);
+  },
   async build(sources, lab, { isOwn = false, env = [] } = {}) {
     const solution = solutionFor(lab.id, sources.files);
     try {
@@ -41,7 +51,7 @@ export const go: Language = {
       const { moduleCache } = findToolchain();
       const files =
         isOwn && moduleCache !== '' ? withCachedModules(sources.files, moduleCache) : sources.files;
-      return await build({ ...sources, files }, solution, env);
+      return await build({ ...sources, files }, solution, editionFor(solution, lab.dialect?.edition), env);
     } catch (error) {
       if (error instanceof CompilerStopped)
         return { ok: false, code: 'build-crashed', message: error.message };
@@ -51,26 +61,29 @@ export const go: Language = {
   },
 };
 
-function solutionFor(lab: string, files: Sources['files']): Solution | string {
-  if (lab !== 'raft' && lab !== 'kv') return `The ${lab} lab doesn't accept Go yet. Only raft and kv do.`;
-  const raft = findSolution(files);
-  return typeof raft === 'string' || lab === 'raft' ? raft : withStore(files, raft);
+function editionFor({ buildable, editions }: Solution, wanted: string | undefined): Edition {
+  return buildable.find(({ name }) => name === wanted) ?? editionNamed(editions[0]?.name);
+}
+
+function ruleOf(test: string, edition: string): Rule {
+  return LABS.get(test.slice(0, test.indexOf('/')))?.rules(test, editionNamed(edition)) ?? UNLISTED;
 }
 
 async function build(
   { name, files, unread }: Sources,
   solution: Solution,
+  edition: Edition,
   env: readonly string[],
 ): Promise<BuildOutcome> {
   for (const [path, reason] of unread)
-    if ([solution.folder, solution.store].includes(posix.dirname(path)) && path.endsWith('.go'))
+    if (solution.packages.includes(posix.dirname(path)) && path.endsWith('.go'))
       throw new Unbuildable(`${path} ${reason}.`);
   const toolchain = findToolchain();
   const isStandard = (path: string): boolean =>
     /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
-  const workspace = makeWorkspace(files, solution, { minor: toolchain.minor, isStandard });
+  const workspace = makeWorkspace(files, solution, { edition, minor: toolchain.minor, isStandard });
   const program = await buildProgram(workspace, toolchain, env);
-  const js = `var __lockstepExports = ${JSON.stringify({ edition: solution.edition, program })};`;
+  const js = `var __lockstepExports = ${JSON.stringify({ edition: edition.name, program })};`;
   const sources = [...files.keys()].filter(
     (path) => path.endsWith('.go') && workspace.has(`solution/${path}`),
   );

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { describeChanges, digestsOf, ownFiles, withAdditions } from '../src/source/course-files.ts';
+import { go } from '../src/index.ts';
+import { sourcesOf } from './example-files.ts';
+import { describeChanges, digestsOf, withAdditions } from '../src/source/course-files.ts';
 
 const save = (body: string): string => `package raft\nfunc (p *Persister) Save(data any) {\n${body}\n}\n`;
 const wait = (body: string): string =>
@@ -49,17 +51,16 @@ describe('a file of the course', () => {
 });
 
 it("a student's own files are the lab's package and what it imports, without the course's", () => {
-  const files = new Map(
-    Object.entries({
-      'raft/raft.go': 'package raft\nimport ("c/labrpc"; "c/timer"; "example.org/zap")\nfunc Make() {}',
-      'raft/raft_test.go': 'package raft',
-      'raft/config.go': wait(''),
-      'timer/timer.go': 'package timer',
-      'labrpc/labrpc.go': 'package labrpc',
-      'vendor/example.org/zap/zap.go': 'package zap',
-      'kvraft/server.go': 'package kvraft\nimport "c/raft"',
-    }),
-  );
-  expect([...ownFiles(files, 'raft').keys()]).toEqual(['raft/raft.go', 'timer/timer.go']);
-  expect([...ownFiles(files, 'kv').keys()]).toEqual(['kvraft/server.go']);
+  const files = sourcesOf({
+    'raft/raft.go':
+      'package raft\nimport ("c/labrpc"; "c/timer"; "example.org/zap")\nfunc Make(a, b, c, d T) R {}',
+    'raft/raft_test.go': 'package raft',
+    'raft/config.go': wait(''),
+    'timer/timer.go': 'package timer',
+    'labrpc/labrpc.go': 'package labrpc',
+    'vendor/example.org/zap/zap.go': 'package zap',
+    'kvraft/server.go': 'package kvraft\nimport "c/raft"\nfunc StartKVServer() {}',
+  });
+  expect([...go.ownFiles({ id: 'raft' }, files).keys()]).toEqual(['raft/raft.go', 'timer/timer.go']);
+  expect([...go.ownFiles({ id: 'kv' }, files).keys()]).toEqual(['kvraft/server.go']);
 });

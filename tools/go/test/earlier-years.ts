@@ -29,5 +29,44 @@ export const AS_IN_2024: Edit[] = [
   ['tester.', 'raft.', RSM],
 ];
 
-/** The Raft of 2020 has no method Snapshot. */
-export const AS_IN_2020: Edit[] = [...AS_IN_2024, [') Snapshot(', ') compact(']];
+/** In 2021, the service asks before it installs a snapshot. */
+export const AS_IN_2021: Edit[] = [
+  ...AS_IN_2024,
+  ['func Make(', 'func (r *Raft) CondInstallSnapshot(int, int, []byte) bool { return true }\nfunc Make('],
+  ['disk.Save(', 'disk.SaveStateAndSnapshot('],
+];
+
+/** The Raft of 2020 has no interface for snapshots. */
+export const AS_IN_2020: Edit[] = [
+  ...AS_IN_2024,
+  [') Snapshot(', ') compact('],
+  ...times(2, ['SnapshotValid', 'UseSnapshot']),
+  ['disk.Save(', 'disk.SaveStateAndSnapshot('],
+];
+
+/** In 2016, every `ApplyMsg` is a command unless it says otherwise. */
+export const AS_IN_2016: Edit[] = [
+  ...AS_IN_2020,
+  ['CommandValid, ', ''],
+  ['CommandValid: true, ', ''],
+  ...times(2, ['CommandIndex', 'Index']),
+  [
+    'r.disk.SaveStateAndSnapshot(state.Bytes(), ',
+    'r.disk.SaveRaftState(state.Bytes()); r.disk.SaveSnapshot(',
+  ],
+];
+
+const SERVER = 'kvraft1/server.go';
+
+/** In 2026 there is no `Kill`, the tester has more files, and the skeleton uses more of its names. */
+export const AS_IN_2026: Edit[] = [
+  [') Kill()', ') unused()'],
+  ['', 'package raft\nimport "example/tester1"\nvar link *tester.DaemonClnt\n', 'raft1/proxy.go'],
+  ...times(2, ['[]tester.IService', '[]any', SERVER]),
+  [
+    'func (s *KVServer) Kill() {}',
+    'func NewServer(*tester.TesterClnt) { _, _ = Gid, tester.MaxRaftState }',
+    SERVER,
+  ],
+  ['labgob.Register(Op{})', 'labgob.Register(Op{}); _ = tester.UseRaftStateMachine', RSM],
+];

@@ -8,7 +8,8 @@ import {
 } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import assert from 'node:assert/strict';
+import type { TestContext } from 'vitest';
 import { go } from '../src/index.ts';
 
 /** The folder of this package. */
@@ -16,19 +17,25 @@ export const PACKAGE = join(import.meta.dirname, '..');
 /** True if Go is installed. */
 export const hasGo = spawnSync('go', ['version']).status === 0;
 
+/** Skips a test if Go is missing. In CI that is a failure, or Go could break without anyone noticing. */
+export function needGo(context: TestContext): void {
+  assert(hasGo || process.env['LOCKSTEP_CI'] !== '1', "Go isn't installed, and CI needs it");
+  context.skip(!hasGo, "Go isn't installed");
+}
+
 /** Replaces the first occurrence of a piece of text. The file is the example's Raft, unless another one is named. */
 export type Edit = readonly [from: string, to: string, file?: string];
 
 const RAFT = 'raft1/raft.go';
 
 /** Returns the example's sources after some edits. An edit of a file that doesn't exist creates it. */
-async function planted(edits: readonly Edit[]): Promise<Sources> {
+export async function planted(edits: readonly Edit[]): Promise<Sources> {
   const read = await readSubmission({ name: 'example', path: join(PACKAGE, 'example') }, { isOwn: true });
   if (!read.ok) throw new Error(read.message);
   const files = new Map(read.sources.files);
   for (const [from, to, file = RAFT] of edits) {
     const text = files.get(file) ?? '';
-    expect(text).toContain(from);
+    assert(text.includes(from), `${file} doesn't have ${from}`);
     files.set(
       file,
       text.replace(from, () => to),
@@ -73,6 +80,6 @@ export async function rowsIn(
     .map(([test, seed = '1']) => ({ test: `${id}/${test}`, seed }));
   const job = { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {}, runs };
   const { rows, internalError } = await runJob(job, () => undefined);
-  expect(internalError).toBeUndefined();
+  assert.equal(internalError, undefined);
   return rows;
 }

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { AS_IN_2024, OLD_STORE, RSM } from './earlier-years.ts';
-import { hasGo, outcomes, rowsIn, type Edit } from './example.ts';
+import { needGo, outcomes, rowsIn, type Edit } from './example.ts';
 
-beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
+beforeEach(needGo);
 
 const [CLERK, SERVER] = ['kvraft1/client.go', 'kvraft1/server.go'];
 const TESTS = ['B/unreliable', 'B/speed', 'B/minority', 'C/snapshot-size', 'C/unreliable-recover'];

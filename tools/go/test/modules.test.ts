@@ -2,6 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { LATEST } from '../src/editions.ts';
+import { findRaft } from '../src/labs/raft/solution.ts';
+import type { Solution } from '../src/source/solution.ts';
 import { withCachedModules } from '../src/source/modules.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
@@ -56,12 +59,12 @@ describe('an import that is missing', () => {
     ['kvraft/server.go', ''],
   ])("doesn't matter in %s, which Go may not compile", (path, constraint) => {
     const files = new Map([
-      ['raft/raft.go', 'package raft\nfunc Make() {}\n'],
+      ['raft/raft.go', 'package raft\nfunc Make(a, b, c, d T) R {}\n'],
       [path, `${constraint}package raft\nimport _ "example.org/absent"\n`],
     ]);
-    const options = { minor: 24, hasHooks: false, isStandard: () => false };
-    expect(
-      makeWorkspace(files, { folder: 'raft', edition: '2020' }, options).has('solution/raft/raft.go'),
-    ).toBe(true);
+    const options = { edition: LATEST, minor: 24, isStandard: () => false };
+    expect(makeWorkspace(files, findRaft(files) as Solution, options).has('solution/raft/raft.go')).toBe(
+      true,
+    );
   });
 });

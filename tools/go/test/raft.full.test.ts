@@ -1,18 +1,17 @@
-import { discoverLabs } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ruleOf } from '../src/rules.ts';
 import { AS_IN_2020, AS_IN_2024 } from './earlier-years.ts';
-import { built, hasGo, outcomes, PACKAGE, placeOf, rowsOf, type Edit } from './example.ts';
+import { built, needGo, outcomes, PACKAGE, placeOf, rowsOf, type Edit } from './example.ts';
 
-beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
+beforeEach(needGo);
 
 const seeds = (test: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${test} ${i + 1}`);
 
 const START = 'func (r *Raft) Start(command any) (int, int, bool) {\n';
-const EMPTY_CALL = 'r.peers[(r.me+1)%len(r.peers)].Call("Raft.RequestVote", &Request{Term: -1}, &Reply{})';
+const EMPTY_CALL =
+  'r.peers[(r.me+1)%len(r.peers)].Call("Raft.RequestVote", &RequestVoteArgs{Term: -1}, &RequestVoteReply{})';
 const VOTE = 'own := r.termAt(r.last())';
 const inVote = (code: string): Edit => [VOTE, `${code}\n${VOTE}`];
 
@@ -55,11 +54,11 @@ describe('a correct Raft in Go', () => {
     [
       'persists its role, and goes on leading after a restart',
       ['C/persist-1', 'C/persist-3'],
-      ['&r.base, &r.log}', '&r.base, &r.log, &r.isLeader}'],
+      ['&r.lastIncludedIndex, &r.log}', '&r.lastIncludedIndex, &r.log, &r.isLeader}'],
       ['encoder.Encode(r.log)', 'encoder.Encode(r.log)\nencoder.Encode(r.isLeader)'],
       [
         '\tgo r.tick()',
-        'r.next, r.match = slices.Repeat([]int{r.last() + 1}, len(peers)), make([]int, len(peers))\ngo r.tick()',
+        'r.nextIndex, r.matchIndex = slices.Repeat([]int{r.last() + 1}, len(peers)), make([]int, len(peers))\ngo r.tick()',
       ],
     ],
   ])('passes if it %s', async (_, tests, ...edits) => {
@@ -79,13 +78,13 @@ describe('a planted bug', () => {
       'forgets its vote',
       'C/persist-vote',
       'election safety',
-      ['r.commit, r.applied =', 'r.votedFor = -1; r.commit, r.applied ='],
+      ['r.commitIndex, r.lastApplied =', 'r.votedFor = -1; r.commitIndex, r.lastApplied ='],
     ],
     [
       'forgets its term',
       'C/persist-1',
       'term monotonicity',
-      ['r.commit, r.applied =', 'r.term = 0; r.commit, r.applied ='],
+      ['r.commitIndex, r.lastApplied =', 'r.currentTerm = 0; r.commitIndex, r.lastApplied ='],
     ],
     [
       'takes half for a majority',
@@ -97,7 +96,7 @@ describe('a planted bug', () => {
       "doesn't save new entries",
       'C/persist-1',
       'commitment needs a majority',
-      ['request.Entries[i:]...)\n\t\t\tr.save()', 'request.Entries[i:]...)'],
+      ['args.Entries[i:]...)\n\t\t\tr.save()', 'args.Entries[i:]...)'],
     ],
     [
       'saves without the snapshot',
@@ -109,7 +108,7 @@ describe('a planted bug', () => {
       'never compacts its log',
       'D/snapshot-basic',
       'bytes of Raft state on disk',
-      ['if index > r.base {', 'if r.snapshot = data; false {'],
+      ['if index > r.lastIncludedIndex {', 'if r.snapshot = data; false {'],
     ],
   ])('is found if the Raft %s', async (_, test, property, edit) => {
     expect(outcomes(await rowsOf([test], edit))).toEqual([property]);
@@ -121,7 +120,7 @@ describe('a planted bug', () => {
         '\tif r.isLeader {\n\t\tr.log =',
         `index := r.last() + 1\nr.mu.Unlock()\n${lock}\nif r.isLeader {\nr.log =`,
       ],
-      ['return r.last(), r.term', 'return index, r.term'],
+      ['return r.last(), r.currentTerm', 'return index, r.currentTerm'],
     ];
     const tests = seeds('C/unreliable-agree', 4);
     expect(outcomes(await rowsOf(tests, ...gap('r.mu.Lock()')))).toContain('validity');
@@ -191,15 +190,6 @@ describe('a failure in Go', () => {
 });
 
 describe('the package', () => {
-  it.each(['raft', 'kv'])('has a rule for each test of the %s lab', async (name) => {
-    const lab = (await discoverLabs(name)).find(({ id }) => id === name);
-    const tests = [...(lab?.parts.flatMap((part) => part.tests) ?? []), ...(lab?.searched ?? [])];
-    expect(tests.length).toBeGreaterThan(40);
-    expect(tests.map(({ id }) => id).filter((id) => ruleOf(id).why === ruleOf('raft/unknown').why)).toEqual(
-      [],
-    );
-  });
-
   it('has Go code that is formatted and vetted', () => {
     expect(spawnSync('gofmt', ['-l', PACKAGE], { encoding: 'utf8' }).stdout).toBe('');
     const [cwd, env] = [join(PACKAGE, 'guest'), { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm' }];

@@ -1,16 +1,19 @@
 import PQueue from 'p-queue';
 import { show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
-import type {
-  BuildOutcome,
-  Bundle,
-  LabInfo,
-  Language,
-  ReadOutcome,
-  Row,
+import {
+  isOtherEntry,
+  type BuildOutcome,
+  type Bundle,
+  type LabInfo,
+  type Language,
+  type ReadOutcome,
+  type Row,
 } from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
+import { DIALECT_RULES } from './released/index.ts';
+import { classEditions } from './runs/class-edition.ts';
 import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
@@ -71,6 +74,8 @@ export interface GradeOptions {
   readonly select?: (everybody: MatchedClass) => MatchedClass;
   /** Allows the lists to name students who aren't part of this grading. */
   readonly hasUnknownOthers?: boolean;
+  /** The rows of an earlier grading that stay. They tell us the class's edition. */
+  readonly kept?: readonly SubmissionResult[];
 }
 
 /** A graded class: the contents of `results.json` and `times.json`. */
@@ -99,6 +104,12 @@ export async function gradeClass(
   checkLists(all, grading, options.hasUnknownOthers);
   if (submissions.some(({ isNamedAlone }) => isNamedAlone !== true)) refuseUnknownStudents(everybody);
   const { identities, absent } = options.select?.(everybody) ?? everybody;
+  const editionOf = classEditions({
+    engine,
+    submissions,
+    kept: options.kept ?? [],
+    setting: grading.goEdition,
+  });
   const queue = new PQueue({ concurrency: options.jobs });
   options.watchJobs?.((jobs) => {
     queue.concurrency = jobs;
@@ -119,6 +130,7 @@ export async function gradeClass(
       submission,
       identity,
       allLabs,
+      editionOf,
     });
     const graded = await grader.grade();
     const notes = [...(submission.notes ?? []), ...grader.notes];
@@ -169,6 +181,7 @@ interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'gradin
   readonly options: GradeOptions;
   readonly submission: Submission;
   readonly identity: Identity;
+  readonly editionOf: ReturnType<typeof classEditions>;
 }
 
 class SubmissionGrader {
@@ -250,7 +263,7 @@ class SubmissionGrader {
 
   /** The TypeScript next to a Raft in Go may be only the course's starter. */
   #besideGo(lab: LabInfo, { ignored = [] }: Sources, result: LabResult): LabResult {
-    const go = ignored.find((path) => posix.basename(path) === 'raft.go');
+    const go = ignored.find(isOtherEntry);
     if (go === undefined) return result;
     const note = `There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
     if (result.points === 0) return forReview(lab, 'missing', note);
@@ -260,14 +273,23 @@ class SubmissionGrader {
 
   /** If the compiler is missing or broken, this throws, and the submission stays ungraded. */
   async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabResult> {
-    const dialect = language.recognize(plan.lab, sources);
-    if (typeof dialect === 'string') return forReview(plan.lab, 'missing', dialect);
+    const common = await this.#task.editionOf(plan.lab, language);
+    const fits =
+      common?.isSet === true || language.editionsOf(plan.lab, sources).includes(common?.name ?? '');
+    const dialect = language.recognize(plan.lab, sources, fits ? common?.name : undefined);
+    if (typeof dialect === 'string') return forReview(plan.lab, 'refused', dialect);
+    if (common !== undefined && dialect.edition !== common.name) {
+      const reason =
+        `The code is for MIT's edition of ${dialect.edition}, but the class's edition is ${common.name}. ` +
+        'See "goEdition" in docs/go.md.';
+      return { ...forReview(plan.lab, 'refused', reason), dialect, rules: DIALECT_RULES };
+    }
     const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
     const lab = inDialect(plan.lab, language, dialect, isAdded);
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources)];
-    const facts = { dialect, ...(warnings.length === 0 ? {} : { warnings }) };
+    const facts = { dialect, rules: DIALECT_RULES, ...(warnings.length === 0 ? {} : { warnings }) };
     const built = await language.build(sources, lab);
     if (!built.ok) {
       // Only a compile error is certain to be the student's fault.

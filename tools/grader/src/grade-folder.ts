@@ -114,6 +114,7 @@ async function update(
     earlierFailure: folder.earlierFailure,
     onFailure: (path, failure) => folder.unfinished.keep(path, failure),
     select: (everybody) => regrade.select(everybody),
+    kept: regrade.kept,
     hasUnknownOthers: regrade.hasUnknownOthers,
   });
   const { graded: short, faults } = withoutStacks(graded);

@@ -60,6 +60,7 @@ export async function previewClass(
   const { results } = await gradeClass(stored, labs, graded, unseen, {
     ...rest,
     select: (everybody) => regrade.select(everybody),
+    kept: regrade.kept,
     hasUnknownOthers: regrade.hasUnknownOthers,
     progress,
   });

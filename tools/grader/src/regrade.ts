@@ -19,7 +19,7 @@ import {
 import type { ResultsFolder } from './output/results-folder.ts';
 import type { Results, SubmissionResult } from './results.ts';
 import type { Engine } from './runs/engine.ts';
-import { hasOtherSeeds } from './released/index.ts';
+import { hasEarlierRules, hasOtherSeeds } from './released/index.ts';
 
 /**
  * Decides how a grading treats the results already in its folder. That depends on what the teacher named:
@@ -197,7 +197,8 @@ export class Regrade {
     if (!isClass(results)) return undefined;
     if (testIdsOf(results).sort().join() !== testIdsOf(this.#header).sort().join())
       return 'are for other tests';
-    return this.#hasOtherSecret ? 'were graded with another course secret' : undefined;
+    if (this.#hasOtherSecret) return 'were graded with another course secret';
+    return hasEarlierRules(results) ? 'were graded by earlier rules for Go' : undefined;
   }
 }
 

@@ -136,6 +136,10 @@ const labResult = z.strictObject({
     .strictObject({ id: z.string(), edition: z.string(), compiler: z.string() })
     .exactOptional()
     .describe("For a submission in Go: the year of its interface, and the compiler's version."),
+  rules: z
+    .int()
+    .exactOptional()
+    .describe('For a submission in Go: the version of the rules that graded it. Default: 1.'),
   skippedTests: z
     .array(z.strictObject({ id: z.string(), reason: z.string() }))
     .exactOptional()

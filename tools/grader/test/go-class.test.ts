@@ -14,7 +14,7 @@ test.each([
   const folder = join(mkdtempSync(join(tmpdir(), 'lockstep-go-class-')), 'given');
   for (const path of paths) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), 'package raft\nfunc Make() {}\n');
+    writeFileSync(join(folder, path), 'package raft\nfunc Make(a, b, c, d T) R {}\n');
   }
   const found = await findSubmissions({ readSubmission }, [folder], await discoverLabs('raft'), undefined);
   expect(found.submissions.map(({ name, problem }) => problem ?? name)).toEqual(names);

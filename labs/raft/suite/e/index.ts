@@ -13,6 +13,7 @@ import {
 } from '../released/index.ts';
 import { scaledWorlds } from '../scale/tests.ts';
 import { drawnWorlds, repairWorlds, swarm } from '../worlds/tests.ts';
+import { unevenSnapshotWorlds } from '../worlds/uneven-snapshots.ts';
 import { busyCosts } from './busy-costs.ts';
 import { copiedRequests } from './copied-requests.ts';
 import { cutBroadcast } from './cut-broadcast.ts';
@@ -91,6 +92,7 @@ export const partE = definePart<Cluster>({
     catchingUp,
     busyCosts,
     repairWorlds,
+    unevenSnapshotWorlds,
     ...drawnWorlds,
     ...scaledWorlds,
   ],

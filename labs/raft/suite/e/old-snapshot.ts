@@ -19,7 +19,7 @@ export const oldSnapshot = defineTest<Cluster>({
     'sometimes enough for new snapshots. Two seconds later, the same InstallSnapshot arrives again. The ' +
     'duplicate must have no effect. In particular, it must not erase entries that only this server and ' +
     'the leader have (Raft §7; Figure 13, receiver rules 5 to 8).',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   settings: { snapshots: true },

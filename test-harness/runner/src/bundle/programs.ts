@@ -38,7 +38,9 @@ function program(labs: readonly LabPlace[], suites: readonly string[], language?
   const lines = [
     `import './test-harness/runner/src/compartment/lockdown.ts';`,
     // An adapter must load before the child drops its privileges.
-    ...(language === undefined ? [] : [`import { adapt } from './tools/${language}/src/${labs[0]?.id}.ts';`]),
+    ...(language === undefined
+      ? []
+      : [`import { adapt } from './tools/${language}/src/labs/${labs[0]?.id}/adapt.ts';`]),
     `import { serve } from './test-harness/runner/src/child/child.ts';`,
     ...labs.map(({ folder }, index) => `import ${names[index] ?? ''} from ${quote(join(folder, 'lab.ts'))};`),
     ...suites.map((path, index) => `import ${further[index] ?? ''} from ${quote(path)};`),

@@ -27,7 +27,7 @@ export async function runIdentity(
 
 const ofLanguages = new Map<string, string>();
 
-/** A program in another language also contains that language's `guest` folder, and is put together by its `src`. */
+/** A program in another language also contains that language's `guest` and `glue`, and is put together by its `src`. */
 function identityOf({ id, edition, compiler }: Dialect): string[] {
   const read = (part: string): [string, string][] => {
     const folder = join(REPO_ROOT, 'tools', id, part);
@@ -35,7 +35,7 @@ function identityOf({ id, edition, compiler }: Dialect): string[] {
       .filter((path) => path.endsWith('.ts') || path.endsWith(`.${id}`))
       .map((path) => [path.replaceAll(sep, '/'), readFileSync(join(folder, path), 'utf8')]);
   };
-  const digest = ofLanguages.get(id) ?? digestSources(['guest', 'src'].flatMap(read)).slice(0, 16);
+  const digest = ofLanguages.get(id) ?? digestSources(['guest', 'glue', 'src'].flatMap(read)).slice(0, 16);
   ofLanguages.set(id, digest);
   return [digest, edition, compiler];
 }

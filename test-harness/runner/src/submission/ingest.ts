@@ -1,3 +1,4 @@
+import { isOtherEntry, isOtherSource } from '../language-files.ts';
 import {
   closeSync,
   constants,
@@ -225,8 +226,8 @@ export async function readSubmission(handin: Handin, options: IngestOptions = {}
 /** A repository in Go may have TypeScript too, such as a log viewer. That counts only if it could be a lab's code. */
 function isInGo({ files, unread, ignored = [] }: Sources): boolean {
   const scripts = [...files.keys(), ...unread.keys()].filter((path) => /\.m?ts$/i.test(path));
-  if (scripts.length === 0) return ignored.some((path) => path.endsWith('.go'));
+  if (scripts.length === 0) return ignored.some(isOtherSource);
   const isOfLab = (path: string): boolean =>
     /(?:^|\/)(?:raft|kv)\.ts$/i.test(path) || files.get(path)?.includes('@lockstep/') === true;
-  return ignored.some((path) => basename(path) === 'raft.go') && !scripts.some(isOfLab);
+  return ignored.some(isOtherEntry) && !scripts.some(isOfLab);
 }

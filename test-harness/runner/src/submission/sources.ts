@@ -1,3 +1,4 @@
+import { LANGUAGE_FILES } from '../language-files.ts';
 import { visibleText } from '@lockstep/simulator/trace';
 import { decodeCode, decodeText } from './decode-text.ts';
 import { createHash } from 'node:crypto';
@@ -79,7 +80,7 @@ export class Refusal extends Error {
 
 const SOURCE = /\.(ts|mts|json)$/i;
 /** The files that are read instead, if a submission is in Go. */
-export const GO_SOURCE = /\.go$|(?:^|\/)go\.mod$/;
+export const GO_SOURCE = LANGUAGE_FILES.wanted;
 /** Folders that package managers and archive tools leave behind. They're neither read nor counted. */
 const IGNORED = new Set(['node_modules', '__MACOSX']);
 

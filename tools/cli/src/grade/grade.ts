@@ -1,4 +1,5 @@
 import {
+  hasEarlierRules,
   BadGrading,
   classBefore,
   compareWithExpected,
@@ -77,8 +78,9 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
   const labs = await engine.discoverLabs();
   const expected = options.expect === undefined ? undefined : readExpected(options.expect);
   // Read this first, because this grading may overwrite the same file.
-  const before = options.compare === undefined ? undefined : earlierResults(options.compare);
+  const compared = options.compare === undefined ? undefined : earlierResults(options.compare);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
+  const before = compared ?? (hasEarlierRules(folder.results) ? folder.results : undefined);
   const [list, grading] = await withUsageErrors(() => prepare(paths, labs, folder, options, expected));
   if (options.sources !== undefined) {
     const graded = grading.plans.map(({ lab }) => lab);

@@ -51,6 +51,7 @@ export function whatToLoad(
     ...(own === undefined ? {} : { impl: own }),
     ...(own !== undefined || source.patch === undefined ? {} : { patch: findPath(source.patch, file) }),
     ...(env && { env }),
+    ...(failure.dialect === undefined ? {} : { edition: failure.dialect.edition }),
     with: below,
     suite: findSuites(failure, file, tests),
     debug,

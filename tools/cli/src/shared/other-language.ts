@@ -2,7 +2,7 @@ import type { Loaded } from '@lockstep/grader/runs/implementation';
 import { holdsGo, inDialect, languageOf } from '@lockstep/grader/runs/languages';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
-import { MissingCompiler, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
+import { LANGUAGE_FILES, MissingCompiler, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -26,6 +26,8 @@ export interface LanguageOptions {
   readonly isForGrader?: boolean;
   /** The program's environment variables, as `NAME=value`. */
   readonly env?: readonly string[];
+  /** The edition of the course to test by, instead of the one that the code suggests. */
+  readonly edition?: string | undefined;
   /** Set if the command supports only TypeScript. */
   readonly refusal?: UsageError | undefined;
 }
@@ -45,9 +47,11 @@ export function outputFolder({ lab, source }: Pick<Loaded, 'lab' | 'source'>): s
 /** A Go package needs its module, so `src/raft` stands for `src`. */
 export function withModule(impl: string): string {
   const [path, above] = [resolve(impl), dirname(resolve(impl))];
-  const hasUsualName = /^(?:kv)?raft1?$/.test(basename(path)) && holdsGo(above);
-  const isPackage = (hasUsualName || existsSync(join(path, 'raft.go'))) && !existsSync(join(path, 'go.mod'));
-  return isPackage && ['go.mod', 'labrpc'].some((name) => existsSync(join(above, name))) ? above : path;
+  const { packages, entries, manifest, siblings } = LANGUAGE_FILES;
+  const has = (name: string): boolean => existsSync(join(path, name));
+  const hasUsualName = packages.includes(basename(path)) && holdsGo(above);
+  const isPackage = (hasUsualName || entries.some(has)) && !has(manifest);
+  return isPackage && siblings.some((name) => existsSync(join(above, name))) ? above : path;
 }
 
 /**
@@ -59,7 +63,7 @@ export async function loadOtherLanguage(
   lab: LabInfo,
   whole: LabInfo,
   impl: string,
-  { announce, refusal, isForGrader = false, env = [] }: LanguageOptions = {},
+  { announce, refusal, edition, isForGrader = false, env = [] }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
   if (existsSync(join(impl, lab.entry))) return undefined;
   const path = withModule(impl);
@@ -70,11 +74,11 @@ export async function loadOtherLanguage(
   if (!read.ok || language === undefined) return undefined;
   if (refusal !== undefined) throw refusal;
   try {
-    const dialect = language.recognize(lab, read.sources);
+    const dialect = language.recognize(lab, read.sources, edition);
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources)];
     for (const sentence of found) announce?.(visibleText(sentence));
-    const built = await language.build(read.sources, lab, { isOwn: !isForGrader, env });
+    const built = await language.build(read.sources, { ...lab, dialect }, { isOwn: !isForGrader, env });
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));

@@ -1,6 +1,6 @@
 import { locateEntry } from '@lockstep/grader';
 import { archiveOf, submittedFiles } from '@lockstep/site/archive';
-import { readSubmission } from '@lockstep/test-harness/runner';
+import { LANGUAGE_FILES, readSubmission } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -12,7 +12,7 @@ import { loadOtherLanguage } from '../shared/other-language.ts';
 import { ownWork } from '../shared/own-work.ts';
 
 /** A repository has too many of these to list. */
-const GO_FILES = '*.go, go.mod';
+const GO_FILES = `*${LANGUAGE_FILES.extension}, ${LANGUAGE_FILES.manifest}`;
 
 /** The options of `lockstep submit`. */
 export interface SubmitOptions {

@@ -12,20 +12,9 @@ type Peer struct {
 	Start func(command string) (int, int, bool)
 }
 
-// Applied is an ApplyMsg of any year.
-type Applied struct {
-	IsCommand    bool
-	Command      any
-	CommandIndex int
-
-	IsSnapshot                  bool
-	Snapshot                    []byte
-	SnapshotTerm, SnapshotIndex int
-}
-
 type raftService[Message any] struct {
 	Peer
-	read func(*Message) Applied
+	read func(*Message) applied
 	// Closed once Make has returned.
 	made chan struct{}
 	// The latest snapshot that the host wants Raft to take.
@@ -33,8 +22,8 @@ type raftService[Message any] struct {
 }
 
 // Raft sets the program up for the Raft lab.
-func Raft[Message any](construct func(Boot, chan Message) Peer, read func(*Message) Applied) {
-	s := &raftService[Message]{read: read, made: make(chan struct{}), snapshots: make(chan bridge.Input, 1)}
+func Raft[Message any](construct func(Boot, chan Message) Peer) {
+	s := &raftService[Message]{read: readerOf[Message](), made: make(chan struct{}), snapshots: make(chan bridge.Input, 1)}
 	bridge.OnInput = func(input bridge.Input) {
 		switch input.Kind {
 		case bridge.InBoot:
@@ -87,6 +76,10 @@ func (s *raftService[Message]) apply(applyCh chan Message) {
 }
 
 func (s *raftService[Message]) snapshot(input bridge.Input) {
+	// The service is still encoding this snapshot. The host sends it again when that is done.
+	for input.B != 0 {
+		input = <-s.snapshots
+	}
 	if raft, ok := s.Raft.(interface{ Snapshot(int, []byte) }); ok {
 		raft.Snapshot(input.A, input.Data)
 	}
@@ -100,7 +93,7 @@ type Installer interface {
 // AsksToInstall is true for the years that have CondInstallSnapshot.
 var AsksToInstall bool
 
-func (s *raftService[Message]) deliver(message Applied) {
+func (s *raftService[Message]) deliver(message applied) {
 	switch {
 	case message.IsSnapshot:
 		if AsksToInstall {

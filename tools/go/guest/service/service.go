@@ -1,5 +1,5 @@
 // Package service does for a solution what the course's tester does: it starts a server and calls its
-// methods. A generated main package passes in the solution's constructor; see workspace.ts.
+// methods. A main package from tools/go/glue passes in the solution's constructor.
 package service
 
 import (

@@ -14,6 +14,15 @@ type Tgid int
 // GRP0 is the only group of the key/value lab.
 const GRP0 Tgid = 0
 
+// TesterClnt is a parameter of the skeleton's NewServer from 2026. We call StartKVServer directly.
+type TesterClnt struct{}
+
+// From 2026, the skeleton reads these flags of a server's process.
+var (
+	MaxRaftState        = -1
+	UseRaftStateMachine = false
+)
+
 // IService is an object that handles RPCs.
 type IService interface{ Kill() }
 

@@ -1,4 +1,4 @@
-// Package tester has the parts of the 2025 tester that a solution uses.
+// Package tester has the parts of the tester that a solution uses, from 2025.
 package tester
 
 import (
@@ -18,7 +18,12 @@ func AnnotateInterval(tag string, _ int64, summary, details string) { Annotate(t
 func AnnotateIntervalColor(tag string, _ int64, summary, details, _ string) {
 	Annotate(tag, summary, details)
 }
-func AnnotatePointColor(tag, summary, details, _ string) { Annotate(tag, summary, details) }
+func AnnotatePointColor(tag, summary, details, _ string)         { Annotate(tag, summary, details) }
+func AnnotatePoint(tag, summary, details string)                 { Annotate(tag, summary, details) }
+func PostAnnotatorInfoInterval(_ int64, summary, details string) { Annotate("info", summary, details) }
+
+// GetAnnotatorTimestamp is like GetAnnotateTimestamp.
+func GetAnnotatorTimestamp() int64 { return GetAnnotateTimestamp() }
 
 // GetAnnotateTimestamp returns the start of an interval.
 func GetAnnotateTimestamp() int64 { return time.Now().UnixNano() }

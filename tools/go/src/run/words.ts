@@ -4,6 +4,16 @@ import { violations } from '@lockstep/test-harness/suite';
 export const GO = violations('go', {
   'no crash/exit': '{node} crashed: {error}',
   'bounded work/runaway': 'the servers did far more work than this test needs, so the test ended early',
+  'not implemented/silent':
+    'No server has sent an RPC. Make must start a goroutine that calls an election after a timeout.',
+  'not implemented/Start': 'Start() on {node} returned index -1 and true, as the skeleton does',
+  'not implemented/clerk': '{operation} on {node} returned without sending an RPC, as the skeleton does',
+  'progress/time limit': "The test didn't finish within {seconds} s",
+  'snapshot kept/never': [
+    '{node} saved no snapshot, although 200 more commands were committed. Snapshot() must trim the log, and pass ',
+    'the snapshot to the Persister.',
+  ],
+  basics: 'The test ends its faults, and checks that the code works without them.',
   'no deadlock/GetState': 'GetState() on {node} has been blocked for {seconds} s',
   'no deadlock/Start': 'Start() on {node} has been blocked for {seconds} s',
   'labgob/lower case': "labgob drops the field {name}, because its name isn't capitalized.",

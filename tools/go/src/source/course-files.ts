@@ -2,7 +2,7 @@ import { show } from '@lockstep/test-harness/load';
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { COURSE_DIGESTS } from './course-digests.ts';
-import { filesIn, findSolution, isTesters, type Files } from './solution.ts';
+import { filesIn, isTesters, type Files, type Solution } from './solution.ts';
 import { closing, declarationsOf, importsOf, tokensOf, type Token } from './tokens.ts';
 
 /* Tells the course's files from the student's, and notices if the student has changed what the course's files do. */
@@ -61,13 +61,12 @@ export function withAdditions(files: Files, errors: string): string {
 }
 
 /** Returns the files that the student wrote for a lab: its package, and the packages that it imports. */
-export function ownFiles(files: Files, lab: string): Map<string, string> {
-  const solution = findSolution(files);
-  if (typeof solution === 'string') return new Map();
+export function ownFiles(files: Files, solution: Solution): Map<string, string> {
   const all = [...new Set([...files.keys()].map((path) => posix.dirname(path)))];
-  const candidates = all.filter((folder) => !COURSE_PACKAGE.test(folder) && folder !== solution.folder);
-  const stores = lab === 'kv' ? all.filter((folder) => /(?:^|\/)kvraft1?$/.test(folder)) : [];
-  const [folders, own] = [new Set(lab === 'raft' ? [solution.folder] : stores), new Map<string, string>()];
+  const candidates = all.filter(
+    (folder) => !COURSE_PACKAGE.test(folder) && !solution.packages.includes(folder),
+  );
+  const [folders, own] = [new Set([solution.folder]), new Map<string, string>()];
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     for (const [path, text] of filesIn(files, folder).filter((file) => !isTesters(...file))) {

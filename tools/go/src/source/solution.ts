@@ -1,18 +1,35 @@
 import { posix } from 'node:path';
-import { declarationsOf, importsOf, tokensOf } from './tokens.ts';
-
-/** The years whose interfaces or testers differ in a way that matters to us. */
-export type Edition = '2020' | '2021' | '2022' | '2023-2024' | '2025';
+import type { Edition, Words } from '../editions.ts';
+import { closing, declarationsOf, importsOf, tokensOf } from './tokens.ts';
 
 /** Go files by path. */
 export type Files = ReadonlyMap<string, string>;
 
-/** Where a Raft is among a submission's files, and which interface it has. */
+/** Where one lab's code is among a submission's files, and how to build it. */
 export interface Solution {
+  /** The folder of the lab's own package. */
   readonly folder: string;
-  readonly edition: Edition;
-  /** The folder of the `kvraft`, if that is to be built. */
-  readonly store?: string;
+  /** That folder, and those of the earlier labs that it builds on. */
+  readonly packages: readonly string[];
+  /** The folders in which the course keeps files of its tester. */
+  readonly withTester: readonly string[];
+  /** The editions that the code may have been written for, the most likely first. */
+  readonly editions: readonly Edition[];
+  /** The editions whose packages it imports. A teacher can have it graded by any of these. */
+  readonly buildable: readonly Edition[];
+  /** Adds the main package, and whatever else the edition's tester supplies. */
+  assemble(bench: Workbench, edition: Edition): void;
+}
+
+/** A workspace that has our guest packages and the student's, but no main package yet. */
+export interface Workbench {
+  readonly files: Map<string, string>;
+  /** Returns the import path of one of the submission's folders. */
+  placeOf(folder: string): string;
+  /** Returns the path that an import in this folder was changed to. */
+  resolve(path: string, folder: string): string;
+  /** Reads a file of `tools/go/glue`, and replaces each import `course/NAME`. */
+  glue(name: string, imports?: Readonly<Record<string, string>>): string;
 }
 
 /** Returns the files of the package in a folder, without its tests. */
@@ -27,46 +44,53 @@ export function isTesters(path: string, text: string): boolean {
   const name = posix.basename(path);
   if (name === 'persister.go') return /^type Persister struct/m.test(text);
   if (name === 'server.go') return /^type (?:rfsrv|rsmSrv) struct/m.test(text);
-  return importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"');
+  if (name === 'proxy.go') return /\.(?:Daemon|Tester)Clnt\b/.test(text);
+  if (!importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"')) return false;
+  // A student's own file may import "testing" too. We can compile it, unless it builds on the tester.
+  return (
+    ['config.go', 'test.go'].includes(name) ||
+    /\*(?:config|Test)\b|\b(?:make_config|[mM]akeTest)\(/.test(text)
+  );
 }
 
-/** Finds the Raft. Returns a sentence if there is none, or more than one. */
-export function findSolution(files: Files): Solution | string {
-  const folders = [...files]
-    .filter(
-      ([path, text]) =>
-        !path.endsWith('_test.go') && /^package raft\b/m.test(text) && /^func Make\(/m.test(text),
-    )
-    .map(([path]) => posix.dirname(path));
-  const usual = folders.filter((folder) => /^(?:raft1?|\.)$/.test(posix.basename(folder)));
-  const [folder, ...others] = new Set(usual.length > 0 ? usual : folders);
-  if (folder === undefined) return 'There are Go files, but no package raft with a function Make.';
-  if (others.length > 0)
-    return `There is more than one Raft in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
-  return { folder, edition: editionOf(filesIn(files, folder)) };
+/** Returns the texts of the student's files in a package. */
+export function ownTexts(files: Files, folder: string): string[] {
+  return filesIn(files, folder).flatMap(([path, text]) => (isTesters(path, text) ? [] : [text]));
 }
 
-function editionOf(files: readonly (readonly [string, string])[]): Edition {
-  const wordsOf = (wanted: boolean): string =>
-    files
-      .filter(([path, text]) => (isTesters(path, text) && !path.endsWith('persister.go')) === wanted)
-      .flatMap(([, text]) => tokensOf(text).map((token) => token.text))
-      .join(' ');
-  const [own, tester] = [wordsOf(false), wordsOf(true)];
-  if (/\/(?:raftapi|tester1)"/.test(own)) return '2025';
-  const hasSnapshots = /\bSnapshotValid\b/.test(own) && / \) Snapshot \(/.test(own);
-  if (!hasSnapshots || (tester !== '' && !/\bSnapshotValid\b/.test(tester))) return '2020';
-  if (!/\bCondInstallSnapshot\b/.test(tester === '' ? own : tester)) return '2023-2024';
-  // Without its tester, 2022 looks like 2021, whose rules are the more lenient.
-  return /\bingestSnap\b/.test(tester) ? '2022' : '2021';
+/** Returns the folders that have a file which matches all patterns. */
+export function packagesWith(files: Files, ...patterns: readonly RegExp[]): string[] {
+  const matching = [...files].filter(
+    ([path, text]) => !path.endsWith('_test.go') && patterns.every((pattern) => pattern.test(text)),
+  );
+  return [...new Set(matching.map(([path]) => posix.dirname(path)))];
+}
+
+/** Returns the words by which an edition is recognized. */
+export function wordsOf(texts: readonly string[]): Words {
+  const words = texts.flatMap(tokensOf).map(({ text }) => text);
+  const methods = words.filter((_, i) => words[i - 1] === ')' && words[i + 1] === '(');
+  return new Set([...words, ...methods.map((name) => `${name}()`)]);
+}
+
+/** Returns the first name of each top-level declaration, and of each line in a group of declarations. */
+export function declaredNames(texts: readonly string[]): Set<string> {
+  const declarations = texts.flatMap((text) => declarationsOf(tokensOf(text)));
+  return new Set(
+    declarations.flatMap((tokens) => {
+      const isGroup = tokens[1]?.text === '(' && tokens[0]?.text !== 'func';
+      const lines = isGroup ? declarationsOf(tokens.slice(2, closing(tokens, 1))) : [tokens.slice(1)];
+      return lines.flatMap(([name]) => name?.text ?? []);
+    }),
+  );
 }
 
 /** Returns the `go` line of the nearest go.mod. It decides, among other things, what a loop variable means. */
-export function languageVersion(files: Files, { folder, edition }: Solution): number {
+export function languageVersion(files: Files, folder: string, edition: Edition): number {
   for (let above = folder; ; above = posix.dirname(above)) {
     const manifest = files.get(posix.join(above, 'go.mod'));
     if (manifest !== undefined) return Number(/^go 1\.(\d+)/m.exec(manifest)?.[1] ?? 16);
-    if (above === '.') return edition === '2025' ? 22 : 21;
+    if (above === '.') return edition.goMinor;
   }
 }
 

@@ -1,15 +1,14 @@
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
-import { addedMethods } from './persister.ts';
+import type { Edition } from '../editions.ts';
 import { borrowedDeclarations, filesIn, isTesters, languageVersion } from './solution.ts';
 import type { Files, Solution } from './solution.ts';
-import { insideStore, storeMain } from './store.ts';
 import { edited, importsOf, tokensOf } from './tokens.ts';
 
 /*
  * A workspace has everything that the compiler may see. Our module, `lockstep`, is at its root. The module `solution`
- * has the packages that the student's Raft imports, under their paths in the submission.
+ * has the packages that the student's code imports, under their paths in the submission.
  */
 
 /** A submission that can't be compiled, with the reason. */
@@ -17,6 +16,7 @@ export class Unbuildable extends Error {}
 
 /** What {@link makeWorkspace} needs besides the solution. */
 export interface WorkspaceOptions {
+  readonly edition: Edition;
   /** The compiler's minor version, such as 24. */
   readonly minor: number;
   readonly isStandard: (path: string) => boolean;
@@ -34,8 +34,11 @@ export function makeWorkspace(
   options: WorkspaceOptions,
 ): Map<string, string> {
   const workspace = readGuest();
-  const version = Math.min(Math.max(languageVersion(files, solution), 13), options.minor);
-  const folders = new Set([solution.folder, solution.store ?? solution.folder]);
+  const version = Math.min(
+    Math.max(languageVersion(files, solution.folder, options.edition), 13),
+    options.minor,
+  );
+  const folders = new Set(solution.packages);
   const resolve = (path: string, from: string): string => {
     if (options.isStandard(path)) return path;
     const name = posix.basename(path);
@@ -51,7 +54,7 @@ export function makeWorkspace(
   };
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
-    const hasTester = [solution.folder, solution.store, `${solution.store}/rsm`].includes(folder);
+    const hasTester = solution.withTester.includes(folder);
     const borrowed = hasTester ? borrowedDeclarations(files, folder) : [];
     for (const [path, text] of filesIn(files, folder)) {
       if (hasTester && isTesters(path, text)) continue;
@@ -70,33 +73,24 @@ export function makeWorkspace(
         );
     }
   }
-  const raft = placeOf(solution.folder);
-  if (solution.edition !== '2025')
-    workspace.set(`${raft}/lockstep_persister.go`, persisterOf(files, solution, workspace));
-  const api = solution.edition === '2025' ? resolve('raftapi', `${solution.folder}/raft.go`) : raft;
-  const { store } = solution;
-  workspace.set(
-    'main.go',
-    store === undefined ? mainPackage(solution, raft, api) : storeMain(solution, raft, placeOf(store)),
+  solution.assemble(
+    { files: workspace, placeOf, glue, resolve: (path, folder) => resolve(path, `${folder}/lockstep.go`) },
+    options.edition,
   );
-  if (store !== undefined && solution.edition !== '2025')
-    workspace.set(`${placeOf(store)}/lockstep_tester.go`, insideStore(files, store));
-  // The clerk's interface must use the solution's own types.
-  const rpc = [...folders].find((folder) => folder.endsWith('kvsrv1/rpc'));
-  const clerk = workspace.get('kvtest1/kvtest.go') ?? '';
-  if (rpc !== undefined)
-    workspace.set('kvtest1/kvtest.go', clerk.replace('lockstep/kvsrv1/rpc', placeOf(rpc)));
+  workspace.set('edition.go', editionFile(options.edition));
   workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
   workspace.set('go.mod', rootManifest(version));
   return workspace;
 }
 
-/** Up to 2024, the Persister is a file of the solution's own package. */
-function persisterOf(files: Files, { edition, folder }: Solution, guest: Files): string {
-  const latest = guest.get('tester1/persister.go') ?? '';
-  const ours = edition === '2020' ? latest.replace(/(var lockstepEmpty .*) = .*/, '$1') : latest;
-  const added = addedMethods(files.get(posix.join(folder, 'persister.go')) ?? '', ours);
-  return [ours.replace('package tester', 'package raft'), ...added].join('\n');
+/** Sets each of the guest's switches that glue/edition.go names to the edition's field of that name. */
+function editionFile(edition: Edition): string {
+  return glue('edition.go').replace(/(?<== )edition\.(\w+)/g, (_, name: keyof Edition) => String(edition[name] === true));
+}
+
+function glue(name: string, imports: Readonly<Record<string, string>> = {}): string {
+  const text = readFileSync(join(GUEST, '..', 'glue', name), 'utf8');
+  return text.replace(/"course\/(\w+)"/g, (_, role: string) => JSON.stringify(imports[role]));
 }
 
 /** Go treats a folder named `vendor` specially, and allows only some characters in an import path. */
@@ -159,33 +153,4 @@ function rootManifest(version: number): string {
     'require solution v0.0.0',
     'replace solution => ./solution\n',
   ].join('\n');
-}
-
-function mainPackage({ edition }: Solution, raft: string, api: string): string {
-  const snapshot =
-    edition === '2020'
-      ? ''
-      : 'IsSnapshot: m.SnapshotValid, Snapshot: m.Snapshot, SnapshotTerm: int(m.SnapshotTerm), ' +
-        'SnapshotIndex: int(m.SnapshotIndex),';
-  return `package main
-
-import (
-	api "${api}"
-	disk "${edition === '2025' ? 'lockstep/tester1' : raft}"
-	raft "${raft}"
-	"lockstep/service"
-)
-
-func main() {}
-
-func init() {
-	service.AsksToInstall = ${edition === '2021' || edition === '2022'}
-	service.Raft(func(boot service.Boot, applyCh chan api.ApplyMsg) service.Peer {
-		made := raft.Make(boot.Ends, boot.Me, disk.LockstepDisk(boot.State, boot.Snapshot), applyCh)
-		return service.Peer{Raft: made, Start: func(command string) (int, int, bool) { return made.Start(command) }}
-	}, func(m *api.ApplyMsg) service.Applied {
-		return service.Applied{IsCommand: m.CommandValid, Command: m.Command, CommandIndex: int(m.CommandIndex), ${snapshot}}
-	})
-}
-`;
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import { locateEntry } from './entry.ts';
 import { plainCode } from './plain-code.ts';
 import type { Submission } from './submissions.ts';
@@ -36,7 +36,7 @@ export async function copySources(
       for (const [file, text] of await filesOf(engine, lab, handin)) {
         if (given.has(plainCode(text))) continue;
         const path = `submissions/${safeFolderName(name)}/${file}`;
-        const group = file.endsWith('.go') ? `${lab.id}-go` : lab.id;
+        const group = isOtherSource(file) ? `${lab.id}-${LANGUAGE_FILES.id}` : lab.id;
         writeWhole(join(folder, group, path), text);
         const who = students.map((one) => one.name ?? one.id).join(', ') || name;
         lines.push([group, path, who, handedInAt]);

@@ -1,3 +1,4 @@
+import { isOtherSource, LANGUAGE_FILES } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { earlierName, withLowerExtension } from './renamed-files.ts';
@@ -29,7 +30,9 @@ export function looseFiles(
   const code = names.filter((name) => CODE.test(name) && !isSuite(join(folder, name)));
   for (const name of code) {
     const plain = earlierName(name) ?? name;
-    const file = [...entries, 'raft.go'].find((entry) => plain.toLowerCase().endsWith(entry.toLowerCase()));
+    const file = [...entries, ...LANGUAGE_FILES.entries].find((entry) =>
+      plain.toLowerCase().endsWith(entry.toLowerCase()),
+    );
     const before = plain.slice(0, plain.length - (file?.length ?? 0));
     const owner = before.replace(/[-_. ]+$/, '');
     if (file !== undefined && owner !== '' && owner !== before) found.set(name, { owner, file });
@@ -45,7 +48,9 @@ export function looseFiles(
       found.set(name, {
         owner: name.replace(CODE, ''),
         file:
-          only !== undefined && others.length === 0 && !/\.go$/i.test(name) ? only : withLowerExtension(name),
+          only !== undefined && others.length === 0 && !isOtherSource(name.toLowerCase())
+            ? only
+            : withLowerExtension(name),
       });
   }
   return found;

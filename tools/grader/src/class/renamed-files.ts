@@ -1,3 +1,4 @@
+import { LANGUAGE_FILES } from '@lockstep/test-harness/runner';
 import { decodeText } from '@lockstep/test-harness/load';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -10,8 +11,6 @@ import { dirname, join, relative } from 'node:path';
 
 const RENAMED =
   /^(?<base>.+?)(?:-\d+|-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}| \(\d+\))(?<end>(?:\.[A-Za-z][A-Za-z0-9]*)+)$/s;
-
-const OF_GO_COURSE = /^(?:go\.mod|(?:raft|util|config|persister|client|server|common|test|\w+_test)\.go)$/;
 
 /** Removes a suffix that Canvas or a browser may have added. Returns `undefined` if there is none. */
 export function earlierName(name: string): string | undefined {
@@ -42,7 +41,7 @@ export function ownNames(
     // Go imports packages, not files. But the course's files are recognized by their names.
     const isKnown =
       before !== undefined &&
-      (entries.has(before.toLowerCase()) || wanted.has(before) || OF_GO_COURSE.test(before));
+      (entries.has(before.toLowerCase()) || wanted.has(before) || LANGUAGE_FILES.skeleton.test(before));
     const isOwn = before === undefined || wanted.has(name) || !isKnown;
     const own = isOwn ? name : before;
     names.set(own, [...(names.get(own) ?? []), ...paths]);

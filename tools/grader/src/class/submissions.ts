@@ -2,7 +2,7 @@ import { byName } from '../files.ts';
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import type { Engine } from '../runs/engine.ts';
 import { holdsGo, languageOf } from '../runs/languages.ts';
 import { platformOfArchive } from './class-archive.ts';
@@ -61,11 +61,10 @@ async function labsHandedIn(
     const read = await engine.readSubmission(handin);
     if (!read.ok) continue;
     const language = await languageOf(read.sources);
-    // A repository in Go has the course's skeleton for every lab, so it doesn't tell us which one is due.
     const isIn = (lab: LabInfo): boolean =>
       language === undefined
         ? locateEntry(lab, read.sources).sources !== undefined
-        : lab.id === 'raft' && language.ownFiles(lab, read.sources).size > 0;
+        : lab.id === LANGUAGE_FILES.defaultLab && language.ownFiles(lab, read.sources).size > 0;
     for (const lab of labs.filter(isIn)) found.add(lab);
   }
   return labs.filter((lab) => found.has(lab));
@@ -82,7 +81,8 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
       `${path} is a whole class exported from ${platform}. Unpack it and grade the folder.`,
     );
   }
-  if (stats.isFile() && /\.(m?ts|go)$/i.test(path)) return [singleFile(absolute, labs)];
+  if (stats.isFile() && (/\.m?ts$/i.test(path) || isOtherSource(path.toLowerCase())))
+    return [singleFile(absolute, labs)];
   if (!stats.isDirectory()) {
     throw new NothingToGrade(`${path} isn't a folder, a TypeScript file, or a zip or tar archive.`);
   }
@@ -98,7 +98,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
  */
 function singleFile(path: string, labs: readonly LabInfo[]): Submission {
   const folder = dirname(path);
-  const entries = [...labs.map(({ entry }) => entry), 'raft.go'];
+  const entries = [...labs.map(({ entry }) => entry), ...LANGUAGE_FILES.entries];
   const isEntry = entries.some((entry) => entry.toLowerCase() === basename(path).toLowerCase());
   const all = isEntry ? [] : new ClassFolder(folder, labs).submissions();
   const own = all.find(({ handin }) => [...(handin.files?.values() ?? [])].includes(path));

@@ -1,3 +1,6 @@
+import { BadGrading } from './bad-grading.ts';
+import { otherLanguage } from '../runs/languages.ts';
+import { ANY_EDITION } from '../runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import type { Credit } from '../points/credit.ts';
@@ -29,6 +32,8 @@ export interface Grading {
   readonly secretCheck?: string;
   /** Stop running a test as soon as further runs can't change its score. */
   readonly untilDecided: boolean;
+  /** The edition that Go is graded by, if the teacher has set one. */
+  readonly goEdition?: string;
   readonly showsHiddenFailures: boolean;
   readonly limits: Partial<Limits>;
   readonly roster: Roster;
@@ -110,6 +115,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     hasSecret: secret !== undefined,
     ...(secret === undefined ? {} : { secretCheck: secretCheck(secret) }),
     untilDecided,
+    ...(config.goEdition === undefined ? {} : { goEdition: await readEdition(String(config.goEdition)) }),
     showsHiddenFailures: config.hiddenFailures === 'shown',
     limits: limitsOf(config.limits, credit),
     roster,
@@ -233,4 +239,13 @@ function readLists({ config, folder }: ReadConfig): Pick<Grading, 'roster' | 'ov
     overrides: readOverrides(resolve(folder, config.overrides), config.encoding, options),
     notes,
   };
+}
+
+async function readEdition(given: string): Promise<string> {
+  const name = given === ANY_EDITION ? given : (await otherLanguage()).editionNamed(given);
+  if (name === undefined)
+    throw new BadGrading(
+      `goEdition: Lockstep doesn't know the edition ${given}. docs/go.md lists the editions.`,
+    );
+  return name;
 }

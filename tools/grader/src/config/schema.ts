@@ -124,6 +124,12 @@ export const gradingSchema = z.strictObject({
     .union([z.strictObject({ file: z.string() }), z.strictObject({ env: z.string() })])
     .exactOptional()
     .describe('The file or environment variable that holds the course secret. Seeds are derived from it.'),
+  goEdition: z
+    .union([z.int(), z.string()])
+    .exactOptional()
+    .describe(
+      "For Go: the year of MIT's labs, or `any` for each student's own. Default: the one that most students have.",
+    ),
   hiddenFailures: z
     .enum(['shown', 'hidden'])
     .exactOptional()

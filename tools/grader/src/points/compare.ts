@@ -113,6 +113,7 @@ function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: 
 
 function labCauses(before: LabResult, after: LabResult): string[] {
   if (before.status !== after.status) {
+    if (before.needsReview && after.needsReview) return [];
     const reason = after.reason ?? before.reason ?? '';
     return [`${after.lab} is now ${after.status} (before: ${before.status}): ${reason.split('\n')[0] ?? ''}`];
   }
@@ -122,6 +123,15 @@ function labCauses(before: LabResult, after: LabResult): string[] {
     const cause = testCause(id, find(before), find(after));
     return cause === undefined ? [] : [cause];
   });
+  // The hashes of different versions can't be compared.
+  if (before.dialect !== undefined && after.dialect !== undefined) {
+    const [old, now] = [before.dialect.edition, after.dialect.edition];
+    if (old !== now) causes.unshift(`${after.lab}: graded by the edition of ${now} instead of ${old}`);
+    if (before.rules !== after.rules)
+      return causes.length === 0
+        ? []
+        : [`${after.lab}: the rules for Go were corrected; see CHANGELOG.md`, ...causes];
+  }
   const isOther = before.hash !== undefined && after.hash !== undefined && before.hash !== after.hash;
   return isOther ? [`${after.lab}: the code changed`, ...causes] : causes;
 }

@@ -2,7 +2,14 @@ import type { RunDefect, TestInfo } from '@lockstep/test-harness/runner';
 import type { Phrase } from '@lockstep/test-harness/trace';
 import { creditFor, wilson95, type Credit, type Interval } from './credit.ts';
 import { failedAspect, type Costs } from './shares.ts';
-import { avoidedNote, isAvoidable, isVoid, missedSituations, type ScoredRun } from './situations.ts';
+import {
+  avoidedNote,
+  countsFor,
+  isAvoidable,
+  isVoid,
+  missedSituations,
+  type ScoredRun,
+} from './situations.ts';
 
 export { isVoid, type ScoredRun };
 
@@ -190,7 +197,7 @@ function missingSituations({ test, asked }: Evidence, runs: readonly ScoredRun[]
 }
 
 function countReached(runs: readonly ScoredRun[], name: string): number {
-  return runs.filter(({ reached }) => reached.includes(name)).length;
+  return runs.filter((run) => countsFor(run, name)).length;
 }
 
 type Judgement = Pick<TestScore, 'status' | 'failure' | 'note'> & {

@@ -227,7 +227,7 @@ class Settlement {
     return notes;
   }
 
-  /** @param isGraded true if any lab was graded. Lateness matters only then. */
+  /** @param isGraded true if any lab was graded. A penalty is possible only then. */
   #notes(isGraded: boolean): string[] {
     const { entries, notes: found } = this.#identity;
     const { isMarkedLate, others = [], notes: read = [], platform } = this.#handin;
@@ -241,7 +241,7 @@ class Settlement {
     if (others.length > 0)
       notes.push(`The roster matches this student to other submissions too: ${others.map(show).join(', ')}.`);
     const hasNoTime = isGraded && this.#time === undefined;
-    if (isMarkedLate === true && hasNoTime) notes.push(MARKED_LATE);
+    if (isMarkedLate === true && this.#time === undefined) notes.push(MARKED_LATE);
     // Canvas marks late work, so unmarked work was on time.
     else if (anyPolicy(this.#grading) !== undefined && hasNoTime && platform !== 'Canvas')
       notes.push('The submission time is unknown, so no late penalty was applied.');

@@ -1,7 +1,7 @@
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 
 /** The parts of a run that are needed for scoring. */
-export type ScoredRun = Pick<Row, 'seed' | 'verdict' | 'reached' | 'notRun'>;
+export type ScoredRun = Pick<Row, 'seed' | 'verdict' | 'reached' | 'notRun'> & Partial<Pick<Row, 'bounds'>>;
 
 type Situations = Pick<TestInfo, 'situations' | 'avoidable'>;
 
@@ -10,10 +10,23 @@ export function isAvoidable({ avoidable = [] }: Situations, name: string): boole
   return avoidable.includes(name);
 }
 
+/** A lab that is adapted to another language records a missed demand that costs no points as a measurement. */
+const ADVICE = 'advice: ';
+
+/** Returns the property that a passing run missed without losing points, if there is one. */
+export function adviceOf({ bounds = [] }: Pick<ScoredRun, 'bounds'>): string | undefined {
+  return bounds.find(({ name }) => name.startsWith(ADVICE))?.name.slice(ADVICE.length);
+}
+
+/** Advice may end a script early. The adapted lab has then checked in another way that the code does the work. */
+export function countsFor(run: ScoredRun, situation: string): boolean {
+  return run.reached.includes(situation) || adviceOf(run) !== undefined;
+}
+
 /** Lists the `always` situations that this run missed, if it passed. */
-export function missedSituations({ situations }: Situations, { verdict, reached }: ScoredRun): string[] {
-  if (verdict.status === 'fail') return [];
-  return Object.keys(situations).filter((name) => situations[name] === 'always' && !reached.includes(name));
+export function missedSituations({ situations }: Situations, run: ScoredRun): string[] {
+  if (run.verdict.status === 'fail') return [];
+  return Object.keys(situations).filter((name) => situations[name] === 'always' && !countsFor(run, name));
 }
 
 /** True if a run passed without reaching a situation that every correct design reaches. Such a run proves nothing. */

@@ -29,7 +29,7 @@ export function Distribution({ earned }: { readonly earned: readonly Earned[] })
       <figcaption>
         {say('Mean')} <strong>{formatPoints(round(mean))}</strong>, {say('median')}{' '}
         <strong>{formatPoints(round(median))}</strong>{' '}
-        {say(`of ${formatPoints(possible)} points; ${earned.length} handed in`)}
+        {say(`of ${formatPoints(possible)} points; ${earned.length} with a score`)}
       </figcaption>
       <ol>
         {counts.map((count, i) => (

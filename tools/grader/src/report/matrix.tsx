@@ -167,6 +167,7 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
   const { late, override }: Partial<SubmissionResult> = labs.length === 1 ? total : {};
   const overrides = [override, result?.override, ...(result?.tests ?? []).map((test) => test.override)];
   return [
+    ...(result?.dialect === undefined ? [] : [`Go ${result.dialect.edition}`]),
     ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
     ...(late === undefined ? [] : [`${late.days} d late`]),
     ...(overrides.some((one) => one !== undefined) ? ['override'] : []),
@@ -174,7 +175,8 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
   ];
 }
 
-function statusWord({ status }: LabResult): string {
+function statusWord({ status, needsReview }: LabResult): string {
+  if (status === 'missing' && needsReview) return 'not graded';
   return status === 'missing' ? 'not handed in' : status === 'refused' ? 'refused' : 'not graded';
 }
 

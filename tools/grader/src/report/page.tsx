@@ -29,6 +29,11 @@ export function renderReport(results: Results, times?: Times, all?: number, spee
   );
 }
 
+function fullName(row: SubmissionResult): string {
+  const people = peopleOf(row);
+  return people === undefined ? row.name : `${people} (${row.name})`;
+}
+
 function titlesOf({ labs }: Results): string {
   return labs.map((lab) => say(lab.title)).join(', ');
 }
@@ -43,7 +48,7 @@ function Report({
   readonly all: number | undefined;
 }): VNode {
   const ungraded = results.submissions
-    .flatMap(({ status, name }) => (status === 'not-graded' ? name : []))
+    .flatMap((row) => (row.status === 'not-graded' ? fullName(row) : []))
     .join(', ');
   const byName = { ...results, submissions: [...results.submissions].sort(compareNames) };
   const isLarge = results.submissions.length > LARGE_CLASS;
@@ -132,6 +137,9 @@ function explanationOf({
     CREDIT[credit],
     `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +
       'missed the situation under test.',
+    ...(submissions.some(({ labs }) => labs.some(({ skippedTests }) => skippedTests !== undefined))
+      ? ["“n/a” means that the test doesn't apply to this submission. Its other tests share the points."]
+      : []),
     'The range next to a count is the 95 % confidence interval of the pass rate.',
     ...(submissions.some(hasTestOverride) ? ['“*” marks points that an override has set.'] : []),
     ...(untilDecided === true

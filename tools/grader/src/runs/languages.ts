@@ -1,14 +1,25 @@
 import type { Sources } from '@lockstep/test-harness/load';
-import type { Dialect, LabInfo, Language, PartInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
+import {
+  isOtherEntry,
+  isOtherSource,
+  LANGUAGE_FILES,
+  type Dialect,
+  type LabInfo,
+  type Language,
+  type PartInfo,
+  type Row,
+  type TestInfo,
+} from '@lockstep/test-harness/runner';
 import { plainName } from '@lockstep/test-harness/text';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { adviceOf, isAvoidable } from '../points/situations.ts';
 import type { LabResult } from '../results.ts';
 import { testsOf } from './implementation.ts';
 
 /** Reports whether a submission is in a language other than TypeScript. */
 export function isInOtherLanguage({ files }: Sources): boolean {
-  return [...files.keys()].some((path) => path.endsWith('.go'));
+  return [...files.keys()].some(isOtherSource);
 }
 
 /** Reports whether a folder is one student's work in Go: a repository, its `src`, or the package of its Raft. */
@@ -20,13 +31,19 @@ export function holdsGo(folder: string): boolean {
       return [];
     }
   };
-  const packages = ['raft', 'raft1', 'src/raft', 'src/raft1', 'work/raft'];
-  return namesIn('.').includes('raft.go') || packages.flatMap(namesIn).some((name) => name.endsWith('.go'));
+  const { parents, packages } = LANGUAGE_FILES;
+  const places = parents.flatMap((parent) => packages.map((name) => join(parent, name)));
+  return namesIn('.').some(isOtherEntry) || places.flatMap(namesIn).some(isOtherSource);
 }
 
 /** Returns the language of a submission, unless that is TypeScript. Its package is loaded only now. */
 export async function languageOf(sources: Sources): Promise<Language | undefined> {
-  return isInOtherLanguage(sources) ? (await import('@lockstep/go')).go : undefined;
+  return isInOtherLanguage(sources) ? otherLanguage() : undefined;
+}
+
+/** Loads the one language besides TypeScript. */
+export async function otherLanguage(): Promise<Language> {
+  return (await import('@lockstep/go')).go;
 }
 
 /**
@@ -41,11 +58,17 @@ export function inDialect(
   dialect: Dialect,
   isAdded: (test: string) => boolean,
 ): LabInfo {
-  // The course's own tests don't require our situations, and advice ends a run before it reaches them.
+  // The other situations cost no points or vary with the seed, and more seeds are expensive.
+  const required = (test: TestInfo): TestInfo['situations'] =>
+    Object.fromEntries(
+      Object.entries(language.seesSituations(test.id, dialect) ? test.situations : {}).filter(
+        ([name, rule]) => rule === 'always' && !isAvoidable(test, name),
+      ),
+    );
   const kept = (tests: readonly TestInfo[]): TestInfo[] =>
     tests
       .filter(({ id }) => isAdded(id) || language.whySkipped(id, dialect) === undefined)
-      .map((test) => (isAdded(test.id) ? test : { ...test, situations: {}, avoidable: [] }));
+      .map((test) => (isAdded(test.id) ? test : { ...test, situations: required(test), avoidable: [] }));
   const left = lab.parts.filter(({ tests }) => kept(tests).length > 0);
   const total = (parts: readonly PartInfo[]): number => pointsOf(parts.flatMap(({ tests }) => tests));
   const parts = left.map((part) => {
@@ -68,24 +91,18 @@ function pointsOf(tests: readonly TestInfo[]): number {
   return tests.reduce((sum, { points }) => sum + points, 0);
 }
 
-/** An adapted lab records a missed demand that costs no points as a measurement, with this prefix. */
-const ADVICE = 'advice: ';
-
 /** The heading of a list of advice. */
 export const ADVICE_TITLE =
   "Advice (no points): these runs were safe, but missed a demand that MIT doesn't make.";
 
-/** Returns the property that a passing run missed without losing points, if there is one. */
-export function adviceOf({ bounds }: Pick<Row, 'bounds'>): string | undefined {
-  return bounds.find(({ name }) => name.startsWith(ADVICE))?.name.slice(ADVICE.length);
-}
+export { adviceOf };
 
 /** Lists each test that has advice, with its first such run. */
 export function listAdvice(
   rows: readonly Row[],
   showsSeed: (test: string) => boolean,
 ): NonNullable<LabResult['advice']> {
-  const advised = rows.filter((row) => adviceOf(row) !== undefined);
+  const advised = rows.filter((row) => row.verdict.status === 'pass' && adviceOf(row) !== undefined);
   return [...new Set(advised.map(({ test }) => test))].flatMap((test) => {
     const own = advised.filter((row) => row.test === test);
     return own.slice(0, 1).map((first) => ({

@@ -5,6 +5,13 @@ import type { GO as ENGLISH } from '../../../../go/src/run/words.ts';
 export const GO: Translation<typeof ENGLISH> = {
   'no crash/exit': '{node} 崩溃：{error}',
   'bounded work/runaway': '服务器的工作量远远超出这个测试所需，因此测试提前结束',
+  'not implemented/silent': '没有任何服务器发送过 RPC。Make 必须启动一个 goroutine，在超时后发起选举。',
+  'not implemented/Start': '{node} 的 Start() 返回了索引 -1 和 true，与框架代码相同',
+  'not implemented/clerk': '{node} 上的 {operation} 没有发送 RPC 就返回了，与框架代码相同',
+  'progress/time limit': '测试没有在 {seconds} s 内结束',
+  'snapshot kept/never':
+    '又提交了 200 条命令，{node} 仍未保存快照。Snapshot() 必须截短日志，并把快照交给 Persister。',
+  basics: '测试停止注入故障，检查代码在没有故障时能否工作。',
   'no deadlock/GetState': '{node} 的 GetState() 已经阻塞了 {seconds} s',
   'no deadlock/Start': '{node} 的 Start() 已经阻塞了 {seconds} s',
   'labgob/lower case': '字段 {name} 的首字母没有大写，labgob 会丢弃它。',

@@ -1,44 +1,22 @@
 import type { Apply, ApplyMessage, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
 import type { RaftStatus, StartResult, Timer } from '@lockstep/api';
-import type { Judged } from './judging.ts';
-import type { Show } from './fields.ts';
-import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
-import { GoServer, type Listener } from './server.ts';
-import { Watchdog, type Fail } from './watchdog.ts';
-
-/** What the servers of one run share with the test. The solution can't reach it. */
-export interface Run extends Judged {
-  /** `ApplyMsg` has no term, so we remember the one that `Start` returned for each command. */
-  readonly terms: Map<string, number>;
-  /** A call of `GetState` was blocked at the end of an event, so the judges may have missed a term. */
-  hasMissedStatus: boolean;
-  /** Some judges have missed the result of a {@link SlowStart}. */
-  hasMissedStart: boolean;
-  /** For each server that was the leader as soon as it had booted, its term. */
-  readonly resumed: Map<NodeId, number>;
-  /** Set if the latest call of `start` was slow. */
-  slowStart?: SlowStart | undefined;
-}
-
-/**
- * A call of `Start` whose result the lab's synchronous `start` can't return. Either the call blocked, or the server had
- * left the term by the end of the event. The script waits for the result, and most judges never see it.
- */
-export interface SlowStart {
-  isOver: boolean;
-  result?: StartResult;
-  onOver?: () => void;
-}
+import { NOT_IMPLEMENTED, stepRecorder } from '../../run/judging.ts';
+import type { Show } from '../../run/fields.ts';
+import { INPUT, OUTPUT, toAscii, type Message } from '../../run/protocol.ts';
+import { GoServer, type Listener } from '../../run/server.ts';
+import { Watchdog, type Fail } from '../../run/watchdog.ts';
+import { broken } from '../../run/words.ts';
+import type { RaftRun, SlowStart } from './run.ts';
 
 /** What one boot of a Go Raft needs. */
 export interface PeerSetup extends RaftOptions {
   readonly program: string;
   readonly host: Host;
   readonly servers: readonly NodeId[];
-  readonly run: Run;
+  readonly run: RaftRun;
   readonly apply: Apply;
-  /** The tester of 2021 ignores commands and snapshots that its service already has. */
-  readonly ignoresOld: boolean;
+  /** True if the service takes snapshots in this test. */
+  readonly hasSnapshots: boolean;
   readonly fail: Fail;
   readonly show: Show | undefined;
   readonly fromLines: Listener['fromLines'];
@@ -59,6 +37,13 @@ export class RaftPeer implements Raft {
   readonly #appliedTerms = new Map<number, number>();
   /** The calls of `Start` that haven't returned, by command. */
   readonly #starts = new Map<string, { readonly call: SlowStart; deadline?: Timer }>();
+  readonly #recordStep: ReturnType<typeof stepRecorder>;
+  /** See `Edition.readsStoredSnapshot`. */
+  readonly #ignoresOld: boolean;
+  /** Set during a call of the lab's `apply`: the snapshot that the service takes in that call. */
+  #applying: { snapshot?: Message } | undefined;
+  /** The Persister had a snapshot at boot, in a form that only the Raft can read. */
+  #hasOpaqueSnapshot = false;
   #status: RaftStatus = { term: 0, isLeader: false };
   #ledTerm = 0;
   #isAlmostLeader = false;
@@ -70,6 +55,8 @@ export class RaftPeer implements Raft {
   constructor(setup: PeerSetup) {
     const { program, host, servers } = setup;
     this.#setup = setup;
+    this.#ignoresOld = setup.hasSnapshots && !setup.run.edition.readsStoredSnapshot;
+    this.#recordStep = stepRecorder(setup.run, host.id);
     this.#watchdog = new Watchdog(host, setup.fail, () => this.#go.blocked());
     this.#go = new GoServer(program, host, servers, {
       shared: setup.run.shared,
@@ -85,8 +72,7 @@ export class RaftPeer implements Raft {
   async boot(): Promise<this> {
     await this.#go.load();
     this.#setup.run.servers.set(this.#setup.host.id, this.#go);
-    // In the course, the service reads the stored snapshot itself.
-    if (this.#go.saved.snapshot !== '') this.#restore(undefined, this.#go.saved.snapshot);
+    if (this.#setup.hasSnapshots && this.#go.saved.snapshot !== '') this.#restoreStored();
     await new Promise<void>((resolve) => {
       this.#booted = resolve;
       this.#go.boot();
@@ -124,29 +110,69 @@ export class RaftPeer implements Raft {
     if (index <= this.#lastSnapshot) return;
     this.#lastSnapshot = index;
     const envelope: Envelope = [index, this.#appliedTerms.get(index) ?? 0, data];
-    this.#go.send({ kind: INPUT.snapshot, a: index, data: toAscii(envelope) });
+    const input = { kind: INPUT.snapshot, a: index, data: toAscii(envelope) };
+    this.#setup.run.snapshots.set(index, input.data);
+    if (this.#applying === undefined) this.#go.send(input);
+    else this.#applying.snapshot = input;
+  }
+
+  /** If the course's service doesn't read the stored snapshot, a Raft may store it in any form. */
+  #restoreStored(): void {
+    const [{ snapshot }, { edition, snapshots }] = [this.#go.saved, this.#setup.run];
+    const text = edition.readsStoredSnapshot
+      ? snapshot
+      : [...snapshots.values()].findLast((one) => snapshot.includes(one));
+    if (text === undefined) this.#hasOpaqueSnapshot = true;
+    else this.#restore(undefined, text);
+  }
+
+  /** The first message after such a boot tells us which state the Raft expects its service to have. */
+  #restoreBefore(index: number): void {
+    if (!this.#hasOpaqueSnapshot) return;
+    this.#hasOpaqueSnapshot = false;
+    const { snapshots } = this.#setup.run;
+    const text = snapshots.get(Math.max(...[...snapshots.keys()].filter((taken) => taken < index)));
+    if (text !== undefined) this.#restore(undefined, text);
+  }
+
+  /** Without snapshots, no tester minds if the Raft applies its dummy entry at index 0. */
+  #isIgnored(index: number): boolean {
+    return this.#ignoresOld ? index <= this.#lastApplied : index === 0 && !this.#setup.hasSnapshots;
+  }
+
+  #termFor(own: number): number {
+    const { run } = this.#setup;
+    if (own < 0 && this.#booted !== undefined) run.startsBelowZero = true;
+    if (!run.startsBelowZero) return own;
+    if (own === 0) run.termOffset = 1;
+    return Math.max(0, own + run.termOffset);
   }
 
   #output(message: Required<Message>): void {
     const { kind, a, b, name, data } = message;
-    if (kind === OUTPUT.status) this.#report(a, b === 1);
+    if (kind === OUTPUT.snapshot || kind === OUTPUT.command) this.#restoreBefore(a);
+    if (kind === OUTPUT.status) this.#report(this.#termFor(a), b === 1);
     else if (kind === OUTPUT.started) this.#started(message);
-    else if (kind === OUTPUT.snapshot) this.#restore(a, data);
-    else if (kind === OUTPUT.command && !(this.#setup.ignoresOld && a <= this.#lastApplied)) {
+    else if (kind === OUTPUT.snapshot && this.#setup.hasSnapshots) this.#restore(a, data);
+    else if (kind === OUTPUT.command && !this.#isIgnored(a)) {
       const command: unknown = name.startsWith(JSON_MARK) ? parsed(name.slice(JSON_MARK.length)) : name;
       this.#queue({ kind: 'command', index: a, term: this.#setup.run.terms.get(name) ?? 0, command });
     }
   }
 
-  #started({ a: index, b: term, c: isLeader, name }: Required<Message>): void {
+  #started({ a: index, b, c: isLeader, name }: Required<Message>): void {
     const start = this.#starts.get(name);
     if (start === undefined) return;
     this.#starts.delete(name);
     start.deadline?.cancel();
     start.call.isOver = true;
-    if (isLeader === 1) {
+    const { run, host, fail } = this.#setup;
+    if (isLeader === 1 && index === -1 && b === -1) {
+      fail(broken('not implemented/Start', { node: host.id }, NOT_IMPLEMENTED));
+    } else if (isLeader === 1) {
+      const term = b + run.termOffset;
       start.call.result = { index, term };
-      this.#setup.run.terms.set(name, term);
+      run.terms.set(name, term);
     }
     start.call.onOver?.();
   }
@@ -155,7 +181,7 @@ export class RaftPeer implements Raft {
     const envelope = parsed(text);
     const [own, term, data] = Array.isArray(envelope) ? (envelope as Envelope) : [0, 0, null];
     const index = given ?? own;
-    if (this.#setup.ignoresOld && index <= this.#lastApplied) return;
+    if (this.#ignoresOld && index <= this.#lastApplied) return;
     this.#lastSnapshot = Math.max(this.#lastSnapshot, index);
     this.#queue({ kind: 'snapshot', index, term, data });
   }
@@ -169,15 +195,22 @@ export class RaftPeer implements Raft {
     });
   }
 
-  /** The course's service is never slow, so ours doesn't block Go's applier. The messages wait here. */
+  /**
+   * The course's service is quick with commands, so ours doesn't block Go's applier, and the messages wait here. But it
+   * needs time to encode a snapshot, and reads nothing from applyCh until it has called `Snapshot`.
+   */
   #deliver(): void {
     while (!this.#isServiceBusy) {
       const message = this.#inbox.shift();
       if (message === undefined) return;
       this.#isServiceBusy = true;
+      const call: { snapshot?: Message } = (this.#applying = {});
       const result = this.#setup.apply(message);
+      this.#applying = undefined;
+      if (call.snapshot !== undefined) this.#go.send({ ...call.snapshot, b: Number(result !== undefined) });
       this.#isServiceBusy = result !== undefined;
       void result?.then(() => {
+        if (call.snapshot !== undefined) this.#go.send(call.snapshot);
         this.#isServiceBusy = false;
         this.#deliver();
       });
@@ -189,6 +222,9 @@ export class RaftPeer implements Raft {
     if (this.#booted !== undefined && isLeader) this.#setup.run.resumed.set(this.#setup.host.id, term);
     this.#booted?.();
     this.#booted = undefined;
+    // A leader that moves to a later term without stepping down has won no election.
+    const { run, host } = this.#setup;
+    if (isLeader && this.#status.isLeader && !run.blocked.has(host.id)) this.#ledTerm = term;
     this.#isAlmostLeader = isLeader && term !== this.#ledTerm;
     this.#status = { term, isLeader: isLeader && !this.#isAlmostLeader };
     if (!this.#isAlmostLeader) return;
@@ -205,6 +241,7 @@ export class RaftPeer implements Raft {
 
   #stepped(isLooking: boolean): void {
     if (isLooking) this.#setup.run.hasMissedStatus = true;
+    this.#recordStep(this.#go, isLooking);
     this.#watchdog.stepped(isLooking);
   }
 }

@@ -3,12 +3,23 @@ import type { NodeId, RaftFactory } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
 import type { RaftSeen, Refused } from '@lockstep/lab-raft/seen';
-import type { BootContext, Judge, Lab, ScriptWorld, Test, Violation } from '@lockstep/test-harness/suite';
-import { failing, judged, noCrash, underRule, type GoFailed } from './run/judging.ts';
-import { RaftPeer, type Run, type SlowStart } from './run/raft-peer.ts';
-import { Shared } from './run/server.ts';
-import { sizeInGob } from './run/state.ts';
-import { vocabulary } from './run/vocabulary.ts';
+import {
+  ViolationError,
+  type BootContext,
+  type Judge,
+  type Lab,
+  type ScriptWorld,
+  type Test,
+  type Violation,
+} from '@lockstep/test-harness/suite';
+import { editionNamed } from '../../editions.ts';
+import { advise, failing, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
+import { eventually, underRule } from '../../run/under-rule.ts';
+import { vocabulary } from '../../run/vocabulary.ts';
+import { ClusterWithAnyTerms, CourseCluster } from './cluster.ts';
+import { RaftPeer } from './peer.ts';
+import { rules } from './rules.ts';
+import { freshRun, type RaftRun, type SlowStart } from './run.ts';
 
 type World = ScriptWorld<Driver>;
 
@@ -22,7 +33,11 @@ interface Late {
 type Seen = RaftSeen | GoFailed | Late;
 
 /** The state of the current run. A child executes one run at a time. */
-let run: Run;
+let run = freshRun();
+const current = (): RaftRun => run;
+
+/** MIT allows 120 s. Our snapshot tests have a long last round, and our disks take time. */
+const TIME_LIMIT_MS = 150_000;
 
 /** The course's service does none of these things. */
 const SETTINGS = { isStrict: false, changesData: false, repeatsSnapshots: false, startsNoOps: false };
@@ -40,19 +55,13 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     scenarios: (lab.scenarios ?? []).map(adaptTest),
     searched: (lab.searched ?? []).map(adaptTest),
     judges(world) {
-      run = {
-        terms: new Map(),
-        shared: new Shared(),
-        servers: new Map(),
-        resumed: new Map(),
-        hasMissedStatus: false,
-        hasMissedStart: false,
-      };
+      run = freshRun();
       return [noCrash(run), ...lab.judges(world).map(lenient)];
     },
     boot(context) {
       const { program, edition } = context.exports as { program: string; edition: string };
-      const ignoresOld = edition === '2021' && context.settings['snapshots'] === true;
+      run.edition = editionNamed(edition);
+      const hasSnapshots = run.edition.hasSnapshots && context.settings['snapshots'] === true;
       const fail = failing(run, context);
       const factory: RaftFactory = (host, _peers, apply, options) =>
         new RaftPeer({
@@ -62,19 +71,19 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
           servers: context.servers,
           run,
           apply,
-          ignoresOld,
+          hasSnapshots,
           fail,
           show: context.show,
           fromLines: context.fromLines,
         }).boot();
-      const settings = { ...context.settings, ...(edition === '2020' ? { snapshots: false } : {}) };
+      const settings = { ...context.settings, snapshots: hasSnapshots };
       const observe = (seen: RaftSeen): void => {
         if (seen.kind !== 'refused' || run.slowStart === undefined) context.observe(seen);
         else observeLate(context, seen, run.slowStart);
       };
       return lab.boot({ ...context, observe, settings, exports: { default: factory } });
     },
-    script: (world) => lab.script(adaptWorld(world)),
+    script: (world) => new CourseCluster(adaptWorld(world), current),
   };
 }
 
@@ -117,10 +126,7 @@ function isExcused({ property, node, events }: Violation, judge: Judge<RaftSeen>
 }
 
 function adaptWorld(world: World): World {
-  const atCrash = new Map<NodeId, number>();
-  const snapshotBytesOf = (node: NodeId): number =>
-    world.driver(node)?.service.snapshotBytes ?? atCrash.get(node) ?? 0;
-  const own: Pick<ScriptWorld, 'crash' | 'diskBytes' | 'spawn'> & Pick<World, 'invoke'> = {
+  return overriding(world, {
     async invoke<Result>(node: NodeId, name: string, body: (driver: Driver) => Result) {
       const call: { slow?: SlowStart | undefined; driver?: Driver } = {};
       const result = await world.invoke(node, name, (driver) => {
@@ -132,33 +138,33 @@ function adaptWorld(world: World): World {
       const { slow, driver } = call;
       if (slow === undefined) return result;
       // The server's watchdog ends the run if the call never returns.
-      const violation = (): never => {
-        throw new Error('a wait without a limit has ended');
-      };
-      await world.until(() => slow.isOver || world.driver(node) !== driver, {
-        withinMs: Infinity,
-        everyMs: 1,
-        violation,
-      });
+      await eventually(world, () => slow.isOver || world.driver(node) !== driver, 1);
       return slow.result as Result;
     },
-    crash(node) {
-      atCrash.set(node, snapshotBytesOf(node));
-      world.crash(node);
-    },
-    diskBytes(node) {
-      const { state = '', snapshot = '' } = run.servers.get(node)?.saved ?? {};
-      // The lab subtracts the size of the service's snapshot.
-      return sizeInGob(state) + (snapshot === '' ? 0 : snapshotBytesOf(node));
-    },
-    spawn: (body) => world.spawn(() => body().catch((error: unknown) => judged(run, world, error))),
-  };
-  return Object.create(world, Object.getOwnPropertyDescriptors(own)) as World;
+  });
+}
+
+/** Our election tests demand a little more than MIT's, and that part is advice. */
+async function play(test: Test<Cluster>, world: World, plan: unknown): Promise<void> {
+  const Script = test.id === 'raft/A/re-election' ? ClusterWithAnyTerms : CourseCluster;
+  try {
+    await test.run(new Script(world, current), plan);
+  } catch (error) {
+    const isNeedlessElection = ViolationError.violationOf(error)?.property === 'leader stability';
+    if (test.id !== 'raft/A/initial-election' || !isNeedlessElection) throw error;
+    advise(world, error);
+  }
 }
 
 function adaptTest(test: Test<Cluster>): Test<Cluster> {
   return {
-    ...underRule(test, () => run),
+    ...underRule<Driver, Cluster>(test, {
+      rules,
+      current,
+      play: (world, plan) => play(test, world, plan),
+      checkBasics: (world, needs) => new CourseCluster(world, current).checkBasics(needs),
+      limitMs: () => (run.edition.hasTimeLimit ? TIME_LIMIT_MS : undefined),
+    }),
     settings: { ...test.settings, ...SETTINGS },
     world(plan) {
       const drawn = test.world?.(plan);

@@ -1,10 +1,9 @@
-import type { Judged } from '../run/judging.ts';
-import { Shared } from '../run/server.ts';
+import { LATEST } from '../../editions.ts';
+import type { GoRun } from '../../run/judging.ts';
+import { Shared } from '../../run/server.ts';
 
 /** What the machines of one run share with the test. The solution can't reach it. */
-export interface StoreRun extends Judged {
-  /** Known once a machine has booted. */
-  hasVersions: boolean;
+export interface StoreRun extends GoRun {
   /** The highest version of each key that a clerk has seen. Up to 2024, we count the writes instead. */
   readonly versions: Map<string, number>;
   /** How many clerks there are, and when the latest was made. */
@@ -17,5 +16,5 @@ export interface StoreRun extends Judged {
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
   const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
-  return { shared: new Shared(), servers: new Map(), hasVersions: false, versions: new Map(), ...counts };
+  return { shared: new Shared(), servers: new Map(), blocked: new Set(), edition: LATEST, versions: new Map(), ...counts };
 }

@@ -2,13 +2,12 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { KvSettings } from '@lockstep/lab-kv/settings';
-import { sizeInGob } from '../run/state.ts';
-import { broken } from '../run/words.ts';
+import { sizeInGob } from '../../run/state.ts';
+import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
 
 /** The only `maxraftstate` that the tests use, besides -1. */
 export const MAX_RAFT_STATE = 1000;
-const LOG_BYTES = 8 * MAX_RAFT_STATE;
 /** For a snapshot with one key and one clerk. */
 const SNAPSHOT_BYTES = 500;
 /** A third of a heartbeat interval. */
@@ -40,18 +39,20 @@ export async function checkSizes({ world }: Cluster, run: StoreRun, hasOneKey: b
   const { maxLogBytes }: KvSettings = world.settings;
   const saved = (node: NodeId): { state: string; snapshot: string } =>
     run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
+  const limit = run.edition.logFactor * MAX_RAFT_STATE;
   const kind = 'budget';
   for (const node of world.servers.filter((server) => world.isUp(server))) {
     if (maxLogBytes === undefined) {
-      if (saved(node).snapshot !== '') world.fail(broken('snapshot size/unwanted', { node }, { kind }));
+      if (run.edition.forbidsUnwantedSnapshots && saved(node).snapshot !== '')
+        world.fail(broken('snapshot size/unwanted', { node }, { kind }));
       continue;
     }
     const logBytes = (): number => Math.round(sizeInGob(saved(node).state));
-    await world.until(() => logBytes() <= LOG_BYTES, {
+    await world.until(() => logBytes() <= limit, {
       withinMs: TRIM_MS,
       everyMs: 100,
       violation: () =>
-        broken('log size/large', { node, bytes: logBytes(), limit: LOG_BYTES, max: maxLogBytes }, { kind }),
+        broken('log size/large', { node, bytes: logBytes(), limit, max: maxLogBytes }, { kind }),
     });
     // The keys of a map take up space, unlike the names of fields. Only the former can have many digits.
     const bytes = Math.round(sizeInGob(saved(node).snapshot.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')));

@@ -3,7 +3,7 @@ import { Cluster, type Begun } from '@lockstep/lab-kv/cluster';
 import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import { advise } from '../run/judging.ts';
+import { advise, overriding } from '../../run/judging.ts';
 import type { StoreRun } from './run.ts';
 
 /** The lab's deadline for an operation. */
@@ -31,8 +31,6 @@ export class CourseCluster extends Cluster {
         return await super.ended(tasks, limitMs, why);
       } catch (error) {
         const isStalled = this.#run.answers === before;
-        // A store that never answers is safe, but earns nothing.
-        if (this.#run.answers === 0 && limitMs === STALL_MS) delete this.#run.advise;
         if (isStalled && limitMs === STALL_MS) throw error;
         if (isStalled) this.#advise(error);
         limitMs = isStalled ? STALL_MS : SLOW_MS;
@@ -49,10 +47,6 @@ function likeTheCourse(world: ScriptWorld<Driver>): ScriptWorld<Driver> {
     event: (nodes, { keeps, ...awaited }) =>
       world.event(nodes, keeps === undefined ? awaited : { ...awaited, keeps: 'it' }),
   });
-}
-
-function overriding<T extends object>(original: T, own: Partial<T>): T {
-  return Object.create(original, Object.getOwnPropertyDescriptors(own)) as T;
 }
 
 /** labrpc never delivers a request twice, and solutions may rely on that. In 2025 they have to. */

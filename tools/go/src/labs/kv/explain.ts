@@ -12,7 +12,7 @@ import {
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import { say } from '../run/words.ts';
+import { say } from '../../run/words.ts';
 
 /** Says at which indexes leaders sent a repeated or missing write, and what took its place there. */
 export function sentEntries(run: FailedRun): Finding[] {

@@ -3,10 +3,10 @@ import { STORE_SCOPE } from '@lockstep/lab-kv/scopes';
 import type { KvSettings } from '@lockstep/lab-kv/settings';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { failing } from '../run/judging.ts';
-import { INPUT, OUTPUT, type Message } from '../run/protocol.ts';
-import { GoServer } from '../run/server.ts';
-import { Watchdog } from '../run/watchdog.ts';
+import { failing, stepRecorder } from '../../run/judging.ts';
+import { INPUT, OUTPUT, type Message } from '../../run/protocol.ts';
+import { GoServer } from '../../run/server.ts';
+import { Watchdog } from '../../run/watchdog.ts';
 import type { StoreRun } from './run.ts';
 
 /** The settings of a test for a Go solution. */
@@ -20,19 +20,27 @@ export function programOn(
   context: BootContext,
   run: StoreRun,
   output: (message: Required<Message>) => void,
+  onRpc?: () => void,
 ): GoServer {
   const { host, servers, exports } = context;
   // Explanations tell Raft's messages from the store's by their scope.
   const [raft, store] = [host.scope(RAFT_SCOPE), host.scope(STORE_SCOPE)];
   const watchdog = new Watchdog(host, failing(run, context), () => go.blocked());
+  const recordStep = stepRecorder(run, host.id);
   const go: GoServer = new GoServer(exports['program'] as string, raft, servers, {
     shared: run.shared,
     show: context.show,
     fromLines: context.fromLines,
     output,
-    stepped: (isLooking) => watchdog.stepped(isLooking),
+    stepped(isLooking) {
+      recordStep(go, isLooking);
+      watchdog.stepped(isLooking);
+    },
     crashed: (error, frames) => watchdog.crashed(error, frames),
-    hostFor: (method): Host => (method.startsWith('Raft.') ? raft : store),
+    hostFor(method): Host {
+      onRpc?.();
+      return method.startsWith('Raft.') ? raft : store;
+    },
   });
   run.servers.set(host.id, go);
   return go;

@@ -3,10 +3,10 @@ import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import { Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { failing } from '../run/judging.ts';
-import { INPUT, OUTPUT, type Message } from '../run/protocol.ts';
-import type { GoServer } from '../run/server.ts';
-import { broken } from '../run/words.ts';
+import { failing, NOT_IMPLEMENTED } from '../../run/judging.ts';
+import { INPUT, OUTPUT, type Message } from '../../run/protocol.ts';
+import type { GoServer } from '../../run/server.ts';
+import { broken } from '../../run/words.ts';
 import { programOn } from './machines.ts';
 import type { StoreRun } from './run.ts';
 
@@ -32,16 +32,22 @@ export class Clerks {
   readonly #go: GoServer;
   readonly #recorder: Recorder<StoreInput, Outcome>;
   readonly #waiting = new Map<number, (result: Required<Message>) => void>();
+  #hasCalled = false;
 
   constructor(context: BootContext, run: StoreRun) {
     [this.#context, this.#run] = [context, run];
     const name = `${context.host.id}.${context.boot}`;
     const shown = (input: StoreInput, outcome?: Outcome): string | Sentence =>
-      describe(input, outcome, run.hasVersions);
+      describe(input, outcome, run.edition.hasVersions);
     this.#recorder = new Recorder(name, (seen) => context.observe(seen), shown, context.show);
-    this.#go = programOn(context, run, (message) => {
-      if (message.kind === OUTPUT.result) this.#waiting.get(message.a)?.(message);
-    });
+    this.#go = programOn(
+      context,
+      run,
+      (message) => {
+        if (message.kind === OUTPUT.result) this.#waiting.get(message.a)?.(message);
+      },
+      () => (this.#hasCalled = true),
+    );
     this.#go.boot(false);
   }
 
@@ -81,12 +87,12 @@ export class Clerks {
 
   async #get(clerk: number, key: string): Promise<KvEntry> {
     const { value, version } = (await this.#call(clerk, { op: 'get', key })) as KvEntry;
-    return { value, version: this.#run.hasVersions ? this.#saw(key, version) : this.#versionOf(key) };
+    return { value, version: this.#run.edition.hasVersions ? this.#saw(key, version) : this.#versionOf(key) };
   }
 
   /** From 2025, a write is a Put of the latest known version. If it's rejected twice, we leave it at that. */
   async #write(clerk: number, op: 'put' | 'append', key: string, value: string): Promise<number> {
-    if (!this.#run.hasVersions) {
+    if (!this.#run.edition.hasVersions) {
       await this.#call(clerk, { op, key, value });
       return this.#saw(key, this.#versionOf(key) + 1);
     }
@@ -99,7 +105,7 @@ export class Clerks {
 
   async #putIf(clerk: number, key: string, value: string, version: number): Promise<number | undefined> {
     const latest = this.#versionOf(key);
-    if (!this.#run.hasVersions)
+    if (!this.#run.edition.hasVersions)
       return version === latest ? this.#write(clerk, 'put', key, value) : void (await this.#get(clerk, key));
     // A delayed Put of a future version could take effect after its retry was rejected. MIT's tests send none.
     const outcome = await this.#put(clerk, key, value, version > latest ? NEVER : version);
@@ -133,9 +139,16 @@ export class Clerks {
       });
       this.#run.answers++;
       const outcome = outcomeOf(input, result);
-      if (outcome !== undefined) return outcome;
+      if (outcome !== undefined && this.#hasCalled) return outcome;
       const values = { node: host.id, operation: describeCall(input), error: quoted(result.name) };
-      failing(this.#run, this.#context)(broken('contract/error', values));
+      failing(
+        this.#run,
+        this.#context,
+      )(
+        this.#hasCalled
+          ? broken('contract/error', values)
+          : broken('not implemented/clerk', { node: host.id, operation: values.operation }, NOT_IMPLEMENTED),
+      );
       return new Promise<never>(() => undefined);
     });
   }

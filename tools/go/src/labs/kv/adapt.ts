@@ -1,17 +1,22 @@
 /* The run child's side: the key/value lab, adapted to a Go solution and to MIT's rules. */
 import type { KvImplementation } from '@lockstep/api';
 import type original from '@lockstep/lab-kv';
+import type { Driver } from '@lockstep/lab-kv/boot';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { BootContext, DrawnWorld, Test } from '@lockstep/test-harness/suite';
-import { vocabulary } from './run/vocabulary.ts';
-import { noCrash, underRule } from './run/judging.ts';
-import { Clerks } from './store/clerks.ts';
-import { CourseCluster, withoutCopies } from './store/cluster.ts';
-import { sentEntries } from './store/explain.ts';
-import { linearizability } from './store/history.ts';
-import { checkSizes, checkSpeed, MAX_RAFT_STATE } from './store/limits.ts';
-import { startServer } from './store/machines.ts';
-import { freshRun } from './store/run.ts';
+import { vocabulary } from '../../run/vocabulary.ts';
+import { editionNamed } from '../../editions.ts';
+import { noCrash } from '../../run/judging.ts';
+import { underRule } from '../../run/under-rule.ts';
+import { checkBasics } from './basics.ts';
+import { Clerks } from './clerks.ts';
+import { CourseCluster, withoutCopies } from './cluster.ts';
+import { sentEntries } from './explain.ts';
+import { linearizability } from './history.ts';
+import { checkSizes, checkSpeed, MAX_RAFT_STATE } from './limits.ts';
+import { startServer } from './machines.ts';
+import { rules } from './rules.ts';
+import { freshRun } from './run.ts';
 
 type KvLab = typeof original;
 
@@ -33,7 +38,7 @@ export function adapt(lab: KvLab): KvLab {
       return [noCrash(run), ...labs, ...linearizability(run)];
     },
     boot(context) {
-      run.hasVersions = context.exports['edition'] === '2025';
+      run.edition = editionNamed(context.exports['edition']);
       // Our observations differ from the lab's in their outputs.
       const own = context as BootContext;
       const exports = { default: implementationOn(own) };
@@ -68,13 +73,17 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
     ...test,
     ...adaptWorld({ ...test, settings: { ...test.settings, isTimed } }),
     world: (plan) => adaptWorld(test.world?.(plan) ?? {}),
-    async run({ world }, plan) {
+  };
+  return underRule<Driver, Cluster>(ours, {
+    rules,
+    current: () => run,
+    checkBasics: (world, needs) => checkBasics(new CourseCluster(world, run, true), run, needs),
+    async play(world, plan) {
       const cluster = new CourseCluster(world, run, test.general === true);
       await (isTimed ? checkSpeed(cluster) : test.run(cluster, plan));
       await checkSizes(cluster, run, test.id.endsWith('/snapshot-size'));
     },
-  };
-  return underRule(ours, () => run);
+  });
 }
 
 /** `isDrawn` would add a judge that forbids leases, and MIT's servers never forget a clerk. */

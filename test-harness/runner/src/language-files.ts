@@ -1,0 +1,46 @@
+/** How to recognize work in another language by its file names. It's separate from `Language`, which loads slowly. */
+export interface LanguageFiles {
+  readonly id: string;
+  readonly title: string;
+  readonly extension: string;
+  /** The file at the root of a project. */
+  readonly manifest: string;
+  /** Matches the paths that a build needs. */
+  readonly wanted: RegExp;
+  /** The files that show that a folder is the package of a lab. */
+  readonly entries: readonly string[];
+  /** The usual names of the labs' packages, and the folders of a repository that may contain them. */
+  readonly packages: readonly string[];
+  readonly parents: readonly string[];
+  /** If a package has one of these beside it, it needs the folder above. */
+  readonly siblings: readonly string[];
+  /** Matches the names of the files in the course's skeleton. */
+  readonly skeleton: RegExp;
+  /** The lab to grade by default. A repository has the skeleton of every lab, so it doesn't tell us which one is due. */
+  readonly defaultLab: string;
+}
+
+/** The file names of MIT's labs in Go. */
+export const LANGUAGE_FILES: LanguageFiles = {
+  id: 'go',
+  title: 'Go',
+  extension: '.go',
+  manifest: 'go.mod',
+  wanted: /\.go$|(?:^|\/)go\.mod$/,
+  entries: ['raft.go'],
+  packages: ['raft', 'raft1', 'kvraft', 'kvraft1'],
+  parents: ['.', 'src', 'work'],
+  siblings: ['go.mod', 'labrpc'],
+  skeleton: /^(?:go\.mod|(?:raft|util|config|persister|client|server|common|proxy|rsm|test|\w+_test)\.go)$/,
+  defaultLab: 'raft',
+};
+
+/** True for a source file in another language. */
+export function isOtherSource(path: string): boolean {
+  return path.endsWith(LANGUAGE_FILES.extension);
+}
+
+/** True for a lab's main file in another language. */
+export function isOtherEntry(path: string): boolean {
+  return LANGUAGE_FILES.entries.some((entry) => `/${path}`.endsWith(`/${entry}`));
+}

@@ -1,0 +1,25 @@
+// The program of a store with a versioned Put.
+package main
+
+import (
+	kv "course/kv"
+	"lockstep/labrpc"
+	"lockstep/service"
+	tester "lockstep/tester1"
+)
+
+func main() {}
+
+func init() {
+	service.Store(func(boot service.Boot, maxRaftState int) (services []any) {
+		tester.MaxRaftState = maxRaftState
+		persister := tester.LockstepDisk(boot.State, boot.Snapshot)
+		for _, one := range kv.StartKVServer(boot.Ends, tester.GRP0, boot.Me, persister, maxRaftState) {
+			services = append(services, one)
+		}
+		return services
+	}, func(ends []*labrpc.ClientEnd) service.Clerk {
+		clerk := kv.MakeClerk(tester.LockstepClient(ends))
+		return service.Versioned(clerk.Get, clerk.Put)
+	})
+}

@@ -1,0 +1,169 @@
+/* One record for each edition of MIT's course. No other file compares years. */
+
+/** The identifiers in some Go files. A method that they declare is also there as `Name()`. */
+export type Words = ReadonlySet<string>;
+
+/** The years that share an interface and a tester, as far as we can tell the difference. */
+export interface Edition {
+  /** Results and failure files store this. */
+  readonly name: string;
+  readonly years: readonly number[];
+  /** Recognizes the tester in Raft's package. The latest edition that matches wins. */
+  readonly isTester: (tester: Words) => boolean;
+  /** For a Raft without its tester: true if it could have been written for this edition. */
+  readonly fits: (own: Words) => boolean;
+  /** Code that fits several editions gets the one with the lowest number. */
+  readonly preference: number;
+  /** The minor version of Go to assume without a go.mod. */
+  readonly goMinor: number;
+  /** `ApplyMsg` is in `raftapi` and the Persister in `tester1`. Before, both were in Raft's own package. */
+  readonly hasRaftApi: boolean;
+  readonly hasKill: boolean;
+  /** RPCs get labgob's checks. */
+  readonly usesLabgob: boolean;
+  /** The arguments of an RPC may have another type than the handler's parameter. */
+  readonly convertsArguments: boolean;
+  /** An empty Persister returns nil, and solutions test for that. */
+  readonly readsNil: boolean;
+  /** The Persister has `SaveSnapshot`. */
+  readonly savesSnapshotAlone: boolean;
+  /** The tester submits a command again even in the tests without faults. */
+  readonly alwaysRetries: boolean;
+  /** The first leader's term must be at least 1. */
+  readonly checksFirstTerm: boolean;
+  /** A test of Raft fails after 120 s. */
+  readonly hasTimeLimit: boolean;
+  /** The Raft lab has a part D. */
+  readonly hasSnapshots: boolean;
+  /** The service calls `CondInstallSnapshot`. */
+  readonly asksToInstall: boolean;
+  /**
+   * The service decodes the stored snapshot at boot. Otherwise it keeps its state across a crash, and ignores commands
+   * that it already has.
+   */
+  readonly readsStoredSnapshot: boolean;
+  /** The store has a versioned `Put` and no `Append`. */
+  readonly hasVersions: boolean;
+  /** A store's Raft state may be this many times `maxraftstate`. */
+  readonly logFactor: number;
+  /** A store must not take snapshots if `maxraftstate` is -1. */
+  readonly forbidsUnwantedSnapshots: boolean;
+}
+
+const E2016: Edition = {
+  name: '2016-2017',
+  years: [2016, 2017],
+  isTester: (tester) => tester.has('UseSnapshot'),
+  fits: (own) => !own.has('CommandValid'),
+  preference: 0,
+  goMinor: 21,
+  hasRaftApi: false,
+  hasKill: true,
+  usesLabgob: false,
+  convertsArguments: false,
+  readsNil: true,
+  savesSnapshotAlone: true,
+  alwaysRetries: true,
+  checksFirstTerm: false,
+  hasTimeLimit: false,
+  hasSnapshots: false,
+  asksToInstall: false,
+  readsStoredSnapshot: false,
+  hasVersions: false,
+  logFactor: 2,
+  forbidsUnwantedSnapshots: false,
+};
+
+const E2018: Edition = {
+  ...E2016,
+  name: '2018',
+  years: [2018],
+  isTester: (tester) => tester.has('CommandValid'),
+  fits: (own) => own.has('CommandValid') && !(own.has('SnapshotValid') && own.has('Snapshot()')),
+  preference: 5,
+  usesLabgob: true,
+  savesSnapshotAlone: false,
+  alwaysRetries: false,
+  hasTimeLimit: true,
+};
+
+const E2020: Edition = {
+  ...E2018,
+  name: '2020',
+  years: [2020],
+  isTester: (tester) => tester.has('CommandValid') && tester.has('bytesTotal'),
+  preference: 4,
+  checksFirstTerm: true,
+  logFactor: 8,
+  forbidsUnwantedSnapshots: true,
+};
+
+const E2021: Edition = {
+  ...E2020,
+  name: '2021',
+  years: [2021],
+  isTester: (tester) => tester.has('SnapshotValid'),
+  fits: (own) => own.has('CondInstallSnapshot()'),
+  preference: 1,
+  readsNil: false,
+  hasSnapshots: true,
+  asksToInstall: true,
+};
+
+const E2022: Edition = {
+  ...E2021,
+  name: '2022',
+  years: [2022],
+  isTester: (tester) => tester.has('ingestSnap'),
+  preference: 2,
+  readsStoredSnapshot: true,
+};
+
+const E2023: Edition = {
+  ...E2022,
+  name: '2023-2024',
+  years: [2023, 2024],
+  isTester: (tester) => tester.has('SnapshotValid') && !tester.has('CondInstallSnapshot'),
+  fits: (own) => own.has('SnapshotValid') || (own.has('Save') && !own.has('SaveRaftState')),
+  preference: 3,
+  asksToInstall: false,
+};
+
+const E2025: Edition = {
+  ...E2023,
+  name: '2025',
+  years: [2025],
+  isTester: (tester) => tester.has('rfsrv'),
+  fits: (own) => own.has('Kill()'),
+  preference: 6,
+  goMinor: 22,
+  hasRaftApi: true,
+  hasVersions: true,
+};
+
+/** The current edition. */
+export const LATEST: Edition = {
+  ...E2025,
+  name: '2026',
+  years: [2026],
+  isTester: (tester) => tester.has('TesterClnt'),
+  fits: () => true,
+  preference: 7,
+  hasKill: false,
+  convertsArguments: true,
+};
+
+/** All editions, oldest first. */
+export const EDITIONS: readonly Edition[] = [E2016, E2018, E2020, E2021, E2022, E2023, E2025, LATEST];
+
+/** Finds an edition by its name or by one of its years. */
+export function findEdition(name: unknown): Edition | undefined {
+  return EDITIONS.find((edition) => edition.name === name || edition.years.includes(Number(name)));
+}
+
+/** Like {@link findEdition}, for a name that Lockstep wrote itself. */
+export function editionNamed(name: unknown): Edition {
+  const edition = findEdition(name);
+  if (edition === undefined) throw new Error(`there is no edition ${String(name)}`);
+  return edition;
+}

@@ -1,0 +1,28 @@
+/*
+ * Each lab that accepts Go is a folder here. Its `solution.ts` finds the code and joins it to our guest packages, its
+ * `rules.ts` says which tests count, and the run child loads its `adapt.ts`.
+ */
+import type { Rules } from '../rules.ts';
+import type { Files, Solution } from '../source/solution.ts';
+import { rules as kvRules } from './kv/rules.ts';
+import { findStore } from './kv/solution.ts';
+import { rules as raftRules } from './raft/rules.ts';
+import { findRaft } from './raft/solution.ts';
+
+/** What the parent process needs from one lab. */
+export interface GoLab {
+  /** Finds the lab's code, or returns a sentence that says what is missing. */
+  readonly find: (files: Files) => Solution | string;
+  readonly rules: Rules;
+}
+
+/** The labs that accept Go, by id. */
+export const LABS: ReadonlyMap<string, GoLab> = new Map([
+  ['raft', { find: findRaft, rules: raftRules }],
+  ['kv', { find: findStore, rules: kvRules }],
+]);
+
+/** Finds one lab's code, or returns a sentence that says why there is none. */
+export function solutionFor(lab: string, files: Files): Solution | string {
+  return LABS.get(lab)?.find(files) ?? `The ${lab} lab doesn't accept Go yet. Only raft and kv do.`;
+}

@@ -1,0 +1,33 @@
+import type { Cluster } from '@lockstep/lab-kv/cluster';
+import { labrpc } from '@lockstep/test-harness/faults';
+import type { Ability } from '../../rules.ts';
+import { broken } from '../../run/words.ts';
+import { checkSizes } from './limits.ts';
+import type { StoreRun } from './run.ts';
+
+/** Enough for Raft's state to exceed every edition's limit. */
+const PUTS = 200;
+
+/** Fails unless the store has this ability on a reliable network. The judges check the answers. */
+export async function checkBasics(cluster: Cluster, run: StoreRun, needs: Ability): Promise<void> {
+  const { world, servers } = cluster;
+  const write = (count: number): Promise<void> =>
+    cluster.run(cluster.client(0), 'puts without faults', async (machine) => {
+      const clerk = machine.makeClerk();
+      await clerk.get('basics');
+      for (let i = 0; i < count; i++) await clerk.put('basics', cluster.token());
+    });
+  cluster.network.use(labrpc());
+  await cluster.waitForLeader();
+  await write(1);
+  if (needs === 'snapshot' && world.settings['maxLogBytes'] !== undefined && !run.hasCompacted) {
+    await write(PUTS);
+    const node = await cluster.waitForLeader();
+    if (run.servers.get(node)?.saved.snapshot === '')
+      world.fail(broken('snapshot kept/never', { node }, { kind: 'budget' }));
+    await checkSizes(cluster, run, false);
+  }
+  cluster.crash(...servers);
+  cluster.restart(...servers);
+  await write(1);
+}

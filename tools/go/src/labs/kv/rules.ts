@@ -1,0 +1,52 @@
+import { rulesFrom, type Rules } from '../../rules.ts';
+
+const listed = rulesFrom('kv', [
+  // MIT has a test with the same faults. MIT's limits apply, and ours are advice.
+  {
+    use: 'counts',
+    needs: 'persist',
+    tests: `B/basic B/unreliable B/partitions-one-client B/partitions B/power-failure B/power-failure-unreliable
+      B/power-failure-partitions B/leader-failure B/minority`,
+  },
+  {
+    use: 'counts',
+    needs: 'snapshot',
+    tests: 'C/snapshot-size C/recover C/unreliable C/unreliable-recover C/everything',
+  },
+  { use: 'counts', needs: 'snapshot', hidesSituations: true, tests: 'C/lagging-server' },
+  { use: 'counts', needs: 'persist', since: 2021, tests: 'B/speed' },
+  { use: 'counts', needs: 'snapshot', since: 2021, tests: 'C/speed' },
+
+  // MIT demands linearizability under any faults, but lets a clerk wait for a leader that's cut off.
+  {
+    use: 'safety',
+    needs: 'persist',
+    tests: 'B/leadership-lost B/deposed-leader B/leads-again B/inherited-requests B/worlds search/worlds',
+  },
+  { use: 'safety', needs: 'snapshot', tests: 'C/worlds C/transition-worlds' },
+  { use: 'safety', needs: 'snapshot', hidesSituations: true, tests: 'C/sessions C/snapshot-values' },
+  {
+    use: 'skipped',
+    why: "MIT's network never duplicates a request, and solutions may rely on that.",
+    tests: 'B/copied-requests C/late-copies',
+  },
+  {
+    use: 'skipped',
+    why: "MIT's kvraft doesn't have to batch requests, forget clerks, or work at these sizes.",
+    tests: `B/messages B/scale-worlds B/backlog-worlds C/past-clients C/forgotten-clients C/remembered-clients
+      C/scale-worlds search/scale-worlds`,
+  },
+]);
+
+/** How the key/value lab's tests apply to each edition. */
+export const rules: Rules = (test, edition) => {
+  if (/^kv\/(?:[0AD]\/|search\/(?:lone|index|lease)-)/.test(test))
+    return {
+      use: 'skipped',
+      why: "MIT's kvraft always runs on Raft, and has no locks and no reads that bypass the log.",
+    };
+  const rule = listed(test, edition);
+  return rule.use === 'safety' && test.endsWith('/speed')
+    ? { use: 'skipped', why: `The key/value lab of ${edition.name} has no speed test.` }
+    : rule;
+};

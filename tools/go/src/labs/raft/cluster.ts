@@ -1,0 +1,87 @@
+import type { NodeId } from '@lockstep/api';
+import { Cluster } from '@lockstep/lab-raft/cluster';
+import type { Driver } from '@lockstep/lab-raft/driver';
+import { STATE_BYTES } from '@lockstep/lab-raft/numbers';
+import { labrpc } from '@lockstep/test-harness/faults';
+import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import type { Ability } from '../../rules.ts';
+import { advise } from '../../run/judging.ts';
+import { sizeInGob } from '../../run/state.ts';
+import { broken } from '../../run/words.ts';
+import type { RaftRun } from './run.ts';
+
+/** Twice MIT's time for an agreement, because our faults may have left long logs to repair. */
+const PATIENT = { retry: true, withinMs: 20_000 };
+/** Together, these are more entries than fit into MIT's limit on Raft's state. */
+const [BATCHES, BATCH] = [20, 10];
+
+/** Runs the lab's scripts as the tester of the solution's edition would. */
+export class CourseCluster extends Cluster {
+  readonly #run: () => RaftRun;
+
+  constructor(world: ScriptWorld<Driver>, run: () => RaftRun) {
+    super(world);
+    this.#run = run;
+  }
+
+  override async agree(...[operation, expected, options]: Parameters<Cluster['agree']>): Promise<number> {
+    try {
+      return await super.agree(operation, expected, options);
+    } catch (error) {
+      if (options.retry || !this.#run().edition.alwaysRetries) throw error;
+      return super.agree(operation, expected, { retry: true });
+    }
+  }
+
+  override stateBytes(node: NodeId): number {
+    return Math.round(sizeInGob(this.#run().servers.get(node)?.saved.state ?? ''));
+  }
+
+  /** `Snapshot` may return before it saves. A Raft that never saves one fails {@link checkBasics}. */
+  override shareOfSnapshotKept(): number {
+    return 1;
+  }
+
+  override async checkTerms(): Promise<number> {
+    const term = await super.checkTerms();
+    const { edition, termOffset } = this.#run();
+    return edition.checksFirstTerm ? term - termOffset : term;
+  }
+
+  /** Fails unless the Raft has this ability on a reliable network. */
+  async checkBasics(needs: Ability): Promise<void> {
+    this.network.use(labrpc());
+    if (needs === 'elect') return void (await this.checkOneLeader());
+    await this.agree('without faults', this.size, PATIENT);
+    if (needs === 'commit') return;
+    if (needs === 'snapshot') await this.#checkCompaction();
+    this.crash(...this.servers);
+    this.restart(...this.servers);
+    await this.agree('after a restart', this.size, PATIENT);
+  }
+
+  /** Leaves one follower so far behind that it needs a snapshot. */
+  async #checkCompaction(): Promise<void> {
+    const away = this.size > 2 ? [this.after(await this.checkOneLeader(), 1)] : [];
+    this.crash(...away);
+    for (let batch = 0; batch < BATCHES; batch++) {
+      const leader = await this.waitForLeader();
+      for (let i = 1; i < BATCH; i++) await this.start(leader, `${batch}.${i}`);
+      await this.agree(`batch ${batch}`, this.size - away.length, PATIENT);
+    }
+    const node = await this.checkOneLeader();
+    if (this.#run().servers.get(node)?.saved.snapshot === '')
+      this.world.fail(broken('snapshot kept/never', { node }, { kind: 'budget' }));
+    this.world.bound('bytes of Raft state on disk', this.stateBytes(node), { atMost: STATE_BYTES - 1 });
+  }
+}
+
+/** For the tests in which MIT doesn't compare the servers' terms. */
+export class ClusterWithAnyTerms extends CourseCluster {
+  override checkTerms(): Promise<number> {
+    return super.checkTerms().catch((error: unknown) => {
+      advise(this.world, error);
+      return Math.max(...this.connected.map((node) => this.termOf(node)));
+    });
+  }
+}

@@ -1,0 +1,166 @@
+/*
+ * Runs a test by its rule. If only safety counts, a script may stall for two reasons: the code is slow under faults that
+ * MIT never asked it to handle, or the work isn't done. To tell which, we end the faults and try the basics.
+ */
+import { promptDisk } from '@lockstep/test-harness/faults';
+import { ViolationError, type ScriptWorld, type Test, type Violation } from '@lockstep/test-harness/suite';
+import type { Ability, Rules } from '../rules.ts';
+import { advise, NOT_IMPLEMENTED, overriding, type GoRun } from './judging.ts';
+import { broken, say } from './words.ts';
+
+/** What a lab adds to {@link underRule}. */
+export interface Examiner<Driver> {
+  readonly rules: Rules;
+  readonly current: () => GoRun;
+  /** Runs the test's script in this world. */
+  play(world: ScriptWorld<Driver>, plan: unknown): Promise<void>;
+  /** Fails unless the solution has this ability on a reliable network. */
+  checkBasics(world: ScriptWorld<Driver>, needs: Ability): Promise<void>;
+  /** The time limit of a test that counts, if it's shorter than the lab's own. */
+  limitMs?(): number | undefined;
+}
+
+/** Go solutions poll, and MIT sets no limit on that. These limits only stop a runaway. */
+const BUDGET = { events: 5_000_000, messages: 1_000_000, bytes: 2_000_000_000 };
+/** If only safety counts, the script ends when a run gets this far, long before it reaches {@link BUDGET}. */
+const RUNAWAY = { events: 500_000, bytes: 500_000_000, messagesPerLook: 2000 };
+const LOOK_MS = 100;
+const DEFAULT_LIMIT_MS = 120_000;
+const BASICS_LIMIT_MS = 600_000;
+
+/** Applies a test's rule to the failures of its script. */
+export function underRule<Driver, Script extends { readonly world: ScriptWorld<Driver> }>(
+  test: Test<Script>,
+  examiner: Examiner<Driver>,
+): Test<Script> {
+  const limitMs = test.timeLimitMs ?? DEFAULT_LIMIT_MS;
+  async function examine(world: ScriptWorld<Driver>, plan: unknown, run: GoRun): Promise<void> {
+    run.isLenient = () => examiner.rules(test.id, run.edition).use === 'safety';
+    const limit = (): number => (run.isLenient?.() === true ? undefined : examiner.limitMs?.()) ?? limitMs;
+    let hasStalled = false;
+    try {
+      await stoppable(world, (own) =>
+        Promise.race([examiner.play(withAdvice(own, run), plan), supervise(own, run, limit)]),
+      );
+    } catch (error) {
+      if (!run.isLenient()) throw error;
+      advise(world, error);
+      hasStalled = true;
+    }
+    const rule = examiner.rules(test.id, run.edition);
+    if (rule.use === 'skipped') return;
+    if (!hasStalled && (rule.needs !== 'snapshot' || run.hasCompacted)) return;
+    world.note(say('basics', {}));
+    await endFaults(world, run, rule.needs);
+    delete run.isLenient;
+    await examiner.checkBasics(world, rule.needs);
+  }
+  return {
+    ...test,
+    budget: { ...test.budget, ...BUDGET },
+    timeLimitMs: limitMs + BASICS_LIMIT_MS,
+    run({ world }, plan) {
+      const run = examiner.current();
+      return examine(world, plan, run).catch((error: unknown) => {
+        throw diagnosed(error, world, run);
+      });
+    },
+  };
+}
+
+/** Runs a script until it ends or one of its tasks fails. After that, its other tasks never wake up again. */
+async function stoppable<Driver>(
+  world: ScriptWorld<Driver>,
+  script: (world: ScriptWorld<Driver>) => Promise<void>,
+): Promise<void> {
+  let isStopped = false;
+  const gated = <T>(wait: Promise<T>): Promise<T> =>
+    wait.finally(() => (isStopped ? new Promise(() => undefined) : undefined));
+  await new Promise<void>((resolve, reject) => {
+    const fail = (error: unknown): void => {
+      isStopped = true;
+      reject(error as Error);
+    };
+    const own = overriding(world, {
+      sleep: (ms) => gated(world.sleep(ms)),
+      until: (condition, options) => gated(world.until(condition, options)),
+      invoke: (node, name, body) => gated(world.invoke(node, name, body)),
+      overlap: (nodes, options) => gated(world.overlap(nodes, options)),
+      event: (nodes, awaited) => gated(world.event(nodes, awaited)),
+      spawn: (body) => gated(body().catch(fail)),
+    });
+    script(own).then(resolve, fail);
+  });
+  isStopped = true;
+}
+
+/** A cost that is only advice doesn't end the script, which may still find a safety violation. */
+function withAdvice<Driver>(world: ScriptWorld<Driver>, run: GoRun): ScriptWorld<Driver> {
+  return overriding(world, {
+    bound(name, value, bound) {
+      try {
+        world.bound(name, value, bound);
+      } catch (error) {
+        if (run.isLenient?.() !== true) throw error;
+        advise(world, error);
+      }
+    },
+  });
+}
+
+/** Fails once the run takes too long. If only safety counts, it also fails once the run uses far too much of anything. */
+async function supervise(world: ScriptWorld, run: GoRun, limitMs: () => number): Promise<never> {
+  let before = 0;
+  const excess = (): Violation | undefined => {
+    if (world.now >= limitMs())
+      return broken('progress/time limit', { seconds: limitMs() / 1000 }, { kind: 'liveness' });
+    if (run.isLenient?.() !== true) return undefined;
+    const { events, bytes, messages } = world.counters();
+    const isStorm = messages - before > RUNAWAY.messagesPerLook;
+    before = messages;
+    const isOver = isStorm || events > RUNAWAY.events || bytes > RUNAWAY.bytes;
+    return isOver ? broken('bounded work/runaway', {}, { kind: 'budget' }) : run.failure;
+  };
+  return world.fail(await eventually(world, excess, LOOK_MS));
+}
+
+/** Waits without a deadline. Something else must end the run if the condition never holds. */
+export function eventually<T>(
+  world: ScriptWorld,
+  condition: () => T | undefined | false,
+  everyMs: number,
+): Promise<T> {
+  const violation = (): never => {
+    throw new Error('a wait without a limit has ended');
+  };
+  return world.until(condition, { withinMs: Infinity, everyMs, violation });
+}
+
+async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promise<void> {
+  world.network.heal();
+  if (needs === 'elect' || needs === 'commit') return world.nodes.forEach((node) => world.restart(node));
+  for (const node of world.nodes) {
+    world.resume(node);
+    world.slow(node, 1);
+    world.bendClock(node, { rate: 1 });
+    world.useDisk(node, promptDisk());
+  }
+  // A restart would hide a deadlock, so the watchdog gets its time first.
+  for (const node of world.servers)
+    await eventually(world, () => !run.blocked.has(node) || !world.isUp(node) || run.failure, LOOK_MS);
+  // A restart ends any backlog of calls that the faults have caused.
+  for (const node of world.nodes) if (world.isUp(node)) world.crash(node);
+  for (const node of world.nodes) world.restart(node);
+}
+
+/** Recognizes the skeleton in a timeout, or adds the goroutines that are blocked. */
+function diagnosed(error: unknown, world: ScriptWorld, run: GoRun): unknown {
+  const violation = ViolationError.violationOf(error);
+  if (violation?.kind !== 'liveness') return error;
+  const servers = world.nodes.flatMap((node) => (world.isUp(node) ? (run.servers.get(node) ?? []) : []));
+  const stack = servers.flatMap((server) => server.blocked()).join('\n');
+  const isSilent = world.servers.every((node) => world.driver(node) && world.counters(node).calls === 0);
+  if (isSilent && run.blocked.size === 0 && stack === '')
+    return new ViolationError(broken('not implemented/silent', {}, NOT_IMPLEMENTED));
+  return stack === '' ? error : new ViolationError(Object.assign({}, violation, { stack }));
+}

@@ -1,0 +1,69 @@
+import { discoverLabs } from '@lockstep/test-harness/runner';
+import { describe, expect, it } from 'vitest';
+import { editionNamed, EDITIONS, LATEST } from '../src/editions.ts';
+import { go } from '../src/index.ts';
+import { LABS, solutionFor } from '../src/labs/index.ts';
+import { rules } from '../src/labs/raft/rules.ts';
+import { UNLISTED } from '../src/rules.ts';
+import { isTesters } from '../src/source/solution.ts';
+import { AS_IN_2016, AS_IN_2020, AS_IN_2021, AS_IN_2024, AS_IN_2026 } from './earlier-years.ts';
+import { planted, type Edit } from './example.ts';
+
+const tester = (words: string): Edit => [
+  '',
+  `package raft\nimport "testing"\nvar ${words} int`,
+  'raft1/config.go',
+];
+
+describe('the edition', () => {
+  it.each<[string, string, Edit[]]>([
+    ['the ApplyMsg has no CommandValid', '2016-2017', AS_IN_2016],
+    ['there are no snapshots', '2020 2018', AS_IN_2020],
+    ["the tester doesn't count bytes", '2018', [...AS_IN_2020, tester('CommandValid')]],
+    ['the service must ask to install', '2021 2022 2023-2024', AS_IN_2021],
+    [
+      'the tester also reads snapshots',
+      '2022',
+      [...AS_IN_2021, tester('SnapshotValid, ingestSnap, CondInstallSnapshot')],
+    ],
+    [
+      'only the method Snapshot is gone',
+      '2023-2024 2020 2018',
+      [...AS_IN_2024, [') Snapshot(', ') compact(']],
+    ],
+    ['only the tester has snapshots', '2023-2024', [...AS_IN_2020, tester('SnapshotValid, ingestSnap')]],
+    ['the Raft imports raftapi', '2025 2026', []],
+    ['there is no Kill', '2026', AS_IN_2026],
+  ])('if %s is %s', async (_, names, edits) => {
+    expect(go.editionsOf({ id: 'raft' }, await planted(edits)).join(' ')).toBe(names);
+  });
+
+  it.each<[string, ...Edit[]]>([
+    ['Make', ['me int, disk', 'me, port int, disk']],
+    ['Start', ['(int, int, bool)', '(int, error)']],
+    ['GetState', ['(int, bool)', '(me, term int, isLeader bool)']],
+    ['ApplyMsg', ...AS_IN_2024, ['CommandIndex,', 'Slot,']],
+  ])('is refused if its %s is unknown', async (name, ...edits) => {
+    expect(solutionFor('raft', (await planted(edits)).files)).toContain(`its ${name} is from none`);
+  });
+
+  it('decides whether a test counts', () => {
+    const uses = [2020, 2021, 2022].map((year) => rules('raft/D/snapshot-all-crash', editionNamed(year)).use);
+    expect(uses).toEqual(['skipped', 'safety', 'counts']);
+  });
+});
+
+it('a file that imports "testing" belongs to the student, unless it builds on the tester', () => {
+  const head = 'package raft\nimport "testing"\n';
+  expect(isTesters('raft/util.go', `${head}var quiet = testing.Testing()`)).toBe(false);
+  expect(isTesters('raft/util.go', `${head}func (c *config) dump(t *testing.T) {}`)).toBe(true);
+});
+
+it.each([...LABS])('each test of the %s lab has a rule in each edition', async (name, own) => {
+  const lab = (await discoverLabs(name)).find(({ id }) => id === name);
+  const tests = [...(lab?.parts.flatMap((part) => part.tests) ?? []), ...(lab?.searched ?? [])];
+  expect(tests.length).toBeGreaterThan(40);
+  for (const edition of EDITIONS)
+    expect(tests.map(({ id }) => id).filter((id) => own.rules(id, edition) === UNLISTED)).toEqual([]);
+  expect(own.rules(`${name}/B/brand-new`, LATEST)).toBe(UNLISTED);
+});

@@ -1,0 +1,68 @@
+/* A course's edition decides which tests count. So a class has one edition, and no student's code may choose another. */
+import type { LabInfo, Language } from '@lockstep/test-harness/runner';
+import type { Submission } from '../class/submissions.ts';
+import type { SubmissionResult } from '../results.ts';
+import type { Engine } from './engine.ts';
+
+/** The setting that grades each student by the edition of their own code. */
+export const ANY_EDITION = 'any';
+
+/** The edition to grade a student by, and whether the teacher has set it. */
+export interface ClassEdition {
+  readonly name: string;
+  readonly isSet: boolean;
+}
+
+/** The class whose edition is wanted. */
+export interface EditionSources {
+  readonly engine: Pick<Engine, 'readSubmission'>;
+  readonly submissions: readonly Submission[];
+  /** The rows of an earlier grading that this one keeps. */
+  readonly kept: readonly SubmissionResult[];
+  readonly setting: string | undefined;
+}
+
+/** Returns a function that finds the class's edition of a lab. It reads the submissions only when it's first called. */
+export function classEditions(
+  sources: EditionSources,
+): (lab: LabInfo, language: Language) => Promise<ClassEdition | undefined> {
+  const found = new Map<string, Promise<string | undefined>>();
+  return async (lab, language) => {
+    const { setting } = sources;
+    if (setting !== undefined) return setting === ANY_EDITION ? undefined : { name: setting, isSet: true };
+    if (!found.has(lab.id)) found.set(lab.id, editionsIn(sources, lab, language).then(commonest));
+    const name = await found.get(lab.id);
+    return name === undefined ? undefined : { name, isSet: false };
+  };
+}
+
+async function editionsIn(
+  { engine, submissions, kept }: EditionSources,
+  lab: LabInfo,
+  language: Language,
+): Promise<(readonly string[])[]> {
+  const all: (readonly string[])[] = kept
+    .flatMap(({ labs }) => labs)
+    .flatMap((one) =>
+      one.lab === lab.id && one.status === 'graded' && one.dialect ? [[one.dialect.edition]] : [],
+    );
+  if (all.length > 0) return all;
+  for (const { handin, sources, problem } of submissions) {
+    if (sources !== undefined) all.push(language.editionsOf(lab, sources));
+    if (sources !== undefined || problem !== undefined) continue;
+    // The student's own row reports an error.
+    const read = await engine.readSubmission(handin).catch(() => undefined);
+    if (read?.ok === true) all.push(language.editionsOf(lab, read.sources));
+  }
+  return all;
+}
+
+/**
+ * Returns the edition that fits the most students, given each student's possible editions. A tie goes to the later one,
+ * because unfinished code looks older than it is.
+ */
+export function commonest(students: readonly (readonly string[])[]): string | undefined {
+  const count = (name: string): number => students.filter((editions) => editions.includes(name)).length;
+  const likeliest = new Set(students.flatMap((editions) => editions.slice(0, 1)));
+  return [...likeliest].sort((a, b) => count(b) - count(a) || (a < b ? 1 : -1))[0];
+}
