@@ -85,7 +85,9 @@ export function makeWorkspace(
 
 /** Sets each of the guest's switches that glue/edition.go names to the edition's field of that name. */
 function editionFile(edition: Edition): string {
-  return glue('edition.go').replace(/(?<== )edition\.(\w+)/g, (_, name: keyof Edition) => String(edition[name] === true));
+  return glue('edition.go').replace(/(?<== )edition\.(\w+)/g, (_, name: keyof Edition) =>
+    String(edition[name] === true),
+  );
 }
 
 function glue(name: string, imports: Readonly<Record<string, string>> = {}): string {

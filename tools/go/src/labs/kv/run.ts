@@ -16,5 +16,12 @@ export interface StoreRun extends GoRun {
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
   const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
-  return { shared: new Shared(), servers: new Map(), blocked: new Set(), edition: LATEST, versions: new Map(), ...counts };
+  return {
+    shared: new Shared(),
+    servers: new Map(),
+    blocked: new Set(),
+    edition: LATEST,
+    versions: new Map(),
+    ...counts,
+  };
 }

@@ -36,7 +36,8 @@ export interface SlowStart {
 export function freshRun(): RaftRun {
   return {
     edition: LATEST,
-    shared: new Shared(), servers: new Map(),
+    shared: new Shared(),
+    servers: new Map(),
     blocked: new Set(),
     snapshots: new Map(),
     terms: new Map(),
