@@ -1,4 +1,5 @@
 import { KV_CONTRACT } from '@lockstep/api';
+import { slowOperation } from '@lockstep/test-harness/explain';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Test } from '@lockstep/test-harness/suite';
 import { explainStore } from './explain/index.ts';
@@ -47,6 +48,6 @@ export default defineLab<Driver, Cluster, KvSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
-  explainers: [explainStore],
+  explainers: [explainStore, slowOperation],
   script: (world) => new Cluster(world),
 });

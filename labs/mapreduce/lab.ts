@@ -2,6 +2,7 @@ import { MAPREDUCE_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, WorldView } from '@lockstep/test-harness/suite';
 import { earlyExit } from './explain/early-exit.ts';
+import { slowJob } from './explain/slow-job.ts';
 import { judges } from './judges/index.ts';
 import { boot, COORDINATOR } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -58,6 +59,6 @@ export default defineLab<Driver, Cluster, Seen>({
     watchOf(world),
     watchOf(world).reduceInput,
   ],
-  explainers: [earlyExit],
+  explainers: [earlyExit, slowJob],
   script: (world) => new Cluster(world, watchOf(world)),
 });

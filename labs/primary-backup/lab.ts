@@ -2,6 +2,7 @@ import { PRIMARY_BACKUP_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Part } from '@lockstep/test-harness/suite';
 import { oldReply, overtakenRequest, silence } from './explain/channel.ts';
+import { slowAnswer } from './explain/slow-answer.ts';
 import { judges, witnessOf } from './judges/index.ts';
 import { boot } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -43,7 +44,7 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
-  explainers: [overtakenRequest, silence, oldReply],
+  explainers: [overtakenRequest, silence, oldReply, slowAnswer],
   script(world) {
     const witness = witnessOf(world);
     const cluster = new Cluster(world, witness);

@@ -1,4 +1,5 @@
 import { SHARDKV_CONTRACT } from '@lockstep/api';
+import { slowOperation } from '@lockstep/test-harness/explain';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, NodeSpec, Test } from '@lockstep/test-harness/suite';
 import { explainShards } from './explain/index.ts';
@@ -56,6 +57,6 @@ export default defineLab<Driver, Cluster, ShardSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
-  explainers: [explainShards],
+  explainers: [explainShards, slowOperation],
   script: (world) => new Cluster(world),
 });

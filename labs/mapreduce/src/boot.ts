@@ -1,7 +1,7 @@
 import { MAPREDUCE_CONTRACT } from '@lockstep/api';
 import type { Coordinator, FileStore, MapReduce, MapReduceWorker } from '@lockstep/api';
 import { refused } from '@lockstep/test-harness/services';
-import type { BootContext } from '@lockstep/test-harness/suite';
+import { asWork, type BootContext } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { CoordinatorDriver, WorkerDriver } from './driver.ts';
 import type { Driver } from './driver.ts';
@@ -52,7 +52,7 @@ async function startWorker(
   const app = instrument(makeApp(posting.app, machine), {
     observe: context.observe,
     peek: context.peek,
-    sleep: (ms) => host.clock.sleep(ms),
+    sleep: (ms, name) => asWork(context, name, () => host.clock.sleep(ms)),
     recordMs: (line) => (longCalls.get(line) ?? recordMs) * speed.pace,
     keyMs: (key) => (longCalls.get(key) ?? keyMs) * speed.pace,
     emitted: (key, value, path) => held.emitted(key, value, path),

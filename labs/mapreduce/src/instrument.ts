@@ -6,7 +6,7 @@ export interface Instruments {
   readonly observe: (seen: Seen) => void;
   /** Reports to the advisory judges. */
   readonly peek?: ((seen: Seen) => void) | undefined;
-  readonly sleep: (ms: number) => Promise<void>;
+  readonly sleep: (ms: number, name: string) => Promise<void>;
   readonly recordMs: (line: string) => number;
   readonly keyMs: (key: string) => number;
   /** Called for each pair that map emits. */
@@ -37,7 +37,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
         observe({ kind: 'mapped', path, line });
         return undefined;
       }
-      return sleep(ms).then(() => {
+      return sleep(ms, 'app.map').then(() => {
         void app.map(line, watchedContext);
         observe({ kind: 'mapped', path, line });
       });
@@ -54,7 +54,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
         observe({ kind: 'reduced', key });
         return undefined;
       }
-      return sleep(ms).then(() => {
+      return sleep(ms, 'app.reduce').then(() => {
         void app.reduce(key, values, context);
         observe({ kind: 'reduced', key });
       });

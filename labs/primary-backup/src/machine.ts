@@ -3,7 +3,7 @@ import type { DiskRequest, Exit, Host, Input, VirtualMachine } from '@lockstep/a
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import type { Machine, Exit as CoreExit } from '@lockstep/guest-machine';
 import type { Sentence } from '@lockstep/sentences';
-import type { BootContext } from '@lockstep/test-harness/suite';
+import { asWork, type BootContext } from '@lockstep/test-harness/suite';
 import { CHECKPOINT, INSTRUCTIONS_PER_MS, SLICE, START_US } from './numbers.ts';
 import { shortHex, toHex } from './hex.ts';
 import type { Seen, StateSeen } from './seen.ts';
@@ -153,7 +153,7 @@ export class MachineBoundary {
       else if (this.#isStopWanted) this.#end({ kind: 'stopped', count: core.instructionCount });
       else this.#slice(until);
     };
-    this.#host.clock.after(ms, end);
+    asWork(this.#context, 'machine.run', () => this.#host.clock.after(ms, end));
   }
 
   #end(exit: Exit): void {

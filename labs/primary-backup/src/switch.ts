@@ -35,6 +35,7 @@ type Receiver = (packet: Uint8Array) => void;
  * address to one server. It loses nothing unless the script cuts a server off.
  */
 export class Switch implements Device {
+  readonly label = 'network';
   /** A fixed delay keeps a server's packets and announcements in order. */
   readonly hopUs = [60, 60] as const;
   readonly waits = ['receive'] as const;
@@ -76,6 +77,10 @@ export class Switch implements Device {
 
   start(world: DeviceWorld): void {
     this.#world = world;
+  }
+
+  describeAnswer(_method: string, value: unknown): Sentence | undefined {
+    return value instanceof Uint8Array ? say('from a client', { bytes: value.length }) : undefined;
   }
 
   /** Returns how many packets a server has taken from its network card in its current boot. */

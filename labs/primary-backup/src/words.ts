@@ -202,6 +202,7 @@ const ENGLISH = {
   'stability/went on':
     '{live} dropped the other server and continued alone, although neither had failed. {why}',
   'stability/went live': '{live} went live, although nothing had failed for several seconds. {why}',
+  'from a client': "a client's packet of {bytes} bytes",
   'won at': '{live} won epoch {epoch} at {at}.',
   'disk requests/no answer': "the disk guest doesn't answer: {destination}",
   'disk requests/waits':
@@ -337,10 +338,8 @@ const ENGLISH = {
     'A client waited {value} ms while the primary copied its machine to a new backup. The limit is {limit} ',
     'ms. The guest must keep running and sending packets during a copy (§3.1).',
   ],
-  'bound/too slow/ms to answer a client': [
-    'A client request took {value} ms on average. The limit is {limit} ms. Send each log entry and ',
-    'acknowledgement immediately, without waiting for a timer or an earlier reply (§3.2).',
-  ],
+  'bound/too slow/ms to answer a client':
+    'A client request took {value} ms on average. The limit is {limit} ms.',
   'bound/too much traffic/messages of an idle second':
     'While the guest was idle, the servers sent {value} messages per second. The limit is {limit}.',
   'bound/too much traffic/bytes of an idle second':

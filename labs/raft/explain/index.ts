@@ -9,16 +9,17 @@ import { lostEntry } from './lost-entry.ts';
 import { describeRestart, failedRecovery } from './restarts.ts';
 import { rivals } from './rivals.ts';
 import { serialCalls } from './serial-calls.ts';
+import { slowCommand } from './slow-command.ts';
 import { staleRead } from './stale-read.ts';
 import { lastSnapshot, trigger } from './trigger.ts';
 
 export { readRequest } from './figure-2/messages.ts';
 
 /** The explainers for any replicated log. They know only the contract, so the Paxos and Zab labs use them too. */
-export const logExplainers: readonly Explainer<RaftSeen>[] = [fromContract, serialCalls];
+export const logExplainers: readonly Explainer<RaftSeen>[] = [fromContract, serialCalls, slowCommand];
 
 /** The Raft lab's explainers. */
-export const explainers: readonly Explainer<RaftSeen>[] = [fromFigure2, serialCalls];
+export const explainers: readonly Explainer<RaftSeen>[] = [fromFigure2, serialCalls, slowCommand];
 
 function fromContract(run: LogRun): Finding[] {
   const leaders = leaderless(run);
@@ -30,7 +31,7 @@ function fromContract(run: LogRun): Finding[] {
   return [
     ...(found.length > 0 ? found : [...trigger(run), ...stalledCalls(run)]),
     ...lastSnapshot(run),
-    ...failedRecovery(run, found.length === 0),
+    ...failedRecovery(run, found.length === 0 && run.violation.property !== 'contract'),
   ];
 }
 

@@ -76,7 +76,9 @@ function changesAt(run: LogRun, { node, atMs }: Stamp): Sentence[] | undefined {
   // A later term shows that the server has moved on since it read its state.
   if (before === undefined || after === undefined || after.seen.currentTerm > before.seen.currentTerm)
     return undefined;
-  return PERSISTENT.flatMap((field) => {
+  // In another algorithm, the log that inspect() shows may be only the part that the server knows to be chosen.
+  const fields = PERSISTENT.filter((field) => field !== 'lastIndex' || run.settings['isRaft'] !== false);
+  return fields.flatMap((field) => {
     const [old, now] = [String(before.seen[field]), String(after.seen[field])];
     return old === now ? [] : [say('changed', { field, old, now })];
   });

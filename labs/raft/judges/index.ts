@@ -27,8 +27,8 @@ export function judges(world: WorldView): readonly Judge<RaftSeen>[] {
     validity(world),
     majorities(world),
     ...(isStrict ? [predecessors(), linearizableReads(), leaderHints(), acceptsFromOnLeader()] : []),
-    logMatching(),
-    logCompleteness(),
+    // These are Raft's invariants. Another algorithm may fill its log out of order, or after it has won an election.
+    ...(world.settings['isRaft'] === false ? [] : [logMatching(), logCompleteness()]),
     ownState(),
   ];
 }

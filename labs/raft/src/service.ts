@@ -2,6 +2,7 @@ import { sizeOf } from '@lockstep/api';
 import type { ApplyMessage, NodeId, Raft } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { RaftStates } from '@lockstep/test-harness/services';
+import { asWork } from '@lockstep/test-harness/suite';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { asCommand, change, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
@@ -178,7 +179,7 @@ export class Service {
     this.#busyWith = copy.index;
     const done =
       stall === undefined
-        ? this.#context.host.clock.sleep(applyMs)
+        ? asWork(this.#context, 'apply', () => this.#context.host.clock.sleep(applyMs))
         : new Promise<void>((resolve) => (stall.end = resolve));
     return done.then(() => {
       this.#busyWith = 0;
@@ -239,7 +240,10 @@ export class Service {
     const { snapshotDelayMs = 0 } = this.#settings;
     if (isLate(command)) this.#heldBack = data;
     else if (snapshotDelayMs === 0) this.#handOver(data);
-    else host.clock.after(snapshotDelayMs, () => this.#handOver(data));
+    else
+      asWork(this.#context, 'service.snapshot', () =>
+        host.clock.after(snapshotDelayMs, () => this.#handOver(data)),
+      );
   }
 
   #handOver(data: SnapshotData): void {

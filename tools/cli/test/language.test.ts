@@ -194,7 +194,5 @@ test('a stored sentence that no table has any more is still translated', () => {
 });
 
 test('both parts of a summary are translated', () => {
-  expect(inChinese('no leader (failed: leader election)')).toBe(
-    '没有领导者（no leader），未通过的检查：领导者选举（leader election）',
-  );
+  expect(inChinese('backup falls behind')).toBe('备节点落后');
 });

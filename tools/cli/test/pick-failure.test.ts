@@ -292,7 +292,7 @@ describe('after a save with --watch', () => {
   test("a failure is reported early, unless the code isn't written yet", () => {
     const { io } = quietIo();
     expect(earlyReport(io, failing('raft/A/one', '2', 5))).toEqual([
-      '✗ raft/A/one, seed 2: agreement',
+      '✗ raft/A/one, seed 2: no agreement',
       '  no',
     ]);
     expect(earlyReport(io, failing('raft/A/one', '2', 5, { notImplemented: true }))).toEqual([]);

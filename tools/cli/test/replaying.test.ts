@@ -136,13 +136,13 @@ describe('shrinking that is interrupted', () => {
     expect(err).toContain('Ctrl-C stops early and keeps the smallest run so far.');
     expect(out).toContain(`✗ ${PERSIST}, seed `);
     expect(out).toMatch(/Shrunk: .* before; .* now \(\d+ runs\)\./);
-    expect(out).toMatch(/Shrink it: .* replay failure\.shrunk\.json --shrink/);
+    expect(out).toMatch(/Shrink it .* replay failure\.shrunk\.json --shrink/);
     expect(err).toContain('lockstep: interrupted; the smallest run so far is in failure.shrunk.json');
     expect(status).toBe(130);
     const { seed } = JSON.parse(readFileSync(join(cwd, 'failure.shrunk.json'), 'utf8')) as { seed: string };
     writeFiles(cwd, { [FILE]: readFileSync(join(cwd, 'failure.shrunk.json'), 'utf8') });
     const again = await lockstep(['replay', FILE], { cwd });
-    expect(again.out).toContain(`✗ ${PERSIST}, seed ${seed}: leader completeness`);
+    expect(again.out).toContain(`✗ ${PERSIST}, seed ${seed}: leader lacks a committed command`);
     expect(again.out).toContain('the same as when it was recorded');
   });
 

@@ -236,7 +236,7 @@ describe('a test that fails', () => {
       .split('\n')
       .filter((line) => !line.includes('.lockstep/failures') && !line.includes('FILE'));
     expect(rows.filter((line) => line.length > 80)).toEqual([]);
-    expect(outcome.out).toMatch(/✗ raft\/A\/initial-election .* \(failed: leader election\)$/m);
+    expect(outcome.out).toMatch(/✗ raft\/A\/initial-election .* no leader$/m);
     expect(outcome.out).toMatch(/^ {11}╳ crash {3}▲ boot$/m);
   });
 

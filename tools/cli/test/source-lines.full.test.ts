@@ -29,12 +29,12 @@ const RAFT = `export default (host: any, _peers: unknown, apply: any) => {
   return { start() {}, status: () => ({ term: 0, isLeader: false }), snapshot() {} };
 };`;
 
-test("a failure and its replay print the student's line, its caller and the lines that ran", async () => {
+test("a failure and its replay print the student's line, its surroundings and its caller", async () => {
   const cwd = makeFolder({ 'raft.ts': RAFT });
   for (const args of [TEST, ['replay', `${FILE}.json`], ['replay', `${FILE}.json`, '--recorded']]) {
     const { out } = await lockstep(args, { cwd });
     expect(out).toMatch(
-      /raft\.ts:5 {2}apply\(.*\n +raft\.ts:7 {2}host\.clock.*\n +Lines that ran: raft\.ts:2-7\n/,
+      /4 . +\/\/ No statement here\.\n +> +5 . +apply\(.*\n.*\n +called from raft\.ts:7 {2}host\.clock/,
     );
     expect(out).not.toContain('\u001b');
   }

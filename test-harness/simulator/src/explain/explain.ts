@@ -13,12 +13,13 @@ import { lostValue } from './copies.ts';
 import { diskSpace } from './disk-space.ts';
 import { firstException } from './exceptions.ts';
 import { stateOfTheWorld } from './outages.ts';
-import { lateReplies, pendingTimers, stalledCalls } from './stalls.ts';
+import { stalledCalls } from './stalls.ts';
+import { longestWaits } from './time/open-waits.ts';
 import { traffic } from './traffic.ts';
 import { say } from './words.ts';
 
 /** The maximum number of paragraphs after the first. */
-const MAX_DETAILS = 8;
+const MAX_DETAILS = 13;
 
 /**
  * Adds an explanation to the result of a failed run. It opens with the first thing that went wrong, which is a finding
@@ -68,7 +69,7 @@ function describeNext({ message, phrase, atMs }: Explanation, endMs: number): Se
   return atMs < endMs ? say('before', { at: formatMs(atMs), what }) : what;
 }
 
-function findingsOf(run: FailedRun, { explainers = [] }: Lab): Finding[] {
+function findingsOf(run: FailedRun, { explainers = [], layers }: Lab): Finding[] {
   const ask = (explainer: Explainer<never>): Finding[] => {
     try {
       return [...explainer(run as FailedRun<never>)];
@@ -82,7 +83,8 @@ function findingsOf(run: FailedRun, { explainers = [] }: Lab): Finding[] {
     ...[firstException, traffic, diskSpace].flatMap(ask),
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : [stalledCalls, lostValue].flatMap(ask)),
-    ...[lateReplies, pendingTimers, stateOfTheWorld].flatMap(ask),
+    ...ask(stateOfTheWorld),
+    ...ask(() => longestWaits(run, layers)),
   ];
 }
 

@@ -62,5 +62,7 @@ export {
 } from './store/requests.ts';
 export { describeSnapshot, explainAnomaly, explainNamed } from './store/results.ts';
 export { describeAnswer, describeDivergence, describeRestore, restoresOf } from './store/servers.ts';
+export { slowOperation } from './store/slow-operation.ts';
 export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
+export { slowRequest, type Timed } from './time/critical-path.ts';
 export { contains, fieldsOf, membersOf, quote, shapeOf } from './values.ts';

@@ -3,6 +3,7 @@ import { say, textOf } from '../suite/words.ts';
 import { formatMs, visibleText } from '../text/index.ts';
 import { EXPLAIN } from '../explain/words.ts';
 import type { Explanation, Told } from '../suite/verdict.ts';
+import { faultName } from './faults.ts';
 import { headline, type Failure } from './failure-file.ts';
 
 /** A verdict, or a grader's summary of one. */
@@ -27,7 +28,7 @@ export function firstBroken(explanation: Explanation): Sentence {
   const { atMs, property, message, phrase } = explanation;
   return say('first broken', {
     at: formatMs(atMs),
-    property: textOf(property),
+    property: textOf(faultName(property)),
     what: worded(message, phrase),
   });
 }
@@ -37,12 +38,12 @@ export function firstMistake({ property, atMs, explanation }: Explained): Explan
   return explanation?.property === property && explanation.atMs === atMs ? undefined : explanation;
 }
 
-/** Names a failure in one line: the first thing that went wrong, and the check that failed. */
+/** Names a failure after the first thing that went wrong. */
 export function summaryOf(verdict: Explained & Parameters<typeof headline>[0]): string {
-  const [failed, first] = [headline(verdict), firstMistake(verdict)?.property];
+  const first = firstMistake(verdict)?.property;
   return first === undefined || first === verdict.property
-    ? failed
-    : `${visibleText(first)} (failed: ${failed})`;
+    ? headline(verdict)
+    : visibleText(faultName(first));
 }
 
 /** Returns a failure's whole explanation as one paragraph. */

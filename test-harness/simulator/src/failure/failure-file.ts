@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { TRACE_KINDS } from '../trace/event.ts';
 import { circumstancesOf } from './circumstances.ts';
+import { faultName } from './faults.ts';
 import { linesSchema } from './lines-schema.ts';
 import { linesOfEvents } from '../trace/source-lines.ts';
 import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
@@ -347,7 +348,7 @@ export function parseFailure(text: string): Failure {
 }
 
 /**
- * Names a failure in a few words: the violated property, or how the code crashed. The result is escaped, because code
+ * Names a failure in a few words: the fault, or how the code crashed. The result is escaped, because code
  * under test could imitate our errors and put any text in the property.
  */
 export function headline(verdict: { readonly kind: string } & Labeled): string {
@@ -355,8 +356,8 @@ export function headline(verdict: { readonly kind: string } & Labeled): string {
   const property = visibleText(labelOf(verdict));
   if (kind === 'hang') return 'hang';
   if (kind === 'not-reached') return `not reached: ${property}`;
-  if (kind === 'crash') return property === 'no crash' ? 'crash' : `crash (${property})`;
-  return property;
+  if (kind === 'crash') return property === 'no crash' ? 'crash' : `crash (${faultName(property)})`;
+  return faultName(property);
 }
 
 /** Returns the name of a failure's file: `raft-B-backup-3.json`. */

@@ -22,6 +22,8 @@ export {
   handlersThrew,
   threwSentence,
 } from './describe.ts';
+export { expectationOf } from './faults.ts';
+export { reportOf, type Report, type WaitRow } from './report.ts';
 export { toldBy } from './told.ts';
 export type { Told } from './told.ts';
 export { labelOf } from '../suite/verdict.ts';

@@ -51,6 +51,7 @@ export function missedBound(
     {
       kind: 'budget',
       property: name,
+      ...(own?.startsWith('bound/too slow/') === true ? { lead: { kind: 'slow', measured: value } } : {}),
       ...(unit === undefined || isLow
         ? {}
         : { lead: { kind: 'amount', unit, measured: value, ...(replicated && { replicated }) } }),

@@ -35,3 +35,4 @@ export type {
   Test,
   WorldView,
 } from './types.ts';
+export { asWork } from './work.ts';

@@ -124,6 +124,11 @@ export interface BootContext<Seen extends Observation = Observation> {
    */
   readonly show?: (name: string, value: unknown, news?: string | Sentence) => void;
   /**
+   * A lab's function takes virtual time by setting a timer. If it does that inside `act`, reports show a call of `name`
+   * instead of a timer that the student never set.
+   */
+  readonly asWork?: <T>(name: string, act: () => T) => T;
+  /**
    * For code in another language: attributes the messages and writes of `act` to a line and its callers. It is present
    * if the run records lines.
    */
@@ -283,6 +288,10 @@ export interface Draw {
  * node.
  */
 export interface Device {
+  /** The device's name in the student's code. Default: its name in the test. */
+  readonly label?: string;
+  /** Describes an answer in the lab's terms. By default, a timeline shows the value. */
+  describeAnswer?(method: string, value: unknown): Sentence | undefined;
   /** The device's handlers. `context` says who called and when. Arguments and results are copied. */
   readonly handlers: Readonly<Record<string, (args: unknown, context: DeviceContext) => unknown>>;
   /**

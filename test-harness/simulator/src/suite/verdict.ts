@@ -31,7 +31,7 @@ export interface Occurrence {
 export type Unit = 'calls' | 'messages' | 'bytes' | 'writes' | 'disk';
 
 /**
- * What a judge or a script tells the explainers about its violation. The simulator knows the three kinds below. A lab
+ * What a judge or a script tells the explainers about its violation. The simulator knows the four kinds below. A lab
  * can extend this interface for its own explainers, which read it with `leadOf`.
  */
 export interface Lead {
@@ -47,6 +47,13 @@ export interface Stall extends Lead {
   readonly waiting?: readonly NodeId[] | undefined;
   /** The delays of timers that the nodes have a good reason to set, in ms. These timers aren't reported. */
   readonly expectedTimerMs?: number | readonly number[];
+}
+
+/** Requests were answered, but too slowly. */
+export interface Slow extends Lead {
+  readonly kind: 'slow';
+  /** The average or the longest time that the test measured. */
+  readonly measured: number;
 }
 
 /** Calls, bytes, writes or disk space have exceeded a limit. */

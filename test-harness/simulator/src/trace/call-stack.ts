@@ -33,6 +33,9 @@ export interface Handling {
 /** The most lines in one stack. */
 export const MAX_DEPTH = 6;
 
+/** The most suspended functions that we follow on one node. Code may abandon any number of them. */
+const MAX_SUSPENDED = 2_000;
+
 /** Follows the calls of one implementation. All nodes share it, since only one of them runs at a time. */
 export class CallStack {
   readonly table: LineTable;
@@ -41,6 +44,9 @@ export class CallStack {
   ran: Set<number> | undefined = undefined;
   /** The request whose handler is the next function to start. */
   expected: Handling | undefined = undefined;
+  /** Collects the suspended functions of the node that is running, each with the time at which it stopped. */
+  suspended: Map<Frame, number> | undefined = undefined;
+  nowMs = 0;
 
   constructor(table: LineTable) {
     this.table = table;
@@ -55,6 +61,9 @@ export class Frame {
   readonly #stack: CallStack;
   readonly #handling: Handling | undefined;
   #caller: Frame | undefined;
+  /** The first caller and its statement. While it's suspended at that statement, it awaits this function. */
+  #origin: Frame | undefined;
+  readonly #originStatement: number;
   #statement: number;
   #isPaused = false;
   /** The `return` that has begun, and the call whose result it passes on. */
@@ -64,7 +73,8 @@ export class Frame {
   constructor(stack: CallStack, statement: number) {
     const { top: caller, expected, table } = stack;
     this.#stack = stack;
-    this.#caller = caller;
+    this.#caller = this.#origin = caller;
+    this.#originStatement = caller === undefined ? -1 : caller.#statement;
     this.#statement = statement;
     this.#handling = caller === undefined ? expected : caller.#handling;
     if (expected !== undefined) expected.frame = this;
@@ -91,13 +101,28 @@ export class Frame {
 
   /** The function is about to await or yield this value. */
   pause<T>(value: T): T {
-    this.exit();
+    this.#leave();
     this.#isPaused = true;
+    const { suspended, nowMs } = this.#stack;
+    if (suspended !== undefined && suspended.size < MAX_SUSPENDED) suspended.set(this, nowMs);
     return value;
   }
 
   /** The function returns or throws. */
   exit(): void {
+    this.#leave();
+    this.#origin = undefined;
+  }
+
+  /** Like {@link lines}, but it goes on with the functions that await this one. */
+  asyncLines(depth: number = MAX_DEPTH): number[] {
+    const origin = this.#origin;
+    const isAwaited = origin !== undefined && origin.#isPaused && origin.#statement === this.#originStatement;
+    const next = this.#caller ?? (isAwaited ? origin : undefined);
+    return depth === 0 ? [] : [this.#line, ...(next?.asyncLines(depth - 1) ?? [])];
+  }
+
+  #leave(): void {
     if (this.#isPaused) this.#resume();
     this.#stack.top = this.#caller;
     this.#caller = undefined;
@@ -120,6 +145,7 @@ export class Frame {
 
   #resume(): void {
     this.#isPaused = false;
+    this.#stack.suspended?.delete(this);
     this.#caller = this.#stack.top;
     this.#stack.ran?.add(this.#statement);
   }

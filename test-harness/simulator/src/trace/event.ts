@@ -72,6 +72,17 @@ export interface TraceEvent {
   readonly contradicts?: readonly Contradicted[];
 }
 
+const RESULTS: ReadonlySet<string | undefined> = new Set([
+  'trace/answered',
+  'trace/call done',
+  'trace/worked',
+]);
+
+/** Reports whether an event is the successful end of a call to a device or to the lab. */
+export function isDeviceResult({ kind, phrase }: TraceEvent): boolean {
+  return kind === 'device' && RESULTS.has(phrase?.id);
+}
+
 /** One step on the path from a failure's cause to the failure. */
 export interface WhyStep {
   /** The event's sequence number in the trace. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
-import { MAX_DEPTH, type CallStack, type Handling } from './call-stack.ts';
+import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-stack.ts';
 import type { TraceKind } from './event.ts';
+import type { Line, Wait } from './record.ts';
 import {
   LINES_PER_FILE,
   type Action,
@@ -14,6 +15,7 @@ const ACTION_OF: Partial<Readonly<Record<TraceKind, Action['kind']>>> = {
   send: 'send',
   'disk-write': 'write',
   log: 'log',
+  device: 'report',
   observe: 'report',
   violation: 'report',
 };
@@ -50,6 +52,8 @@ export class LineRecorder {
   readonly #stack: CallStack;
   /** Most steps repeat an earlier one, so equal steps are stored once. */
   readonly #known = new Map<string, Step>();
+  readonly #suspended = new Map<NodeId, Map<Frame, number>>();
+  readonly #named = new Map<string, readonly Line[]>();
   #chars = 0;
   #entries: Entry[] = [];
   #node: NodeId | undefined = undefined;
@@ -66,7 +70,10 @@ export class LineRecorder {
   }
 
   /** A node's step begins. */
-  begin(node: NodeId): void {
+  begin(node: NodeId, nowMs = 0): void {
+    this.#stack.suspended = this.#suspended.get(node) ?? new Map<Frame, number>();
+    this.#suspended.set(node, this.#stack.suspended);
+    this.#stack.nowMs = nowMs;
     this.#node = node;
     this.#hasEvents = false;
     this.#slot = { step: { ran: new Set(), actions: [] } };
@@ -87,8 +94,9 @@ export class LineRecorder {
   /** The trace has a new event. */
   event(sequence: number, kind: TraceKind, node: NodeId | undefined): void {
     const slot = this.#slot;
+    if (kind === 'crash' && node !== undefined) this.#suspended.delete(node);
     if (slot === undefined || node !== this.#node || kind === 'crash') return;
-    const isAnnounced = kind === 'send' || kind === 'timer';
+    const isAnnounced = kind === 'send' || kind === 'timer' || kind === 'device';
     const action = (isAnnounced ? this.#next : undefined) ?? this.#here(ACTION_OF[kind]);
     const own = { sequence, slot, action: addAction(slot.step, action) };
     // One step may finish several handlers, so a reply gets the lines of its own request.
@@ -111,6 +119,39 @@ export class LineRecorder {
 
   timerFires(set: Action | undefined): void {
     this.#next = set && { kind: 'fired', stack: set.stack };
+  }
+
+  /** The code calls a device or the lab. Pass the result to {@link returns}. */
+  called(): Action | undefined {
+    return this.#here('report');
+  }
+
+  returns(call: Action | undefined): void {
+    this.#next = call;
+  }
+
+  /** Returns the current line, followed by the lines that call or await it. */
+  waiting(): readonly Line[] {
+    return this.#name(this.#given ?? this.#stack.top?.asyncLines() ?? []);
+  }
+
+  /** The functions that are suspended now. */
+  get suspended(): Wait[] {
+    return [...this.#suspended].flatMap(([node, frames]) =>
+      [...frames].map(([frame, atMs]): Wait => {
+        return { kind: 'await', node, atMs, event: 0, cause: 0, lines: this.#name(frame.asyncLines()) };
+      }),
+    );
+  }
+
+  #name(ids: readonly number[]): readonly Line[] {
+    const { files } = this.#stack.table;
+    const nameOf = (id: number): string =>
+      `${files[Math.floor(id / LINES_PER_FILE)]?.path ?? ''}:${id % LINES_PER_FILE}`;
+    const key = ids.join();
+    const lines = this.#named.get(key) ?? [...new Set(ids)].map((id) => ({ id, name: nameOf(id) }));
+    this.#named.set(key, lines);
+    return lines;
   }
 
   /** Call this between the delivery of a request and the call of its handler. */

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/sentences';
-import type { TraceEvent, TraceKind } from './event.ts';
+import { isDeviceResult, type TraceEvent, type TraceKind } from './event.ts';
 import { readMessage, shapeKey } from './message-event.ts';
 
 /** How many events a failure file keeps. */
@@ -121,11 +121,13 @@ function newsFilter(
   const causes = new Set(events.map(({ parent }) => parent));
   const settled = new Set<string>();
   for (const event of events) {
-    if (event.parent !== undefined && VISIBLE_EFFECTS.has(event.kind)) consequential.add(event.parent);
+    if (event.parent !== undefined && VISIBLE_EFFECTS.has(event.kind) && !isDeviceResult(event))
+      consequential.add(event.parent);
     if (event.message !== undefined && event.kind !== 'send') settled.add(event.message);
   }
   const repeats = repeatedMessages(events);
   return (event) => {
+    if (isDeviceResult(event)) return lineage.has(event);
     if (VISIBLE_EFFECTS.has(event.kind) || lineage.has(event)) return true;
     switch (event.kind) {
       case 'deliver':

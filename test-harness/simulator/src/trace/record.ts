@@ -168,11 +168,43 @@ export interface PendingTimer extends Stamp {
   readonly stack: () => string;
 }
 
+/** One of the student's lines. */
+export interface Line {
+  /** See `LINES_PER_FILE`. */
+  readonly id: number;
+  /** For example `raft.ts:88`. */
+  readonly name: string;
+}
+
+/** A period in which a node waited for something, like a span of a tracing tool. The stamp is its start. */
+export interface Wait extends Stamp {
+  /**
+   * `call` lasts until a call returns or fails, and `request` and `reply` are its messages in flight. `work` is a
+   * function of the lab that takes time. `input` is a device call that waits for the outside world. `await` is a
+   * function that was suspended when the run ended.
+   */
+  readonly kind: 'call' | 'request' | 'reply' | 'timer' | 'disk' | 'device' | 'input' | 'work' | 'await';
+  /** The function or method. */
+  readonly name?: string | undefined;
+  readonly call?: Sent | undefined;
+  /** A timer's delay. */
+  readonly ms?: number | undefined;
+  /** The line that began to wait, and its callers. It's empty if the code has no lines. */
+  readonly lines: readonly Line[];
+  /** The event that woke the node for the step in which this wait began. That event ended another wait, or is 0. */
+  readonly cause: number;
+  ended?: Stamp;
+  /** Why a device refused the call. */
+  error?: string | undefined;
+}
+
 /** The record of a run. */
 export interface RunRecord<Seen = Observation> {
   /** All facts, in the order in which they happened. */
   readonly facts: readonly Fact<Seen>[];
   readonly timers: readonly PendingTimer[];
+  /** The latest waits in the order in which they ended, followed by those that never did. */
+  readonly waits?: readonly Wait[];
   /** Each node's durable keys at the end. */
   readonly disks: ReadonlyMap<NodeId, ReadonlyMap<string, unknown>>;
 }

@@ -279,7 +279,7 @@ function rowsOf(event: TraceEvent, selection: Selection, strip: Strip): Row[] {
       return local('note').map((row) => ({ ...row, isLandmark: true }));
     case 'control':
     case 'device':
-      return local('note');
+      return event.phrase?.id === 'trace/worked' ? [] : local('note');
     case 'violation':
       return local('violation');
     case 'disk-write':

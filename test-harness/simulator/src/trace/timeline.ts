@@ -164,10 +164,10 @@ export function renderWhy(
   );
   const index = options.lines ?? new LineIndex();
   const placeOf = ({ sequence, kind }: Row): string | undefined => {
-    const line = kind === 'violation' ? undefined : index.lineOf(sequence);
+    const line = kind === 'violation' || kind === 'boot' ? undefined : index.lineOf(sequence);
     return line === undefined ? undefined : visibleText(index.nameOf(line));
   };
-  return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, placeOf(row)))];
+  return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, placeOf(row), true))];
 }
 
 function rowOf({ kind, text, ...place }: WhyStep, phrases: Phrases): Row {
@@ -241,7 +241,9 @@ class Canvas {
         : visibleText(say({ kind: row.kind, text: String(said), ...phrase }));
     };
     this.#timeColumns = rows.reduce((most, row) => Math.max(most, timeOf(row).length + 2), MIN_TIME_COLUMNS);
-    const share = Math.floor((width * 0.42 - this.#timeColumns) / Math.max(1, nodes.length));
+    const share = Math.floor(
+      (width * (width < 100 ? 0.3 : 0.42) - this.#timeColumns) / Math.max(1, nodes.length),
+    );
     this.#lane = Math.max(4, Math.min(10, share));
     this.#textColumns = Math.max(24, width - this.#timeColumns - this.#lane * nodes.length - 1);
   }
@@ -262,8 +264,11 @@ class Canvas {
     return this.#paint('time', `${'ms'.padStart(this.#timeColumns - 2)}  ${names}`.trimEnd());
   }
 
-  /** @param place the line of code to name after the text. */
-  row(row: Row, place?: string): string[] {
+  /**
+   * @param place the line of code to name after the text.
+   * @param isShort whether the text has been shortened already.
+   */
+  row(row: Row, place?: string, isShort = false): string[] {
     // A node that acts is up, even if its boot isn't shown. But a message sent before a crash can arrive after it.
     const actor = row.from ?? row.node;
     const downSince = actor === undefined ? undefined : this.#down.get(actor);
@@ -275,7 +280,8 @@ class Canvas {
     const lanes = this.#lanes(row);
     if (row.kind === 'crash' && row.node !== undefined) this.#down.set(row.node, row.atUs);
     const time = timeOf(row);
-    const lines = this.#describe(row);
+    const lines =
+      isShort && row.kind !== 'violation' ? wrap(this.#say(row), this.#textColumns) : this.#describe(row);
     if (place !== undefined && displayWidth(`${lines.at(-1) ?? ''}  ${place}`) > this.#textColumns)
       lines.push('');
     const rest = this.#blankLanes();

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { TraceEvent, TraceKind } from './event.ts';
+import { isDeviceResult, type TraceEvent, type TraceKind } from './event.ts';
 import { readMessage, type MessagePart } from './message-event.ts';
 import type { StateChange } from './states.ts';
 
@@ -103,7 +103,7 @@ export class Works {
   #workAround({ node, parent, atUs }: TraceEvent): Work | undefined {
     const before = this.of(parent);
     if (before?.node === node && before?.opener.atUs === atUs) return before;
-    // A device's answer has no trace event of its own. So we group the events that follow it by their time and cause.
+    // A device's own step has no opening event. So we group its events by their time and cause.
     const last = this.all.at(-1);
     const goesOn = last?.node === node && last?.opener.parent === parent && last?.opener.atUs === atUs;
     return goesOn ? last : undefined;
@@ -136,9 +136,11 @@ export function insideOf({ changes }: Work): string[] {
   return changes.flatMap(([, , , , , text]) => text ?? []);
 }
 
-/** Returns the texts of a work item's events of these kinds. */
+/** Returns the texts of a work item's events of these kinds, except for a device's result that triggered it. */
 export function textsOf({ events }: Work, ...kinds: readonly TraceKind[]): string[] {
-  return events.flatMap(({ kind, text }) => (kinds.includes(kind) && text !== '' ? [text] : []));
+  return events
+    .filter((event) => kinds.includes(event.kind) && event.text !== '' && !isDeviceResult(event))
+    .map(({ text }) => text);
 }
 
 /** Returns the facts that a work item established, in a form that can be compared across nodes. */

@@ -114,12 +114,14 @@ export class CallFailure extends NodeWork {
   execute(world: World): void {
     if (this.#call.done) return;
     if (world.recorder !== undefined) {
-      const { name, callee } = this.#call;
+      const { name, callee, fact } = this.#call;
+      world.cause = fact?.event ?? world.cause;
       world.cause = world.trace(
         'timeout',
         this.node.id,
         say('unavailable', { method: name, node: callee.id }),
       );
+      if (fact !== undefined) world.facts?.waits.timedOut(fact);
     }
     this.#call.fail('unavailable', `no reply to ${this.#call.name} from ${this.#call.callee.id}`);
   }

@@ -1,9 +1,9 @@
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld, Observation } from '../suite/types.ts';
-import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
 import { SITE } from './chooser.ts';
 import { copyValue } from './copy.ts';
 import { crossing } from './crossing.ts';
+import { recordDeviceCall } from './device-events.ts';
 import { makeDraw } from './draw.ts';
 import { MAX_NODES } from './network.ts';
 import { NodeWork } from './node.ts';
@@ -22,9 +22,6 @@ const HOP_US: readonly [lo: number, hi: number] = [50, 100];
 
 /** The first site number for a device's own draws. Calls use lower numbers. */
 const OWN_DRAWS = 1_000_000_000;
-
-/** How many characters of an argument a timeline shows. */
-const MAX_ARGUMENT = 100;
 
 /** A device with its name and position. */
 interface Named {
@@ -111,6 +108,7 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     const asked = world.happenedBefore?.sent(node.index);
     const step = to.device.waits?.includes(method) === true ? undefined : `${to.name}.${method}`;
     count(incarnation.calling, step, 1);
+    const recorded = world.recorder && recordDeviceCall(node, to, method, copied.value);
     const send = (settle: () => void): void => {
       const answered = world.happenedBefore?.sent(device);
       const received = (): void => {
@@ -123,19 +121,23 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     const answer: DeferredAnswer = {
       answer: (value) => {
         const copy = copyValue(value, `the answer of ${to.name}.${method}`).value;
-        send(() => resolve(copy));
+        send(() => {
+          recorded?.answered(copy);
+          resolve(copy);
+        });
       },
-      refuse: (error) => send(() => reject(error)),
+      refuse: (error) =>
+        send(() => {
+          recorded?.refused(error);
+          reject(error);
+        }),
     };
     const handle = (): void => {
+      if (recorded !== undefined) world.cause = recorded.event;
       if (asked !== undefined) world.happenedBefore?.received(device, node.index, asked);
       handleCall(incarnation, { to, method, args: copied.value, draw }, answer);
     };
     world.schedule(node.departureUs + hopUs(), source, new DeviceEvent(source, copied.hash, handle));
-    if (world.recorder !== undefined) {
-      const what = copied.value === undefined ? '' : ` ${preview(copied.value, MAX_ARGUMENT)}`;
-      world.trace('device', node.id, `${to.name}.${method}${what}`);
-    }
     incarnation.afterEffect();
   };
   // Wrap the executor itself, because the Promise constructor would catch a stack overflow in it and hide it from us.

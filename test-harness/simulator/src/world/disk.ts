@@ -122,6 +122,7 @@ export class SimDisk {
         world.trace('disk-write', this.#node.id, say('begins to write', { what }));
         world.states?.set(this.#node.id, writingName(write), what);
         write.fact = world.facts?.wrote(this.#node.id, scope, valuesOf(entries), bytes);
+        world.facts?.waits.begin(entries, this.#node.id, { kind: 'disk' });
       }
       this.#endAt(endUs, write);
       incarnation.afterEffect();
@@ -327,6 +328,7 @@ class DiskDone extends NodeWork {
 
   execute(world: World): void {
     if (world.recorder !== undefined) world.cause = world.trace('disk-done', this.node.id, this.#describe());
+    world.facts?.waits.end(this.#written);
     this.#settle();
   }
 }

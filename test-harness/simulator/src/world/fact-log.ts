@@ -13,6 +13,7 @@ import type {
   Wrote,
 } from '../trace/record.ts';
 import type { Call } from './call.ts';
+import { WaitLog } from './wait-log.ts';
 import type { World } from './world.ts';
 
 /** Shorter timers can't explain a timeout, and they are too common to capture a stack for each. */
@@ -40,6 +41,7 @@ type Unstamped<F> = F extends Fact ? Omit<F, keyof Stamp> : never;
 
 /** Writes the {@link RunRecord} of a run that should explain its failure. It never affects the run. */
 export class FactLog {
+  readonly waits: WaitLog;
   readonly #world: World;
   #facts: Fact[] = [];
   #messageFacts = 0;
@@ -52,17 +54,24 @@ export class FactLog {
 
   constructor(world: World) {
     this.#world = world;
+    this.waits = new WaitLog(world);
   }
 
   /** The record so far. */
   get record(): RunRecord {
-    return { facts: [...this.#facts], timers: [...this.#timers.values()], disks: this.#disks };
+    return {
+      facts: [...this.#facts],
+      timers: [...this.#timers.values()],
+      disks: this.#disks,
+      waits: this.waits.all,
+    };
   }
 
   /** Adds a fact that needs no preparation. */
   add(node: NodeId, fact: Unstamped<Fact>): void {
     this.#facts.push({ ...this.#stamp(node), ...fact });
     if (fact.kind !== 'crash') return;
+    this.waits.crashed(node);
     for (const [id, timer] of this.#timers) if (timer.node === node) this.#timers.delete(id);
   }
 
@@ -80,6 +89,7 @@ export class FactLog {
       bytes: message.size,
       deadlineMs: call.deadlineUs / 1000,
     });
+    this.waits.sent(call.fact);
   }
 
   received({ fact: call }: Call): Received | undefined {
@@ -87,6 +97,7 @@ export class FactLog {
     const { nowUs, cause: event, sequence } = this.#world;
     const fact = this.#addMessage({ kind: 'received', node: call.to, atMs: nowUs / 1000, event, call });
     call.received ??= fact;
+    this.waits.received(fact);
     this.#handling = { sequence, fact };
     return fact;
   }
@@ -107,6 +118,7 @@ export class FactLog {
       error,
     });
     call.reply ??= fact;
+    this.waits.replied(fact);
     return fact;
   }
 
@@ -116,11 +128,14 @@ export class FactLog {
     const atMs = nowUs / 1000;
     const fact = this.#addMessage({ kind: 'returned', node: call.node, atMs, event, call, reply, isInTime });
     if (call.returned === undefined) [call.returned, call.reply] = [fact, reply];
+    this.waits.returned(fact);
     this.#handling = { sequence, fact };
   }
 
   failed({ fact: call }: Call): void {
-    if (call !== undefined) this.#addMessage({ kind: 'failed', ...this.#stamp(call.node), call });
+    if (call === undefined) return;
+    this.#addMessage({ kind: 'failed', ...this.#stamp(call.node), call });
+    this.waits.cancel(call);
   }
 
   /** The Host refuses a request or a reply that isn't plain data. */
@@ -174,6 +189,7 @@ export class FactLog {
 
   timerEnded(id: object): void {
     this.#timers.delete(id);
+    this.waits.cancel(id);
   }
 
   #stamp(node: NodeId): Stamp {

@@ -232,13 +232,20 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
     world.fail(broken('bounded timers/pending', values, { kind: 'budget' }));
   }
   world.schedule(dueUs, node.index, work);
+  if (world.recorder !== undefined) recordTimer(incarnation, work, ms, dueUs);
+  return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
+}
+
+function recordTimer(incarnation: Incarnation, work: TimerWork, ms: number, dueUs: number): void {
+  const { world, node, work: name } = incarnation;
+  world.facts?.waits.begin(work, node.id, { kind: name === undefined ? 'timer' : 'work', name, ms });
+  if (name !== undefined) return;
   if (world.recorder?.storms?.omits(`${node.id} sets`, world) !== true)
     world.states?.set(node.id, work.stateName, String(dueUs));
   if (world.facts !== undefined && ms >= LONG_TIMER_MS) {
     const where = new Error('a timer');
     world.facts.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
   }
-  return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
 
 /** Returns when the node's new timer fires. A what-if override can move it. */
@@ -255,6 +262,8 @@ class TimerWork extends NodeWork {
   readonly #ms: number;
   readonly #setAtUs: number;
   readonly #setBy: Action | undefined;
+  /** The lab's function that this timer stands for, if any. */
+  readonly #work: string | undefined;
   #run: (() => void) | undefined;
 
   constructor(incarnation: Incarnation, run: () => void, ms: number) {
@@ -263,7 +272,9 @@ class TimerWork extends NodeWork {
     this.#run = run;
     this.#ms = ms;
     this.#setAtUs = incarnation.world.nowUs;
-    this.#setBy = incarnation.world.recorder?.lines?.timerSet();
+    this.#work = incarnation.work;
+    const lines = incarnation.world.recorder?.lines;
+    this.#setBy = this.#work === undefined ? lines?.timerSet() : lines?.called();
     this.#number = incarnation.node.account.timers;
   }
 
@@ -287,15 +298,27 @@ class TimerWork extends NodeWork {
   execute(world: World): void {
     const run = this.#run;
     if (run === undefined) return;
+    if (world.recorder !== undefined) this.#record(world);
     this.cancel();
+    run();
+  }
+
+  #record(world: World): void {
     if (world.recorder?.storms?.omits(`${this.node.id} ${Math.round(this.#ms)}`, world) === true)
       world.cause = world.recorder.omit();
-    else if (world.recorder !== undefined) {
+    else if (this.#work !== undefined) {
+      world.recorder?.lines?.returns(this.#setBy);
+      world.cause = world.trace(
+        'device',
+        this.node.id,
+        say('worked', { name: this.#work, ms: round(this.#ms) }),
+      );
+    } else {
       const text = say('timer', { ms: round(this.#ms), at: round(this.#setAtUs / 1000) });
-      world.recorder.lines?.timerFires(this.#setBy);
+      world.recorder?.lines?.timerFires(this.#setBy);
       world.cause = world.trace('timer', this.node.id, text);
     }
-    run();
+    world.facts?.waits.end(this);
   }
 }
 

@@ -148,6 +148,8 @@ export class Incarnation {
   randomDraws = 0;
   /** True during status() and inspect(), which may not use the Host. */
   muted = false;
+  /** Set during `BootContext.asWork`. */
+  work: string | undefined = undefined;
   /** How many more effects this boot may have before it crashes. */
   #effectsLeft = Infinity;
 
@@ -178,6 +180,16 @@ export class Incarnation {
   /** Call this after an effect. The node crashes if that was the last one allowed. */
   afterEffect(): void {
     if (this.#effectsLeft === 0) this.alive = false;
+  }
+
+  /** See `BootContext.asWork`. */
+  asWork<T>(name: string, act: () => T): T {
+    this.work = name;
+    try {
+      return act();
+    } finally {
+      this.work = undefined;
+    }
   }
 
   crashAfter(effects: number): void {
@@ -403,7 +415,7 @@ export class SimNode {
     if (awaited?.isHeld === true) return awaited.notify();
     world.begin(work.code, this.index, work.detail, work.parent);
     world.running = incarnation;
-    world.recorder?.lines?.begin(this.id);
+    world.recorder?.lines?.begin(this.id, world.nowUs / 1000);
     this.account.events++;
     this.orderHash?.add(work.code, work.detail, 0);
     this.freeAtUs = world.nowUs + EVENT_COST_US * this.slowness;

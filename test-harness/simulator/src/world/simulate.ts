@@ -348,6 +348,7 @@ class Simulation {
         return layer.instantiate(host.scope(id));
       },
       deps,
+      asWork: (name, act) => incarnation.asWork(name, act),
       fromLines: world.recorder?.lines?.fromLines,
       observe: crossing(world.crossings, (seen: Observation) => this.#observe(world, incarnation, seen)),
       copy: crossing(world.crossings, copyOf) as BootContext['copy'],

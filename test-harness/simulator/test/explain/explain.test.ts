@@ -190,7 +190,7 @@ describe('a timeout', () => {
       world.network.use(uniformDelay(150, 150));
       return on(world, 'n1', poll(timeoutMs));
     });
-    expect(said.includes('all arrived after the timeout')).toBe(isBlamed);
+    expect(said.includes('The reply took T, and the call timed out after T')).toBe(isBlamed);
   });
 
   it('names the long timer of a silent node, unless it was cancelled', async () => {
@@ -210,8 +210,8 @@ describe('a timeout', () => {
   });
 
   it.each([
-    [new TypeError('oops'), 'exception in a handler (failed: progress)'],
-    [new Error('not the leader'), 'progress'],
+    [new TypeError('oops'), 'exception in a handler'],
+    [new Error('not the leader'), 'no progress'],
   ])('after a handler threw %s is summed up as "%s"', async (error, summary) => {
     const { verdict } = await run(async (world) => {
       await on(world, 'n2', (host) => host.serve({ ping: () => Promise.reject(error) }));

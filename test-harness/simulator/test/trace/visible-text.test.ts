@@ -31,7 +31,7 @@ describe('text that is safe to show', () => {
 
   it('heads a duplicate with "exactly once", but not a missing write', () => {
     const values = { key: 'k', client: 'c1', span: '', token: '<a>', append: '' };
-    expect(headline(broken('exactly once/twice', values))).toBe('exactly once');
+    expect(headline(broken('exactly once/twice', values))).toBe('repeated or reordered write');
     expect(headline(broken('exactly once/lacking', values))).toBe('lost write or stale read');
   });
 });

@@ -98,7 +98,7 @@ function showPicture(io: Io, { isOfClients }: Demo, row: Row, failure: Failure):
   if (isOfClients === true) showOperations(io, row);
   else {
     const nodes = failure.trace?.nodes ?? [];
-    showWhy(io, failure.why ?? [], { nodes, phrases: new Phrases(failure.phrases) });
+    showWhy(io, failure, { nodes, phrases: new Phrases(failure.phrases) });
   }
   io.out('');
   for (const line of wrap(visibleText(saidVerdict(io, failure.verdict)), widthOf(io)))

@@ -115,7 +115,7 @@ function show(
     const listed = window === undefined ? {} : { window };
     const rows = options.last ?? ((again.why?.length ?? 0) > 1 ? undefined : LAST_ROWS);
     const end = rows === undefined ? {} : { rows };
-    showFailure(io, again, { file, ...end, ...listed, recorded: row, ...impl });
+    showFailure(io, again, { file, next: 'shrink', ...end, ...listed, recorded: row, ...impl });
   }
   if (failure.traceHash === '') io.out(io.colors.dim(`  ${said(io, NOT_COMPARED)}`));
   else if (isSame)

@@ -96,7 +96,7 @@ async function writeAndShow(
   const isReadable = row.trace !== undefined && now.rows <= ROWS;
   showFailure(io, again, {
     file: target,
-    isSmallest: !isUnfinished,
+    next: isUnfinished ? 'shrink' : 'replay',
     ...(isReadable ? { rows: ROWS, recorded: row } : {}),
   });
   io.out(`  ${said(io, 'Shrunk: ')}${said(io, describeShrunk(readingSizeOf(whole), now, shrunk.runs))}`);

@@ -1,8 +1,9 @@
 import type { RunResult } from '@lockstep/test-harness/suite';
 import {
-  causesOf,
+  displayWidth,
   emptyReplies,
-  failedAt,
+  expectationOf,
+  reportOf,
   summaryOf,
   LineIndex,
   nodesOf,
@@ -10,12 +11,14 @@ import {
   visibleText,
   wrap,
   type Failure,
+  type Report,
   type Sentence,
 } from '@lockstep/test-harness/trace';
-import { showDecidingLines } from './deciding-lines.ts';
+import { codeRow, showCodeFrame } from './code-frame.ts';
 import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
 import { showListing, showWhy, showWindow, type Window } from './listing.ts';
+import { showStateTable } from './state-table.ts';
 
 /** Options for printing a failure. */
 export interface FailureViewOptions {
@@ -34,11 +37,18 @@ export interface FailureViewOptions {
   readonly window?: Window;
   /** The full recording, if it has more events than the file. */
   readonly recorded?: Pick<RunResult, 'trace' | 'phrases'>;
-  /** True if the run can't be shrunk any further. */
-  readonly isSmallest?: boolean;
+  /** The command to suggest. Default: `replay`. A run that hangs gets the debugger's instead. */
+  readonly next?: 'replay' | 'shrink';
 }
 
 const INDENT = '  ';
+const NO_BREAK = '\u00a0';
+
+/** The width of the labels' column. */
+const LABEL_COLUMNS = 10;
+
+/** Longer lines of prose are hard to read. */
+const TEXT_COLUMNS = 110;
 
 /** The default number of timeline rows. */
 const ROWS = 40;
@@ -47,21 +57,34 @@ const ROWS = 40;
 export function showFailure(io: Io, failure: Failure, options: FailureViewOptions): void {
   const { colors } = io;
   const { verdict, test } = failure;
-  io.out(
-    colors.bold(
-      colors.red(
-        `✗ ${said(io, `${test.id}, seed ${visibleText(failure.seed)}: `)}${said(io, summaryOf(verdict))}`,
-      ),
-    ),
-  );
-  const { before, after } = causesOf(failure);
-  for (const sentence of [...before, failedAt(failure)]) paragraph(io, sentence);
+  const title = `${said(io, `${test.id}, seed ${visibleText(failure.seed)}: `)}${said(io, summaryOf(verdict))}`;
+  for (const [i, line] of wrap(title, io.columns - 2).entries())
+    io.out(colors.bold(colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
+  io.out('');
+  const { first, happened, notes, waits } = reportOf(failure);
+  for (const sentence of first) labeled(io, 'First', sentence);
+  const expected = expectationOf(verdict.property);
+  // Handouts and result files know the property by its English name.
+  if (expected !== undefined) labeled(io, 'Expected', `${said(io, expected)} [${verdict.property}]`);
+  labeled(io, 'Happened', happened);
   for (const line of verdict.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
+  showCodeFrame(io, failure);
+  if (waits !== undefined) showWaits(io, waits, new LineIndex(failure.lines));
   const empty = emptyReplies(verdict.kind, options.recorded?.trace ?? failure.trace?.events);
-  for (const sentence of [...after, ...(empty === undefined ? [] : [empty])]) paragraph(io, sentence);
-  showDecidingLines(io, failure);
+  if (notes.length > 0 || empty !== undefined) io.out('');
+  for (const sentence of [...notes, ...(empty === undefined ? [] : [empty])]) labeled(io, 'Note', sentence);
+  showStateTable(io, failure);
   showTimeline(io, failure, options);
   showWhatNext(io, failure, options);
+}
+
+function showWaits(io: Io, { heading, rows }: NonNullable<Report['waits']>, index: LineIndex): void {
+  io.out('');
+  paragraph(io, heading);
+  for (const { sentence, line } of rows) {
+    paragraph(io, sentence, '- ');
+    if (index.textOf(line) !== '') io.out(io.colors.cyan(codeRow(io, index, line)));
+  }
 }
 
 function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: FailureViewOptions): void {
@@ -76,23 +99,23 @@ function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: Fail
   const phrases = new Phrases([...(recorded?.phrases ?? []), ...(failure.phrases ?? [])]);
   if (window !== undefined) showWindow(io, events, window, { nodes, phrases });
   else if (rows === undefined && why.length > 1)
-    showWhy(io, why, { nodes, phrases, lines: new LineIndex(failure.lines, events) });
+    showWhy(io, failure, { nodes, phrases, lines: new LineIndex(failure.lines, events) });
   else showListing(io, events, { nodes, phrases, rows: rows ?? ROWS, toEnd: rows !== undefined });
 }
 
-function showWhatNext(io: Io, failure: Failure, { file, page, impl, isSmallest }: FailureViewOptions): void {
+function showWhatNext(io: Io, failure: Failure, { file, page, impl, next }: FailureViewOptions): void {
+  // A path or a command stays on one line, so that it can be copied.
+  const offer = (label: string, text: string): void =>
+    io.out(`${INDENT}${io.colors.bold(padded(io, label))}${text}`);
   io.out('');
-  const facts: [string, string][] = [['Seed', visibleText(failure.seed)]];
-  if (page !== undefined) facts.push(["Each node's state over time", io.colors.bold(page)]);
-  if (file !== undefined) {
-    const again = replayCommand(io, file, impl);
-    facts.push(['Replay it', io.colors.bold(again)]);
-    if (isSmallest !== true && isShrinkable(failure)) facts.push(['Shrink it', `${again} --shrink`]);
-    if (failure.verdict.kind === 'hang' && failure.dialect === undefined)
-      facts.push(['Debug from just before the hang', debugCommand(io, failure, file, impl)]);
-  }
-  for (const [name, value] of facts) io.out(`${INDENT}${said(io, `${name}: `)}${value}`);
-  paragraph(io, `About the test: ${failure.test.about}`);
+  labeled(io, 'The test', failure.test.about);
+  if (page !== undefined) offer('Page', page);
+  if (file === undefined) return;
+  const again = replayCommand(io, file, impl);
+  if (failure.verdict.kind === 'hang' && failure.dialect === undefined)
+    offer('Debug it', debugCommand(io, failure, file, impl));
+  else if (next === 'shrink' && isShrinkable(failure)) offer('Shrink it', `${again} --shrink`);
+  else offer('Replay it', again);
 }
 
 /** Shrinking takes thousands of runs, which is too slow for a run that hangs or kills its process. */
@@ -135,7 +158,24 @@ function debugCommand(
 }
 
 /** Escapes control characters: the text may come from the code under test, or from an untrusted file. */
-function paragraph(io: Io, text: string | Sentence): void {
-  for (const line of wrap(visibleText(said(io, text)), Math.min(io.columns, 110) - INDENT.length))
-    io.out(`${INDENT}${line}`);
+function paragraph(io: Io, text: string | Sentence, label = ''): void {
+  const margin = ' '.repeat(displayWidth(label));
+  const lines = wrap(
+    // A number stays on one line with its unit.
+    visibleText(said(io, text))
+      .trimEnd()
+      .replace(/(?<=\d) (?=m?s\b)/g, NO_BREAK),
+    Math.min(io.columns, TEXT_COLUMNS) - INDENT.length - margin.length,
+  );
+  for (const [i, line] of lines.entries())
+    io.out(`${INDENT}${i === 0 ? io.colors.bold(label) : margin}${line.replaceAll(NO_BREAK, ' ')}`);
+}
+
+function labeled(io: Io, label: string, text: string | Sentence): void {
+  paragraph(io, text, padded(io, label));
+}
+
+function padded(io: Io, label: string): string {
+  const text = said(io, label);
+  return text + ' '.repeat(Math.max(1, LABEL_COLUMNS - displayWidth(text)));
 }

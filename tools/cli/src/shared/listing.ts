@@ -1,6 +1,7 @@
 import { formatMs } from '@lockstep/test-harness/text';
 import {
   displayWidth,
+  headline,
   renderTimeline,
   renderWhy,
   timelineLegend,
@@ -10,7 +11,7 @@ import {
   type TimelineOptions,
   type TimelineStyle,
   type TraceEvent,
-  type WhyStep,
+  type Failure,
 } from '@lockstep/test-harness/trace';
 import { rowColumns, said, type Io } from './io.ts';
 import { WINDOW_ROWS } from './options.ts';
@@ -41,9 +42,13 @@ export function showListing(io: Io, events: readonly TraceEvent[], options: List
 /** Prints the steps from the cause to the failure. */
 export function showWhy(
   io: Io,
-  steps: readonly WhyStep[],
+  { why = [], verdict }: Failure,
   options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: LineIndex },
 ): void {
+  // The violation's message is printed next to the timeline, so its row only names it.
+  const steps = why.map((step) =>
+    step.kind === 'violation' ? { ...step, text: said(io, headline(verdict)) } : step,
+  );
   showLines(io, renderWhy(steps, { ...options, ...styleFor(io) }));
 }
 

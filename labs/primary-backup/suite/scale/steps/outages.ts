@@ -143,7 +143,10 @@ async function setTimer(stage: Stage, ms: number): Promise<(sinceMs: number) => 
     for (let pauseMs = 500; ; pauseMs *= 2) {
       const waited = Math.round(world.now - sinceMs - ttl);
       if (!(await kv.holds(CLIENT, KEY))) return;
-      if (waited > GONE_MS) world.fail(broken('timers/late', { ttl, waited }, { kind: 'liveness' }));
+      if (waited > GONE_MS)
+        world.fail(
+          broken('timers/late', { ttl, waited }, { kind: 'liveness', lead: { kind: 'stall', sinceMs } }),
+        );
       await world.sleep(pauseMs);
     }
   };

@@ -6,7 +6,7 @@ import { readMessage, sayBriefly, sayShape } from '../../trace/message-event.ts'
 import { listOf } from '../../trace/phrases.ts';
 import { sayLoss, sayRpc, type Rpc } from '../../trace/rpc.ts';
 import { say } from '../../trace/words.ts';
-import { idOf, newsOf, type Story } from './story.ts';
+import { idOf, isJudgedCall, newsOf, type Story } from './story.ts';
 import { insideOf, messageOf, textsOf, type Work } from '../../trace/works.ts';
 
 /** The maximum length of each part of a step, and the maximum number of parts. */
@@ -65,8 +65,20 @@ export class Renderer {
     // Name the timer, because the bug may be that it was never reset.
     const isTimer = opener.kind === 'timer' && texts.length > 0;
     return stepAt(
-      opener,
+      this.#shownCall(work, clues) ?? opener,
       phrases.add(isTimer ? say('by a timer', { what, timer: phrases.of(opener.text) }) : what),
+    );
+  }
+
+  /** A step that shows a call to a device leads to the line of that call. */
+  #shownCall({ events }: Work, clues: readonly (string | Sentence)[]): TraceEvent | undefined {
+    const { violation, tokens } = this.#story;
+    return (
+      events.find((event) => isJudgedCall(event, violation)) ??
+      events.find(
+        ({ kind, phrase, text }) =>
+          kind === 'device' && phrase === undefined && (tokens.areIn(text) || clues.includes(text)),
+      )
     );
   }
 
@@ -75,10 +87,15 @@ export class Renderer {
    * the rules found.
    */
   #textsOf(work: Work, said: readonly (string | Sentence)[]): string[] {
-    const { phrases, tokens } = this.#story;
-    const news = newsOf(this.#story, work).map((text) => this.#readable(work, text));
+    const { phrases, tokens, explanation } = this.#story;
+    // The report opens with the explanation, so a step repeats it only if it has nothing else to show.
+    const news = newsOf(this.#story, work)
+      .filter((text, i) => i === 0 || text !== explanation)
+      .map((text) => this.#readable(work, text));
     const all = [...textsOf(work, 'observe'), ...insideOf(work)];
-    const extra = said.filter((one) => !isSaid(one, all)).map((one) => phrases.add(one));
+    const extra = said
+      .filter((one) => !isSaid(one, all))
+      .map((one) => this.#readable(work, phrases.add(one)));
     const named = [
       ...[...extra, ...news].filter((text) => tokens.areIn(text)),
       ...news.filter((text) => said.some((one) => isSaid(one, [text]))),

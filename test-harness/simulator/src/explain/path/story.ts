@@ -98,11 +98,25 @@ export function newsOf({ works, tokens, open, violation, explanation }: Story, w
     ...logs.slice(-1),
     ...textsOf(work, 'threw', 'timeout'),
     ...insideOf(work),
+    ...work.events.filter((event) => isJudgedCall(event, violation)).map(({ text }) => text),
+    ...(isInput(work) ? [work.opener.text] : []),
     ...named,
     ...(isEnough ? [] : textsOf(work, 'observe')),
     ...textsOf(work, 'note').filter((text) => text === explanation),
   ];
   return [...new Set(all)];
+}
+
+/** Reports whether an event is the call to a device in which the violation was detected. */
+export function isJudgedCall({ kind, phrase, sequence }: TraceEvent, violation: TraceEvent): boolean {
+  return (
+    kind === 'device' && phrase === undefined && sequence === violation.parent && violation.node !== undefined
+  );
+}
+
+/** Reports whether a work item starts with an input from the outside world, such as a client's packet. */
+function isInput({ opener }: Work): boolean {
+  return opener.phrase?.id === 'trace/answered' && opener.parent === undefined;
 }
 
 /** Returns the start of the measurement that failed, if any. Its violation gives two times without a node. */

@@ -12,6 +12,7 @@ import commands from './commands.json';
 import complaints from './complaints.json';
 import contracts from './contracts.json';
 import counted from './counted.json';
+import faults from './faults.json';
 import help from './help.json';
 import measures from './measures.json';
 import notes from './notes.json';
@@ -93,6 +94,7 @@ export const CHINESE: Translations = {
       ...situations,
       ...starters,
       ...contracts,
+      ...faults,
       ...help,
       ...measures,
       ...texts,
@@ -111,7 +113,6 @@ export const CHINESE: Translations = {
   counted: new Map(Object.entries(counted)),
   // General patterns come last, because they would also match more specific sentences.
   sentences: Object.entries({
-    '{1} (failed: {2})': '{1}，未通过的检查：{2}',
     ...classLists,
     ...commands,
     ...report,

@@ -157,6 +157,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'availability/not done': '这些工作在备节点上只需 2 s，但客户程序过了 15 s 还没完成',
   'stability/went on': '两台服务器都没有故障，{live} 却不再等待对方，开始单独运行。{why}',
   'stability/went live': '好几秒内都没有故障，{live} 却接管了服务。{why}',
+  'from a client': '客户端的数据包（{bytes} 字节）',
   'won at': '{live} 在 {at} 赢得了纪元 {epoch}。',
   'disk requests/no answer': '读写磁盘的客户程序没有响应：{destination}',
   'disk requests/waits': '{server} 上的客户程序还在等待磁盘，所以没有响应。{fates }',
@@ -266,10 +267,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '主节点把机器复制给新备节点期间，客户端等待了 {value} ms。上限是 {limit} ms。复制期间，',
     '客户程序必须继续运行和发包（§3.1）。',
   ],
-  'bound/too slow/ms to answer a client': [
-    '客户端的请求平均耗时 {value} ms。上限是 {limit} ms。日志条目和确认都应立即发送，不要等定时器，',
-    '也不要等之前的回复（§3.2）。',
-  ],
+  'bound/too slow/ms to answer a client': '客户端请求平均耗时 {value} ms，上限是 {limit} ms。',
   'bound/too much traffic/messages of an idle second':
     '客户程序空闲时，服务器每秒发送 {value} 条消息。上限是 {limit}。',
   'bound/too much traffic/bytes of an idle second':

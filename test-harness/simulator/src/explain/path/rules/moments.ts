@@ -1,7 +1,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import { say } from '../../../trace/words.ts';
 import { measuredSince, type Clue, type Story } from '../story.ts';
-import { messageOf, type Work } from '../../../trace/works.ts';
+import { messageOf, textsOf, type Work } from '../../../trace/works.ts';
 
 /**
  * Finds the work item in which the violation was detected, and the earlier work items that the violation refers to.
@@ -15,7 +15,13 @@ export function* moments(story: Story): Iterable<Clue> {
   const mentioned = (violation.contradicts ?? []).flatMap(({ node, atUs }) =>
     works.ofNode(node).filter(({ opener }) => opener.atUs === atUs && opener !== violation),
   );
-  yield* mentioned.map((work) => ({ work }));
+  const wasWaiting =
+    violation.contradicts?.some(({ node, atUs }) => node === undefined && atUs === violation.atUs) === true;
+  for (const work of mentioned) {
+    // If the test was waiting, a lost message may be what it waited for.
+    const [lost] = wasWaiting ? textsOf(work, 'lost') : [];
+    yield lost === undefined ? { work } : { work, says: lost };
+  }
   yield* operationsAt(story, new Set(mentioned));
 }
 
@@ -69,7 +75,11 @@ export function* acknowledgements({ violation, works }: Story): Iterable<Clue> {
       });
     const request = firstMessage(node, from, sinceUs);
     const answer = request && firstMessage(from, node, request.opener.atUs);
-    const acted = works.lastOf(node, ({ opener }) => opener.atUs <= atUs && opener !== violation);
+    const caller = atUs === violation.atUs ? works.of(violation.parent) : undefined;
+    const acted =
+      caller?.node === node
+        ? caller
+        : works.lastOf(node, ({ opener }) => opener.atUs <= atUs && opener !== violation);
     const values = { from, at: (sinceUs / 1000).toFixed(1) };
     yield answer === undefined
       ? { work: acted, says: say('not acknowledged', values) }

@@ -1,0 +1,84 @@
+import type { Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
+import type { Slow } from '../../suite/verdict.ts';
+import { formatMs } from '../../text/index.ts';
+import { groupBy } from '../../trace/group-by.ts';
+import type { Sent, Stamp, Wait } from '../../trace/record.ts';
+import { describeCall } from '../calls.ts';
+import { factsOf, leadOf } from '../facts.ts';
+import { paragraph } from '../paragraph.ts';
+import { say } from '../words.ts';
+import { byEnd, describeShare, kindOfWait, type Share } from './describe.ts';
+
+/** Something that a test times, such as a client's request or a job. */
+export interface Timed {
+  readonly fromMs: number;
+  /** The fact that completed it. */
+  readonly end: Stamp;
+}
+
+const MAX_ROWS = 4;
+
+/** A row needs this fraction of the total time. */
+const MIN_SHARE = 0.05;
+
+/** Makes the explainer for a lab's "too slow" bounds. `timedIn` lists what the lab times, in order of completion. */
+export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly Timed[]): Explainer<Seen> {
+  return (run) => {
+    const slow = leadOf<Slow>(run, 'slow');
+    if (slow === undefined) return [];
+    // One of the measured requests took at least their average. The test's figure includes some polling.
+    const timed = timedIn(run).findLast(({ fromMs, end }) => end.atMs - fromMs >= 0.9 * slow.measured - 1);
+    return timed === undefined ? [] : criticalPath(run, timed);
+  };
+}
+
+/** Follows the chain of causes back from a request's end to its start, and lists the longest waits on it. */
+function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[] {
+  const { waits = [] } = run;
+  const endedBy = byEnd(waits);
+  const path: Wait[] = [];
+  // A device observes a call before that call's wait ends.
+  let wait =
+    endedBy.get(end.event) ?? waits.find(({ kind, event }) => kind === 'device' && event === end.event);
+  for (; wait !== undefined && wait.kind !== 'input'; wait = endedBy.get(wait.cause)) {
+    path.push(wait);
+    if (wait.atMs <= fromMs) break;
+  }
+  const msOf = ({ atMs, ended = end }: Wait): number =>
+    Math.min(ended.atMs, end.atMs) - Math.max(atMs, fromMs);
+  const totalMs = end.atMs - fromMs;
+  const shares = groupBy(path, kindOfWait)
+    .map((same): Share => ({ waits: same, ms: same.reduce((sum, one) => sum + msOf(one), 0) }))
+    .filter(({ ms }) => ms >= MIN_SHARE * totalMs)
+    .sort((a, b) => b.ms - a.ms)
+    .slice(0, MAX_ROWS);
+  if (shares.length === 0) return [];
+  const sentence = say('waits/path', {
+    time: formatMs(totalMs),
+    from: formatMs(fromMs),
+    to: formatMs(end.atMs),
+  });
+  return [
+    { sentence, events: [{ atMs: fromMs }, { atMs: end.atMs }, end] },
+    ...shares.map((share) => ({
+      ...describeShare(run, share, endedBy),
+      events: [share.waits[0].ended ?? end],
+    })),
+    ...earlierAttempt(run, path, fromMs),
+  ];
+}
+
+/** If a request on the path waited for a timer, describes an earlier one on its link that the network disturbed. */
+function earlierAttempt(run: FailedRun<unknown>, path: readonly Wait[], fromMs: number): Finding[] {
+  const { call } = path.find(({ kind }, i) => kind === 'request' && path[i + 1]?.kind === 'timer') ?? {};
+  if (call === undefined) return [];
+  const earlier = factsOf(run, 'sent').filter(
+    ({ node, to, method, atMs }) =>
+      node === call.node && to === call.to && method === call.method && atMs >= fromMs && atMs < call.atMs,
+  );
+  const lost = earlier.find(({ returned }) => returned === undefined);
+  if (lost !== undefined) return paragraph([describeCall(lost)], [lost]);
+  const arrivalOf = (one: Sent | undefined): number => one?.received?.event ?? 0;
+  const early = earlier.find((one, i) => arrivalOf(one) < arrivalOf(earlier[i - 1]));
+  return early === undefined ? [] : paragraph([describeCall(early), say('overtook', {})], [early.received]);
+}

@@ -1,0 +1,116 @@
+import type { FailedRun, Finding } from '../../suite/explainer.ts';
+import type { Stall } from '../../suite/verdict.ts';
+import { formatMs } from '../../text/index.ts';
+import { groupBy } from '../../trace/group-by.ts';
+import type { Wait } from '../../trace/record.ts';
+import { factsOf, leadOf } from '../facts.ts';
+import { outagesOf } from '../outages.ts';
+import { say } from '../words.ts';
+import { byEnd, describeShare, fateOf, faultOf, kindOfWait, lengthOf, type Share } from './describe.ts';
+
+const MAX_ROWS = 4;
+
+/** How far back we look if the test doesn't say when it began to wait, in ms. */
+const DEFAULT_PERIOD_MS = 5_000;
+
+/** A row needs this fraction of the period. */
+const MIN_SHARE = 0.2;
+
+/**
+ * After a missed deadline, lists what the nodes were waiting for: single long waits, and calls that kept failing.
+ *
+ * @param layers the scopes of the layers below the student's code.
+ */
+export function longestWaits(run: FailedRun<unknown>, layers: readonly string[]): Finding[] {
+  const { violation, endMs } = run;
+  if (violation.kind !== 'liveness') return [];
+  const sinceMs = violation.lead?.['sinceMs'];
+  const fromMs = typeof sinceMs === 'number' ? sinceMs : Math.max(0, endMs - DEFAULT_PERIOD_MS);
+  const longMs = MIN_SHARE * (endMs - fromMs);
+  const recent = ownWaits(run, layers).filter(({ ended }) => ended === undefined || ended.atMs > fromMs);
+  const [isCovered, isReplaced] = [coveredAwaits(recent), replacedCalls(run, recent)];
+  const matters = (wait: Wait): boolean => {
+    const { kind, call, error } = wait;
+    if (kind === 'input' || kind === 'request' || kind === 'reply' || isCovered(wait)) return false;
+    if (call === undefined || fateOf(call) === 'answered')
+      return error !== undefined || lengthOf(run, wait) >= longMs;
+    return !isReplaced(wait);
+  };
+  const keyOf = (wait: Wait): string => `${kindOfWait(wait)} ${(wait.call && faultOf(run, wait.call))?.id}`;
+  const shares = groupBy(recent.filter(matters), keyOf)
+    .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
+    .filter(({ ms }) => ms > 0 && ms >= longMs)
+    .sort((a, b) => rankOf(run, a) - rankOf(run, b) || b.ms - a.ms)
+    .slice(0, MAX_ROWS);
+  const endedBy = byEnd(run.waits ?? []);
+  const [first, ...rest] = shares.map((share) => describeShare(run, share, endedBy));
+  if (first === undefined) return [];
+  const sentence = say('waits/open', { from: formatMs(fromMs), to: formatMs(endMs) });
+  return [{ sentence, events: [{ atMs: endMs }] }, first, ...rest.map((row) => ({ ...row, events: [] }))];
+}
+
+/** Returns the waits of the student's code on the nodes that are running. */
+function ownWaits(run: FailedRun<unknown>, layers: readonly string[]): Wait[] {
+  const stopped = outagesOf(run).filter(({ kind, toMs }) => kind !== 'cut' && toMs === Infinity);
+  const expected = [leadOf<Stall>(run, 'stall')?.expectedTimerMs ?? []].flat();
+  const timers = new Map(run.timers.map((timer) => [`${timer.event} ${timer.ms}`, timer]));
+  return (run.waits ?? []).flatMap((wait) => {
+    const { kind, node, call, lines, ms = 0 } = wait;
+    if (stopped.some((outage) => outage.node === node)) return [];
+    // The code may have subtracted the time that had already passed.
+    if (kind === 'timer' && expected.some((delay) => ms <= delay + 1 && ms >= 0.9 * delay)) return [];
+    if (lines.length > 0) return wait;
+    if (kind !== 'timer') return layers.includes(call?.scope.split('/')[0] ?? '') ? [] : wait;
+    // Without lines, only its stack tells the code's timer from one of the test or of a lower layer.
+    const [frame = ''] = timers.get(`${wait.event} ${ms}`)?.stack().split('\n') ?? [];
+    return frame === '' ? [] : { ...wait, lines: [{ id: 0, name: frame.replace(/^at /, '') }] };
+  });
+}
+
+/** An `await` adds nothing if another open wait says what it awaits. The rest wait for locks, signals and the like. */
+function coveredAwaits(waits: readonly Wait[]): (wait: Wait) => boolean {
+  const covered = new Set<string>();
+  for (const { kind, node, lines, ended } of waits)
+    if (ended === undefined)
+      for (const { id } of lines.slice(kind === 'await' ? 1 : 0)) covered.add(`${node} ${id}`);
+  return ({ kind, node, lines }) => kind === 'await' && covered.has(`${node} ${lines[0]?.id}`);
+}
+
+/** A lost message costs little time if the same line soon gets an answer to another one on that link. */
+function replacedCalls(run: FailedRun<unknown>, waits: readonly Wait[]): (wait: Wait) => boolean {
+  const replaced = new Set<Wait>();
+  const answeredMs = new Map<string, number>();
+  for (const wait of waits.filter(({ kind }) => kind === 'call').sort((a, b) => b.event - a.event)) {
+    const { call, lines, atMs } = wait;
+    if (call === undefined || fateOf(call) === 'no reply') continue;
+    const link = `${call.node} ${call.to} ${call.method} ${lines[0]?.id}`;
+    if (fateOf(call) === 'answered') answeredMs.set(link, atMs);
+    else if ((answeredMs.get(link) ?? Infinity) < atMs + lengthOf(run, wait)) replaced.add(wait);
+  }
+  return (wait) => replaced.has(wait);
+}
+
+/** Returns how much of a period at least one of the waits covers. */
+function coveredMs(waits: readonly Wait[], fromMs: number, toMs: number): number {
+  let [sum, reachedMs] = [0, fromMs];
+  for (const { atMs, ended } of waits.toSorted((a, b) => a.atMs - b.atMs)) {
+    const endMs = Math.max(reachedMs, ended?.atMs ?? toMs);
+    sum += endMs - Math.max(reachedMs, atMs);
+    reachedMs = endMs;
+  }
+  return sum;
+}
+
+/** Correct code also has idle loops and calls to unreachable nodes, so those come last. */
+function rankOf(run: FailedRun<unknown>, { waits }: Share): number {
+  const [{ kind, call }] = waits;
+  const { waiting = [] } = leadOf<Stall>(run, 'stall') ?? {};
+  const isAwaited = waits.some(({ node }) => waiting.includes(node));
+  if (call !== undefined && faultOf(run, call) !== undefined) return isAwaited ? 2 : 5;
+  if (kind !== 'await') return isAwaited ? 0 : 1;
+  const isInHandler = factsOf(run, 'received').some(
+    (one) =>
+      one.call.reply === undefined && waits.some(({ node, atMs }) => node === one.node && atMs === one.atMs),
+  );
+  return isAwaited || isInHandler ? 3 : 4;
+}

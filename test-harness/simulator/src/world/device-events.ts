@@ -1,0 +1,57 @@
+import type { Sentence } from '@lockstep/sentences';
+import type { Device } from '../suite/types.ts';
+import { cut } from '../trace/bounded.ts';
+import { preview } from '../trace/preview.ts';
+import { say } from '../trace/words.ts';
+import type { SimNode } from './node.ts';
+
+/** How many characters of an argument, an answer or an error a timeline shows. */
+const MAX_VALUE = 100;
+
+/** A recorded call to a device. Call one of the methods when the node gets the result. */
+export interface DeviceCall {
+  /** The sequence number of the call's event. */
+  readonly event: number;
+  answered(value: unknown): void;
+  refused(error: Error): void;
+}
+
+/** Records a call to a device. The call and its result both lead to the line that made the call. */
+export function recordDeviceCall(
+  { world, id: node }: SimNode,
+  to: { readonly name: string; readonly device: Device },
+  method: string,
+  args: unknown,
+): DeviceCall {
+  const { device } = to;
+  const name = `${device.label ?? to.name}.${method}`;
+  const isInput = device.waits?.includes(method) === true;
+  const action = world.recorder?.lines?.called();
+  const end = (text: Sentence, error?: string): void => {
+    // An input comes from outside. Asking for it didn't cause it.
+    world.cause = isInput ? 0 : call.event;
+    world.recorder?.lines?.returns(action);
+    world.cause = world.trace('device', node, text);
+    world.facts?.waits.end(call, error);
+  };
+  const call: DeviceCall = {
+    event: world.trace('device', node, args === undefined ? name : `${name} ${preview(args, MAX_VALUE)}`),
+    answered: (value) => {
+      if (value === undefined) return end(say('call done', { name }));
+      end(
+        say('answered', { name, value: device.describeAnswer?.(method, value) ?? preview(value, MAX_VALUE) }),
+      );
+    },
+    refused: (error) => {
+      // A device may reuse an error, and the code under test may have given it a getter since.
+      const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
+      const text = JSON.stringify(typeof message === 'string' ? cut(message, MAX_VALUE) : '');
+      end(say('call failed', { name, error: text }), text);
+    },
+  };
+  const { cause } = world;
+  world.cause = call.event;
+  world.facts?.waits.begin(call, node, { kind: isInput ? 'input' : 'device', name });
+  world.cause = cause;
+  return call;
+}

@@ -1,0 +1,144 @@
+import type { Host } from '@lockstep/api';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { factsOf, slowRequest } from '../../src/explain/index.ts';
+import { reportOf } from '../../src/failure/index.ts';
+import { runSimulation } from '../../src/node/index.ts';
+import { asWork, type BootContext, type RunResult, type ScriptWorld } from '../../src/suite/index.ts';
+import { CallStack } from '../../src/trace/index.ts';
+import { toyImplementation, toyRun, type ToyNode } from '../world/toy.ts';
+
+interface Peer {
+  ping(text: string): void;
+  nap(ms: number): void;
+}
+
+interface Scene {
+  /** Runs on n1. If it ends, the test calls it too slow. Otherwise the test times out after 5 s. */
+  readonly act: (host: Host, context: BootContext, calls: CallStack) => Promise<unknown>;
+  readonly fault?: (world: ScriptWorld<ToyNode>) => void;
+}
+
+function run({ act, fault }: Scene, isRecorded = true): Promise<RunResult> {
+  const calls = new CallStack({
+    files: [{ path: 'a.ts', text: '' }],
+    statements: [{ line: 10 }, { line: 20 }],
+  });
+  let isDone = false;
+  const boot = (context: BootContext): ToyNode => {
+    const { host, observe } = context;
+    host.serve({ ping: () => undefined, nap: (ms: number) => host.clock.sleep(ms) });
+    const start = async (): Promise<void> => {
+      await act(host, context, calls);
+      observe({ kind: 'done' });
+      isDone = true;
+    };
+    return { start };
+  };
+  const script = async (world: ScriptWorld<ToyNode>): Promise<void> => {
+    fault?.(world);
+    await world.invoke('n1', 'start', ({ start }) => void (start as () => unknown)());
+    const violation = { kind: 'liveness', property: 'progress', message: '' } as const;
+    await world.until(() => isDone, { withinMs: 5_000, everyMs: 1_000, violation: () => violation });
+    world.fail({ ...violation, kind: 'budget', lead: { kind: 'slow', measured: 0 } });
+  };
+  const explainers = [slowRequest((failed) => factsOf(failed, 'seen').map((end) => ({ fromMs: 1, end })))];
+  const print = (): never => {
+    throw new Error('out of paper');
+  };
+  const options = {
+    record: isRecorded,
+    inspect: isRecorded,
+    implementation: { ...toyImplementation(() => ({})), calls },
+  };
+  return runSimulation(
+    toyRun(() => ({}), script, {
+      lab: { boot, explainers },
+      options,
+      devices: () => ({ printer: { handlers: { print } } }),
+    }),
+  );
+}
+
+async function rowsOf(scene: Scene): Promise<string[]> {
+  const { verdict, traceHash } = await run(scene);
+  if (verdict.status === 'pass') throw new Error('The run passed.');
+  return reportOf({ verdict, traceHash }).waits?.rows.map(({ sentence }) => String(sentence)) ?? [];
+}
+
+const forever = (): Promise<never> => new Promise(() => undefined);
+
+describe('a slow request', () => {
+  it('lists the waits on its path, longest first, and none beside the path', async () => {
+    const ms = fc.integer({ min: 100, max: 900 });
+    const property = fc.asyncProperty(ms, ms, async (timeoutMs, napMs) => {
+      const rows = await rowsOf({
+        act: async (host) => {
+          void host.peer<Peer>('n3').nap(90);
+          await host
+            .peer<Peer>('n3')
+            .nap(9_000, { timeoutMs })
+            .catch(() => undefined);
+          await host.peer<Peer>('n2').nap(napMs);
+        },
+      });
+      expect(rows.map((row) => Number.parseFloat(row))).toEqual([timeoutMs, napMs].sort((a, b) => b - a));
+      expect(rows.join()).toContain(`never replied, and the call timed out after ${timeoutMs}.0 ms`);
+      expect(rows.join()).toContain(`n2 waited for a ${napMs} ms timer`);
+    });
+    await fc.assert(property, { seed: 1, numRuns: 10 });
+  });
+
+  it("shows the lab's work by its name, with no timer and the same hash", async () => {
+    const scene: Scene = { act: ({ clock }, context) => asWork(context, 'app.map', () => clock.sleep(30)) };
+    expect(await rowsOf(scene)).toEqual(['30.0 ms: n1 waited for app.map from 1.0 ms.']);
+    const { trace = [], traceHash } = await run(scene);
+    expect(trace.map(({ kind }) => kind)).not.toContain('timer');
+    expect(traceHash).toBe((await run(scene, false)).traceHash);
+  });
+});
+
+describe('a missed deadline', () => {
+  it('names the call that is still open, and the fault in its way', async () => {
+    const rows = await rowsOf({
+      fault: (world) => world.pause('n2'),
+      act: (host) => host.peer<Peer>('n2').ping('x', { timeoutMs: 9_000 }),
+    });
+    expect(rows).toEqual([
+      expect.stringContaining('never arrived (n2 was paused), and the call is still waiting'),
+    ]);
+  });
+
+  it('names the innermost await of a lock or a signal, with its caller', async () => {
+    const rows = await rowsOf({
+      act: (_host, _context, { enter }) => enter(0).pause(enter(1).pause(forever())),
+    });
+    expect(rows).toEqual([
+      '5000.0 ms: n1 has been at this await since 1.0 ms. (a.ts:20, called from a.ts:10)',
+    ]);
+  });
+
+  it('leads from a long pause to the device call that failed before it', async () => {
+    const rows = await rowsOf({
+      act: async ({ clock }, { deps }, { enter }) => {
+        await (deps['printer'] as { print(): Promise<void> }).print().catch(() => undefined);
+        await enter(0).pause(clock.sleep(60_000));
+      },
+    });
+    expect(rows).toEqual([
+      expect.stringMatching(/60000 ms timer pending.* when printer\.print failed\. \(a\.ts:10\)$/),
+    ]);
+  });
+
+  it("doesn't list short timers and answered calls", async () => {
+    const rows = await rowsOf({
+      act: async (host, _context, { enter }) => {
+        for (const frame = enter(0); ; frame.at(0)) {
+          void host.peer<Peer>('n2').ping('x');
+          await frame.pause(host.clock.sleep(300));
+        }
+      },
+    });
+    expect(rows).toEqual([]);
+  });
+});

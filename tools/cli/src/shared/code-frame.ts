@@ -1,0 +1,126 @@
+import { formatMs } from '@lockstep/test-harness/text';
+import {
+  firstMistake,
+  fit,
+  LineIndex,
+  visibleText,
+  type Action,
+  type Failure,
+} from '@lockstep/test-harness/trace';
+import { rowColumns, said, type Io } from './io.ts';
+
+const MAX_CALLERS = 3;
+
+/** The lines of a frame, relative to the marked one. A wrong condition usually comes before its effect. */
+const OFFSETS = [-3, -2, -1, 0, 1];
+
+/**
+ * The properties that a call violates by itself. Any other violation is merely noticed by a call, as when a read
+ * returns a value that an earlier write has damaged.
+ */
+const BROKEN_BY_A_CALL: ReadonlySet<string> = new Set([
+  'apply order',
+  'atomic commit',
+  'bounded timers',
+  'bounded traffic',
+  'contract',
+  'genuine inputs',
+  'genuine outputs',
+  'genuine state',
+  'no packet twice',
+  'one primary',
+  'output rule',
+  'whole records',
+]);
+
+/** The line that did the wrong thing. */
+interface Culprit {
+  readonly heading: string;
+  readonly line: number;
+  readonly callers: readonly number[];
+}
+
+/** Prints the line that did the wrong thing, with its surroundings and callers. Prints nothing if it isn't known. */
+export function showCodeFrame(io: Io, failure: Failure): void {
+  const index = new LineIndex(failure.lines);
+  const culprit = wrongCall(failure, index) ?? throwingLine(failure, index);
+  if (culprit === undefined) return;
+  const { heading, line, callers } = culprit;
+  const ids = OFFSETS.map((offset) => line + offset).filter((id) => index.textOf(id).trim() !== '');
+  const indent = Math.min(...ids.map((id) => index.textOf(id).search(/\S/)));
+  io.out('');
+  io.out(`  ${said(io, heading)} ${io.colors.cyan(visibleText(index.nameOf(line)))}`);
+  for (const id of ids) {
+    const row = codeRow(io, index, id, { indent, isMarked: id === line });
+    io.out(id === line ? io.colors.bold(row) : io.colors.dim(row));
+  }
+  for (const id of callers.slice(0, MAX_CALLERS)) {
+    const row = `${said(io, `called from ${index.nameOf(id)}`)}  ${index.textOf(id).trim()}`;
+    io.out(`    ${fit(visibleText(row), rowColumns(io) - 4)}`);
+  }
+}
+
+/** Formats a line of code with its number, and without its first `indent` characters. */
+export function codeRow(
+  io: Io,
+  index: LineIndex,
+  id: number,
+  { indent = index.textOf(id).search(/\S/), isMarked = false } = {},
+): string {
+  const code = visibleText(index.textOf(id).slice(indent).replaceAll('\t', '  '));
+  const number = String(index.placeOf(id).line).padStart(5);
+  return fit(`  ${isMarked ? '>' : ' '}${number} ${io.ascii ? '|' : '│'} ${code}`, rowColumns(io));
+}
+
+function isBrokenByACall({ property, phrase }: Failure['verdict']): boolean {
+  // Terms that are out of order were already wrong in the log.
+  return BROKEN_BY_A_CALL.has(property) && phrase?.id !== 'raft/apply order/terms';
+}
+
+function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | undefined {
+  const events = trace?.events ?? [];
+  const mistake = firstMistake(verdict);
+  // An exception's sentence has its line, and what else that step did is beside the point.
+  if (mistake === undefined ? !isBrokenByACall(verdict) : mistake.property.includes('exception'))
+    return undefined;
+  const violation = events.findLast(({ kind }) => kind === 'violation');
+  // A device detects a violation in a step of its own, when the call reaches it.
+  const call = events.find(
+    ({ sequence, kind, phrase }) =>
+      sequence === violation?.parent && kind === 'device' && phrase === undefined,
+  );
+  const event =
+    mistake === undefined ? (call ?? violation) : events.find(({ sequence }) => sequence === mistake.event);
+  if (event?.node === undefined) return undefined;
+  const { sequence, kind, node, atUs } = event;
+  const action =
+    mistake === undefined || kind === 'send' ? index.actionOf(sequence) : index.mainActionOf(sequence);
+  const line = index.lineOf(sequence);
+  if (action === undefined || line === undefined) return undefined;
+  const heading = headingOf(action, visibleText(node), formatMs(atUs / 1000));
+  return { heading, line, callers: action.stack.slice(action.stack.indexOf(line) + 1) };
+}
+
+/** The report prints the whole stack, so the frame needs no callers. */
+function throwingLine({ verdict: { kind, stack = '' } }: Failure, index: LineIndex): Culprit | undefined {
+  const [, file = '', number = ''] = /([^\s():]{1,200}):(\d+)/.exec(stack) ?? [];
+  const line = index.idOf({ file, line: Number(number) });
+  return kind === 'crash' && index.textOf(line) !== ''
+    ? { heading: 'The error came from here:', line, callers: [] }
+    : undefined;
+}
+
+function headingOf({ kind }: Action, node: string, at: string): string {
+  switch (kind) {
+    case 'reply':
+      return `${node}'s handler at ${at} returned here:`;
+    case 'send':
+      return `At ${at}, ${node} sent a message here:`;
+    case 'write':
+      return `At ${at}, ${node} wrote to its disk here:`;
+    case 'fired':
+      return `${node}'s timer at ${at} was set here:`;
+    default:
+      return `At ${at}, ${node} ran this line:`;
+  }
+}
