@@ -193,6 +193,6 @@ test('a stored sentence that no table has any more is still translated', () => {
   expect(translate(stored, 'zh-CN')).toBe('<v> 从未写入任何磁盘。');
 });
 
-test('both parts of a summary are translated', () => {
+test('the name of a fault is translated', () => {
   expect(inChinese('backup falls behind')).toBe('备节点落后');
 });

@@ -259,7 +259,7 @@ test('the table names the property of the run that is described below it', () =>
   };
   const { io, said } = quietIo();
   showSuite(io, LAB, report, [written(shortest).failure]);
-  expect(said.at(-1)).toMatch(/raft\/A\/one .* validity$/);
+  expect(said.at(-1)).toMatch(/raft\/A\/one .* wrong command applied$/);
 });
 
 describe('after a save with --watch', () => {

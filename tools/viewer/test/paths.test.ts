@@ -100,7 +100,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'primary-backup',
     'output-before-ack',
-    /^n2→n1: replica\.append reply [^]*^n1: output rule: n1 sent packet \d+ before n2 had acknowledged/m,
+    /client.s packet[^]*network\.send [^]*^n1: output rule: n1 sent packet \d+ before n2 had acknowledged/m,
   ],
   [
     'primary-backup',
