@@ -97,15 +97,14 @@ describe('the rows of a listing', () => {
     return Math.max(...rows.map((line) => line.length));
   };
 
-  test('are as wide as COLUMNS says, and show more', async () => {
+  test('are as wide as COLUMNS says, and wrap less', async () => {
     const [narrow, wide] = [
       await replayFile([], { COLUMNS: '80' }),
       await replayFile([], { COLUMNS: '240' }),
     ];
     expect(widest(narrow.out)).toBeLessThanOrEqual(80);
     expect(widest(wide.out)).toBeGreaterThan(160);
-    const cut = ({ out }: Outcome): number => out.match(/…$/gm)?.length ?? 0;
-    expect(cut(wide)).toBeLessThan(cut(narrow));
+    expect(wide.out.split('\n').length).toBeLessThan(narrow.out.split('\n').length);
   });
 
   test('are at most 160 columns wide on a terminal, or 240 if COLUMNS asks for more', () => {

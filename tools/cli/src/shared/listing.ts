@@ -45,9 +45,11 @@ export function showWhy(
   { why = [], verdict }: Failure,
   options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: LineIndex },
 ): void {
-  // The violation's message is printed next to the timeline, so its row only names it.
+  // The violation's message is printed next to the timeline, so its row only names it. A hang's row says more.
   const steps = why.map((step) =>
-    step.kind === 'violation' ? { ...step, text: said(io, headline(verdict)) } : step,
+    step.kind === 'violation' && verdict.kind !== 'hang'
+      ? { ...step, text: said(io, headline(verdict)) }
+      : step,
   );
   showLines(io, renderWhy(steps, { ...options, ...styleFor(io) }));
 }

@@ -5,7 +5,7 @@ import { renderTable } from './table.ts';
 const MAX_NODES = 7;
 
 /** A longer value belongs on the page. */
-const MAX_CELL = 28;
+const MAX_CELL = 36;
 
 /** These states share the first column. */
 const STATUS = /^machine\/(down|paused)$|^(raft|replica)\/role$|^job\/state$/;

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
+import { isPhrase } from '../../trace/bounded.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import { shapeKey } from '../../trace/message-event.ts';
@@ -114,9 +115,9 @@ export function isJudgedCall({ kind, phrase, sequence }: TraceEvent, violation: 
   );
 }
 
-/** Reports whether a work item starts with an input from the outside world, such as a client's packet. */
+/** Reports whether a work item starts with an input that the lab has words for, such as a client's packet. */
 function isInput({ opener }: Work): boolean {
-  return opener.phrase?.id === 'trace/answered' && opener.parent === undefined;
+  return opener.phrase?.id === 'trace/answered' && isPhrase(opener.phrase.values['value']);
 }
 
 /** Returns the start of the measurement that failed, if any. Its violation gives two times without a node. */
