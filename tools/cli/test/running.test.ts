@@ -224,9 +224,9 @@ describe('a test that fails', () => {
     expect(out).toMatch(/ms +n1 +n2 +n3/);
     expect(out).toContain('n1: is it on?');
     expect(out).toContain(`replay ${FILE}`);
-    expect(out).toMatch(/Shrink it: .*replay \.lockstep\/failures\/raft-A-initial-election-1\.json --shrink/);
+    expect(out).toMatch(/^ {2}Expected {2}.* \[leader election\]\n {2}Happened {2}at /m);
     expect(out).not.toContain('Start with');
-    expect(out).toContain('About the test:');
+    expect(out).toContain('  The test  ');
     expect(out + err).not.toContain(ESCAPE);
     expect(junit).toContain('<failure type="liveness');
   });
