@@ -1,6 +1,7 @@
 import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
+import { broken } from '../src/words.ts';
 import { clients } from './clients.ts';
 import { rejectedInputs } from '../explain/missing-input.ts';
 import { outputRule } from './output-rule.ts';
@@ -24,6 +25,25 @@ function repeatedCompletions(witness: Witness): Judge<Seen> {
   };
 }
 
+/** No loop needs this many runs in a row that execute nothing and take no time. */
+const EMPTY_RUNS = 1_000;
+
+/** Creates an advisory judge that explains a loop around a guest that can't continue. */
+function spinning(): Judge<Seen> {
+  let [lastMs, runs] = [-1, 0];
+  return {
+    property: 'availability',
+    advisory: true,
+    observe(seen, { node = '', atMs }) {
+      if (seen.kind !== 'ran' && seen.kind !== 'input') return undefined;
+      runs = seen.kind === 'ran' && atMs === lastMs ? runs + 1 : 0;
+      lastMs = atMs;
+      if (runs !== EMPTY_RUNS) return undefined;
+      return broken('availability/spinning', { node, runs, at: seen.count }, { kind: 'liveness' });
+    },
+  };
+}
+
 const witnesses = new WeakMap<WorldView, Witness>();
 
 /** Returns a run's witness. The script asks it to explain its own failures. */
@@ -44,5 +64,6 @@ export function judges(world: WorldView): readonly Judge<Seen>[] {
     clients(),
     rejectedInputs((node) => witnessOf(world).follower(node)),
     repeatedCompletions(witnessOf(world)),
+    spinning(),
   ];
 }

@@ -1,7 +1,7 @@
 import type { Causality, Judge, Moment, Sentence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import type { Cause, DeviceCauses, MachineCauses } from '../explain/causes.ts';
 import { shortHex } from '../src/hex.ts';
-import { IN_DOUBT_MS, SETTLED_MS } from '../src/numbers.ts';
+import { IN_DOUBT_MS, SETTLED_MS, START_US } from '../src/numbers.ts';
 import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken } from '../src/words.ts';
@@ -43,6 +43,7 @@ export class Witness implements Judge<Seen>, MachineCauses {
   readonly property = 'single-machine equivalence';
   /** Set by the script, which owns the devices. */
   devices: DeviceCauses | undefined;
+  readonly #world: Partial<WorldView>;
   readonly #first: string;
   readonly #second: string;
   readonly #machines = new Map<string, MachineRecord>();
@@ -66,7 +67,8 @@ export class Witness implements Judge<Seen>, MachineCauses {
   #delayedMs = 0;
 
   /** @param past shows which servers could have known about a packet when it was sent. */
-  constructor(world: Pick<WorldView, 'servers' | 'settings'>, past?: Causality) {
+  constructor(world: Pick<WorldView, 'servers' | 'settings'> & Partial<WorldView>, past?: Causality) {
+    this.#world = world;
     const { servers } = world;
     this.#departures = new Departures(servers, past);
     this.#first = `${servers[0] ?? ''}.1`;
@@ -210,13 +212,35 @@ export class Witness implements Judge<Seen>, MachineCauses {
   #input(machine: MachineRecord, made: Recorded, { atMs }: Moment): Violation | undefined {
     const index = machine.inputs.length - 1;
     if (machine.isFollowing && this.#isOfTheLog(machine, made, index)) return undefined;
-    if (machine.part === 'follower') return wrongInput(machine, made, this.#primaries);
-    const wasFollowing = machine.isFollowing;
+    const { isFollowing } = machine;
+    const fault =
+      machine.part === 'follower'
+        ? wrongInput(machine, made, this.#primaries)
+        : this.#inputs.faultOf(machine, made.input, atMs, () =>
+            isFollowing ? skippedInput(machine, made) : '',
+          );
+    if (fault !== undefined && isFollowing && this.#wasLoggedBeforeCrash(machine, made)) return undefined;
+    if (machine.part === 'follower') return fault;
     machine.isFollowing = false;
     machine.ownSince ??= made.count;
-    return this.#inputs.faultOf(machine, made.input, atMs, () =>
-      wasFollowing ? skippedInput(machine, made) : '',
-    );
+    return fault;
+  }
+
+  /**
+   * A primary can crash between logging an input and injecting it. If it could have injected this input next, we add
+   * the input to its record and return true.
+   */
+  #wasLoggedBeforeCrash({ model, inputs }: MachineRecord, made: Recorded): boolean {
+    if (model?.inputs.length !== inputs.length - 1 || made.count !== model.retired) return false;
+    if (this.#world.isUp?.(model.node) !== false && !this.#machines.has(`${model.node}.${model.boot + 1}`))
+      return false;
+    const { input, atMs } = made;
+    // The replay can come long after the primary read its clock.
+    const readMs = input.kind === 'clock' ? Math.min(atMs, (input.microseconds - START_US) / 1000) : atMs;
+    model.inputs.push({ ...made, node: model.node });
+    if (this.#inputs.faultOf(model, input, readMs, () => '') === undefined) return true;
+    model.inputs.pop();
+    return false;
   }
 
   /**

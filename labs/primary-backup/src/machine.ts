@@ -105,7 +105,7 @@ export class MachineBoundary {
       get pendingDisk() {
         return whole(core.pendingDisk);
       },
-      run: (until) => this.#run(until),
+      run: (until) => this.#run(until === Infinity ? undefined : until),
       stop: () => {
         if (this.#finish !== undefined) this.#isStopWanted = true;
       },

@@ -44,6 +44,8 @@ export class Switch implements Device {
   confirmMs = 0;
   /** If set, it is asked at each `send` and `announce`, and fails that one call by returning true. */
   rejectsCall: (() => boolean) | undefined;
+  /** Every `send` of the packet with this number fails. */
+  rejectedPacket: number | undefined;
   readonly refusals = new Refusals('the switch cannot be reached');
   readonly #sent = new Set<number>();
   /** All packets below this number have gone out. */
@@ -197,7 +199,8 @@ export class Switch implements Device {
 
   #send({ number, packet }: { number: number; packet: Uint8Array }, context: DeviceContext): void {
     const { from, boot } = context;
-    if (this.#isCut(context)) return this.#sends.called({ node: from, boot }, number, 'failed', context.atMs);
+    if (this.#isCut(context, number === this.rejectedPacket))
+      return this.#sends.called({ node: from, boot }, number, 'failed', context.atMs);
     const hex = toHex(packet);
     const text = TRACE.say('of a node', {
       node: from,
@@ -233,8 +236,8 @@ export class Switch implements Device {
   }
 
   /** True if the caller can't reach the switch. Its call then fails after a delay. */
-  #isCut(context: DeviceContext): boolean {
-    if (!this.#cut.has(context.from) && this.rejectsCall?.() !== true) return false;
+  #isCut(context: DeviceContext, isRejected = false): boolean {
+    if (!isRejected && !this.#cut.has(context.from) && this.rejectsCall?.() !== true) return false;
     this.refusals.refuse(this.#world, context.from, context.boot, context.defer());
     return true;
   }

@@ -186,6 +186,14 @@ const ENGLISH = {
   'address of one that is down': "the service's address points to {server}, which is down",
   'availability/packet': "the guest hasn't answered packet {number} after {waited} ms: {destination}",
   'availability/answered': 'the guest answered only {count} of {total} packets',
+  'availability/not interrupted': [
+    "a packet arrived {waited} ms ago, but the guest still hasn't received it. To interrupt a running guest, ",
+    'call machine.stop(), wait for run to return, and inject the packet.',
+  ],
+  'availability/spinning': [
+    '{node} called machine.run {runs} times in a row, and its guest stayed at instruction {at}. A guest ',
+    "can't continue if it has halted, waits for an input, or has reached the count that you passed.",
+  ],
   'availability/given nothing': 'the guest got no input for {waited} ms while its disk was busy',
   'availability/live': "the guest hasn't answered for {waited} ms, although its server is live: {why}",
   'disk requests/reads nothing': 'the disk guest never reads from the disk',
@@ -209,6 +217,12 @@ const ENGLISH = {
     "the guest on {server} doesn't answer, because it's still waiting for its disk. {fates }",
   'replay/behind':
     'the primary reached instruction {primary}, but 0.5 s later the backup is only at {backup}. {why}',
+  'replay/inputs':
+    "the primary's guest got {primary} inputs, but 0.5 s later the backup's guest has only {backup}. {why}",
+  'timers/never fired': [
+    'a key still exists {waited} ms after it should have expired. The guest deletes it when you inject the ',
+    'interrupt for its timer (machine.timer).',
+  ],
   'timers/key': [
     'a key that should expire after {ttl} ms still exists {waited} ms after the failover. The guest deletes ',
     'it when its timer (machine.timer) fires.',
@@ -230,6 +244,9 @@ const ENGLISH = {
   'trap/won': 'the next epoch',
   'trap/copying': 'the start of the next copy',
   'trap/restored': 'the end of the next copy',
+  'copy fault/requests': "next fault: a new backup misses the messages that carry clients' requests",
+  'copy fault/random': "next fault: a new backup misses half of the primary's messages",
+  'copy fault/spare': 'next fault: one spare crashes whenever a copy is sent to it',
   'no successor': 'no server has won epoch {epoch}. {fates }',
   'no address': "{live} is live, but hasn't taken the service's address. {fate}",
   'won, not live':

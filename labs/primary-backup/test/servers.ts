@@ -10,13 +10,14 @@ import type { Seen } from '../src/seen.ts';
 /** Two or more servers whose machines are driven by hand, under the eye of one witness. */
 export class Servers {
   readonly witness: Witness;
+  readonly down = new Set<string>();
   atMs = 0;
   /** The first thing that the witness has found wrong. */
   violation: Violation | undefined;
   #sequence = 0;
 
   constructor(...names: readonly string[]) {
-    this.witness = new Witness({ servers: names, settings: {} });
+    this.witness = new Witness({ servers: names, settings: {}, isUp: (name) => !this.down.has(name) });
   }
 
   /** Boots a server with a new machine. */

@@ -9,6 +9,25 @@ function two(): { servers: Servers; primary: Server; backup: Server } {
   return { servers, primary: servers.boot('n1'), backup: servers.boot('n2') };
 }
 
+describe('an input that the primary logged but never injected', () => {
+  it.each([
+    { primary: 'crashed', byte: 1, isLive: false, broken: undefined },
+    { primary: 'crashed', byte: 1, isLive: true, broken: undefined },
+    { primary: 'rebooted', byte: 1, isLive: false, broken: undefined },
+    { primary: 'running', byte: 1, isLive: false, broken: 'deterministic replay' },
+    { primary: 'crashed', byte: 2, isLive: false, broken: 'deterministic replay' },
+    { primary: 'crashed', byte: 2, isLive: true, broken: 'genuine inputs' },
+  ])('breaks $broken if a $primary primary took packet 1 and its backup injects packet $byte', (run) => {
+    const { servers, primary, backup } = two();
+    primary.delivered(Uint8Array.of(1));
+    if (run.primary === 'crashed') servers.down.add('n1');
+    if (run.primary === 'rebooted') servers.boot('n1', 'echo', 2);
+    if (run.isLive) servers.won('n2', 2);
+    backup.inject({ kind: 'packet', packet: Uint8Array.of(run.byte) });
+    expect(servers.violation?.property).toBe(run.broken);
+  });
+});
+
 describe('what the world sees (§2.2)', () => {
   it('is one machine when the backup has what led to each packet', () => {
     const { servers, primary, backup } = two();

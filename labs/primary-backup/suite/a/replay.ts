@@ -1,9 +1,33 @@
-import { labrpc } from '@lockstep/test-harness/faults';
+import { labrpc, reordering } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
 import { checkCaughtUp } from '../shared/caught-up.ts';
-import { FAILOVER_MS } from '../shared/limits.ts';
+import { CATCH_UP_MS, FAILOVER_MS } from '../shared/limits.ts';
+
+export const inputs = defineTest<Cluster>({
+  id: 'primary-backup/A/inputs',
+  title: 'The backup gets every input',
+  about:
+    "The primary's guest gets packets, random words, clock values and a timer interrupt. The backup's " +
+    "guest must get each of them at the same instruction count (§2.1). It doesn't have to run beyond the " +
+    'last input yet.',
+  points: 0.5,
+  servers: 2,
+  network: () => reordering(0.3, 2),
+  settings: { guest: 'kv', clocksOffMs: { n1: 400, n2: -300 } },
+  async run(cluster) {
+    const { world, kv } = cluster;
+    await kv.request(1, { operation: 'create', key: '', value: 'random key', ttlMs: 20 });
+    await world.sleep(100);
+    await kv.appendWords(1, 'a', 3);
+    await world.sleep(CATCH_UP_MS);
+    const [primary = 0, backup = 0] = world.servers.map((one) => world.driver(one)?.machine.injected.inputs);
+    if (primary === backup) return cluster.checkNobodyWentLive();
+    const { why, ...facts } = cluster.causes.whyBehind('n2');
+    world.fail(broken('replay/inputs', { primary, backup, why }, { kind: 'liveness', ...facts }));
+  },
+});
 
 export const replay = defineTest<Cluster>({
   id: 'primary-backup/A/replay',
@@ -12,7 +36,7 @@ export const replay = defineTest<Cluster>({
     'A client uses the key/value guest, which reads the clock, generates random keys and sets timers. ' +
     'The backup must give its machine the same inputs at the same instruction counts, and soon catch up ' +
     'with the primary (§2.1).',
-  points: 5,
+  points: 3,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'kv', clocksOffMs: { n1: 400, n2: -300 } },

@@ -51,7 +51,7 @@ export const quiet = defineTest<Cluster>({
   about:
     'The guest gets no requests for five seconds. Heartbeats must keep the backup from going live, even ' +
     'though replies are slow (§2.3). Each server may send at most a hundred messages a second.',
-  points: 3,
+  points: 2,
   servers: 2,
   network: () => compose(labrpc(), slowDirection('n2', 'n1', 10)),
   settings: { guest: 'kv' },

@@ -1,13 +1,27 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { burst } from './burst.ts';
+import { claim } from './claim.ts';
 import { delay, quiet } from './delay-and-quiet.ts';
 import { lag } from './lag.ts';
-import { outputRule, ownEntry, slowAnswers, unheard, writes } from './output-rule.ts';
+import { heldWrites, outputRule, ownEntry, slowAnswers, unheard, writes } from './output-rule.ts';
 import { slowDisk } from './slow-disk.ts';
 
 export const partB = definePart<Cluster>({
   id: 'B',
   title: 'The Output Rule',
-  tests: [outputRule, unheard, writes, slowDisk, ownEntry, delay, lag, quiet, slowAnswers, burst],
+  tests: [
+    outputRule,
+    unheard,
+    writes,
+    slowDisk,
+    ownEntry,
+    delay,
+    lag,
+    quiet,
+    slowAnswers,
+    burst,
+    heldWrites,
+    claim,
+  ],
 });

@@ -67,13 +67,30 @@ export const unheard = defineTest<Cluster>({
   },
 });
 
+export const heldWrites = defineTest<Cluster>({
+  id: 'primary-backup/B/held-writes',
+  title: 'Disk writes wait for the backup',
+  about:
+    "The guest writes to the shared disk while the backup's acknowledgements are slow. Nothing fails, but " +
+    'each write must still wait until the backup has acknowledged the log up to it (§4.1).',
+  points: 1,
+  servers: 2,
+  network: () => compose(labrpc(), slowDirection('n2', 'n1', 10)),
+  settings: { guest: 'disk' },
+  async run(cluster) {
+    cluster.storage.tellsWrites = true;
+    for (let pass = 1; pass <= 2; pass++) await cluster.disk.pass(1, pass);
+    cluster.checkNobodyWentLive();
+  },
+});
+
 export const writes = defineTest<Cluster>({
   id: 'primary-backup/B/writes',
   title: 'Writes are outputs',
   about:
     'Like primary-backup/B/unheard, but the guest writes to the shared disk. A write must not reach the ' +
     "disk unless the backup's machine is certain to issue the same write (§4.1).",
-  points: 3,
+  points: 2,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'disk' },

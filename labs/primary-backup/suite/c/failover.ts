@@ -40,7 +40,7 @@ export const lagging = defineTest<Cluster>({
     'The backup is slow. When the primary crashes, the backup has acknowledged far more of the log than ' +
     'it has replayed. It must replay the whole log before it goes live, because clients have already ' +
     'seen the results (§2.3).',
-  points: 3,
+  points: 2,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'kv' },

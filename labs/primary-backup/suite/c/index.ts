@@ -6,8 +6,9 @@ import { clock, timer } from './clock-and-timer.ts';
 import { disk, readsPending } from './disk-requests.ts';
 import { failover, lagging } from './failover.ts';
 import { halt } from './halt.ts';
+import { heldOutputs } from './held-outputs.ts';
 import { longOutage } from './long-outage.ts';
-import { firstPacket, inDoubt } from './packets-in-doubt.ts';
+import { failedSend, firstPacket, inDoubt } from './packets-in-doubt.ts';
 import { pause, split, unreachable } from './split-brain.ts';
 import { zeros } from './zeros.ts';
 
@@ -30,6 +31,8 @@ export const partC = definePart<Cluster>({
     firstPacket,
     longOutage,
     halt,
+    heldOutputs,
+    failedSend,
     failoverAtScale,
   ],
 });

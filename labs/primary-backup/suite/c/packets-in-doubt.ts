@@ -12,7 +12,7 @@ export const inDoubt = defineTest<Cluster>({
     "crashes while it is holding back that answer. The backup can't know whether the primary sent the " +
     'answer, so the backup must send it (§2.2, end). However, it must not resend packets that were sent ' +
     'long ago.',
-  points: 3.5,
+  points: 2.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'kv' },
@@ -64,6 +64,30 @@ export const firstPacket = defineTest<Cluster>({
     world.crash('n1');
     await cluster.nextLive('n1');
     await working;
+    await cluster.settle();
+  },
+});
+
+export const failedSend = defineTest<Cluster>({
+  id: 'primary-backup/C/failed-send',
+  title: 'The backup knows which packets have gone out',
+  about:
+    'With some seeds, the switch keeps rejecting one packet and accepts the next. With others, the guest ' +
+    'is idle for a long time after its last packet. Then the primary crashes. The backup must send the ' +
+    'rejected packet, but no packet that went out long ago (§2.2).',
+  points: 1,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge' },
+  async run(cluster) {
+    const { world, gauge, network } = cluster;
+    const isRejected = world.draw.chance(0.5);
+    if (isRejected) network.rejectedPacket = 2;
+    for (let number = 1; number <= 3; number++) gauge.send(number, 1_000);
+    await world.sleep(isRejected ? PROMPT_MS : IN_DOUBT_MS + PROMPT_MS);
+    world.crash('n1');
+    network.rejectedPacket = undefined;
+    await cluster.nextLive('n1');
     await cluster.settle();
   },
 });

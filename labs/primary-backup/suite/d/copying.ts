@@ -13,7 +13,7 @@ export const serving = defineTest<Cluster>({
     "The channel between the servers is slow, and the guest's memory is full. The guest must keep " +
     'serving while its machine is copied to the spare, and no client may wait long. Changes made during ' +
     'the copy must not be lost (§3.1).',
-  points: 2,
+  points: 1,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
   settings: { guest: 'kv' },
@@ -39,6 +39,53 @@ export const serving = defineTest<Cluster>({
     for (let i = 0; i < 5; i++) await kv.get(3, `log ${i}`);
     await kv.appendWords(1, 'after', 2);
     await cluster.settle();
+  },
+});
+
+/** Crashes the backup, and waits until a copy is on its way to the spare. */
+async function untilHalfCopied(cluster: Cluster): Promise<void> {
+  const { world, kv } = cluster;
+  // Make the machine large enough to be copied in several pieces.
+  for (let i = 0; i < 40; i++)
+    await kv.request(1, { operation: 'put', key: `key ${i}`, value: world.nonce().repeat(30) });
+  world.crash('n2');
+  await goOnAlone(cluster);
+  const copied = cluster.channelBytes;
+  await world.until(() => cluster.channelBytes - copied > 20_000 || cluster.countOf('n3') > 0, {
+    withinMs: REDUNDANT_MS,
+    everyMs: 1,
+    violation: () => broken('redundancy/no copy', {}, { kind: 'liveness' }),
+  });
+}
+
+export const stalledCopy = defineTest<Cluster>({
+  id: 'primary-backup/D/stalled-copy',
+  title: "Clients don't wait for an unfinished copy",
+  about:
+    'The spare stops responding before it has the whole machine, and the storage is unreachable. That ' +
+    "spare can't take over, so the primary must keep answering clients without waiting for it (§3.1).",
+  points: 1,
+  servers: 3,
+  network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
+  situations: { 'the guest answered during the copy': 'always' },
+  avoidable: true,
+  async run(cluster) {
+    const { world, kv, storage } = cluster;
+    await untilHalfCopied(cluster);
+    if (cluster.countOf('n3') > 0) return;
+    world.pause('n3');
+    storage.cut('n1');
+    const asked = world.now;
+    const working = world.spawn(async () => {
+      await kv.get(2, 'key 0');
+      world.bound('ms that a client waited during the copy', Math.round(world.now - asked), {
+        atMost: MAX_GAP_MS,
+      });
+    });
+    await world.sleep(2 * MAX_GAP_MS);
+    storage.mend('n1');
+    await working;
+    world.reached('the guest answered during the copy');
   },
 });
 
@@ -101,17 +148,7 @@ export const sentWhileCopied = defineTest<Cluster>({
   async run(cluster) {
     const { world, kv } = cluster;
     kv.patienceMs = 2 * REPAIR_MS;
-    // Make the machine large enough to be copied in several pieces.
-    for (let i = 0; i < 40; i++)
-      await kv.request(1, { operation: 'put', key: `key ${i}`, value: world.nonce().repeat(30) });
-    world.crash('n2');
-    await goOnAlone(cluster);
-    const copied = cluster.channelBytes;
-    await world.until(() => cluster.channelBytes - copied > 20_000 || cluster.countOf('n3') > 0, {
-      withinMs: REDUNDANT_MS,
-      everyMs: 1,
-      violation: () => broken('redundancy/no copy', {}, { kind: 'liveness' }),
-    });
+    await untilHalfCopied(cluster);
     const before = cluster.outputsOf('n1');
     const working = world.spawn(() => kv.appendWords(2, 'b', 1));
     await world.until(() => cluster.outputsOf('n1') > before, {

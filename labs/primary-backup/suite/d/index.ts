@@ -1,9 +1,9 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { halfCopied, repeated, repeating } from '../released/index.ts';
-import { diskAtScale, redundancyAtScale, transitions } from '../scale/tests.ts';
+import { copyWorlds, diskAtScale, redundancyAtScale, transitions } from '../scale/tests.ts';
 import { worlds } from '../worlds/tests.ts';
-import { sentWhileCopied, serving, wholeState } from './copying.ts';
+import { sentWhileCopied, serving, stalledCopy, wholeState } from './copying.ts';
 import { lateAnswers, oldLog } from './old-messages.ts';
 import { ghost, liveAgain } from './old-primaries.ts';
 import { oneSpare } from './one-spare.ts';
@@ -29,9 +29,11 @@ export const partD = definePart<Cluster>({
     liveAgain,
     sentWhileCopied,
     oneSpare,
+    stalledCopy,
     worlds,
     redundancyAtScale,
     diskAtScale,
     transitions,
+    copyWorlds,
   ],
 });

@@ -12,7 +12,7 @@ export const justCopied = defineTest<Cluster>({
     "serving clients for a while, and then crashes. The spare's state may now contradict what clients " +
     'have seen. The spare may take over only if the primary held back its outputs until the spare had ' +
     'acknowledged them.',
-  points: 2,
+  points: 1,
   servers: 3,
   network: () => labrpc(),
   settings: { guest: 'kv' },

@@ -2,6 +2,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { MAX_LAG_INSTRUCTIONS, MAX_WAITING_PACKETS } from '../../src/numbers.ts';
 import { firstBackup } from '../../src/settings.ts';
 import { devices } from '../shared/devices.ts';
 import {
@@ -16,6 +17,8 @@ import type { Plan } from './plan.ts';
 import { Stage } from './stage.ts';
 import { ServiceLost } from './steps/backups.ts';
 import { playWithoutSpares, playWithSpares } from './steps/index.ts';
+import { drawTroubledCopies, runTroubledCopy } from './steps/troubled-copies.ts';
+import type { TroubledCopy } from './steps/troubled-copies.ts';
 
 /** The settings that differ between these tests. */
 interface Variety extends Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points' | 'servers'> {
@@ -111,6 +114,33 @@ export const transitions = scaleTest({
   servers: 3,
   plan: drawTransitionPlan,
   play: playWithSpares,
+});
+
+/** Aims lasting faults at the making of a backup. */
+export const copyWorlds = defineGeneralTest<Cluster, { readonly episodes: readonly TroubledCopy[] }>({
+  id: 'primary-backup/D/copy-worlds',
+  title: 'Faults while a backup is made',
+  about:
+    'The primary makes one new backup after another. Sometimes log entries are lost while later messages ' +
+    'arrive, and then the primary fails. A copy may take over only if it has everything that clients have ' +
+    'seen. Sometimes one spare crashes whenever it gets a copy, so the primary must try the other (§3.1).',
+  points: 1,
+  servers: 3,
+  network: () => labrpc(),
+  devices,
+  settings: { guest: 'echo' },
+  timeLimitMs: 300_000,
+  plan: (draw) => ({ episodes: drawTroubledCopies(draw) }),
+  async run(cluster, { episodes }) {
+    const stage = new Stage(cluster, {
+      guest: 'echo',
+      maxLag: MAX_LAG_INSTRUCTIONS,
+      maxWaiting: MAX_WAITING_PACKETS,
+    });
+    await stage.serves();
+    for (const copy of episodes) await runTroubledCopy(stage, copy);
+    await cluster.settle();
+  },
 });
 
 /** A short version for `Lab.searched`. */

@@ -89,7 +89,8 @@ async function playTakeover(stage: Stage, takeover: Takeover): Promise<void> {
   await stage.serves();
   stage.speedUp();
   await stage.drain();
-  await checkExpiry(world.now - aloneMs);
+  // A new primary may wait for the switch before it runs its guest, and so before it restarts the timer.
+  await checkExpiry(world.now);
 }
 
 async function strike(stage: Stage, victims: readonly NodeId[], fault: Takeover['fault']): Promise<void> {

@@ -14,7 +14,7 @@ import { Trap } from './trap.ts';
 const PROMOTED_MS = 80;
 
 /** A message of more than this many bytes is probably a piece of a snapshot. */
-const PIECE_BYTES = 4_000;
+export const PIECE_BYTES = 4_000;
 
 /** In a pair whose roles don't change, the trap waits this many ms for its message or call. */
 const STEADY_MS = 200;
@@ -133,7 +133,7 @@ async function provoke(stage: Stage, cause: Transitions['cause']): Promise<void>
 }
 
 /** Restarts all servers but the live one, too quickly for any timeout. */
-async function restartOthers(stage: Stage): Promise<void> {
+export async function restartOthers(stage: Stage): Promise<void> {
   const { cluster, others } = stage;
   const { world } = cluster;
   await world.uncut(async () => {
@@ -148,7 +148,7 @@ async function restartOthers(stage: Stage): Promise<void> {
  * Stops the live server, which may have no backup. To the others that looks like a crash. It really crashes only if
  * one of them takes over, so the service is never lost.
  */
-async function depose(stage: Stage, how: 'crash' | 'pause'): Promise<void> {
+export async function depose(stage: Stage, how: 'crash' | 'pause'): Promise<void> {
   const { cluster } = stage;
   const { world, live } = cluster;
   await world.uncut(async () => {
@@ -160,7 +160,7 @@ async function depose(stage: Stage, how: 'crash' | 'pause'): Promise<void> {
 }
 
 /** Crashes and restarts a paused server. The live server only resumes. */
-function reboot({ cluster: { world, live } }: Stage, server: NodeId): void {
+export function reboot({ cluster: { world, live } }: Stage, server: NodeId): void {
   if (server === live) return world.resume(server);
   world.crash(server);
   world.restart(server);

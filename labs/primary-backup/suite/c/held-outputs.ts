@@ -1,0 +1,24 @@
+import { labrpc } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { goOnAlone } from '../shared/redundancy.ts';
+
+export const heldOutputs = defineTest<Cluster>({
+  id: 'primary-backup/C/held-outputs',
+  title: 'The primary releases what it held for a dead backup',
+  about:
+    'The backup crashes, and then the guest answers a few requests that no client repeats. Once the ' +
+    'primary has won the next epoch, it must send those answers without waiting for another request (§2.3).',
+  points: 1,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge' },
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    await world.sleep(world.draw.integer(20, 100));
+    world.crash('n2');
+    for (let number = world.draw.integer(1, 5); number > 0; number--) gauge.send(number, 1_000);
+    await goOnAlone(cluster);
+    await cluster.settle();
+  },
+});
