@@ -123,7 +123,19 @@ export const CORRECTED_TESTS: readonly string[] = [
 ];
 
 /** Tests that failed correct code in 663d50af or earlier. */
-export const CORRECTED_SINCE_663D50AF: readonly string[] = [];
+export const CORRECTED_SINCE_663D50AF: readonly string[] = [
+  // primary-backup: a crash between logging and injecting, and a timer's deadline while the switch is down
+  'primary-backup/C/failover',
+  'primary-backup/C/storm',
+  'primary-backup/C/scale-worlds',
+  'primary-backup/D/worlds',
+  'primary-backup/D/scale-worlds',
+  'primary-backup/scenario/failover',
+  'primary-backup/scenario/restored',
+  'primary-backup/search/worlds',
+  'primary-backup/search/events',
+  'primary-backup/search/scale-worlds',
+];
 
 /** Selects the stored failures that one bug fix may affect. */
 interface Correction {

@@ -143,6 +143,17 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'address of one that is down': '服务地址指向已停机的 {server}',
   'availability/packet': '过了 {waited} ms，客户程序仍未响应数据包 {number}：{destination}',
   'availability/answered': '{total} 个数据包中，客户程序只响应了 {count} 个',
+  'availability/not interrupted':
+    '数据包 {waited} ms 前就已到达，客户程序却还没收到。要打断正在运行的客户程序，请调用 machine.stop()，等 run 返回后再注入。',
+  'availability/spinning':
+    '{node} 连续调用了 {runs} 次 machine.run，客户程序却一直停在指令 {at}。客户程序已停机、正在等待输入或已到达指定的指令计数时，都无法继续运行。',
+  'replay/inputs':
+    '主节点的客户程序收到了 {primary} 个输入，但 0.5 秒后备节点的客户程序只收到 {backup} 个。{why}',
+  'timers/never fired':
+    '一个键过期 {waited} ms 后仍然存在。注入定时器（machine.timer）中断后，客户程序才会删除它。',
+  'copy fault/requests': '下一个故障：新的备节点收不到携带客户端请求的消息',
+  'copy fault/random': '下一个故障：主节点发给新备节点的消息丢失一半',
+  'copy fault/spare': '下一个故障：某个候补节点每次接收副本时都会崩溃',
   'availability/given nothing': '磁盘繁忙期间，客户程序有 {waited} ms 没有收到任何输入',
   'availability/live': '服务器正在对外服务，客户程序却已有 {waited} ms 没有响应：{why}',
   'disk requests/reads nothing': '读写磁盘的客户程序一直没有读盘',
