@@ -192,7 +192,7 @@ function allocationSteps(value: unknown, kind: number): number {
   // A new array may be sparse, and a slice of a string shares its characters. Their lengths say nothing.
   const elements = kind !== STEP_KIND.object && Array.isArray(value) ? value.length >>> 0 : 0;
   if (kind !== STEP_KIND.built) return 4 + elements;
-  return 20 + (typeof value === 'string' ? value.length : 3 * elements);
+  return typeof value === 'string' ? 200 + value.length : 40 + 3 * elements;
 }
 
 /**

@@ -32,7 +32,7 @@ describe('the step counter', () => {
 
   it.each([
     ['await', 200],
-    ['catch', 10],
+    ['catch', 1],
     ['poll', 500],
   ] as const)('counts each %s as several steps', (kind, fitting) => {
     const { take } = makeCounter();

@@ -21,5 +21,5 @@ export const WORK_STEPS = {
   clonedObject: 200,
   clonedValue: 20,
   /** An error with its stack trace: one that the code catches, or a call that the harness rejects. */
-  error: 1000,
+  error: 10_000,
 } as const;
