@@ -116,7 +116,7 @@ summary { cursor: pointer; color: var(--soft); }
   text-align: right; font-variant-numeric: tabular-nums; user-select: none; }
 .listing button:hover { color: var(--link); text-decoration: underline; }
 .source .ran { background: var(--news); } .listing > .ran { border-left-color: var(--some); }
-.listing > [aria-current] { outline: 1px solid var(--link); outline-offset: -1px; }
+.listing > [aria-current] { background: var(--news); outline: 1px solid var(--link); outline-offset: -1px; }
 .tag { max-width: 30%; padding-right: .4rem; color: var(--link); font-size: .85em; user-select: none; }
 .folded { display: flex; gap: .8rem; align-items: baseline; white-space: nowrap; }
 .source.folded .actions { flex: 1; display: flex; flex-wrap: wrap; gap: 0 .8rem; height: 3.1em; }

@@ -1,11 +1,4 @@
-import {
-  firstMistake,
-  headline,
-  textShape,
-  visibleText,
-  wrap,
-  type Failure,
-} from '@lockstep/test-harness/trace';
+import { firstMistake, summaryOf, textShape, visibleText, wrap } from '@lockstep/test-harness/trace';
 import { replayCommand } from '../shared/failure-view.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import type { WrittenFailure } from './failures.ts';
@@ -52,19 +45,15 @@ function groupByCause(failures: readonly WrittenFailure[]): Cause[] {
   for (const one of failures) {
     const { kind, message } = firstMistake(one.failure.verdict) ?? one.failure.verdict;
     // All exceptions have the same headline, so only their messages tell them apart.
-    const key = `${nameOf(one.failure)} ${kind === 'crash' ? textShape(firstSentence(message)) : ''}`;
+    const key = `${summaryOf(one.failure.verdict)} ${kind === 'crash' ? textShape(firstSentence(message)) : ''}`;
     const known = causes.get(key);
     causes.set(key, known === undefined ? { first: one, others: 0 } : { ...known, others: known.others + 1 });
   }
   return [...causes.values()];
 }
 
-function nameOf({ verdict }: Failure): string {
-  return firstMistake(verdict)?.property ?? headline(verdict);
-}
-
 function titleOf(io: Io, { first: { failure }, others }: Cause): string {
-  const [name, { id }] = [visibleText(said(io, nameOf(failure))), failure.test];
+  const [name, { id }] = [visibleText(said(io, summaryOf(failure.verdict))), failure.test];
   return `${name}  ${others === 0 ? `(${id})` : said(io, `(${id} and ${others} more)`)}`;
 }
 

@@ -20,7 +20,22 @@ export function codeOf({ steps, lines, view }: Run, step: number): StepCode {
   const events = steps[step]?.events.filter((event) => lines.stepOf(event.sequence) !== undefined) ?? [];
   const { sequence = 0 } =
     events.find((event) => event.sequence === view.failure?.event) ?? events[0] ?? steps[step]?.opener ?? {};
-  return { ran: [], partly: [], actions: [], ...lines.stepOf(sequence), main: lines.lineOf(sequence) };
+  const hasFailed = steps[step]?.events.some(({ kind }) => kind === 'violation') === true;
+  const thrownAt = hasFailed ? topFrame(lines, view.failure?.stack) : undefined;
+  return {
+    ran: [],
+    partly: [],
+    actions: [],
+    ...lines.stepOf(sequence),
+    main: thrownAt ?? lines.lineOf(sequence),
+  };
+}
+
+/** Returns the first of the student's lines in a stack trace. */
+function topFrame(lines: Run['lines'], stack = ''): number | undefined {
+  return [...stack.matchAll(/([^\s():]{1,200}):(\d+)/g)]
+    .map(([, file = '', line]) => lines.idOf({ file, line: Number(line) }))
+    .find((id) => lines.textOf(id) !== '');
 }
 
 /** Returns the steps that ran a line, in order. */
