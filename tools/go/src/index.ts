@@ -14,10 +14,11 @@ import { findToolchain } from './build/toolchain.ts';
 import { editionNamed, findEdition, type Edition } from './editions.ts';
 import { LABS, solutionFor } from './labs/index.ts';
 import { UNLISTED, type Rule } from './rules.ts';
-import { describeChanges, ownFiles, withAdditions } from './source/course-files.ts';
+import { doubtAbout } from './source/blame.ts';
+import { describeChanges, ownFiles } from './source/course-files.ts';
 import { withCachedModules } from './source/modules.ts';
 import type { Solution } from './source/solution.ts';
-import { makeWorkspace, Unbuildable } from './source/workspace.ts';
+import { Incomplete, makeWorkspace, placeOf, Unbuildable } from './source/workspace.ts';
 
 /** Go, as a language of submissions. */
 export const go: Language = {
@@ -56,7 +57,14 @@ export const go: Language = {
       if (error instanceof CompilerStopped)
         return { ok: false, code: 'build-crashed', message: error.message };
       if (!(error instanceof Unbuildable)) throw error;
-      return { ok: false, code: 'syntax', message: withAdditions(sources.files, error.message) };
+      const doubt = doubtAbout(error.message, sources.files);
+      if (doubt !== undefined)
+        return { ok: false, code: 'refused-file', message: `${error.message}\n${doubt}` };
+      return {
+        ok: false,
+        code: error instanceof Incomplete ? 'refused-import' : 'syntax',
+        message: error.message,
+      };
     }
   },
 };
@@ -75,19 +83,22 @@ async function build(
   edition: Edition,
   env: readonly string[],
 ): Promise<BuildOutcome> {
-  for (const [path, reason] of unread)
-    if (solution.packages.includes(posix.dirname(path)) && path.endsWith('.go'))
-      throw new Unbuildable(`${path} ${reason}.`);
   const toolchain = findToolchain();
   const isStandard = (path: string): boolean =>
     /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
   const workspace = makeWorkspace(files, solution, { edition, minor: toolchain.minor, isStandard });
+  const places = new Set(
+    [...workspace.keys()].filter((path) => path.endsWith('.go')).map((path) => posix.dirname(path)),
+  );
+  const isUsed = (path: string): boolean => path.endsWith('.go') && places.has(placeOf(posix.dirname(path)));
+  for (const [path, reason] of unread)
+    if (isUsed(path) && !path.endsWith('_test.go')) throw new Incomplete(`${path} ${reason}.`);
   const program = await buildProgram(workspace, toolchain, env);
   const js = `var __lockstepExports = ${JSON.stringify({ edition: edition.name, program })};`;
   const sources = [...files.keys()].filter(
     (path) => path.endsWith('.go') && workspace.has(`solution/${path}`),
   );
-  const own = [...files].filter(([path]) => sources.includes(path) || posix.basename(path) === 'go.mod');
+  const own = [...files].filter(([path]) => isUsed(path) || posix.basename(path) === 'go.mod');
   if (env.length > 0) own.push(['', env.join('\0')]);
   const map = mapWithSources(JSON.stringify({ version: 3, sources, names: [], mappings: '' }), files);
   return { ok: true, bundle: { name, hash: digestSources(own), js, map } };

@@ -53,7 +53,7 @@ describe('the compiler', FIRST_BUILD, () => {
   ])('refuses %s', async (_, files, message) => {
     expect(await buildWith(files)).toEqual({
       ok: false,
-      code: 'syntax',
+      code: /folder|vendor/.test(message) ? 'refused-import' : 'syntax',
       message: expect.stringContaining(message),
     });
   });

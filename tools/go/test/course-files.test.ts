@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { go } from '../src/index.ts';
 import { sourcesOf } from './example-files.ts';
-import { describeChanges, digestsOf, withAdditions } from '../src/source/course-files.ts';
+import { describeChanges, digestsOf } from '../src/source/course-files.ts';
 
 const save = (body: string): string => `package raft\nfunc (p *Persister) Save(data any) {\n${body}\n}\n`;
 const wait = (body: string): string =>
@@ -40,13 +40,6 @@ describe('a file of the course', () => {
   it("may have a tester's message reworded, or a race fixed", () => {
     const fixed = 'c.mu.Lock()\nage := c.age()\nc.mu.Unlock()\nif age > 60 {\nc.t.Fatalf("late: %v", age)\n}';
     expect(changesIn('raft/config.go', wait(fixed))).toEqual([]);
-  });
-
-  it('is named in the compile error about a method that the student added', () => {
-    const files = new Map([['raft/persister.go', 'package raft\nfunc (p *Persister) Wipe() {}\n']]);
-    const error = 'raft.go:3: p.Wipe undefined (type *Persister has no field or method Wipe)';
-    expect(withAdditions(files, error)).toContain('\nWipe is in "raft/persister.go"');
-    expect(withAdditions(files, 'undefined: other')).toBe('undefined: other');
   });
 });
 

@@ -4,7 +4,7 @@ import { Parser } from 'tar';
 import type { ReadEntry } from 'tar';
 import { admitEntry } from './archive-entry.ts';
 import type { EntryKind } from './archive-entry.ts';
-import { describeBytes, INGEST_LIMITS, Refusal } from './sources.ts';
+import { describeBytes, INGEST_LIMITS, Refusal, show } from './sources.ts';
 import type { SourceCollector } from './sources.ts';
 
 /** The number of bytes passed to the decompressor at a time. */
@@ -21,8 +21,13 @@ export async function readTar(
   for await (const chunk of isCompressed ? unzipped(bytes) : slices(bytes)) {
     unpacked += chunk.length;
     if (unpacked > INGEST_LIMITS.unpackedBytes) {
+      const { path, size } = reader.largest;
       const limit = describeBytes(INGEST_LIMITS.unpackedBytes);
-      throw new Refusal('refused-file', `The archive unpacks to more than ${limit}.`);
+      throw new Refusal(
+        'refused-file',
+        `The archive unpacks to more than ${limit}. ` +
+          `It includes ${show(path)}, with ${describeBytes(size)}.`,
+      );
     }
     reader.write(chunk);
   }
@@ -38,6 +43,8 @@ function* slices(bytes: Buffer): Generator<Buffer> {
 }
 
 class TarReader {
+  /** Usually a forgotten debug log. */
+  largest = { path: '', size: 0 };
   readonly #collector: SourceCollector;
   readonly #parser: Parser;
   #failure: Error | undefined;
@@ -76,6 +83,7 @@ class TarReader {
   }
 
   #read(entry: ReadEntry): void {
+    if (entry.size > this.largest.size) this.largest = { path: entry.path, size: entry.size };
     const path = admitEntry(entry.path, kindOf(entry.type), this.#collector);
     if (path === undefined || !this.#collector.open(path, entry.size)) {
       entry.resume();

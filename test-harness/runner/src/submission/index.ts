@@ -9,3 +9,4 @@ export { applyBug, parseBug, PatchError } from './patch.ts';
 export type { Bug } from './patch.ts';
 export { ARCHIVE_NAME, INGEST_LIMITS, isIgnored, Refusal, show } from './sources.ts';
 export type { Sources } from './sources.ts';
+export { placedOver } from './packages.ts';

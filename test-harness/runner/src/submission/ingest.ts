@@ -13,6 +13,7 @@ import {
 } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { readArchive } from './archive.ts';
+import { placedOver, sortedIntoPackages } from './packages.ts';
 import {
   describeBytes,
   GO_SOURCE,
@@ -201,6 +202,8 @@ export interface Handin {
   readonly path: string;
   /** Individual files: absolute paths, keyed by the names they were handed in under. */
   readonly files?: ReadonlyMap<string, string>;
+  /** The folder or archive of an earlier attempt in another language, which the individual files correct. */
+  readonly earlier?: string;
 }
 
 /** The outcome of reading a submission. */
@@ -215,12 +218,34 @@ export async function readSubmission(handin: Handin, options: IngestOptions = {}
       handin.files === undefined
         ? await ingest(handin.path, how)
         : ingestFiles(handin.name, handin.path, handin.files, how.wanted);
-    const sources = await read(options);
-    return { ok: true, sources: isInGo(sources) ? await read({ ...options, wanted: GO_SOURCE }) : sources };
+    const inGo = { ...options, wanted: GO_SOURCE };
+    const first = await read(options).catch(async (error: unknown) => {
+      // Logs in JSON can exceed the limits, but a repository in Go doesn't need them.
+      const scripts = await read({ ...options, wanted: /\.m?ts$/i }).catch(() => undefined);
+      if (scripts === undefined || !isInGo(scripts)) throw error;
+      return scripts;
+    });
+    if (!isInGo(first)) return { ok: true, sources: first };
+    const sources = await read(inGo);
+    if (handin.earlier !== undefined)
+      return { ok: true, sources: corrected(await ingest(handin.earlier, inGo), sources) };
+    const files = sortedIntoPackages(sources.files);
+    if (files !== sources.files) refuseUnread(sources);
+    return { ok: true, sources: { ...sources, files, wasFlat: files !== sources.files } };
   } catch (error) {
     if (error instanceof Refusal) return { ok: false, code: error.code, message: error.message };
     throw error;
   }
+}
+
+/** We can't tell which package such a file belongs to, so a build would go on without it. */
+function refuseUnread({ unread: [first] }: Sources): void {
+  if (first !== undefined) throw new Refusal('refused-file', `${show(first[0])} ${first[1]}.`);
+}
+
+function corrected(earlier: Sources, later: Sources): Sources {
+  refuseUnread(later);
+  return { ...later, unread: earlier.unread, files: placedOver(earlier.files, later.files) };
 }
 
 /** A repository in Go may have TypeScript too, such as a log viewer. That counts only if it could be a lab's code. */

@@ -52,12 +52,14 @@ export interface Sources {
   readonly archives?: readonly string[];
   /** Paths of the files that aren't sources, such as `raft.rar`. */
   readonly ignored?: readonly string[];
+  /** The files came without folders, and were sorted into those of their packages. */
+  readonly wasFlat?: boolean;
   /** The libraries among the files, which can be imported by name. */
   readonly libraries?: Libraries;
 }
 
-/** Matches the file extensions of archives. */
-export const ARCHIVE_NAME = /\.(zip|tgz|tar\.gz|tar)$/i;
+/** Matches the file extensions of archives. A second copy of a file may be called `lab.tar (1).gz`. */
+export const ARCHIVE_NAME = /\.(zip|tgz|tar(?:[-_ ]?\(?\d+\)?)?\.gz|tar)$/i;
 
 /** Describes the libraries among the sources. */
 interface Libraries {

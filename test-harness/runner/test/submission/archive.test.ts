@@ -170,7 +170,9 @@ describe('an invalid archive', () => {
     const piece = gzipSync(Buffer.alloc(1 << 20));
     const bomb = Buffer.concat([gzipSync(header), ...Array.from({ length: 300 }, () => piece)]);
     const before = process.memoryUsage().rss;
-    expect(await refusalOf(bomb)).toBe('The archive unpacks to more than 256 MiB.');
+    expect(await refusalOf(bomb)).toBe(
+      'The archive unpacks to more than 256 MiB. It includes "movie.bin", with 300 MiB.',
+    );
     expect(process.memoryUsage().rss - before).toBeLessThan(128 << 20);
   });
 

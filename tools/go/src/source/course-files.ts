@@ -45,21 +45,6 @@ export function describeChanges(files: Files, known = COURSE_DIGESTS): string[] 
   });
 }
 
-/** Adds an explanation to a compile error about a name that only one of the replaced files declares. */
-export function withAdditions(files: Files, errors: string): string {
-  const missing = [...errors.matchAll(/undefined: (?:\w+\.)?(\w+)|has no field or method (\w+)/g)].map(
-    ([, name, member]) => name ?? member,
-  );
-  for (const [, path, source] of replacedFiles(files)) {
-    const name = declarationsOf(tokensOf(source))
-      .map(nameOf)
-      .find((one) => missing.includes(one));
-    if (name !== undefined)
-      return `${errors}\n${name} is in ${show(path)}, but Lockstep uses its own version of that file.`;
-  }
-  return errors;
-}
-
 /** Returns the files that the student wrote for a lab: its package, and the packages that it imports. */
 export function ownFiles(files: Files, solution: Solution): Map<string, string> {
   const all = [...new Set([...files.keys()].map((path) => posix.dirname(path)))];

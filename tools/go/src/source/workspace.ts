@@ -2,6 +2,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import type { Edition } from '../editions.ts';
+import { missingDebugPrints } from './debug-prints.ts';
 import { borrowedDeclarations, filesIn, isTesters, languageVersion } from './solution.ts';
 import type { Files, Solution } from './solution.ts';
 import { edited, importsOf, tokensOf } from './tokens.ts';
@@ -13,6 +14,9 @@ import { edited, importsOf, tokensOf } from './tokens.ts';
 
 /** A submission that can't be compiled, with the reason. */
 export class Unbuildable extends Error {}
+
+/** A submission that lacks code which the student's machine may have, or has code that we couldn't read. */
+export class Incomplete extends Unbuildable {}
 
 /** What {@link makeWorkspace} needs besides the solution. */
 export interface WorkspaceOptions {
@@ -50,12 +54,14 @@ export function makeWorkspace(
     const ours = [...REPLACED, ...SUPPLIED].find((end) => `/${path}`.endsWith(`/${end}`));
     if (ours !== undefined) return `lockstep/${ours}`;
     if (isConditional(from, files.get(from) ?? '')) return path;
-    throw new Unbuildable(describeMissing(from, path));
+    throw new (path === 'C' ? Unbuildable : Incomplete)(describeMissing(from, path));
   };
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     const hasTester = solution.withTester.includes(folder);
     const borrowed = hasTester ? borrowedDeclarations(files, folder) : [];
+    if (hasTester && !borrowed.some((text) => /\b(?:DPrintf|Debug)\b/.test(text)))
+      borrowed.push(...missingDebugPrints(files, folder));
     for (const [path, text] of filesIn(files, folder)) {
       if (hasTester && isTesters(path, text)) continue;
       const tokens = tokensOf(text);
@@ -96,7 +102,7 @@ function glue(name: string, imports: Readonly<Record<string, string>> = {}): str
 }
 
 /** Go treats a folder named `vendor` specially, and allows only some characters in an import path. */
-function placeOf(path: string): string {
+export function placeOf(path: string): string {
   const folder = path.endsWith('.go') ? posix.dirname(path) : path;
   const plain = folder.replace(/[^\w./-]/g, '_').replace(/(^|\/)vendor(?=\/|$)/g, '$1vendored');
   return posix.join('solution', plain, folder === path ? '' : posix.basename(path));

@@ -1,4 +1,5 @@
 import { ARCHIVE_NAME, decodeText, isIgnored } from '@lockstep/test-harness/load';
+import { isOtherSource } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
 import { parseMoment } from '../points/moments.ts';
@@ -9,7 +10,8 @@ import type { Person } from './submission.ts';
 /*
  * Blackboard and Brightspace export every attempt of a student. The last attempt that contains code counts. Students
  * often upload a forgotten or corrected file by itself, so single files from earlier attempts count too, unless a later
- * attempt has a file of the same name.
+ * attempt has a file of the same name. A package in another language needs the rest of its repository, so such files
+ * also correct the last archive before them.
  */
 
 /** An exported file or folder. */
@@ -22,6 +24,8 @@ export interface Upload {
 /** What counts of one student's attempts. */
 export interface Chosen {
   readonly uploads: readonly Upload[];
+  /** The archive or folder that the uploads correct. */
+  readonly earlier?: Upload;
   /** The time of the last attempt that counts, in the course's zone. */
   readonly handedIn?: string;
   readonly exportName: string;
@@ -43,24 +47,55 @@ export function chooseAttempt(all: readonly Upload[]): Chosen {
   const withCode = attempts.filter(({ uploads }) => uploads.some(mayHoldCode));
   const last = withCode[0] ?? attempts.find(({ uploads }) => uploads.length > 0) ?? attempts[0];
   const { time, items = [], files = [], uploads: own = [] } = last ?? {};
-  const uploads = [...own];
-  const areSingleFiles = !own.some((one) => isWhole(one) || UNREADABLE_WORK.test(one.item.name));
-  for (const earlier of areSingleFiles ? withCode.slice(1) : [])
-    uploads.push(
-      ...earlier.uploads.filter((one) => !isWhole(one) && !uploads.some((later) => isSame(one, later))),
-    );
+  const { uploads, earlier } = withEarlier(
+    own,
+    withCode.slice(1).map((attempt) => attempt.uploads),
+  );
   const receipt = readReceipt(items.find(({ known }) => known.isReceipt === true));
   const handedIn = receipt.handedIn ?? time;
-  const what = uploads.length > own.length ? ', with the other files of the earlier attempts' : '';
+  const what =
+    uploads.length > own.length || earlier !== undefined
+      ? ', with the other files of the earlier attempts'
+      : '';
   const note = `There are ${times.length} attempts. The one from ${time} was graded${what}.`;
   return {
     uploads:
       uploads.length > 0 ? uploads : items.map((one) => ({ ...one, known: { ...one.known, typed: 'text' } })),
+    ...(earlier && { earlier }),
     exportName: exportNameOf((files[0] ?? items[0])?.path ?? ''),
     ...(handedIn === undefined ? {} : { handedIn }),
     ...(receipt.person === undefined ? {} : { person: receipt.person }),
     notes: attempts.length > 1 ? [note] : [],
   };
+}
+
+/** @param attempts the earlier attempts, the latest first. */
+function withEarlier(
+  own: readonly Upload[],
+  attempts: readonly (readonly Upload[])[],
+): Pick<Chosen, 'uploads' | 'earlier'> {
+  const uploads = [...own];
+  if (own.some((one) => isWhole(one) || UNREADABLE_WORK.test(one.item.name))) return { uploads };
+  const isOther = own.some(isInOtherLanguage) && !own.some(isTypeScript);
+  const isForeign = isOther ? isTypeScript : isInOtherLanguage;
+  for (const attempt of attempts) {
+    uploads.push(
+      ...attempt.filter(
+        (one) => !isWhole(one) && !isForeign(one) && !uploads.some((later) => isSame(one, later)),
+      ),
+    );
+    const earlier = isOther ? attempt.find(isWhole) : undefined;
+    if (earlier !== undefined) return { uploads, earlier };
+  }
+  return { uploads };
+}
+
+function isTypeScript({ item }: Upload): boolean {
+  return /\.m?ts$/i.test(item.name);
+}
+
+function isInOtherLanguage({ item }: Upload): boolean {
+  return isOtherSource(item.name.toLowerCase());
 }
 
 /** Brightspace puts each attempt into a folder. Returns its files, unless they are an unpacked project. */
@@ -78,7 +113,12 @@ function isWhole({ item }: Upload): boolean {
 
 /** Unreadable work counts too. Otherwise an earlier attempt would silently be graded in its place. */
 function mayHoldCode(upload: Upload): boolean {
-  return isWhole(upload) || /\.m?ts$/i.test(upload.item.name) || UNREADABLE_WORK.test(upload.item.name);
+  return (
+    isWhole(upload) ||
+    isTypeScript(upload) ||
+    isInOtherLanguage(upload) ||
+    UNREADABLE_WORK.test(upload.item.name)
+  );
 }
 
 function isSame({ known: one }: Upload, { known: other }: Upload): boolean {

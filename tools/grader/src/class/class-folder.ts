@@ -132,7 +132,8 @@ export class ClassFolder {
     // Files other than sources are never read. List them anyway, so that a student who has no source files still gets
     // a unique path.
     const files = new Map(sources.length > 0 ? sources : others);
-    return { handin: { name, path: this.#folder, files }, ...why };
+    const earlier = pile.attempt?.earlier;
+    return { handin: { name, path: this.#folder, files, ...(earlier && { earlier: earlier.path }) }, ...why };
   }
 }
 

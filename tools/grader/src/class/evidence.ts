@@ -11,7 +11,8 @@ import { squeeze, tokensOf, withoutZeros, wordsOf } from './names.ts';
  */
 
 /** Files that probably contain a student's work, but in a format that we can't read. */
-export const UNREADABLE_WORK = /\.(rar|7z|zipx|gz|xz|bz2|zst|txz|tbz2?|ipynb|[mc]?js|tsx|ts\.\w+)$/i;
+export const UNREADABLE_WORK =
+  /\.(rar|7z|zipx|gz|xz|bz2|zst|txz|tbz2?|ipynb|[mc]?js|tsx|ts\.\w+|go\.(?!mod$|sum$|work$|zip$|tar$|tgz$)\w+)$/i;
 
 /** Tells the teacher about such a file next to work that was graded. */
 export function noteOnIgnored(file: string): string {

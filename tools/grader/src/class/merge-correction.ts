@@ -1,6 +1,6 @@
 import { basename, posix } from 'node:path';
-import { show, type Sources } from '@lockstep/test-harness/load';
-import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
+import { placedOver, Refusal, show, type Sources } from '@lockstep/test-harness/load';
+import { LANGUAGE_FILES, type Handin, type LabInfo } from '@lockstep/test-harness/runner';
 import type { LabPlan } from '../config/plan.ts';
 import { isInOtherLanguage } from '../runs/languages.ts';
 import { locateEntry } from './entry.ts';
@@ -46,17 +46,20 @@ export function mergeCorrection(
 
 /** Single files in Go replace their namesakes. A folder of packages replaces everything. */
 function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readonly LabInfo[]): Merged {
-  const isWhole = [...correction.files.keys()].some((path) => path === 'go.mod' || path.includes('/'));
+  const paths = [...correction.files.keys()];
+  const isWhole = paths.some(
+    (path) => path === LANGUAGE_FILES.manifest || (path.includes('/') && correction.wasFlat !== true),
+  );
   if (isWhole || earlier === undefined || !isInOtherLanguage(earlier)) return { sources: correction };
-  // Many packages of the course have a config.go, so first find the package that has most of these files.
-  const overlap = (folder: string): number =>
-    [...correction.files.keys()].filter((name) => earlier.files.has(posix.join(folder, name))).length;
-  const folders = new Set([...earlier.files.keys()].map((path) => posix.dirname(path)));
-  const [best = '.', second] = [...folders].sort((a, b) => overlap(b) - overlap(a));
-  if (overlap(best) === (second === undefined ? 0 : overlap(second)))
+  const known = new Set([...earlier.files.keys()].map((path) => posix.basename(path)));
+  if (!paths.some((path) => known.has(posix.basename(path))))
     return replaceHelpers(earlier, correction, labs);
-  const placed = [...correction.files].map(([name, text]) => [posix.join(best, name), text] as const);
-  return { sources: { ...correction, files: new Map([...earlier.files, ...placed]) } };
+  try {
+    return { sources: { ...correction, files: placedOver(earlier.files, correction.files) } };
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    return { problem: error.message };
+  }
 }
 
 /** True if the sources contain the lab's entry file. Other languages don't have one. */

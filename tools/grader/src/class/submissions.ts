@@ -1,7 +1,7 @@
 import { byName } from '../files.ts';
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
+import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import type { Engine } from '../runs/engine.ts';
 import { holdsGo, languageOf } from '../runs/languages.ts';
@@ -87,7 +87,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
     throw new NothingToGrade(`${path} isn't a folder, a TypeScript file, or a zip or tar archive.`);
   }
   if (labs.some((lab) => holdsWork(absolute, lab)) || readAutograder(absolute) !== undefined)
-    return [alone(absolute)];
+    return [alone(absolute, archiveWithin(absolute))];
   if (isOfOneStudent(absolute)) return [alone(absolute, archiveWithin(absolute))];
   return new ClassFolder(classWithin(absolute, labs), labs).submissions();
 }
@@ -103,7 +103,11 @@ function singleFile(path: string, labs: readonly LabInfo[]): Submission {
   const all = isEntry ? [] : new ClassFolder(folder, labs).submissions();
   const own = all.find(({ handin }) => [...(handin.files?.values() ?? [])].includes(path));
   const name = own?.name ?? basename(folder);
-  const files = new Map([...importsOf(path), ...(own?.handin.files ?? [[basename(path), path] as const])]);
+  const files = new Map([
+    ...(isEntry ? restOfPackage(path) : []),
+    ...importsOf(path),
+    ...(own?.handin.files ?? [[basename(path), path] as const]),
+  ]);
   return {
     students: [],
     ...own,
@@ -112,6 +116,14 @@ function singleFile(path: string, labs: readonly LabInfo[]): Submission {
     strays: [],
     isNamedAlone: true,
   };
+}
+
+/** In another language, the files of a folder belong together without importing each other. */
+function restOfPackage(path: string): [name: string, path: string][] {
+  const names = isOtherSource(path) ? readdirSync(dirname(path)) : [];
+  return names
+    .filter((name) => LANGUAGE_FILES.wanted.test(name) && !isIgnored(name))
+    .map((name) => [name, join(dirname(path), name)]);
 }
 
 function holdsWork(folder: string, { entry, id }: LabInfo): boolean {

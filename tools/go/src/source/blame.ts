@@ -1,0 +1,48 @@
+/* A compile error earns 0 points only if `go test` would report it too. */
+import { show } from '@lockstep/test-harness/load';
+import { posix } from 'node:path';
+import { declaredNames, type Files } from './solution.ts';
+import { placeOf } from './workspace.ts';
+
+/** An error in the glue, or in a file that we add to one of the student's packages. */
+const IN_OURS = /^tester:|\blockstep_\w+\.go:\d/m;
+/** Our versions of these have only what solutions usually need, and WebAssembly lacks some system calls. */
+const OF_OURS =
+  /undefined: (?:tester1?|kvtest1?|labrpc|labgob|syscall|unix)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
+/** The names in those files of the course that a student may leave unchanged, and so not upload. */
+const OF_SKELETON =
+  /undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|Clerk|nrand|randstring|clone|RaftElectionTimeout|(?:rpc|raftapi)\.\w+)$/m;
+
+/** Returns the reason to doubt that these errors of the compiler are the student's fault, if there is one. */
+export function doubtAbout(errors: string, files: Files): string | undefined {
+  if (errors.includes(': syntax error: ')) return undefined;
+  const [name, path] = leftOut(errors, files) ?? [];
+  if (path !== undefined) return `${name} is in ${show(path)}, but Lockstep doesn't compile that file.`;
+  if (IN_OURS.test(errors) || OF_OURS.test(errors))
+    return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
+  const isWhole = [...files.keys()].some((one) => posix.basename(one) === 'go.mod');
+  return !isWhole && (OF_SKELETON.test(errors) || errors.includes('-lang was set to'))
+    ? "The code may need files of the course that weren't handed in."
+    : undefined;
+}
+
+/** Finds a name that the compiler misses, although a file of the right package declares it. */
+function leftOut(errors: string, files: Files): [name: string, path: string] | undefined {
+  for (const [, file = '', from, name = ''] of errors.matchAll(
+    /^(.+\.go):\d+:\d+: undefined: (?:(\w+)\.)?(\w+)$/gm,
+  )) {
+    const folder = posix.dirname(file.replaceAll('\\', '/'));
+    for (const [path, text] of files) {
+      const isInPackage =
+        from === undefined
+          ? placeOf(posix.dirname(path)) === placeOf(folder)
+          : text.includes(`package ${from}`);
+      if (isInPackage && declaredNames([text]).has(name)) return [name, path];
+    }
+  }
+  for (const [, type = '', name = ''] of errors.matchAll(/\b(\w+) has no field or method (\w+)\)/g)) {
+    const method = new RegExp(`^func \\((?:\\w+ )?\\*?${type}\\) ${name}\\(`, 'm');
+    for (const [path, text] of files) if (method.test(text)) return [name, path];
+  }
+  return undefined;
+}

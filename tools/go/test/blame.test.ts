@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import { doubtAbout } from '../src/source/blame.ts';
+import { missingDebugPrints } from '../src/source/debug-prints.ts';
+
+const FILES = new Map([
+  ['go.mod', 'module course\n'],
+  ['raft/persister.go', 'package raft\nfunc (rf *Raft) wipe() {}\n'],
+  ['raft/raft_test.go', 'package raft\nconst (\nTimeout = 1\n)\nfunc f() { index := 1 }\n'],
+  ['tester1/next.go', 'package tester\nvar Daemons int\n'],
+  ['mr/worker.go', 'package mr\nfunc call() {}\n'],
+]);
+const at = (error: string): string => `raft/raft.go:3:1: ${error}`;
+
+describe('a compile error', () => {
+  it.each([
+    [at('rf.wipe undefined (type *Raft has no field or method wipe)'), 'wipe is in "raft/persister.go"'],
+    [at('undefined: Timeout'), 'Timeout is in "raft/raft_test.go"'],
+    [at('undefined: tester.Daemons'), 'Daemons is in "tester1/next.go"'],
+    [at('undefined: syscall.Flock'), "Lockstep's version"],
+    ['tester: m.CommandIndex undefined', "Lockstep's version"],
+    [at('Persister redeclared\n\traft/lockstep_persister.go:9:6: other declaration'), "Lockstep's version"],
+  ])('is in doubt if it says %s', (errors, reason) => {
+    expect(doubtAbout(errors, FILES)).toContain(reason);
+  });
+
+  it.each(['undefined: index', 'undefined: call', 'undefined: ErrNoKey', 'syntax error: unexpected }'])(
+    "is the student's if it says %s",
+    (error) => expect(doubtAbout(at(error), FILES)).toBeUndefined(),
+  );
+
+  it("is in doubt if single files lack a name of the course's skeleton", () => {
+    expect(doubtAbout(at('undefined: ErrNoKey'), new Map())).toContain("weren't handed in");
+  });
+});
+
+it.each([
+  ['func f() { DPrintf("") }', /^func DPrintf.*$/],
+  ['func f() { if Debug > 0 {} }', /^const Debug = 0$/],
+  ['func f() { if Debug {} }', /^const Debug = false$/],
+  ['func DPrintf() {}', /^$/],
+])('a single file with %s gets what it needs of util.go', (code, added) => {
+  expect(missingDebugPrints(new Map([['raft.go', `package raft\n${code}`]]), '.').join('\n')).toMatch(added);
+});
