@@ -45,6 +45,18 @@ describe('a student who writes Go', { timeout: 300_000 }, () => {
     expect(readdirSync(join(cwd, 'mit'), { recursive: true })).toEqual(before);
   });
 
+  test('passes --env to the code, and a replay keeps it unless it gets another', async () => {
+    const edits = { '"bytes"': '"bytes"; "os"', 'go r.tick()': 'panic("got " + os.Getenv("VERBOSE"))' };
+    const cwd = makeFolder(repository(edits));
+    await lockstep(['test', 'raft', '--impl', 'mit', ...ONE, '--env', 'VERBOSE=0', '--env', 'VERBOSE=é=1'], {
+      cwd,
+    });
+    expect((await lockstep(['replay', FILE], { cwd })).out).toMatch(/got é=1[^]*the same as when/);
+    const { out, err } = await lockstep(['replay', FILE, '--env', 'VERBOSE=2'], { cwd });
+    expect(err + out).toMatch(/other values for --env[^]*got 2/);
+    expect(err).not.toContain('The code has changed');
+  });
+
   test('sees the line that sent a request if its handler neither saves nor sends', async () => {
     const cwd = makeFolder(repository({ 'isUpToDate &&': '(isUpToDate || r.me >= 0) &&' }));
     const lines = readFileSync(join(cwd, 'mit/src/raft1/raft.go'), 'utf8').split('\n');

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
@@ -29,6 +29,9 @@ test('a stored failure in Go opens, and its replay finds the same bug', { tags: 
   const cwd = makeFolder();
   cpSync(RELEASED, cwd, { recursive: true });
   writeFileSync(join(cwd, 'go.json'), gunzipSync(readFileSync(join(cwd, '663d50af-go-raft.json.gz'))));
-  const { status, out } = await lockstep(['replay', 'go.json'], { cwd });
+  const { status, out, err } = await lockstep(['replay', 'go.json'], { cwd });
   expect([status, out]).toEqual([1, expect.stringContaining('two votes in one term')]);
+  expect(err).not.toContain('The code has changed');
+  appendFileSync(join(cwd, 'unsaved-vote/raft1/raft.go'), '// An edit.\n');
+  expect((await lockstep(['replay', 'go.json'], { cwd })).err).toContain('The code has changed');
 });

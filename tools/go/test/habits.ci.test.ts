@@ -2,10 +2,10 @@ import { discoverLabs, runJob, type Row } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { go } from '../src/index.ts';
 import { exampleFiles, sourcesOf } from './example-files.ts';
-import { PACKAGE } from './example.ts';
+import { needGo, PACKAGE } from './example.ts';
 
 const read = (name: string): string => readFileSync(join(PACKAGE, 'test/fixtures/habits', name), 'utf8');
 const SOURCES = sourcesOf({
@@ -28,6 +28,8 @@ async function verdictOf(habit: string, record = false): Promise<Row['verdict'] 
   );
   return rows[0]?.verdict;
 }
+
+beforeEach(needGo);
 
 describe('a program in Go', () => {
   it.each([

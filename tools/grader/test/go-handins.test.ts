@@ -2,14 +2,13 @@ import { discoverLabs, readSubmission } from '@lockstep/test-harness/runner';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { create } from 'tar';
+import { gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { makeTar } from '../../../test-harness/runner/test/submission/make-archive.ts';
 import { findSubmissions } from '../src/class/submissions.ts';
 
 /** A value that isn't text becomes a tarball. */
-interface Tree {
-  readonly [path: string]: string | Tree;
-}
+type Tree = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 
 function written(tree: Tree): string {
   const root = mkdtempSync(join(tmpdir(), 'lockstep-go-handins-'));
@@ -18,7 +17,11 @@ function written(tree: Tree): string {
     const file = join(root, path);
     mkdirSync(dirname(file), { recursive: true });
     if (typeof contents === 'string') writeFileSync(file, contents);
-    else create({ file, cwd: written(contents), gzip: true, sync: true }, ['.']);
+    else
+      writeFileSync(
+        file,
+        gzipSync(makeTar(Object.entries(contents).map(([name, content]) => ({ name, content })))),
+      );
   }
   return root;
 }

@@ -10,8 +10,11 @@ const IN_OURS = /^tester:|\blockstep_\w+\.go:\d/m;
 const OF_OURS =
   /undefined: (?:tester1?|kvtest1?|labrpc|labgob|syscall|unix)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
 /** The names in those files of the course that a student may leave unchanged, and so not upload. */
-const OF_SKELETON =
-  /undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|Clerk|nrand|randstring|clone|RaftElectionTimeout|(?:rpc|raftapi)\.\w+)$/m;
+const OF_SKELETON = new RegExp(
+  String.raw`undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|(?:rpc|raftapi)\.\w+|` +
+    'Clerk|nrand|randstring|clone|RaftElectionTimeout)$',
+  'm',
+);
 
 /** Returns the reason to doubt that these errors of the compiler are the student's fault, if there is one. */
 export function doubtAbout(errors: string, files: Files): string | undefined {
