@@ -69,9 +69,12 @@ describe('a Raft', () => {
       ],
     ],
     [
-      'is from 2016, and has a leader in term 0',
+      'is from 2016, has a leader in term 0, and persists lastApplied',
       { 'A/initial-election': 'pass', 'C/persist-1': 'pass' },
       ...AS_IN_2016,
+      ['&r.log}', '&r.log, &r.lastApplied}'],
+      ['encoder.Encode(r.log)', 'encoder.Encode(r.log); encoder.Encode(r.lastApplied)'],
+      ['r.commitIndex, r.lastApplied =', '_, _ ='],
       ['votedFor: -1,', 'currentTerm: -1, votedFor: -1,'],
     ],
     [

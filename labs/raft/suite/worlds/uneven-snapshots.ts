@@ -17,6 +17,7 @@ const BUSY = 'a follower fell behind while its service was taking a snapshot';
 const LARGE = 2000;
 /** A lost message makes its call fail this soon, so that the leader tries again before an election. */
 const FAIL_US = 30_000;
+const APART_MS = 5;
 
 interface Round {
   /** Whose service is late. */
@@ -85,7 +86,11 @@ async function approachSnapshot(cluster: Cluster, distance: number): Promise<num
 /** Starts the round's commands. Returns true if the follower takes its snapshot. */
 async function passSnapshot(cluster: Cluster, scene: Scene): Promise<boolean> {
   const { leader, follower, before, after, snapshotAt } = scene;
-  for (let i = 0; i < before + after; i++) await cluster.start(leader, `around ${i}`);
+  for (let i = 0; i < before + after; i++) {
+    await cluster.start(leader, `around ${i}`);
+    // A follower whose replies are lost can't ask for a request that was overtaken.
+    await cluster.sleep(APART_MS);
+  }
   const isTaken = (): boolean => (cluster.world.driver(follower)?.service.snapshotIndex ?? 0) >= snapshotAt;
   return waitShortly(cluster, isTaken, 2 * ELECTION_MS);
 }

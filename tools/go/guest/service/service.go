@@ -3,6 +3,7 @@
 package service
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -30,7 +31,8 @@ func readBoot(input bridge.Input) Boot {
 type Stateful interface{ GetState() (int, bool) }
 
 // watch reports that the server has booted, and then calls GetState whenever the host asks. It never returns.
-func watch(raft Stateful) {
+// The page of a run shows the fields of the Raft, and of the services on top of it.
+func watch(raft Stateful, services ...any) {
 	looks := make(chan struct{}, 1)
 	bridge.Look = func() {
 		select {
@@ -39,7 +41,12 @@ func watch(raft Stateful) {
 		}
 	}
 	address, typ := bridge.Addresses(raft)
-	bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
+	var others []byte
+	for _, service := range services {
+		address, typ := bridge.Addresses(service)
+		others = fmt.Appendln(others, address, typ)
+	}
+	bridge.Emit(bridge.OutBooted, address, typ, 0, "", others)
 	look := func() {
 		term, isLeader := raft.GetState()
 		bridge.Emit(bridge.OutStatus, term, bridge.Bit(isLeader), 0, "", nil)

@@ -46,7 +46,7 @@ func serve(start func() []any) {
 	if raft == nil {
 		panic("StartKVServer didn't return its Raft")
 	}
-	watch(raft)
+	watch(raft, services...)
 }
 
 type machine struct {

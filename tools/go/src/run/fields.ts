@@ -19,14 +19,20 @@ export class Fields {
   readonly #show: Show;
   readonly #entries = new Map<string, Entries>();
   #shown: ReadonlyMap<string, string> = new Map();
+  #services: readonly number[][] = [];
   #struct: readonly [address: number, type: number] = [0, 0];
 
   constructor(program: string, show: Show) {
     [this.#program, this.#show] = [program, show];
   }
 
-  /** Sets the struct to show. Go never moves it. */
-  watch(address: number, type: number): void {
+  /**
+   * Sets the struct to show. Go never moves it.
+   *
+   * @param services a line with the address and the type of each service on top of it.
+   */
+  watch(address: number, type: number, services: string): void {
+    this.#services = (services.match(/.+/g) ?? []).map((line) => line.split(' ').map(Number));
     this.#struct = [address, type];
   }
 
@@ -76,6 +82,11 @@ export class Fields {
       }
     };
     visit('', this.#struct[0], layoutOf(this.#struct[1]), 0);
+    for (const [address = 0, type = 0] of this.#services) {
+      if (address === 0 || seen.has(address)) continue;
+      seen.add(address);
+      visit('service', address, layoutOf(type), 0);
+    }
     return fields;
   }
 

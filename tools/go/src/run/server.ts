@@ -240,7 +240,7 @@ export class GoServer {
         return warning && this.#host.log.warn(String(warning));
       }
       default:
-        if (kind === OUTPUT.booted) this.#fields?.watch(a, message.b);
+        if (kind === OUTPUT.booted) this.#fields?.watch(a, message.b, data);
         if (kind === OUTPUT.booted) for (const [host, service] of this.#services) host.serve(service);
         return this.#listener.output(message);
     }

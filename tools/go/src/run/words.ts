@@ -28,6 +28,12 @@ export const GO = violations('go', {
   ],
   'contract/not OK':
     "A Put of the current version didn't return OK, although there were no faults and no other clerks",
+  'asks GetState':
+    'The test learns who leads only from GetState(). If the server did step down, check what GetState() returns.',
+  'retry rejected': [
+    '{operation} returned ErrVersion after its clerk had sent it {count} times. An earlier attempt may have taken ',
+    'effect, so the clerk must return ErrMaybe.',
+  ],
   'sent at': 'In the AppendEntries requests, {value} is at index {indexes and }.',
   'entry replaced': 'The leader of term {term} put another entry at index {index}: {entry}.',
   'got a snapshot': 'At {at}, {node} received a snapshot up to index {index}.',

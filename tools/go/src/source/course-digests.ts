@@ -1,6 +1,6 @@
 /**
- * The digests of the declarations that decide how MIT's own files behave, for each version from 2020 to 2025. They come
- * from `digestsOf` in course-files.ts, on the copies in twenty public repositories. A declaration that isn't listed
+ * The digests of the declarations that decide how MIT's own files behave, for each version from 2016 to 2026. They come
+ * from `digestsOf` in course-files.ts, on the copies in public repositories. A declaration that isn't listed
  * here is never reported as changed.
  */
 export const COURSE_DIGESTS: Readonly<Record<string, string>> = {
@@ -11,7 +11,7 @@ export const COURSE_DIGESTS: Readonly<Record<string, string>> = {
   'labgob.NewEncoder': 'c04b1b8f',
   'labgob.Register': '8f920347',
   'labgob.RegisterName': '549dad23',
-  'labrpc.Call': 'dc2db32b 2229e7b0',
+  'labrpc.Call': '9853b923 b74cd923 dc2db32b 2229e7b0',
   'labrpc.SHORTDELAY': 'd2ed3820',
   'labrpc.processReq': '44d8fd03 40980f81',
   'persister.Copy': '370cba5b',
@@ -21,22 +21,22 @@ export const COURSE_DIGESTS: Readonly<Record<string, string>> = {
   'persister.ReadRaftState': '3070a819 ea354202',
   'persister.ReadSnapshot': '8e0d46c6 1a0b17f5',
   'persister.Save': 'a458fd90',
-  'persister.SaveRaftState': '518faffd 9d14b497',
+  'persister.SaveRaftState': '93c6b582 518faffd 9d14b497',
   'persister.SaveStateAndSnapshot': '447f3f75 4667ae4e',
   'persister.SnapshotSize': '00876b2f',
   'persister.clone': 'cdc58aaa',
   'tester.SnapShotInterval': '4a44dc15',
-  'tester.applier': '3c635e46',
-  'tester.applierSnap': 'e12776f8 873b1316 1f627055 c68e046a 0fe2f2a0 17c44e34',
+  'tester.applier': 'dfdfbb21 3c635e46',
+  'tester.applierSnap': '2d035df5 e12776f8 873b1316 1f627055 c68e046a 0fe2f2a0 17c44e34',
   'tester.checkFinished': '5c8809a4',
   'tester.checkLogs': '79e782ca 7874b250',
   'tester.checkNoAgreement': '0435b424',
   'tester.checkNoLeader': '36191af1',
-  'tester.checkOneLeader': '43e7ef16',
+  'tester.checkOneLeader': '6c5f8721 43e7ef16',
   'tester.checkTerms': '151dbaef',
   'tester.checkTimeout': '403b4981',
-  'tester.ingestSnap': '1076471d',
-  'tester.nCommitted': '76f25821 38335168',
-  'tester.one': '21d92f73 9bd4414f 0c13d105',
+  'tester.ingestSnap': '1a2a4890 1076471d',
+  'tester.nCommitted': '8b53856a 76f25821 38335168',
+  'tester.one': '78a7aa9f fb7f7227 21d92f73 9bd4414f 0c13d105',
   'tester.wait': '06b65504',
 };

@@ -22,6 +22,10 @@ export const GO: Translation<typeof ENGLISH> = {
     '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的版本是 {found}。' +
     'clerk 必须一直重试到有服务器回复为止，只有重试得到 ErrVersion 时才能返回 ErrMaybe。',
   'contract/not OK': '既没有故障，也没有别的 clerk，带着当前版本的 Put 却没有返回 OK',
+  'asks GetState':
+    '测试只通过 GetState() 得知谁是领导者。如果这台服务器确实已经退位，请检查 GetState() 的返回值。',
+  'retry rejected':
+    'clerk 把 {operation} 发送了 {count} 次，随后返回了 ErrVersion。先前的某次尝试可能已经生效，所以必须返回 ErrMaybe。',
   'sent at': '在 AppendEntries 请求中，{value} 位于索引 {indexes, }。',
   'entry replaced': '任期 {term} 的领导者在索引 {index} 处放了另一个条目：{entry}。',
   'got a snapshot': '{at} 时，{node} 收到截至索引 {index} 的快照。',

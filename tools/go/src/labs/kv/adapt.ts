@@ -3,6 +3,7 @@ import type { KvImplementation } from '@lockstep/api';
 import type original from '@lockstep/lab-kv';
 import type { Driver } from '@lockstep/lab-kv/boot';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
+import type { FailedRun } from '@lockstep/test-harness/explain';
 import type { BootContext, DrawnWorld, Test } from '@lockstep/test-harness/suite';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { editionNamed } from '../../editions.ts';
@@ -11,7 +12,7 @@ import { underRule } from '../../run/under-rule.ts';
 import { checkBasics } from './basics.ts';
 import { Clerks } from './clerks.ts';
 import { CourseCluster, withoutCopies } from './cluster.ts';
-import { sentEntries } from './explain.ts';
+import { rejectedRetry, sentEntries } from './explain.ts';
 import { linearizability } from './history.ts';
 import { checkSizes, checkSpeed, MAX_RAFT_STATE } from './limits.ts';
 import { startServer } from './machines.ts';
@@ -28,7 +29,12 @@ export function adapt(lab: KvLab): KvLab {
   return {
     ...lab,
     traceHints: { ...lab.traceHints, vocabulary },
-    explainers: [() => run.shared.warnings.explain(), ...(lab.explainers ?? []), sentEntries],
+    explainers: [
+      () => run.shared.warnings.explain(),
+      (failed: FailedRun) => rejectedRetry(failed, run),
+      ...(lab.explainers ?? []),
+      sentEntries,
+    ],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     searched: (lab.searched ?? []).map(adaptTest),

@@ -139,6 +139,8 @@ export class Clerks {
       });
       this.#run.answers++;
       const outcome = outcomeOf(input, result);
+      if (input.op === 'put-if' && input.version !== NEVER)
+        this.#run.puts.push({ ...input, isRejected: outcome === false });
       if (outcome !== undefined && this.#hasCalled) return outcome;
       const values = { node: host.id, operation: describeCall(input), error: quoted(result.name) };
       failing(
@@ -174,7 +176,8 @@ function quoted(text: string): string {
   return JSON.stringify(text.length <= 40 ? text : `…${text.slice(-38)}`);
 }
 
-function describeCall(input: StoreInput): string {
+/** Formats an operation as a call in Go. */
+export function describeCall(input: StoreInput): string {
   const value = input.op === 'get' ? [] : [quoted(input.value)];
   const version = input.op === 'put-if' ? [input.version] : [];
   return `${METHODS[input.op]}(${[quoted(input.key), ...value, ...version].join(', ')})`;

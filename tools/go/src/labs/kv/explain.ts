@@ -13,6 +13,8 @@ import {
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { say } from '../../run/words.ts';
+import { describeCall } from './clerks.ts';
+import type { StoreRun as GoStoreRun } from './run.ts';
 
 /** Says at which indexes leaders sent a repeated or missing write, and what took its place there. */
 export function sentEntries(run: FailedRun): Finding[] {
@@ -59,4 +61,18 @@ export function sentEntries(run: FailedRun): Finding[] {
   return shown.length === 0
     ? []
     : paragraph([say('sent at', { value: quote(value), indexes: shown }), ...replaced, snapshot]);
+}
+
+/** Finds a Put that was retried and rejected, although no other Put has used its version. */
+export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
+  if (run.violation.property !== 'linearizability') return [];
+  const used = new Set(
+    puts.flatMap(({ key, version, isRejected }) => (isRejected ? [] : `${version} ${key}`)),
+  );
+  const requests = factsOf(run, 'sent').filter(({ node }) => !run.servers.includes(node));
+  for (const put of puts.filter(({ key, version }) => !used.has(`${version} ${key}`))) {
+    const count = requests.filter(({ value }) => contains(value, put.value)).length;
+    if (count > 1) return paragraph([say('retry rejected', { operation: describeCall(put), count })]);
+  }
+  return [];
 }

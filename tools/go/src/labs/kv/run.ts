@@ -1,11 +1,17 @@
+import type { StoreInput } from '@lockstep/linearizability';
 import { LATEST } from '../../editions.ts';
 import type { GoRun } from '../../run/judging.ts';
 import { Shared } from '../../run/server.ts';
+
+/** A versioned Put. */
+export type Put = Extract<StoreInput, { op: 'put-if' }>;
 
 /** What the machines of one run share with the test. The solution can't reach it. */
 export interface StoreRun extends GoRun {
   /** The highest version of each key that a clerk has seen. Up to 2024, we count the writes instead. */
   readonly versions: Map<string, number>;
+  /** The versioned Puts that have returned, and whether that was with ErrVersion. */
+  readonly puts: (Put & { readonly isRejected: boolean })[];
   /** How many clerks there are, and when the latest was made. */
   clerks: number;
   latestClerkMs: number;
@@ -22,6 +28,7 @@ export function freshRun(): StoreRun {
     blocked: new Set(),
     edition: LATEST,
     versions: new Map(),
+    puts: [],
     ...counts,
   };
 }

@@ -12,10 +12,12 @@ import {
   type Test,
   type Violation,
 } from '@lockstep/test-harness/suite';
+import { paragraph, type FailedRun, type Finding } from '@lockstep/test-harness/explain';
 import { editionNamed } from '../../editions.ts';
 import { advise, failing, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
 import { eventually, underRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
+import { say } from '../../run/words.ts';
 import { ClusterWithAnyTerms, CourseCluster } from './cluster.ts';
 import { RaftPeer } from './peer.ts';
 import { rules } from './rules.ts';
@@ -49,7 +51,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
   return {
     ...lab,
     traceHints: { ...lab.traceHints, vocabulary },
-    explainers: [() => run.shared.warnings.explain(), ...(lab.explainers ?? [])],
+    explainers: [() => run.shared.warnings.explain(), blameGetState, ...(lab.explainers ?? [])],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     scenarios: (lab.scenarios ?? []).map(adaptTest),
@@ -99,6 +101,11 @@ function observeLate(context: BootContext<Seen>, rejection: Refused, slow: SlowS
     context.observe({ kind: 'late', seen, sinceMs });
   };
   if (slow.isOver) slow.onOver();
+}
+
+/** From outside, a wrong `GetState` looks like a leader that never steps down. */
+function blameGetState({ violation }: FailedRun): Finding[] {
+  return violation.phrase?.id === 'raft/election safety/kept' ? paragraph([say('asks GetState', {})]) : [];
 }
 
 function lenient(judge: Judge<RaftSeen>): Judge<Seen> {

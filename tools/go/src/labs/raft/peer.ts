@@ -48,6 +48,7 @@ export class RaftPeer implements Raft {
   #ledTerm = 0;
   #isAlmostLeader = false;
   #isServiceBusy = false;
+  #hasApplied = false;
   #lastApplied = 0;
   #lastSnapshot = 0;
   #booted: (() => void) | undefined;
@@ -156,8 +157,26 @@ export class RaftPeer implements Raft {
     else if (kind === OUTPUT.snapshot && this.#setup.hasSnapshots) this.#restore(a, data);
     else if (kind === OUTPUT.command && !this.#isIgnored(a)) {
       const command: unknown = name.startsWith(JSON_MARK) ? parsed(name.slice(JSON_MARK.length)) : name;
-      this.#queue({ kind: 'command', index: a, term: this.#setup.run.terms.get(name) ?? 0, command });
+      this.#applyCommand({ kind: 'command', index: a, term: this.#setup.run.terms.get(name) ?? 0, command });
     }
+  }
+
+  /**
+   * Unless the course's service restarts from a snapshot, it keeps its commands across a crash. So a Raft may persist
+   * `lastApplied`, and go on from there. The lab's service has lost those commands, and gets them from us.
+   */
+  #applyCommand(message: ApplyMessage): void {
+    const { run, host, hasSnapshots } = this.#setup;
+    const known = run.applied.get(host.id) ?? new Map<number, ApplyMessage>();
+    const mayResume = !this.#hasApplied && !(hasSnapshots && run.edition.readsStoredSnapshot);
+    for (let index = this.#lastApplied + 1; mayResume && index < message.index; index++) {
+      const earlier = known.get(index);
+      if (earlier === undefined) break;
+      this.#queue(earlier);
+    }
+    this.#hasApplied = true;
+    run.applied.set(host.id, known.set(message.index, message));
+    this.#queue(message);
   }
 
   #started({ a: index, b, c: isLeader, name }: Required<Message>): void {

@@ -1,4 +1,4 @@
-import type { NodeId, StartResult } from '@lockstep/api';
+import type { ApplyMessage, NodeId, StartResult } from '@lockstep/api';
 import { LATEST } from '../../editions.ts';
 import type { GoRun } from '../../run/judging.ts';
 import { Shared } from '../../run/server.ts';
@@ -7,6 +7,8 @@ import { Shared } from '../../run/server.ts';
 export interface RaftRun extends GoRun {
   /** What the services have passed to `Snapshot`, by index. */
   readonly snapshots: Map<number, string>;
+  /** The commands that each server has applied in any boot, by index. */
+  readonly applied: Map<NodeId, Map<number, ApplyMessage>>;
   /** Some Rafts count their terms from -1. If they use term 0, the lab sees each term one higher. */
   startsBelowZero: boolean;
   termOffset: number;
@@ -40,6 +42,7 @@ export function freshRun(): RaftRun {
     servers: new Map(),
     blocked: new Set(),
     snapshots: new Map(),
+    applied: new Map(),
     terms: new Map(),
     resumed: new Map(),
     startsBelowZero: false,

@@ -1,0 +1,28 @@
+import { discoverLabs } from '@lockstep/test-harness/runner';
+import { beforeEach, expect, it } from 'vitest';
+import { LATEST } from '../src/editions.ts';
+import { rules } from '../src/labs/raft/rules.ts';
+import { needGo, rowsOf, type Edit } from './example.ts';
+import { SKELETON, UP_TO_A, UP_TO_B, UP_TO_C } from './unfinished.ts';
+
+beforeEach(needGo);
+
+it.each<[string, RegExp, Edit[]]>([
+  ['the skeleton', /^$/, SKELETON],
+  ['part A', /^A/, UP_TO_A],
+  ['part B', /^[AB]/, UP_TO_B],
+  ['part C', /^(?!.*snapshot)/, UP_TO_C],
+  ['part D', /./, []],
+])('the example, cut back to %s, passes exactly the tests %s', async (_, earned, edits) => {
+  const lab = (await discoverLabs('raft')).find(({ id }) => id === 'raft');
+  const tests = (lab?.parts ?? [])
+    .flatMap((part) => part.tests)
+    .filter(({ id }) => rules(id, LATEST).use !== 'skipped');
+  const names = tests.map(({ id }) => id.replace('raft/', ''));
+  const rows = await rowsOf(names, ...edits);
+  expect(rows.length).toBeGreaterThan(60);
+  const passed = rows.flatMap(({ test, verdict }) =>
+    verdict.status === 'pass' ? test.replace('raft/', '') : [],
+  );
+  expect(passed).toEqual(names.filter((name) => earned.test(name)));
+});
