@@ -51,7 +51,7 @@ describe('a Raft', () => {
     ],
     [
       'acknowledges entries that begin inside its snapshot',
-      { [UNEVEN]: 'commitment needs a majority' },
+      { [UNEVEN]: 'leader completeness' },
       [
         'prev := args.PrevLogIndex\n',
         'prev := args.PrevLogIndex\nif prev < r.lastIncludedIndex { reply.Success = true; return }\n',
@@ -90,7 +90,7 @@ describe('a Raft', () => {
   it("gets only advice for a stall under our own faults, and for an election that MIT's test allows", async () => {
     const resign = 'time.AfterFunc(2*time.Second, func() { r.isLeader = false })';
     const rows = await rowsOf(
-      ['A/initial-election', 'E/deaf-candidate'],
+      ['A/initial-election', 'B/outdated-candidate'],
       ['go r.tick()', `${resign}; go r.tick()`],
       // Every request for a vote now postpones the election, even one that is rejected.
       ['own := r.termAt', 'r.postpone(); own := r.termAt'],
@@ -104,7 +104,7 @@ describe('a store', () => {
   it.each<Case>([
     [
       'is from 2026, and takes no snapshots',
-      { 'B/leader-failure': 'pass', 'C/lagging-server': 'snapshot kept' },
+      { 'B/leader-failure': 'pass', 'C/lagging-server': 'log size' },
       ...AS_IN_2026,
       ['maxRaftState > 0', 'false', RSM],
     ],

@@ -138,18 +138,19 @@ export function eventually<T>(
 
 async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promise<void> {
   world.network.heal();
-  if (needs === 'elect' || needs === 'commit') return world.nodes.forEach((node) => world.restart(node));
   for (const node of world.nodes) {
     world.resume(node);
     world.slow(node, 1);
     world.bendClock(node, { rate: 1 });
     world.useDisk(node, promptDisk());
   }
+  if (needs === 'elect' || needs === 'commit') return world.nodes.forEach((node) => world.restart(node));
   // A restart would hide a deadlock, so the watchdog gets its time first.
   for (const node of world.servers)
     await eventually(world, () => !run.blocked.has(node) || !world.isUp(node) || run.failure, LOOK_MS);
-  // A restart ends any backlog of calls that the faults have caused.
-  for (const node of world.nodes) if (world.isUp(node)) world.crash(node);
+  // A restart ends any backlog of calls that the faults have caused. Code that saves nothing isn't ready for one.
+  const hasSaved = [...run.servers.values()].some(({ saved }) => saved.state !== '');
+  for (const node of world.nodes) if (hasSaved && world.isUp(node)) world.crash(node);
   for (const node of world.nodes) world.restart(node);
 }
 
