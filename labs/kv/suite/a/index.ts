@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { loneWorlds } from '../worlds/tests.ts';
+import { edgeCases } from './edge-cases.ts';
 import { exactlyOnce } from './exactly-once.ts';
 import { locks } from './locks.ts';
 import { savedState } from './saved-state.ts';
@@ -19,6 +20,7 @@ export const partA = definePart<Cluster>({
     exactlyOnce.oneKey,
     exactlyOnce.duplicates,
     released.oneServer.refusedPuts,
+    ...edgeCases,
     ...onSlowLinks,
     ...savedState,
     ...locks,

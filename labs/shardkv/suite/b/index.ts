@@ -5,6 +5,7 @@ import { scaleWorlds } from '../scale/tests.ts';
 import { movingWorlds } from '../worlds/tests.ts';
 import { deposedOwner } from './deposed-owner.ts';
 import { emptyValues } from './empty-values.ts';
+import { formerOwner } from './former-owner.ts';
 import { independentOperations } from './independent-operations.ts';
 import { joinLeave } from './join-leave.ts';
 import { lateCopies } from './late-copies.ts';
@@ -35,6 +36,7 @@ export const partB = definePart<Cluster>({
     independentOperations,
     manyGroups,
     unassigned,
+    formerOwner,
     deposedOwner,
     thereAndBack,
     quickReturn,

@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { transactionWorlds } from '../worlds/tests.ts';
+import { abandoned } from './abandoned.ts';
 import { bank } from './bank.ts';
 import { basic } from './basic.ts';
 import { begunAlready } from './begun-already.ts';
@@ -14,11 +15,13 @@ import { deadGroup } from './dead-group.ts';
 import { duplicates } from './duplicates.ts';
 import { emptyCoordinator } from './empty-coordinator.ts';
 import { independentTransactions } from './independent-transactions.ts';
+import { latePrepares } from './late-prepares.ts';
 import { lateVotes } from './late-votes.ts';
 import { noController } from './no-controller.ts';
 import { noDeadlock } from './no-deadlock.ts';
 import { readers } from './readers.ts';
 import { silentGroup } from './silent-group.ts';
+import { singleReads } from './single-reads.ts';
 import { unreliableLoad } from './unreliable.ts';
 
 /** Part E: transactions. */
@@ -27,7 +30,9 @@ export const partE = definePart<Cluster>({
   title: 'Transactions across groups',
   tests: [
     basic,
+    singleReads,
     concurrent,
+    latePrepares,
     unreliableLoad,
     duplicates,
     bank,
@@ -36,6 +41,7 @@ export const partE = definePart<Cluster>({
     independentTransactions,
     noController,
     readers,
+    abandoned,
     begunAlready,
     behind,
     copiedVotes,
