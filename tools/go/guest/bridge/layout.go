@@ -12,14 +12,14 @@ import (
 
 type layout struct {
 	Kind, Name, Package string
-	Size, Element       uintptr
+	Size, Element       uint64
 	Length              int
 	Fields              []fieldLayout
 }
 
 type fieldLayout struct {
 	Name         string
-	Offset, Type uintptr
+	Offset, Type uint64
 }
 
 // Addresses returns the address that a pointer holds, and the address of the type that it points to.
@@ -40,20 +40,20 @@ func describe(address uint32) {
 	var holder any
 	*(*uintptr)(unsafe.Pointer(&holder)) = uintptr(address)
 	t := reflect.TypeOf(holder)
-	described := layout{Kind: t.Kind().String(), Name: t.String(), Package: t.PkgPath(), Size: t.Size()}
+	described := layout{Kind: t.Kind().String(), Name: t.String(), Package: t.PkgPath(), Size: uint64(t.Size())}
 	switch t.Kind() {
 	case reflect.Array:
-		described.Element, described.Length = addressOf(t.Elem()), t.Len()
+		described.Element, described.Length = uint64(addressOf(t.Elem())), t.Len()
 	case reflect.Pointer, reflect.Slice:
-		described.Element = addressOf(t.Elem())
+		described.Element = uint64(addressOf(t.Elem()))
 	case reflect.Map:
-		described.Element = uintptr(address)
+		described.Element = uint64(address)
 	case reflect.Interface:
 		described.Length = t.NumMethod()
 	case reflect.Struct:
 		for i := range t.NumField() {
 			f := t.Field(i)
-			described.Fields = append(described.Fields, fieldLayout{f.Name, f.Offset, addressOf(f.Type)})
+			described.Fields = append(described.Fields, fieldLayout{f.Name, uint64(f.Offset), uint64(addressOf(f.Type))})
 		}
 	}
 	_, text, _ := codec.Append(nil, described)
