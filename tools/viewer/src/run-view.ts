@@ -65,6 +65,8 @@ export interface FailureView extends Told {
     readonly atMs: number;
     readonly node?: string | undefined;
   };
+  /** If the code was slow or stuck: the id of the line of its longest wait. */
+  readonly waitLine?: number;
   /** Problems that came before the violation. The page shows them first. */
   readonly earlier?: readonly Told[];
   /** More sentences that help to explain the failure. */

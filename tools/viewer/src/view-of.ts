@@ -7,6 +7,7 @@ import {
   summaryOf,
   nodesOf,
   Phrases,
+  reportOf,
   roleOf,
   toldBy,
   type Failure,
@@ -90,6 +91,7 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
     atMs: first.atMs,
     node: first.node,
   };
+  const waitLine = reportOf({ traceHash: '', ...failure }).waits?.rows[0]?.line ?? 0;
   const hints = [...after, emptyReplies(verdict.kind, trace)];
   return {
     headline: headline(verdict),
@@ -100,6 +102,7 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
     ...(node === undefined ? {} : { node }),
     ...(verdict.explanation?.event === undefined ? {} : { event: verdict.explanation.event }),
     ...(mistake && { mistake }),
+    ...(waitLine > 0 && { waitLine }),
     earlier: before.map(toldBy),
     hints: hints.flatMap((hint) => (hint === undefined ? [] : [toldBy(hint)])),
     ...(stack === undefined ? {} : { stack }),

@@ -4,7 +4,7 @@ import { said, saidVerdict, type Io } from '../shared/io.ts';
 import type { WrittenFailure } from './failures.ts';
 
 /** With its title and the totals below it, a list of this height fits a terminal of 24 rows. */
-const ROWS = 15;
+const ROWS = 13;
 /** A longer sentence is left to the failure's own report. */
 const SENTENCE_ROWS = 3;
 const INDENT = '    ';

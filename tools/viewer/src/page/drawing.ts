@@ -4,8 +4,9 @@ import { barsOf, type Bar } from './bars.ts';
 import { isFault } from './first-step.ts';
 import { everything, type Focus } from './focus.ts';
 import { placeLabel, type Box } from './labels.ts';
-import { MARKER_RADIUS, spreadMarkers } from './markers.ts';
+import { MARKER_RADIUS, spreadMarkers, type Marker } from './markers.ts';
 import type { Message, Run, Span } from './run.ts';
+import { deviceMethod } from './step-code.ts';
 import { say } from './words.ts';
 
 /** The visible range of the timeline and the size of its canvas. */
@@ -124,6 +125,7 @@ export class Drawing {
     this.#drawOperationLabels();
     this.#drawNumbers(steps);
     this.#drawArrowLabels(path);
+    this.#drawDeviceLabels();
     context.restore();
     this.#drawNames();
   }
@@ -371,7 +373,7 @@ export class Drawing {
   /** Names the messages of the path, the latest first, and then those that its steps sent in vain. */
   #drawArrowLabels(path: ReadonlySet<number>): void {
     const context = this.#context;
-    const { accent, some, page } = this.#palette;
+    const { accent, some } = this.#palette;
     context.font = '11px system-ui, sans-serif';
     context.textAlign = 'center';
     for (const x of [GUTTER, this.#view.width]) this.#taken.push({ x, y: 0, width: 0, height: Infinity });
@@ -384,17 +386,31 @@ export class Drawing {
         x: this.#x(message.endUs),
         y: from.y + (this.#y(message.to) - from.y) * (isLost ? LOST_AT : 1),
       };
-      const text = labelOf(message);
-      const box = placeLabel(from, to, context.measureText(text).width + 6, this.#taken);
-      if (box === undefined) continue;
-      this.#taken.push(box);
-      context.fillStyle = page;
-      context.beginPath();
-      context.roundRect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height, 4);
-      context.fill();
-      context.fillStyle = isLost ? some : accent;
-      context.fillText(text, box.x, box.y + 0.5);
+      this.#tag(labelOf(message), from, to, isLost ? some : accent);
     }
+  }
+
+  /** Devices have no lane, so the path's calls to them are named below their markers. */
+  #drawDeviceLabels(): void {
+    const run = this.#run;
+    for (const { sequence, atUs, node } of run.view.why.filter(({ kind }) => kind === 'device')) {
+      const event = run.steps[run.stepOf(sequence)]?.events.find((one) => one.sequence === sequence);
+      const place = { x: this.#x(atUs), y: this.#y(run.lane(node)) + 2 * MARKER_RADIUS };
+      this.#tag(deviceMethod(event?.text ?? ''), place, place, this.#palette.accent);
+    }
+  }
+
+  #tag(text: string, from: Marker, to: Marker, colour: string): void {
+    const context = this.#context;
+    const box = placeLabel(from, to, context.measureText(text).width + 6, this.#taken);
+    if (box === undefined || text === '') return;
+    this.#taken.push(box);
+    context.fillStyle = this.#palette.page;
+    context.beginPath();
+    context.roundRect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height, 4);
+    context.fill();
+    context.fillStyle = colour;
+    context.fillText(text, box.x, box.y + 0.5);
   }
 
   /** Labels the steps on the path with their numbers in the list. */

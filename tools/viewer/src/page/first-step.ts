@@ -1,6 +1,7 @@
 import type { Run } from './run.ts';
+import { codeOf } from './step-code.ts';
 
-/** Returns the step at which a page opens: the first mistake if that is known, or else the step that failed. */
+/** Returns the step at which a page opens: the first mistake, the start of the longest wait, or else the step that failed. */
 export function firstStep(run: Run): number {
   const { failure, why } = run.view;
   const decided = run.stepOf(failure?.event);
@@ -14,6 +15,9 @@ export function firstStep(run: Run): number {
     if (step >= 0) return step;
     if (failure?.mistake !== undefined) return run.stepAt(atUs);
   }
+  const path = failure?.waitLine === undefined ? [] : why.map(({ sequence }) => run.stepOf(sequence));
+  const waiting = path.findLast((step) => codeOf(run, step).main === failure?.waitLine);
+  if (waiting !== undefined) return waiting;
   // The test noticed the failure later, so show the last thing that a node did on the way there.
   const last = why.findLast((one) => one.kind !== 'violation' && one.node !== undefined) ?? why.at(-1);
   return last === undefined ? run.steps.length - 1 : run.stepOf(last.sequence);

@@ -16,11 +16,16 @@ export function Selected({ run, step, editor }: Props): VNode | null {
   const work = run.steps[step];
   if (work === undefined) return null;
   const { main } = codeOf(run, step);
+  const entry = run.view.why.findLast(
+    ({ sequence, kind }) => kind !== 'violation' && run.stepOf(sequence) === step,
+  );
+  // A boot, a timer or a device's answer says little, so prefer what the path says that the node did.
+  const text = entry === undefined || work.opener.kind === 'deliver' ? titleOf(work) : say(entry.text);
   return (
     <div class="selected">
       <div>
         <span class="time">{formatTime(work.opener.atUs, 1_000)}</span>{' '}
-        <strong>{visibleText(work.node ?? say('The test'))}</strong> {visibleText(titleOf(work))}
+        <strong>{visibleText(work.node ?? say('The test'))}</strong> {visibleText(text)}
       </div>
       {main !== undefined && <Quote run={run} id={main} editor={editor} />}
     </div>

@@ -56,7 +56,7 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
         )}
         {code.actions.map(({ kind, stack }) => (
           <li>
-            {labelOf(kind)}{' '}
+            {code.devices?.get(stack[0]) || labelOf(kind)}{' '}
             {(isOpen ? stack : stack.slice(0, 1)).map((line, i) => [i > 0 && ' ← ', link(line)])}
           </li>
         ))}
@@ -169,13 +169,13 @@ function reveal(box: HTMLElement | null, line: number): void {
     box.scrollTop = row.offsetTop - 0.6 * box.clientHeight;
 }
 
-function tagsOf({ actions, partly }: StepCode): Map<number, Set<string>> {
+function tagsOf({ actions, partly, devices }: StepCode): Map<number, Set<string>> {
   const tags = new Map(partly.map((id) => [id, new Set([say('branch skipped')])]));
   for (const {
     kind,
     stack: [id = 0],
   } of actions)
-    tags.set(id, (tags.get(id) ?? new Set<string>()).add(labelOf(kind)));
+    tags.set(id, (tags.get(id) ?? new Set<string>()).add(devices?.get(id) || labelOf(kind)));
   return tags;
 }
 

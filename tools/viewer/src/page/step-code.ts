@@ -13,22 +13,33 @@ export interface Editor {
 export interface StepCode extends StepLines {
   /** The line to show first. */
   readonly main: number | undefined;
+  /** Maps each line that called a device to the method's name. */
+  readonly devices?: ReadonlyMap<number | undefined, string>;
 }
 
 /** Returns what the student's code did in a step. The lists are empty if none of it ran. */
 export function codeOf({ steps, lines, view }: Run, step: number): StepCode {
   const events = steps[step]?.events.filter((event) => lines.stepOf(event.sequence) !== undefined) ?? [];
   const { sequence = 0 } =
-    events.find((event) => event.sequence === view.failure?.event) ?? events[0] ?? steps[step]?.opener ?? {};
+    events.find((event) => event.sequence === view.failure?.event) ??
+    events.findLast((event) => view.why.some((one) => one.sequence === event.sequence)) ??
+    events[0] ??
+    steps[step]?.opener ??
+    {};
   const hasFailed = steps[step]?.events.some(({ kind }) => kind === 'violation') === true;
   const thrownAt = hasFailed ? topFrame(lines, view.failure?.stack) : undefined;
-  return {
-    ran: [],
-    partly: [],
-    actions: [],
-    ...lines.stepOf(sequence),
-    main: thrownAt ?? lines.lineOf(sequence),
-  };
+  const code = lines.stepOf(sequence) ?? { ran: [], partly: [], actions: [] };
+  const waitedAt = code.actions.flatMap(({ stack }) => stack).find((id) => id === view.failure?.waitLine);
+  const calls = events.filter(({ kind }) => kind === 'device');
+  const devices = new Map(
+    calls.map((call) => [lines.actionOf(call.sequence)?.stack[0], deviceMethod(call.text)]),
+  );
+  return { ...code, devices, main: thrownAt ?? waitedAt ?? lines.lineOf(sequence) };
+}
+
+/** Returns the method with which the text of a device's event starts, such as `network.send`, or else nothing. */
+export function deviceMethod(text: string): string {
+  return /^\w+\.\w+/.exec(text)?.[0] ?? '';
 }
 
 /** Returns the first of the student's lines in a stack trace. */
