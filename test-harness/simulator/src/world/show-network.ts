@@ -10,7 +10,7 @@ export function showNetwork({ states, network, nodes, facts }: World): void {
     const unreachable = others.filter((other) => !network.isOpen(node.index, other.index));
     const isOneWay = unreachable.some((other) => network.isOpen(other.index, node.index));
     const whom =
-      unreachable.length === others.length
+      unreachable.length === others.length && !isOneWay
         ? say('all others', {})
         : unreachable.map(({ id }) => id).join(', ');
     states.set(node.id, 'network/cut off from', unreachable.length === 0 || isOneWay ? undefined : whom);
