@@ -69,5 +69,5 @@ test("the page marks a step's lines, and a line's number leads to its steps", as
   expect(await textsOf(page, '.listing .ran button')).toEqual(['2', '3', '5', '7']);
   await click(page, '1', '//*[@class="listing"]');
   expect(await textOf(page, '.source [role=status]', 'raft.ts:1')).toMatch(/: 3$/);
-  expect(await textOf(page, '.source .step')).toContain('boot');
+  expect(await textOf(page, '.selected')).toContain('boot');
 });
