@@ -1,7 +1,7 @@
 import type { Run } from './run.ts';
 import { codeOf } from './step-code.ts';
 
-/** Returns the step at which a page opens: the first mistake, the start of the longest wait, or else the step that failed. */
+/** Returns the step at which a page opens: the first mistake, the longest wait, or else the step that failed. */
 export function firstStep(run: Run): number {
   const { failure, why } = run.view;
   const decided = run.stepOf(failure?.event);
