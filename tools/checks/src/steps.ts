@@ -21,7 +21,7 @@ export function checkSteps(name: string, handout: string, parts: readonly PartTe
 export function checkSiteText(name: string, document: string): string[] {
   return terminalLines(document).map((text) => {
     const line = document.slice(0, Math.max(0, document.indexOf(text))).split('\n').length;
-    return `${name}:${line}  This is about the terminal, but isn't marked as docs/site.md describes: ${text.trim()}`;
+    return `${name}:${line}  This is about the terminal, but isn't marked as labs/README.md describes: ${text.trim()}`;
   });
 }
 

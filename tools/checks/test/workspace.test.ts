@@ -26,7 +26,9 @@ function readJson<T>(path: string): T {
 }
 
 const folders = ['libs', 'labs', 'tools'].flatMap((group) =>
-  readdirSync(join(root, group)).map((name) => `${group}/${name}`),
+  readdirSync(join(root, group), { withFileTypes: true })
+    .filter((item) => item.isDirectory())
+    .map(({ name }) => `${group}/${name}`),
 );
 const manifests = [...folders, 'test-harness', 'test-harness/simulator', 'test-harness/runner'].map(
   (folder) => readJson<Manifest>(`${folder}/package.json`),

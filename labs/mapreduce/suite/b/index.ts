@@ -4,7 +4,7 @@ import { crashAnywhere, goneForGood, halfWritten, hung, oneLeft, swarm } from '.
 import { scaleWorlds } from '../scale/tests.ts';
 import { eventWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
 import { allCrash, coordinatorRestart, slowStart } from './coordinator-restarts.ts';
-import { lostDisk } from './lost-disk.ts';
+import { lostAfterFetch, lostDisk } from './lost-disk.ts';
 import { oneExecution, redoneWhileRead } from './nondeterministic-maps.ts';
 import { hungToTheEnd, returning } from './returning-workers.ts';
 import { duplicates, everythingTwice, lossy, oldQuestions } from './unreliable-network.ts';
@@ -15,6 +15,7 @@ export const partB = definePart<Cluster>({
   title: 'Machine failures',
   tests: [
     lostDisk,
+    lostAfterFetch,
     oneLeft,
     crashAnywhere,
     halfWritten,

@@ -1,7 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
+import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import type { Victim } from '../shared/plans.ts';
 
@@ -48,3 +49,35 @@ export const lostDisk = defineTest<Cluster, Victim>({
 function reduceCallsPerKey({ watch }: Cluster): number {
   return watch.reduceCalls / Math.max(1, watch.reduced.size);
 }
+
+export const lostAfterFetch = defineTest<Cluster, Input[]>({
+  id: 'mapreduce/B/lost-after-fetch',
+  title: 'Map output is lost after it was fetched',
+  about:
+    'While the only reduce task works on its only key, the other workers are lost. The job may finish without ' +
+    'running their map tasks again, and its counters must still include those tasks (paper §4.9).',
+  points: 1,
+  servers: 3,
+  network: reliable,
+  situations: { 'the job was done': 'always' },
+  plan: (draw) =>
+    Array.from({ length: 6 }, (_, file) => ({
+      path: `in/${file}`,
+      text: 'word\n'.repeat(draw.integer(5, 10)),
+    })),
+  async run(cluster, inputs) {
+    const { mapMs, reduceMs } = cluster.post({
+      app: 'word-count',
+      inputs,
+      recordMs: 50,
+      // Long enough for the coordinator to notice the loss.
+      keyMs: 3 * WORKER_TIMEOUT_MS,
+      job: { reduceTasks: 1, backupTasks: false },
+    });
+    await cluster.when('a reduce task', () => cluster.watch.reducing.size > 0);
+    const others = cluster.workers.filter((node) => !cluster.watch.reducing.has(node));
+    for (const node of others) cluster.crash(node, 'lost');
+    await cluster.succeed(mapMs + 2 * reduceMs + SLACK_MS + others.length * PER_FAILURE_MS);
+    cluster.reached('the job was done');
+  },
+});

@@ -13,7 +13,7 @@ export const lossy = defineTest<Cluster, Input[]>({
     'The network drops 10% of requests and replies. Lost task assignments must not be forgotten, and ' +
     'reports and fetches must be retried. The coordinator must not declare a worker dead because of one ' +
     'lost message.',
-  points: 3,
+  points: 2,
   servers: 3,
   network: unreliable,
   situations: { 'the job was done': 'always' },

@@ -120,7 +120,7 @@ function currentStep(
   return stepAt(content, page)?.page ?? left.find((one) => one === last) ?? left[0] ?? steps.at(-1);
 }
 
-/** The share of the window that each pane has, in percent. A timeline and a failure need more room. */
+/** The share of the window that each pane has, in percent. A timeline, a diff and a failure need more room. */
 const SIZES = { page: 40, run: 56, results: 27, failure: 46 };
 
 function Layout(props: {
@@ -131,7 +131,7 @@ function Layout(props: {
   const { panes, destination, opened } = props;
   const { content, trials, current, run, open } = useBench();
   const sizes = useMemory('sizes', SIZES);
-  const left = panes.side === 'run' ? 'run' : 'page';
+  const left = panes.side === 'run' || destination.page.startsWith('solution-') ? 'run' : 'page';
   const lower = useRef<'results' | 'failure'>('results');
   const tests = testsIn(partsIn(content, trials.choice.scope, current?.step));
   const hasFailed = tests.some((test) => trials.results[test]?.status === 'fail');
