@@ -39,6 +39,7 @@ describe('a program in Go', () => {
     'mixes gob and labgob',
     'seeds a global generator with the time',
     'prints while it polls',
+    'polls in many goroutines',
     'leaks goroutines',
   ])('works if it %s', async (habit) => {
     expect(await verdictOf(habit)).toMatchObject({ message: expect.stringContaining(`done: ${habit}`) });
@@ -67,7 +68,7 @@ describe('a program in Go', () => {
 
   it("has labgob's warnings about lost data in its failure", async () => {
     expect(JSON.stringify(await verdictOf('loses data', true))).toMatch(
-      /drops the field Sloppy.term.*Note.Count kept its old value/,
+      /drops the field Sloppy.term.*Note.Count kept its old value.*Encode returned an error.*nil element/,
     );
   });
 

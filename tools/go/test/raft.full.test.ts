@@ -50,6 +50,12 @@ describe('a correct Raft in Go', () => {
       ...AS_IN_2024,
       inVote('if r.disk.ReadSnapshot() == nil { panic("nil") }'),
     ],
+    [
+      'has log entries that only gob can encode',
+      ['C/persist-1', 'D/snapshot-init'],
+      ['type Entry struct {', 'type Entry struct {\nNext *Entry'],
+      ['Entry{r.currentTerm, command}', 'Entry{nil, r.currentTerm, command}'],
+    ],
     ['makes a call in Start', ['B/basic-agree', 'B/concurrent-starts'], [START, `${START}${EMPTY_CALL}\n`]],
     [
       'persists its role, and goes on leading after a restart',

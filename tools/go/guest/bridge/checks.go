@@ -15,6 +15,8 @@ const (
 	lowerCase = iota
 	notZero
 	keptOld
+	encodeFailed
+	decodeFailed
 )
 
 // scalar is a number, a string or a truth value that labgob looks at before it decodes into a variable.
@@ -32,6 +34,18 @@ var (
 	// For each type that was checked, by its address: the scalars of what it points to.
 	checked = map[uintptr][]*scalar{}
 )
+
+// EncodeFailed reports an error that solutions usually ignore, and returns it.
+func EncodeFailed(err error) error {
+	Emit(OutWarning, encodeFailed, 0, 0, err.Error(), nil)
+	return err
+}
+
+// DecodeFailed is like EncodeFailed.
+func DecodeFailed(err error) error {
+	Emit(OutWarning, decodeFailed, 0, 0, err.Error(), nil)
+	return err
+}
 
 // CheckNames warns once of each field that gob drops because of its name.
 func CheckNames(value any) { check(value) }

@@ -45,9 +45,15 @@ func (l *Loop) Turn() {
 	}
 	Turn()
 	l.count++
-	if l.count > leastPatience && (l.count > firstPatience>>l.rests || spent-l.spentBefore > firstAllowance>>l.rests) {
+	if l.count > leastPatience && l.isWaiting() {
 		l.spin()
 	}
+}
+
+func (l *Loop) isWaiting() bool {
+	// Many loops may wait in the same step. But a short loop must not rest, or it would hide an endless one around it.
+	isCrowded := l.count > 1000 && spent > stepBudget/4
+	return isCrowded || l.count > firstPatience>>l.rests || spent-l.spentBefore > firstAllowance>>l.rests
 }
 
 // Its name marks a busy loop in a stack trace; see stacks.ts.

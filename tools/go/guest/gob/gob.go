@@ -38,7 +38,7 @@ func (encoder *Encoder) Encode(value any) error {
 	spare = nil
 	line, err := codec.AppendMarked(append(append(line, bridge.NextName()...), ' '), value)
 	if err != nil {
-		return err
+		return bridge.EncodeFailed(err)
 	}
 	line = append(line, '\n')
 	bridge.Copying(len(line))
@@ -86,7 +86,7 @@ func (decoder *Decoder) DecodeValue(target reflect.Value) error {
 func DecodeWith(decoder *Decoder, target any, decode func(shape string, text []byte, target any) error) error {
 	if target != nil && reflect.TypeOf(target).Kind() != reflect.Pointer {
 		// gob rejects such a target before it reads, so the value stays in the stream.
-		return gob.NewDecoder(new(bytes.Buffer)).Decode(target)
+		return bridge.DecodeFailed(gob.NewDecoder(new(bytes.Buffer)).Decode(target))
 	}
 	line, err := decoder.readLine()
 	if err == io.EOF && len(line) > 0 {
@@ -98,7 +98,10 @@ func DecodeWith(decoder *Decoder, target any, decode func(shape string, text []b
 	bridge.Copying(len(line))
 	head, text, _ := bytes.Cut(line, []byte{'='})
 	_, shape, _ := bytes.Cut(head, []byte{' '})
-	return decode(string(shape), text, target)
+	if err := decode(string(shape), text, target); err != nil {
+		return bridge.DecodeFailed(err)
+	}
+	return nil
 }
 
 func (decoder *Decoder) readLine() (line []byte, err error) {

@@ -3,7 +3,13 @@ import { paragraph, type Finding } from '@lockstep/test-harness/explain';
 import { say } from './words.ts';
 
 /** In the order of guest/bridge/checks.go. */
-const WARNINGS = ['labgob/lower case', 'labgob/not zero', 'labgob/kept old'] as const;
+const WARNINGS = [
+  'labgob/lower case',
+  'labgob/not zero',
+  'labgob/kept old',
+  'labgob/Encode',
+  'labgob/Decode',
+] as const;
 const MOST_EXPLAINED = 3;
 
 /** The warnings of labgob in one run. */
@@ -11,12 +17,12 @@ export class Warnings {
   readonly #given = new Set<string>();
   readonly #losses: Sentence[] = [];
 
-  /** Returns the warning, unless a machine has given it before. */
-  add(kind: number, name: string): Sentence | undefined {
-    const [id, key] = [WARNINGS[kind], `${kind} ${name}`];
+  /** Returns the warning about a field or an error, unless a machine has given it before. */
+  add(kind: number, what: string): Sentence | undefined {
+    const [id, key] = [WARNINGS[kind], `${kind} ${what}`];
     if (id === undefined || this.#given.has(key)) return undefined;
     this.#given.add(key);
-    const sentence = say(id, { name });
+    const sentence = say(id, { what });
     if (id !== 'labgob/not zero') this.#losses.push(sentence);
     return sentence;
   }

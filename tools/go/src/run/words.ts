@@ -16,11 +16,13 @@ export const GO = violations('go', {
   basics: 'The test ends its faults, and checks that the code works without them.',
   'no deadlock/GetState': 'GetState() on {node} has been blocked for {seconds} s',
   'no deadlock/Start': 'Start() on {node} has been blocked for {seconds} s',
-  'labgob/lower case': "labgob drops the field {name}, because its name isn't capitalized.",
+  'labgob/Encode': 'A call of Encode returned an error: {what}.',
+  'labgob/Decode': 'A call of Decode returned an error: {what}.',
+  'labgob/lower case': "labgob drops the field {what}, because its name isn't capitalized.",
   'labgob/not zero':
-    "labgob decodes into {name}, which isn't zero. A field keeps its old value if the sender's is zero.",
+    "labgob decodes into {what}, which isn't zero. A field keeps its old value if the sender's is zero.",
   'labgob/kept old':
-    "{name} kept its old value, because gob doesn't send a field that is zero. Use a new variable each time.",
+    "{what} kept its old value, because gob doesn't send a field that is zero. Use a new variable each time.",
   'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
   'contract/ErrMaybe': [
     '{operation} on {node} returned ErrMaybe, but the next Get found version {found}. A clerk must retry until a ',
