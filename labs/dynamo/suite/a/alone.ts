@@ -11,7 +11,7 @@ export const alone = defineTest<Cluster>({
     'Three servers are isolated from each other. Each server must accept writes to the same key, and ' +
     'return the written values, within half a second (§2.3: always writable). After the partition heals, ' +
     'no confirmed write may be lost.',
-  points: 4,
+  points: 2,
   servers: 3,
   network: () => labrpc({ longDelays: true }),
   async run(cluster) {

@@ -2,7 +2,7 @@ import { compose, labrpc, slowLinks } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { SETTLE_MS, SLOW_OPERATIONS } from '../shared/limits.ts';
-import { CART } from '../shared/steps.ts';
+import { CART, keyNames } from '../shared/steps.ts';
 
 /** The longest delay that the handout allows. */
 const LINK_MS = 70;
@@ -54,5 +54,52 @@ const slow = defineTest<Cluster>({
   },
 });
 
-/** Tests of how changes spread. The general tests carry the points for these rules. */
-export const backgroundSync = [forwarded, slow];
+const changedInFlight = defineTest<Cluster>({
+  id: 'dynamo/A/changed-in-flight',
+  title: 'A key changes while it is being sent',
+  about:
+    'Clients write each key twice, and the links are slow. Some keys change while their first state is ' +
+    "on its way to the other server. The acknowledgement of that state doesn't cover the second write, " +
+    'so the key must be sent again.',
+  points: 1,
+  servers: 2,
+  network: () => compose(labrpc(), slowLinks(['n1'], LINK_MS)),
+  async run(cluster) {
+    const [writer, keys] = [cluster.at(0), keyNames(30)];
+    await cluster.ready();
+    await Promise.all(keys.map((key) => cluster.put(writer, key)));
+    // Whenever the server sends these keys, one of them changes within the round trip.
+    for (const key of keys) {
+      await cluster.put(writer, key);
+      await cluster.world.sleep(LINK_MS);
+    }
+    await cluster.settle([]);
+    cluster.split([writer]);
+    await cluster.look(keys);
+  },
+});
+
+const unsent = defineTest<Cluster>({
+  id: 'dynamo/A/unsent-at-a-crash',
+  title: 'A server crashes before it can pass a write on',
+  about:
+    'An isolated server accepts a write, and restarts. After the partition heals, the other server must ' +
+    'still get that write.',
+  points: 1,
+  servers: 2,
+  async run(cluster) {
+    const writer = cluster.at(0);
+    await cluster.ready();
+    cluster.split([writer]);
+    await cluster.put(writer, CART);
+    cluster.crash(writer);
+    cluster.restart(writer);
+    await cluster.world.sleep(SETTLE_MS);
+    await cluster.settle([]);
+    cluster.split([writer]);
+    await cluster.look([CART]);
+  },
+});
+
+/** Tests of how changes spread. Where a test has no points, the general tests carry them. */
+export const backgroundSync = [forwarded, slow, changedInFlight, unsent];

@@ -1,3 +1,4 @@
+import { compose, labrpc, repetition } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { CART } from '../shared/steps.ts';
@@ -11,7 +12,7 @@ const merged = defineTest<Cluster>({
     'This is Figure 3 of the paper: two servers share a version, are partitioned, and then each replace ' +
     'that version. The store must keep both new versions and drop the old one. A client then reads both ' +
     'versions and replaces them with a single one.',
-  points: 5,
+  points: 3,
   servers: 3,
   situations: { [BOTH]: 'always' },
   async run(cluster) {
@@ -51,6 +52,26 @@ const unseen = defineTest<Cluster>({
   },
 });
 
+const lateDuplicate = defineTest<Cluster>({
+  id: 'dynamo/A/late-duplicate',
+  title: 'A replaced version arrives again',
+  about:
+    'The messages that replicate a version are delivered again after a client has replaced it. The ' +
+    "receiver's vector covers that version, so it must ignore the duplicate.",
+  points: 1,
+  servers: 2,
+  network: () => compose(labrpc(), repetition(3000)),
+  async run(cluster) {
+    const server = cluster.at(0);
+    await cluster.ready();
+    await cluster.put(server, CART);
+    await cluster.world.sleep(1000);
+    cluster.network.use(labrpc());
+    await cluster.put(server, CART, await cluster.read(server, CART));
+    await cluster.settle([CART]);
+  },
+});
+
 const carried = defineTest<Cluster>({
   id: 'dynamo/A/carried-context',
   title: "A client has seen a version that its server hasn't",
@@ -71,4 +92,4 @@ const carried = defineTest<Cluster>({
 });
 
 /** Tests of which versions a write replaces. */
-export const concurrentVersions = [merged, unseen, carried];
+export const concurrentVersions = [merged, unseen, lateDuplicate, carried];

@@ -6,17 +6,20 @@ import { storms } from '../worlds/tests.ts';
 import { alone } from './alone.ts';
 import { backgroundSync } from './background-sync.ts';
 import { concurrentVersions } from './concurrent-versions.ts';
-import { shownIsDurable } from './shown-is-durable.ts';
+import { restart } from './restart.ts';
+import { sentIsDurable, shownIsDurable } from './shown-is-durable.ts';
 
 /** Part A. */
 export const partA = definePart<Cluster>({
   id: 'A',
   title: 'Always writable',
   tests: [
+    restart,
     alone,
     ...backgroundSync,
     ...concurrentVersions,
     shownIsDurable,
+    sentIsDurable,
     released.manyClients,
     storms.A,
     scaleWorlds.A,

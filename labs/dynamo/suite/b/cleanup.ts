@@ -33,7 +33,7 @@ const anew = defineTest<Cluster>({
     'A key is removed, the servers delete its tombstone, and a client writes the key again. Another ' +
     "client also writes the key, using a very old context. That client hasn't seen the new version, so " +
     'both versions must survive.',
-  points: 3,
+  points: 2,
   servers: 2,
   async run(cluster) {
     const [first, second] = [cluster.at(0), cluster.at(1)];
@@ -58,7 +58,7 @@ const reading = defineTest<Cluster>({
   about:
     'Clients remove some keys, and keep reading them on every server. The tombstones must still be ' +
     'deleted in time.',
-  points: 0,
+  points: 2,
   servers: 2,
   async run(cluster) {
     const { world, servers } = cluster;

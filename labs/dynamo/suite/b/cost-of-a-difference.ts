@@ -1,7 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundDifference } from '../shared/costs.ts';
-import { keyNames } from '../shared/steps.ts';
+import { DIFFERENCE_SHARE } from '../shared/limits.ts';
+import { cutApart, keyNames } from '../shared/steps.ts';
 
 const FILLING = { keys: keyNames(400), valueBytes: 300 };
 
@@ -13,7 +14,7 @@ export const costOfADifference = defineTest<Cluster>({
     'Three servers hold 400 keys. One server is partitioned from the others while five keys change on ' +
     'each side. The replicas must converge with far less traffic than it would take to send every key. ' +
     'Replicas that are already identical must exchange almost no data (§4.7: Merkle trees).',
-  points: 5,
+  points: 2,
   servers: 3,
   settings: { valueBytes: FILLING.valueBytes },
   async run(cluster) {
@@ -22,5 +23,44 @@ export const costOfADifference = defineTest<Cluster>({
     await Promise.all(keys.map((key) => cluster.put(cluster.at(1), key)));
     await cluster.settle(keys.slice(0, 20));
     await boundDifference(cluster, FILLING);
+  },
+});
+
+/** Tests that servers find their differences without remembering what they have sent. */
+export const costOfARestart = defineTest<Cluster>({
+  id: 'dynamo/B/cost-of-a-restart',
+  title: "A restart doesn't resend every key",
+  about:
+    'Three servers hold 400 keys. Ten keys change during a partition, and then all servers restart. They ' +
+    'must find the keys that differ, with far less traffic than it would take to send every key (§4.7: ' +
+    'Merkle trees).',
+  points: 5,
+  servers: 3,
+  settings: { valueBytes: FILLING.valueBytes },
+  async run(cluster) {
+    const { world, servers } = cluster;
+    const { keys, valueBytes } = FILLING;
+    await cluster.ready();
+    cluster.split([cluster.at(0)]);
+    await Promise.all(keys.map((key) => cluster.put(cluster.at(1), key)));
+    // The servers get these concurrent versions in different orders.
+    const contested = keys.slice(0, 60);
+    await Promise.all(contested.map((key) => cluster.put(cluster.at(0), key)));
+    await cluster.settle([]);
+    cluster.split([cluster.at(0)]);
+    const changed = world.draw.sample(keys, 10);
+    for (const [i, key] of changed.entries()) {
+      const server = cluster.at(i % 2);
+      await cluster.put(server, key, await cluster.read(server, key));
+    }
+    cluster.crash(...servers);
+    const before = world.counters().bytes;
+    await cluster.settle([]);
+    world.bound('bytes sent to make ten keys equal', world.counters().bytes - before, {
+      atMost: DIFFERENCE_SHARE * (keys.length + contested.length) * valueBytes,
+      of: 'bytes',
+    });
+    cutApart(cluster);
+    await cluster.look(changed);
   },
 });

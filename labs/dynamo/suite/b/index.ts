@@ -4,7 +4,7 @@ import * as released from '../released/index.ts';
 import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
 import { storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
-import { costOfADifference } from './cost-of-a-difference.ts';
+import { costOfADifference, costOfARestart } from './cost-of-a-difference.ts';
 import { removals } from './removals.ts';
 
 /** Part B. */
@@ -13,10 +13,12 @@ export const partB = definePart<Cluster>({
   title: 'Replicas converge',
   tests: [
     costOfADifference,
+    costOfARestart,
     released.removedWhileAway,
     removals.twice,
     ...cleanup,
     removals.late,
+    removals.lateSync,
     storms.B,
     scaleWorlds.B,
     singleServer,

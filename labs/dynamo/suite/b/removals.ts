@@ -11,7 +11,7 @@ const twice = defineTest<Cluster>({
     'All servers know that a key was removed. The key is then written again on two servers. One of them ' +
     'goes down, and the key is removed a second time. Acknowledgements of the first removal must not ' +
     'count toward the second removal.',
-  points: 3,
+  points: 1,
   servers: 3,
   async run(cluster) {
     const [first, second, third] = [cluster.at(0), cluster.at(1), cluster.at(2)];
@@ -30,6 +30,18 @@ const twice = defineTest<Cluster>({
   },
 });
 
+/** Writes some keys, and removes them after `ms`. Only the messages until then are duplicated. */
+async function removeAfter(cluster: Cluster, ms: number): Promise<void> {
+  const keys = keyNames(5);
+  await cluster.ready();
+  for (const key of keys) await cluster.put(cluster.at(0), key);
+  await cluster.world.sleep(ms);
+  cluster.network.use(labrpc());
+  for (const key of keys) await cluster.remove(cluster.at(0), key, await cluster.read(cluster.at(0), key));
+  await cluster.world.sleep(FORGET_MS);
+  await cluster.settle(keys);
+}
+
 const late = defineTest<Cluster>({
   id: 'dynamo/B/late-copies',
   title: 'A message from before the removal arrives late',
@@ -37,20 +49,23 @@ const late = defineTest<Cluster>({
     'The messages that replicate some new keys are delivered again four seconds later. By then, every ' +
     'server knows that those keys were removed. Servers must keep their tombstones until no old message ' +
     'can still be in flight.',
-  points: 2,
+  points: 1,
   servers: 2,
   network: () => compose(labrpc(), repetition(4000)),
-  async run(cluster) {
-    const keys = keyNames(5);
-    await cluster.ready();
-    for (const key of keys) await cluster.put(cluster.at(0), key);
-    await cluster.world.sleep(1);
-    cluster.network.use(labrpc());
-    for (const key of keys) await cluster.remove(cluster.at(0), key, await cluster.read(cluster.at(0), key));
-    await cluster.world.sleep(FORGET_MS);
-    await cluster.settle(keys);
-  },
+  run: (cluster) => removeAfter(cluster, 1),
+});
+
+const lateSync = defineTest<Cluster>({
+  id: 'dynamo/B/late-sync',
+  title: 'A background message from before the removal arrives late',
+  about:
+    'Like dynamo/B/late-copies, but the keys exist for a second, so the messages of a background loop ' +
+    'are duplicated too. The duplicates arrive almost five seconds later, and must not bring the keys back.',
+  points: 1,
+  servers: 2,
+  network: () => compose(labrpc(), repetition(4900)),
+  run: (cluster) => removeAfter(cluster, 1000),
 });
 
 /** Tests that servers keep their tombstones for long enough. */
-export const removals = { twice, late };
+export const removals = { twice, late, lateSync };

@@ -4,6 +4,31 @@ import type { Cluster } from '../../src/cluster.ts';
 import { boundDisks, boundShares } from '../shared/costs.ts';
 import { fill, PLACED, THREE_COPIES } from '../shared/steps.ts';
 
+/** Larger values leave room for the metadata of three writers. */
+const REPLACED = { ...PLACED, valueBytes: 1000 };
+
+const ring = defineTest<Cluster>({
+  id: 'dynamo/C/ring',
+  title: 'Keys move to their owners',
+  about:
+    'Clients write 200 keys and replace them twice, each time through another server. The quorum is 1. ' +
+    'Each key must end up on only three of the six servers, and their shares must be about even (§4.2).',
+  points: 1,
+  servers: 6,
+  settings: { ...THREE_COPIES, quorum: 1, valueBytes: REPLACED.valueBytes },
+  async run(cluster) {
+    const replace = async (server: string, key: string): Promise<void> =>
+      cluster.put(server, key, await cluster.read(server, key));
+    await cluster.ready();
+    for (let round = 0; round < 3; round++) {
+      await Promise.all(PLACED.keys.map((key, i) => replace(cluster.at(i + round), key)));
+      await cluster.settle(PLACED.keys.slice(0, 5));
+    }
+    boundShares(cluster);
+    boundDisks(cluster, REPLACED);
+  },
+});
+
 const placement = defineTest<Cluster>({
   id: 'dynamo/C/placement',
   title: 'Each key is stored on three of six servers',
@@ -11,7 +36,7 @@ const placement = defineTest<Cluster>({
     'Clients write 200 keys through different servers. Each key must end up on three servers, and no ' +
     'server may hold much more than its share. Every server must be able to return every key (§4.2, ' +
     '§4.3).',
-  points: 2,
+  points: 1,
   servers: 6,
   settings: { ...THREE_COPIES, valueBytes: PLACED.valueBytes },
   async run(cluster) {
@@ -65,4 +90,4 @@ const passing = defineTest<Cluster>({
 });
 
 /** Tests of where keys are stored, without faults. */
-export const placementAndQuorums = [placement, overlap, passing];
+export const placementAndQuorums = [ring, placement, overlap, passing];

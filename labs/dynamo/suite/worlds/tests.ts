@@ -61,7 +61,7 @@ const A = stormTest({
 const B = stormTest({
   id: 'dynamo/B/storm',
   title: 'Removals under random faults',
-  points: 3,
+  points: 2,
   clients: 4,
   steps: 10,
   keys: 3,
