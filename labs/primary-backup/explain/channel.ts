@@ -27,7 +27,7 @@ interface Decision extends Lead {
   readonly sinceMs?: number;
 }
 
-/** Describes the first request after a missing input, if a later request arrived before it. */
+/** Describes the first request after a missing input, if it never arrived or was overtaken. */
 export function overtakenRequest(run: FailedRun): Finding[] {
   const gap = leadOf<Gap>(run, 'gap');
   const [first, ...later] = factsOf(run, 'sent').filter(
@@ -35,7 +35,8 @@ export function overtakenRequest(run: FailedRun): Finding[] {
   );
   const arrivalOf = ({ received }: Sent): number => received?.atMs ?? Infinity;
   const next = first && later.find((call) => arrivalOf(call) < arrivalOf(first) - JITTER_MS);
-  if (first === undefined || next === undefined) return [];
+  if (first === undefined) return [];
+  if (next === undefined) return paragraph([first.received === undefined && describeCall(first)]);
   const times = { sent: formatMs(next.atMs), arrived: formatMs(arrivalOf(next)) };
   const order =
     first.received === undefined

@@ -279,10 +279,7 @@ const ENGLISH = {
   // Why a server is stuck.
   'deterministic replay/skipped':
     '{node} skipped an input, and injected a later one ({input}) at instruction {at}. {why}',
-  'never got': [
-    'The guest on {node} never got {what}, which the guest on {primary} got at instruction {at}. ',
-    'The primary must log every input, and the backup must inject it.',
-  ],
+  'never got': 'The guest on {node} never got {what}, which the guest on {primary} got at instruction {at}.',
   'input during the copy': [
     'The guest on {node} never got {what}, which the guest on {primary} got at instruction {at} ({time}). ',
     'That was after the snapshot was taken ({saved}) and before {node} restored it ({restored}). A new ',

@@ -76,8 +76,8 @@ function changesAt(run: LogRun, { node, atMs }: Stamp): Sentence[] | undefined {
   // A later term shows that the server has moved on since it read its state.
   if (before === undefined || after === undefined || after.seen.currentTerm > before.seen.currentTerm)
     return undefined;
-  // In another algorithm, the log that inspect() shows may be only the part that the server knows to be chosen.
-  const fields = PERSISTENT.filter((field) => field !== 'lastIndex' || run.settings['isRaft'] !== false);
+  // Unless the algorithm keeps its log, a restarted server may show only the part that it knows to be chosen.
+  const fields = PERSISTENT.filter((field) => field !== 'lastIndex' || run.settings['keepsLog'] !== false);
   return fields.flatMap((field) => {
     const [old, now] = [String(before.seen[field]), String(after.seen[field])];
     return old === now ? [] : [say('changed', { field, old, now })];

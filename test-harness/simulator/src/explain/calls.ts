@@ -69,8 +69,9 @@ export function describeCalls(calls: readonly [Sent, ...Sent[]]): Sentence {
       });
 }
 
-function requestOf(call: Sent): string {
-  return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quote(call.value)}`;
+/** Returns a call's method and argument. */
+export function requestOf(call: Sent, characters?: number): string {
+  return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quote(call.value, characters)}`;
 }
 
 function outcomeOf({ received, reply, returned, to }: Sent): Sentence {

@@ -33,7 +33,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
     return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
   };
-  const findings = findingsOf(run, lab);
+  const findings = findingsOf(run, lab, verdict.explanation !== undefined);
   const { kind, property, atMs, explanation: advisory } = verdict;
   const mistakes = findings.flatMap(({ sentence, wrong }): Explanation[] => {
     if (wrong === undefined || sentence === undefined) return [];
@@ -69,7 +69,7 @@ function describeNext({ message, phrase, atMs }: Explanation, endMs: number): Se
   return atMs < endMs ? say('before', { at: formatMs(atMs), what }) : what;
 }
 
-function findingsOf(run: FailedRun, { explainers = [], layers }: Lab): Finding[] {
+function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisory: boolean): Finding[] {
   const ask = (explainer: Explainer<never>): Finding[] => {
     try {
       return [...explainer(run as FailedRun<never>)];
@@ -84,7 +84,7 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab): Finding[]
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : [stalledCalls, lostValue].flatMap(ask)),
     ...ask(stateOfTheWorld),
-    ...ask(() => longestWaits(run, layers)),
+    ...ask(() => longestWaits(run, layers, hasAdvisory || own.some(({ wrong }) => wrong !== undefined))),
   ];
 }
 

@@ -42,7 +42,7 @@ export const EXPLAIN = sentences('explain', {
   'wait/pending': '{node} still has a {ms} ms timer pending, set at {at}{after}.',
   'wait/request': "{node}'s {method} request was on its way to {to}.",
   'wait/reply': "{to}'s reply to {method} was on its way to {node}.",
-  'wait/call': '{node} sent {method} {request} to {to} at {at}. {fate}{fault}{end}.',
+  'wait/call': '{node} sent {request} to {to} at {at}. {fate}{fault}{end}.',
   'fate/answered': 'The reply {reply} took {time}',
   'fate/late': 'The reply took {time}',
   'fate/no reply': 'The handler on {to} never replied',

@@ -6,6 +6,8 @@ import type { Explanation, Told } from '../suite/verdict.ts';
 import { faultName } from './faults.ts';
 import { headline, type Failure } from './failure-file.ts';
 
+const LANGUAGE_ERROR = /\b(Type|Range|Reference|Syntax)Error\b/;
+
 /** A verdict, or a grader's summary of one. */
 interface Explained {
   readonly property: string;
@@ -75,8 +77,10 @@ export function causesOf({
   const { explanation } = verdict;
   const isTold = threw?.atMs === explanation?.atMs && threw?.node === explanation?.node;
   const thrown = threw === undefined || isTold ? undefined : handlersThrew({ threw });
-  const before = thrown === undefined ? [] : [thrown];
+  // An error that a handler may have thrown on purpose is only background.
+  const before = thrown !== undefined && LANGUAGE_ERROR.test(threw?.message ?? '') ? [thrown] : [];
   const after = [...(explanation?.details ?? []), ...circumstances].map(sentenceOf);
+  if (thrown !== undefined && before.length === 0) after.push(thrown);
   if (explanation === undefined) return { before, after };
   if (firstMistake(verdict) === undefined) return { before, after: [sentenceOf(explanation), ...after] };
   const isFirst = explanation.atMs <= (threw?.atMs ?? Infinity);

@@ -285,6 +285,11 @@ function recordingOf(
 ): Pick<Failure, 'trace' | 'states' | 'phrases' | 'lines'> {
   if (trace === undefined) return { trace: null };
   const chosen = new Set([...selectNews(trace), ...why].map(({ sequence }) => sequence));
+  // A step may name a message that it sent in vain, and the page draws that message.
+  for (const { node, atUs } of why) {
+    const lost = trace.find((one) => one.kind === 'lost' && one.atUs === atUs && one.node === node);
+    if (lost?.parent !== undefined) chosen.add(lost.sequence).add(lost.parent);
+  }
   const isChosen = ({ sequence }: TraceEvent): boolean => chosen.has(sequence);
   if (verdict.status === 'fail' && verdict.kind === 'liveness')
     for (const { sequence } of clearingEvents(trace, trace.filter(isChosen))) chosen.add(sequence);

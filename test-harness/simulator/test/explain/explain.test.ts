@@ -66,6 +66,14 @@ it('labels an explanation as earlier only if it is another violation', () => {
   );
 });
 
+it("puts a handler's error first only if it can't have been thrown on purpose", () => {
+  const verdict = { status: 'fail', kind: 'budget', property: 'calls', message: '', atMs: 9 } as const;
+  const firstOf = (message: string): unknown =>
+    causesOf({ verdict, threw: { times: 1, node: 'n1', atMs: 1, message } }).before;
+  expect(firstOf('the handler of fetch threw TypeError: oops')).toHaveLength(1);
+  expect(firstOf('the handler of fetch threw FileError: no such file')).toEqual([]);
+});
+
 it('describes a network by its effects, and hashes only its name', async () => {
   const model = compose(silentLoss(0.1), slowDirection('n1', 'n2', 30));
   const { effects: _, ...named } = model;

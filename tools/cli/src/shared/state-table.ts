@@ -27,6 +27,11 @@ export function showStateTable(io: Io, failure: Failure): void {
   const all = failure.trace?.nodes ?? [];
   const chosen = [...new Set([...shown, ...all])]
     .filter((node) => (states.get(node)?.size ?? 0) > 0)
+    // In a large cluster, a node that is merely down would take the place of one that matters.
+    .filter(
+      (node) =>
+        all.length <= MAX_NODES || shown.includes(node) || states.get(node)?.has('machine/down') !== true,
+    )
     .slice(0, MAX_NODES);
   const nodes = all.filter((node) => chosen.includes(node));
   if (nodes.length === 0) return;
@@ -41,7 +46,10 @@ export function showStateTable(io: Io, failure: Failure): void {
       ...nodes.map((node) => states.get(node)?.get(name) ?? ''),
     ])
     .filter((cells) => widthOf(cells) <= MAX_CELL);
-  const first = [said(io, 'At the end'), ...nodes.map((node) => `${visibleText(node)}  ${statusOf(node)}`)];
+  const first = [
+    said(io, 'At the end'),
+    ...nodes.map((node) => `${visibleText(node).padEnd(widthOf(nodes))}  ${statusOf(node)}`),
+  ];
   const columns = [first];
   let room = rowColumns(io) - 2 - widthOf(first);
   for (const cells of candidates) {

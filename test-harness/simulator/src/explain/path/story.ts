@@ -129,7 +129,13 @@ export function measuredSince({ violation }: Story): number | undefined {
 /** Returns a key that is equal for work items with the same kind of trigger. */
 export function triggerOf(work: Work): string {
   const message = messageOf(work);
-  return [work.node, work.opener.kind, message?.from, message && shapeKey(message)].join();
+  const { kind, phrase } = work.opener;
+  return [
+    work.node,
+    kind === 'device' ? phrase?.id : kind,
+    message?.from,
+    message && shapeKey(message),
+  ].join();
 }
 
 /** Returns the first matching work item for each kind of trigger, up to `most`. */

@@ -2,7 +2,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
-import { methodOf } from '../calls.ts';
+import { methodOf, requestOf } from '../calls.ts';
 import { listNodes } from '../facts.ts';
 import { outagesOf } from '../outages.ts';
 import { quote } from '../values.ts';
@@ -75,10 +75,7 @@ export function describeShare(
     place: frame === undefined ? '' : say('place', { frame }),
     line: line?.id ?? 0,
   };
-  return {
-    sentence: say('wait', values),
-    events: wait.kind === 'await' ? [] : [wait.kind === 'device' ? (wait.ended ?? wait) : wait],
-  };
+  return { sentence: say('wait', values) };
 }
 
 /** Returns how long a wait took, or has taken so far. */
@@ -107,7 +104,7 @@ function describeCall(run: FailedRun<unknown>, wait: Wait, call: Sent): Sentence
   const reply = quote(call.reply?.value, MAX_QUOTED);
   return say('wait/call', {
     ...values,
-    request: quote(call.value, MAX_QUOTED),
+    request: requestOf(call, MAX_QUOTED),
     fate: say(`fate/${fate}`, { to, reply, time: formatMs((returned?.atMs ?? atMs) - atMs) }),
     fault: faultOf(run, call) ?? '',
     end: fate === 'answered' ? '' : say(`end/${end}`, { timeout, time: formatMs(lengthOf(run, wait)) }),

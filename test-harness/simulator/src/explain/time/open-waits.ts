@@ -10,18 +10,29 @@ import { byEnd, describeShare, fateOf, faultOf, kindOfWait, lengthOf, type Share
 
 const MAX_ROWS = 4;
 
+/** The rank of calls that only a fault has stopped. */
+const ROUTINE = 5;
+
 /** How far back we look if the test doesn't say when it began to wait, in ms. */
 const DEFAULT_PERIOD_MS = 5_000;
+
+/** A round trip this long competes with the usual timeouts, in ms. */
+const SLOW_CALL_MS = 100;
 
 /** A row needs this fraction of the period. */
 const MIN_SHARE = 0.2;
 
 /**
- * After a missed deadline, lists what the nodes were waiting for: single long waits, and calls that kept failing.
+ * After a missed deadline, lists what the nodes were waiting for: single long waits, and slow or failed calls.
  *
  * @param layers the scopes of the layers below the student's code.
+ * @param isExplained whether a mistake is known. If so, we leave out routine calls to unreachable nodes.
  */
-export function longestWaits(run: FailedRun<unknown>, layers: readonly string[]): Finding[] {
+export function longestWaits(
+  run: FailedRun<unknown>,
+  layers: readonly string[],
+  isExplained: boolean,
+): Finding[] {
   const { violation, endMs } = run;
   if (violation.kind !== 'liveness') return [];
   const sinceMs = violation.lead?.['sinceMs'];
@@ -32,21 +43,26 @@ export function longestWaits(run: FailedRun<unknown>, layers: readonly string[])
   const matters = (wait: Wait): boolean => {
     const { kind, call, error } = wait;
     if (kind === 'input' || kind === 'request' || kind === 'reply' || isCovered(wait)) return false;
-    if (call === undefined || fateOf(call) === 'answered')
-      return error !== undefined || lengthOf(run, wait) >= longMs;
-    return !isReplaced(wait);
+    if (call === undefined) return error !== undefined || lengthOf(run, wait) >= longMs;
+    return fateOf(call) === 'answered'
+      ? lengthOf(run, wait) >= Math.min(longMs, SLOW_CALL_MS)
+      : !isReplaced(wait);
   };
   const keyOf = (wait: Wait): string => `${kindOfWait(wait)} ${(wait.call && faultOf(run, wait.call))?.id}`;
   const shares = groupBy(recent.filter(matters), keyOf)
     .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
     .filter(({ ms }) => ms > 0 && ms >= longMs)
+    .filter((share) => !isExplained || rankOf(run, share) < ROUTINE)
     .sort((a, b) => rankOf(run, a) - rankOf(run, b) || b.ms - a.ms)
     .slice(0, MAX_ROWS);
-  const endedBy = byEnd(run.waits ?? []);
-  const [first, ...rest] = shares.map((share) => describeShare(run, share, endedBy));
+  const [first] = shares;
   if (first === undefined) return [];
+  const endedBy = byEnd(run.waits ?? []);
   const sentence = say('waits/open', { from: formatMs(fromMs), to: formatMs(endMs) });
-  return [{ sentence, events: [{ atMs: endMs }] }, first, ...rest.map((row) => ({ ...row, events: [] }))];
+  // The timeline already shows what keeps repeating, but not the one call that everything waits for.
+  const isSingleCall = first.waits.length === 1 && first.waits[0].kind === 'call';
+  const events = isSingleCall ? [first.waits[0], { atMs: endMs }] : [];
+  return [{ sentence, events }, ...shares.map((share) => describeShare(run, share, endedBy))];
 }
 
 /** Returns the waits of the student's code on the nodes that are running. */
@@ -106,7 +122,7 @@ function rankOf(run: FailedRun<unknown>, { waits }: Share): number {
   const [{ kind, call }] = waits;
   const { waiting = [] } = leadOf<Stall>(run, 'stall') ?? {};
   const isAwaited = waits.some(({ node }) => waiting.includes(node));
-  if (call !== undefined && faultOf(run, call) !== undefined) return isAwaited ? 2 : 5;
+  if (call !== undefined && faultOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
   if (kind !== 'await') return isAwaited ? 0 : 1;
   const isInHandler = factsOf(run, 'received').some(
     (one) =>

@@ -38,7 +38,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'wait/pending': '{node} 还有一个 {ms} ms 的定时器没有触发，它设置于 {at}{after}。',
   'wait/request': '{node} 的 {method} 请求在发往 {to} 的途中。',
   'wait/reply': '{to} 对 {method} 的回复在发往 {node} 的途中。',
-  'wait/call': '{node} 在 {at} 向 {to} 发送了 {method} {request}。{fate}{fault}{end}。',
+  'wait/call': '{node} 在 {at} 向 {to} 发送了 {request}。{fate}{fault}{end}。',
   'fate/answered': '回复 {reply} 用了 {time}',
   'fate/late': '回复用了 {time}',
   'fate/no reply': '{to} 的处理函数一直没有回复',

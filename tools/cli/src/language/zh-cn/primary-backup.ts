@@ -217,8 +217,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'timers/late': '有个键本应在 {ttl} ms 后过期，但到期 {waited} ms 后仍然存在',
   'deterministic replay/skipped':
     '{node} 跳过了一个输入，在第 {at} 条指令处注入了后面的输入（{input}）。{why}',
-  'never got':
-    '{primary} 上的客户程序在第 {at} 条指令处得到了{what}，{node} 上的客户程序却一直没有得到。主节点必须把每个输入写入日志，备节点必须逐一注入。',
+  'never got': '{primary} 上的客户程序在第 {at} 条指令处得到了{what}，{node} 上的客户程序却一直没有得到。',
   'input during the copy': [
     '{primary} 上的客户程序在第 {at} 条指令处（{time}）得到了{what}，{node} 上的客户程序却一直没有得到。',
     '当时快照已经生成（{saved}），而 {node} 还没有恢复它（{restored}）。新备节点的日志必须从快照处开始。',

@@ -1,4 +1,4 @@
-import { firstOfEach, idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
+import { firstOfEach, idOf, isJudgedCall, newsOf, type Clue, type Found, type Story } from '../story.ts';
 import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** The maximum length of a chain of causes. */
@@ -32,13 +32,15 @@ export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
 
 function chainTo(story: Story, found: Found, moment: Work): Work[] {
   const chain: Work[] = [];
+  // A wrong output leads back through the lab's work to the input behind it.
+  const isOutput = moment.events.some((event) => isJudgedCall(event, story.violation));
   let after = moment;
   let work: Work | undefined = moment;
   while (work !== undefined && chain.length < MAX_CHAIN) {
     // Stop where an operation starts. What the client did before that is unrelated.
     const said = found.get(work)?.said ?? [];
     if (said.length > 0 && said.every((one) => idOf(one) === 'trace/calls')) break;
-    const cause: Work | undefined = causeOf(story, work, after);
+    const cause: Work | undefined = causeOf(story, work, after, isOutput);
     if (cause !== undefined) chain.push(cause);
     [after, work] = [work, cause];
   }
@@ -49,11 +51,11 @@ function chainTo(story: Story, found: Found, moment: Work): Work[] {
  * Returns the cause of a work item. If a timer resends data, its cause is the work item in which the node first
  * received that data.
  */
-function causeOf({ works }: Story, work: Work, after: Work): Work | undefined {
-  const { kind, sequence } = work.opener;
+function causeOf({ works }: Story, work: Work, after: Work, followsWork: boolean): Work | undefined {
+  const { kind, sequence, phrase } = work.opener;
   // The test's own actions have no cause in the run.
   if (['boot', 'control', 'crash', 'fault'].includes(kind)) return undefined;
-  if (kind !== 'timer') return works.causeOf(work);
+  if (kind !== 'timer' && (followsWork || phrase?.id !== 'trace/worked')) return works.causeOf(work);
   const facts = new Set(insideOf(work).length > 0 ? [] : factsOf(after));
   return works.lastOf(work.node, (one) => factsOf(one).some((fact) => facts.has(fact)), sequence);
 }

@@ -21,11 +21,12 @@ export function* network({ works }: Story, found: Found): Iterable<Clue> {
 
 /**
  * Finds the last message that a node received before its timer fired. Most timers fire because messages have stopped
- * arriving.
+ * arriving. Before the lab's work, that message usually brought the task or the input.
  */
 export function* lastReceived({ works }: Story, found: Found): Iterable<Clue> {
   for (const { node, opener } of found.keys())
-    if (opener.kind === 'timer') yield { work: works.lastOf(node, 'deliver', opener.sequence) };
+    if (opener.kind === 'timer' || opener.phrase?.id === 'trace/worked')
+      yield { work: works.lastOf(node, 'deliver', opener.sequence) };
 }
 
 /**
