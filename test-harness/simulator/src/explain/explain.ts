@@ -79,12 +79,16 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
     }
   };
   const own = explainers.flatMap(ask);
+  const thrown = ask(firstException);
+  const isExplained = hasAdvisory || own.some(({ wrong }) => wrong !== undefined);
   return [
-    ...[firstException, traffic, diskSpace].flatMap(ask),
+    ...thrown,
+    ...[traffic, diskSpace].flatMap(ask),
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : [stalledCalls, lostValue].flatMap(ask)),
     ...ask(stateOfTheWorld),
-    ...ask(() => longestWaits(run, layers, hasAdvisory || own.some(({ wrong }) => wrong !== undefined))),
+    // After an exception, the nodes wait for work that it cut short.
+    ...(thrown.length > 0 ? [] : ask(() => longestWaits(run, layers, isExplained))),
   ];
 }
 

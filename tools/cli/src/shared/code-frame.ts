@@ -1,3 +1,4 @@
+import type { Value } from '@lockstep/sentences';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
   firstMistake,
@@ -102,12 +103,24 @@ function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | und
 }
 
 /** The report prints the whole stack, so the frame needs no callers. */
-function throwingLine({ verdict: { kind, stack = '' } }: Failure, index: LineIndex): Culprit | undefined {
+function throwingLine({ verdict }: Failure, index: LineIndex): Culprit | undefined {
+  const stack =
+    framesIn(firstMistake(verdict)?.phrase ?? []).at(0) ??
+    (verdict.kind === 'crash' ? verdict.stack : '') ??
+    '';
   const [, file = '', number = ''] = /([^\s():]{1,200}):(\d+)/.exec(stack) ?? [];
   const line = index.idOf({ file, line: Number(number) });
-  return kind === 'crash' && index.textOf(line) !== ''
-    ? { heading: 'The error came from here:', line, callers: [] }
-    : undefined;
+  return index.textOf(line) !== '' ? { heading: 'The error came from here:', line, callers: [] } : undefined;
+}
+
+/** Returns the stacks in the sentence about an earlier exception. */
+function framesIn(value: Value): string[] {
+  if (typeof value !== 'object') return [];
+  if (!('id' in value)) return value.flatMap(framesIn);
+  const { frame } = value.values;
+  return value.id === 'explain/place' && typeof frame === 'string'
+    ? [frame]
+    : framesIn(Object.values(value.values));
 }
 
 function headingOf({ kind }: Action, node: string, at: string): string {
