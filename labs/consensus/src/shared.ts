@@ -3,9 +3,11 @@ import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Part, Test } from '@lockstep/test-harness/suite';
 
 /** A test from the Raft lab, with a title and points that suit any algorithm. */
-export interface Shared {
-  /** Its id in the Raft lab. The last segment of that id is also the test's name here. */
+export interface Shared extends Pick<Test<Cluster>, 'settings' | 'situations'> {
+  /** Its id in the Raft lab. */
   readonly from: string;
+  /** The last segment of its id here. The default is the same as in the Raft lab. */
+  readonly name?: string;
   readonly title: string;
   /** The test's purpose, without any mention of Raft. */
   readonly about: string;
@@ -31,20 +33,21 @@ export function partOf(lab: string, { id, title, tests }: SharedPart): Part<Clus
     id,
     title,
     tests: tests.map((test) => {
-      const { from, replacedBy, ...told } = 'from' in test ? test : { ...test, from: test.id };
+      const { from, name, replacedBy, ...told } =
+        'from' in test ? test : { ...test, from: test.id, name: test.id };
       const found = 'from' in test ? ofRaft.get(from) : test;
       if (found === undefined) throw new Error(`the Raft lab has no test ${from}`);
       const { course: _, replacedBy: __, ...original } = found;
       // As in the Raft lab, persistence is required from part C on.
       const isDurable = id >= 'C';
-      const settings = { ...original.settings, isDurable };
+      const settings = { ...original.settings, ...told.settings, isDurable };
       const replaced = replacedBy === undefined ? {} : { replacedBy: `${lab}/${replacedBy}` };
       return {
         ...original,
         ...told,
         ...replaced,
         settings,
-        id: `${lab}/${id}/${from.split('/').at(-1) ?? ''}`,
+        id: `${lab}/${id}/${name ?? from.split('/').at(-1) ?? ''}`,
       };
     }),
   };

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 /** On a machine that is busy with other things. */
 const PATIENCE_MS = 120_000;
 
-const OWN = ['A/rivals', 'B/overruled', 'B/repeated', 'B/order', 'E/costs'];
+const OWN = ['A/rivals', 'B/restarts', 'B/takeover', 'B/overruled', 'B/repeated', 'B/order', 'E/costs'];
 
 // All others are tests of Raft's own suite; its reference is tried on them there.
 test(

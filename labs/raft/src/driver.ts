@@ -87,7 +87,11 @@ export class Driver {
    */
   propose(command: Command, value: unknown = command): StartResult | undefined {
     this.#context.observe({ kind: 'offered', command });
-    const { changesData = false, isStrict = false } = this.#context.settings as ServiceSettings;
+    const {
+      changesData = false,
+      isStrict = false,
+      leaderMustAccept = isStrict,
+    } = this.#context.settings as ServiceSettings;
     const isPlain = isStrict && isOneOfMany(command);
     const payload = isStrict && !isPlain ? payloadOf(command) : undefined;
     const boxed: unknown = changesData && !isPlain && value === command ? { text: command } : value;
@@ -96,7 +100,7 @@ export class Driver {
     if (changesData) change(given);
     if (answer === undefined) {
       this.#context.observe({ kind: 'refused', command });
-      if (isStrict && this.#readStatus().isLeader)
+      if (leaderMustAccept && this.#readStatus().isLeader)
         this.#misused(say('leader refuses', { command: show(command) }));
       return undefined;
     }

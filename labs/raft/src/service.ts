@@ -71,6 +71,8 @@ export interface ServiceSettings {
    * the service also mutates what `apply` delivers. Older tests leave this off to keep their verdicts.
    */
   readonly isStrict?: boolean;
+  /** Fail if `start` rejects a command while `status` claims leadership. The default is `isStrict`. */
+  readonly leaderMustAccept?: boolean;
   /** When a command asks for a snapshot, wait this many ms and then pass the snapshot to Raft from a timer. */
   readonly snapshotDelayMs?: number;
   /** The data of the snapshot that `FALSY_SNAPSHOT` asks for. */

@@ -281,6 +281,7 @@ const ENGLISH = {
   ],
   'leader stability/ended': 'Term {term} ended, although {why}. {culprit}',
   'nothing failed': 'it had a leader and nothing failed',
+  'majority stayed': 'its leader could reach a majority all the time',
   'only a snapshot': "sending a snapshot to a lagging server shouldn't cause an election",
   'only an old message': "a message from an earlier term shouldn't cause an election",
   'leader began a term': [

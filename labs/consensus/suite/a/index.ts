@@ -16,13 +16,21 @@ export const partA: SharedPart = {
       points: 4,
     },
     {
+      from: 'raft/A/leader-crash',
+      title: 'The followers notice that the leader is gone',
+      about:
+        'The leader runs for two seconds and then crashes. Its heartbeats stop, so a follower must time out ' +
+        'and take over. It must then stay the leader, although one peer never replies.',
+      points: 1,
+    },
+    {
       from: 'raft/A/re-election',
       title: 'A new leader takes over after a disconnect',
       about:
         'The leader is disconnected and another server takes over. When the old leader returns, it must step ' +
         'down. While two of the three servers are disconnected, there must be no new leader. Once a majority ' +
         'is connected again, one server must take over.',
-      points: 4,
+      points: 3,
     },
     {
       from: 'raft/A/many-elections',
@@ -30,7 +38,15 @@ export const partA: SharedPart = {
       about:
         'In each of nine rounds, up to three of seven servers are disconnected and later reconnected. The ' +
         'remaining servers are a majority and must have a leader every time.',
-      points: 3,
+      points: 2,
+    },
+    {
+      from: 'raft/A/stale-replies',
+      title: 'Replies arrive after their election is over',
+      about:
+        'A server tries to become the leader, but the replies take almost a second. Meanwhile it tries again, ' +
+        "and those requests are lost. The old replies don't count for the new ballot or epoch.",
+      points: 1,
     },
     {
       from: 'raft/E/later-term',

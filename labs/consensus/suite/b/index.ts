@@ -2,6 +2,8 @@ import type { SharedPart } from '../../src/shared.ts';
 import { order } from './order.ts';
 import { overruled } from './overruled.ts';
 import { repeated } from './repeated.ts';
+import { restarts } from './restarts.ts';
+import { takeover } from './takeover.ts';
 
 /** Tests that every server has the same command at each index, and that a leader's commands keep their order. */
 export const partB: SharedPart = {
@@ -47,7 +49,7 @@ export const partB: SharedPart = {
         'Three of four followers are disconnected, so the leader must not commit the command that it ' +
         'accepts. After the followers reconnect, the cluster may keep or discard that command, and must ' +
         'commit the next one. All five servers must then agree again.',
-      points: 3,
+      points: 2,
     },
     {
       from: 'raft/B/concurrent-starts',
@@ -65,6 +67,8 @@ export const partB: SharedPart = {
         'the old leader returns, its commands must not replace committed ones.',
       points: 2,
     },
+    restarts,
+    takeover,
     overruled,
     repeated,
     order,
@@ -75,7 +79,7 @@ export const partB: SharedPart = {
         'Four servers are split into two halves. The half with the leader may accept commands but must not ' +
         'commit them. The other half must not choose a leader. Then one server changes sides, and the group ' +
         'of three must commit a command.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/E/one-voter',
@@ -95,6 +99,14 @@ export const partB: SharedPart = {
         'server has the command on disk, so it must not be applied. The other servers commit a different ' +
         'command at the same index.',
       points: 2,
+    },
+    {
+      from: 'raft/E/prompt',
+      title: "Commands don't wait for a heartbeat",
+      about:
+        'The test submits fifty commands, each as soon as the leader has applied the previous one. On ' +
+        'average, a command may take up to 33 ms. Waiting for the next heartbeat takes 100 ms or more.',
+      points: 1,
     },
   ],
 };

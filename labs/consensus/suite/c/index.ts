@@ -1,4 +1,6 @@
 import type { SharedPart } from '../../src/shared.ts';
+import { withEarlySnapshots } from '../released/index.ts';
+import { ownEntry, plainCommands } from '../shared/durability.ts';
 
 /** Tests that an applied command is never lost. */
 export const partC: SharedPart = {
@@ -49,15 +51,7 @@ export const partC: SharedPart = {
         'command. The command survives only if the follower persisted it before replying.',
       points: 3,
     },
-    {
-      from: 'raft/E/own-entry',
-      title: 'The leader counts its own copy only once it is durable',
-      about:
-        'A leader with a slow disk commits a command with the help of one follower, and crashes immediately. ' +
-        'It then forms a majority with a server that never saw the command. So the leader may count itself ' +
-        'toward the majority only after the command is on its own disk.',
-      points: 3,
-    },
+    { ...ownEntry, name: 'own-copy', points: 3, settings: { snapshots: false } },
     {
       from: 'raft/E/truncation',
       title: 'Replaced commands stay replaced',
@@ -69,23 +63,24 @@ export const partC: SharedPart = {
       points: 2,
     },
     {
-      from: 'raft/E/lost-writes',
-      title: 'A crash loses some unconfirmed writes',
+      from: 'raft/C/overlapping-writes',
+      title: 'A later write survives without an earlier one',
       about:
-        'Commands and snapshots arrive faster than the disks can write, and then some or all servers lose ' +
-        'power. Each unconfirmed write may or may not survive. A later write can survive even if an earlier ' +
-        'one is lost. The state on disk must still be consistent.',
+        'Commands arrive faster than the disks can write, and then some or all servers lose power. If several ' +
+        'writes are in flight, any of them may be lost. The state on disk must still be consistent.',
       points: 2,
     },
     {
-      from: 'raft/E/plain-commands',
-      title: 'Empty and falsy commands',
+      ...plainCommands,
+      name: 'empty-commands',
       about:
         'The cluster commits an empty string, 0, false, null, an empty array and an empty object. The log ' +
-        'must deliver each of them unchanged. All servers then restart twice: once with these commands in ' +
-        'the log, and once with only a snapshot.',
+        'must deliver each of them unchanged, also after all servers have restarted.',
       points: 1,
+      settings: { snapshots: false },
+      situations: {},
     },
+    ...withEarlySnapshots,
     {
       from: 'raft/E/cut-broadcast',
       title: 'The leader crashes in the middle of a broadcast',

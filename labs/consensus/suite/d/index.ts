@@ -1,5 +1,6 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { snapshotInstallCrash } from '../released/index.ts';
+import { lostWrites, ownEntry, plainCommands } from '../shared/durability.ts';
 import { repairWorlds } from '../worlds/tests.ts';
 
 /** Tests that snapshots keep the log short without losing anything. */
@@ -42,7 +43,7 @@ export const partD: SharedPart = {
         'In each of five rounds, the cluster commits 5 to 14 commands, and then all three servers crash and ' +
         'restart. The snapshot and the log on disk must be consistent. The next command must come after ' +
         'every committed one.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/E/late-snapshots',
@@ -50,7 +51,7 @@ export const partD: SharedPart = {
       about:
         'Disconnected servers fall behind and receive snapshots. The network delivers half of all messages ' +
         'again, up to three seconds later. An old snapshot must not roll the service back.',
-      points: 2,
+      points: 1.5,
     },
     {
       from: 'raft/E/snapshot-in-pieces',
@@ -61,6 +62,9 @@ export const partD: SharedPart = {
         'hold either the old log or the new snapshot, not a mix of both.',
       points: 1,
     },
+    ownEntry,
+    lostWrites,
+    plainCommands,
     repairWorlds,
   ],
 };

@@ -18,7 +18,7 @@ export const costs = defineTest<Cluster>({
     'a command. Finally, a follower restarts after missing a hundred commands. The limits on calls, ' +
     'bytes and time are generous; `lockstep compare` prints the figures for several algorithms side by ' +
     'side.',
-  points: 2,
+  points: 1.5,
   servers: 3,
   network: reliable,
   situations: { 'a leader was replaced, and a follower caught up': 'always' },

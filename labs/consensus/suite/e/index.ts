@@ -23,6 +23,14 @@ export const partE: SharedPart = {
     duplicates,
     swarm,
     swarmSnapshots,
+    {
+      from: 'raft/E/single-server',
+      title: 'A single server commits by itself',
+      about:
+        'A server without peers is a majority by itself, and never gets a reply. It must still become the ' +
+        'leader and commit commands, also after a restart.',
+      points: 0.5,
+    },
     ...drawnWorlds,
     ...scaledWorlds,
     idleCosts,

@@ -1,6 +1,7 @@
 import type { Shared } from '../../src/shared.ts';
+import { lostWrites, ownEntry, plainCommands } from '../shared/durability.ts';
 
-/* Tests that general tests have replaced. Classes that an earlier release graded with them still use them. */
+/* Tests that have been replaced. Classes that an earlier release graded with them still use them. */
 
 export const unreliableAgree: Shared = {
   from: 'raft/C/unreliable-agree',
@@ -97,3 +98,10 @@ export const snapshotInstallCrash: Shared = {
   points: 2,
   replacedBy: 'D/repair-worlds',
 };
+
+/** In part C, these failed a solution whose snapshots were half finished. They are now in part D. */
+export const withEarlySnapshots: readonly Shared[] = [
+  { ...ownEntry, points: 3, replacedBy: 'C/own-copy' },
+  { ...lostWrites, points: 2, replacedBy: 'C/overlapping-writes' },
+  { ...plainCommands, points: 1, replacedBy: 'C/empty-commands' },
+];

@@ -16,7 +16,7 @@ export const manyElections = defineTest<Cluster, Rounds>({
     'In each of nine rounds, up to three of seven servers are disconnected and later reconnected. In the ' +
     'first round, the leader is one of the disconnected servers. The remaining servers are a majority ' +
     'and must have a leader every time (Raft §5.2; randomized timeouts keep split votes rare).',
-  points: 5,
+  points: 3,
   servers: 7,
   course: ['TestManyElections2A', 'TestManyElections3A'],
   network: reliable,

@@ -11,7 +11,7 @@ export const backup = defineTest<Cluster>({
     'commit. This happens twice. The last leader must commit each command within ten seconds, so it must ' +
     'quickly find where the logs diverge. Backing up one entry per heartbeat is too slow (Raft §5.3, ' +
     'end).',
-  points: 3,
+  points: 2,
   servers: 5,
   course: ['TestBackup2B', 'TestBackup3B'],
   network: reliable,

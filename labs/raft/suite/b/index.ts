@@ -7,6 +7,7 @@ import { count } from './count.ts';
 import { failAgree } from './fail-agree.ts';
 import { failNoAgree } from './fail-no-agree.ts';
 import { followerFailure } from './follower-failure.ts';
+import { latency } from './latency.ts';
 import { leaderFailure } from './leader-failure.ts';
 import { outdatedCandidate } from './outdated-candidate.ts';
 import { rejoin } from './rejoin.ts';
@@ -27,5 +28,6 @@ export const partB = definePart<Cluster>({
     outdatedCandidate,
     rpcBytes,
     count,
+    latency,
   ],
 });

@@ -87,7 +87,7 @@ export const persist3 = defineTest<Cluster>({
     'The leader and one follower commit a command while the third server is disconnected. Both crash. ' +
     'The leader then restarts and is connected to the third server. The command is now only on the ' +
     "leader's disk, and it must survive (Raft §5.4).",
-  points: 2,
+  points: 1,
   servers: 3,
   course: ['TestPersist32C', 'TestPersist33C'],
   network: reliable,

@@ -11,7 +11,7 @@ export const evenCluster = defineTest<Cluster>({
     'Four servers are split into two halves, and a majority needs three. The half with the leader may ' +
     'accept commands but must not commit them. The other half must not elect a leader. Then one server ' +
     'changes sides, and the group of three must commit a command (Raft §5.2, §5.4).',
-  points: 1,
+  points: 0.5,
   servers: 4,
   network: reliable,
   situations: { 'a cluster of four fell into halves': 'always' },

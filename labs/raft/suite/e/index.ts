@@ -38,6 +38,7 @@ import { plainCommands } from './plain-commands.ts';
 import { prompt } from './prompt.ts';
 import { replacedEnd } from './replaced-end.ts';
 import { sentAgain } from './sent-again.ts';
+import { singleServer } from './single-server.ts';
 import { slowBoot } from './slow-boot.ts';
 import { snapshotInPieces } from './snapshot-in-pieces.ts';
 import { staleLeader } from './stale-leader.ts';
@@ -70,6 +71,7 @@ export const partE = definePart<Cluster>({
     cutBroadcast,
     pausedLeader,
     evenCluster,
+    singleServer,
     firstEntry,
     deafCandidate,
     staleLeader,

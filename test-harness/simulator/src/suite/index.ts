@@ -1,5 +1,5 @@
 /** The types and functions that define labs, tests and runs. */
-export { avoidableSituations, defineLab, definePart, defineTest } from './define.ts';
+export { avoidableSituations, defineLab, definePart, defineTest, type TestDefinition } from './define.ts';
 export { defineGeneralTest, defineWorldsTest, OVERLAP } from './general.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';

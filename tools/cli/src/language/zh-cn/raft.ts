@@ -201,6 +201,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{leader} 是任期 {term} 的领导者。没有发生任何故障，两秒后 {successor} 却成了任期 {later} 的领导者。{why}',
   'leader stability/ended': '{why}，但任期 {term} 还是结束了。{culprit}',
   'nothing failed': '已经选出领导者，也没有发生故障',
+  'majority stayed': '它的领导者始终能连上多数派',
   'only a snapshot': '向落后的服务器发送快照不应引发选举',
   'only an old message': '旧任期的消息不应引发选举',
   'leader began a term':

@@ -27,8 +27,8 @@ const listed = rulesFrom('raft', [
   { use: 'counts', needs: 'snapshot', since: 2023, tests: 'D/snapshot-init' },
 
   // Figure 2 promises safety under any faults, but MIT sets no limit on time or cost under the faults of these tests.
-  { use: 'safety', needs: 'elect', tests: 'scenario/election' },
-  { use: 'safety', needs: 'commit', tests: 'B/outdated-candidate scenario/agreement' },
+  { use: 'safety', needs: 'elect', tests: 'A/leader-crash A/stale-replies scenario/election' },
+  { use: 'safety', needs: 'commit', tests: 'B/outdated-candidate B/latency scenario/agreement' },
   {
     use: 'safety',
     needs: 'persist',
@@ -37,7 +37,7 @@ const listed = rulesFrom('raft', [
       E/figure-8-exact E/cut-broadcast E/paused-leader E/even-cluster E/first-entry E/deaf-candidate E/stale-leader
       E/later-term E/last-entry E/late-answers E/replaced-end E/sent-again E/swarm E/write-costs E/prompt E/busy-costs
       E/worlds E/succession-worlds E/disk-worlds E/repair-worlds search/repair-worlds search/worlds
-      search/succession-worlds search/disk-worlds search/events`,
+      search/succession-worlds search/disk-worlds search/events C/overlapping-writes`,
   },
   {
     use: 'safety',
@@ -48,7 +48,7 @@ const listed = rulesFrom('raft', [
   {
     use: 'skipped',
     why: "MIT's lab doesn't ask for a cluster of one, for reads, or for logs and outages of this size.",
-    tests: `0/one-server E/scale-worlds E/large-snapshot-worlds E/outage-worlds E/cluster-worlds
+    tests: `0/one-server E/single-server E/scale-worlds E/large-snapshot-worlds E/outage-worlds E/cluster-worlds
       E/small-cluster-worlds search/scale-worlds search/large-snapshot-worlds search/outage-worlds
       search/cluster-worlds search/small-cluster-worlds`,
   },
