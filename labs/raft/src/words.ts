@@ -50,7 +50,7 @@ const ENGLISH = {
   'term monotonicity/back':
     "{node} went back from term {before} to term {term}; a server's term never decreases",
   'term monotonicity/applied':
-    '{node} is in term {term}, but has applied an entry of term {before}. A server must adopt and persist any later term.',
+    '{node} is in term {term}, but has applied an entry of term {before}. A server must adopt any later term.',
   'term monotonicity/led': [
     '{node} restarted in term {term}, although it led term {before} earlier. Check that it saves currentTerm ',
     'before it starts an election, and reads it back when it boots.',

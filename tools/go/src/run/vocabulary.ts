@@ -12,8 +12,5 @@ export const vocabulary: Vocabulary = {
     'snapshot to apply first': 'snapshot to applyCh first',
     'the factory must not wait for apply': 'Make must not wait for applyCh',
     ' when onLeader is called': '',
-    'during any later await': 'whenever you release the lock',
-    'after each await': 'each time you take the lock',
-    'promise that never settled': 'goroutine that is blocked',
   },
 };

@@ -48,7 +48,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'term monotonicity/back': '{node} 从任期 {before} 退回到了任期 {term}；服务器的任期只增不减',
   'term monotonicity/applied':
-    '{node} 处于任期 {term}，却应用过任期 {before} 的条目。服务器见到更高的任期时，必须采用并持久化该任期。',
+    '{node} 处于任期 {term}，却应用过任期 {before} 的条目。服务器见到更高的任期时，必须采用该任期。',
   'term monotonicity/led':
     '{node} 重启后处于任期 {term}，虽然它当过任期 {before} 的领导者。请确保：currentTerm 在发起选举之前已写入磁盘，启动时也会读回。',
   'term monotonicity/first': '已经选出了领导者，服务器却仍处于任期 {term}。候选人必须先把任期加一。',

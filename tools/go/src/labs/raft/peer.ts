@@ -186,7 +186,7 @@ export class RaftPeer implements Raft {
     start.deadline?.cancel();
     start.call.isOver = true;
     const { run, host, fail } = this.#setup;
-    if (isLeader === 1 && index === -1 && b === -1) {
+    if (isLeader === 1 && index === -1) {
       fail(broken('not implemented/Start', { node: host.id }, NOT_IMPLEMENTED));
     } else if (isLeader === 1) {
       const term = b + run.termOffset;
