@@ -36,7 +36,7 @@ function appliedLateTest(
       'On the followers, committed entries are applied only after a long delay. The leader answers a put ' +
       'and crashes, and a new leader takes over before its service has applied that put. A read must wait ' +
       'until everything up to the read index has been applied (Raft dissertation §6.4, step 4).',
-    points: 1,
+    points: 2,
     servers: 3,
     network: reliable,
     settings: { clients: 2, ...reads },

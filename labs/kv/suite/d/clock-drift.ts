@@ -11,7 +11,7 @@ export const clockDrift = defineTest<Cluster, number[]>({
     "The leader's clock runs slow and the others run fast, by as much as clockDriftBound allows. Then " +
     'the leader is partitioned. Its lease must expire before a new leader can be elected (Raft ' +
     'dissertation §6.4.1).',
-  points: 2,
+  points: 0.5,
   servers: 5,
   network: reliable,
   settings: { ...LEASE_SETTINGS, clockDriftBound: DRIFT_BOUND },

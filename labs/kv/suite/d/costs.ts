@@ -62,7 +62,7 @@ const index = defineTest<Cluster>({
   about:
     'A read must not write to any disk. Each read needs one round of messages between the servers, and ' +
     '64 concurrent reads must share those rounds (Raft dissertation §6.4).',
-  points: 2,
+  points: 4,
   servers: 1 + FOLLOWERS,
   network: reliable,
   settings: { reads: 'index' },
@@ -89,7 +89,7 @@ const lease = defineTest<Cluster>({
   about:
     "While the leader holds a lease, a read costs only the client's call. It must not write to disk or " +
     'add any messages to the usual heartbeats (Raft dissertation §6.4.1).',
-  points: 2,
+  points: 4,
   servers: 1 + FOLLOWERS,
   network: reliable,
   settings: { reads: 'lease', clockDriftBound: 0.01 },

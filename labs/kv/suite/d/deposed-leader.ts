@@ -15,7 +15,7 @@ const minority = defineTest<Cluster>({
   about:
     "The leader and one of its four followers are cut off from the rest. It can't confirm its leadership " +
     'with a majority, so it must not answer any reads. The other servers have a new leader by then.',
-  points: 1,
+  points: 0.5,
   servers: 5,
   network: unreliable,
   settings: { clients: 2, reads: 'index' },
@@ -43,7 +43,7 @@ const asleep = defineTest<Cluster, number[]>({
     'wakes up and receives new reads. The fifth server missed the election, so it still accepts the old ' +
     'leader and sends a confirmation. The first reply must not count for the new reads. A confirmation ' +
     'is valid only if the leader requested it after the read began (Raft dissertation §6.4).',
-  points: 2,
+  points: 0.5,
   servers: 5,
   network: reliable,
   settings: { clients: 2, reads: 'index' },

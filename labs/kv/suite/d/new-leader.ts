@@ -89,7 +89,7 @@ const successors = [
       'The leader answers a put and is disconnected before it can announce the commit. The new leader has ' +
       "the entry, but doesn't know that it is committed. It must not serve reads until it has committed an " +
       'entry from its own term (Raft dissertation §6.4).',
-    points: 2,
+    points: 0.5,
     reads: { reads: 'index' },
   }),
   successorTest({
@@ -99,7 +99,7 @@ const successors = [
       "Like kv/D/new-leader, but with leases. A lease rules out other leaders, but it doesn't mean that " +
       'this leader is up to date. It must not serve reads until it has committed an entry from its own ' +
       'term.',
-    points: 1,
+    points: 0.5,
     reads: { reads: 'lease', clockDriftBound: 0.01 },
   }),
 ];
@@ -137,7 +137,7 @@ const secondTerm = defineTest<Cluster, number>({
     'it has committed an entry from its new term (Raft dissertation §6.4). Finally, that server is cut ' +
     'off from the others while it is still the leader. Clients must move on to the next leader, and ' +
     'confirmations from an earlier term must not count for new reads.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   settings: { clients: 2, reads: 'index' },

@@ -18,7 +18,7 @@ export const begunAlready = defineTest<Cluster, number[]>({
     'Many transactions each read a key in one group and write a key in another. The first group loses ' +
     'power in the middle of them, and duplicate requests arrive after it restarts. It must finish the ' +
     'transactions in its log instead of starting them again. Each must take effect exactly once.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: () => compose(labrpc({ unreliable: true }), duplication(1, COPY_MS)),
   disk: slowDisk,

@@ -15,7 +15,7 @@ export const clientCrashes = defineTest<
   about:
     'A client crashes for good at a random point in a transaction. The transaction must take effect ' +
     'completely or not at all. Other clients must not be blocked.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   settings: { clients: 2 },

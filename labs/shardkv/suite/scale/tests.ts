@@ -197,7 +197,7 @@ export const scaleWorlds = {
   C: [scaleTest('shardkv/C/scale-worlds', 2, COSTS)],
   D: [scaleTest('shardkv/D/scale-worlds', 1, DURATIONS)],
   E: [
-    scaleTest('shardkv/E/scale-worlds', 3, TRANSACTIONS),
+    scaleTest('shardkv/E/scale-worlds', 4, TRANSACTIONS),
     scaleTest('shardkv/E/scale-costs', 1, TRANSACTION_COSTS),
   ],
 };
