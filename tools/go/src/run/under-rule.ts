@@ -144,7 +144,7 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promis
     world.bendClock(node, { rate: 1 });
     world.useDisk(node, promptDisk());
   }
-  if (needs === 'elect' || needs === 'commit') return world.nodes.forEach((node) => world.restart(node));
+  if (needs === 'elect' || needs === 'commit') return;
   // A restart would hide a deadlock, so the watchdog gets its time first.
   for (const node of world.servers)
     await eventually(world, () => !run.blocked.has(node) || !world.isUp(node) || run.failure, LOOK_MS);

@@ -18,9 +18,6 @@ export const VOCABULARIES: Translations['vocabularies'] = {
     '调用 apply 时': '发送到 applyCh 的消息中，',
     '，Raft 只需通过 onLeader 告知新的任期': '',
     工厂函数: 'Make ',
-    '之后的任何一次 await 期间': '每次释放锁之后，',
-    '每次 await 之后': '每次重新获得锁之后',
-    'promise 一直没有完成': 'goroutine 一直被阻塞',
   },
   paxos: {
     ...PROMISES,

@@ -51,13 +51,20 @@ export class CourseCluster extends Cluster {
   /** Fails unless the Raft has this ability on a reliable network. */
   async checkBasics(needs: Ability): Promise<void> {
     this.network.use(labrpc());
-    if (needs === 'elect') return void (await this.checkOneLeader());
-    await this.agree('without faults', this.size, PATIENT);
+    if (needs === 'elect') return this.#checkElections();
+    await this.agree('without faults', this.connected.length, PATIENT);
     if (needs === 'commit') return;
     if (needs === 'snapshot') await this.#checkCompaction();
     this.crash(...this.servers);
     this.restart(...this.servers);
     await this.agree('after a restart', this.size, PATIENT);
+  }
+
+  async #checkElections(): Promise<void> {
+    const leader = await this.checkOneLeader();
+    if (this.connected.length - 1 <= this.size / 2) return;
+    this.disconnect(leader);
+    await this.checkOneLeader();
   }
 
   /** Leaves one follower so far behind that it needs a snapshot. */
