@@ -51,7 +51,9 @@ export function laggard(run: LogRun): Finding[] {
   const snapshot = observationsOf(run, 'compacted').findLast((one) => one.node === leader?.node);
   const { lastIndex = Infinity } = statesOf(run, node).at(-1)?.seen ?? {};
   const values = { node, leader: leader?.node ?? '', index: snapshot?.seen.index ?? 0 };
-  const isCompacted = values.index > lastIndex && leader?.node !== node;
+  // The leader may have ignored the service's snapshot, and kept its log.
+  const { lastIncludedIndex = Infinity } = statesOf(run, values.leader).at(-1)?.seen ?? {};
+  const isCompacted = Math.min(values.index, lastIncludedIndex) > lastIndex && leader?.node !== node;
   if (isCompacted) states.push(say('needs the snapshot', values));
   const findings = [
     ...paragraph([...states, describeAbsence(run, involved, sinceMs)]),

@@ -105,6 +105,7 @@ export function lostValue(run: FailedRun<unknown>): Finding[] {
   const lost = factsOf(run, 'wrote').findLast(
     (one) => one.lostMs !== undefined && contains(one.entries, text),
   );
-  if (moves.length === 0) return paragraph([lost && describeWrite(lost)], [lost]);
+  const crash = lost?.lostMs === undefined ? undefined : { node: lost.node, atMs: lost.lostMs };
+  if (moves.length === 0) return paragraph([lost && describeWrite(lost)], [lost, crash]);
   return paragraph([drop && describeMove(drop, value), describeHolders(moves, value)], [drop]);
 }
