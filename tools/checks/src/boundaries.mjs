@@ -37,7 +37,7 @@ const RELEASED_ENTRIES = [
   '^test-harness/simulator/src/(?:failure/failure-file|suite/(?:verdict|words)|text/index)\\.ts$',
   '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
   '^tools/cli/src/shared/choose\\.ts$',
-  '^tools/grader/src/(?:config/plan|regrade|score-lab|stored-runs/stored-runs)\\.ts$',
+  '^tools/grader/src/(?:config/plan|grade-class|index|regrade|score-lab|stored-runs/stored-runs)\\.ts$',
   '^tools/mr/src/same-job\\.ts$',
   '^tools/site/src/formats\\.ts$',
 ];

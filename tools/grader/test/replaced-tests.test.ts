@@ -158,6 +158,19 @@ test('a class keeps the points that its own release gave to a test', async () =>
   expect([3, 4, 5].map((release) => pointsOf({}, release, kv)['kv/B/minority'])).toEqual([3, 3, 2]);
 });
 
+test("an older class's patterns select the tests and points that they did in 663d50af", async () => {
+  const labs = await discoverLabs();
+  const selected = (release: number, pattern: string) =>
+    pointsOf(
+      { tests: [pattern] },
+      release,
+      labs.find(({ id }) => pattern.startsWith(`${id}/`)),
+    );
+  expect(selected(5, 'kv/B/d*')).toHaveProperty(['kv/B/duplicates'], 2);
+  expect(Object.keys(selected(4, 'primary-backup/C/h*'))).toEqual(['primary-backup/C/halt']);
+  expect(selected(4, 'shardkv/C/idle-calls')).toEqual({ 'shardkv/C/idle-calls': 1 });
+});
+
 test("an older class's stored runs don't have to reach a situation that was added later", () => {
   const situations = {
     'a majority agreed while the others were away': 'always',

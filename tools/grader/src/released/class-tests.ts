@@ -57,7 +57,9 @@ export function classTests(
     reclaimPoints(restoreTests(then(one), [...kept, ...restored]), restored, isPayer);
   const restoredIds = restored.map(({ id }) => id);
   const all = testsOf(apply(current)).map(({ id }) => id);
-  const later = laterTests(all, patterns, knownThen ?? all).filter((id) => !restoredIds.includes(id));
+  const asked = [...restored, ...selected].map(({ id }) => id);
+  const known = [...since.map((labs) => labs[lab.id]?.tests ?? []), all];
+  const later = laterTests(all, patterns, known).filter((id) => !asked.includes(id));
   return { later, restored: restoredIds, displaced, apply };
 }
 
@@ -65,9 +67,14 @@ export function classTests(
 function asReleased(lab: LabInfo, release: number): LabInfo {
   const lastTests = scoredTestsOf(release, lab.id);
   const scoring = scoringOf(release);
+  // A later test that the teacher has listed keeps the points that it first had.
+  const scorings = RELEASES.slice(release - 1).map((_, i) => scoringOf(release + i));
+  const firstScoring = (id: string): ReleasedTest | undefined => scorings.find((one) => one.has(id))?.get(id);
   const position = ({ id }: TestInfo): number => scoring.get(id)?.position ?? scoring.size;
   const undo = (tests: readonly TestInfo[]): TestInfo[] =>
-    tests.map((test) => testAsReleased(test, scoring.get(test.id))).sort((a, b) => position(a) - position(b));
+    tests
+      .map((test) => testAsReleased(test, firstScoring(test.id)))
+      .sort((a, b) => position(a) - position(b));
   const replacedSince = (lab.replaced ?? []).filter(({ id }) => lastTests.includes(id));
   const { parts, replaced = [] } = restoreTests(lab, replacedSince);
   const searched = lab.searched?.filter(({ id }) => searchesOf(release).includes(id)) ?? [];
@@ -129,16 +136,19 @@ function mentionedByPatterns(lab: LabInfo, config: LabConfig, release: number): 
 
 /**
  * Lists the tests that match a pattern but were added after the class was first graded. If a pattern matches only
- * such tests, we don't list them, because the teacher must have meant them.
+ * such tests, the teacher must have meant them: the released ones, or else those of this version.
+ *
+ * @param known the tests of the class's release and of each later version.
  */
 function laterTests(
   all: readonly string[],
   patterns: readonly string[],
-  knownThen: readonly string[],
+  known: readonly (readonly string[])[],
 ): string[] {
-  const isNew = (pattern: string): boolean => !knownThen.some((old) => fitsPattern(old, pattern));
-  return all.filter((id) => {
-    const fitting = patterns.filter((pattern) => fitsPattern(id, pattern));
-    return !knownThen.includes(id) && fitting.length > 0 && !fitting.some(isNew);
+  const meant = patterns.flatMap((pattern) => {
+    const matches = known.map((ids) => ids.filter((id) => fitsPattern(id, pattern)));
+    const first = matches.findIndex((ids) => ids.length > 0);
+    return first === 0 ? (matches[0] ?? []) : matches.slice(0, Math.max(first, known.length - 2) + 1).flat();
   });
+  return all.filter((id) => patterns.some((pattern) => fitsPattern(id, pattern)) && !meant.includes(id));
 }
