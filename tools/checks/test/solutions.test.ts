@@ -1,0 +1,78 @@
+import { workedSteps } from '@lockstep/site';
+import { discoverLabs } from '@lockstep/test-harness/runner';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readSolution } from '../../cli/src/solution/stored.ts';
+import { makeFolder, writeFiles } from '../../cli/test/run-cli.ts';
+import { makeLab } from '../../grader/test/helpers.ts';
+import { carry, pack, unpack } from '../src/solutions/folders.ts';
+import { readLessons } from '../src/solutions/lessons.ts';
+import { checkStyle } from '../src/solutions/style.ts';
+
+test.each(await discoverLabs())(
+  "the worked solution of $id applies, and matches the handout's steps",
+  (lab) => {
+    expect(readLessons(lab).problems).toEqual([]);
+  },
+);
+
+/** A file with one letter on each line. */
+const lines = (letters: string): string => letters.replace(/./g, '$&\n');
+
+function toyLab(): { lab: string; work: string; stored: () => (string | undefined)[] } {
+  const [lab, work] = [makeFolder({ 'starter/a.ts': lines('abc') }), makeFolder()];
+  pack(lab, makeFolder({ '2/a.ts': lines('abcd'), '8a/a.ts': lines('abcD'), '10/a.ts': lines('AbcD') }));
+  unpack(lab, work);
+  const stored = () => workedSteps(readSolution(lab)).map(({ after }) => after['a.ts']?.replaceAll('\n', ''));
+  return { lab, work, stored };
+}
+
+test(
+  'a fix is carried through the later steps, and goes on after a resolved conflict',
+  { tags: 'ci' },
+  () => {
+    const { lab, work, stored } = toyLab();
+    writeFiles(work, { '2/a.ts': lines('abcx') });
+    expect(() => carry(lab, work, '2')).toThrow('carry from step 8a');
+    writeFiles(work, { '8a/a.ts': lines('abcX') });
+    carry(lab, work, '8a');
+    pack(lab, work);
+    expect(stored()).toEqual(['abcx', 'abcX', 'AbcX']);
+  },
+);
+
+test('a change to the starter is carried too', { tags: 'ci' }, () => {
+  const { lab, work, stored } = toyLab();
+  writeFiles(work, { 'starter/a.ts': lines('abxc') });
+  carry(lab, work, 'starter');
+  pack(lab, work);
+  expect([readSolution(lab).starter['a.ts'], ...stored()]).toEqual([
+    lines('abxc'),
+    'abxcd',
+    'abxcD',
+    'AbxcD',
+  ]);
+});
+
+test('unpacking never overwrites a folder', () => {
+  const { lab, work } = toyLab();
+  expect(() => unpack(lab, work)).toThrow("isn't empty");
+});
+
+test('a missing step, a false marker and a step without a test are reported', () => {
+  const { lab: folder } = toyLab();
+  writeFiles(folder, {
+    'README.md': '# Toy\n\n**2. A.** <!-- harder faults -->\n\n**8a. B.** <!-- optional -->\n\n**9. C.**\n',
+  });
+  expect(readLessons({ ...makeLab([]), folder }).problems).toEqual([
+    'The handout has the steps 2 8a 9, but the solution has 2 8a 10.',
+    'Step 2 is marked <!-- harder faults -->, but changes the code.',
+    "Step 2 has no test, but isn't marked <!-- optional -->.",
+  ]);
+});
+
+test('a step with a type error, a lint error and a wrong format gets all three', { tags: 'ci' }, () => {
+  const lab = makeFolder({ 'starter/a.ts': 'export {};\n' });
+  pack(lab, makeFolder({ '1/a.ts': 'export const a: number = "1",   b: any = 2' }));
+  expect(checkStyle([lab])).toEqual(Array(3).fill(expect.stringContaining(join('1', 'a.ts'))));
+});
