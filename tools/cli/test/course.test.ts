@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { list } from 'tar';
 import { describe, expect, test } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
 import { makeLab } from '../../grader/test/helpers.ts';
-import { isInEdition } from '../src/course/edition.ts';
+import { isInEdition, packEdition } from '../src/course/edition.ts';
 import { handoutText, SITE_WORKFLOW, workflowText } from '../src/course/texts.ts';
 import { demandJobs } from '../src/mr/demand-jobs.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
@@ -66,6 +68,25 @@ describe('the package for the students of a course', () => {
     ];
     const course = { own: own.slice(1), below: own.slice(0, 1) };
     expect(paths.filter((path) => isInEdition(path, course))).toEqual(paths.slice(0, 1));
+  });
+
+  test('is packed with the limits and the released steps, and without other steps or mistakes', async () => {
+    const paths = ['limits.md', 'steps/1.diff', 'steps/10.diff', 'steps/mistakes/1/a.json'].map(
+      (path) => `labs/raft/${path}`,
+    );
+    const files = manifest.files.filter((pattern) => pattern.startsWith('labs/'));
+    const root = makeFolder({
+      ...Object.fromEntries(paths.map((path) => [path, ''])),
+      'labs/raft/package.json': '{}',
+      'package.json': JSON.stringify({ ...manifest, files }),
+    });
+    const edition = { own: own.slice(0, 1), below: [], released: ['labs/raft/steps/1.diff'] };
+    const packed: string[] = [];
+    await list({
+      file: join(root, await packEdition(root, edition, root)),
+      onReadEntry: ({ path }) => packed.push(path),
+    });
+    expect(paths.filter((path) => packed.includes(`package/${path}`))).toEqual(paths.slice(0, 2));
   });
 
   test("explains why it can't run jobs without the MapReduce reference", () => {

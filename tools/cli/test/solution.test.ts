@@ -52,7 +52,7 @@ test('with --bail, a run of the whole lab names the first unwritten step', { tag
 test('a failure that breaks a limit names the page of limits', { tags: 'ci' }, async () => {
   const cwd = makeFolder();
   writeFiles(cwd, {
-    'mine/raft.ts': idleRaft('const spin = (): unknown => host.clock.after(0, spin); spin();'),
+    'mine/raft.ts': idleRaft('for (let i = 0; i < 11_000; i++) host.clock.after(1000, () => {});'),
   });
   const { out } = await lockstep(
     ['test', 'raft', '--impl', 'mine', '--test', 'raft/A/initial-election', '--seeds', '1'],

@@ -54,7 +54,7 @@ test('"Stuck?" and a failure that breaks a limit both lead to the limits', async
   const tab = await openLab('#/lab/raft/start');
   expect(await textsOf(tab.page, '.stuck a')).toContain('Limits and ranges');
   await pasteAll(tab);
-  const flood = 'const spin = () => this.host.clock.after(0, spin); return void spin();';
+  const flood = 'for (let i = 0; i < 11_000; i++) this.host.clock.after(1000, () => {});';
   await write(tab, [['raft.ts', 'this.currentTerm += 1;', flood]]);
   expect(await tab.run('step')).toContain('Limits and ranges');
   await tab.click('Limits and ranges', '//*[@class="ways-on"]');
