@@ -213,6 +213,7 @@ test('every corrected test exists', async () => {
     ...testsOf(lab),
     ...(lab.replaced ?? []),
     ...(lab.searched ?? []),
+    ...lab.scenarios,
   ]);
   expect(all.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...CORRECTED_TESTS, ...CORRECTED_SINCE_663D50AF]),

@@ -43,7 +43,11 @@ async function main(): Promise<void> {
   const labs = await discoverLabs(id);
   for (const lab of labs.filter((one) => one.id === id)) {
     const trials = new Trials(withStoredRuns(engine, join(REPO_ROOT, '.lockstep', 'steps')), labs, lab);
-    await (command === 'check' ? check : points)(trials, lab, rest, values).finally(() => trials.close());
+    try {
+      await (command === 'check' ? check : points)(trials, lab, rest, values);
+    } finally {
+      await trials.close();
+    }
   }
 }
 

@@ -99,10 +99,10 @@ export function parseEncoding(text: string): string {
 /** Returns the option `--env`. As in a shell, the last value for a name counts. */
 export function envOption(): Option {
   const about = 'set an environment variable for code in Go, e.g. VERBOSE=1; may be repeated';
-  return new Option('--env <name=value>', about).argParser((pair, earlier: readonly string[] = []) => {
+  return new Option('--env <name=value>', about).argParser((pair, earlier: readonly string[] | undefined) => {
     const start = /^[^=]+=/.exec(pair)?.[0];
     if (start === undefined)
       throw new InvalidArgumentError('It must be a name and a value, as in VERBOSE=1.');
-    return [...earlier.filter((one) => !one.startsWith(start)), pair].sort();
+    return [...(earlier ?? []).filter((one) => !one.startsWith(start)), pair].sort();
   });
 }
