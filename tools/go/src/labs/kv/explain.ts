@@ -63,7 +63,7 @@ export function sentEntries(run: FailedRun): Finding[] {
     : paragraph([say('sent at', { value: quote(value), indexes: shown }), ...replaced, snapshot]);
 }
 
-/** Finds a Put that was retried and rejected, although no other Put has used its version. */
+/** Finds a Put in the violation that was retried and rejected, although no other Put has used its version. */
 export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
   if (run.violation.property !== 'linearizability') return [];
   const used = new Set(
@@ -72,7 +72,8 @@ export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
   const requests = factsOf(run, 'sent').filter(({ node }) => !run.servers.includes(node));
   for (const put of puts.filter(({ key, version }) => !used.has(`${version} ${key}`))) {
     const count = requests.filter(({ value }) => contains(value, put.value)).length;
-    if (count > 1) return paragraph([say('retry rejected', { operation: describeCall(put), count })]);
+    if (count > 1 && run.violation.message.includes(put.value))
+      return paragraph([say('retry rejected', { operation: describeCall(put), count })]);
   }
   return [];
 }
