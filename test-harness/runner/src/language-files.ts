@@ -16,7 +16,7 @@ export interface LanguageFiles {
   readonly siblings: readonly string[];
   /** Matches the names of the files in the course's skeleton. */
   readonly skeleton: RegExp;
-  /** The lab to grade by default. A repository has the skeleton of every lab, so it doesn't tell us which one is due. */
+  /** The lab to grade by default. A repository has the skeleton of every lab, so it can't tell which is due. */
   readonly defaultLab: string;
 }
 

@@ -64,7 +64,8 @@ describe('a correct Raft in Go', () => {
       ['encoder.Encode(r.log)', 'encoder.Encode(r.log)\nencoder.Encode(r.isLeader)'],
       [
         '\tgo r.tick()',
-        'r.nextIndex, r.matchIndex = slices.Repeat([]int{r.last() + 1}, len(peers)), make([]int, len(peers))\ngo r.tick()',
+        'r.nextIndex, r.matchIndex = slices.Repeat([]int{r.last() + 1}, len(peers)), make([]int, len(peers))\n' +
+          'go r.tick()',
       ],
     ],
   ])('passes if it %s', async (_, tests, ...edits) => {

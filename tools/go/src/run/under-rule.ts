@@ -1,5 +1,5 @@
 /*
- * Runs a test by its rule. If only safety counts, a script may stall for two reasons: the code is slow under faults that
+ * If only safety counts, a script may stall for two reasons: the code is slow under faults that
  * MIT never asked it to handle, or the work isn't done. To tell which, we end the faults and try the basics.
  */
 import { promptDisk } from '@lockstep/test-harness/faults';
@@ -108,7 +108,7 @@ function withAdvice<Driver>(world: ScriptWorld<Driver>, run: GoRun): ScriptWorld
   });
 }
 
-/** Fails once the run takes too long. If only safety counts, it also fails once the run uses far too much of anything. */
+/** Fails once the run takes too long. If only safety counts, it also fails once the run uses far too much. */
 async function supervise(world: ScriptWorld, run: GoRun, limitMs: () => number): Promise<never> {
   let before = 0;
   const excess = (): Violation | undefined => {

@@ -1,4 +1,4 @@
-/* A course's edition decides which tests count. So a class has one edition, and no student's code may choose another. */
+/* An edition decides which tests count. So a class has one edition, and no student's code may choose another. */
 import type { LabInfo, Language } from '@lockstep/test-harness/runner';
 import type { Submission } from '../class/submissions.ts';
 import type { SubmissionResult } from '../results.ts';
