@@ -124,12 +124,15 @@ export const CORRECTED_TESTS: readonly string[] = [
 
 /** Tests that failed correct code in 663d50af or earlier. */
 export const CORRECTED_SINCE_663D50AF: readonly string[] = [
-  // primary-backup: a crash between logging and injecting, and a timer's deadline while the switch is down
+  // primary-backup: a crash between logging and injecting, a timer's deadline while the switch is down, and late replies
+  // that counted as idle traffic
   'primary-backup/C/failover',
   'primary-backup/C/storm',
   'primary-backup/C/scale-worlds',
   'primary-backup/D/worlds',
   'primary-backup/D/scale-worlds',
+  'primary-backup/D/disk-worlds',
+  'primary-backup/D/transition-worlds',
   'primary-backup/scenario/failover',
   'primary-backup/scenario/restored',
   'primary-backup/search/worlds',
