@@ -105,7 +105,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'primary-backup',
     'no-test-and-set',
-    /^(n\d): is primary in epoch 2$[^]*^(?!\1)n\d: is primary in epoch 2$/m,
+    /^(n\d): is primary in epoch 2$[^]*^(?!\1)n\d: is primary in epoch 2(; network\.announce 2)?$/m,
   ],
 ];
 
