@@ -124,8 +124,8 @@ export const CORRECTED_TESTS: readonly string[] = [
 
 /** Tests that failed correct code in 663d50af or earlier. */
 export const CORRECTED_SINCE_663D50AF: readonly string[] = [
-  // primary-backup: a crash between logging and injecting, a timer's deadline while the switch is down, and late replies
-  // that counted as idle traffic
+  // primary-backup: a crash between logging and injecting, a timer's deadline while the switch is down, and late
+  // replies that counted as idle traffic
   'primary-backup/C/failover',
   'primary-backup/C/storm',
   'primary-backup/C/scale-worlds',
