@@ -233,6 +233,8 @@ describe('a test that fails', () => {
 
   test('keeps its rows, and the legend below them, within 80 columns', () => {
     const rows = outcome.out
+      // Outside the checkout, commands have its path.
+      .replace(/node \S+lockstep\.mjs/g, 'npx lockstep')
       .split('\n')
       .filter((line) => !line.includes('.lockstep/failures') && !line.includes('FILE'));
     expect(rows.filter((line) => line.length > 80)).toEqual([]);

@@ -9,6 +9,8 @@ const BUILDERS = 'entries fill flat from join parse sort split stringify toSorte
 /** An expression that allocates. The cost of an `object` doesn't depend on its length. */
 export interface Allocation {
   readonly part: AnyNode;
+  /** True if the expression is a statement by itself. */
+  readonly isDropped: boolean;
   readonly kind: 'copy' | 'built' | 'object';
 }
 
@@ -21,17 +23,18 @@ export function allocationsIn(tree: AnyNode): Allocation[] {
     ...COPIERS.split(' ').map((name) => [name, 'copy'] as const),
     ...BUILDERS.split(' ').map((name) => [name, 'built'] as const),
   ]);
-  const values: AnyNode[] = [];
+  const values: Omit<Allocation, 'kind'>[] = [];
   full(tree, (node) => {
     // The code's own `slice()` may return a long array that it already has.
     if (node.type === 'MethodDefinition' || node.type === 'PropertyDefinition' || node.type === 'Property')
       if (node.key.type === 'Identifier' && node.value?.type.includes('Function'))
         makers.delete(node.key.name);
-    for (const value of valuesOf(node)) if (value) values.push(value);
+    for (const part of valuesOf(node))
+      if (part) values.push({ part, isDropped: node.type === 'ExpressionStatement' });
   });
-  return values.flatMap((part) => {
-    const kind = kindOf(part, makers);
-    return kind === undefined ? [] : [{ part, kind }];
+  return values.flatMap((value) => {
+    const kind = kindOf(value.part, makers);
+    return kind === undefined ? [] : [{ ...value, kind }];
   });
 }
 

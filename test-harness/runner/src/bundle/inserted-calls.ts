@@ -61,9 +61,13 @@ export function instrumentSteps(js: string, sourceType: SourceType = 'script'): 
       CatchClause: ({ body }: { readonly body: Part }) => before(body, 'catch'),
       AwaitExpression: ({ argument }: { readonly argument: Part }) => before(argument, 'await'),
       // The root is visited last, so these calls end up inside any other insertion at the same position.
+      // `void` keeps a statement from continuing the line before it.
       Program: (tree: AnyNode): void => {
-        for (const { part, kind } of allocationsIn(tree))
-          insert([part.start, ` ${stepName}(${placeOf(part, kind)},`], [part.end, BRACKETS.value[1]]);
+        for (const { part, kind, isDropped } of allocationsIn(tree))
+          insert(
+            [part.start, `${isDropped ? ' void' : ''}(v=>(${stepName}(${placeOf(part, kind)},v),v))(`],
+            [part.end, BRACKETS.value[1]],
+          );
       },
     };
   };

@@ -120,7 +120,7 @@ export class StepCounter {
    *
    * @param describeStack maps a stack trace of this code to its sources.
    */
-  hook(describeStack: DescribeStack): (place: unknown, value?: unknown) => unknown {
+  hook(describeStack: DescribeStack): (place: unknown, value?: unknown) => void {
     return (given, value) => {
       // Untrusted code could pass anything.
       const place = typeof given === 'number' ? given : 0;
@@ -132,7 +132,6 @@ export class StepCounter {
         hostWork.steps += WORK_STEPS.error;
       } else this.#left -= kind === STEP_KIND.await ? AWAIT_STEPS : POLL_STEPS;
       if (this.#left < 0) this.#check(place, describeStack);
-      return value;
     };
   }
 

@@ -16,7 +16,7 @@ export interface TextPosition {
 export const STEP_NAME = '__lockstepStep';
 /**
  * A step passes its position in the text, times {@link STEP_KINDS}, plus one of these numbers. The last three are
- * allocations, which also pass their value and get it back.
+ * allocations, which also pass their value.
  */
 export const STEP_KIND = {
   call: 0,
@@ -79,7 +79,7 @@ export const BRACKETS = {
 const ANY_INSERTED = new RegExp(
   [
     ...[STOP, ...BRACKETS.block, ...BRACKETS.value].map((text) => text.replace(/[(){}*]/g, String.raw`\$&`)),
-    String.raw` ${STEP_NAME}_*\(\d+,`,
+    String.raw`(?: void)?\(v=>\(${STEP_NAME}_*\(\d+,v\),v\)\)\(`,
     String.raw`(?:${PLACE_NAME}|${STEP_NAME}_*)\(\d+\)[,;]`,
     String.raw`/\*\[\*/.*?(?:/\*\]\*/|$)`,
   ].join('|'),

@@ -52,7 +52,7 @@ it('an allocation keeps its value and its position', () => {
     'let a = [[1], { ...{ b: 2 } }]; if (a) a = a.slice(0); for (; ; ) return[a?.slice(1), Object.keys(a), end];';
   const { js } = instrumentSteps(`((end) => { ${line} })`);
   const kinds: number[] = [];
-  const result = run(`return ${js}(7)`, (place, value?: unknown) => (kinds.push(place % STEP_KINDS), value));
+  const result = run(`return ${js}(7)`, (place) => kinds.push(place % STEP_KINDS));
   expect(result).toEqual([[{ b: 2 }], ['0', '1'], 7]);
   expect(kinds.filter((kind) => kind === STEP_KIND.copy)).toHaveLength(3);
   const { column } = positionWithout({ line: 1, column: js.lastIndexOf('end') + 1 }, js);
