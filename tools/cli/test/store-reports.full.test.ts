@@ -22,15 +22,11 @@ test.each([
   ],
   ['primary-backup', 'runs-on-past-a-gap', /got the requests out of order/],
   ['primary-backup', 'impatient', /had gone \S+ ms without a message/],
-])(
-  'the report on %s with the bug %s states the deciding fact',
-  { timeout: 120_000 },
-  async (lab, bug, fact) => {
-    const file = join(LABS, lab, 'bugs', `${bug}.json`);
-    const { caughtBy } = JSON.parse(readFileSync(file, 'utf8')) as { caughtBy: string };
-    const { out } = await lockstep(['test', lab, '--patch', file, '--test', caughtBy, '--seed', '1'], {
-      cwd: makeFolder({}),
-    });
-    expect(out.replace(/\s+/g, ' ')).toMatch(fact);
-  },
-);
+])('the report on %s with the bug %s states the deciding fact', async (lab, bug, fact) => {
+  const file = join(LABS, lab, 'bugs', `${bug}.json`);
+  const { caughtBy } = JSON.parse(readFileSync(file, 'utf8')) as { caughtBy: string };
+  const { out } = await lockstep(['test', lab, '--patch', file, '--test', caughtBy, '--seed', '1'], {
+    cwd: makeFolder({}),
+  });
+  expect(out.replace(/\s+/g, ' ')).toMatch(fact);
+});
