@@ -13,7 +13,7 @@ import {
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
 import { DIALECT_RULES } from './released/index.ts';
-import { classEditions } from './runs/class-edition.ts';
+import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.ts';
 import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
@@ -274,16 +274,11 @@ class SubmissionGrader {
   /** If the compiler is missing or broken, this throws, and the submission stays ungraded. */
   async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabResult> {
     const common = await this.#task.editionOf(plan.lab, language);
-    const fits =
-      common?.isSet === true || language.editionsOf(plan.lab, sources).includes(common?.name ?? '');
-    const dialect = language.recognize(plan.lab, sources, fits ? common?.name : undefined);
+    const dialect = recognizeIn(common, language, plan.lab, sources);
     if (typeof dialect === 'string') return forReview(plan.lab, 'refused', dialect);
-    if (common !== undefined && dialect.edition !== common.name) {
-      const reason =
-        `The code is for MIT's edition of ${dialect.edition}, but the class's edition is ${common.name}. ` +
-        'See "goEdition" in docs/go.md.';
-      return { ...forReview(plan.lab, 'refused', reason), dialect, rules: DIALECT_RULES };
-    }
+    const other = otherEdition(dialect, common);
+    if (other !== undefined)
+      return { ...forReview(plan.lab, 'refused', other), dialect, rules: DIALECT_RULES };
     const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
     const lab = inDialect(plan.lab, language, dialect, isAdded);
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');

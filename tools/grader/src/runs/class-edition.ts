@@ -1,5 +1,6 @@
 /* An edition decides which tests count. So a class has one edition, and no student's code may choose another. */
-import type { LabInfo, Language } from '@lockstep/test-harness/runner';
+import type { Sources } from '@lockstep/test-harness/load';
+import type { Dialect, LabInfo, Language } from '@lockstep/test-harness/runner';
 import type { Submission } from '../class/submissions.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { Engine } from './engine.ts';
@@ -65,4 +66,24 @@ export function commonest(students: readonly (readonly string[])[]): string | un
   const count = (name: string): number => students.filter((editions) => editions.includes(name)).length;
   const likeliest = new Set(students.flatMap((editions) => editions.slice(0, 1)));
   return [...likeliest].sort((a, b) => count(b) - count(a) || (a < b ? 1 : -1))[0];
+}
+
+/** Recognizes a submission, with the class's edition if the teacher has set it or the code fits it. */
+export function recognizeIn(
+  common: ClassEdition | undefined,
+  language: Language,
+  lab: LabInfo,
+  sources: Sources,
+): Dialect | string {
+  const fits = common?.isSet === true || language.editionsOf(lab, sources).includes(common?.name ?? '');
+  return language.recognize(lab, sources, fits ? common?.name : undefined);
+}
+
+/** Returns the reason for a review if a submission doesn't have the class's edition. */
+export function otherEdition({ edition }: Dialect, common: ClassEdition | undefined): string | undefined {
+  if (common === undefined || edition === common.name) return undefined;
+  return (
+    `The code is for MIT's edition of ${edition}, but the class's edition is ${common.name}. ` +
+    'See "goEdition" in docs/go.md.'
+  );
 }
