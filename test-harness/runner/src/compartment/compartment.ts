@@ -123,9 +123,9 @@ function globalThisMaker(common: object): (names: readonly string[], own: readon
  * source, so the source map stays valid.
  */
 function sourceText(bundle: Bundle, names: readonly string[], url: string, debug: boolean): string {
-  const map = debug
-    ? `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(bundle.map).toString('base64')}`
-    : '';
+  // In one literal, vitest would take this for the map of our own program, and crash while it prints a stack.
+  const comment = ['\n//#', 'sourceMappingURL=data:application/json;base64,'].join(' ');
+  const map = debug ? comment + Buffer.from(bundle.map).toString('base64') : '';
   return `(function (${names.join(', ')}) { ${bundle.js}\n;return ${EXPORTS_NAME}; })${map}\n//# sourceURL=${url}`;
 }
 
