@@ -10,7 +10,7 @@ import { noRequestsAcross, reliable } from '../shared/networks.ts';
 const LATE_MS = MIN_CALL_TIMEOUT_MS - 20;
 /** For each round, how many replies of each voter are on time. PreVote and Zab need two round trips to elect. */
 const PROMPT_REPLIES = [0, 1, 0, 1];
-const SITUATION = 'a reply reached a candidate that had started another election';
+const SITUATION = 'a reply reached a candidate that had asked again';
 
 export const staleReplies = defineTest<Cluster>({
   id: 'raft/A/stale-replies',
@@ -29,10 +29,11 @@ export const staleReplies = defineTest<Cluster>({
       let isDelayed = false;
       cluster.network.use(delayingVotes(candidate, promptReplies, () => (isDelayed = true)));
       const hasAsked = await waitShortly(cluster, () => isDelayed, 2 * MAX_TIMEOUT_MS);
-      const term = cluster.termOf(candidate);
-      cluster.network.use(noRequestsAcross([candidate]));
+      // A new election needn't change the term: Zab and PreVote ask around first.
+      let hasAskedAgain = false;
+      cluster.network.use(losingRequests(candidate, () => (hasAskedAgain = true)));
       await cluster.sleep(LATE_MS);
-      if (hasAsked && cluster.termOf(candidate) > term) cluster.reached(SITUATION);
+      if (hasAsked && hasAskedAgain) cluster.reached(SITUATION);
       await cluster.sleep(MIN_CALL_TIMEOUT_MS - LATE_MS);
       cluster.network.use(reliable());
       // The candidate's higher term deposes the leader. That election shouldn't use up the next round's deadline.
@@ -41,6 +42,17 @@ export const staleReplies = defineTest<Cluster>({
     await cluster.checkOneLeader();
   },
 });
+
+function losingRequests(candidate: NodeId, onRequest: () => void): NetworkModel {
+  const lossy = noRequestsAcross([candidate]);
+  return {
+    ...lossy,
+    request(fate, draw) {
+      lossy.request(fate, draw);
+      if (draw.from === candidate) onRequest();
+    },
+  };
+}
 
 /** Keeps heartbeats from a server, so that it starts an election, and delays the replies to it. */
 function delayingVotes(candidate: NodeId, promptReplies: number, onDelay: () => void): NetworkModel {
