@@ -20,8 +20,13 @@ export interface Ended {
 
 /** Runs a program until it exits. Environment variables that point to the checkout are removed. */
 export function run(cwd: string, command: string, args: readonly string[], env = {}): Promise<Ended> {
-  const { PATH, HOME } = process.env;
-  const child = spawn(command, args, { cwd, env: { PATH, HOME, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+  // A mirror of the registry may have its own certificate authority.
+  const { PATH, HOME, NODE_EXTRA_CA_CERTS } = process.env;
+  const child = spawn(command, args, {
+    cwd,
+    env: { PATH, HOME, NODE_EXTRA_CA_CERTS, ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)));
   return new Promise((resolve, reject) => {
