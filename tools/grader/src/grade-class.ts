@@ -18,7 +18,7 @@ import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import { lockstepVersion } from './version.ts';
 import { nodeMajor, ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
 import { inDialect, languageOf, listAdvice } from './runs/languages.ts';
 import { RESULTS_VERSION, TIMES_VERSION } from './results.ts';
@@ -165,7 +165,7 @@ export async function gradeClass(
 export function describeGrading(grading: Grading): ResultsHeader {
   return {
     version: RESULTS_VERSION,
-    lockstepVersion: manifest.version,
+    lockstepVersion: lockstepVersion(),
     nodeMajor: nodeMajor(),
     credit: grading.credit,
     seeds: grading.seeds,
