@@ -11,7 +11,7 @@ import { engine } from '../src/shared/harness.ts';
 import { loadImplementation } from '../src/shared/load.ts';
 import { listLines } from '../src/test/unexecuted.ts';
 import { suiteReportSchema, type SuiteReport } from '../src/test/suite-report.ts';
-import { idleRaft, lockstep, makeFolder, quietIo, type Outcome } from './run-cli.ts';
+import { idleRaft, lockstep, makeFolder, quietIo, type Outcome, ROOT } from './run-cli.ts';
 
 const ELECTION = 'raft/A/initial-election';
 
@@ -233,8 +233,9 @@ describe('a test that fails', () => {
 
   test('keeps its rows, and the legend below them, within 80 columns', () => {
     const rows = outcome.out
-      // Outside the checkout, commands have its path.
+      // Outside the checkout, commands and handouts have its path.
       .replace(/node \S+lockstep\.mjs/g, 'npx lockstep')
+      .replaceAll(ROOT, '')
       .split('\n')
       .filter((line) => !line.includes('.lockstep/failures') && !line.includes('FILE'));
     expect(rows.filter((line) => line.length > 80)).toEqual([]);
