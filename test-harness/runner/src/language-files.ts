@@ -27,11 +27,14 @@ export const LANGUAGE_FILES: LanguageFiles = {
   extension: '.go',
   manifest: 'go.mod',
   wanted: /\.go$|(?:^|\/)go\.mod$/,
-  entries: ['raft.go'],
-  packages: ['raft', 'raft1', 'kvraft', 'kvraft1'],
+  entries: ['raft.go', 'coordinator.go', 'master.go'],
+  packages: 'mr kvsrv kvsrv1 raft raft1 kvraft kvraft1 shardmaster shardctrler shardkv shardkv1'.split(' '),
   parents: ['.', 'src', 'work'],
   siblings: ['go.mod', 'labrpc'],
-  skeleton: /^(?:go\.mod|(?:raft|util|config|persister|client|server|common|proxy|rsm|test|\w+_test)\.go)$/,
+  skeleton: new RegExp(
+    String.raw`^(?:go\.mod|(?:coordinator|master|worker|rpc|lock|raft|util|config|persister|client|server|common|` +
+      String.raw`proxy|rsm|test|\w+_test)\.go)$`,
+  ),
   defaultLab: 'raft',
 };
 

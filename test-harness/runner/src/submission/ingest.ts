@@ -253,6 +253,7 @@ function isInGo({ files, unread, ignored = [] }: Sources): boolean {
   const scripts = [...files.keys(), ...unread.keys()].filter((path) => /\.m?ts$/i.test(path));
   if (scripts.length === 0) return ignored.some(isOtherSource);
   const isOfLab = (path: string): boolean =>
-    /(?:^|\/)(?:raft|kv)\.ts$/i.test(path) || files.get(path)?.includes('@lockstep/') === true;
+    /(?:^|\/)(?:mapreduce|raft|kv|shardkv)\.ts$/i.test(path) ||
+    files.get(path)?.includes('@lockstep/') === true;
   return ignored.some(isOtherEntry) && !scripts.some(isOfLab);
 }

@@ -22,7 +22,7 @@ export function isInOtherLanguage({ files }: Sources): boolean {
   return [...files.keys()].some(isOtherSource);
 }
 
-/** Reports whether a folder is one student's work in Go: a repository, its `src`, or the package of its Raft. */
+/** Reports whether a folder is one student's work in Go: a repository, its `src`, or the package of a lab. */
 export function holdsGo(folder: string): boolean {
   const namesIn = (place: string): string[] => {
     try {
