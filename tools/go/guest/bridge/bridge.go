@@ -25,6 +25,7 @@ const (
 	InStacks
 	InStore
 	InOperation
+	InInvoke
 )
 
 // The kinds of outputs. They match OUTPUT in protocol.ts.
@@ -44,6 +45,7 @@ const (
 	OutWarning
 	OutResult
 	OutFlood
+	OutReturn
 )
 
 // Input is one message from the host.
@@ -56,6 +58,8 @@ type Input struct {
 var (
 	// OnInput receives the inputs of the lab's service. It must not block.
 	OnInput func(Input)
+	// OnInvoke receives the inputs of package calls.
+	OnInvoke func(Input)
 	// Look asks the service to report Raft's status. It must not block.
 	Look func()
 
@@ -127,6 +131,8 @@ func dispatch(input Input) {
 		go handle(input)
 	case InReply, InNoReply:
 		finishCall(input)
+	case InInvoke:
+		OnInvoke(input)
 	case InStacks:
 		stacks := make([]byte, 1<<20)
 		Emit(OutText, 0, 0, 0, "", stacks[:runtime.Stack(stacks, true)])

@@ -52,8 +52,11 @@ func takeBuffer() (taken []byte) {
 	return taken
 }
 
+// ByName stands for the index of a server that the host must find by its name.
+const ByName = -1
+
 // Call sends a request to a server, and blocks until the host reports a reply or a loss.
-func Call(server int, method string, args, reply any) bool {
+func Call(server int, name, method string, args, reply any) bool {
 	checkFlood()
 	shape, data, err := encode(args)
 	if err != nil {
@@ -65,7 +68,7 @@ func Call(server int, method string, args, reply any) bool {
 	id := lastCall
 	calls[id] = done
 	callsMu.Unlock()
-	emitWithCallers(OutCall, id, server, method+"\t"+shape, data)
+	emitWithCallers(OutCall, id, server, method+"\t"+shape+"\t"+name, data)
 	buffer = data
 	answer := <-done
 	if answer.Kind == InNoReply {

@@ -6,6 +6,7 @@ import "lockstep/bridge"
 // ClientEnd is a connection to one server.
 type ClientEnd struct {
 	server int
+	name   string
 	wait   func()
 }
 
@@ -19,12 +20,15 @@ func Ends(count int) []*ClientEnd {
 }
 
 // Paced returns a connection that runs wait before each call.
-func Paced(server int, wait func()) *ClientEnd { return &ClientEnd{server, wait} }
+func Paced(server int, wait func()) *ClientEnd { return &ClientEnd{server, "", wait} }
+
+// Named is like Paced for a server's name, and wait may be nil. If no server has the name, its calls are lost.
+func Named(name string, wait func()) *ClientEnd { return &ClientEnd{bridge.ByName, name, wait} }
 
 // Call runs a handler such as "Raft.RequestVote" on the server. It returns false if no reply arrived.
 func (end *ClientEnd) Call(method string, args any, reply any) bool {
 	if end.wait != nil {
 		end.wait()
 	}
-	return bridge.Call(end.server, method, args, reply)
+	return bridge.Call(end.server, end.name, method, args, reply)
 }

@@ -31,8 +31,14 @@ func ServerName(group Tgid, index int) string { return fmt.Sprintf("server-%d-%d
 
 // Clnt connects one clerk to the servers.
 type Clnt struct {
-	ends  []*labrpc.ClientEnd
-	names []string
+	ends    []*labrpc.ClientEnd
+	names   []string
+	makeEnd func(server string) *labrpc.ClientEnd
+}
+
+// LockstepNamedClient returns a client that can call any server.
+func LockstepNamedClient(makeEnd func(server string) *labrpc.ClientEnd) *Clnt {
+	return &Clnt{makeEnd: makeEnd}
 }
 
 // LockstepClient returns the arguments of MakeClerk.
@@ -46,6 +52,9 @@ func LockstepClient(ends []*labrpc.ClientEnd) (*Clnt, []string) {
 
 // Call is like the Call of a ClientEnd. It returns false if no server has this name.
 func (client *Clnt) Call(server, method string, args, reply any) bool {
+	if client.makeEnd != nil {
+		return client.makeEnd(server).Call(method, args, reply)
+	}
 	index := slices.Index(client.names, server)
 	return index >= 0 && client.ends[index].Call(method, args, reply)
 }

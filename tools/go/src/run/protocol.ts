@@ -9,6 +9,7 @@ export const INPUT = {
   stacks: 6,
   store: 7,
   operation: 8,
+  invoke: 9,
 } as const;
 
 /** The kinds of outputs from a Go program. */
@@ -28,6 +29,7 @@ export const OUTPUT = {
   warning: 12,
   result: 13,
   flood: 14,
+  return: 15,
 } as const;
 
 /** An input or an output. Each character of `name` and `data` stands for one byte. */

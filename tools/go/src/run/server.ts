@@ -5,7 +5,7 @@ import { crashOf } from './crash.ts';
 import { Fields, type Show } from './fields.ts';
 import { fromPayload, signatureOf, toPayload, type Handlers } from './handlers.ts';
 import { ENDLESS, Exit, Machine } from './machine.ts';
-import { INPUT, OUTPUT, type Message } from './protocol.ts';
+import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { blockedGoroutines } from './stacks.ts';
 import { stateOf, StoredState } from './state.ts';
 import { Warnings } from './warnings.ts';
@@ -26,6 +26,8 @@ export interface Listener {
   crashed(error: string, frames: readonly string[]): void;
   /** Returns the scope for an RPC such as `Raft.RequestVote`. The default is the server's own `Host`. */
   hostFor?(method: string): Host;
+  /** Finds the machine for a name that was given to `labrpc.Named`. Calls to an unknown name are lost. */
+  nodeNamed?(name: string): NodeId | undefined;
   /** Puts the fields of the solution's struct on the page of a recorded run. */
   readonly show?: Show | undefined;
   readonly fromLines?: BootContext['fromLines'];
@@ -35,6 +37,8 @@ type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: nu
 
 /** `Call` has no timeout, but in the course's tests it returns within seven seconds. */
 const CALL = { timeoutMs: 7000 };
+/** How long a call to an unknown name takes to fail. */
+const UNKNOWN_MS = 50;
 /** A step that only fires a timer and has no output rarely changes the status, so we look only this often. */
 const LOOK_NS = 50e6;
 /**
@@ -58,6 +62,7 @@ export class GoServer {
   readonly #fields: Fields | undefined;
   readonly #services = new Map<Host, Service>();
   readonly #replies = new Map<number, (json: string, shape: string) => void>();
+  readonly #returns = new Map<number, (json: string) => void>();
   /** Output commit: whatever the program emits after a save waits until that save is durable. */
   readonly #held: { readonly save: number; readonly act: () => void }[] = [];
   readonly #stored = new StoredState();
@@ -121,6 +126,14 @@ export class GoServer {
     this.#go.inputs.push(input);
     this.#wake();
     this.#step();
+  }
+
+  /** Calls a function that the program has published with `calls.Export`. Never resolves if the program ends first. */
+  invoke<Result>(name: string, argument: unknown = null): Promise<Result> {
+    return new Promise((resolve) => {
+      this.#returns.set(++this.#requests, (json) => resolve(JSON.parse(json) as Result));
+      this.send({ kind: INPUT.invoke, a: this.#requests, name, data: toAscii(argument) });
+    });
   }
 
   /** Performs an action as soon as everything that the program has saved so far is durable. */
@@ -220,6 +233,9 @@ export class GoServer {
           this.#replies.get(a)?.(data, name);
           this.#replies.delete(a);
         });
+      case OUTPUT.return:
+        this.#returns.get(a)?.(decoded(data));
+        return void this.#returns.delete(a);
       case OUTPUT.serve:
         return this.#serve(name, data);
       case OUTPUT.save:
@@ -255,10 +271,13 @@ export class GoServer {
   }
 
   #call({ a, b, name: typed, data }: Required<Message>): void {
-    const [[name = '', argsShape = ''], { handlers }] = [typed.split('\t'), this.#listener.shared];
+    const [[name = '', argsShape = '', to = ''], { handlers }] = [typed.split('\t'), this.#listener.shared];
+    const node = b < 0 ? this.#listener.nodeNamed?.(to) : this.#servers[b];
+    if (node === undefined)
+      return void this.#host.clock.after(UNKNOWN_MS, () => this.send({ kind: INPUT.noReply, a }));
     const unknown = (): void =>
       this.send({ kind: INPUT.noReply, a, b: 1, data: [...handlers.keys()].join(', ') });
-    const call = this.#hostFor(name).peer<Service>(this.#servers[b] ?? '')[methodOf(name)];
+    const call = this.#hostFor(name).peer<Service>(node)[methodOf(name)];
     void call?.(toPayload(data, argsShape, handlers.get(name)?.argsShape), CALL).then(
       (payload) => {
         // The network carries only the method's name, so a wrong name of the service shows here.
