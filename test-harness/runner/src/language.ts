@@ -32,18 +32,25 @@ export interface Language {
   ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
+  /** Describes a test that has another script in this language. */
+  textOf?(test: string, dialect: Dialect): { readonly title: string; readonly about: string } | undefined;
   /** False if the adapted lab can't observe this test's situations. */
   seesSituations(test: string, dialect: Dialect): boolean;
   /**
    * Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run.
    *
    * @param options with `isOwn`, the code is the user's own, and may use the libraries that the user has downloaded.
-   *   `env` has the program's environment variables, as `NAME=value`.
+   *   `env` has the program's environment variables, as `NAME=value`. `tests` are the ids of those that will run, by
+   *   default all. Code that none of them needs may have errors.
    */
   build(
     sources: Sources,
     lab: Pick<LabInfo, 'id' | 'dialect'>,
-    options?: { readonly isOwn?: boolean; readonly env?: readonly string[] },
+    options?: {
+      readonly isOwn?: boolean;
+      readonly env?: readonly string[];
+      readonly tests?: readonly string[] | undefined;
+    },
   ): Promise<BuildOutcome>;
 }
 

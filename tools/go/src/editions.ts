@@ -48,6 +48,12 @@ export interface Edition {
   readonly logFactor: number;
   /** A store must not take snapshots if `maxraftstate` is -1. */
   readonly forbidsUnwantedSnapshots: boolean;
+  /** The course has `kvsrv`, which may keep this many bytes for a clerk that has written once. */
+  readonly bytesPerClerk?: number;
+  /** Each server has its own process, so tests of memory don't measure the clerks. */
+  readonly hasProcesses: boolean;
+  /** Locks with different names must be independent. */
+  readonly hasNamedLocks: boolean;
 }
 
 const E2016: Edition = {
@@ -72,6 +78,8 @@ const E2016: Edition = {
   hasVersions: false,
   logFactor: 2,
   forbidsUnwantedSnapshots: false,
+  hasProcesses: false,
+  hasNamedLocks: false,
 };
 
 const E2018: Edition = {
@@ -122,15 +130,25 @@ const E2022: Edition = {
 const E2023: Edition = {
   ...E2022,
   name: '2023-2024',
-  years: [2023, 2024],
+  years: [2023],
   isTester: (tester) => tester.has('SnapshotValid') && !tester.has('CondInstallSnapshot'),
   fits: (own) => own.has('SnapshotValid') || (own.has('Save') && !own.has('SaveRaftState')),
   preference: 3,
   asksToInstall: false,
 };
 
-const E2025: Edition = {
+/** A Raft of this year looks like one of 2023. Only the later labs, or a teacher, can tell them apart. */
+const E2024: Edition = {
   ...E2023,
+  name: '2024',
+  years: [2024],
+  isTester: () => false,
+  fits: () => false,
+  bytesPerClerk: 200,
+};
+
+const E2025: Edition = {
+  ...E2024,
   name: '2025',
   years: [2025],
   isTester: (tester) => tester.has('rfsrv'),
@@ -151,10 +169,13 @@ export const LATEST: Edition = {
   preference: 7,
   hasKill: false,
   convertsArguments: true,
+  bytesPerClerk: 10,
+  hasProcesses: true,
+  hasNamedLocks: true,
 };
 
 /** All editions, oldest first. */
-export const EDITIONS: readonly Edition[] = [E2016, E2018, E2020, E2021, E2022, E2023, E2025, LATEST];
+export const EDITIONS: readonly Edition[] = [E2016, E2018, E2020, E2021, E2022, E2023, E2024, E2025, LATEST];
 
 /** Finds an edition by its name or by one of its years. */
 export function findEdition(name: unknown): Edition | undefined {
@@ -166,4 +187,9 @@ export function editionNamed(name: unknown): Edition {
   const edition = findEdition(name);
   if (edition === undefined) throw new Error(`there is no edition ${String(name)}`);
   return edition;
+}
+
+/** Adds 2024 to the editions that a Raft may have, if those include 2023. */
+export function with2024(editions: readonly Edition[]): Edition[] {
+  return editions.flatMap((edition) => (edition === E2023 ? [E2023, E2024] : [edition]));
 }

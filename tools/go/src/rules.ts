@@ -16,6 +16,8 @@ export type Rule =
       readonly since?: number;
       /** The test's situations happen inside the Go program, where we can't see them. */
       readonly hidesSituations?: true;
+      /** Replaces the lab's description, if the test has another script in Go. */
+      readonly text?: { readonly title: string; readonly about: string };
     }
   | {
       /** The test doesn't run, and the others share its points. */

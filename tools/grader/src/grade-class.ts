@@ -285,7 +285,7 @@ class SubmissionGrader {
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources)];
     const facts = { dialect, rules: DIALECT_RULES, ...(warnings.length === 0 ? {} : { warnings }) };
-    const built = await language.build(sources, lab);
+    const built = await language.build(sources, lab, { tests: testsOf(lab).map(({ id }) => id) });
     if (!built.ok) {
       // Only a compile error is certain to be the student's fault.
       const refuse = built.code === 'syntax' ? unscored : forReview;

@@ -51,7 +51,9 @@ export function whatToLoad(
     ...(own === undefined ? {} : { impl: own }),
     ...(own !== undefined || source.patch === undefined ? {} : { patch: findPath(source.patch, file) }),
     ...(env && { env }),
-    ...(failure.dialect === undefined ? {} : { edition: failure.dialect.edition }),
+    ...(failure.dialect === undefined
+      ? {}
+      : { edition: failure.dialect.edition, testsIn: () => [failure.test.id] }),
     with: below,
     suite: findSuites(failure, file, tests),
     debug,

@@ -28,6 +28,8 @@ export interface LanguageOptions {
   readonly env?: readonly string[];
   /** The edition of the course to test by, instead of the one that the code suggests. */
   readonly edition?: string | undefined;
+  /** Returns the ids of the tests that will run. Default: all. */
+  readonly testsIn?: (lab: LabInfo) => readonly string[];
   /** Set if the command supports only TypeScript. */
   readonly refusal?: UsageError | undefined;
 }
@@ -63,7 +65,7 @@ export async function loadOtherLanguage(
   lab: LabInfo,
   whole: LabInfo,
   impl: string,
-  { announce, refusal, edition, isForGrader = false, env = [] }: LanguageOptions = {},
+  { announce, refusal, edition, testsIn, isForGrader = false, env = [] }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
   if (existsSync(join(impl, lab.entry))) return undefined;
   const path = withModule(impl);
@@ -78,10 +80,11 @@ export async function loadOtherLanguage(
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources)];
     for (const sentence of found) announce?.(visibleText(sentence));
-    const built = await language.build(read.sources, { ...lab, dialect }, { isOwn: !isForGrader, env });
-    if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));
+    const options = { isOwn: !isForGrader, env, tests: testsIn?.(adapted) };
+    const built = await language.build(read.sources, { ...lab, dialect }, options);
+    if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     return {
       lab: adapted,
       bundle: built.bundle,

@@ -163,7 +163,8 @@ export async function prepareSuite(
   together?: readonly LabInfo[],
 ): Promise<SuiteRun> {
   const choice = choiceOf(options);
-  const implementation = await loadImplementation(labs, labFor(lab, choice), options);
+  const testsIn = (adapted: LabInfo): string[] => chooseTests(adapted, choice).map(({ id }) => id);
+  const implementation = await loadImplementation(labs, labFor(lab, choice), { ...options, testsIn });
   const loaded = { ...implementation, lab: withNamedTests(implementation.lab, choice) };
   const tests = chooseTests(loaded.lab, choice);
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];

@@ -19,6 +19,24 @@ export interface Solution {
   readonly buildable: readonly Edition[];
   /** Adds the main package, and whatever else the edition's tester supplies. */
   assemble(bench: Workbench, edition: Edition): void;
+  /** For a lab that covers several of MIT's. Each is compiled on its own, instead of this solution. */
+  readonly programs?: (edition: Edition) => readonly LabProgram[];
+}
+
+/** The code for some of a lab's tests. An error in it doesn't keep the other tests from running. */
+export interface LabProgram {
+  /** The bundle exports the program under this name. */
+  readonly name: string;
+  readonly serves: (test: string) => boolean;
+  /** The code, or a sentence that says why there is none. */
+  readonly solution: Solution | string;
+  /** The student has no such package, so its tests are "not implemented". */
+  readonly isAbsent?: boolean;
+}
+
+/** Lists the programs to compile. Most labs have one. */
+export function programsOf(solution: Solution, edition: Edition): readonly LabProgram[] {
+  return solution.programs?.(edition) ?? [{ name: 'program', serves: () => true, solution }];
 }
 
 /** A workspace that has our guest packages and the student's, but no main package yet. */

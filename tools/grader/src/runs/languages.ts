@@ -68,7 +68,11 @@ export function inDialect(
   const kept = (tests: readonly TestInfo[]): TestInfo[] =>
     tests
       .filter(({ id }) => isAdded(id) || language.whySkipped(id, dialect) === undefined)
-      .map((test) => (isAdded(test.id) ? test : { ...test, situations: required(test), avoidable: [] }));
+      .map((test) =>
+        isAdded(test.id)
+          ? test
+          : { ...test, ...language.textOf?.(test.id, dialect), situations: required(test), avoidable: [] },
+      );
   const left = lab.parts.filter(({ tests }) => kept(tests).length > 0);
   const total = (parts: readonly PartInfo[]): number => pointsOf(parts.flatMap(({ tests }) => tests));
   const parts = left.map((part) => {

@@ -1,0 +1,106 @@
+import { digestSources, mapWithSources, type Sources } from '@lockstep/test-harness/load';
+import type { BuildOutcome } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import type { Edition } from '../editions.ts';
+import { doubtAbout } from '../source/blame.ts';
+import { programsOf, type Files, type Solution } from '../source/solution.ts';
+import { Incomplete, makeWorkspace, placeOf, Unbuildable } from '../source/workspace.ts';
+import { CompilerStopped } from './compile.ts';
+import { buildProgram } from './program.ts';
+import { findToolchain } from './toolchain.ts';
+
+type Refusal = Extract<BuildOutcome, { ok: false }>;
+
+/** What {@link buildBundle} needs besides the code. */
+export interface BundleOptions {
+  readonly edition: Edition;
+  readonly env: readonly string[];
+  /** The tests that will run. They decide which errors matter, but never what the bundle contains. */
+  readonly tests: readonly string[] | undefined;
+}
+
+/** Compiles each of a solution's programs. */
+export async function buildBundle(
+  sources: Sources,
+  whole: Solution,
+  options: BundleOptions,
+): Promise<BuildOutcome> {
+  const exports: Record<string, string> = { edition: options.edition.name };
+  const compiled = new Set<string>();
+  let [refusal, absence]: (Refusal | undefined)[] = [];
+  let canRun = false;
+  for (const { name, serves, solution, isAbsent } of programsOf(whole, options.edition)) {
+    const isWanted = options.tests?.some(serves) ?? true;
+    try {
+      if (typeof solution === 'string') throw new Incomplete(solution);
+      const { program, workspace } = await buildOne(sources, solution, options);
+      exports[name] = program;
+      for (const path of workspace.keys()) compiled.add(path);
+      canRun ||= isWanted;
+    } catch (error) {
+      const own = refusalOf(error, sources.files);
+      if (isWanted && isAbsent === true) absence ??= own;
+      else if (isWanted) refusal ??= own;
+    }
+  }
+  // The part that compiles may deserve its points, so this goes to review.
+  if (refusal !== undefined && canRun) {
+    const message = `${refusal.message}\nAnother part of this lab compiles. Choose it with --part.`;
+    return { ok: false, code: 'refused-file', message };
+  }
+  return refusal ?? (canRun ? undefined : absence) ?? bundleOf(sources, exports, compiled, options.env);
+}
+
+async function buildOne(
+  { files, unread }: Sources,
+  solution: Solution,
+  { edition, env }: BundleOptions,
+): Promise<{ readonly program: string; readonly workspace: Files }> {
+  const toolchain = findToolchain();
+  const isStandard = (path: string): boolean =>
+    /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
+  const workspace = makeWorkspace(files, solution, { edition, minor: toolchain.minor, isStandard });
+  const isUsed = inPackagesOf(workspace.keys());
+  for (const [path, reason] of unread)
+    if (isUsed(path) && !path.endsWith('_test.go')) throw new Incomplete(`${path} ${reason}.`);
+  return { program: await buildProgram(workspace, toolchain, env), workspace };
+}
+
+/** Returns a function that tells whether a submission's file is in one of a workspace's packages. */
+function inPackagesOf(compiled: Iterable<string>): (path: string) => boolean {
+  const places = new Set(
+    [...compiled].filter((path) => path.endsWith('.go')).map((path) => posix.dirname(path)),
+  );
+  return (path) => path.endsWith('.go') && places.has(placeOf(posix.dirname(path)));
+}
+
+function bundleOf(
+  { name, files }: Sources,
+  exports: object,
+  compiled: ReadonlySet<string>,
+  env: readonly string[],
+): BuildOutcome {
+  const js = `var __lockstepExports = ${JSON.stringify(exports)};`;
+  const sources = [...files.keys()].filter(
+    (path) => path.endsWith('.go') && compiled.has(`solution/${path}`),
+  );
+  const isUsed = inPackagesOf(compiled);
+  const own = [...files].filter(([path]) => isUsed(path) || posix.basename(path) === 'go.mod');
+  if (env.length > 0) own.push(['', env.join('\0')]);
+  const map = mapWithSources(JSON.stringify({ version: 3, sources, names: [], mappings: '' }), files);
+  return { ok: true, bundle: { name, hash: digestSources(own), js, map } };
+}
+
+/** Throws the error again if the submission isn't its cause. */
+function refusalOf(error: unknown, files: Files): Refusal {
+  if (error instanceof CompilerStopped) return { ok: false, code: 'build-crashed', message: error.message };
+  if (!(error instanceof Unbuildable)) throw error;
+  const doubt = doubtAbout(error.message, files);
+  if (doubt !== undefined) return { ok: false, code: 'refused-file', message: `${error.message}\n${doubt}` };
+  return {
+    ok: false,
+    code: error instanceof Incomplete ? 'refused-import' : 'syntax',
+    message: error.message,
+  };
+}
