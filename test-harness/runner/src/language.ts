@@ -16,6 +16,8 @@ export interface Dialect {
 export interface Language {
   /** Returns the name of the edition that a teacher means by a year or a name, if there is one. */
   editionNamed(name: string): string | undefined;
+  /** False if the submission has nothing for this lab, or only the course's skeleton. It needs no compiler. */
+  hasBegun(lab: Pick<LabInfo, 'id'>, sources: Sources): boolean;
   /** Lists the editions that a submission may have been written for, the most likely first. It needs no compiler. */
   editionsOf(lab: Pick<LabInfo, 'id'>, sources: Sources): readonly string[];
   /**

@@ -72,3 +72,37 @@ describe('lockstep test with several labs', () => {
     expect(status).toBe(2);
   });
 });
+
+describe('lockstep test without a lab', () => {
+  test.each(['work', '.'])(
+    'tests the labs in %s, but no untouched starter in either language',
+    async (impl) => {
+      const cwd = makeFolder({
+        'work/raft/raft.ts': idleRaft(),
+        'work/mapreduce/mapreduce.ts': 'export default 1;',
+      });
+      await lockstep(['new', 'kv'], { cwd });
+      expect((await lockstep(['new', 'paxos', '--lang', 'zh-CN'], { cwd })).status).toBe(0);
+      const { status, out, err } = await lockstep(['test', '--impl', impl, ...FEW], { cwd });
+      expect(err).toMatch(/^Found work on these labs: mapreduce, raft$/m);
+      expect(out).toMatch(/^mapreduce +0 of 1 .*\nraft +0 of 1 .* raft\/E\/slow-boot$/m);
+      expect(status).toBe(1);
+    },
+  );
+
+  test('leaves out the labs that have none of the chosen tests', async () => {
+    const cwd = makeFolder({ 'raft/raft.ts': 'let x = ;', 'mapreduce/mapreduce.ts': 'export default 1;' });
+    const { err } = await lockstep(['test', '--impl', '.', '--part', 'E'], { cwd });
+    expect(err).toMatch(/^Found work on these labs: raft$/m);
+  });
+
+  test.each([
+    [[], 'Name a lab'],
+    [['--impl', 'nowhere'], 'There is no folder or archive nowhere'],
+    [['--impl', '.'], 'No lab in . has been begun'],
+  ])('refuses %j', async (options, why) => {
+    const { status, err } = await lockstep(['test', ...options], { cwd: makeFolder() });
+    expect(err).toContain(why);
+    expect(status).toBe(2);
+  });
+});

@@ -12,11 +12,13 @@ import { LABS, solutionFor } from './labs/index.ts';
 import { UNLISTED, type Rule } from './rules.ts';
 import { describeChanges, ownFiles } from './source/course-files.ts';
 import { withCachedModules } from './source/modules.ts';
+import { hasBegun } from './source/skeleton.ts';
 import { programsOf, type Solution } from './source/solution.ts';
 
 /** Go, as a language of submissions. */
 export const go: Language = {
   editionNamed: (name) => findEdition(name)?.name,
+  hasBegun: ({ id }, { files }) => hasBegun(id, files),
   editionsOf({ id }, { files }) {
     const solution = solutionFor(id, files);
     return typeof solution === 'string' ? [] : solution.editions.map(({ name }) => name);

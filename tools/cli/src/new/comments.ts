@@ -9,6 +9,11 @@ const COLUMNS = 110;
  */
 const COMMENT = /( *)(?:\/\/.*|\/\*[^]*?\*\/)/g;
 
+/** Removes the comments from a starter's code. */
+export function withoutComments(source: string): string {
+  return source.replace(COMMENT, '');
+}
+
 /** Translates the comments in source code. `say` gets each comment as one line, and may return several lines. */
 export function withComments(source: string, say: (text: string) => string): string {
   return source.replace(COMMENT, (comment: string, indent: string) => {

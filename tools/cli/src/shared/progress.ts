@@ -6,6 +6,8 @@ import { outOf } from './table.ts';
 /** The interval between progress lines when there is no terminal for a bar. */
 const LINE_EVERY_MS = 10_000;
 
+const WARM_UP_RUNS = 10;
+
 const ERASE_LINE = '\r\u001b[2K';
 
 /**
@@ -19,7 +21,8 @@ export class Progress {
   readonly #bar: SingleBar | undefined;
   #planned = 0;
   #done = 0;
-  #saidAt = Date.now();
+  readonly #startedAt = Date.now();
+  #saidAt = this.#startedAt;
 
   /**
    * @param what a label, such as `raft`.
@@ -42,6 +45,12 @@ export class Progress {
       },
       Presets.shades_classic,
     );
+  }
+
+  /** True if the work is slow enough for another line of progress. The first runs are too slow to tell. */
+  get hasLongToGo(): boolean {
+    const msPerRun = (Date.now() - this.#startedAt) / this.#done;
+    return this.#done >= WARM_UP_RUNS && msPerRun * (this.#planned - this.#done) > LINE_EVERY_MS;
   }
 
   /** Adds runs to the total. */

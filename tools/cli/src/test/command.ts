@@ -1,5 +1,6 @@
 import { Option, type Command } from 'commander';
-import type { Io } from '../shared/io.ts';
+import { UsageError } from '../shared/exit.ts';
+import { said, type Io } from '../shared/io.ts';
 import { collect, defaultJobs, envOption, join, parseCount } from '../shared/options.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom } from './seed-option.ts';
 import type { TestOptions } from './test.ts';
@@ -9,7 +10,10 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
   program
     .command('test')
     .description("Run a lab's tests on your code in TypeScript or Go, and explain any failures.")
-    .argument('<labs...>', 'the lab, e.g. raft; you can name several')
+    .argument(
+      '[labs...]',
+      'the lab, e.g. raft; you can name several (default: all that you have begun in --impl)',
+    )
     .option(
       '--impl <folder>',
       'the implementation to test (default: the reference); for several labs, a folder with one subfolder ' +
@@ -53,14 +57,35 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--bail', 'stop at the first failure')
     .option('--watch', 'run again whenever your code changes')
     .addOption(envOption())
-    .action(async (given: readonly string[], options: TestOptions) => settle(await run(io, given, options)));
+    .action(async (given: readonly string[], options: TestOptions) =>
+      settle(await (given.length === 0 ? runBegun(io, options) : run(io, given, options))),
+    );
 }
 
-async function run(io: Io, given: readonly string[], options: TestOptions): Promise<number> {
+async function runBegun(io: Io, options: TestOptions): Promise<number> {
+  if (options.impl === undefined)
+    throw new UsageError('Name a lab, such as raft, or pass --impl to test all labs in a folder.');
+  const { engine } = await import('../shared/harness.ts');
+  const { findBegun } = await import('./begun.ts');
+  const { choiceOf } = await import('./test.ts');
+  const folders = await findBegun(await engine.discoverLabs(), options.impl, choiceOf(options));
+  const labs = [...folders.keys()];
+  io.err(said(io, `Found work on these labs: ${labs.join(', ')}`));
+  const [impl = ''] = folders.values();
+  const isForOne = labs.length === 1 && (options.watch ?? options.suite) !== undefined;
+  return isForOne ? run(io, labs, { ...options, impl }) : run(io, labs, options, folders);
+}
+
+async function run(
+  io: Io,
+  given: readonly string[],
+  options: TestOptions,
+  folders?: ReadonlyMap<string, string>,
+): Promise<number> {
   const { startEarly } = await import('@lockstep/test-harness/early');
   const labs = [...new Set(given)];
   const [lab = ''] = labs;
-  const areSeveral = given.length > 1;
+  const areSeveral = given.length > 1 || folders !== undefined;
   // Reusing children between changes or labs keeps their code optimized.
   const isKept = options.watch === true || areSeveral;
   // A single test may be a single run, which needs only one child process.
@@ -69,7 +94,7 @@ async function run(io: Io, given: readonly string[], options: TestOptions): Prom
   try {
     if (areSeveral) {
       const { testSeveral } = await import('./several.ts');
-      return await testSeveral(io, labs, options, early);
+      return await testSeveral(io, labs, options, early, folders);
     }
     const { test } = await import('./test.ts');
     return await test(io, lab, options, early);

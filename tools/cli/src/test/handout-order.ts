@@ -34,14 +34,14 @@ export function readSteps(lab: LabInfo, language?: string): Step[] {
  * Sorts each part's tests into the order of the handout's steps. If no step has a test, it goes after the steps, in
  * the order in which the handout mentions such tests.
  */
-export function inHandoutOrder(tests: readonly TestInfo[], handout: string): TestInfo[] {
-  const partOf = ({ id }: TestInfo): string => id.slice(0, id.lastIndexOf('/'));
+export function inHandoutOrder<T extends Pick<TestInfo, 'id'>>(tests: readonly T[], handout: string): T[] {
+  const partOf = ({ id }: T): string => id.slice(0, id.lastIndexOf('/'));
   const parts = [...new Set(tests.map(partOf))].map((id) => ({
     id,
     tests: tests.filter((test) => partOf(test) === id),
   }));
   const listed = stepsOf(handout, parts).flatMap((step) => step.tests);
-  const positionOf = ({ id }: TestInfo): number =>
+  const positionOf = ({ id }: T): number =>
     listed.includes(id) ? listed.indexOf(id) : listed.length + `${handout}\`${id}\``.indexOf(`\`${id}\``);
   return parts.flatMap((part) => part.tests.toSorted((a, b) => positionOf(a) - positionOf(b)));
 }

@@ -1,4 +1,5 @@
 import { holdsGo } from '@lockstep/grader/runs/languages';
+import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, parse } from 'node:path';
@@ -9,6 +10,7 @@ import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { withModule } from '../shared/other-language.ts';
 import { formatPoints, outOf, renderTable } from '../shared/table.ts';
+import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { LabQueue, runTogether } from './run-together.ts';
 import { chooseSeeds, sameSeedsAgain } from './seeds.ts';
 import type { SuiteReport } from './suite-report.ts';
@@ -16,8 +18,10 @@ import {
   choiceOf,
   GRADER_HAS_MORE,
   prepareSuite,
+  runsOf,
   testOnce,
   withOwnWork,
+  type AwaitRuns,
   type SuiteRun,
   type TestOptions,
 } from './test.ts';
@@ -25,52 +29,64 @@ import {
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch'] as const;
 
-/** A lab whose runs are queued, or whose code doesn't build. */
-type Step =
-  | { readonly lab: LabInfo; readonly suite: SuiteRun; readonly queue: LabQueue }
-  | { readonly lab: LabInfo; readonly error: BrokenWork };
+/** A lab that is ready to run, or whose code doesn't build. */
+type Step = { readonly suite: SuiteRun; readonly awaitRuns: AwaitRuns } | { readonly error: BrokenWork };
 
 /**
  * Runs the suites of several labs in the same child processes, and prints their results in order.
  *
  * @param early child processes that are already started; the caller closes them.
+ * @param folders each lab's code, if it has been found already.
  */
 export async function testSeveral(
   io: Io,
   labIds: readonly string[],
   options: TestOptions,
   early: Promise<readonly ChildKeeper[]>,
+  folders?: ReadonlyMap<string, string>,
 ): Promise<number> {
   for (const name of FOR_ONE)
     if (options[name] !== undefined) throw new UsageError(`--${name} works with only one lab at a time.`);
   const labs = await engine.discoverLabs();
   const together = labIds.map((id) => findLab(labs, id));
-  const own = new Map(together.map((lab) => [lab, withOwnWork(lab, optionsFor(lab, together, options))]));
+  const own = new Map(
+    together.map((lab) => [lab, withOwnWork(lab, optionsFor(lab, together, options, folders?.get(lab.id)))]),
+  );
   const choice = choiceOf(options);
   for (const lab of together) chooseTests(labFor(lab, choice), choice);
   const range = chooseSeeds(options);
   const keepers = await early;
   return interruptible(async (signal) => {
-    const steps: Step[] = [];
-    for (const [lab, ownOptions] of own) {
+    const queues: LabQueue[] = [];
+    const announce = (sentence: string): void => io.err(said(io, sentence));
+    const prepare = async (lab: LabInfo, start: (suite: SuiteRun) => AwaitRuns): Promise<Step> => {
       try {
-        const suite = await prepareSuite(labs, lab, ownOptions, range, together);
-        steps.push({ lab, suite, queue: new LabQueue(engine, suite, signal, options.bail === true) });
+        const suite = await prepareSuite(labs, lab, { ...own.get(lab), announce }, range, together);
+        return { suite, awaitRuns: start(suite) };
       } catch (error) {
         // If one lab's code doesn't build, still test the others.
         if (!(error instanceof BrokenWork)) throw error;
-        steps.push({ lab, error });
+        return { error };
       }
-    }
-    const queues = steps.flatMap((step) => ('queue' in step ? step.queue : []));
+    };
+    const enqueue = (suite: SuiteRun): AwaitRuns => {
+      const queue = new LabQueue(engine, suite, signal, options.bail === true);
+      queues.push(queue);
+      return (onRow) => queue.outcome(onRow);
+    };
+    // Go takes long to compile and shares no child between labs. So it goes lab by lab, for early results.
+    const isLabByLab = [...own].some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
+    const queued = new Map<LabInfo, Step>();
+    if (!isLabByLab) for (const lab of together) queued.set(lab, await prepare(lab, enqueue));
     const running = runTogether(queues, keepers);
     const reports = new Map<LabInfo, SuiteReport>();
     let worst: number = EXIT.ok;
     try {
-      for (const step of steps) {
-        if (step !== steps[0]) io.out('');
-        const { status, report } = await showStep(io, step, signal);
-        if (report !== undefined) reports.set(step.lab, report);
+      for (const lab of together) {
+        if (lab !== together[0]) io.out('');
+        const step = queued.get(lab) ?? (await prepare(lab, (suite) => runsOf(suite, keepers, signal)));
+        const { status, report } = await showStep(io, lab, step, signal);
+        if (report !== undefined) reports.set(lab, report);
         worst = Math.max(worst, status);
         if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
       }
@@ -88,21 +104,33 @@ export async function testSeveral(
 
 async function showStep(
   io: Io,
+  lab: LabInfo,
   step: Step,
   signal: AbortSignal,
 ): Promise<{ status: number; report?: SuiteReport }> {
-  if ('suite' in step) return testOnce(io, step.suite, (onRow) => step.queue.outcome(onRow), signal);
-  io.err(`lockstep: ${step.lab.id}: ${said(io, step.error.message)}`);
+  if ('suite' in step) return testOnce(io, step.suite, step.awaitRuns, signal);
+  io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
   return { status: EXIT.usage };
 }
 
+function isInGo(lab: LabInfo, impl: string): boolean {
+  return !existsSync(join(impl, lab.entry)) && (ARCHIVE_NAME.test(impl) || holdsGo(withModule(impl)));
+}
+
+/** A repository in Go has all labs in one module. */
+function folderOf(lab: LabInfo, impl: string): string {
+  return isInGo(lab, impl) && !existsSync(join(impl, lab.id, lab.entry)) ? impl : join(impl, lab.id);
+}
+
 /** Returns the options that apply to one of the labs. */
-function optionsFor(lab: LabInfo, together: readonly LabInfo[], options: TestOptions): TestOptions {
+function optionsFor(
+  lab: LabInfo,
+  together: readonly LabInfo[],
+  options: TestOptions,
+  found: string | undefined,
+): TestOptions {
   const { impl, json, junit, with: layers } = options;
-  // A repository in Go has all labs in one module.
-  const isShared =
-    impl !== undefined && holdsGo(withModule(impl)) && !existsSync(join(impl, lab.id, lab.entry));
-  const folder = impl === undefined || isShared ? impl : join(impl, lab.id);
+  const folder = found ?? (impl === undefined ? undefined : folderOf(lab, impl));
   if (folder !== undefined && !existsSync(folder)) {
     throw new UsageError(
       `With several labs, the --impl folder needs a subfolder for each, but ${folder} doesn't exist.`,
@@ -134,16 +162,22 @@ function showAll(io: Io, labs: readonly LabInfo[], reports: ReadonlyMap<LabInfo,
     { title: said(io, 'lab') },
     { title: said(io, 'tests'), align: 'right' as const },
     { title: said(io, 'points'), align: 'right' as const },
+    { title: said(io, 'first failure') },
   ];
   const rows = labs.map((lab) => {
     const report = reports.get(lab);
-    if (report === undefined) return [lab.id, said(io, 'not run'), ''];
+    if (report === undefined) return [lab.id, said(io, 'not run'), '', ''];
     const { tests, points } = report;
     const passed = tests.filter(({ status }) => status === 'pass').length;
+    const [first] = inHandoutOrder(
+      tests.filter(({ status }) => status === 'fail'),
+      readHandout(lab),
+    );
     return [
       lab.id,
       outOf(io, passed, tests.length),
       points.possible === 0 ? '' : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),
+      first?.id ?? '',
     ];
   });
   io.out(renderTable(io, columns, rows));

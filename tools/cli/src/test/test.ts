@@ -105,22 +105,12 @@ export async function test(
   const last = new LastFailures();
   const once = async (signal: AbortSignal): Promise<number> => {
     const suite = await prepareSuite(labs, lab, { ...options, announce }, range);
-    const settings = {
-      parallel: options.jobs ?? defaultJobs(),
-      bail: options.bail === true,
-      keepers,
-      signal,
-    };
     const requests =
       options.watch === true
         ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
         : suite.requests;
     const awaitRuns: AwaitRuns = (onRow) =>
-      runMany(engine, suite.base, requests, {
-        ...settings,
-        costs: readCosts(lab.id),
-        onRow: (row) => (last.note(row), onRow(row)),
-      });
+      runsOf({ ...suite, requests }, keepers, signal)((row) => (last.note(row), onRow(row)));
     return (await testOnce(io, suite, awaitRuns, signal)).status;
   };
   if (options.watch !== true) return interruptible(once);
@@ -129,6 +119,16 @@ export async function test(
   const reports = [options.json, options.junit].flatMap((file) => file ?? []);
   const { watchFolders } = await import('./watch.ts');
   return watchFolders(io, watched, reports, once);
+}
+
+/** Gives all children to one suite. */
+export function runsOf(
+  { lab, options, base, requests }: SuiteRun,
+  keepers: readonly ChildKeeper[],
+  signal: AbortSignal,
+): AwaitRuns {
+  const settings = { parallel: options.jobs ?? defaultJobs(), bail: options.bail === true, keepers, signal };
+  return (onRow) => runMany(engine, base, requests, { ...settings, costs: readCosts(lab.id), onRow });
 }
 
 /** Fills in the default implementation. In a course package, that's the student's own folder. */
@@ -256,11 +256,17 @@ async function withProgress(
   progress.line(said(io, `${lab} on ${name}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   progress.planned(requests.length);
   try {
-    let isFailureDue = options.watch === true && requests.length > 1;
+    const isSlow = loaded.lab.dialect !== undefined && tests.length > 1 && options.bail !== true;
+    const isUrgent = options.watch === true || isSlow;
+    let isFailureDue = requests.length > 1;
+    let report: string[] = [];
     const outcome = await awaitRuns((row) => {
-      const report = isFailureDue ? earlyReport(io, row) : [];
-      isFailureDue &&= report.length === 0;
-      for (const line of report) progress.above(line);
+      if (report.length === 0) report = earlyReport(io, row);
+      // In a short run, the full report follows at once.
+      if (isFailureDue && report.length > 0 && (isUrgent || progress.hasLongToGo)) {
+        isFailureDue = false;
+        for (const line of report) progress.above(line);
+      }
       progress.tick(row.test);
     });
     keepCosts(loaded.lab.id, outcome.rows);

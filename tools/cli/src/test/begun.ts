@@ -1,0 +1,72 @@
+import { locateEntry, workFolder } from '@lockstep/grader/class/entry';
+import { holdsGo, languageOf } from '@lockstep/grader/runs/languages';
+import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
+import { readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { withoutComments } from '../new/comments.ts';
+import { chooseTests, labFor, type TestChoice } from '../shared/choose.ts';
+import { BrokenWork, UsageError } from '../shared/exit.ts';
+import { ownCommand } from '../shared/harness.ts';
+import { withModule } from '../shared/other-language.ts';
+import { readFiles, readText } from '../shared/read-files.ts';
+
+/**
+ * Finds the labs that a student has begun and that have one of the chosen tests.
+ *
+ * @returns the path of each lab's code, by the lab's id, in the order of the course.
+ * @throws {@link UsageError} if there is none.
+ */
+export async function findBegun(
+  labs: readonly LabInfo[],
+  impl: string,
+  choice: TestChoice,
+): Promise<Map<string, string>> {
+  if (!existsSync(impl)) throw new UsageError(`There is no folder or archive ${impl}.`);
+  const inFolders = new Map(labs.flatMap((lab) => ownFolder(lab, impl).map((folder) => [lab, folder])));
+  const inWhole = inFolders.size === 0 || holdsGo(impl) ? await begunInWhole(labs, impl) : [];
+  const begun = labs.filter((lab) => inFolders.has(lab) || inWhole.includes(lab));
+  if (begun.length === 0)
+    throw new UsageError(
+      `No lab in ${impl} has been begun. To test one anyway, name it: ${ownCommand()} test LAB --impl FOLDER`,
+    );
+  const chosen = begun.filter((lab) => hasChosenTest(lab, choice));
+  // If no lab has such a test, the first one says so later.
+  return new Map((chosen.length > 0 ? chosen : begun).map((lab) => [lab.id, inFolders.get(lab) ?? impl]));
+}
+
+function ownFolder(lab: LabInfo, impl: string): string[] {
+  return [join(impl, lab.id), join(impl, workFolder(lab)), impl]
+    .filter((folder) => existsSync(join(folder, lab.entry)) && !isStarter(lab, folder))
+    .slice(0, 1);
+}
+
+/** Comments don't count, because `lockstep new` translates them. */
+function isStarter(lab: LabInfo, folder: string): boolean {
+  const starter = join(lab.folder, 'starter');
+  const code = (text: string): string => withoutComments(text).replace(/\s/g, '');
+  const isSame = ([path, text]: [string, string]): boolean =>
+    existsSync(join(folder, path)) && code(readText(join(folder, path))) === code(text);
+  return existsSync(starter) && Object.entries(readFiles(starter)).every(isSame);
+}
+
+/** An archive, or a repository in another language, is read as a whole. */
+async function begunInWhole(labs: readonly LabInfo[], impl: string): Promise<LabInfo[]> {
+  const path = withModule(impl);
+  const isArchive = ARCHIVE_NAME.test(path);
+  const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
+  if (!read.ok && (isArchive || holdsGo(path))) throw new BrokenWork(read.message);
+  if (!read.ok) return [];
+  const language = await languageOf(read.sources);
+  if (language !== undefined) return labs.filter((lab) => language.hasBegun(lab, read.sources));
+  return labs.filter((lab) => isArchive && locateEntry(lab, read.sources).sources !== undefined);
+}
+
+function hasChosenTest(lab: LabInfo, choice: TestChoice): boolean {
+  try {
+    return chooseTests(labFor(lab, choice), choice).length > 0;
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
+}
