@@ -13,8 +13,10 @@ import { agreeOnMany, MISSED } from '../shared/snapshots.ts';
 const AHEAD = "a follower had a later snapshot than its leader's";
 const BUSY = 'a follower fell behind while its service was taking a snapshot';
 
+/** A request with such a command is larger than a heartbeat. */
+const MEDIUM = 500;
 /** A request with such a command is larger than any without one. */
-const LARGE = 2000;
+const LARGE = 10_000;
 /** A lost message makes its call fail this soon, so that the leader tries again before an election. */
 const FAIL_US = 30_000;
 const APART_MS = 5;
@@ -87,7 +89,7 @@ async function approachSnapshot(cluster: Cluster, distance: number): Promise<num
 async function passSnapshot(cluster: Cluster, scene: Scene): Promise<boolean> {
   const { leader, follower, before, after, snapshotAt } = scene;
   for (let i = 0; i < before + after; i++) {
-    await cluster.start(leader, `around ${i}`);
+    await cluster.start(leader, `around ${i}`.padEnd(MEDIUM, '.'));
     // A follower whose replies are lost can't ask for a request that was overtaken.
     await cluster.sleep(APART_MS);
   }
@@ -95,7 +97,7 @@ async function passSnapshot(cluster: Cluster, scene: Scene): Promise<boolean> {
   return waitShortly(cluster, isTaken, 2 * ELECTION_MS);
 }
 
-/** The leader gets no replies from the follower, so it sends entries again that the follower has compacted. */
+/** The leader gets no acknowledgements from the follower, so it sends entries again that the follower has compacted. */
 async function lateLeader(cluster: Cluster, scene: Scene): Promise<void> {
   const [{ world, network }, { leader, follower, third }] = [cluster, scene];
   world.driver(leader)?.service.stall();
@@ -131,21 +133,28 @@ async function hurry(cluster: Cluster, node: NodeId, afterMs: number): Promise<v
   await cluster.sleep(ELECTION_MS / 10);
 }
 
-/** Drops a server's replies until it gets a large request. After that, drops all requests to it and from it. */
+/**
+ * Drops a server's replies to entries until it gets a large request. After that, drops all requests to it and from it.
+ * Heartbeats get their replies, because some leaders wait for one before they retry.
+ */
 function oneAnswer(node: NodeId): NetworkModel {
   const [prompt, cut] = [reliable(), isolating(node)];
   let isAsked = false;
+  let toDrop = 0;
   return {
     ...prompt,
     name: `${node} answers only once`,
-    effects: [`${node} can answer only the first request that exceeds ${LARGE} bytes`],
+    effects: [`${node} can answer only heartbeats, and the first request that exceeds ${LARGE} bytes`],
     request(fate, draw) {
       (isAsked ? cut : prompt).request(fate, draw);
       isAsked ||= draw.to === node && draw.bytes > LARGE;
+      if (draw.to === node && draw.bytes > MEDIUM) toDrop++;
     },
     reply(fate, draw) {
       prompt.reply(fate, draw);
-      if (draw.from === node && !isAsked) Object.assign(fate, { lost: true, failAfterUs: FAIL_US });
+      if (draw.from !== node || isAsked || toDrop === 0) return;
+      toDrop--;
+      Object.assign(fate, { lost: true, failAfterUs: FAIL_US });
     },
   };
 }
