@@ -1,5 +1,5 @@
 import type { BuildOutcome } from './bundle/build-request.ts';
-import type { LabInfo } from './lab-info.ts';
+import type { LabInfo, PartInfo } from './lab-info.ts';
 import type { Sources } from './submission/sources.ts';
 
 /** Says that a submission is in a language other than TypeScript. */
@@ -32,6 +32,8 @@ export interface Language {
   warnings(sources: Sources): readonly string[];
   /** Returns the files that the student wrote for this lab, for plagiarism checks. It needs no compiler. */
   ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
+  /** Returns the parts that replace all of the lab's tests, if the course's lab is too different to share any. */
+  partsOf?(lab: Pick<LabInfo, 'id'>, dialect: Dialect): readonly PartInfo[] | undefined;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Describes a test that has another script in this language. */

@@ -28,6 +28,7 @@ export const go: Language = {
     if (typeof solution === 'string') return solution;
     return { id: 'go', edition: editionFor(solution, wanted).name, compiler: findToolchain().version };
   },
+  partsOf: ({ id }, { edition }) => LABS.get(id)?.parts?.(editionNamed(edition)),
   whySkipped(test, { edition }) {
     const rule = ruleOf(test, edition);
     return rule.use === 'skipped' ? rule.why : undefined;
@@ -64,5 +65,5 @@ function editionFor({ buildable, editions }: Solution, wanted: string | undefine
 }
 
 function ruleOf(test: string, edition: string): Rule {
-  return LABS.get(test.slice(0, test.indexOf('/')))?.rules(test, editionNamed(edition)) ?? UNLISTED;
+  return LABS.get(test.slice(0, test.indexOf('/')))?.rules?.(test, editionNamed(edition)) ?? UNLISTED;
 }

@@ -70,3 +70,16 @@ export const AS_IN_2026: Edit[] = [
   ],
   ['labgob.Register(Op{})', 'labgob.Register(Op{}); _ = tester.UseRaftStateMachine', RSM],
 ];
+
+/** The files of the sharded store that {@link SHARDS_IN_2024} adds. */
+export const [OLD_CONTROLLER, OLD_GROUP] = ['shardctrler/controller.go', 'shardkv/store.go'];
+
+/** Adds a sharded store with the interface of 2024. The last edit adds its groups. */
+export const SHARDS_IN_2024: Edit[] = [
+  ...AS_IN_2024,
+  ...[OLD_CONTROLLER, OLD_GROUP].map((file): Edit => [
+    '',
+    readFileSync(join(PACKAGE, 'test/fixtures', file), 'utf8'),
+    file,
+  ]),
+];

@@ -280,7 +280,7 @@ class SubmissionGrader {
     if (other !== undefined)
       return { ...forReview(plan.lab, 'refused', other), dialect, rules: DIALECT_RULES };
     const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
-    const lab = inDialect(plan.lab, language, dialect, isAdded);
+    const lab = inDialect(plan.lab, language, dialect, isAdded, plan.choose);
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources)];
@@ -293,7 +293,9 @@ class SubmissionGrader {
     }
     const skippedTests =
       lab.skipped?.filter(({ id }) => testsOf(plan.lab).some((test) => test.id === id)) ?? [];
-    const result = await this.#score({ ...plan, lab }, built.bundle, {});
+    const { search, ...unsearched } = plan;
+    const applied = skippedTests.some(({ id }) => id === search?.test.id) ? unsearched : plan;
+    const result = await this.#score({ ...applied, lab }, built.bundle, {});
     return { ...result, ...facts, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
   }
 

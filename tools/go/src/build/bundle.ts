@@ -30,7 +30,8 @@ export async function buildBundle(
   const compiled = new Set<string>();
   let [refusal, absence]: (Refusal | undefined)[] = [];
   let canRun = false;
-  for (const { name, serves, solution, isAbsent } of programsOf(whole, options.edition)) {
+  for (const { name, serves, solution, isAbsent, partOf } of programsOf(whole, options.edition)) {
+    if (partOf !== undefined && partOf in exports) continue;
     const isWanted = options.tests?.some(serves) ?? true;
     try {
       if (typeof solution === 'string') throw new Incomplete(solution);

@@ -2,24 +2,31 @@
  * Each lab that accepts Go is a folder here. Its `solution.ts` finds the code and joins it to our guest packages, its
  * `rules.ts` says which tests count, and the run child loads its `adapt.ts`.
  */
+import type { PartInfo } from '@lockstep/test-harness/runner';
+import type { Edition } from '../editions.ts';
 import type { Rules } from '../rules.ts';
 import type { Files, Solution } from '../source/solution.ts';
 import { rules as kvRules } from './kv/rules.ts';
 import { findStore } from './kv/solution.ts';
 import { rules as raftRules } from './raft/rules.ts';
 import { findRaft } from './raft/solution.ts';
+import { findShards } from './shardkv/solution.ts';
+import { describeParts } from './shardkv/suite/index.ts';
 
 /** What the parent process needs from one lab. */
 export interface GoLab {
   /** Finds the lab's code, or returns a sentence that says what is missing. */
   readonly find: (files: Files) => Solution | string;
-  readonly rules: Rules;
+  /** A lab has either rules for the TypeScript lab's tests, or its own parts. */
+  readonly rules?: Rules;
+  readonly parts?: (edition: Edition) => readonly PartInfo[];
 }
 
 /** The labs that accept Go, by id. */
 export const LABS: ReadonlyMap<string, GoLab> = new Map([
   ['raft', { find: findRaft, rules: raftRules }],
   ['kv', { find: findStore, rules: kvRules }],
+  ['shardkv', { find: findShards, parts: describeParts }],
 ]);
 
 /** Finds one lab's code, or returns a sentence that says why there is none. */

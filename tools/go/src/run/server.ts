@@ -3,7 +3,7 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import { callersAt } from './callers.ts';
 import { crashOf } from './crash.ts';
 import { Fields, type Show } from './fields.ts';
-import { fromPayload, signatureOf, toPayload, type Handlers } from './handlers.ts';
+import { fromPayload, signatureOf, toPayload, type Handlers, type Signature } from './handlers.ts';
 import { ENDLESS, Exit, Machine } from './machine.ts';
 import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
 import { blockedGoroutines } from './stacks.ts';
@@ -13,6 +13,8 @@ import { Warnings } from './warnings.ts';
 /** What the Go programs of one run have in common. */
 export class Shared {
   readonly handlers: Handlers = new Map();
+  /** The same for each machine, because two kinds of servers may have a type with the same name. */
+  readonly handlersOn = new Map<NodeId, Handlers>();
   readonly warnings = new Warnings();
 }
 
@@ -28,6 +30,8 @@ export interface Listener {
   hostFor?(method: string): Host;
   /** Finds the machine for a name that was given to `labrpc.Named`. Calls to an unknown name are lost. */
   nodeNamed?(name: string): NodeId | undefined;
+  /** Stands between the program and the network. It may delay `send`, and must pass on its result. */
+  intercept?(to: NodeId, method: string, args: unknown, send: () => Promise<unknown>): Promise<unknown>;
   /** Puts the fields of the solution's struct on the page of a recorded run. */
   readonly show?: Show | undefined;
   readonly fromLines?: BootContext['fromLines'];
@@ -226,7 +230,7 @@ export class GoServer {
     switch (kind) {
       case OUTPUT.call: {
         const fromCall = this.#fromCallers(message);
-        return this.hold(() => fromCall(() => this.#call(message)));
+        return this.hold(() => this.#call(message, fromCall));
       }
       case OUTPUT.reply:
         return this.hold(() => {
@@ -267,21 +271,34 @@ export class GoServer {
     const { fromLines } = this.#listener;
     if (fromLines === undefined) return directly;
     const stack = callersAt(this.#program, this.#go.bytes, c);
-    return (act) => fromLines(stack, act);
+    return <T>(act: () => T): T => {
+      let result;
+      fromLines(stack, () => void (result = act()));
+      return result as T;
+    };
   }
 
-  #call({ a, b, name: typed, data }: Required<Message>): void {
-    const [[name = '', argsShape = '', to = ''], { handlers }] = [typed.split('\t'), this.#listener.shared];
+  #call({ a, b, name: typed, data }: Required<Message>, fromCall: typeof directly): void {
+    const [[name = '', argsShape = '', to = ''], { handlers, handlersOn }] = [
+      typed.split('\t'),
+      this.#listener.shared,
+    ];
     const node = b < 0 ? this.#listener.nodeNamed?.(to) : this.#servers[b];
     if (node === undefined)
       return void this.#host.clock.after(UNKNOWN_MS, () => this.send({ kind: INPUT.noReply, a }));
     const unknown = (): void =>
       this.send({ kind: INPUT.noReply, a, b: 1, data: [...handlers.keys()].join(', ') });
     const call = this.#hostFor(name).peer<Service>(node)[methodOf(name)];
-    void call?.(toPayload(data, argsShape, handlers.get(name)?.argsShape), CALL).then(
+    if (call === undefined) return;
+    const signature = (): Signature | undefined => handlersOn.get(node)?.get(name) ?? handlers.get(name);
+    const args = toPayload(data, argsShape, signature()?.argsShape);
+    const send = (): Promise<unknown> => call(args, CALL);
+    void (
+      this.#listener.intercept?.(node, methodOf(name), args, () => fromCall(send)) ?? fromCall(send)
+    ).then(
       (payload) => {
         // The network carries only the method's name, so a wrong name of the service shows here.
-        const handler = handlers.get(name);
+        const handler = signature();
         if (handler === undefined) return unknown();
         const reply = fromPayload(payload, handler.replyShape);
         return this.send({
@@ -301,7 +318,9 @@ export class GoServer {
 
   #serve(name: string, types: string): void {
     const signature = signatureOf(types);
-    this.#listener.shared.handlers.set(name, signature);
+    const [{ handlers, handlersOn }, { id }] = [this.#listener.shared, this.#host];
+    handlers.set(name, signature);
+    handlersOn.set(id, new Map(handlersOn.get(id)).set(name, signature));
     const host = this.#hostFor(name);
     const service = this.#services.get(host) ?? {};
     this.#services.set(host, service);
@@ -334,8 +353,8 @@ export class GoServer {
   }
 }
 
-function directly(act: () => void): void {
-  act();
+function directly<T>(act: () => T): T {
+  return act();
 }
 
 function methodOf(name: string): string {

@@ -21,7 +21,7 @@ export interface Examiner<Driver> {
 }
 
 /** Go solutions poll, and MIT sets no limit on that. These limits only stop a runaway. */
-const BUDGET = { events: 5_000_000, messages: 1_000_000, bytes: 2_000_000_000 };
+export const BUDGET = { events: 5_000_000, messages: 1_000_000, bytes: 2_000_000_000 };
 /** If only safety counts, the script ends when a run gets this far, long before it reaches {@link BUDGET}. */
 const RUNAWAY = { events: 500_000, bytes: 500_000_000, messagesPerLook: 2000 };
 const LOOK_MS = 100;
@@ -156,7 +156,7 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promis
 }
 
 /** Recognizes the skeleton in a timeout, or adds the goroutines that are blocked. */
-function diagnosed(error: unknown, world: ScriptWorld, run: GoRun): unknown {
+export function diagnosed(error: unknown, world: ScriptWorld, run: GoRun): unknown {
   const violation = ViolationError.violationOf(error);
   if (violation?.kind !== 'liveness') return error;
   const servers = world.nodes.flatMap((node) => (world.isUp(node) ? (run.servers.get(node) ?? []) : []));

@@ -51,7 +51,7 @@ export function ownFiles(files: Files, solution: Solution): Map<string, string> 
   const candidates = all.filter(
     (folder) => !COURSE_PACKAGE.test(folder) && !solution.packages.includes(folder),
   );
-  const [folders, own] = [new Set([solution.folder]), new Map<string, string>()];
+  const [folders, own] = [new Set(solution.ownPackages ?? [solution.folder]), new Map<string, string>()];
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     for (const [path, text] of filesIn(files, folder).filter((file) => !isTesters(...file))) {

@@ -11,6 +11,8 @@ export interface Solution {
   readonly folder: string;
   /** That folder, and those of the earlier labs that it builds on. */
   readonly packages: readonly string[];
+  /** The lab's own packages, if it has several. */
+  readonly ownPackages?: readonly string[];
   /** The folders in which the course keeps files of its tester. */
   readonly withTester: readonly string[];
   /** The editions that the code may have been written for, the most likely first. */
@@ -32,6 +34,8 @@ export interface LabProgram {
   readonly solution: Solution | string;
   /** The student has no such package, so its tests are "not implemented". */
   readonly isAbsent?: boolean;
+  /** The name of an earlier program that includes this one. If that compiles, this one isn't needed. */
+  readonly partOf?: string;
 }
 
 /** Lists the programs to compile. Most labs have one. */

@@ -34,6 +34,8 @@ export interface LabPlan {
   readonly restoredTests?: readonly string[];
   /** Tests that a pattern matches, but that aren't graded because it also matches a test that they replaced. */
   readonly displacedTests?: readonly string[];
+  /** Applies the settings to the parts that another language has instead of the lab's. The total stays the same. */
+  readonly choose?: (parts: readonly PartInfo[]) => PartInfo[];
   /** The additional suite files that define a test. */
   suitesOf(test: string): readonly string[];
   /** The minimum number of seeds for a test. */
@@ -95,6 +97,13 @@ export function planLab(input: PlanInput): LabPlan {
     laterTests: own.later,
     restoredTests: own.restored,
     displacedTests: own.displaced,
+    choose: (others) =>
+      scaled(
+        others
+          .map((part) => planPart(part, ({ id }) => isListed(id), config))
+          .filter(({ tests }) => tests.length > 0),
+        totalOf(parts),
+      ),
     suitesOf: (test) => suites.filter((file) => testsBySuite.get(file)?.has(test) === true),
     seedsOf: (test) => (search?.test.id === test ? search.runs : (lastFitting(test, config.seeds) ?? seeds)),
     seedAt: (test, index) => (secret === undefined ? graderSeed(index) : secretSeed(secret, test, index)),
@@ -116,9 +125,13 @@ function planPart(part: PartInfo, isGraded: (test: TestInfo) => boolean, config:
   return worth === undefined ? planned : (scaled([planned], worth)[0] ?? planned);
 }
 
+function totalOf(parts: readonly PartInfo[]): number {
+  return parts.flatMap(({ tests }) => tests).reduce((total, { points }) => total + points, 0);
+}
+
 /** Scales the parts' points to the given total. */
 function scaled(parts: readonly PartInfo[], worth: number): PartInfo[] {
-  const sum = parts.flatMap(({ tests }) => tests).reduce((total, { points }) => total + points, 0);
+  const sum = totalOf(parts);
   if (sum === 0) return [...parts];
   return parts.map((part) => ({
     ...part,

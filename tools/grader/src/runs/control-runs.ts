@@ -1,6 +1,7 @@
-import type { Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
+import type { Dialect, Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
 import type { Engine, EngineOutcome } from './engine.ts';
 import { jobBase, ReferenceShelf } from './implementation.ts';
+import { otherLanguage } from './languages.ts';
 
 /*
  * A run that loses its process may be the fault of the submission, or of the machine: a memory limit that is too low, a
@@ -51,7 +52,9 @@ async function controlRun(
     lab,
     implementation: built.bundle,
     layers: dialect === undefined ? { ...layers, ...references } : await referenceLayers(engine, lab),
-    runs: [{ test, seed }],
+    runs: [
+      { test: dialect === undefined ? test : await counterpartOf(engine, { ...lab, dialect }, test), seed },
+    ],
     limits: ofOneRun,
     ...(suites === undefined ? {} : { suites }),
   };
@@ -60,6 +63,16 @@ async function controlRun(
   const verdict = rows.find(hasNoTrace)?.verdict;
   if (verdict?.status !== 'fail') return isOfRun === true ? undefined : internalError;
   return `This machine can't run ${test}, even with the reference solution: ${verdict.message}`;
+}
+
+/** If a language has its own tests, the reference runs the lab's first test instead. */
+async function counterpartOf(
+  engine: Engine,
+  lab: LabInfo & { dialect: Dialect },
+  test: string,
+): Promise<string> {
+  if ((await otherLanguage()).partsOf?.(lab, lab.dialect) === undefined) return test;
+  return (await engine.discoverLabs()).find(({ id }) => id === lab.id)?.parts[0]?.tests[0]?.id ?? test;
 }
 
 /** A submission in another language includes its lower layers, but the reference needs its own. */

@@ -51,13 +51,17 @@ export async function otherLanguage(): Promise<Language> {
  * and an empty part leaves its points to the other parts. So the total is the same in every language.
  *
  * @param isAdded true for a test that isn't one of the lab's own. Such a test is never skipped.
+ * @param choose applies a teacher's settings to the parts of a language that has its own.
  */
 export function inDialect(
   lab: LabInfo,
   language: Language,
   dialect: Dialect,
   isAdded: (test: string) => boolean,
+  choose = (parts: readonly PartInfo[]): readonly PartInfo[] => parts,
 ): LabInfo {
+  const own = language.partsOf?.(lab, dialect);
+  if (own !== undefined) return { ...withParts(lab, choose(own), isAdded), dialect };
   // The other situations cost no points or vary with the seed, and more seeds are expensive.
   const required = (test: TestInfo): TestInfo['situations'] =>
     Object.fromEntries(
@@ -89,6 +93,14 @@ export function inDialect(
     return reason === undefined ? [] : [{ id, reason }];
   });
   return { ...lab, ...searched, dialect, skipped, parts, scenarios: kept(lab.scenarios), replaced: [] };
+}
+
+/** Added tests are scripts for the TypeScript lab, so they can't run beside other parts. */
+function withParts(whole: LabInfo, parts: readonly PartInfo[], isAdded: (test: string) => boolean): LabInfo {
+  const { firstSteps: _, ...lab } = whole;
+  const reason = 'In Go, this lab has its own tests, and takes no extra suites and no search.';
+  const skipped = testsOf(lab).flatMap(({ id }) => (isAdded(id) ? [{ id, reason }] : []));
+  return { ...lab, parts, skipped, scenarios: [], searched: [], replaced: [] };
 }
 
 function pointsOf(tests: readonly TestInfo[]): number {

@@ -2,6 +2,7 @@ import { DEMOS } from '../../demo/demos.ts';
 import type { Translations } from '../translations.ts';
 import consensusAbouts from './abouts/consensus.json';
 import dynamoAbouts from './abouts/dynamo.json';
+import goShardsAbouts from './abouts/go-shards.json';
 import kvAbouts from './abouts/kv.json';
 import mapreduceAbouts from './abouts/mapreduce.json';
 import primaryBackupAbouts from './abouts/primary-backup.json';
@@ -30,6 +31,7 @@ import titles from './titles.json';
 import { DYNAMO } from './dynamo.ts';
 import { EXPLAIN } from './explain.ts';
 import { FIGURE_2 } from './figure-2.ts';
+import { GO_SHARDS } from './go-shards.ts';
 import { GO } from './go.ts';
 import { HISTORY } from './history.ts';
 import { KV } from './kv.ts';
@@ -54,6 +56,7 @@ const TABLES = {
   explain: EXPLAIN,
   'figure-2': FIGURE_2,
   go: GO,
+  'go-shards': GO_SHARDS,
   history: HISTORY,
   kv: KV,
   mapreduce: MAPREDUCE,
@@ -75,6 +78,7 @@ const TABLES = {
 const ABOUTS = {
   ...consensusAbouts,
   ...dynamoAbouts,
+  ...goShardsAbouts,
   ...kvAbouts,
   ...mapreduceAbouts,
   ...primaryBackupAbouts,

@@ -20,7 +20,8 @@ export type Outcome = StoreOutput | typeof MAYBE;
 const NEVER = 1_000_000;
 /** Solutions take a clerk's id from the time of day, so no two clerks are made at the same moment. */
 const APART_MS = 0.01;
-const METHODS = { get: 'Get', put: 'Put', 'put-if': 'Put', append: 'Append' };
+/** The clerk's method for each operation. */
+export const METHODS = { get: 'Get', put: 'Put', 'put-if': 'Put', append: 'Append' };
 
 /**
  * The Go clerks on one boot of a client machine. It turns the operations of the lab's tests into those that the
@@ -157,7 +158,10 @@ export class Clerks {
 }
 
 /** Returns `undefined` for an error that the method must not return. */
-function outcomeOf(input: StoreInput, { name: error, b, data }: Required<Message>): Outcome | undefined {
+export function outcomeOf(
+  input: StoreInput,
+  { name: error, b, data }: Required<Pick<Message, 'name' | 'b' | 'data'>>,
+): Outcome | undefined {
   if (input.op === 'get') {
     if (error === 'ErrNoKey') return { value: '', version: 0 };
     return error === 'OK' ? { value: Buffer.from(data, 'latin1').toString(), version: b } : undefined;
@@ -183,7 +187,12 @@ export function describeCall(input: StoreInput): string {
   return `${METHODS[input.op]}(${[quoted(input.key), ...value, ...version].join(', ')})`;
 }
 
-function describe(input: StoreInput, outcome: Outcome | undefined, hasVersions: boolean): string | Sentence {
+/** Formats an operation, with its outcome if it has one. */
+export function describe(
+  input: StoreInput,
+  outcome: Outcome | undefined,
+  hasVersions: boolean,
+): string | Sentence {
   const operation = describeCall(input);
   if (outcome === undefined) return operation;
   if (typeof outcome === 'object') {

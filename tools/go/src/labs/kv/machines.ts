@@ -5,7 +5,7 @@ import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { failing, stepRecorder } from '../../run/judging.ts';
 import { INPUT, OUTPUT, type Message } from '../../run/protocol.ts';
-import { GoServer } from '../../run/server.ts';
+import { GoServer, type Listener } from '../../run/server.ts';
 import { Watchdog } from '../../run/watchdog.ts';
 import type { StoreRun } from './run.ts';
 
@@ -21,6 +21,7 @@ export function programOn(
   run: StoreRun,
   output: (message: Required<Message>) => void,
   onRpc?: () => void,
+  routing: Pick<Listener, 'nodeNamed' | 'intercept'> = {},
 ): GoServer {
   const { host, servers, exports } = context;
   // Explanations tell Raft's messages from the store's by their scope.
@@ -28,6 +29,7 @@ export function programOn(
   const watchdog = new Watchdog(host, failing(run, context), () => go.blocked());
   const recordStep = stepRecorder(run, host.id);
   const go: GoServer = new GoServer(exports['program'] as string, raft, servers, {
+    ...routing,
     shared: run.shared,
     show: context.show,
     fromLines: context.fromLines,

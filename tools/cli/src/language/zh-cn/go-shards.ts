@@ -1,0 +1,52 @@
+import type { Translation } from '@lockstep/sentences';
+import type { GO_SHARDS as ENGLISH } from '../../../../go/src/labs/shardkv/words.ts';
+
+/** The sentences for failures of the sharded stores in Go. */
+export const GO_SHARDS: Translation<typeof ENGLISH> = {
+  'not implemented/handlers': '{servers、} 上的处理函数没有填写回复，与框架代码相同',
+  'not implemented/groups': '各组的处理函数没有填写回复，与框架代码相同',
+  'not implemented/package': '有控制器，但没有能通过编译的 shardkv 包',
+  'progress/call': '{node} 上的 {operation} 过了 {seconds} s 仍未返回',
+  'progress/constructor': '启动 {node} 的函数过了 {seconds} s 仍未返回',
+  'leader election/none': '{seconds} s 内，{servers、} 中没有一台成为领导者',
+  'only the owner serves/down':
+    '在配置 {number} 中，{operation} 要由组 {gid} 处理。该组已全部停机，调用却返回了。',
+  'only the owner serves/misled':
+    '组 {gid} 处理了 {operation}，但这个分片属于组 {owner}。应当回复 ErrWrongGroup。',
+  'snapshot kept/never': 'maxraftstate 是 {max}，但 {node} 在 {writes} 次写入期间没有生成快照，或生成得太少',
+  'snapshot size/moved shards': '组 {gid} 的一半数据已经迁出，但它的快照大小仍是原来的 {percent}%',
+  'speed/Get': '在没有迁移的分片上，一次 Get 平均用了 {ms} ms，上限是 {limit} ms。',
+  'configurations/nil': 'InitConfig 已经返回，Query() 却返回了 nil',
+  'configurations/number': '{operation} 返回了 {found}，而不是先前的 Query 已经返回过的配置 {number}。',
+  'configurations/two contents':
+    '{operation} 返回了 {found}，但先前的 Query 返回的是 {earlier}。同一个编号必须始终对应同一个配置。',
+  'configurations/wrong': '{change} 之后，Query(-1) 返回了 {found}。{complaint}',
+  'concurrent changes': '所有并发变更',
+  'expected groups': '应当有的组是 [{gids }]，且各组的服务器要与加入时一致。',
+  'expected number': '它的编号必须大于 {number}。',
+  'expected owners': '各分片应当属于 [{owners}]。',
+  'no owner': '分片 {shard} 不属于其中任何一个组。',
+  unbalanced: '一个组有 {most} 个分片，另一个组有 {fewest} 个。两者最多只能相差一个。',
+  'configurations/needless moves':
+    '一次变更迁移了 {moved} 个分片，其实 {fewest} 个就够了：{before} 变成了 {after}。',
+  'configurations/unexpected': '{method} 返回之后，Query() 返回了 {found}。应为：{expected / }。',
+  'configurations/too early':
+    '组 {gid} 还在停机，ChangeConfigTo({config}) 就返回了。它必须一直重试到分片迁移完毕。',
+  returns: '从 {method} 返回',
+  destroyed: '组 {gid} 已经离开。测试关闭它，并清空它的磁盘。',
+  delayed: '测试延迟了 {node} 这次变更的第 {number} 次调用（发给 {to} 的 {method}）及其后的所有调用。',
+  resumes: '{node} 被延迟的调用现在发出。',
+  owners: '{key} 在分片 {shard} 中。它最近的归属：{owners，}。',
+  owner: '从配置 {number} 起属于组 {gid}',
+  'calls about the shard': '与分片 {shard} 有关的最近几次调用：',
+  'latest calls': '{node} 最近的几次调用：',
+  'calls of groups': '各组最近一次对其他组或控制器的调用：',
+  'stored configurations': '控制器最近对 kvsrv 的几次写入：',
+  'never moved': '没有任何服务器或控制器发出过能迁移分片的调用。',
+  answered: '{at}，{node} 向 {to} 发送 {method} {args}，得到回复 {reply}。',
+  'reply lost': '{at}，{node} 向 {to} 发送 {method} {args}。回复 {reply} 没有送达。',
+  unanswered: '{at}，{node} 向 {to} 发送 {method} {args}，处理函数尚未返回。',
+  undelivered: '{at}，{node} 向 {to} 发送 {method} {args}，但请求没有送达。',
+  'map order': '分片的归属不同。请检查均衡算法是否依赖 map 的遍历顺序，Go 的这个顺序是随机的。',
+  'shared map': '只有组不同。请检查是否有两个配置共用了同一个 map。',
+};

@@ -1,0 +1,97 @@
+// Package shards does for both sharded stores what the course's tester does. The host's side is in src/labs/shardkv.
+package shards
+
+import (
+	"sync"
+
+	"lockstep/bridge"
+	"lockstep/calls"
+	"lockstep/labrpc"
+	"lockstep/service"
+)
+
+// Place is a server's place in the cluster. The servers of group 0 store the configurations.
+type Place struct {
+	service.Boot
+	Gid, MaxRaftState  int
+	Peers, Controllers []string
+}
+
+// Config is a configuration of either store.
+type Config struct {
+	Num    int
+	Shards []int
+	Groups map[int][]string
+}
+
+// Request has the arguments for any method of a clerk or a controller.
+type Request struct {
+	Client                   int
+	Controllers              []string
+	Method, Key, Value       string
+	Version, Num, Shard, Gid int
+	Gids                     []int
+	Groups                   map[int][]string
+	Config                   Config
+}
+
+// Entry is the result of Get, Put or Append.
+type Entry struct {
+	Value, Err string
+	Version    int
+}
+
+var boot service.Boot
+
+func init() { service.OnBoot(func(given service.Boot) { boot = given }) }
+
+// Replica publishes the constructor of a server that has a Raft.
+func Replica(name string, start func(Place, *Links) []any) {
+	calls.Export(name, func(place Place) any {
+		place.State, place.Snapshot = boot.State, boot.Snapshot
+		for _, peer := range place.Peers {
+			place.Ends = append(place.Ends, labrpc.Named(peer, nil))
+		}
+		service.StartReplica(func() []any { return start(place, new(Links)) })
+		return nil
+	})
+}
+
+// Single publishes the constructor of a server without a Raft.
+func Single(name string, start func() []any) {
+	calls.Export(name, func(Place) (_ any) {
+		var address, typ int
+		for _, server := range start() {
+			bridge.Serve(server)
+			address, typ = bridge.Addresses(server)
+		}
+		bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
+		return
+	})
+}
+
+// Client publishes a kind of client. Each client is made at its first request, and has one request at a time.
+func Client[Result any](name string, construct func(Request, *Links) func(Request) Result) {
+	type client struct {
+		links   Links
+		perform func(Request) Result
+	}
+	var clients sync.Map
+	calls.Export(name, func(request Request) Result {
+		found, isKnown := clients.LoadOrStore(request.Client, new(client))
+		c := found.(*client)
+		if !isKnown {
+			c.perform = construct(request, &c.links)
+		}
+		c.links.reset()
+		return c.perform(request)
+	})
+}
+
+// Services converts the result of a constructor, whose type depends on the year.
+func Services[Service any](services []Service) (all []any) {
+	for _, one := range services {
+		all = append(all, one)
+	}
+	return all
+}

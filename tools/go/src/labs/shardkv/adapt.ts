@@ -1,0 +1,106 @@
+/* The run child's side. Only the lab's name remains, because the sharded stores in Go have their own tests. */
+import type { KvSeen } from '@lockstep/lab-kv/seen';
+import type { FailedRun } from '@lockstep/test-harness/explain';
+import { labrpc } from '@lockstep/test-harness/faults';
+import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
+import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
+import { editionNamed } from '../../editions.ts';
+import { noCrash, NOT_IMPLEMENTED, overriding } from '../../run/judging.ts';
+import { BUDGET, diagnosed } from '../../run/under-rule.ts';
+import { vocabulary } from '../../run/vocabulary.ts';
+import { rejectedRetry } from '../kv/explain.ts';
+import { linearizability } from '../kv/history.ts';
+import { Client } from './client.ts';
+import { Cluster, type Driver } from './cluster.ts';
+import { explainShards } from './explain.ts';
+import { CONFIGURATIONS, serversOf } from './names.ts';
+import { freshShardRun, type Settings } from './run.ts';
+import { Server } from './server.ts';
+import { PARTS } from './suite/index.ts';
+import type { ShardTest } from './suite/test.ts';
+import { broken } from './words.ts';
+
+/** Each call has its own deadline. This only ends a test in which all calls are very slow. */
+const LIMIT_MS = 600_000;
+
+/** The state of the current run. A child executes one run at a time. */
+let run = freshShardRun([]);
+
+/** Adapts the lab. */
+export function adapt({ id, title, entry, contract, reference, layers }: Lab): Lab<Driver, Cluster> {
+  return {
+    id,
+    title,
+    entry,
+    contract,
+    reference,
+    layers,
+    traceHints: { vocabulary },
+    parts: PARTS.map((part) => ({ ...part, tests: part.tests.map((test) => adaptTest(test, part.servers)) })),
+    explainers: [
+      () => run.shared.warnings.explain(),
+      (failed: FailedRun) => rejectedRetry({ ...failed, servers: [...run.nodes.values()] }, run),
+      (failed: FailedRun) => explainShards(failed, run),
+    ],
+    serverName: (index) => serversOf(CONFIGURATIONS)[index] ?? '',
+    extraNodes({ settings = {} }) {
+      const { gids = [], clients = ['admin', 'c1'] }: Settings = settings;
+      return [
+        ...gids.flatMap(serversOf).map((node) => ({ id: node, role: 'server' })),
+        ...clients.map((node) => ({ id: node, role: 'client' })),
+      ];
+    },
+    judges(world) {
+      run = freshShardRun(world.nodes);
+      return [noCrash(run), exactlyOnce(appendEventOf), ...linearizability(run)] as Judge[];
+    },
+    boot(context) {
+      const { edition, controller, program = controller } = context.exports;
+      [run.edition, run.lacksGroups] = [editionNamed(edition), controller !== undefined];
+      const own = { ...context, exports: { program } };
+      return context.role === 'client' ? new Client(own, run) : new Server(own, run);
+    },
+    script: (world) => new Cluster(world, run),
+  };
+}
+
+function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
+  const { id, title, about, points, course = [], isUnreliable = false, run: script, ...settings } = test;
+  return {
+    id,
+    title,
+    about,
+    points,
+    course,
+    servers,
+    settings,
+    network: () => labrpc({ unreliable: isUnreliable }),
+    budget: BUDGET,
+    timeLimitMs: LIMIT_MS,
+    // The scripts check results themselves, so shrinking must not leave out any of their steps.
+    run: (cluster) =>
+      cluster.world.uncut(async () => {
+        const { world } = cluster;
+        await world.sleep(1);
+        if (run.lacksGroups === true && settings.gids !== undefined)
+          world.fail(broken('not implemented/package', {}, NOT_IMPLEMENTED));
+        await script(cluster).catch((error: unknown) => {
+          // A kvsrv never sends an RPC, so it must not be taken for a silent Raft.
+          throw diagnosed(error, overriding(world, { servers: world.nodes }), run);
+        });
+      }),
+  };
+}
+
+/** Up to 2024, the tests call Put only on an empty key, so it counts as an append. */
+function appendEventOf(seen: KvSeen): AppendEvent | undefined {
+  if (run.edition.hasVersions) return undefined;
+  if (seen.kind === 'returned') {
+    const { id, output } = seen;
+    return typeof output === 'object' ? { kind: 'read', id, value: output.value } : { kind: 'appended', id };
+  }
+  if (seen.kind !== 'called') return undefined;
+  const { id, client, input } = seen;
+  if (input.op === 'get') return { kind: 'get', id, client, key: input.key };
+  return { kind: 'append', id, client, key: input.key, token: input.value.slice(input.value.indexOf('<')) };
+}

@@ -1,0 +1,139 @@
+import type { StoreInput } from '@lockstep/linearizability';
+import { Recorder, TRACE } from '@lockstep/test-harness/services';
+import type { BootContext, Violation } from '@lockstep/test-harness/suite';
+import { failing, NOT_IMPLEMENTED } from '../../run/judging.ts';
+import type { GoServer } from '../../run/server.ts';
+import { GO } from '../../run/words.ts';
+import { describe, describeCall, METHODS, outcomeOf, type Outcome } from '../kv/clerks.ts';
+import { programOn } from '../kv/machines.ts';
+import { showConfig, type Config } from './config.ts';
+import { Gate } from './gate.ts';
+import { CONFIGURATIONS, groupOf, namesOf } from './names.ts';
+import type { ShardRun } from './run.ts';
+import { say } from './words.ts';
+
+/** A call of a controller or its clerk. See `Request` in guest/shards. */
+export type Request =
+  | { readonly Method: 'Join'; readonly Groups: Config['Groups'] }
+  | { readonly Method: 'Leave'; readonly Gids: readonly number[] }
+  | { readonly Method: 'Move'; readonly Shard: number; readonly Gid: number }
+  | { readonly Method: 'Query'; readonly Num?: number }
+  | { readonly Method: 'InitConfig' | 'ChangeConfigTo'; readonly Config: Config }
+  | { readonly Method: 'InitController' };
+
+/** One of the solution's clerks or controllers. */
+export interface Caller {
+  readonly node: string;
+  readonly number: number;
+  /** The group that it gets configurations from. */
+  readonly source: number;
+}
+
+/** One boot of a machine with clerks or controllers. */
+export class Client {
+  readonly gate = new Gate();
+  /** For each group that has replied: true if all fields of all its replies were zero, as in the skeleton. */
+  readonly isBlank = new Map<number | undefined, boolean>();
+  /** How many RPCs the solution has addressed to groups. */
+  groupCalls = 0;
+  readonly #context: BootContext;
+  readonly #run: ShardRun;
+  readonly #recorder: Recorder<StoreInput, Outcome>;
+  #go: GoServer | undefined;
+  #calls = 0;
+
+  constructor(context: BootContext, run: ShardRun) {
+    [this.#context, this.#run] = [context, run];
+    this.#recorder = new Recorder(
+      `${context.host.id}.${context.boot}`,
+      (seen) => context.observe(seen),
+      (input, outcome) => describe(input, outcome, run.edition.hasVersions),
+      context.show,
+    );
+  }
+
+  /** Calls a clerk, and shows the call to the judges. */
+  operate(caller: Caller, input: StoreInput): Promise<Outcome> {
+    return this.#recorder.record(`${caller.node}.${caller.number}`, input, async () => {
+      const before = this.#calls;
+      const { Err, Value, Version } = await this.#invoke<{ Err: string; Value: string; Version: number }>(
+        'clerk',
+        caller,
+        { ...input, Method: METHODS[input.op] },
+      );
+      const outcome = outcomeOf(input, { name: Err, b: Version, data: Value });
+      if (input.op === 'put-if') this.#run.puts.push({ ...input, isRejected: outcome === false });
+      if (outcome !== undefined) return outcome;
+      const operation = describeCall(input);
+      if (this.#calls === before) return this.#failAsSkeleton(operation);
+      return this.#fail(
+        GO.broken('contract/error', { node: caller.node, operation, error: JSON.stringify(Err) }),
+      );
+    });
+  }
+
+  /** Calls a controller. Only `Query` has a result. */
+  async administer(caller: Caller, request: Request): Promise<Config | null> {
+    const [operation, before, { observe }] = [describeRequest(request), this.#calls, this.#context];
+    observe({ kind: 'asked', text: TRACE.say('calls', { operation }) });
+    const found = await this.#invoke<Partial<Config> | null>('controller', caller, request);
+    const config = found && { Num: found.Num ?? 0, Shards: found.Shards ?? [], Groups: found.Groups ?? {} };
+    if (
+      this.#calls === before &&
+      config === null &&
+      request.Method !== 'InitController' &&
+      caller.node === 'admin'
+    )
+      return this.#failAsSkeleton(request.Method);
+    const text = config
+      ? TRACE.say('gives', { operation, answer: showConfig(config) })
+      : say('returns', { method: request.Method });
+    observe({ kind: 'told', text });
+    return config;
+  }
+
+  #invoke<Result>(kind: string, { number, source }: Caller, request: object): Promise<Result> {
+    this.#go ??= this.#boot();
+    return this.#go.invoke(kind, { ...request, Client: number, Controllers: namesOf(source) });
+  }
+
+  #boot(): GoServer {
+    const go = programOn(this.#context, this.#run, () => undefined, undefined, {
+      nodeNamed: (name) => this.#run.nodes.get(name),
+      intercept: async (to, method, args, send) => {
+        this.#calls++;
+        if (groupOf(to) !== CONFIGURATIONS) this.groupCalls++;
+        const reply = await new Promise((resolve) =>
+          this.gate.pass({ to, method, args }, () => resolve(send())),
+        );
+        if (this.isBlank.get(groupOf(to)) !== false) this.isBlank.set(groupOf(to), isZero(reply));
+        return reply;
+      },
+    });
+    go.boot(false);
+    void go.invoke('number', this.#run.boots++);
+    return go;
+  }
+
+  #failAsSkeleton(operation: string): Promise<never> {
+    return this.#fail(
+      GO.broken('not implemented/clerk', { node: this.#context.host.id, operation }, NOT_IMPLEMENTED),
+    );
+  }
+
+  #fail(violation: Violation): Promise<never> {
+    failing(this.#run, this.#context)(violation);
+    return new Promise(() => undefined);
+  }
+}
+
+function isZero(value: unknown): boolean {
+  return typeof value === 'object' && value !== null ? Object.values(value).every(isZero) : !value;
+}
+
+/** Formats a request as a call in Go. */
+export function describeRequest(request: Request): string {
+  const { Method, ...given } = request;
+  if ('Config' in request) return `${Method}(${showConfig(request.Config)})`;
+  return `${Method}(${('Groups' in request ? Object.keys(request.Groups) : Object.values(given).flat()).join(', ')})`;
+}

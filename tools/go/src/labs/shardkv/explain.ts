@@ -1,0 +1,119 @@
+/* A Go server's applyCh is out of our sight, so we follow a shard through the RPCs. */
+import {
+  explainAnomaly,
+  fieldsOf,
+  findAnomaly,
+  hasString,
+  keysOf,
+  paragraph,
+  quote,
+  StoreRun,
+} from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
+import { CONFIGURATIONS, groupOf, serversOf, shardOfKey } from './names.ts';
+import type { ShardRun } from './run.ts';
+import { say } from './words.ts';
+
+const MOST_CALLS = 5;
+
+/** Explains a wrong result, a wrong configuration, or a call that doesn't return. */
+export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Finding> {
+  const { kind, property, node, message } = failed.violation;
+  if (kind !== 'safety' && kind !== 'liveness') return;
+  const gids = new Set([...run.started].flatMap((server) => groupOf(server) ?? []));
+  const store = new StoreRun(failed, [...gids].map(serversOf));
+  if (property === 'configurations') return yield* explainConfiguration(store, run);
+  const anomaly = findAnomaly(store);
+  const named = store.operations.filter(({ input }) => message.includes(quote(keysOf(input)[0])));
+  const operation =
+    anomaly?.operation ?? named.find(({ returned }) => returned === undefined) ?? named.at(-1);
+  if (anomaly !== undefined) yield* explainAnomaly(store, anomaly);
+  if (kind === 'liveness' && node !== undefined) {
+    const own = operation === undefined ? [] : store.callsOf(operation);
+    const calls = own.length > 0 ? own : store.calls.filter((call) => call.node === node);
+    yield* listed(say('latest calls', { node }), lastOfEach(calls, ({ to }) => to).slice(-3));
+  }
+  if (operation !== undefined) yield* explainShard(store, run, operation);
+}
+
+function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Operation): Iterable<Finding> {
+  const [key = ''] = keysOf(input);
+  const shard = shardOfKey(key, run.edition);
+  const owners = [...run.configs.values()]
+    .map(({ Num, Shards }) => ({ number: Num, gid: Shards[shard] ?? 0 }))
+    .filter(({ gid }, i, all) => gid !== all[i - 1]?.gid);
+  yield* paragraph([
+    say('owners', { key: quote(key), shard, owners: owners.slice(-4).map((one) => say('owner', one)) }),
+  ]);
+  const inner = store.calls.filter(
+    ({ node, atMs }) => !isClerk(node) && atMs <= (returned?.atMs ?? Infinity),
+  );
+  const moves = inner.filter(({ to }) => (groupOf(to) ?? 0) > 0);
+  if (moves.length === 0 && owners.length > 1) yield* paragraph([say('never moved', {})]);
+  const about = moves.filter(
+    (call) =>
+      reachedLeader(call) && (mentions(call.value, shard) || hasString([call.value, call.reply?.value], key)),
+  );
+  const distinct = lastOfEach(about, (call) => linkOf(call) + quote([call.value, call.reply?.value], 1000));
+  yield* listed(say('calls about the shard', { shard }), distinct.slice(-MOST_CALLS));
+  if (returned !== undefined) return;
+  if (run.edition.hasVersions) return yield* explainConfiguration(store, run);
+  const ofGroups = inner.filter((call) => groupOf(call.node) !== undefined && reachedLeader(call));
+  yield* listed(
+    say('calls of groups', {}),
+    lastOfEach(ofGroups, ({ node }) => String(groupOf(node))),
+  );
+}
+
+function explainConfiguration({ calls, run: { violation } }: StoreRun, run: ShardRun): Finding[] {
+  const toStore = calls.filter((call) => groupOf(call.to) === CONFIGURATIONS && reachedLeader(call));
+  if (run.edition.hasVersions)
+    return listed(
+      say('stored configurations', {}),
+      toStore.filter(({ method }) => method === 'Put').slice(-3),
+    );
+  const { found, earlier } = violation.phrase?.values ?? {};
+  if (typeof found !== 'string' || typeof earlier !== 'string') return [];
+  return paragraph([
+    say(found.split('Groups')[0] === earlier.split('Groups')[0] ? 'shared map' : 'map order', {}),
+  ]);
+}
+
+function isClerk(node: string): boolean {
+  return /^c\d/.test(node);
+}
+
+function linkOf({ node, to, method }: Sent): string {
+  return `${groupOf(node) ?? node} ${groupOf(to)} ${method}`;
+}
+
+function reachedLeader({ received, reply }: Sent): boolean {
+  const isRefusal = ([name, value]: readonly [string, unknown]): boolean =>
+    /wrong.?leader|not.?leader/i.test(typeof value === 'string' ? value : value === true ? name : '');
+  return received !== undefined && !fieldsOf(reply?.value).some(isRefusal);
+}
+
+/** Reports whether a field with a name such as `Shard` or `ShardIds` has this number. */
+function mentions(args: unknown, shard: number): boolean {
+  return fieldsOf(args).some(([name, value]) => /shard|^sid/i.test(name) && [value].flat().includes(shard));
+}
+
+/** Keeps the last call of each kind, in order. */
+function lastOfEach(calls: readonly Sent[], kindOf: (call: Sent) => string): Sent[] {
+  return [...new Map(calls.map((call) => [kindOf(call), call])).values()].sort((a, b) => a.atMs - b.atMs);
+}
+
+function listed(heading: Sentence, calls: readonly Sent[]): Finding[] {
+  if (calls.length === 0) return [];
+  return paragraph(
+    [heading, ...calls.map(describeRpc)],
+    calls.map((call) => call.reply ?? call),
+  );
+}
+
+function describeRpc({ atMs, node, method, value, to, received, reply, returned }: Sent): Sentence {
+  const values = { at: formatMs(atMs), node, method, args: quote(value), to };
+  if (reply === undefined) return say(received === undefined ? 'undelivered' : 'unanswered', values);
+  return say(returned === undefined ? 'reply lost' : 'answered', { ...values, reply: quote(reply.value) });
+}

@@ -1,0 +1,41 @@
+import type { NodeId } from '@lockstep/api';
+import { freshRun, type StoreRun } from '../kv/run.ts';
+import type { Config } from './config.ts';
+import { namesOf, serversOf, groupOf } from './names.ts';
+
+/** The settings of a test. */
+export type Settings = {
+  /** The groups that the test may start, besides the one that stores the configurations. */
+  readonly gids?: readonly number[];
+  /** The client machines. The default is `admin` and `c1`. */
+  readonly clients?: readonly NodeId[];
+  /** If true, `maxraftstate` is 1,000 instead of -1. */
+  readonly hasSnapshots?: boolean;
+  /** True in a test that measures time. Pauses before `Lock` would count against the solution. */
+  readonly isTimed?: boolean;
+};
+
+/** What the machines of one run share with the test. The solution can't reach it. */
+export interface ShardRun extends StoreRun {
+  /** The machines, by the names that the solution uses. */
+  readonly nodes: ReadonlyMap<string, NodeId>;
+  /** The servers that run the solution when they boot. The others cost nothing. */
+  readonly started: Set<NodeId>;
+  /** The servers that get an empty disk when they next start. */
+  readonly destroyed: Set<NodeId>;
+  /** What `Query` has returned, by number. */
+  readonly configs: Map<number, Config>;
+  boots: number;
+  /** The program has only the controller. */
+  lacksGroups?: boolean;
+}
+
+/** Returns the state at the start of a run. */
+export function freshShardRun(all: readonly NodeId[]): ShardRun {
+  const gids = all.flatMap((node) => groupOf(node) ?? []);
+  const named = gids.flatMap((gid) =>
+    serversOf(gid).map((node, me) => [namesOf(gid)[me] ?? '', node] as const),
+  );
+  const nodes = new Map(named.filter(([, node]) => all.includes(node)));
+  return { ...freshRun(), nodes, started: new Set(), destroyed: new Set(), configs: new Map(), boots: 0 };
+}

@@ -1,0 +1,58 @@
+import { TRACE } from '@lockstep/test-harness/services';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import { OUTPUT } from '../../run/protocol.ts';
+import { MAX_RAFT_STATE } from '../kv/limits.ts';
+import { programOn } from '../kv/machines.ts';
+import { CONFIGURATIONS, groupOf, namesOf, serversOf } from './names.ts';
+import type { Settings, ShardRun } from './run.ts';
+
+/** One boot of a server's machine. */
+export class Server {
+  status = { term: 0, isLeader: false };
+  /** True once the solution's constructor has returned. */
+  isReady = false;
+  readonly #context: BootContext;
+  readonly #run: ShardRun;
+
+  constructor(context: BootContext, run: ShardRun) {
+    [this.#context, this.#run] = [context, run];
+    if (run.started.has(context.host.id)) void this.start();
+  }
+
+  /** Starts the solution. */
+  async start(): Promise<void> {
+    const [run, { id, disk }] = [this.#run, this.#context.host.scope('raft')];
+    const { hasSnapshots = false, isTimed = false }: Settings = this.#context.settings;
+    run.started.add(id);
+    if (run.destroyed.delete(id))
+      await disk.write(Object.fromEntries((await disk.entries()).map(([key]) => [key, undefined])));
+    const go = programOn(
+      this.#context,
+      run,
+      ({ kind, a, b }) => {
+        if (kind === OUTPUT.booted) this.isReady = true;
+        if (kind === OUTPUT.status) this.#saw(a, b === 1);
+      },
+      undefined,
+      { nodeNamed: (name) => run.nodes.get(name) },
+    );
+    await go.load();
+    go.boot(!isTimed);
+    await go.invoke('number', run.boots++);
+    const gid = groupOf(id) ?? CONFIGURATIONS;
+    await go.invoke(gid > 0 ? 'group' : 'configurations', {
+      Gid: gid,
+      Me: serversOf(gid).indexOf(id),
+      Peers: namesOf(gid),
+      Controllers: namesOf(CONFIGURATIONS),
+      MaxRaftState: hasSnapshots ? MAX_RAFT_STATE : -1,
+    });
+  }
+
+  #saw(term: number, isLeader: boolean): void {
+    if (term === this.status.term && isLeader === this.status.isLeader) return;
+    this.status = { term, isLeader };
+    const news = isLeader ? { text: TRACE.say('leads term', { term }) } : {};
+    this.#context.observe({ kind: 'status', ...this.status, ...news });
+  }
+}

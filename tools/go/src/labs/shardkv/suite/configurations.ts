@@ -1,0 +1,149 @@
+/* Up to 2024, part A. */
+import { Administrator } from '../administrator.ts';
+import type { Cluster } from '../cluster.ts';
+import { balanced, gidsOf, groupsOf, movedShards, showConfig } from '../config.ts';
+import { CONFIGURATIONS, upTo } from '../names.ts';
+import { broken, say } from '../words.ts';
+import type { ShardTest } from './test.ts';
+
+/** Starts the controller, and lets these groups join one by one. */
+async function setUp(cluster: Cluster, ...gids: readonly number[]): Promise<Administrator> {
+  await cluster.start(CONFIGURATIONS);
+  const admin = new Administrator(cluster);
+  await admin.query();
+  for (const gid of gids) await admin.join(gid);
+  return admin;
+}
+
+async function queryAll(admin: Administrator): Promise<void> {
+  for (const number of admin.cluster.run.configs.keys()) await admin.query(number);
+}
+
+/** The tests of the controller that runs on Raft. */
+export const configurations: ShardTest[] = [
+  {
+    id: 'basic',
+    title: 'Join and leave',
+    about:
+      'Groups join and leave, alone and together. Each change must create a configuration that divides the shards evenly.',
+    points: 7,
+    course: ['TestBasic', 'TestMulti'],
+    async run(cluster) {
+      const admin = await setUp(cluster, 1, 2);
+      await admin.leave(1);
+      await admin.leave(2);
+      await admin.join(3, 4);
+      await admin.join(1);
+      await admin.leave(1, 3);
+    },
+  },
+  {
+    id: 'historical',
+    title: 'Old configurations',
+    about:
+      'The servers restart one by one. Old configurations must never change, so each needs its own map of groups.',
+    points: 5,
+    course: ['TestBasic'],
+    async run(cluster) {
+      const admin = await setUp(cluster, 1, 2);
+      await admin.leave(1);
+      for (const node of cluster.servers(CONFIGURATIONS)) {
+        cluster.world.crash(node);
+        await queryAll(admin);
+        await cluster.start(CONFIGURATIONS);
+      }
+    },
+  },
+  {
+    id: 'move',
+    title: 'Move',
+    about: 'Move must create a configuration in which only that shard has a new owner.',
+    points: 4,
+    course: ['TestBasic'],
+    async run(cluster) {
+      const admin = await setUp(cluster, 7, 8);
+      for (const [shard, gid] of admin.config.Shards.entries()) await admin.move(shard, gid === 7 ? 8 : 7);
+    },
+  },
+  {
+    id: 'concurrent',
+    title: 'Concurrent changes',
+    about:
+      'Six clerks add and remove groups at the same time. There are more groups than shards, so some get none.',
+    points: 6,
+    course: ['TestBasic', 'TestMulti'],
+    async run(cluster) {
+      const [admin, gids] = [await setUp(cluster), upTo(6).map((i) => 10 * (i + 1))];
+      await Promise.all(
+        gids.map(async (gid) => {
+          const own = new Administrator(cluster);
+          await own.call({ Method: 'Join', Groups: groupsOf([gid + 1, gid + 2]) });
+          await own.call({ Method: 'Join', Groups: groupsOf([gid]) });
+          await own.call({ Method: 'Leave', Gids: [gid + 1, gid + 2] });
+        }),
+      );
+      await admin.expect(say('concurrent changes', {}), gids);
+    },
+  },
+  {
+    id: 'minimal-transfers',
+    title: 'Few moves',
+    about:
+      'When a third group joins or leaves, no shard may move between the other two. With more groups, needless moves are advice.',
+    points: 4,
+    course: ['TestMinimalAgain'],
+    async run(cluster) {
+      const admin = await setUp(cluster, 1, 2);
+      const toggle = async (gid: number, isStrict: boolean): Promise<void> => {
+        const before = admin.config;
+        const after = await (gid in before.Groups ? admin.leave(gid) : admin.join(gid));
+        const [moved, fewest] = [
+          movedShards(before, after),
+          movedShards(before, balanced(before, gidsOf(after))).length,
+        ];
+        const isNeedless = (shard: number): boolean =>
+          before.Shards[shard] !== gid && after.Shards[shard] !== gid;
+        const values = { moved: moved.length, fewest, before: showConfig(before), after: showConfig(after) };
+        if (isStrict ? moved.length > fewest : moved.some(isNeedless))
+          cluster.world.fail(
+            broken('configurations/needless moves', values, { kind: isStrict ? 'budget' : 'safety' }),
+          );
+      };
+      for (const gid of [3, 1]) await toggle(gid, false);
+      await cluster.asAdvice(async () => {
+        for (const gid of [9, 1, 5, 4, 2, 9]) await toggle(gid, true);
+      });
+    },
+  },
+  {
+    id: 'same-on-all-servers',
+    title: 'The same on all servers',
+    about:
+      'A new leader must have the same configurations as the old one. Go iterates over a map in random order, so sort the groups before you rebalance.',
+    points: 5,
+    course: ['TestMulti'],
+    async run(cluster) {
+      const admin = await setUp(cluster, 1, 2, 3);
+      await admin.join(4, 5, 6, 7);
+      await admin.leave(2, 5);
+      cluster.world.crash(await cluster.leaderOf(CONFIGURATIONS));
+      await queryAll(admin);
+    },
+  },
+  {
+    id: 'look-ahead',
+    title: 'Lost messages and future numbers',
+    about:
+      "Groups join and leave while messages are lost. A Query for a number that doesn't exist yet must return the latest configuration.",
+    points: 2,
+    isUnreliable: true,
+    async run(cluster) {
+      const admin = await setUp(cluster, 1);
+      for (const gid of [2, 3, 4, 5]) {
+        await admin.join(gid);
+        await admin.query(admin.config.Num + gid - 1);
+        await admin.leave(gid - 1);
+      }
+    },
+  },
+];

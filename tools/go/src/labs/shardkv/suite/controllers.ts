@@ -1,0 +1,267 @@
+/* From 2025, parts B and C: controllers that fail, return and compete. */
+import type { Cluster, Pending } from '../cluster.ts';
+import { groupsOf, showConfig, type Config } from '../config.ts';
+import { Controller } from '../controller.ts';
+import { upTo } from '../names.ts';
+import { broken, say } from '../words.ts';
+import { QUIET_MS } from '../workload.ts';
+import { setUp } from './moves.ts';
+import type { ShardTest } from './test.ts';
+
+const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
+/** A controller that polls never runs out of calls. The usual design needs about a dozen to move two shards. */
+const MOST_CALLS = 24;
+
+/** Returns the configuration in which a group has joined and taken only these shards, or has left. Few moves keep tests short. */
+function toggled(before: Config, gid: number, shards: readonly number[]): Config {
+  const Shards = before.Shards.map((owner, shard) =>
+    shards.includes(shard) ? (owner === gid ? 1 : gid) : owner,
+  );
+  return { Num: before.Num + 1, Shards, Groups: groupsOf([...new Set(Shards)]) };
+}
+
+/** Kills all controllers on a machine. */
+async function reboot({ world }: Cluster, node: string): Promise<void> {
+  world.crash(node);
+  world.restart(node);
+  world.network.connect(node);
+  await world.sleep(1);
+}
+
+/** Disconnects a controller that waits for a stopped group to let group 2 join or leave. Another must finish that. */
+async function supersede(cluster: Cluster, down: number): Promise<[successor: Controller, change: Pending]> {
+  const old = await Controller.on(cluster, 'ctl1');
+  const next = await old.toggled(2);
+  await cluster.start(2);
+  cluster.stop(down);
+  const sent = cluster.client('ctl1').groupCalls;
+  const change = await old.propose(next);
+  await cluster.until(change, () => cluster.client('ctl1').groupCalls > sent);
+  await cluster.world.sleep(QUIET_MS / 2);
+  cluster.world.network.disconnect('ctl1');
+  await cluster.start(down);
+  const successor = await Controller.on(cluster, 'ctl2');
+  await successor.expect('InitController', next);
+  return [successor, change];
+}
+
+/** Lets two controllers propose different configurations with one number. They take turns for their first calls. */
+async function race(cluster: Cluster, rounds: number, losesReplies: boolean): Promise<void> {
+  const [{ world }, [admin, load]] = [cluster, await setUp(cluster)];
+  const shards = world.draw.sample([...load.keys.keys()], 2);
+  await cluster.start(2, 3);
+  for (const round of upTo(rounds)) {
+    const before = await admin.query();
+    const rivals = [];
+    for (const i of [0, 1]) {
+      const [controller, config] = [
+        await Controller.on(cluster, `ctl${i + 1}`),
+        toggled(before, 2 + i, shards.slice(i, i + 1)),
+      ];
+      await controller.allow(0);
+      rivals.push({ controller, config, change: await controller.propose(config) });
+    }
+    // The first controller's head start grows with each round.
+    for (const turn of upTo(round + 6))
+      for (const { controller, change } of turn < round ? rivals.slice(0, 1) : world.draw.sample(rivals, 2)) {
+        const [call] = cluster.client(change.node).gate.held;
+        const isLost = losesReplies && call?.method.endsWith('Put') === true && world.draw.chance(0.6);
+        if (isLost) world.network.block(call.to, change.node);
+        await controller.allow(1);
+        await world.sleep(15);
+        if (isLost) world.network.unblock(call.to, change.node);
+        if (isLost) await world.sleep(QUIET_MS / 4);
+      }
+    for (const { controller } of rivals) await controller.allow(Infinity);
+    for (const { change } of rivals) await cluster.end(change);
+    // A winner that can't tell whether it won may leave the work to the next controller.
+    await (
+      await Controller.on(cluster, 'admin')
+    ).expect('ChangeConfigTo', ...rivals.map(({ config }) => config));
+    await load.update(shards.flatMap((shard) => load.keys[shard] ?? []));
+  }
+  await load.read();
+}
+
+/** The tests of a controller that can't finish. */
+export const recovery: ShardTest[] = [
+  {
+    id: 'group-down',
+    title: 'A change waits for a group',
+    about:
+      'A change needs a group that is down. ChangeConfigTo must keep trying, and finish once the group is back.',
+    points: 4,
+    course: ['TestJoinLeave5B'],
+    gids: [1, 2],
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster);
+      await cluster.start(2);
+      for (const [gid, down, ms] of [
+        [2, 1, 0],
+        [1, 2, 2 * QUIET_MS],
+      ] as const) {
+        const next = await admin.toggled(gid);
+        cluster.stop(down);
+        const change = await admin.propose(next);
+        await cluster.world.sleep(ms);
+        if ('result' in change)
+          cluster.world.fail(broken('configurations/too early', { config: showConfig(next), gid: down }));
+        await cluster.start(down);
+        await cluster.end(change);
+        await admin.expect('ChangeConfigTo', next);
+      }
+      cluster.destroy(1);
+      await load.read();
+    },
+  },
+  {
+    id: 'recovery',
+    title: 'A new controller recovers',
+    about:
+      "A controller is disconnected during a join, and another during a leave. The next controller's InitController must finish each change.",
+    points: 7,
+    course: ['TestRecoverCtrler5B'],
+    gids: [1, 2],
+    clients,
+    async run(cluster) {
+      const [, load] = await setUp(cluster);
+      for (const _ of upTo(2)) {
+        await supersede(cluster, 1);
+        await reboot(cluster, 'ctl1');
+        await load.update();
+      }
+      await load.read();
+    },
+  },
+  {
+    id: 'crash-at-each-call',
+    title: 'A crash at each call',
+    about:
+      'A controller crashes after its first call, the next after its second, and so on. Each successor repeats some calls, which must not lose or overwrite a shard.',
+    points: 5,
+    gids: [1, 2],
+    clients,
+    async run(cluster) {
+      const [, load] = await setUp(cluster);
+      const shards = cluster.world.draw.sample([...load.keys.keys()], 2);
+      await cluster.start(2);
+      for (let calls = 1, isOver = false; calls <= MOST_CALLS && !isOver; calls++) {
+        const old = await Controller.on(cluster, 'ctl1');
+        const before = await old.query();
+        const next = toggled(before, 2, shards);
+        isOver = 'result' in (await old.stopAfter(calls, next));
+        await reboot(cluster, 'ctl1');
+        await (
+          await Controller.on(cluster, 'ctl2')
+        ).expect('InitController', next, ...(isOver ? [] : [before]));
+        await load.update(shards.flatMap((shard) => load.keys[shard] ?? []));
+      }
+      await load.read();
+    },
+  },
+];
+
+/** The tests of several controllers at once. */
+export const competition: ShardTest[] = [
+  {
+    id: 'race',
+    title: 'Two controllers, one number',
+    about:
+      'Two controllers propose different configurations with the same number. Only one of them may move shards, and both must return.',
+    points: 6,
+    course: ['TestConcurrentReliable5C'],
+    gids: [1, 2, 3],
+    clients,
+    run: (cluster) => race(cluster, 6, false),
+  },
+  {
+    id: 'race-lost-replies',
+    title: 'A race with lost replies',
+    about:
+      "Two controllers propose the same number, and replies from the kvsrv are lost. After ErrMaybe, a controller can't assume that it has won.",
+    points: 4,
+    course: ['TestAcquireLockConcurrentUnreliable5C'],
+    gids: [1, 2, 3],
+    clients,
+    run: (cluster) => race(cluster, 6, true),
+  },
+  {
+    id: 'reconnected',
+    title: 'An old controller reconnects',
+    about:
+      'A controller is disconnected during a join, which another one finishes. When it reconnects, it must return without doing any harm.',
+    points: 5,
+    course: ['TestPartitionControllerJoin5C'],
+    gids: [1, 2],
+    clients,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster);
+      const [, change] = await supersede(cluster, 2);
+      await load.update();
+      cluster.world.network.connect('ctl1');
+      await cluster.end(change);
+      await admin.query();
+      await load.update();
+    },
+  },
+  {
+    id: 'late-at-each-call',
+    title: 'A delay at each call',
+    about:
+      'Each call of a controller is delayed in turn, until another controller is two or three configurations ahead. The groups and the kvsrv must reject what it sends then.',
+    points: 4,
+    gids: [1, 2],
+    clients,
+    async run(cluster) {
+      const [{ world }, [, load]] = [cluster, await setUp(cluster)];
+      const shard = world.draw.integer(0, load.keys.length - 1);
+      const keys = load.keys.slice(shard, shard + 1);
+      await cluster.start(2);
+      for (const round of upTo(MOST_CALLS)) {
+        const old = await Controller.on(cluster, 'ctl1');
+        const before = await old.query();
+        const change = await old.stopAfter(Math.floor(round / 2), toggled(before, 2, [shard]));
+        if ('result' in change) break;
+        const successor = await Controller.on(cluster, 'ctl2');
+        let config = await successor.expect('InitController', before, toggled(before, 2, [shard]));
+        // The shard ends up at its old owner in even rounds, and at its new owner in odd ones.
+        while (config.Num < before.Num + 2 + (round % 2))
+          config = await successor.changeTo(toggled(config, 2, [shard]));
+        await load.update(keys);
+        world.note(say('resumes', { node: 'ctl1' }));
+        await old.allow(Infinity);
+        // MIT doesn't wait for a controller that is this far behind.
+        const untilMs = world.now + QUIET_MS;
+        await cluster.until(change, () => world.now > untilMs);
+        await reboot(cluster, 'ctl1');
+        await successor.query();
+        await load.update(keys);
+      }
+      await load.read();
+    },
+  },
+  {
+    id: 'takeovers',
+    title: 'Takeovers under load',
+    about:
+      'Controllers are disconnected, replaced and reconnected, while clerks compete for a few keys and messages are lost.',
+    points: 5,
+    course: ['TestPartitionRecoveryReliableClerks5C', 'TestPartitionRecoveryUnreliableClerks5C'],
+    gids: [1, 2],
+    clients,
+    isUnreliable: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster);
+      await load.during(
+        async () => {
+          const [successor] = await supersede(cluster, 1);
+          await successor.leave(2);
+          cluster.world.network.connect('ctl1');
+          await cluster.world.sleep(QUIET_MS);
+          await admin.query();
+        },
+        load.keys.slice(4, 8),
+      );
+    },
+  },
+];

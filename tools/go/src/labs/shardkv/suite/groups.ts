@@ -1,0 +1,284 @@
+/* Up to 2024, part B. As in MIT's tests, the controller never fails, the last group never leaves, and there is no Move. */
+import { Administrator } from '../administrator.ts';
+import type { Cluster } from '../cluster.ts';
+import { gidsOf, groupsOf } from '../config.ts';
+import { CONFIGURATIONS, OTHER_CONFIGURATIONS, upTo } from '../names.ts';
+import type { Settings } from '../run.ts';
+import { broken } from '../words.ts';
+import { QUIET_MS, Workload } from '../workload.ts';
+import type { ShardTest } from './test.ts';
+
+const [A, B, C] = [100, 101, 102];
+const ALL = [A, B, C];
+const WITH_C2 = ['admin', 'c1', 'c2'];
+
+/** Starts all servers, lets these groups join, and writes a key of each shard. */
+async function setUp(cluster: Cluster, ...members: readonly number[]): Promise<[Administrator, Workload]> {
+  const { gids = [] }: Settings = cluster.world.settings;
+  await cluster.start(CONFIGURATIONS);
+  await cluster.start(...gids);
+  const [admin, load] = [new Administrator(cluster), new Workload(cluster)];
+  for (const gid of members) await admin.join(gid);
+  await load.write();
+  return [admin, load];
+}
+
+/** Lets a random group join or leave, and pauses. */
+async function change(admin: Administrator, longestMs: number): Promise<void> {
+  const [{ world }, members] = [admin.cluster, gidsOf(admin.config)];
+  const gid = world.draw.pick(ALL.filter((one) => members.some((member) => member !== one)));
+  await (members.includes(gid) ? admin.leave(gid) : admin.join(gid));
+  await world.sleep(world.draw.integer(0, longestMs));
+}
+
+/** Gives advice unless these keys are available. */
+async function adviseOnReads(cluster: Cluster, load: Workload, keys: readonly string[]): Promise<void> {
+  await cluster.world.sleep(QUIET_MS);
+  await cluster.asAdvice(async () => {
+    for (const key of keys) await load.get(cluster.caller('c1'), key, 3 * QUIET_MS);
+  });
+}
+
+/** The tests of groups that hand shards to each other. */
+export const groups: ShardTest[] = [
+  {
+    id: 'static',
+    title: 'Static shards',
+    about:
+      "Two groups join before any key exists. While one of them is down, only the other's keys are available.",
+    points: 6,
+    course: ['TestStaticShards'],
+    gids: [A, B],
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A, B);
+      await load.read();
+      await load.checkLogs(A, B);
+      await cluster.world.sleep(QUIET_MS);
+      await load.checkOutage(admin.config, B);
+    },
+  },
+  {
+    id: 'rejection',
+    title: 'The wrong group',
+    about:
+      "A second controller tells some clerks that one group has all shards. That group must reject the keys that it doesn't own.",
+    points: 3,
+    course: ['TestRejection5A'],
+    gids: [OTHER_CONFIGURATIONS, A, B],
+    clients: WITH_C2,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A, B);
+      await load.read();
+      await new Administrator(cluster, 'c2', OTHER_CONFIGURATIONS).call({
+        Method: 'Join',
+        Groups: groupsOf([A]),
+      });
+      await cluster.world.sleep(QUIET_MS / 2);
+      const reads = await Promise.all(
+        load
+          .keysIn(admin.config, B)
+          .map((key) => load.begin(cluster.caller('c2', OTHER_CONFIGURATIONS), { op: 'get', key })),
+      );
+      await cluster.world.sleep(QUIET_MS);
+      for (const { operation } of reads.filter((read) => 'result' in read))
+        cluster.world.fail(broken('only the owner serves/misled', { operation, gid: A, owner: B }));
+    },
+  },
+  {
+    id: 'join-leave',
+    title: 'Join, then leave',
+    about:
+      'A second group joins, and the first one leaves and is shut down. The data must move with the shards.',
+    points: 8,
+    course: ['TestJoinLeave'],
+    gids: [A, B],
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      await admin.join(B);
+      await load.update();
+      await admin.leave(A);
+      await load.update();
+      await cluster.world.sleep(2 * QUIET_MS);
+      await load.checkLogs(A, B);
+      cluster.stop(A);
+      await load.read();
+    },
+  },
+  {
+    id: 'snapshots',
+    title: 'Snapshots',
+    about:
+      'Shards move, the groups trim their logs, and all of them restart. A snapshot must include the configuration and the state of each shard.',
+    points: 8,
+    course: ['TestSnapshot'],
+    gids: ALL,
+    hasSnapshots: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      await admin.join(B);
+      await admin.join(C);
+      await admin.leave(A);
+      await load.update();
+      await admin.leave(B);
+      await admin.join(A);
+      await cluster.world.sleep(QUIET_MS);
+      await load.update();
+      await load.snapshotSize(C, load.keysIn(admin.config, C)[0] ?? '');
+      await load.checkLogs(...ALL);
+      await cluster.restart(...ALL);
+      await load.read();
+    },
+  },
+  {
+    id: 'missed-changes',
+    title: 'Servers miss changes',
+    about:
+      'One server of each group is down during several changes. It must catch up, because another server fails next.',
+    points: 8,
+    course: ['TestMissChange'],
+    gids: ALL,
+    hasSnapshots: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      for (const me of [0, 1]) {
+        for (const gid of ALL) cluster.world.crash(cluster.servers(gid)[me] ?? '');
+        for (const _ of upTo(3)) await change(admin, 0);
+        await cluster.world.sleep(QUIET_MS / 2);
+        await load.update();
+        await cluster.start(...ALL);
+        await load.update();
+      }
+      await load.read();
+    },
+  },
+  {
+    id: 'there-and-back',
+    title: 'Quick changes under load',
+    about:
+      'Clerks append while shards move back and forth, faster than the groups can follow. Then two groups restart and replay their logs.',
+    points: 8,
+    course: ['TestConcurrent2'],
+    gids: ALL,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, B, A);
+      await load.during(async () => {
+        for (const i of upTo(6)) await change(admin, i % 2 === 0 ? 0 : 600);
+        await cluster.world.sleep(QUIET_MS);
+        await cluster.restart(B, C);
+      });
+    },
+  },
+  {
+    id: 'power-failures',
+    title: 'Restarts during changes',
+    about:
+      'Clerks append while groups join and leave. All groups crash while shards are moving, and must finish the moves from their disks.',
+    points: 9,
+    course: ['TestConcurrent1', 'TestConcurrent3'],
+    gids: ALL,
+    hasSnapshots: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      await load.during(async () => {
+        for (const _ of upTo(3)) {
+          await change(admin, 300);
+          cluster.stop(...ALL);
+          await change(admin, 100);
+          await cluster.start(...ALL);
+          await cluster.world.sleep(QUIET_MS);
+        }
+      });
+    },
+  },
+  {
+    id: 'unreliable',
+    title: 'Lost messages',
+    about:
+      'Clerks append while groups join and leave, and messages are lost or delayed. Each append must take effect exactly once.',
+    points: 9,
+    course: ['TestUnreliable1', 'TestUnreliable2', 'TestUnreliable3'],
+    gids: ALL,
+    hasSnapshots: true,
+    isUnreliable: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      await load.during(async () => {
+        for (const _ of upTo(6)) await change(admin, 900);
+      });
+    },
+  },
+  {
+    id: 'retries',
+    title: 'Retries at the next owner',
+    about:
+      'A group applies some appends, but its replies are lost. The shards move, and the clerks retry at the new owner. The table of duplicates must move too.',
+    points: 5,
+    gids: [A, B],
+    clients: WITH_C2,
+    hasSnapshots: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      await load.withLostReplies(A, cluster.world.draw.sample(load.keys, 3), async () => {
+        await admin.join(B);
+        await admin.leave(A);
+        await cluster.world.sleep(QUIET_MS);
+      });
+    },
+  },
+  {
+    id: 'deposed-owner',
+    title: 'A leader misses a move',
+    about:
+      "A leader is cut off from all other servers while its group's shards move away. It must not answer a Get from its old data.",
+    points: 3,
+    gids: [A, B],
+    clients: WITH_C2,
+    async run(cluster) {
+      const [{ world }, [admin, load]] = [cluster, await setUp(cluster, A)];
+      const [reader, key] = [cluster.caller('c2'), world.draw.pick(load.keys)];
+      await load.get(reader, key);
+      const minority = [await cluster.leaderOf(A), 'c2'];
+      world.network.partition(
+        minority,
+        world.nodes.filter((node) => !minority.includes(node)),
+      );
+      await admin.join(B);
+      await admin.leave(A);
+      await load.put(cluster.caller('c1'), key);
+      await load.begin(reader, { op: 'get', key });
+      await world.sleep(QUIET_MS / 2);
+      world.network.heal();
+      await load.read();
+    },
+  },
+  {
+    id: 'challenge-deletion',
+    title: 'Challenge: delete old shards',
+    about: 'A group should delete the shards that it has handed over. This is only advice.',
+    points: 0,
+    course: ['TestChallenge1Delete'],
+    gids: [A, B],
+    hasSnapshots: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      await cluster.asAdvice(() => load.checkDeletion(A, () => admin.join(B)));
+    },
+  },
+  {
+    id: 'challenge-availability',
+    title: 'Challenge: serve during a change',
+    about:
+      'Two groups leave, and one of them is down. The third should serve its own shards and those that have arrived. This is only advice.',
+    points: 0,
+    course: ['TestChallenge2Unaffected', 'TestChallenge2Partial'],
+    gids: ALL,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, ...ALL);
+      const keys = [B, C].flatMap((gid) => load.keysIn(admin.config, gid).slice(0, 2));
+      await cluster.world.sleep(QUIET_MS);
+      cluster.stop(A);
+      await admin.leave(A, C);
+      await adviseOnReads(cluster, load, keys);
+    },
+  },
+];

@@ -1,0 +1,53 @@
+/*
+ * MIT's two sharded stores differ from our lab in their shards, their controllers and their faults. So they have their
+ * own tests, in MIT's parts. Each is as short as it can be, because a dozen Go programs are expensive to simulate.
+ */
+import type { PartInfo } from '@lockstep/test-harness/runner';
+import type { Edition } from '../../../editions.ts';
+import { configurations } from './configurations.ts';
+import { competition, recovery } from './controllers.ts';
+import { groups } from './groups.ts';
+import { moves } from './moves.ts';
+import type { ShardTest } from './test.ts';
+
+/** A part of either store. */
+export interface ShardPart {
+  readonly id: string;
+  readonly title: string;
+  /** How many servers store the configurations. */
+  readonly servers: number;
+  readonly tests: readonly ShardTest[];
+}
+
+function part(id: string, title: string, servers: number, tests: readonly ShardTest[]): ShardPart {
+  return { id, title, servers, tests: tests.map((test) => ({ ...test, id: `shardkv/${id}/${test.id}` })) };
+}
+
+const UP_TO_2024 = [
+  part('A', 'The shard controller', 3, configurations),
+  part('B', 'Moving shards', 3, groups),
+];
+const FROM_2025 = [
+  part('A', 'Moving shards', 1, moves),
+  part('B', 'A failed controller', 1, recovery),
+  part('C', 'Concurrent controllers', 1, competition),
+];
+
+/** The parts of both stores. No two tests have the same id. */
+export const PARTS: readonly ShardPart[] = [...UP_TO_2024, ...FROM_2025];
+
+/** Describes an edition's parts for the parent process. */
+export function describeParts({ hasVersions }: Edition): PartInfo[] {
+  return (hasVersions ? FROM_2025 : UP_TO_2024).map(({ servers, tests, ...rest }) => ({
+    ...rest,
+    tests: tests.map(({ id, title, about, points, course = [] }) => ({
+      id,
+      title,
+      about,
+      points,
+      course,
+      servers,
+      situations: {},
+    })),
+  }));
+}

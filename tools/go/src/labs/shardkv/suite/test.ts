@@ -1,0 +1,14 @@
+import type { Cluster } from '../cluster.ts';
+import type { Settings } from '../run.ts';
+
+/** A test of one of MIT's sharded stores. Its id has neither the lab's nor the part's. */
+export interface ShardTest extends Settings {
+  readonly id: string;
+  readonly title: string;
+  readonly about: string;
+  readonly points: number;
+  /** MIT's tests with the same faults. Without any, the test checks a demand of MIT's handout. */
+  readonly course?: readonly string[];
+  readonly isUnreliable?: true;
+  readonly run: (cluster: Cluster) => Promise<void>;
+}

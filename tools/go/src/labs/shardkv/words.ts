@@ -1,0 +1,60 @@
+import { violations } from '@lockstep/test-harness/suite';
+
+/** The sentences for failures of the sharded stores in Go. */
+export const GO_SHARDS = violations('go-shards', {
+  'not implemented/handlers': 'The handlers on {servers, } leave their replies empty, as the skeleton does',
+  'not implemented/groups': "The groups' handlers leave their replies empty, as the skeleton does",
+  'not implemented/package': 'There is a controller, but no package shardkv that compiles',
+  'progress/call': "{operation} on {node} hasn't returned after {seconds} s",
+  'progress/constructor': "The function that starts {node} hasn't returned after {seconds} s",
+  'leader election/none': 'None of {servers, } became leader within {seconds} s',
+  'only the owner serves/down':
+    'In configuration {number}, {operation} needs group {gid}. It returned although that whole group was down.',
+  'only the owner serves/misled':
+    'Group {gid} answered {operation}, but that shard belongs to group {owner}. The answer must be ErrWrongGroup.',
+  'snapshot kept/never':
+    '{node} took too few snapshots or none during {writes} writes, although maxraftstate is {max}',
+  'snapshot size/moved shards':
+    'Half of the data has moved away from group {gid}, but its snapshot still has {percent}% of its earlier size',
+  'speed/Get': "A Get on a shard that wasn't moving took {ms} ms on average. The limit is {limit} ms.",
+  'configurations/nil': 'Query() returned nil, although InitConfig had returned',
+  'configurations/number':
+    '{operation} returned {found} instead of configuration {number}, which an earlier Query had returned.',
+  'configurations/two contents':
+    '{operation} returned {found}, but an earlier Query returned {earlier}. A number must always stand for the same configuration.',
+  'configurations/wrong': 'After {change}, Query(-1) returned {found}. {complaint}',
+  'concurrent changes': 'all concurrent changes',
+  'expected groups': 'The groups must be [{gids }], each with the servers that it joined with.',
+  'expected number': 'Its number must be higher than {number}.',
+  'expected owners': 'The owners must be [{owners}].',
+  'no owner': 'Shard {shard} belongs to none of its groups.',
+  unbalanced: 'One group has {most} shards and another has {fewest}. They may differ by at most one.',
+  'configurations/needless moves':
+    'A change moved {moved} shards, although {fewest} would be enough: {before} became {after}.',
+  'configurations/unexpected':
+    'After {method} had returned, Query() returned {found}. Expected: {expected / }.',
+  'configurations/too early':
+    'ChangeConfigTo({config}) returned while group {gid} was down. It must keep trying until the shards have moved.',
+  // The timeline.
+  returns: 'returns from {method}',
+  destroyed: 'Group {gid} has left. The test shuts it down and erases its disks.',
+  delayed: "The test delays call {number} of {node}'s change, {method} to {to}, and all later ones.",
+  resumes: 'The delayed calls of {node} go through.',
+  // Explanations.
+  owners: '{key} is in shard {shard}. Its latest owners: {owners, }.',
+  owner: 'group {gid} from configuration {number}',
+  'calls about the shard': 'The latest calls about shard {shard}:',
+  'latest calls': 'The latest calls of {node}:',
+  'calls of groups': "Each group's latest calls to other groups and to the controller:",
+  'stored configurations': "The controllers' latest writes to the kvsrv:",
+  'never moved': 'No server or controller has made a call that could move a shard.',
+  answered: 'At {at}, {node} sent {method} {args} to {to}, which replied {reply}.',
+  'reply lost': "At {at}, {node} sent {method} {args} to {to}. The reply, {reply}, didn't arrive.",
+  unanswered: "At {at}, {node} sent {method} {args} to {to}, whose handler hasn't returned.",
+  undelivered: "At {at}, {node} sent {method} {args} to {to}, but it didn't arrive.",
+  'map order':
+    'The owners differ. Check whether rebalancing depends on the order of a map, which Go randomizes.',
+  'shared map': 'Only the groups differ. Check whether two configurations share one map.',
+});
+
+export const { broken, say } = GO_SHARDS;

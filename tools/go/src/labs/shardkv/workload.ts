@@ -1,0 +1,195 @@
+import type { KvEntry, NodeId } from '@lockstep/api';
+import type { StoreInput } from '@lockstep/linearizability';
+import { sizeInGob } from '../../run/state.ts';
+import { GO } from '../../run/words.ts';
+import { describeCall, MAYBE, type Outcome } from '../kv/clerks.ts';
+import { MAX_RAFT_STATE } from '../kv/limits.ts';
+import type { Caller } from './client.ts';
+import type { Cluster, Pending } from './cluster.ts';
+import { shardsOf, type Config } from './config.ts';
+import { keysOf, upTo } from './names.ts';
+import { broken } from './words.ts';
+
+/** How long a test waits for an answer that must not come. */
+export const QUIET_MS = 1000;
+const CLERKS = 4;
+
+/** The clerks of a test. The judges check what they read. */
+export class Workload {
+  /** A key of each shard. */
+  readonly keys: readonly string[];
+  readonly #cluster: Cluster;
+  readonly #clerks: readonly Caller[];
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.keys = keysOf(cluster.run.edition);
+    this.#clerks = upTo(CLERKS).map(() => cluster.caller('c1'));
+  }
+
+  /** Returns the keys that a group has in a configuration. */
+  keysIn(config: Config, gid: number): string[] {
+    return shardsOf(config, gid).flatMap((shard) => this.keys[shard] ?? []);
+  }
+
+  /** Begins one call of a clerk. */
+  begin(clerk: Caller, input: StoreInput): Promise<Pending<Outcome>> {
+    const { run } = this.#cluster;
+    return this.#cluster.begin(clerk.node, describeCall(input), async (client) => {
+      const outcome = await client.operate(clerk, input);
+      const version = typeof outcome === 'object' ? outcome.version : Number(outcome) || 0;
+      run.versions.set(input.key, Math.max(version, run.versions.get(input.key) ?? 0));
+      run.answers++;
+      return outcome;
+    });
+  }
+
+  /** Reads a key. */
+  async get(clerk: Caller, key: string, withinMs?: number): Promise<KvEntry> {
+    return (await this.#cluster.end(await this.begin(clerk, { op: 'get', key }), withinMs)) as KvEntry;
+  }
+
+  /** Writes a unique value. Up to 2024, a key gets one Put and then Appends. From 2025, it's a Put of the latest version. */
+  async put(clerk: Caller, key: string, bytes = 0): Promise<void> {
+    const { world, run } = this.#cluster;
+    const [value, version = 0] = [`<${world.nonce().slice(0, 7)}>`, run.versions.get(key)];
+    let filler = '';
+    while (filler.length < bytes) filler += world.nonce();
+    const input: StoreInput = run.edition.hasVersions
+      ? { op: 'put-if', key, value: filler + value, version }
+      : { op: version === 0 ? 'put' : 'append', key, value: filler + value };
+    const outcome = await this.#cluster.end(await this.begin(clerk, input));
+    if (typeof outcome === 'number') return;
+    // In MIT's model too, a Put of the current version takes effect even if it returns ErrMaybe.
+    const { version: found } = await this.get(clerk, key);
+    if (outcome === MAYBE && found === version)
+      world.fail(GO.broken('contract/ErrMaybe', { node: clerk.node, operation: describeCall(input), found }));
+  }
+
+  /** Reads these keys, a few at a time. */
+  read(keys = this.keys): Promise<void> {
+    return this.#each(keys, (clerk, key) => this.get(clerk, key));
+  }
+
+  /** Writes these keys, a few at a time. */
+  write(keys = this.keys, bytes = 0): Promise<void> {
+    return this.#each(keys, (clerk, key) => this.put(clerk, key, bytes));
+  }
+
+  /** Reads these keys, and then writes them. */
+  async update(keys = this.keys): Promise<void> {
+    await this.read(keys);
+    await this.write(keys);
+  }
+
+  /** Lets other clerks read and write at random while a script runs. Then it reads all keys. */
+  async during(script: () => Promise<void>, keys = this.keys): Promise<void> {
+    const { world } = this.#cluster;
+    let isOver = false;
+    const work = async (clerk: Caller): Promise<void> => {
+      // oxlint-disable-next-line no-unmodified-loop-condition -- the script ends it
+      while (!isOver) {
+        const key = world.draw.pick(keys);
+        await (world.draw.chance(0.7) ? this.put(clerk, key) : this.get(clerk, key));
+        await world.sleep(world.draw.integer(0, 120));
+      }
+    };
+    const clerks = upTo(CLERKS).map(() => work(this.#cluster.caller('c1')));
+    await Promise.all([...clerks, script().then(() => (isOver = true))]);
+    await this.read();
+  }
+
+  /** Writes keys from `c2`, which gets no replies from a group until a script has ended. */
+  async withLostReplies(gid: number, keys: readonly string[], script: () => Promise<void>): Promise<void> {
+    const [cluster, { world }] = [this.#cluster, this.#cluster];
+    const writers = keys.map((key) => [cluster.caller('c2'), key] as const);
+    await Promise.all(writers.map(([clerk, key]) => this.get(clerk, key)));
+    for (const node of cluster.servers(gid)) world.network.block(node, 'c2');
+    const faults = async (): Promise<void> => {
+      await world.sleep(QUIET_MS / 4);
+      await script();
+      world.network.heal();
+    };
+    await Promise.all([...writers.map(([clerk, key]) => this.put(clerk, key)), faults()]);
+    await this.read(keys);
+  }
+
+  /** Stops a group for a moment. Its shards must be unavailable, and all others available. */
+  async checkOutage(config: Config, gid: number): Promise<void> {
+    const [cluster, own] = [this.#cluster, this.keysIn(config, gid)];
+    cluster.stop(gid);
+    await this.read(this.keys.filter((key) => !own.includes(key)));
+    const reads = await Promise.all(
+      own.slice(0, 2).map((key) => this.begin(cluster.caller('c1'), { op: 'get', key })),
+    );
+    await cluster.world.sleep(QUIET_MS / 2);
+    for (const { operation } of reads.filter((read) => 'result' in read))
+      cluster.world.fail(broken('only the owner serves/down', { operation, gid, number: config.Num }));
+    await cluster.start(gid);
+    for (const read of reads) await cluster.end(read);
+    await this.read(own);
+  }
+
+  /** Writes a key until a server of its group has saved a snapshot with all earlier operations. Returns its length. */
+  async snapshotSize(gid: number, key: string): Promise<number> {
+    const node = await this.#cluster.leaderOf(gid);
+    const snapshots = new Set<string>();
+    // The first new snapshot may have been taken before this call.
+    for (let writes = 0; snapshots.add(this.#saved(node).snapshot).size < 3; writes++) {
+      if (writes === 200)
+        this.#cluster.world.fail(
+          broken('snapshot kept/never', { node, writes, max: MAX_RAFT_STATE }, { kind: 'budget' }),
+        );
+      await this.write([key]);
+    }
+    return this.#saved(node).snapshot.length;
+  }
+
+  /** Checks that a group's snapshot shrinks when half of its shards move away. */
+  async checkDeletion(gid: number, move: () => Promise<Config>): Promise<void> {
+    const { world, run } = this.#cluster;
+    const large = [1, 2].flatMap((set) => keysOf(run.edition, set));
+    await this.write(large, 500);
+    const before = await this.snapshotSize(gid, this.keys[0] ?? '');
+    const [kept = ''] = this.keysIn(await move(), gid);
+    await this.read(large);
+    await this.read();
+    await world.sleep(QUIET_MS);
+    const percent = Math.round((100 * (await this.snapshotSize(gid, kept))) / before);
+    if (percent > 85) world.fail(broken('snapshot size/moved shards', { gid, percent }, { kind: 'budget' }));
+  }
+
+  /** Checks the size of Raft's state, or that there are no snapshots if `maxraftstate` is -1. */
+  async checkLogs(...gids: readonly number[]): Promise<void> {
+    const { world, run } = this.#cluster;
+    const [limit, kind] = [run.edition.logFactor * MAX_RAFT_STATE, 'budget'] as const;
+    for (const node of this.#cluster.servers(...gids)) {
+      const bytes = (): number => Math.round(sizeInGob(this.#saved(node).state));
+      if (world.settings['hasSnapshots'] === true)
+        await world.until(() => bytes() <= limit, {
+          withinMs: 5 * QUIET_MS,
+          everyMs: 100,
+          violation: () =>
+            GO.broken('log size/large', { node, bytes: bytes(), limit, max: MAX_RAFT_STATE }, { kind }),
+        });
+      else if (run.edition.forbidsUnwantedSnapshots && this.#saved(node).snapshot !== '')
+        world.fail(GO.broken('snapshot size/unwanted', { node }, { kind }));
+    }
+  }
+
+  #saved(node: NodeId): { state: string; snapshot: string } {
+    return this.#cluster.run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
+  }
+
+  async #each(
+    keys: readonly string[],
+    call: (clerk: Caller, key: string) => Promise<unknown>,
+  ): Promise<void> {
+    const left = keys.values();
+    await Promise.all(
+      this.#clerks.map(async (clerk) => {
+        for (const key of left) await call(clerk, key);
+      }),
+    );
+  }
+}
