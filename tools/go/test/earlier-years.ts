@@ -83,3 +83,17 @@ export const SHARDS_IN_2024: Edit[] = [
     file,
   ]),
 ];
+
+/** The server that {@link SINGLE_OF_2024} adds. */
+export const OLD_SINGLE = 'kvsrv/single.go';
+
+/** Replaces the example's `kvsrv` with one that has `Append`. */
+export const SINGLE_OF_2024: Edit[] = [
+  ['', readFileSync(join(PACKAGE, 'test/fixtures', OLD_SINGLE), 'utf8'), OLD_SINGLE],
+  ['func StartKVServer', 'func unused', 'kvsrv1/server.go'],
+];
+
+/** In 2026, `kvsrv` gets a connection to the tester. */
+export const SINGLE_OF_2026: Edit[] = [
+  ['StartKVServer(', 'StartKVServer(*tester.TesterClnt, ', 'kvsrv1/server.go'],
+];

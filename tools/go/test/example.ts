@@ -65,13 +65,26 @@ export function rowsOf(tests: readonly string[], ...edits: readonly Edit[]): Pro
   return rowsIn('raft', tests, edits);
 }
 
+/** Saves the time to compile a store that none of the tests uses. */
+function onlyFor(lab: string, tests: readonly string[], sources: Sources): Sources {
+  const used = tests.map((test) => (test.startsWith('A/') ? 'kvsrv' : 'kvraft'));
+  const isKept = (path: string): boolean =>
+    !path.startsWith('kv') || used.some((name) => path.startsWith(name));
+  return lab === 'kv'
+    ? { ...sources, files: new Map([...sources.files].filter(([path]) => isKept(path))) }
+    : sources;
+}
+
 /** Runs tests on the example with some edits. A test is an id without its lab, and may be followed by a seed. */
 export async function rowsIn(
   id: string,
   tests: readonly string[],
   edits: readonly Edit[],
 ): Promise<readonly Row[]> {
-  const [lab, sources] = [(await discoverLabs(id)).find((one) => one.id === id), await planted(edits)];
+  const [lab, sources] = [
+    (await discoverLabs(id)).find((one) => one.id === id),
+    onlyFor(id, tests, await planted(edits)),
+  ];
   const [dialect, outcome] = [lab && go.recognize(lab, sources), await go.build(sources, { id })];
   if (lab === undefined || typeof dialect !== 'object' || !outcome.ok)
     throw new Error(JSON.stringify(outcome));

@@ -9,7 +9,7 @@ export const TABLE = join(PACKAGE, 'test', 'trace-hashes.tsv');
 
 const TESTS = {
   raft: ['A/re-election', 'B/rejoin', 'C/persist-1', 'D/snapshot-init', 'E/uneven-snapshot-worlds'],
-  kv: ['B/leader-failure', 'C/recover'],
+  kv: ['A/lock-unreliable', 'B/leader-failure', 'C/recover'],
 };
 
 /** Runs the pinned tests, and returns the table's text. Throws if one of them fails. */

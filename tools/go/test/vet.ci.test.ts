@@ -2,22 +2,51 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { findToolchain } from '../src/build/toolchain.ts';
-import { editionNamed } from '../src/editions.ts';
+import { editionNamed, type Edition } from '../src/editions.ts';
 import { solutionFor } from '../src/labs/index.ts';
+import { programsOf, type Files, type Solution } from '../src/source/solution.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
-import { needGo, planted } from './example.ts';
+import {
+  AS_IN_2016,
+  AS_IN_2020,
+  AS_IN_2021,
+  AS_IN_2024,
+  AS_IN_2026,
+  SINGLE_OF_2024,
+  SINGLE_OF_2026,
+} from './earlier-years.ts';
+import { needGo, planted, type Edit } from './example.ts';
 
 beforeEach(needGo);
 
 // The example and the glue compile only together, in a workspace.
-test.each(['raft', 'kv'])('go vet accepts the example and the glue of %s', async (lab) => {
-  const { files } = await planted([]);
-  const solution = solutionFor(lab, files);
-  if (typeof solution === 'string') throw new Error(solution);
+test.each(['raft', 'kv'])('go vet accepts the example and the glue of %s', (lab) => vetLab(lab, []));
+
+describe('go vet accepts the glue', { tags: 'full' }, () => {
+  test.each([
+    ['raft', 2016, AS_IN_2016],
+    ['raft', 2020, AS_IN_2020],
+    ['kv', 2021, AS_IN_2021],
+    ['kv', 2024, [...AS_IN_2024, ...SINGLE_OF_2024]],
+    ['kv', 2026, [...AS_IN_2026, ...SINGLE_OF_2026]],
+  ])('of %s in %i', (lab, year, edits) => vetLab(lab, edits, year));
+});
+
+async function vetLab(lab: string, edits: readonly Edit[], year?: number): Promise<void> {
+  const { files } = await planted(edits);
+  const whole = solutionFor(lab, files);
+  if (typeof whole === 'string') throw new Error(whole);
+  const edition = editionNamed(year ?? whole.editions[0]?.name);
+  for (const { solution } of programsOf(whole, edition)) {
+    if (typeof solution === 'string') throw new Error(solution);
+    vet(files, solution, edition);
+  }
+}
+
+function vet(files: Files, solution: Solution, edition: Edition): void {
   const { root, minor } = findToolchain();
-  const edition = editionNamed(solution.editions[0]?.name);
   const isStandard = (path: string) => existsSync(join(root, 'src', path));
   const cwd = mkdtempSync(join(tmpdir(), 'vet-'));
   for (const [path, text] of makeWorkspace(files, solution, { edition, minor, isStandard })) {
@@ -27,4 +56,4 @@ test.each(['raft', 'kv'])('go vet accepts the example and the glue of %s', async
   const env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', GOPROXY: 'off' };
   const { status, stderr } = spawnSync('go', ['vet', '.', 'solution/...'], { cwd, env, encoding: 'utf8' });
   expect([status, stderr]).toEqual([0, '']);
-});
+}

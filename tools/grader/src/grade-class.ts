@@ -12,7 +12,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
-import { DIALECT_RULES } from './released/index.ts';
+import { DIALECT_RULES, languageAsReleased } from './released/index.ts';
 import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.ts';
 import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
@@ -280,7 +280,13 @@ class SubmissionGrader {
     if (other !== undefined)
       return { ...forReview(plan.lab, 'refused', other), dialect, rules: DIALECT_RULES };
     const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
-    const lab = inDialect(plan.lab, language, dialect, isAdded, plan.choose);
+    const lab = inDialect(
+      plan.lab,
+      languageAsReleased(language, plan.lab, plan.edition),
+      dialect,
+      isAdded,
+      plan.choose,
+    );
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources)];

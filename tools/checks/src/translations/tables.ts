@@ -15,6 +15,7 @@ const FILES = {
   'figure-2': 'labs/raft/explain/figure-2/words.ts',
   go: 'tools/go/src/run/words.ts',
   'go-shards': 'tools/go/src/labs/shardkv/words.ts',
+  kvsrv: 'tools/go/src/labs/kv/single/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',
   trace: 'test-harness/simulator/src/trace/words.ts',
   world: 'test-harness/simulator/src/suite/words.ts',

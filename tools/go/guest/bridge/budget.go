@@ -100,3 +100,13 @@ func inUse() uint64 {
 	runtime.ReadMemStats(&memory)
 	return memory.StackInuse + memory.HeapInuse
 }
+
+// LiveBytes returns the size of the heap without garbage, and without our buffer for messages.
+func LiveBytes() uint64 {
+	takeBuffer()
+	// A sync.Pool keeps its contents for one collection.
+	runtime.GC()
+	runtime.GC()
+	runtime.ReadMemStats(&memory)
+	return memory.HeapAlloc
+}

@@ -7,7 +7,7 @@ import type { Edition } from '../editions.ts';
 import type { Rules } from '../rules.ts';
 import type { Files, Solution } from '../source/solution.ts';
 import { rules as kvRules } from './kv/rules.ts';
-import { findStore } from './kv/solution.ts';
+import { findStores } from './kv/solution.ts';
 import { rules as raftRules } from './raft/rules.ts';
 import { findRaft } from './raft/solution.ts';
 import { findShards } from './shardkv/solution.ts';
@@ -25,7 +25,7 @@ export interface GoLab {
 /** The labs that accept Go, by id. */
 export const LABS: ReadonlyMap<string, GoLab> = new Map([
   ['raft', { find: findRaft, rules: raftRules }],
-  ['kv', { find: findStore, rules: kvRules }],
+  ['kv', { find: findStores, rules: kvRules }],
   ['shardkv', { find: findShards, parts: describeParts }],
 ]);
 

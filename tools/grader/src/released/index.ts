@@ -12,7 +12,7 @@
 
 export { classTests, type ClassTests } from './class-tests.ts';
 export { isCorrected } from './corrected-verdicts.ts';
-export { DIALECT_RULES, hasEarlierRules } from './dialect-rules.ts';
+export { DIALECT_RULES, hasEarlierRules, languageAsReleased } from './dialect-rules.ts';
 export { hasOtherSeeds } from './released-seeds.ts';
 export { CURRENT_RELEASE, RELEASES, type Release } from './releases.ts';
 export { replacedTestsMatching, restoreTests } from './replaced-tests.ts';

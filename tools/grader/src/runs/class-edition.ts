@@ -59,13 +59,14 @@ async function editionsIn(
 }
 
 /**
- * Returns the edition that fits the most students, given each student's possible editions. A tie goes to the later one,
- * because unfinished code looks older than it is.
+ * Returns the edition that fits the most students, given each student's possible editions. A tie goes to the one that is
+ * likeliest for more of them, and then to the later one, because unfinished code looks older than it is.
  */
 export function commonest(students: readonly (readonly string[])[]): string | undefined {
   const count = (name: string): number => students.filter((editions) => editions.includes(name)).length;
+  const firsts = (name: string): number => students.filter(([first]) => first === name).length;
   const likeliest = new Set(students.flatMap((editions) => editions.slice(0, 1)));
-  return [...likeliest].sort((a, b) => count(b) - count(a) || (a < b ? 1 : -1))[0];
+  return [...likeliest].sort((a, b) => count(b) - count(a) || firsts(b) - firsts(a) || (a < b ? 1 : -1))[0];
 }
 
 /** Recognizes a submission, with the class's edition if the teacher has set it or the code fits it. */

@@ -69,13 +69,16 @@ export function inDialect(
         ([name, rule]) => rule === 'always' && !isAvoidable(test, name),
       ),
     );
+  // Another script checks no costs, so it has no points to divide.
+  const described = (test: TestInfo): TestInfo => {
+    const [text, { general: _, ...plain }] = [language.textOf?.(test.id, dialect), test];
+    return text === undefined ? test : { ...plain, ...text };
+  };
   const kept = (tests: readonly TestInfo[]): TestInfo[] =>
     tests
       .filter(({ id }) => isAdded(id) || language.whySkipped(id, dialect) === undefined)
       .map((test) =>
-        isAdded(test.id)
-          ? test
-          : { ...test, ...language.textOf?.(test.id, dialect), situations: required(test), avoidable: [] },
+        isAdded(test.id) ? test : { ...described(test), situations: required(test), avoidable: [] },
       );
   const left = lab.parts.filter(({ tests }) => kept(tests).length > 0);
   const total = (parts: readonly PartInfo[]): number => pointsOf(parts.flatMap(({ tests }) => tests));

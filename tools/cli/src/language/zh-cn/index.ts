@@ -33,6 +33,7 @@ import { EXPLAIN } from './explain.ts';
 import { FIGURE_2 } from './figure-2.ts';
 import { GO_SHARDS } from './go-shards.ts';
 import { GO } from './go.ts';
+import { KVSRV } from './kvsrv.ts';
 import { HISTORY } from './history.ts';
 import { KV } from './kv.ts';
 import { MAPREDUCE } from './mapreduce.ts';
@@ -57,6 +58,7 @@ const TABLES = {
   'figure-2': FIGURE_2,
   go: GO,
   'go-shards': GO_SHARDS,
+  kvsrv: KVSRV,
   history: HISTORY,
   kv: KV,
   mapreduce: MAPREDUCE,

@@ -4,10 +4,10 @@ import type original from '@lockstep/lab-kv';
 import type { Driver } from '@lockstep/lab-kv/boot';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { FailedRun } from '@lockstep/test-harness/explain';
-import type { BootContext, DrawnWorld, Test } from '@lockstep/test-harness/suite';
+import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { editionNamed } from '../../editions.ts';
-import { noCrash } from '../../run/judging.ts';
+import { noCrash, NOT_IMPLEMENTED } from '../../run/judging.ts';
 import { underRule } from '../../run/under-rule.ts';
 import { checkBasics } from './basics.ts';
 import { Clerks } from './clerks.ts';
@@ -18,6 +18,8 @@ import { checkSizes, checkSpeed, MAX_RAFT_STATE } from './limits.ts';
 import { startServer } from './machines.ts';
 import { rules } from './rules.ts';
 import { freshRun } from './run.ts';
+import { singleLab, singleTest } from './single/adapt.ts';
+import { broken } from './single/words.ts';
 
 type KvLab = typeof original;
 
@@ -26,6 +28,37 @@ let run = freshRun();
 
 /** Adapts the lab. */
 export function adapt(lab: KvLab): KvLab {
+  const [single, replicated] = [singleLab(lab), replicatedLab(lab)];
+  let isAlone = false;
+  let absence: Violation | undefined;
+  return {
+    ...replicated,
+    explainers: [
+      (failed) => (isAlone ? single.explain(failed) : []),
+      ...(replicated.explainers ?? []).map(
+        (explain): typeof explain =>
+          (failed) =>
+            isAlone ? [] : explain(failed),
+      ),
+    ],
+    judges(world) {
+      [isAlone, absence] = [world.settings['isAlone'] === true, undefined];
+      return [
+        { property: 'not implemented', observe: () => absence },
+        ...(isAlone ? single : replicated).judges(world),
+      ];
+    },
+    boot(context) {
+      if ((isAlone ? 'single' : 'program') in context.exports)
+        return (isAlone ? single : replicated).boot(context);
+      absence = broken('not implemented/package', { name: isAlone ? 'kvsrv' : 'kvraft' }, NOT_IMPLEMENTED);
+      context.observe({ kind: 'misused', what: absence.message });
+      return new Promise(() => undefined);
+    },
+  };
+}
+
+function replicatedLab(lab: KvLab): KvLab {
   return {
     ...lab,
     traceHints: { ...lab.traceHints, vocabulary },
@@ -36,7 +69,10 @@ export function adapt(lab: KvLab): KvLab {
       sentEntries,
     ],
     serverName: (index) => `s${index}`,
-    parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
+    parts: lab.parts.map((part) => ({
+      ...part,
+      tests: part.tests.map((test) => singleTest(test) ?? adaptTest(test)),
+    })),
     searched: (lab.searched ?? []).map(adaptTest),
     judges(world) {
       run = freshRun();

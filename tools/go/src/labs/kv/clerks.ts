@@ -176,7 +176,7 @@ function toBytes(text: string): string {
 }
 
 /** Shows the end of a long value, where the latest append is. */
-function quoted(text: string): string {
+export function quoted(text: string): string {
   return JSON.stringify(text.length <= 40 ? text : `…${text.slice(-38)}`);
 }
 

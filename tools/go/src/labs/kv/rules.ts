@@ -1,4 +1,5 @@
 import { rulesFrom, type Rules } from '../../rules.ts';
+import { isSingle, rules as singleRules } from './single/rules.ts';
 
 const listed = rulesFrom('kv', [
   // MIT has a test with the same faults. MIT's limits apply, and ours are advice.
@@ -40,10 +41,11 @@ const listed = rulesFrom('kv', [
 
 /** How the key/value lab's tests apply to each edition. */
 export const rules: Rules = (test, edition) => {
-  if (/^kv\/(?:[0AD]\/|search\/(?:lone|index|lease)-)/.test(test))
+  if (isSingle(test)) return singleRules(test, edition);
+  if (/^kv\/(?:D\/|search\/(?:index|lease)-)/.test(test))
     return {
       use: 'skipped',
-      why: "MIT's kvraft always runs on Raft, and has no locks and no reads that bypass the log.",
+      why: "MIT's kvraft has no reads that bypass the log.",
     };
   const rule = listed(test, edition);
   return rule.use === 'safety' && test.endsWith('/speed')

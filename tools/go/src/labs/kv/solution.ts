@@ -1,12 +1,54 @@
 import { posix } from 'node:path';
-import { declaredNames, ownTexts, packagesWith, type Files, type Solution } from '../../source/solution.ts';
+import { with2024 } from '../../editions.ts';
+import { packagesWith, type Files, type Solution } from '../../source/solution.ts';
 import { addPersister, findRaft } from '../raft/solution.ts';
+import { isSingle } from './single/rules.ts';
+import { findSingle } from './single/solution.ts';
+import { addInside, useOwnTypes } from './tester.ts';
+
+const NO_SINGLE = 'There is no package kvsrv with a function StartKVServer.';
+
+/** Finds `kvsrv` for part A, and `kvraft` for the other parts. Returns a sentence if neither is usable. */
+export function findStores(files: Files): Solution | string {
+  const store = findStore(files);
+  const single =
+    typeof store === 'string'
+      ? (findSingle(files, true) ?? findSingle(files, false))
+      : findSingle(
+          files,
+          store.buildable.some(({ hasVersions }) => hasVersions),
+        );
+  const main = typeof store === 'string' ? (single ?? store) : store;
+  if (typeof main === 'string') return main;
+  const [possible, likely] = [with2024(main.editions), typeof single === 'object' ? single.editions : []];
+  const replicated = {
+    name: 'program',
+    serves: (test: string) => !isSingle(test),
+    solution: store,
+    isAbsent: storeFolders(files).length === 0,
+  };
+  const alone = {
+    name: 'single',
+    serves: isSingle,
+    solution: single ?? NO_SINGLE,
+    isAbsent: single === undefined,
+  };
+  return {
+    ...main,
+    editions: [...new Set([...likely.filter((edition) => possible.includes(edition)), ...possible])],
+    programs: ({ bytesPerClerk }) => (bytesPerClerk === undefined ? [replicated] : [alone, replicated]),
+  };
+}
+
+function storeFolders(files: Files): string[] {
+  return packagesWith(files, /^package (?:kvraft|raftkv)\b/m, /^func StartKVServer\(/m);
+}
 
 /** Finds the `kvraft` and its Raft. Returns a sentence if there is none, or more than one. */
-export function findStore(files: Files): Solution | string {
+function findStore(files: Files): Solution | string {
   const raft = findRaft(files);
   if (typeof raft === 'string') return raft;
-  const folders = packagesWith(files, /^package (?:kvraft|raftkv)\b/m, /^func StartKVServer\(/m);
+  const folders = storeFolders(files);
   const usual = posix.join(posix.dirname(raft.folder), `kv${posix.basename(raft.folder)}`);
   const [folder, ...others] = folders.includes(usual) ? [usual] : folders;
   if (folder === undefined)
@@ -21,19 +63,9 @@ export function findStore(files: Files): Solution | string {
     assemble(bench, edition) {
       const imports = { ...addPersister(bench, files, raft.folder, edition), kv: bench.placeOf(folder) };
       const kind = edition.hasVersions ? 'versioned' : 'append';
-      const own = ownTexts(files, folder);
-      const declared = declaredNames([...own, bench.files.get(`${imports.kv}/lockstep_borrowed.go`) ?? '']);
-      const inside = bench
-        .glue(`kv-${kind}-inside.go`, imports)
-        .replace('package kvraft', /^package \w+/m.exec(own.join('\n'))?.[0] ?? '')
-        .replace(/(?<=^(?:var|const) )\w+/gm, (name) => (declared.has(name) ? '_' : name));
-      bench.files.set(`${imports.kv}/lockstep_tester.go`, inside);
+      addInside(bench, files, folder, bench.glue(`kv-${kind}-inside.go`, imports));
       bench.files.set('main.go', bench.glue(`kv-${kind}.go`, imports));
-      if (!edition.hasVersions) return;
-      // The clerk's interface must use the solution's own types.
-      const clerk = bench.files.get('kvtest1/kvtest.go') ?? '';
-      const rpc = bench.resolve('kvsrv1/rpc', folder);
-      bench.files.set('kvtest1/kvtest.go', clerk.replace('lockstep/kvsrv1/rpc', rpc));
+      if (edition.hasVersions) useOwnTypes(bench, folder);
     },
   };
 }

@@ -1,0 +1,164 @@
+/* Part A for MIT's `kvsrv`. Its tests keep the lab's ids, but have scripts with MIT's interface and faults. */
+import type original from '@lockstep/lab-kv';
+import type { Cluster } from '@lockstep/lab-kv/cluster';
+import type { KvSeen } from '@lockstep/lab-kv/seen';
+import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
+import { compose, labrpc } from '@lockstep/test-harness/faults';
+import { Lcg } from '@lockstep/test-harness/services';
+import { formatMs, type BootContext, type Test, type Violation } from '@lockstep/test-harness/suite';
+import { editionNamed } from '../../../editions.ts';
+import { noCrash } from '../../../run/judging.ts';
+import { eventually } from '../../../run/under-rule.ts';
+import { rejectedRetry } from '../explain.ts';
+import { linearizability } from '../history.ts';
+import { programOn } from '../machines.ts';
+import { freshRun } from '../run.ts';
+import { Clients } from './clients.ts';
+import { explainLock, explainResult } from './explain.ts';
+import { oldValues } from './history.ts';
+import { lockBasic, lockContention, lockInDoubt, lockUnreliable } from './lock-tests.ts';
+import { memory } from './memory-test.ts';
+import { aimedLoss, type SingleRun } from './run.ts';
+import type { Script, Stage } from './stage.ts';
+import { basic, concurrent, oneKey, unreliable } from './store-tests.ts';
+import { broken } from './words.ts';
+
+type KvLab = typeof original;
+
+const SCRIPTS = new Map<string, Script>([
+  ['kv/A/basic', basic],
+  ['kv/A/unreliable', unreliable],
+  ['kv/A/one-key', oneKey],
+  ['kv/A/past-clients', memory],
+  ['kv/A/lock-basic', lockBasic],
+  ['kv/A/lock-contention', lockContention],
+  ['kv/A/lock-unreliable', lockUnreliable],
+  ['kv/A/lock-in-doubt', lockInDoubt],
+  ['kv/A/worlds', concurrent],
+]);
+
+/** MIT gives 120 s to a test with dozens of operations. We limit only the time in which none returns. */
+const STALL_MS = 60_000;
+const LOOK_MS = 20;
+
+/** The state of the current run. A child executes one run at a time. */
+let run: SingleRun = freshRun();
+
+/** Returns a test with its script for `kvsrv`, if it has one. */
+export function singleTest(test: Test<Cluster>): Test<Cluster> | undefined {
+  const script = SCRIPTS.get(test.id);
+  const { world: _, situations: __, ...kept } = test;
+  return (
+    script && {
+      ...kept,
+      settings: { isAlone: true },
+      network: () =>
+        compose(
+          labrpc(),
+          aimedLoss(() => run),
+        ),
+      timeLimitMs: 3_600_000,
+      plan: (draw) => draw.integer(0, 2 ** 31 - 1),
+      run: (cluster, seed) => play(cluster, script, seed as number),
+    }
+  );
+}
+
+/** Returns the lab's hooks for a run of `kvsrv`. */
+export function singleLab(
+  lab: KvLab,
+): Pick<KvLab, 'judges' | 'boot'> & { explain(failed: FailedRun<KvSeen>): Finding[] } {
+  return {
+    judges(world) {
+      run = freshRun();
+      const labs = lab
+        .judges(world)
+        .filter(({ property }) => ['mutual exclusion', 'exactly once'].includes(property));
+      return [noCrash(run), ...labs, ...linearizability(run), oldValues(run)];
+    },
+    boot(context) {
+      run.edition = editionNamed(context.exports['edition']);
+      const own = { ...context, exports: { program: context.exports['single'] } } as BootContext;
+      if (context.role === 'client') run.clients = new Clients(own, run);
+      const lacking = (): never => {
+        throw new Error("only Lockstep's own tests can use a kvsrv in Go");
+      };
+      const server = async (): Promise<object> => {
+        const go = programOn(own, run, () => undefined);
+        go.boot();
+        await go.invoke('start');
+        return { save: lacking };
+      };
+      return lab.boot({ ...context, exports: { default: { server, clerk: lacking, lock: lacking } } });
+    },
+    explain(failed) {
+      const { property, kind } = failed.violation;
+      const warnings = [...run.shared.warnings.explain()];
+      if (property === 'wrong result') return [...warnings, ...explainResult(failed)];
+      if (kind === 'liveness' && run.hasLocks !== true) return [...warnings, ...explainResult(failed)];
+      if (property === 'mutual exclusion' || kind === 'liveness')
+        return [...warnings, ...explainLock(failed)];
+      if (kind !== 'safety') return warnings;
+      return [
+        ...warnings,
+        ...rejectedRetry(failed, run),
+        ...(lab.explainers ?? []).flatMap((one) => [...one(failed)]),
+      ];
+    },
+  };
+}
+
+async function play(cluster: Cluster, script: Script, seed: number): Promise<void> {
+  const { world } = cluster;
+  const clients = await eventually(world, () => world.driver(cluster.at(0)) && run.clients, 1);
+  // Only the world's script may change the network or enter the server, so the clerks' machine asks it to.
+  const errands: (() => Promise<void>)[] = [];
+  const outside = <T>(errand: () => Promise<T> | T): Promise<T> =>
+    new Promise((resolve) => {
+      errands.push(async () => {
+        const result = await errand();
+        await world.invoke(cluster.client(0), 'the test', () => resolve(result));
+      });
+    });
+  const stage: Stage = {
+    clients,
+    random: new Lcg(seed),
+    token: () => cluster.token(),
+    loseMessages: () => outside(() => world.network.use(labrpc({ unreliable: true }))),
+    heap: () => outside(() => heapOf(cluster)),
+  };
+  const task = await cluster.begin(cluster.client(0), 'the test', () => script(stage));
+  while (!cluster.hasEnded(task)) {
+    const before = run.answers;
+    await world.until(() => cluster.hasEnded(task) || errands.length > 0 || run.answers > before, {
+      withinMs: STALL_MS,
+      everyMs: LOOK_MS,
+      violation: () => stalled(clients),
+    });
+    await errands.shift()?.();
+  }
+}
+
+async function heapOf({ world }: Cluster): Promise<number> {
+  const nodes = run.edition.hasProcesses ? world.servers : world.nodes;
+  const sizes: number[] = [];
+  for (const node of nodes)
+    await world.invoke(
+      node,
+      'runtime.GC',
+      () =>
+        void run.servers
+          .get(node)
+          ?.invoke<number>('heap')
+          .then((size) => sizes.push(size)),
+    );
+  await eventually(world, () => sizes.length === nodes.length, 1);
+  return sizes.reduce((sum, size) => sum + size, 0);
+}
+
+function stalled({ waiting }: Clients): Violation {
+  const calls = [...waiting].slice(-3).map(({ what, sinceMs }) => `${what} (${formatMs(sinceMs)})`);
+  const stack = [...run.servers.values()].flatMap((go) => go.blocked()).join('\n');
+  const violation = broken('progress/stalled', { seconds: STALL_MS / 1000, calls }, { kind: 'liveness' });
+  return stack === '' ? violation : Object.assign({}, violation, { stack });
+}

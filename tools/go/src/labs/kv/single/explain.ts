@@ -1,0 +1,81 @@
+import type { KvSeen } from '@lockstep/lab-kv/seen';
+import { paragraph, StoreRun, quote } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
+import { MAYBE } from '../clerks.ts';
+import { clerkName } from './clients.ts';
+import type { Answered } from './history.ts';
+import { say } from './words.ts';
+
+/** Enough for an acquire, a wrong release and another acquire. */
+const LISTED = 6;
+
+type Step = Observed<KvSeen & Partial<Answered>>;
+
+function stepsOf({ facts }: FailedRun<KvSeen>): Step[] {
+  return facts.filter((fact): fact is Step => fact.kind === 'seen');
+}
+
+/** Lists the last steps of a lock that has two holders, or that nobody can get. */
+export function explainLock(run: FailedRun<KvSeen>): Finding[] {
+  const all = stepsOf(run);
+  const steps = all.filter(({ seen }, i) => {
+    if (seen.call === undefined) return 'holder' in seen;
+    const next = all[i + 1]?.seen;
+    // Most reads and rejections are those of clerks that go on waiting.
+    const isLast = next?.kind === 'acquired' && next.holder === clerkName(seen.call.clerk);
+    return isLast || (seen.call.op === 'put-if' && ['OK', MAYBE].includes(seen.result?.Err ?? ''));
+  });
+  const last = steps.slice(-LISTED);
+  const poll =
+    run.violation.kind === 'liveness' ? all.findLast(({ seen }) => seen.call !== undefined) : undefined;
+  const { call, result } = poll?.seen ?? {};
+  const writer = steps.findLast(
+    ({ seen }) =>
+      call?.op === 'get' &&
+      seen.call?.op === 'put-if' &&
+      seen.call.key === call.key &&
+      seen.call.value === result?.Value &&
+      seen.call.version + 1 === result.Version,
+  );
+  const told = ({ atMs, seen }: Step): { at: string; what: string } => ({
+    at: formatMs(atMs),
+    what: (seen as { text: string }).text,
+  });
+  return [
+    ...paragraph(
+      [last.length > 0 && say('lock steps', { parts: last.map((step) => say('step', told(step))) })],
+      last,
+    ),
+    ...paragraph(
+      [
+        poll && say('last poll', told(poll)),
+        writer?.seen.result?.Err === MAYBE && say('took effect', told(writer)),
+      ],
+      [poll, writer],
+    ),
+  ];
+}
+
+/** Lists the RPCs since the last write began, or one that overlaps with it. */
+export function explainResult(run: FailedRun<KvSeen>): Finding[] {
+  const store = new StoreRun(run, [run.servers]);
+  const writes = store.operations.filter(({ input }) => input.op !== 'get');
+  const write = writes.find(
+    ({ returned }) => (returned?.atMs ?? Infinity) > (writes.at(-1)?.called.atMs ?? 0),
+  );
+  const calls = store.calls.filter(({ atMs }) => atMs >= (write?.called.atMs ?? 0)).slice(-LISTED);
+  const parts = calls.map(({ method, value, received, reply, returned }) => {
+    const request = `${method} ${quote(value, 120)}`;
+    if (reply === undefined)
+      return say(received === undefined ? 'not delivered' : 'not answered', { request });
+    return say(returned?.isInTime === true ? 'answered' : 'answer lost', {
+      request,
+      reply: quote(reply.value, 120),
+    });
+  });
+  return paragraph(
+    [parts.length > 0 && say('last RPCs', { parts })],
+    calls.flatMap((call) => [call, call.reply]),
+  );
+}
