@@ -201,7 +201,7 @@ const ENGLISH = {
   'never worked': '{node} never ran a task (restarts: {count})',
   'stuck, down': [
     ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has repeated that call. ',
-    'The coordinator must reassign the running tasks of a worker that stays silent (§3.3).',
+    "Either the coordinator didn't reassign that task (§3.3), or the new attempt never got that far.",
   ],
   'nothing assigned': ' No task is running, although these workers are up: {up, }.',
   'keeps throwing': ' None of the last {count} calls of {phase} for {item} returned normally. {rule}',

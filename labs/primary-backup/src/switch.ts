@@ -36,6 +36,7 @@ type Receiver = (packet: Uint8Array) => void;
  */
 export class Switch implements Device {
   readonly label = 'network';
+  readonly farSide = 'client';
   /** A fixed delay keeps a server's packets and announcements in order. */
   readonly hopUs = [60, 60] as const;
   readonly waits = ['receive'] as const;
@@ -201,6 +202,7 @@ export class Switch implements Device {
     const { from, boot } = context;
     if (this.#isCut(context, number === this.rejectedPacket))
       return this.#sends.called({ node: from, boot }, number, 'failed', context.atMs);
+    context.passedOn?.();
     const hex = toHex(packet);
     const text = TRACE.say('of a node', {
       node: from,

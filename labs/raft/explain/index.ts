@@ -6,6 +6,8 @@ import { laggard } from './laggard.ts';
 import { leaderless, needlessElection } from './leaderless.ts';
 import type { LogRun } from './leads.ts';
 import { lostEntry } from './lost-entry.ts';
+import { oldLeader } from './old-leader.ts';
+import { badRecovery } from './recovery.ts';
 import { describeRestart, failedRecovery } from './restarts.ts';
 import { rivals } from './rivals.ts';
 import { serialCalls } from './serial-calls.ts';
@@ -16,16 +18,33 @@ import { lastSnapshot, trigger } from './trigger.ts';
 export { readRequest } from './figure-2/messages.ts';
 
 /** The explainers for any replicated log. They know only the contract, so the Paxos and Zab labs use them too. */
-export const logExplainers: readonly Explainer<RaftSeen>[] = [fromContract, serialCalls, slowCommand];
+export const logExplainers: readonly Explainer<RaftSeen>[] = [
+  afterRecovery(fromContract),
+  serialCalls,
+  slowCommand,
+];
 
 /** The Raft lab's explainers. */
-export const explainers: readonly Explainer<RaftSeen>[] = [fromFigure2, serialCalls, slowCommand];
+export const explainers: readonly Explainer<RaftSeen>[] = [
+  afterRecovery(fromFigure2),
+  serialCalls,
+  slowCommand,
+];
+
+/** What a server does with a damaged state is only a consequence, so we keep just the other mistakes. */
+function afterRecovery(explainer: (run: LogRun) => Finding[]): Explainer<RaftSeen> {
+  return (run) => {
+    const found = badRecovery(run);
+    const isDamaged = found.some(({ wrong }) => wrong !== undefined);
+    return [...found, ...explainer(run).filter(({ wrong }) => !isDamaged || wrong !== undefined)];
+  };
+}
 
 function fromContract(run: LogRun): Finding[] {
   const leaders = leaderless(run);
   // Without a leader, it's no surprise that a server is behind.
   if (leaders.length > 0) return leaders;
-  const found = [laggard, lostEntry, rivals, needlessElection, staleRead].flatMap((explainer) =>
+  const found = [laggard, lostEntry, rivals, oldLeader, needlessElection, staleRead].flatMap((explainer) =>
     explainer(run),
   );
   return [

@@ -70,7 +70,7 @@ export function seemsIntact(run: LogRun, node: NodeId, toMs = Infinity): boolean
 }
 
 /** Compares `inspect()` before and after a restart. Returns `undefined` if either is unknown. */
-function changesAt(run: LogRun, { node, atMs }: Stamp): Sentence[] | undefined {
+export function changesAt(run: LogRun, { node, atMs }: Stamp): Sentence[] | undefined {
   const states = observationsOf(run, 'inspected').filter((one) => one.node === node);
   const [before, after] = [states.findLast((one) => one.atMs < atMs), states.find((one) => one.atMs >= atMs)];
   // A later term shows that the server has moved on since it read its state.

@@ -1,4 +1,10 @@
-import { TRACE_KINDS, type Phrase, type StateChange, type TraceEvent } from '@lockstep/simulator/trace';
+import {
+  packetOf,
+  TRACE_KINDS,
+  type Phrase,
+  type StateChange,
+  type TraceEvent,
+} from '@lockstep/simulator/trace';
 import type { RunView } from './run-view.ts';
 
 /**
@@ -18,7 +24,7 @@ export interface PackedRun extends Omit<RunView, 'trace' | 'states' | 'phrases'>
     readonly parent: readonly number[];
     readonly message: readonly number[];
     readonly text: readonly number[];
-    /** For messages: the phrase as JSON. The page needs no other event's phrase. */
+    /** For messages and packets: the phrase as JSON. The page needs no other event's phrase. */
     readonly phrase: readonly number[];
   };
   readonly changes: {
@@ -45,8 +51,10 @@ export function pack(view: RunView): PackedRun {
       parent: trace.map(({ sequence, parent }) => (parent === undefined ? 0 : sequence - parent)),
       message: trace.map(({ message }) => texts.place(message)),
       text: trace.map(({ text }) => texts.place(text)),
-      phrase: trace.map(({ message, phrase }) =>
-        message === undefined || phrase === undefined ? -1 : texts.place(JSON.stringify(phrase)),
+      phrase: trace.map((event) =>
+        (event.message ?? packetOf(event)) === undefined || event.phrase === undefined
+          ? -1
+          : texts.place(JSON.stringify(event.phrase)),
       ),
     },
     changes: {

@@ -67,6 +67,8 @@ export interface FailureView extends Told {
   };
   /** If the code was slow or stuck: the id of the line of its longest wait. */
   readonly waitLine?: number;
+  /** The number of waits. They follow their heading at the start of `hints`. */
+  readonly waits?: number;
   /** Problems that came before the violation. The page shows them first. */
   readonly earlier?: readonly Told[];
   /** More sentences that help to explain the failure. */

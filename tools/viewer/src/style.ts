@@ -39,6 +39,8 @@ input[type=search] { background: var(--page); border: 1px solid var(--line); bor
 .verdict h1 { color: var(--bad); font-size: 1.3rem; font-weight: 700; line-height: 1.25; letter-spacing: -.02em; }
 .verdict h1::first-letter { text-transform: uppercase; }
 .verdict h1 .soft { margin-left: .4rem; font-size: 13px; letter-spacing: 0; white-space: nowrap; }
+.verdict .waits { margin-top: .5rem; font-size: 13px; font-weight: 600; }
+.verdict .wait { display: list-item; margin-left: 1.1rem; font-size: 13px; }
 .verdict pre { max-height: 6em; margin: .3rem 0; overflow: auto; }
 .verdict summary { color: var(--link); font-size: 13px; } .about-run { margin-top: 1rem; }
 .run-page h2 { font-size: .95rem; }

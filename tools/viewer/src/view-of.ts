@@ -60,7 +60,7 @@ export function viewOf(
   const roles = new Set(states.flatMap(([, , , name, value]) => (isRoleState(name) ? (value ?? []) : [])));
   return {
     ...facts,
-    ...(failure === undefined ? {} : { failure: failureView(failure, trace) }),
+    ...(failure === undefined ? {} : { failure: failureView(failure, trace, lines) }),
     nodes: nodesOf(trace),
     trace,
     states,
@@ -78,10 +78,10 @@ export function viewOf(
   };
 }
 
-function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): FailureView {
+function failureView(failure: ShownFailure, trace: readonly TraceEvent[], lines?: SourceLines): FailureView {
   const { verdict, traceHash } = failure;
-  const { message, phrase, atMs, node, stack } = verdict;
-  const { before, after } = causesOf(failure);
+  const { message, phrase, atMs, node } = verdict;
+  const { before } = causesOf(failure);
   const first = firstMistake(verdict);
   const mistake = first && {
     message: first.message,
@@ -91,8 +91,10 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
     atMs: first.atMs,
     node: first.node,
   };
-  const waitLine = reportOf({ traceHash: '', ...failure }).waits?.rows[0]?.line ?? 0;
-  const hints = [...after, emptyReplies(verdict.kind, trace)];
+  const { waits, notes, stack } = reportOf({ traceHash: '', ...failure });
+  const waitLine = waits?.rows[0]?.line ?? 0;
+  const listed = waits === undefined ? [] : [waits.heading, ...waits.rows.map(({ sentence }) => sentence)];
+  const hints = [...listed, ...notes, emptyReplies(verdict.kind, trace, lines?.files)];
   return {
     headline: headline(verdict),
     summary: summaryOf(verdict),
@@ -103,6 +105,7 @@ function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): Failu
     ...(verdict.explanation?.event === undefined ? {} : { event: verdict.explanation.event }),
     ...(mistake && { mistake }),
     ...(waitLine > 0 && { waitLine }),
+    ...(waits && { waits: waits.rows.length }),
     earlier: before.map(toldBy),
     hints: hints.flatMap((hint) => (hint === undefined ? [] : [toldBy(hint)])),
     ...(stack === undefined ? {} : { stack }),

@@ -3,17 +3,14 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import type { CodeRequest } from '../protocol/wire.ts';
 import type { Bundle } from './build-request.ts';
 import { instrumentLines, type LineAt } from './line-calls.ts';
+import { sourceFilesOf } from './source-files.ts';
 
 /** Makes a bundle report its lines. A bundle without its sources, such as a reference, stays as it is. */
 export function traceBundle({ js, map }: Bundle): Pick<CodeRequest, 'js' | 'lines'> {
-  const payload = JSON.parse(map) as SourceMapPayload;
-  const sourcesContent = (payload.sourcesContent as readonly (string | null)[] | undefined) ?? [];
-  const files = sourcesContent.flatMap((text, i) =>
-    text === null ? [] : [{ path: payload.sources[i] ?? '', text }],
-  );
+  const files = sourceFilesOf(map);
   if (files.length === 0) return { js };
   const indexes = new Map(files.map(({ path }, index) => [path, index]));
-  const positions = new SourceMap(payload);
+  const positions = new SourceMap(JSON.parse(map) as SourceMapPayload);
   const lineAt: LineAt = ({ line, column }) => {
     const entry = positions.findEntry(line - 1, column);
     if (!('originalSource' in entry) || entry.generatedLine !== line - 1) return undefined;

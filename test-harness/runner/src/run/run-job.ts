@@ -1,6 +1,7 @@
 import { attempt, budgetOf, type Attempt, type RunJobOptions } from './attempt.ts';
 import { failedRow, type RunFailure } from './failed-row.ts';
 import { describeExit, describeOverflow } from './lost-run.ts';
+import { sourceFilesOf } from '../bundle/source-files.ts';
 import { overrunViolation } from '../child/step-counter.ts';
 import type { Job, JobOutcome, Row } from '../protocol/job.ts';
 import { describeDefects } from './describe-defect.ts';
@@ -243,7 +244,10 @@ class JobDriver {
     if (asked === undefined) return;
     const row = failedRow(asked, death, this.#job.record === true);
     this.#losses.note(row);
-    this.#take(run, row);
+    // The events have no lines, but a report can quote the stack's.
+    const files =
+      row.trace === undefined || death.stack === undefined ? [] : sourceFilesOf(this.#job.implementation.map);
+    this.#take(run, files.length === 0 ? row : { ...row, lines: { files, steps: [], events: [] } });
   }
 
   /** Marks a run as failed without executing it, if there is a reason to skip it. */

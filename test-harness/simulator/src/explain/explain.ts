@@ -14,6 +14,7 @@ import { diskSpace } from './disk-space.ts';
 import { firstException } from './exceptions.ts';
 import { stateOfTheWorld } from './outages.ts';
 import { stalledCalls } from './stalls.ts';
+import { lockedUp } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { traffic } from './traffic.ts';
 import { say } from './words.ts';
@@ -78,7 +79,12 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
       return [{ sentence: say('no explanation', { error: String(error) }) }];
     }
   };
-  const own = explainers.flatMap(ask);
+  const stuck = ask(lockedUp);
+  // A stuck server breaks the lab's rules about progress, but those aren't its bug.
+  const own = stuck.length > 0 ? stuck : explainers.flatMap(ask);
+  const lead = own.find(({ stall }) => stall !== undefined)?.stall;
+  const stalled: FailedRun =
+    lead === undefined ? run : { ...run, violation: { ...run.violation, kind: 'liveness', lead } };
   const thrown = ask(firstException);
   const isExplained = hasAdvisory || own.some(({ wrong }) => wrong !== undefined);
   return [
@@ -88,7 +94,7 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
     ...(own.length > 0 ? own : [stalledCalls, lostValue].flatMap(ask)),
     ...ask(stateOfTheWorld),
     // After an exception, the nodes wait for work that it cut short.
-    ...(thrown.length > 0 ? [] : ask(() => longestWaits(run, layers, isExplained))),
+    ...(thrown.length > 0 ? [] : ask(() => longestWaits(stalled, layers, isExplained))),
   ];
 }
 

@@ -12,6 +12,7 @@ import { labelOf, type Labeled } from '../suite/verdict.ts';
 import { nodesOf, selectNews } from '../trace/news.ts';
 import { condensedStates } from '../trace/condensed-states.ts';
 import { clearingEvents } from '../trace/empty-replies.ts';
+import { packetOf } from '../trace/packets.ts';
 import { Phrases, violationText } from '../trace/phrases.ts';
 import { shownTexts } from '../trace/shown-texts.ts';
 import { whyPath } from '../explain/path/path.ts';
@@ -290,6 +291,10 @@ function recordingOf(
     const lost = trace.find((one) => one.kind === 'lost' && one.atUs === atUs && one.node === node);
     if (lost?.parent !== undefined) chosen.add(lost.sequence).add(lost.parent);
   }
+  // Timelines draw the packet behind a device's report.
+  const onPath = new Set(why.map(({ sequence }) => sequence));
+  const parents = new Set(trace.filter(({ sequence }) => onPath.has(sequence)).map(({ parent }) => parent));
+  for (const one of trace) if (parents.has(one.sequence) && packetOf(one)) chosen.add(one.sequence);
   const isChosen = ({ sequence }: TraceEvent): boolean => chosen.has(sequence);
   if (verdict.status === 'fail' && verdict.kind === 'liveness')
     for (const { sequence } of clearingEvents(trace, trace.filter(isChosen))) chosen.add(sequence);

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { RunRecord, Stamp } from '../trace/record.ts';
 import type { Observation } from './types.ts';
-import type { Occurrence, Violation } from './verdict.ts';
+import type { Occurrence, Stall, Violation } from './verdict.ts';
 
 /** A failed run, as an {@link Explainer} sees it. */
 export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
@@ -26,6 +26,8 @@ export interface Finding {
    * itself. A title is a few lower-case words, such as `no leader`, and is translated in `properties.json`.
    */
   readonly wrong?: { readonly title: string; readonly at: Stamp };
+  /** Set this if the finding is about something that never happened. The report then lists the waits of that period. */
+  readonly stall?: Stall;
   /** Other events that the timeline should show. Facts will do. */
   readonly events?: readonly Occurrence[];
 }

@@ -2,6 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
+import type { Blocked } from '../trace/record.ts';
 import type { SourcePlace } from '../trace/source-lines.ts';
 import type { TraceHints } from '../trace/hints.ts';
 import type { Bound, LabWords } from './bounds.ts';
@@ -133,6 +134,11 @@ export interface BootContext<Seen extends Observation = Observation> {
    * if the run records lines.
    */
   readonly fromLines?: ((stack: readonly SourcePlace[], act: () => void) => void) | undefined;
+  /**
+   * For code with its own scheduler: reports the goroutines that woke in this step, and those that stopped. Reports then
+   * show these waits instead of the node's timers. It is present if the run records lines.
+   */
+  readonly switched?: ((woken: readonly Blocked[], stopped: readonly Blocked[]) => void) | undefined;
 }
 
 /** A fact that a lab's judges may need. `kind` names it, and `text` is its optional line in the timeline. */
@@ -290,6 +296,8 @@ export interface Draw {
 export interface Device {
   /** The device's name in the student's code. Default: its name in the test. */
   readonly label?: string;
+  /** Who is behind the device, such as `client`. Timelines draw the answers of `waits` as packets from that lane. */
+  readonly farSide?: string;
   /** Describes an answer in the lab's terms. By default, a timeline shows the value. */
   describeAnswer?(method: string, value: unknown): Sentence | undefined;
   /** The device's handlers. `context` says who called and when. Arguments and results are copied. */
@@ -315,6 +323,8 @@ export interface DeviceContext {
   readonly draw: Draw;
   /** Adds a line to the timeline. */
   note(text: string | Sentence): void;
+  /** Makes timelines draw this call as a packet to the device's `farSide`. It is present if the run is recorded. */
+  readonly passedOn?: (() => void) | undefined;
   /**
    * Postpones the answer, and ignores the handler's return value. The answer may never come. It is dropped if the
    * caller has crashed.

@@ -4,7 +4,11 @@ import type { TraceEvent } from './event.ts';
 import { readMessage } from './message-event.ts';
 import { preview } from './preview.ts';
 import type { Rpc } from './rpc.ts';
+import type { SourceFile } from './source-lines.ts';
 import { visibleText } from './visible-text.ts';
+
+/** A method in an interface, such as `ping(args: Args): void;`. */
+const RETURNS_NOTHING = /\b(\w{1,80})\([^()]{0,300}\): (?:void|Promise<void>);/g;
 
 /**
  * After a liveness failure, names the methods that only ever replied `undefined`. Their handlers may be missing a
@@ -19,13 +23,19 @@ export function emptyRepliesSentence(kind: string, events?: readonly TraceEvent[
   return emptyReplies(kind, events)?.toString();
 }
 
-/** Like {@link emptyRepliesSentence}, but returns a sentence that can be translated. */
+/** Like {@link emptyRepliesSentence}, but returns a sentence that can be translated. `files` may declare a method void. */
 export function emptyReplies(
   kind: string,
   events: readonly TraceEvent[] | undefined = [],
+  files: readonly SourceFile[] = [],
 ): Sentence | undefined {
   if (kind !== 'liveness') return undefined;
-  const methods = suspectsIn(events).map((method) => visibleText(method));
+  const declared = new Set(
+    files.flatMap(({ text }) => [...text.matchAll(RETURNS_NOTHING)].map(([, name]) => name)),
+  );
+  const methods = suspectsIn(events)
+    .filter((method) => !declared.has(method.split('.').at(-1)))
+    .map((method) => visibleText(method));
   return methods.length === 0 ? undefined : say('empty replies', { methods });
 }
 

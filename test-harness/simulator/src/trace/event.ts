@@ -83,6 +83,11 @@ export function isDeviceResult({ kind, phrase }: TraceEvent): boolean {
   return kind === 'device' && RESULTS.has(phrase?.id);
 }
 
+/** Reports whether an event is a node's call to a device. */
+export function isDeviceCall({ kind, phrase }: TraceEvent): boolean {
+  return kind === 'device' && (phrase === undefined || phrase.id === 'trace/passed on');
+}
+
 /** One step on the path from a failure's cause to the failure. */
 export interface WhyStep {
   /** The event's sequence number in the trace. */

@@ -1,7 +1,7 @@
 /** The trace of a run: its events, their hash, and how to display them. */
 export { cut, cutFront, cutPhrase, MAX_NAME, MAX_TEXT } from './bounded.ts';
 export { emptyReplies, emptyRepliesSentence } from './empty-replies.ts';
-export { TRACE_KINDS } from './event.ts';
+export { isDeviceCall, TRACE_KINDS } from './event.ts';
 export { MAX_NEWS, isLandmark, nodesOf, selectNews } from './news.ts';
 export { renderTimeline, renderWhy, timelineLegend } from './timeline.ts';
 export { timelineRows } from './timeline-rows.ts';
@@ -21,6 +21,8 @@ export { Works, messageOf } from './works.ts';
 export type { Work } from './works.ts';
 export type { TraceHints } from './hints.ts';
 export { messageShape } from '../released/upgrade-event.ts';
+export type { Blocked } from './record.ts';
+export { packetOf } from './packets.ts';
 export { roleOf } from './roles.ts';
 export type { Role } from './roles.ts';
 export type { Rpc } from './rpc.ts';

@@ -3,6 +3,7 @@ import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-sta
 import type { TraceKind } from './event.ts';
 import type { Line, Wait } from './record.ts';
 import {
+  LineIndex,
   LINES_PER_FILE,
   type Action,
   type SourceLines,
@@ -27,6 +28,7 @@ const MAX_CHARS = 4_000_000;
 
 /** A step with statements in place of lines. */
 interface Step {
+  /** Code without statements has the negated ids of its lines instead. */
   readonly ran: Set<number>;
   readonly actions: Action[];
 }
@@ -54,6 +56,7 @@ export class LineRecorder {
   readonly #known = new Map<string, Step>();
   readonly #suspended = new Map<NodeId, Map<Frame, number>>();
   readonly #named = new Map<string, readonly Line[]>();
+  #texts: LineIndex | undefined;
   #chars = 0;
   #entries: Entry[] = [];
   #node: NodeId | undefined = undefined;
@@ -138,10 +141,19 @@ export class LineRecorder {
   /** The functions that are suspended now. */
   get suspended(): Wait[] {
     return [...this.#suspended].flatMap(([node, frames]) =>
-      [...frames].map(([frame, atMs]): Wait => {
-        return { kind: 'await', node, atMs, event: 0, cause: 0, lines: this.#name(frame.asyncLines()) };
-      }),
+      [...frames]
+        .filter(([frame]) => !this.#isYield(frame))
+        .map(([frame, atMs]): Wait => {
+          return { kind: 'await', node, atMs, event: 0, cause: 0, lines: this.#name(frame.asyncLines()) };
+        }),
     );
+  }
+
+  /** A generator that has yielded isn't waiting for anything. */
+  #isYield(frame: Frame): boolean {
+    const [id = 0] = frame.lines(1);
+    this.#texts ??= new LineIndex({ files: this.#stack.table.files, steps: [], events: [] });
+    return /\byield\b(?!.*\bawait\b)/.test(this.#texts.textOf(id));
   }
 
   #name(ids: readonly number[]): readonly Line[] {
@@ -180,17 +192,31 @@ export class LineRecorder {
 
   /** See `BootContext.fromLines`. */
   readonly fromLines = (stack: readonly SourcePlace[], act: () => void): void => {
-    const ids = stack.flatMap(({ file, line }) => {
-      const index = this.#stack.table.files.findIndex(({ path }) => path === file);
-      return index >= 0 && line >= 1 && line < LINES_PER_FILE ? [index * LINES_PER_FILE + line] : [];
-    });
-    this.#given = ids.slice(0, MAX_DEPTH);
+    this.#given = this.#idsOf(stack);
     try {
       act();
     } finally {
       this.#given = undefined;
     }
   };
+
+  /** A goroutine has woken or stopped at this line, so it ran in the current step. */
+  reached({ id }: Line): void {
+    this.#slot?.step.ran.add(-id);
+  }
+
+  /** Returns the student's lines among these places. */
+  linesAt(stack: readonly SourcePlace[]): readonly Line[] {
+    return this.#name(this.#idsOf(stack));
+  }
+
+  #idsOf(stack: readonly SourcePlace[]): number[] {
+    const ids = stack.flatMap(({ file, line }) => {
+      const index = this.#stack.table.files.findIndex(({ path }) => path === file);
+      return index >= 0 && line >= 1 && line < LINES_PER_FILE ? [index * LINES_PER_FILE + line] : [];
+    });
+    return ids.slice(0, MAX_DEPTH);
+  }
 
   /** Forgets the events that the trace has dropped. */
   dropBefore(first: number): void {
@@ -217,7 +243,7 @@ export class LineRecorder {
   #linesOf({ ran, actions }: Step, branches: ReadonlyMap<number, number>): StepLines {
     const taken = new Map<number, number>();
     for (const index of ran) {
-      const { line = 0, isBranch = false } = this.#stack.table.statements[index] ?? {};
+      const { line = Math.max(0, -index), isBranch = false } = this.#stack.table.statements[index] ?? {};
       taken.set(line, (taken.get(line) ?? 0) + Number(isBranch));
     }
     const partly = [...taken].flatMap(([line, count]) => (count < (branches.get(line) ?? 0) ? [line] : []));

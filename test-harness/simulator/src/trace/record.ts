@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Observation } from '../suite/types.ts';
+import type { SourcePlace } from './source-lines.ts';
 
 /*
  * The record of a run: what the harness saw, as plain values. Explanations read it. The trace has the same events as
@@ -84,6 +85,14 @@ export interface Wrote extends Stamp {
   lostMs?: number;
 }
 
+/** A node reads a key of its disk, or all keys that begin with it. */
+export interface Read extends Stamp {
+  readonly kind: 'read';
+  /** With its scope, such as `raft/term`. */
+  readonly key: string;
+  readonly isPrefix: boolean;
+}
+
 /** A lab reports something with `observe` or `peek`. */
 export interface Observed<Seen> extends Stamp {
   readonly kind: 'seen';
@@ -148,6 +157,7 @@ export type Fact<Seen = Observation> =
   | Returned
   | Failed
   | Wrote
+  | Read
   | Observed<Seen>
   | Applied
   | Threw
@@ -176,14 +186,35 @@ export interface Line {
   readonly name: string;
 }
 
+/** Where a goroutine has stopped. */
+export interface Blocked {
+  /** `group` is a wait for other goroutines, and `loop` is a busy loop. */
+  readonly on: 'lock' | 'send' | 'receive' | 'select' | 'condition' | 'group' | 'sleep' | 'loop';
+  /** The line and its callers, innermost first. */
+  readonly stack: readonly SourcePlace[];
+}
+
 /** A period in which a node waited for something, like a span of a tracing tool. The stamp is its start. */
 export interface Wait extends Stamp {
   /**
    * `call` lasts until a call returns or fails, and `request` and `reply` are its messages in flight. `work` is a
    * function of the lab that takes time. `input` is a device call that waits for the outside world. `await` is a
-   * function that was suspended when the run ended.
+   * function that was suspended when the run ended. `blocked` is a goroutine, and `on` says what it waits for.
    */
-  readonly kind: 'call' | 'request' | 'reply' | 'timer' | 'disk' | 'device' | 'input' | 'work' | 'await';
+  readonly kind:
+    | 'call'
+    | 'request'
+    | 'reply'
+    | 'timer'
+    | 'disk'
+    | 'device'
+    | 'input'
+    | 'work'
+    | 'await'
+    | 'blocked';
+  readonly on?: Blocked['on'];
+  /** The lines of other goroutines that a timer may have woken at the same instant. */
+  rivals?: readonly Line[];
   /** The function or method. */
   readonly name?: string | undefined;
   readonly call?: Sent | undefined;

@@ -78,6 +78,14 @@ export class Recorder {
     return sequence;
   }
 
+  /** Describes a recent event again, now that more is known about it. */
+  reword(sequence: number, said: Sentence): void {
+    const index = this.#events.findLastIndex((event) => event.sequence <= sequence);
+    const event = this.#events[index];
+    if (event?.sequence === sequence)
+      this.#events[index] = { ...event, text: cut(String(said)), phrase: cutPhrase(said) };
+  }
+
   /** The sequence number of the last event, or 0. */
   get sequence(): number {
     return this.#sequence;

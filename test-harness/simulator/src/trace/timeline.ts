@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
 import type { TraceEvent, TraceKind, WhyStep } from './event.ts';
 import { nodesOf } from './news.ts';
+import { packetOf, type Packet } from './packets.ts';
 import { Phrases } from './phrases.ts';
 import { LineIndex } from './source-lines.ts';
 import { sayRow, timelineRows, type Row, type RowKind } from './timeline-rows.ts';
@@ -152,13 +153,22 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
 /** Draws the steps that led to a failure as a timeline. */
 export function renderWhy(
   steps: readonly WhyStep[],
-  options: Omit<TimelineOptions, 'rows' | 'toEnd'> & { readonly lines?: LineIndex } = {},
+  options: Omit<TimelineOptions, 'rows' | 'toEnd'> & {
+    readonly lines?: LineIndex;
+    readonly events?: readonly TraceEvent[] | undefined;
+  } = {},
 ): string[] {
   const { phrases = new Phrases() } = options;
-  const rows = steps.map((step) => rowOf(step, phrases));
+  const rows = steps.map((step) => ({
+    ...rowOf(step, phrases),
+    packet: packetAt(step, options.events ?? []),
+  }));
   const all = options.nodes ?? [];
   const canvas = new Canvas(
-    all.filter((node) => isIn(rows, node)),
+    [
+      ...new Set(rows.flatMap(({ packet }) => packet?.farSide ?? [])),
+      ...all.filter((node) => isIn(rows, node)),
+    ],
     rows,
     { ...options, phrases },
   );
@@ -168,6 +178,16 @@ export function renderWhy(
     return line === undefined ? undefined : visibleText(index.nameOf(line));
   };
   return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, placeOf(row), true))];
+}
+
+/** A device's own report of a packet follows the call that sent it. */
+function packetAt({ sequence }: WhyStep, events: readonly TraceEvent[]): Packet | undefined {
+  const own = events.find((event) => event.sequence === sequence);
+  const event =
+    own?.kind === 'observe' && own.node === undefined
+      ? events.find((one) => one.sequence === own.parent)
+      : own;
+  return event && packetOf(event);
 }
 
 function rowOf({ kind, text, ...place }: WhyStep, phrases: Phrases): Row {
@@ -244,7 +264,9 @@ class Canvas {
     const share = Math.floor(
       (width * (width < 100 ? 0.3 : 0.42) - this.#timeColumns) / Math.max(1, nodes.length),
     );
-    this.#lane = Math.max(4, Math.min(10, share));
+    // A few lanes have room for a name such as `client`.
+    const named = nodes.length > 4 ? [] : nodes.map((node) => Math.min(6, node.length));
+    this.#lane = Math.max(4, ...named, Math.min(10, share));
     this.#textColumns = Math.max(24, width - this.#timeColumns - this.#lane * nodes.length - 1);
   }
 
@@ -287,7 +309,8 @@ class Canvas {
     const rest = this.#blankLanes();
     return lines.map((line, i) => {
       const stamp = this.#paint('time', (i === 0 ? time : '').padStart(this.#timeColumns - 2));
-      const text = this.#paint(STYLES[row.kind], line);
+      // On the path to a failure, a green sentence would look like praise.
+      const text = isShort && STYLES[row.kind] === 'state' ? line : this.#paint(STYLES[row.kind], line);
       const isPlaced = place !== undefined && i === lines.length - 1;
       const after = isPlaced ? `${line === '' ? '' : '  '}${this.#paint('time', place)}` : '';
       return `${stamp}  ${i === 0 ? lanes : rest} ${text}${after}`.trimEnd();
@@ -310,11 +333,11 @@ class Canvas {
   }
 
   /** Draws the node columns of a row, with its mark or arrow. */
-  #lanes(row: Row): string {
+  #lanes(row: Row & { readonly packet?: Packet | undefined }): string {
     const cells = this.#blankCells();
     const style = STYLES[row.kind];
-    const at = this.#center(row.node);
-    const start = this.#center(row.from);
+    const at = this.#center(row.packet?.to ?? row.node);
+    const start = this.#center(row.packet?.from ?? row.from);
     if (isGap(row)) return this.#joinCells(cells);
     if (at !== undefined && start !== undefined) this.#arrow(cells, start, at, row.kind === 'lost', style);
     else if (at !== undefined) cells[at] = { style, char: this.#glyphs.marks[row.kind] };

@@ -12,6 +12,8 @@ const MAX_VALUE = 100;
 export interface DeviceCall {
   /** The sequence number of the call's event. */
   readonly event: number;
+  /** See `DeviceContext.passedOn`. */
+  readonly passedOn: () => void;
   answered(value: unknown): void;
   refused(error: Error): void;
 }
@@ -34,12 +36,19 @@ export function recordDeviceCall(
     world.cause = world.trace('device', node, text);
     world.facts?.waits.end(call, error);
   };
+  const called = args === undefined ? name : `${name} ${preview(args, MAX_VALUE)}`;
+  const packet = device.farSide === undefined ? {} : { farSide: device.farSide };
   const call: DeviceCall = {
-    event: world.trace('device', node, args === undefined ? name : `${name} ${preview(args, MAX_VALUE)}`),
+    event: world.trace('device', node, called),
+    passedOn: () => world.recorder?.reword(call.event, say('passed on', { call: called, ...packet })),
     answered: (value) => {
       if (value === undefined) return end(say('call done', { name }));
       end(
-        say('answered', { name, value: device.describeAnswer?.(method, value) ?? preview(value, MAX_VALUE) }),
+        say('answered', {
+          name,
+          ...(isInput && packet),
+          value: device.describeAnswer?.(method, value) ?? preview(value, MAX_VALUE),
+        }),
       );
     },
     refused: (error) => {

@@ -135,7 +135,7 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     const handle = (): void => {
       if (recorded !== undefined) world.cause = recorded.event;
       if (asked !== undefined) world.happenedBefore?.received(device, node.index, asked);
-      handleCall(incarnation, { to, method, args: copied.value, draw }, answer);
+      handleCall(incarnation, { to, method, args: copied.value, draw, passedOn: recorded?.passedOn }, answer);
     };
     world.schedule(node.departureUs + hopUs(), source, new DeviceEvent(source, copied.hash, handle));
     incarnation.afterEffect();
@@ -163,7 +163,9 @@ function handleCall(
     method,
     args,
     draw,
+    passedOn,
   }: {
+    readonly passedOn: DeviceContext['passedOn'];
     readonly to: Named;
     readonly method: string;
     readonly args: unknown;
@@ -179,6 +181,7 @@ function handleCall(
       return world.nowUs / 1000;
     },
     draw,
+    passedOn,
     note: (text) =>
       void world.trace('device', undefined, say('said by a node', { node: to.name, what: text })),
     defer: () => {

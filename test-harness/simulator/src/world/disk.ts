@@ -144,12 +144,14 @@ export class SimDisk {
 
   read(incarnation: Incarnation, scope: string, name: string): Promise<unknown> {
     const value = this.#visible.get(scope)?.get(name)?.value;
+    this.#node.world.facts?.read(this.#node.id, scope, name, false);
     return this.#respond(incarnation, name, value);
   }
 
   entries(incarnation: Incarnation, scope: string, prefix: string): Promise<unknown> {
     const contents = this.#visible.get(scope) ?? new Map<string, Entry>();
     const names = [...contents.keys()].filter((name) => name.startsWith(prefix)).sort(byCodeUnits);
+    this.#node.world.facts?.read(this.#node.id, scope, prefix, true);
     return this.#respond(
       incarnation,
       prefix === '' ? say('all entries', {}) : say('entries that begin', { prefix }),

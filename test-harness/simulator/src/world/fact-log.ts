@@ -48,6 +48,7 @@ export class FactLog {
   readonly #timers = new Map<object, PendingTimer>();
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
   readonly #copies = new Map<number, Content>();
+  readonly #reads = new Map<NodeId, Set<string>>();
   readonly #cuts = new Map<NodeId, string>();
   readonly #items = { messages: 0, writes: 0 };
   #handling: { readonly sequence: number; readonly fact: Received | Returned } | undefined;
@@ -72,6 +73,7 @@ export class FactLog {
     this.#facts.push({ ...this.#stamp(node), ...fact });
     if (fact.kind !== 'crash') return;
     this.waits.crashed(node);
+    this.#reads.delete(node);
     for (const [id, timer] of this.#timers) if (timer.node === node) this.#timers.delete(id);
   }
 
@@ -154,6 +156,13 @@ export class FactLog {
     const fact: Wrote = { kind: 'wrote', ...this.#stamp(node), scope, entries, bytes, during };
     this.#facts.push(fact);
     return fact;
+  }
+
+  /** Only a boot's first read of a key is kept. */
+  read(node: NodeId, scope: string, name: string, isPrefix: boolean): void {
+    const [key, known] = [keyOf(scope, name), this.#reads.get(node) ?? new Set<string>()];
+    if (!known.has(`${isPrefix} ${key}`)) this.add(node, { kind: 'read', key, isPrefix });
+    this.#reads.set(node, known.add(`${isPrefix} ${key}`));
   }
 
   durable(write: Wrote, batch: Wrote['entries']): void {

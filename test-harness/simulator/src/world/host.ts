@@ -238,11 +238,12 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
 
 function recordTimer(incarnation: Incarnation, work: TimerWork, ms: number, dueUs: number): void {
   const { world, node, work: name } = incarnation;
-  world.facts?.waits.begin(work, node.id, { kind: name === undefined ? 'timer' : 'work', name, ms });
+  if (!incarnation.hasScheduler)
+    world.facts?.waits.begin(work, node.id, { kind: name === undefined ? 'timer' : 'work', name, ms });
   if (name !== undefined) return;
   if (world.recorder?.storms?.omits(`${node.id} sets`, world) !== true)
     world.states?.set(node.id, work.stateName, String(dueUs));
-  if (world.facts !== undefined && ms >= LONG_TIMER_MS) {
+  if (world.facts !== undefined && ms >= LONG_TIMER_MS && !incarnation.hasScheduler) {
     const where = new Error('a timer');
     world.facts.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
   }
@@ -313,6 +314,9 @@ class TimerWork extends NodeWork {
         this.node.id,
         say('worked', { name: this.#work, ms: round(this.#ms) }),
       );
+    } else if (this.#owner.hasScheduler) {
+      world.cause = world.trace('timer', this.node.id, say('time passes', {}));
+      world.facts?.waits.schedulerWakes();
     } else {
       const text = say('timer', { ms: round(this.#ms), at: round(this.#setAtUs / 1000) });
       world.recorder?.lines?.timerFires(this.#setBy);

@@ -148,6 +148,8 @@ export class Incarnation {
   randomDraws = 0;
   /** True during status() and inspect(), which may not use the Host. */
   muted = false;
+  /** See `BootContext.switched`. */
+  hasScheduler = false;
   /** Set during `BootContext.asWork`. */
   work: string | undefined = undefined;
   /** How many more effects this boot may have before it crashes. */

@@ -350,6 +350,7 @@ class Simulation {
       deps,
       asWork: (name, act) => incarnation.asWork(name, act),
       fromLines: world.recorder?.lines?.fromLines,
+      switched: world.recorder?.lines && world.facts?.waits.switchesOf(incarnation),
       observe: crossing(world.crossings, (seen: Observation) => this.#observe(world, incarnation, seen)),
       copy: crossing(world.crossings, copyOf) as BootContext['copy'],
       reached: crossing(world.crossings, (situation: string) => reach(world, this.#situations, situation)),

@@ -1,5 +1,8 @@
 import type { NodeId } from '@lockstep/api';
-import type { Received, Replied, Returned, Sent, Stamp, Wait } from '../trace/record.ts';
+import type { BootContext } from '../suite/types.ts';
+import type { Blocked, Received, Replied, Returned, Sent, Stamp, Wait } from '../trace/record.ts';
+import { say } from '../trace/words.ts';
+import type { Incarnation } from './node.ts';
 import type { World } from './world.ts';
 
 /** How many ended waits we keep at least. A failure is at the end, so we drop the oldest. */
@@ -8,14 +11,17 @@ const CAPACITY = 30_000;
 /** An old wait that took this long is kept anyway, as long as there is room. */
 const LONG_MS = 100;
 
+/** The waits that a timer can end, most likely first. */
+const TIMED: readonly Blocked['on'][] = ['sleep', 'select', 'receive', 'loop'];
+
 /** Records what the nodes wait for, and which wait led to which. It never affects the run. */
 export class WaitLog {
   readonly #world: World;
   #ended: Wait[] = [];
   readonly #open = new Map<object, Wait>();
   readonly #inFlight = new WeakMap<Sent | Replied, Wait>();
-  /** The wait whose end started the current step. */
-  #woken: { readonly sequence: number; readonly by: Wait } | undefined;
+  /** The event that started the current step, and the wait that it ended. A scheduler's timer has no wait of its own. */
+  #woken: { readonly sequence: number; readonly event: number; readonly by?: Wait } | undefined;
 
   constructor(world: World) {
     this.#world = world;
@@ -39,6 +45,50 @@ export class WaitLog {
     this.#open.delete(id);
     wait.error = error;
     this.#wake(wait, { node: wait.node, atMs: this.#world.nowUs / 1000, event: this.#world.cause });
+  }
+
+  /** The current event is the timer of a node's own scheduler. */
+  schedulerWakes(): void {
+    this.#woken = { sequence: this.#world.sequence, event: this.#world.cause };
+  }
+
+  /** See `BootContext.switched`. */
+  switchesOf(incarnation: Incarnation): BootContext['switched'] {
+    return (woken, stopped) => {
+      incarnation.hasScheduler = true;
+      if (!incarnation.alive) return;
+      this.#resume(woken);
+      for (const blocked of stopped) {
+        const lines = this.#world.recorder?.lines?.linesAt(blocked.stack) ?? [];
+        const wait = this.#startingNow(incarnation.node.id, { kind: 'blocked' });
+        if (lines[0] === undefined) continue;
+        this.#open.set(blocked, { ...wait, on: blocked.on, lines });
+        // A loop that goes back to its usual wait says nothing about the step.
+        if (blocked.on === 'lock' || blocked.on === 'send') this.#world.recorder?.lines?.reached(lines[0]);
+      }
+    };
+  }
+
+  /** Only the goroutine that a timer woke continues a chain of causes. The others were woken by this step itself. */
+  #resume(woken: readonly Blocked[]): void {
+    const { nowUs, sequence, recorder } = this.#world;
+    const atMs = nowUs / 1000;
+    const waits = woken.flatMap((id) => this.#open.get(id) ?? []).sort((a, b) => a.atMs - b.atMs);
+    for (const id of woken) this.#open.delete(id);
+    const event = this.#woken?.sequence === sequence && this.#woken.by === undefined ? this.#woken.event : 0;
+    const timed = TIMED.map((kind) => waits.filter(({ on }) => on === kind)).find(({ length }) => length > 0);
+    const [first, ...rivals] = event === 0 ? [] : (timed ?? []);
+    for (const wait of waits)
+      if (wait !== first && atMs - wait.atMs >= LONG_MS)
+        this.#keep({ ...wait, ended: { node: wait.node, atMs, event: -1 } });
+    if (first === undefined) return;
+    first.rivals = rivals.flatMap(({ lines: [line] }) =>
+      line === undefined || line.id === first.lines[0]?.id ? [] : line,
+    );
+    if (first.lines[0] !== undefined && first.rivals.length === 0) recorder?.lines?.reached(first.lines[0]);
+    this.#wake(first, { node: first.node, atMs, event });
+    const values = { ms: Math.round((atMs - first.atMs) * 10) / 10, place: first.lines[0]?.name ?? '' };
+    if (first.rivals.length === 0) recorder?.reword(event, say('wakes', values));
   }
 
   cancel(id: object): void {
@@ -80,17 +130,20 @@ export class WaitLog {
 
   #startingNow(node: NodeId, { kind, name, ms, call }: Pick<Wait, 'kind' | 'name' | 'ms' | 'call'>): Wait {
     const { nowUs, cause: event, sequence, recorder } = this.#world;
-    const before = this.#woken?.sequence === sequence ? this.#woken.by : undefined;
+    const { by: before, event: cause = 0 } = this.#woken?.sequence === sequence ? this.#woken : {};
     const own = recorder?.lines?.waiting() ?? [];
     // The lab does long work in slices, and the student's code starts only the first.
     const lines = own.length === 0 && kind === 'work' && before?.kind === kind ? before.lines : own;
-    const cause = before?.ended?.event ?? 0;
     return { kind, name, ms, call, node, atMs: nowUs / 1000, event, lines, cause };
   }
 
   #wake(wait: Wait, ended: Stamp): void {
     wait.ended = ended;
-    this.#woken = { sequence: this.#world.sequence, by: wait };
+    this.#woken = { sequence: this.#world.sequence, event: ended.event, by: wait };
+    this.#keep(wait);
+  }
+
+  #keep(wait: Wait): void {
     if (this.#ended.push(wait) < 3 * CAPACITY) return;
     const long = this.#ended
       .slice(0, -CAPACITY)

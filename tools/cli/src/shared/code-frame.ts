@@ -3,6 +3,7 @@ import { formatMs } from '@lockstep/test-harness/text';
 import {
   firstMistake,
   fit,
+  isDeviceCall,
   LineIndex,
   visibleText,
   type Action,
@@ -34,6 +35,13 @@ const BROKEN_BY_A_CALL: ReadonlySet<string> = new Set([
   'whole records',
 ]);
 
+/** The mistakes that lie in a request itself. Any other mistake was made earlier, and a request merely reveals it. */
+const MADE_BY_A_REQUEST: ReadonlySet<string> = new Set([
+  'election too soon',
+  'request differs from the log',
+  'wrong last entry',
+]);
+
 /** The line that did the wrong thing. */
 interface Culprit {
   readonly heading: string;
@@ -47,17 +55,22 @@ export function showCodeFrame(io: Io, failure: Failure): void {
   const culprit = wrongCall(failure, index) ?? throwingLine(failure, index);
   if (culprit === undefined) return;
   const { heading, line, callers } = culprit;
-  const ids = OFFSETS.map((offset) => line + offset).filter((id) => index.textOf(id).trim() !== '');
-  const indent = Math.min(...ids.map((id) => index.textOf(id).search(/\S/)));
   io.out('');
   io.out(`  ${said(io, heading)} ${io.colors.cyan(visibleText(index.nameOf(line)))}`);
-  for (const id of ids) {
-    const row = codeRow(io, index, id, { indent, isMarked: id === line });
-    io.out(id === line ? io.colors.bold(row) : io.colors.dim(row));
-  }
+  showAround(io, index, line);
   for (const id of callers.slice(0, MAX_CALLERS)) {
     const row = `${said(io, `called from ${index.nameOf(id)}`)}  ${index.textOf(id).trim()}`;
     io.out(`    ${fit(visibleText(row), rowColumns(io) - 4)}`);
+  }
+}
+
+/** Prints a marked line with a few lines around it. */
+export function showAround(io: Io, index: LineIndex, line: number): void {
+  const ids = OFFSETS.map((offset) => line + offset).filter((id) => index.textOf(id).trim() !== '');
+  const indent = Math.min(...ids.map((id) => index.textOf(id).search(/\S/)));
+  for (const id of ids) {
+    const row = codeRow(io, index, id, { indent, isMarked: id === line });
+    io.out(id === line ? io.colors.bold(row) : io.colors.dim(row));
   }
 }
 
@@ -78,6 +91,10 @@ function isBrokenByACall({ property, phrase }: Failure['verdict']): boolean {
   return BROKEN_BY_A_CALL.has(property) && phrase?.id !== 'raft/apply order/terms';
 }
 
+function isMadeBy(mistake: string, { kind }: Action): boolean {
+  return kind === 'reply' || kind === 'report' || MADE_BY_A_REQUEST.has(mistake);
+}
+
 function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | undefined {
   const events = trace?.events ?? [];
   const mistake = firstMistake(verdict);
@@ -86,10 +103,7 @@ function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | und
     return undefined;
   const violation = events.findLast(({ kind }) => kind === 'violation');
   // A device detects a violation in a step of its own, when the call reaches it.
-  const call = events.find(
-    ({ sequence, kind, phrase }) =>
-      sequence === violation?.parent && kind === 'device' && phrase === undefined,
-  );
+  const call = events.find((one) => one.sequence === violation?.parent && isDeviceCall(one));
   const event =
     mistake === undefined ? (call ?? violation) : events.find(({ sequence }) => sequence === mistake.event);
   if (event?.node === undefined) return undefined;
@@ -98,19 +112,23 @@ function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | und
     mistake === undefined || kind === 'send' ? index.actionOf(sequence) : index.mainActionOf(sequence);
   const line = index.lineOf(sequence);
   if (action === undefined || line === undefined) return undefined;
+  if (mistake !== undefined && !isMadeBy(mistake.property, action)) return undefined;
   const heading = headingOf(action, visibleText(node), formatMs(atUs / 1000));
   return { heading, line, callers: action.stack.slice(action.stack.indexOf(line) + 1) };
 }
 
 /** The report prints the whole stack, so the frame needs no callers. */
 function throwingLine({ verdict }: Failure, index: LineIndex): Culprit | undefined {
+  const mistake = firstMistake(verdict);
+  const hasStack = verdict.kind === 'crash' || verdict.kind === 'hang';
+  // After another kind of mistake, an exception only notices the damage.
+  const own = hasStack && mistake === undefined ? verdict.stack : undefined;
   const stack =
-    framesIn(firstMistake(verdict)?.phrase ?? []).at(0) ??
-    (verdict.kind === 'crash' ? verdict.stack : '') ??
-    '';
+    own ?? (hasStack || mistake !== undefined ? framesIn(verdict.explanation?.phrase ?? []).at(0) : '') ?? '';
   const [, file = '', number = ''] = /([^\s():]{1,200}):(\d+)/.exec(stack) ?? [];
   const line = index.idOf({ file, line: Number(number) });
-  return index.textOf(line) !== '' ? { heading: 'The error came from here:', line, callers: [] } : undefined;
+  const heading = verdict.kind === 'hang' ? 'The code was still running here:' : 'The error came from here:';
+  return index.textOf(line) !== '' ? { heading, line, callers: [] } : undefined;
 }
 
 /** Returns the stacks in the sentence about an earlier exception. */

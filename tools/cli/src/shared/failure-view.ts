@@ -14,7 +14,7 @@ import {
   type Report,
   type Sentence,
 } from '@lockstep/test-harness/trace';
-import { codeRow, showCodeFrame } from './code-frame.ts';
+import { codeRow, showAround, showCodeFrame } from './code-frame.ts';
 import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
 import { showListing, showWhy, showWindow, type Window } from './listing.ts';
@@ -61,16 +61,20 @@ export function showFailure(io: Io, failure: Failure, options: FailureViewOption
   for (const [i, line] of wrap(title, io.columns - 2).entries())
     io.out(colors.bold(colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
   io.out('');
-  const { first, happened, notes, waits } = reportOf(failure);
+  const { first, happened, stack, notes, waits } = reportOf(failure);
   for (const sentence of first) labeled(io, 'First', sentence);
   const expected = expectationOf(verdict.property);
   // Handouts and result files know the property by its English name.
   if (expected !== undefined) labeled(io, 'Expected', `${said(io, expected)} [${verdict.property}]`);
   labeled(io, 'Happened', happened);
-  for (const line of verdict.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
+  for (const line of stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
   showCodeFrame(io, failure);
   if (waits !== undefined) showWaits(io, waits, new LineIndex(failure.lines));
-  const empty = emptyReplies(verdict.kind, options.recorded?.trace ?? failure.trace?.events);
+  const empty = emptyReplies(
+    verdict.kind,
+    options.recorded?.trace ?? failure.trace?.events,
+    failure.lines?.files,
+  );
   if (notes.length > 0 || empty !== undefined) io.out('');
   for (const sentence of [...notes, ...(empty === undefined ? [] : [empty])]) labeled(io, 'Note', sentence);
   showStateTable(io, failure);
@@ -81,9 +85,13 @@ export function showFailure(io: Io, failure: Failure, options: FailureViewOption
 function showWaits(io: Io, { heading, rows }: NonNullable<Report['waits']>, index: LineIndex): void {
   io.out('');
   paragraph(io, heading);
-  for (const { sentence, line } of rows) {
+  const quoted = new Set<number>();
+  for (const { sentence, line, caller, isCulprit } of rows) {
     paragraph(io, sentence, '- ');
-    if (index.textOf(line) !== '') io.out(io.colors.cyan(codeRow(io, index, line)));
+    const fresh = [line, caller].filter((id) => index.textOf(id) !== '' && !quoted.has(id));
+    if (isCulprit && fresh.includes(line)) showAround(io, index, line);
+    else for (const id of fresh) io.out(io.colors.cyan(codeRow(io, index, id)));
+    quoted.add(line).add(caller);
   }
 }
 

@@ -42,7 +42,7 @@ export function showListing(io: Io, events: readonly TraceEvent[], options: List
 /** Prints the steps from the cause to the failure. */
 export function showWhy(
   io: Io,
-  { why = [], verdict }: Failure,
+  { why = [], verdict, trace }: Failure,
   options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: LineIndex },
 ): void {
   // The violation's message is printed next to the timeline, so its row only names it. A hang's row says more.
@@ -51,7 +51,7 @@ export function showWhy(
       ? { ...step, text: said(io, headline(verdict)) }
       : step,
   );
-  showLines(io, renderWhy(steps, { ...options, ...styleFor(io) }));
+  showLines(io, renderWhy(steps, { ...options, events: trace?.events, ...styleFor(io) }));
 }
 
 function linesOf(io: Io, events: readonly TraceEvent[], options: ListingOptions): string[] {

@@ -15,7 +15,9 @@ const COLUMNS = [
   /^inspect\//,
   /^raft\/(commitIndex|lastApplied|snapshot|vote)/,
   /^guest\/(instructions|inputs)/,
-  /^(channel|job|fields)\//,
+  /^fields\/.*(term$|commit|applied|len\()/i,
+  /^fields\/.*(vote|index)/i,
+  /^(channel|job)\/|^fields\/(?!(service\.)?(me|dead)$)/,
 ];
 
 type States = ReadonlyMap<string, ReadonlyMap<string, string>>;

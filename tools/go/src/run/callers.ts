@@ -9,12 +9,15 @@ export function callersAt(program: string, memory: Buffer, address: number): Sou
   try {
     return Array.from({ length: CALLERS }, (_, i) => memory.readUIntLE(address + 8 * i, 6))
       .map(locatorOf(program))
-      .flatMap((text) => {
-        const [, file, line] = /^solution(?:@v0\.0\.0)?\/(.+):(\d+)$/.exec(text) ?? [];
-        return file === undefined ? [] : [{ file, line: Number(line) }];
-      });
+      .flatMap(ownPlace);
   } catch {
     // A solution that uses `unsafe` can mislead us. That must not change its run.
     return [];
   }
+}
+
+/** Reads a `file:line` of the compiled program. The result is empty unless it's in the solution. */
+export function ownPlace(text: string): SourcePlace[] {
+  const [, file, line] = /^solution(?:@v0\.0\.0)?\/(.+):(\d+)$/.exec(text) ?? [];
+  return file === undefined ? [] : [{ file, line: Number(line) }];
 }

@@ -22,6 +22,7 @@ interface Symbols {
   readonly program: string;
   readonly layoutOf: LayoutOf;
   readonly locate: (address: number) => string;
+  readonly unwind: (address: number) => unknown;
 }
 
 let latest: Symbols | undefined;
@@ -34,6 +35,11 @@ export function layoutsOf(program: string): LayoutOf {
 /** Returns a function that finds the `file:line` of a return address in a program. */
 export function locatorOf(program: string): Symbols['locate'] {
   return symbolsOf(program).locate;
+}
+
+/** Returns a function that calls a program's `unwind`; see guest/bridge/goroutines.go. */
+export function unwinderOf(program: string): Symbols['unwind'] {
+  return symbolsOf(program).unwind;
 }
 
 /** The answers come from an instance that takes no part in any run. */
@@ -49,7 +55,8 @@ function symbolsOf(program: string): Symbols {
   machine.initialize();
   const layoutOf = cached((type) => (machine.describe(type), JSON.parse(text) as Layout));
   const locate = cached((address) => (machine.locate(address), Buffer.from(text, 'latin1').toString()));
-  return (latest = { program, layoutOf, locate });
+  const unwind = cached((address): unknown => (machine.unwind(address), JSON.parse(text)));
+  return (latest = { program, layoutOf, locate, unwind });
 }
 
 function cached<T>(ask: (address: number) => T): (address: number) => T {

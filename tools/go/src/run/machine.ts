@@ -10,6 +10,7 @@ interface Exports {
   step(): void;
   describe(type: number): void;
   locate(address: number): void;
+  unwind(address: number): void;
 }
 
 declare const WebAssembly: {
@@ -130,6 +131,11 @@ export class Machine {
   /** Makes the program emit the file and the line of a return address. */
   locate(address: number): void {
     this.#go.locate(address);
+  }
+
+  /** Makes the program emit the layout of a return address's frame. */
+  unwind(address: number): void {
+    this.#go.unwind(address);
   }
 
   /** Starts Go's runtime and runs the `init` functions. */

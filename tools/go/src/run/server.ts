@@ -3,6 +3,7 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import { callersAt } from './callers.ts';
 import { crashOf } from './crash.ts';
 import { Fields, type Show } from './fields.ts';
+import { Goroutines } from './goroutines.ts';
 import { fromPayload, signatureOf, toPayload, type Handlers, type Signature } from './handlers.ts';
 import { ENDLESS, Exit, Machine } from './machine.ts';
 import { INPUT, OUTPUT, toAscii, type Message } from './protocol.ts';
@@ -35,6 +36,7 @@ export interface Listener {
   /** Puts the fields of the solution's struct on the page of a recorded run. */
   readonly show?: Show | undefined;
   readonly fromLines?: BootContext['fromLines'];
+  readonly switched?: BootContext['switched'];
 }
 
 type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: number }) => Promise<unknown>>;
@@ -64,6 +66,7 @@ export class GoServer {
   readonly #program: string;
   readonly #go: Machine;
   readonly #fields: Fields | undefined;
+  readonly #goroutines: Goroutines | undefined;
   readonly #services = new Map<Host, Service>();
   readonly #replies = new Map<number, (json: string, shape: string) => void>();
   readonly #returns = new Map<number, (json: string) => void>();
@@ -92,6 +95,7 @@ export class GoServer {
     const own = Number.parseInt(host.id, 36) + Math.round(host.clock.now() * 1000) * 2 ** 16;
     this.#random = (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(own, 0x9e3779b9)) | 1;
     this.#fields = listener.show && new Fields(program, listener.show);
+    this.#goroutines = listener.switched && new Goroutines(program, listener.switched);
     this.#go = Machine.for(program, host.id, {
       output: (message) => this.#output(message),
       wantsLook: () => this.#wantsLook(),
@@ -188,6 +192,7 @@ export class GoServer {
   #stepAndShow(): void {
     try {
       this.#go.step();
+      this.#goroutines?.look(this.#go.bytes);
     } finally {
       this.#fields?.show(this.#go.bytes);
     }

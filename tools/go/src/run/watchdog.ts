@@ -37,9 +37,10 @@ export class Watchdog {
 
   /** Reports a deadlock unless the timer is cancelled in time. */
   expect(id: 'no deadlock/GetState' | 'no deadlock/Start'): Timer {
+    const lead = { kind: 'stall', sinceMs: this.#host.clock.now(), waiting: [this.#host.id] };
     return this.#host.clock.after(DEADLOCK_MS, () => {
       const values = { node: this.#host.id, seconds: DEADLOCK_MS / 1000 };
-      this.#fail({ ...broken(id, values, { kind: 'liveness' }), stack: this.#blocked().join('\n') });
+      this.#fail({ ...broken(id, values, { kind: 'liveness', lead }), stack: this.#blocked().join('\n') });
     });
   }
 }

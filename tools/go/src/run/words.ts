@@ -39,10 +39,7 @@ export const GO = violations('go', {
   'sent at': 'In the AppendEntries requests, {value} is at index {indexes and }.',
   'entry replaced': 'The leader of term {term} put another entry at index {index}: {entry}.',
   'got a snapshot': 'At {at}, {node} received a snapshot up to index {index}.',
-  'speed/slow': [
-    'A Put took {ms} ms on average, and the limit is {limit} ms. Check that Start() sends entries without waiting ',
-    'for the next heartbeat, and that nothing sleeps between a commit and the reply.',
-  ],
+  'speed/slow': 'A Put took {ms} ms on average, and the limit is {limit} ms.',
   'log size/large': [
     "{node}'s Raft state takes at least {bytes} bytes in gob, and the limit is {limit}. Take a snapshot whenever the ",
     'state reaches maxraftstate, which is {max}.',

@@ -180,11 +180,12 @@ function endOf(row: Row): string {
 }
 
 /** Adds the recording to a run that crashed its process: the events, and the loop in which it hung. */
-function withRecording(row: Row, { trace, phrases = [], verdict }: Row): Row {
+function withRecording(row: Row, { trace, phrases = [], verdict, lines }: Row): Row {
   const stack = verdict.status === 'fail' ? verdict.stack : undefined;
   return {
     ...row,
     ...(trace === undefined ? {} : { trace, phrases }),
+    ...(lines === undefined ? {} : { lines }),
     ...(stack === undefined || row.verdict.status === 'pass' ? {} : { verdict: { ...row.verdict, stack } }),
   };
 }

@@ -44,6 +44,8 @@ const ROOM = { everything: 380, path: 210 };
 const ROW = 12;
 /** The arrow of a lost message stops after this share of its way. */
 const LOST_AT = 0.6;
+/** A message that is lost at once still leans this many pixels, which keeps it clear of the markers. */
+const LOST_SLANT = 16;
 
 /** Returns the height of each lane. */
 export function laneHeight(run: Run, { nodes, isPartial }: Focus = everything(run)): number {
@@ -91,7 +93,7 @@ export class Drawing {
     this.#view = view;
     this.#palette = palette;
     this.#focus = focus;
-    this.#rows = run.view.nodes.map((node) => focus.nodes.indexOf(node));
+    this.#rows = run.lanes.map((node) => focus.nodes.indexOf(node));
     this.#messages = focus.isPartial
       ? run.messages.filter((one) => focus.shows(one) && this.#hasRow(one.from) && this.#hasRow(one.to))
       : run.messages;
@@ -286,7 +288,7 @@ export class Drawing {
     const context = this.#context;
     const drawn = new Set<number>();
     const strokes = new Map<string, Path2D>();
-    const lanes = this.#run.view.nodes.length + 1;
+    const lanes = this.#run.lanes.length + 1;
     const { width } = this.#view;
     for (const message of this.#messages) {
       if (message.endUs < this.#fromUs || message.sentUs > this.#toUs) continue;
@@ -317,7 +319,7 @@ export class Drawing {
     const [from, to] = [this.#y(message.from), this.#y(message.to)];
     const isLost = message.fate === 'lost';
     const y = isLost ? from + (to - from) * LOST_AT : to;
-    const x = isLost ? Math.max(end, start) : end;
+    const x = isLost ? Math.max(end, start + LOST_SLANT) : end;
     stroke.moveTo(start, from);
     stroke.lineTo(x, y);
     if (isLost) {
@@ -357,13 +359,14 @@ export class Drawing {
     }
   }
 
-  /** Draws the messages that triggered a step on the path. */
+  /** Draws the messages that triggered a step on the path, and those that its steps sent in vain. */
   #drawPathMessages(path: ReadonlySet<number>): void {
     const context = this.#context;
-    context.strokeStyle = this.#palette.accent;
     context.lineWidth = 2;
     for (const message of this.#messages) {
-      if (!path.has(message.setOff)) continue;
+      const isLost = message.fate === 'lost';
+      if (!path.has(isLost ? message.sentBy : message.setOff)) continue;
+      context.strokeStyle = isLost ? this.#palette.some : this.#palette.accent;
       const stroke = new Path2D();
       this.#arrow(stroke, message, this.#x(message.sentUs), this.#x(message.endUs), true);
       context.stroke(stroke);
@@ -386,7 +389,10 @@ export class Drawing {
         x: this.#x(message.endUs),
         y: from.y + (this.#y(message.to) - from.y) * (isLost ? LOST_AT : 1),
       };
-      this.#tag(labelOf(message), from, to, isLost ? some : accent);
+      // Beside its cross, the label doesn't hide the short arrow.
+      const cross = { ...to, x: Math.max(to.x, from.x + LOST_SLANT) + 4 };
+      if (isLost) this.#taken.push({ ...cross, x: cross.x - 5, width: 8, height: 8 });
+      this.#tag(labelOf(message), isLost ? cross : from, isLost ? cross : to, isLost ? some : accent);
     }
   }
 

@@ -13,7 +13,7 @@ export interface Focus {
 const FEW_SERVERS = 7;
 
 /** Shows all nodes and messages. */
-export function everything({ view: { nodes } }: Run): Focus {
+export function everything({ lanes: nodes }: Run): Focus {
   return { nodes, shows: () => true, isPartial: false };
 }
 
@@ -31,7 +31,9 @@ export function focusOn(run: Run, path: readonly number[]): Focus {
     ...run.roles.map(({ lane }) => lane),
   ]);
   const servers = nodes.filter((_, lane) => serving.has(lane));
+  const reached = new Set(run.messages.filter(shows).flatMap(({ from, to }) => [from, to]));
   const shown = [
+    ...run.lanes.filter((_, lane) => lane >= nodes.length && reached.has(lane)),
     ...servers.filter((node) => servers.length <= FEW_SERVERS || onPath.has(node)),
     ...nodes.filter((node, lane) => !serving.has(lane) && onPath.has(node)),
   ];

@@ -34,7 +34,7 @@ export function Head({ run: { view } }: { readonly run: Run }): VNode {
 const UNFOLDED = 700;
 
 function Verdict({ failure }: { readonly failure: FailureView }): VNode {
-  const { mistake, earlier = [], hints, stack } = failure;
+  const { mistake, earlier = [], hints, waits = 0, stack } = failure;
   const { headline, node, atMs } = mistake ?? failure;
   const violation =
     mistake === undefined
@@ -45,8 +45,13 @@ function Verdict({ failure }: { readonly failure: FailureView }): VNode {
     violation,
     ...hints.map(({ message }) => message),
   ];
-  const shown = texts.filter((_, i) => i === 0 || texts.slice(0, i + 1).join('').length <= UNFOLDED).length;
-  const paragraphs = texts.map((text) => <p>{visibleText(text)}</p>);
+  const heading = waits === 0 ? NaN : texts.length - hints.length;
+  const fitting = texts.filter((_, i) => i === 0 || texts.slice(0, i + 1).join('').length <= UNFOLDED).length;
+  // A heading stays with its first row.
+  const shown = fitting === heading + 1 ? heading : fitting;
+  const classOf = (i: number): string | undefined =>
+    i === heading ? 'waits' : i > heading && i <= heading + waits ? 'wait' : undefined;
+  const paragraphs = texts.map((text, i) => <p class={classOf(i)}>{visibleText(text)}</p>);
   const place = [node, atMs === undefined ? undefined : `${atMs.toFixed(1)} ms`].filter(Boolean);
   return (
     <div class="verdict">

@@ -1,6 +1,7 @@
 import {
   LineIndex,
   messageOf,
+  packetOf,
   readMessage,
   roleOf,
   Works,
@@ -46,6 +47,8 @@ export class Run {
   readonly view: RunView;
   /** The steps of all nodes and of the test, in order. Each step is one simulator event. */
   readonly steps: readonly Work[];
+  /** The nodes, followed by whoever is behind the devices. */
+  readonly lanes: readonly string[];
   readonly lines: LineIndex;
   readonly history: History;
   readonly messages: readonly Message[];
@@ -63,7 +66,10 @@ export class Run {
 
   constructor(view: RunView) {
     this.view = view;
-    this.#lanes = new Map(view.nodes.map((node, lane) => [node, lane]));
+    this.lanes = [
+      ...new Set([...view.nodes, ...view.trace.flatMap((event) => packetOf(event)?.farSide ?? [])]),
+    ];
+    this.#lanes = new Map(this.lanes.map((node, lane) => [node, lane]));
     this.endUs = Math.max(1, view.trace.at(-1)?.atUs ?? 1);
     const works = new Works(view.trace, view.states);
     this.steps = works.all;
@@ -77,7 +83,7 @@ export class Run {
     }
     this.lines = new LineIndex(view.lines, view.trace);
     this.history = new History(view.states);
-    this.messages = this.#findMessages();
+    this.messages = [...this.#findMessages(), ...this.#findPackets()];
     this.roles = this.#spansOf(isRoleState);
     this.rivals = rivalsIn(this);
     this.bands = this.#findBands();
@@ -156,6 +162,24 @@ export class Run {
       arrived.add(message);
     }
     return messages;
+  }
+
+  #findPackets(): Message[] {
+    const reports = new Map(
+      this.view.trace.filter(({ node }) => node === undefined).map((one) => [one.parent, one.sequence]),
+    );
+    const path = new Set(this.view.why.map(({ sequence }) => sequence));
+    return this.view.trace.flatMap((event): Message[] => {
+      const packet = packetOf(event);
+      if (packet === undefined) return [];
+      const { sequence, atUs } = event;
+      const [from, to] = [this.lane(packet.from), this.lane(packet.to)];
+      // The far side has no steps, so the device's report stands in if it's on the path.
+      const report = reports.get(sequence) ?? 0;
+      const steps = { sentBy: -1, setOff: this.stepOf(path.has(report) ? report : sequence) };
+      const kind = { fate: 'delivered', isReply: false, isCopy: false, method: say('packet') } as const;
+      return [{ from, to, sentUs: atUs, endUs: atUs, ...kind, ...steps }];
+    });
   }
 
   /** Returns the interval during which each matching state had each value. */

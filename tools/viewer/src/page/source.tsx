@@ -49,7 +49,7 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
     <aside class={isOpen ? 'source' : 'source folded'} aria-label={say('Your code')}>
       <ul class="actions">
         {code.main === undefined && <li class="soft">{say('This step has no lines of your code.')}</li>}
-        {first !== undefined && (
+        {first !== undefined && run.steps[step]?.opener.kind !== 'boot' && (
           <li>
             {say('begins')} {link(first)}
           </li>

@@ -29,7 +29,9 @@ export function codeOf({ steps, lines, view }: Run, step: number): StepCode {
   const hasFailed = steps[step]?.events.some(({ kind }) => kind === 'violation') === true;
   const thrownAt = hasFailed ? topFrame(lines, view.failure?.stack) : undefined;
   const code = lines.stepOf(sequence) ?? { ran: [], partly: [], actions: [] };
-  const waitedAt = code.actions.flatMap(({ stack }) => stack).find((id) => id === view.failure?.waitLine);
+  const waitedAt = [...code.actions.flatMap(({ stack }) => stack), ...code.ran].find(
+    (id) => id === view.failure?.waitLine,
+  );
   const calls = events.filter(({ kind }) => kind === 'device');
   const devices = new Map(
     calls.map((call) => [lines.actionOf(call.sequence)?.stack[0], deviceMethod(call.text)]),

@@ -30,7 +30,7 @@ export function Why({ run, path, cursor, onPick }: Props): VNode {
               <span class="time">{formatTime(atUs, 1_000)}</span>{' '}
               <strong>{visibleText([from, node].filter((one) => one !== undefined).join(' → '))}</strong>{' '}
               {kind === 'violation' ? say('the test fails here') : visibleText(say(text))}{' '}
-              <Place run={run} line={run.lines.lineOf(sequence)} />
+              <Place run={run} line={kind === 'boot' ? undefined : run.lines.lineOf(sequence)} />
             </button>
           </li>
         ))}

@@ -1,6 +1,6 @@
 import { worded, type Sentence } from '@lockstep/sentences';
 import { cut, cutPhrase, withEnd } from '../../trace/bounded.ts';
-import type { TraceEvent, WhyStep } from '../../trace/event.ts';
+import { isDeviceCall, type TraceEvent, type WhyStep } from '../../trace/event.ts';
 import { joinedFaults } from '../../trace/joined-faults.ts';
 import { readMessage, sayBriefly, sayShape } from '../../trace/message-event.ts';
 import { listOf } from '../../trace/phrases.ts';
@@ -75,10 +75,7 @@ export class Renderer {
     const { violation, tokens } = this.#story;
     return (
       events.find((event) => isJudgedCall(event, violation)) ??
-      events.find(
-        ({ kind, phrase, text }) =>
-          kind === 'device' && phrase === undefined && (tokens.areIn(text) || clues.includes(text)),
-      )
+      events.find((event) => isDeviceCall(event) && (tokens.areIn(event.text) || clues.includes(event.text)))
     );
   }
 

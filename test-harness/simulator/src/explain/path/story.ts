@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { isPhrase } from '../../trace/bounded.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { isDeviceCall, type TraceEvent } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import { shapeKey } from '../../trace/message-event.ts';
 import { textsIn, upToStory } from '../../trace/news.ts';
@@ -109,10 +109,8 @@ export function newsOf({ works, tokens, open, violation, explanation }: Story, w
 }
 
 /** Reports whether an event is the call to a device in which the violation was detected. */
-export function isJudgedCall({ kind, phrase, sequence }: TraceEvent, violation: TraceEvent): boolean {
-  return (
-    kind === 'device' && phrase === undefined && sequence === violation.parent && violation.node !== undefined
-  );
+export function isJudgedCall(event: TraceEvent, violation: TraceEvent): boolean {
+  return isDeviceCall(event) && event.sequence === violation.parent && violation.node !== undefined;
 }
 
 /** Reports whether a work item starts with an input that the lab has words for, such as a client's packet. */

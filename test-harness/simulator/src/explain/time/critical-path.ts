@@ -70,7 +70,10 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
 
 /** If a request on the path waited for a timer, describes an earlier one on its link that the network disturbed. */
 function earlierAttempt(run: FailedRun<unknown>, path: readonly Wait[], fromMs: number): Finding[] {
-  const { call } = path.find(({ kind }, i) => kind === 'request' && path[i + 1]?.kind === 'timer') ?? {};
+  const { call } =
+    path.find(
+      ({ kind }, i) => kind === 'request' && ['timer', 'blocked'].includes(path[i + 1]?.kind ?? ''),
+    ) ?? {};
   if (call === undefined) return [];
   const earlier = factsOf(run, 'sent').filter(
     ({ node, to, method, atMs }) =>

@@ -1,10 +1,11 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
+import { groupBy } from '../../trace/group-by.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
 import { methodOf, requestOf } from '../calls.ts';
-import { listNodes } from '../facts.ts';
-import { outagesOf } from '../outages.ts';
+import { factsOf, listNodes, perRun, roleAt } from '../facts.ts';
+import { outagesOf, type Outage } from '../outages.ts';
 import { quote } from '../values.ts';
 import { say } from '../words.ts';
 
@@ -20,6 +21,9 @@ type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missin
 /** How many characters of a message a row quotes. */
 const MAX_QUOTED = 70;
 
+/** A working link is rarely silent for this long, in ms. */
+const UNUSED_MS = 500;
+
 /** Returns what became of a call's messages. */
 export function fateOf({ received, reply, returned, deadlineMs }: Sent): Fate {
   if (returned !== undefined) return returned.isInTime ? 'answered' : 'late';
@@ -31,21 +35,44 @@ export function fateOf({ received, reply, returned, deadlineMs }: Sent): Fate {
 /** Returns a key that is equal for waits that one row can describe. */
 export function kindOfWait({ kind, name, call, lines, error }: Wait): string {
   const fate = kind === 'call' && call !== undefined ? fateOf(call) : '';
-  return [kind, call === undefined ? name : methodOf(call), fate, lines[0]?.name, error !== undefined].join();
+  // Unrelated code often waits in the same helper.
+  const place = lines.slice(0, kind === 'await' || kind === 'blocked' ? 2 : 1).map((line) => line.name);
+  return [kind, call === undefined ? name : methodOf(call), fate, place, error !== undefined].join();
 }
 
 /** Names the outage that stopped a call's request or reply, if there was one. */
 export function faultOf(run: FailedRun<unknown>, call: Sent): Sentence | undefined {
+  const outage = outageOf(run, call);
+  return outage && say(`fault/${outage.kind}`, { node: call.reply === undefined ? call.to : call.node });
+}
+
+/** Maps each call to the time of the next one on its link. */
+const nextCalls = perRun((run) => {
+  const links = groupBy(factsOf(run, 'sent'), ({ node, to }) => `${node} ${to}`);
+  return new Map(links.flatMap((calls) => calls.map((call, i) => [call, calls[i + 1]?.atMs ?? Infinity])));
+});
+
+/** If a lost call kept its link unused long after an outage, returns when that outage ended. */
+export function unusedSince(run: FailedRun<unknown>, wait: Wait): number | undefined {
+  const { kind, call, atMs } = wait;
+  const endMs = atMs + lengthOf(run, wait);
+  if (kind !== 'call' || call === undefined || (nextCalls(run).get(call) ?? 0) < endMs) return undefined;
+  // A candidate that has lost, or a leader that has stepped down, has nothing more to send.
+  if (roleAt(run, call.node, endMs)?.isLeader === false) return undefined;
+  const { toMs = Infinity } = outageOf(run, call) ?? {};
+  return endMs - toMs >= UNUSED_MS ? toMs : undefined;
+}
+
+function outageOf(run: FailedRun<unknown>, call: Sent): Outage | undefined {
   const { reply, received } = call;
   if (fateOf(call) === 'answered') return undefined;
   const [from, to] = reply === undefined ? [call.node, call.to] : [call.to, call.node];
   const { atMs } = reply ?? received ?? call;
   const isHandling = received !== undefined && reply === undefined;
-  const outage = outagesOf(run).find(({ kind, node, peer, fromMs, toMs }) => {
+  return outagesOf(run).find(({ kind, node, peer, fromMs, toMs }) => {
     if (toMs <= atMs || fromMs > (isHandling ? call.deadlineMs : atMs)) return false;
     return kind === 'cut' ? !isHandling && node === from && peer === to : node === to;
   });
-  return outage && say(`fault/${outage.kind}`, { node: to });
 }
 
 /**
@@ -60,20 +87,31 @@ export function describeShare(
 ): Finding {
   const wait = waits.reduce((most, one) => (lengthOf(run, one) >= lengthOf(run, most) ? one : most));
   const others = listNodes(waits.map(({ node }) => node)).filter((node) => node !== wait.node);
-  const [line, caller] = wait.lines;
+  const [line, ...callers] = wait.lines;
+  // One of a goroutine's callers may hold the lock.
+  const caller = callers
+    .slice(0, wait.kind === 'blocked' ? undefined : 1)
+    .map(({ name }) => name)
+    .join(', ');
+  const [unusedMs, rivals] = [unusedSince(run, wait), [...new Set(wait.rivals?.map(({ name }) => name))]];
   const similar = { count: waits.length, nodes: others };
   const parts = [
     describeWait(run, wait, endedBy.get(wait.cause)),
+    ...(unusedMs === undefined
+      ? []
+      : [say('link unused', { node: wait.node, to: wait.call?.to ?? '', at: formatMs(unusedMs) })]),
+    ...(rivals.length === 0 ? [] : [say('woke together', { lines: rivals })]),
     ...(waits.length === 1 ? [] : [say(others.length === 0 ? 'so many' : 'so many, elsewhere', similar)]),
   ];
-  const frame =
-    line && (caller === undefined ? line.name : say('called from', { line: line.name, caller: caller.name }));
-  // The terminal quotes the line with this id.
+  const frame = line && (caller === '' ? line.name : say('called from', { line: line.name, caller }));
+  // The terminal quotes the lines with these ids.
   const values = {
     time: formatMs(ms),
     parts,
     place: frame === undefined ? '' : say('place', { frame }),
     line: line?.id ?? 0,
+    caller: callers[0]?.id ?? 0,
+    kind: wait.kind,
   };
   return { sentence: say('wait', values) };
 }
@@ -87,6 +125,13 @@ function describeWait(run: FailedRun<unknown>, wait: Wait, before: Wait | undefi
   const { kind, node, name = '', call, ended, error, ms = 0 } = wait;
   const values = { node, name, at: formatMs(wait.atMs) };
   if (call !== undefined) return describeCall(run, wait, call);
+  if (wait.on !== undefined) {
+    const blocked = { ...values, what: say(`on/${wait.on}`, {}), time: formatMs(lengthOf(run, wait)) };
+    return say(ended === undefined ? 'wait/blocked' : 'wait/resumed', {
+      ...blocked,
+      after: wait.on === 'sleep' ? describeCause(before) : '',
+    });
+  }
   if (kind === 'await') return say('wait/await', values);
   if (kind === 'disk') return say('wait/disk', values);
   if (error !== undefined) return say('wait/refused', { ...values, error });

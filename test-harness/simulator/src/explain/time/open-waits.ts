@@ -6,9 +6,21 @@ import type { Wait } from '../../trace/record.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { outagesOf } from '../outages.ts';
 import { say } from '../words.ts';
-import { byEnd, describeShare, fateOf, faultOf, kindOfWait, lengthOf, type Share } from './describe.ts';
+import {
+  byEnd,
+  describeShare,
+  fateOf,
+  faultOf,
+  kindOfWait,
+  lengthOf,
+  unusedSince,
+  type Share,
+} from './describe.ts';
 
 const MAX_ROWS = 4;
+
+/** The first waits for a lock may form a cycle. Later ones only queue up behind them. */
+const MAX_LOCKS = 3;
 
 /** The rank of calls that only a fault has stopped. */
 const ROUTINE = 5;
@@ -48,12 +60,20 @@ export function longestWaits(
       ? lengthOf(run, wait) >= Math.min(longMs, SLOW_CALL_MS)
       : !isReplaced(wait);
   };
-  const keyOf = (wait: Wait): string => `${kindOfWait(wait)} ${(wait.call && faultOf(run, wait.call))?.id}`;
+  const keyOf = (wait: Wait): string =>
+    `${kindOfWait(wait)} ${(wait.call && faultOf(run, wait.call))?.id} ${unusedSince(run, wait) === undefined}`;
   const shares = groupBy(recent.filter(matters), keyOf)
     .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
     .filter(({ ms }) => ms > 0 && ms >= longMs)
     .filter((share) => !isExplained || rankOf(run, share) < ROUTINE)
-    .sort((a, b) => rankOf(run, a) - rankOf(run, b) || b.ms - a.ms)
+    .sort(
+      (a, b) =>
+        rankOf(run, a) - rankOf(run, b) ||
+        b.ms - a.ms ||
+        a.waits[0].atMs - b.waits[0].atMs ||
+        Number(isLock(b)) - Number(isLock(a)),
+    )
+    .filter((share, i, all) => fitsAfter(all.slice(0, i), share))
     .slice(0, MAX_ROWS);
   const [first] = shares;
   if (first === undefined) return [];
@@ -61,7 +81,7 @@ export function longestWaits(
   const sentence = say('waits/open', { from: formatMs(fromMs), to: formatMs(endMs) });
   // The timeline already shows what keeps repeating, but not the one call that everything waits for.
   const isSingleCall = first.waits.length === 1 && first.waits[0].kind === 'call';
-  const events = isSingleCall ? [first.waits[0], { atMs: endMs }] : [];
+  const events = isSingleCall || rankOf(run, first) < 0 ? [first.waits[0], { atMs: endMs }] : [];
   return [{ sentence, events }, ...shares.map((share) => describeShare(run, share, endedBy))];
 }
 
@@ -117,16 +137,35 @@ function coveredMs(waits: readonly Wait[], fromMs: number, toMs: number): number
   return sum;
 }
 
+function lockedNodes({ waits = [] }: FailedRun<unknown>): Set<string> {
+  return new Set(waits.filter(({ on }) => on === 'lock').map(({ node }) => node));
+}
+
+/** Locks and idle loops must leave room for the call that they may be waiting for. */
+function fitsAfter(earlier: readonly Share[], { waits: [{ kind, on }] }: Share): boolean {
+  const most = on === 'lock' ? MAX_LOCKS : kind === 'await' || kind === 'blocked' ? MAX_ROWS / 2 : MAX_ROWS;
+  return earlier.filter(({ waits: [one] }) => one.kind === kind && one.on === on).length < most;
+}
+
+function isLock({ waits }: Share): boolean {
+  return waits[0].on === 'lock';
+}
+
 /** Correct code also has idle loops and calls to unreachable nodes, so those come last. */
 function rankOf(run: FailedRun<unknown>, { waits }: Share): number {
-  const [{ kind, call }] = waits;
+  const [{ kind, call, on }] = waits;
   const { waiting = [] } = leadOf<Stall>(run, 'stall') ?? {};
   const isAwaited = waits.some(({ node }) => waiting.includes(node));
+  // Correct code abandons senders too. But if a lock is stuck, the sender may be holding it.
+  const locked = on === 'send' || on === 'group' ? lockedNodes(run) : undefined;
+  const mayHoldLock = waits.some(({ node }) => locked?.has(node));
+  if (mayHoldLock || on === 'lock') return -2;
+  if (unusedSince(run, waits[0]) !== undefined) return -1;
   if (call !== undefined && faultOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
-  if (kind !== 'await') return isAwaited ? 0 : 1;
+  if (on === 'sleep' || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
   const isInHandler = factsOf(run, 'received').some(
     (one) =>
       one.call.reply === undefined && waits.some(({ node, atMs }) => node === one.node && atMs === one.atMs),
   );
-  return isAwaited || isInHandler ? 3 : 4;
+  return isAwaited || isInHandler || locked !== undefined ? 3 : 4;
 }

@@ -31,8 +31,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'sent at': '在 AppendEntries 请求中，{value} 位于索引 {indexes, }。',
   'entry replaced': '任期 {term} 的领导者在索引 {index} 处放了另一个条目：{entry}。',
   'got a snapshot': '{at} 时，{node} 收到截至索引 {index} 的快照。',
-  'speed/slow':
-    '每次 Put 平均耗时 {ms} ms，上限是 {limit} ms。请检查 Start() 是否不等下一次心跳就发送条目，以及从提交到回复之间有没有休眠。',
+  'speed/slow': '每次 Put 平均耗时 {ms} ms，上限是 {limit} ms。',
   'log size/large':
     '{node} 的 Raft 状态用 gob 编码至少有 {bytes} 字节，上限是 {limit}。状态一达到 maxraftstate（这里是 {max}）就应该生成快照。',
   'snapshot size/large':

@@ -154,7 +154,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'never worked': '{node} 已重启 {count} 次，从未执行过任务',
   'stuck, down': [
     '{node} 在 {at} ms 对 "{of}" 调用了 {phase}，随后崩溃。没有其他 worker 重做这次调用。',
-    'worker 长时间没有消息时，协调者必须重新分配它正在执行的任务（§3.3）。',
+    '可能是协调者没有重新分配该任务（§3.3），也可能是新的尝试没有执行到这一步。',
   ],
   'nothing assigned': '没有任务在运行，但这些 worker 是正常的：{up, }。',
   'keeps throwing': '最近 {count} 次对 {item} 调用 {phase} 都没有正常返回。{rule}',

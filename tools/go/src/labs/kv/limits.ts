@@ -31,7 +31,10 @@ export async function checkSpeed(cluster: Cluster): Promise<void> {
   });
   if ((version as number | undefined) === undefined) cluster.world.fail(broken('contract/not OK', {}));
   const values = { ms: ms.toFixed(1), limit: PUT_MS.toFixed(1) };
-  if (ms > PUT_MS) cluster.world.fail(broken('speed/slow', values, { kind: 'budget' }));
+  if (ms > PUT_MS)
+    cluster.world.fail(
+      broken('speed/slow', values, { kind: 'budget', lead: { kind: 'slow', measured: ms } }),
+    );
 }
 
 /** Checks the size of each server's Raft state and snapshot, at the end of a test. */

@@ -33,6 +33,7 @@ export function programOn(
     shared: run.shared,
     show: context.show,
     fromLines: context.fromLines,
+    switched: context.switched,
     output,
     stepped(isLooking) {
       recordStep(go, isLooking);

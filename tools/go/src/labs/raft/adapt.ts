@@ -77,6 +77,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
           fail,
           show: context.show,
           fromLines: context.fromLines,
+          switched: context.switched,
         }).boot();
       const settings = { ...context.settings, snapshots: hasSnapshots };
       const observe = (seen: RaftSeen): void => {

@@ -20,6 +20,7 @@ export interface PeerSetup extends RaftOptions {
   readonly fail: Fail;
   readonly show: Show | undefined;
   readonly fromLines: Listener['fromLines'];
+  readonly switched: Listener['switched'];
 }
 
 /** What `Snapshot` gets. The service needs the index and the term at boot, and a Go Raft doesn't deliver them then. */
@@ -63,6 +64,7 @@ export class RaftPeer implements Raft {
       shared: setup.run.shared,
       show: setup.show,
       fromLines: setup.fromLines,
+      switched: setup.switched,
       output: (message) => this.#output(message),
       stepped: (isLooking) => this.#stepped(isLooking),
       crashed: (error, frames) => this.#watchdog.crashed(error, frames),

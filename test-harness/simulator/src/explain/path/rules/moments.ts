@@ -11,7 +11,9 @@ export function* moments(story: Story): Iterable<Clue> {
   const shown = works.of(violation.parent);
   // The test's last call before a measurement has nothing to do with the result.
   const isMeasured = violation.node === undefined && measuredSince(story) !== undefined;
-  if (shown?.node !== undefined && !isMeasured) yield { work: shown };
+  // A scheduler's timer without any effect is the test's own deadline.
+  const isDeadline = shown?.opener.phrase?.id === 'trace/time passes' && shown.events.length <= 2;
+  if (shown?.node !== undefined && !isMeasured && !isDeadline) yield { work: shown };
   const mentioned = (violation.contradicts ?? []).flatMap(({ node, atUs }) =>
     works.ofNode(node).filter(({ opener }) => opener.atUs === atUs && opener !== violation),
   );

@@ -1,0 +1,107 @@
+import type { BootContext } from '@lockstep/test-harness/suite';
+import type { Blocked, SourcePlace } from '@lockstep/test-harness/trace';
+import { ownPlace } from './callers.ts';
+import { layoutsOf, unwinderOf } from './layouts.ts';
+
+/** See `frameLayout` in guest/bridge/goroutines.go. */
+interface Frame {
+  readonly Size: number;
+  readonly Functions?: readonly string[] | null;
+  readonly Places?: readonly string[] | null;
+}
+
+/** The address of the runtime's list of goroutines, and the offsets of a goroutine's fields. */
+type Offsets = Readonly<Record<'list' | 'id' | 'registers' | 'switches', number>>;
+
+/** We look after every step, so a flood of goroutines must not count in full. */
+const MOST_GOROUTINES = 500;
+const MOST_FRAMES = 24;
+
+/** What a goroutine waits for, by the function that the solution has called. RPCs are recorded as calls instead. */
+const REASONS: readonly (readonly [RegExp, Blocked['on']])[] = [
+  [/^sync\.\(\*(RW)?Mutex\)/, 'lock'],
+  [/^runtime\.chansend/, 'send'],
+  [/^runtime\.chanrecv/, 'receive'],
+  [/^runtime\.(selectgo|block)$/, 'select'],
+  [/^sync\.\(\*Cond\)/, 'condition'],
+  [/^sync\.\(\*WaitGroup\)/, 'group'],
+  [/^time\.Sleep$/, 'sleep'],
+  [/^lockstep\/bridge\.\(\*Loop\)/, 'loop'],
+];
+
+/** Records where a program's goroutines wait. It only reads the instance's memory, so it can't change the run. */
+export class Goroutines {
+  readonly #program: string;
+  #report: BootContext['switched'];
+  #offsets: Offsets | undefined;
+  /** By position in the runtime's list. `stamp` changes whenever the goroutine has run. */
+  readonly #known: { readonly stamp: number; readonly blocked: Blocked | undefined }[] = [];
+
+  constructor(program: string, report: BootContext['switched']) {
+    [this.#program, this.#report] = [program, report];
+  }
+
+  /** Call this after each step. */
+  look(memory: Buffer): void {
+    try {
+      this.#report?.(...this.#changes(memory));
+    } catch {
+      // An old program has no `unwind`, and a new runtime may have other fields. The report then lacks these waits.
+      this.#report?.(
+        this.#known.flatMap(({ blocked }) => blocked ?? []),
+        [],
+      );
+      this.#report = undefined;
+    }
+  }
+
+  #changes(memory: Buffer): [woken: Blocked[], blocked: Blocked[]] {
+    const { list, id, registers, switches } = (this.#offsets ??= offsetsOf(this.#program));
+    const [first, count] = [memory.readUInt32LE(list), memory.readUInt32LE(list + 8)];
+    const [woken, stopped]: [Blocked[], Blocked[]] = [[], []];
+    for (let i = 0; i < Math.min(count, MOST_GOROUTINES); i++) {
+      const at = memory.readUInt32LE(first + 8 * i);
+      const [known, stamp] = [
+        this.#known[i],
+        memory.readUInt32LE(at + id) * 256 + memory.readUInt8(at + switches),
+      ];
+      if (known?.stamp === stamp) continue;
+      const blocked = this.#unwind(memory, at + registers);
+      this.#known[i] = { stamp, blocked };
+      if (known?.blocked !== undefined) woken.push(known.blocked);
+      if (blocked !== undefined) stopped.push(blocked);
+    }
+    return [woken, stopped];
+  }
+
+  #unwind(memory: Buffer, registers: number): Blocked | undefined {
+    const frameAt = unwinderOf(this.#program) as (address: number) => Frame;
+    let [pointer, frame] = [
+      memory.readUInt32LE(registers),
+      frameAt(memory.readUIntLE(registers + 8, 6) || 1),
+    ];
+    // A goroutine that has ended stays in the list.
+    if (frame.Functions?.[0] !== 'runtime.gopark') return undefined;
+    const stack: SourcePlace[] = [];
+    let called = '';
+    for (let depth = 0; depth < MOST_FRAMES && frame.Size > 0; depth++) {
+      for (const [i, name] of (frame.Functions ?? []).entries()) {
+        // The compiler wraps the call of a `go` statement.
+        if (!/\.gowrap\d+$/.test(name)) stack.push(...ownPlace(frame.Places?.[i] ?? ''));
+        if (stack.length === 0) called = name;
+      }
+      pointer += frame.Size + 8;
+      frame = frameAt(memory.readUIntLE(pointer - 8, 6) || 1);
+    }
+    const on = REASONS.find(([pattern]) => pattern.test(called))?.[1];
+    return on === undefined || stack.length === 0 ? undefined : { on, stack };
+  }
+}
+
+function offsetsOf(program: string): Offsets {
+  const [list, type] = unwinderOf(program)(0) as [number, number];
+  const layoutOf = layoutsOf(program);
+  const { Fields } = layoutOf(layoutOf(type).Element);
+  const offsetOf = (name: string): number => Fields.find(({ Name }) => Name === name)?.Offset ?? NaN;
+  return { list, id: offsetOf('goid'), registers: offsetOf('sched'), switches: offsetOf('trackingSeq') };
+}
