@@ -247,6 +247,7 @@ const ENGLISH = {
   'reduce still repeats':
     ' Reduce tasks keep starting over without calling reduce, although map tasks have run again.',
   // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/repeated work/input bytes read': 'The job read {value} bytes of input. The limit is {limit}.',
   'bound/too much buffered data/bytes of intermediate data in memory between two writes':
     'A worker held {value} bytes of intermediate data in memory. The limit is {limit}.',
   'bound/repeated work/map calls for each record':

@@ -299,6 +299,14 @@ const ENGLISH = {
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',
   // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much traffic/bytes in all messages': 'The servers sent {value} bytes. The limit is {limit}.',
+  'bound/too many disk writes/disk writes in an idle second':
+    'The idle cluster made {value} disk writes. The limit is {limit}.',
+  'bound/too many disk writes/disk writes for 5 commands':
+    'Five commands took {value} disk writes. The limit is {limit}.',
+  'bound/too many calls/calls for reads': 'The reads took {value} calls. The limit is {limit}.',
+  'bound/too many disk writes/disk writes for reads':
+    'The reads took {value} disk writes. The limit is {limit}.',
   'bound/too many calls/calls for a command':
     'The servers made {value} calls per command. The limit is {limit}.',
   'bound/too slow/ms for a command': 'A command took {value} ms on average. The limit is {limit} ms.',

@@ -86,6 +86,8 @@ const ENGLISH = {
   change: '{account} from {before} to {now}',
   nothing: 'nothing',
   // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much stored data/bytes on the disks of all groups':
+    "Together, the groups' disks hold {value} bytes. The limit is {limit}.",
   'bound/too much stored data/bytes of Raft state on disk': [
     "Raft's log takes up {value} bytes on one server. The limit is {limit}. Both the groups and the controller must ",
     'take a snapshot whenever the log reaches maxLogBytes.',

@@ -40,6 +40,15 @@ test("a failure and its replay print the student's line, its surroundings and it
   }
 });
 
+test.each([
+  ['a hang', 'for (;;);'],
+  ['a failed call that nothing catches', "void host.peer('n2').missing(1);"],
+])('the report of %s quotes its line', async (_, line) => {
+  const cwd = makeFolder({ 'raft.ts': RAFT.replace(/apply\(\{.*/, line) });
+  const { out } = await lockstep(TEST, { cwd });
+  expect(/> +5 . +(.*)/.exec(out)?.[1]).toBe(line);
+});
+
 test('code that notices the inserted calls gets its own failure, without lines', async () => {
   const cwd = makeFolder({ 'raft.ts': idleRaft('host.log.info(String(() => 1));') });
   const { status, out } = await lockstep(TEST, { cwd });

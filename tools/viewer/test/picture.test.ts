@@ -1,5 +1,6 @@
 import type { StateChange, TraceEvent } from '@lockstep/simulator/trace';
 import { expect, test } from 'vitest';
+import { pack, unpack } from '../src/columns.ts';
 import { spreadAxis, trueAxis } from '../src/page/axis.ts';
 import { firstStep } from '../src/page/first-step.ts';
 import { placeLabel } from '../src/page/labels.ts';
@@ -44,6 +45,20 @@ test('a page opens at the first mistake, even if only its time is known', () => 
   const mistake = { headline: '', message: '', atMs: 1.5 };
   expect(firstStep(runOf([], { atMs: 4, node: 'g2a', mistake }))).toBe(1);
   expect(firstStep(runOf([], { atMs: 4, node: 'g2a' }))).toBe(4);
+});
+
+test("a client gets a lane and an arrow for each packet, but not for a device's other calls", () => {
+  const [farSide, event] = ['client', { atUs: 0, kind: 'device', node: 'n1', text: '' } as const];
+  const trace: TraceEvent[] = [
+    { ...event, sequence: 1, phrase: { id: 'trace/answered', values: { farSide } } },
+    { ...event, sequence: 2 },
+    { ...event, sequence: 3, phrase: { id: 'trace/passed on', values: { farSide } } },
+  ];
+  const { lanes, messages } = new Run(unpack(pack({ nodes: ['n1'], trace, states: [], why: [] } as never)));
+  expect(messages.map(({ from, to }) => `${lanes[from]} to ${lanes[to]}`)).toEqual([
+    'client to n1',
+    'n1 to client',
+  ]);
 });
 
 test('steps of the path that are close in time get room between them, and a click still finds their time', () => {

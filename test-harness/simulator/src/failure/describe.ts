@@ -1,4 +1,4 @@
-import { worded, type Sentence } from '@lockstep/sentences';
+import { worded, type Sentence, type Value } from '@lockstep/sentences';
 import { say, textOf } from '../suite/words.ts';
 import { formatMs, visibleText } from '../text/index.ts';
 import { EXPLAIN } from '../explain/words.ts';
@@ -58,6 +58,13 @@ export function describeExplanation({ property, atMs }: Explained, explanation: 
     : EXPLAIN.say('sentences', { parts: [opening, ...details.map(sentenceOf)] });
 }
 
+function mentionsThrow(value: Value): boolean {
+  if (typeof value !== 'object') return false;
+  return 'id' in value
+    ? value.id === 'explain/threw/handler' || mentionsThrow(Object.values(value.values))
+    : value.some(mentionsThrow);
+}
+
 function sentenceOf({ message, phrase }: Told): Sentence {
   return textOf(worded(message, phrase));
 }
@@ -75,7 +82,9 @@ export function causesOf({
   readonly after: readonly Sentence[];
 } {
   const { explanation } = verdict;
-  const isTold = threw?.atMs === explanation?.atMs && threw?.node === explanation?.node;
+  const isTold =
+    (threw?.atMs === explanation?.atMs && threw?.node === explanation?.node) ||
+    explanation?.details?.some(({ phrase }) => mentionsThrow(phrase ?? [])) === true;
   const thrown = threw === undefined || isTold ? undefined : handlersThrew({ threw });
   // An error that a handler may have thrown on purpose is only background.
   const before = thrown !== undefined && LANGUAGE_ERROR.test(threw?.message ?? '') ? [thrown] : [];

@@ -207,9 +207,7 @@ export const failureSchema = z.strictObject({
     .describe('The descriptions of steps and states, each paired with a structured form for translation.'),
   lines: linesSchema
     .exactOptional()
-    .describe(
-      "The submission's lines behind the events. Absent for a reference, for a hang, and in older files.",
-    ),
+    .describe("The submission's lines behind the events. Absent for a reference and in older files."),
   trace: z
     .strictObject({
       nodes: z.array(z.string()).describe('All nodes that took part.'),

@@ -7,8 +7,9 @@ import type { Rpc } from './rpc.ts';
 import type { SourceFile } from './source-lines.ts';
 import { visibleText } from './visible-text.ts';
 
-/** A method in an interface, such as `ping(args: Args): void;`. */
-const RETURNS_NOTHING = /\b(\w{1,80})\([^()]{0,300}\): (?:void|Promise<void>);/g;
+/** A method's signature, such as `ping(args: Args): void;`. */
+const RETURNS_NOTHING =
+  /\b(\w{1,80})\([^()]{0,300}\): (?:void|undefined|Promise<(?:void|undefined)>)(?:;| \{)/g;
 
 /**
  * After a liveness failure, names the methods that only ever replied `undefined`. Their handlers may be missing a

@@ -5,7 +5,7 @@ import { factsOf, slowRequest } from '../../src/explain/index.ts';
 import { reportOf } from '../../src/failure/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { asWork, type BootContext, type RunResult, type ScriptWorld } from '../../src/suite/index.ts';
-import { CallStack } from '../../src/trace/index.ts';
+import { CallStack, type Blocked } from '../../src/trace/index.ts';
 import { toyImplementation, toyRun, type ToyNode } from '../world/toy.ts';
 
 interface Peer {
@@ -95,6 +95,41 @@ describe('a slow request', () => {
     const { trace = [], traceHash } = await run(scene);
     expect(trace.map(({ kind }) => kind)).not.toContain('timer');
     expect(traceHash).toBe((await run(scene, false)).traceHash);
+  });
+});
+
+describe('code with its own scheduler', () => {
+  const at = (on: Blocked['on'], line: number): Blocked => ({ on, stack: [{ file: 'a.ts', line }] });
+
+  it("shows a goroutine's whole sleep, and not the scheduler's timers or whoever that goroutine woke", async () => {
+    const [sleep, receive] = [at('sleep', 10), at('receive', 20)];
+    const rows = await rowsOf({
+      act: async ({ clock }, { switched }) => {
+        switched?.([], [receive, sleep]);
+        await clock.sleep(10);
+        await clock.sleep(20);
+        switched?.([receive, sleep], []);
+      },
+    });
+    expect(rows).toEqual([
+      '30.0 ms: A goroutine on n1 waited in time.Sleep for 30.0 ms, from 1.0 ms. (a.ts:10)',
+    ]);
+  });
+
+  it('lists a stuck lock and the sender that may hold it before an idle goroutine', async () => {
+    const rows = await rowsOf({
+      act: async ({ clock }, { switched }) => {
+        switched?.([], [at('condition', 1), at('send', 2)]);
+        await clock.sleep(10);
+        switched?.([], [at('lock', 3)]);
+        await clock.sleep(60_000);
+      },
+    });
+    expect(rows.map((row) => /waiting (.*) since/.exec(row)?.[1])).toEqual([
+      'to send on a channel',
+      'for a lock',
+      'on a condition variable',
+    ]);
   });
 });
 

@@ -7,6 +7,7 @@ import { runRecorded } from '../replay/run-again.ts';
 import { chooseTests } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { replayCommand } from '../shared/failure-view.ts';
+import { firstSentence } from '../shared/first-sentence.ts';
 import { engine, ownCommand } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
@@ -101,7 +102,8 @@ function showPicture(io: Io, { isOfClients }: Demo, row: Row, failure: Failure):
     showWhy(io, failure, { nodes, phrases: new Phrases(failure.phrases) });
   }
   io.out('');
-  for (const line of wrap(visibleText(saidVerdict(io, failure.verdict)), widthOf(io)))
+  // The story, the picture and the moral say the rest.
+  for (const line of wrap(firstSentence(visibleText(saidVerdict(io, failure.verdict))), widthOf(io)))
     io.out(`  ${io.colors.red(line)}`);
   io.out('');
 }

@@ -79,11 +79,12 @@ export function codeRow(
   io: Io,
   index: LineIndex,
   id: number,
-  { indent = index.textOf(id).search(/\S/), isMarked = false } = {},
+  { indent = index.textOf(id).search(/\S/), isMarked = false, isCaller = false } = {},
 ): string {
   const code = visibleText(index.textOf(id).slice(indent).replaceAll('\t', '  '));
   const number = String(index.placeOf(id).line).padStart(5);
-  return fit(`  ${isMarked ? '>' : ' '}${number} ${io.ascii ? '|' : '│'} ${code}`, rowColumns(io));
+  const mark = isMarked ? '>' : !isCaller ? ' ' : io.ascii ? '^' : '↑';
+  return fit(`  ${mark}${number} ${io.ascii ? '|' : '│'} ${code}`, rowColumns(io));
 }
 
 function isBrokenByACall({ property, phrase }: Failure['verdict']): boolean {

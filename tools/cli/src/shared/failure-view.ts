@@ -90,7 +90,11 @@ function showWaits(io: Io, { heading, rows }: NonNullable<Report['waits']>, inde
     paragraph(io, sentence, '- ');
     const fresh = [line, caller].filter((id) => index.textOf(id) !== '' && !quoted.has(id));
     if (isCulprit && fresh.includes(line)) showAround(io, index, line);
-    else for (const id of fresh) io.out(io.colors.cyan(codeRow(io, index, id)));
+    else
+      for (const id of fresh)
+        io.out(
+          (id === line ? io.colors.cyan : io.colors.dim)(codeRow(io, index, id, { isCaller: id !== line })),
+        );
     quoted.add(line).add(caller);
   }
 }

@@ -1,5 +1,6 @@
 import { firstMistake, summaryOf, textShape, visibleText, wrap } from '@lockstep/test-harness/trace';
 import { replayCommand } from '../shared/failure-view.ts';
+import { firstSentence } from '../shared/first-sentence.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import type { WrittenFailure } from './failures.ts';
 
@@ -64,11 +65,4 @@ function detailsOf(io: Io, { failure: { verdict }, file }: WrittenFailure): stri
     ...(lines.length > SENTENCE_ROWS ? [] : lines),
     ...(file === undefined ? [] : [replayCommand(io, file)]),
   ];
-}
-
-/** A full stop inside quotes or brackets doesn't end the sentence. */
-function firstSentence(text: string): string {
-  for (const { 0: found, index } of text.matchAll(/"(?:[^"\\]|\\.)*"|\([^()]*\)|（[^（）]*）|\.(?= )|。/g))
-    if (found.length === 1) return text.slice(0, index + 1);
-  return text;
 }

@@ -1,10 +1,11 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
+import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
 import { methodOf, requestOf } from '../calls.ts';
-import { factsOf, listNodes, perRun, roleAt } from '../facts.ts';
+import { factsOf, leadOf, listNodes, perRun, roleAt } from '../facts.ts';
 import { outagesOf, type Outage } from '../outages.ts';
 import { quote } from '../values.ts';
 import { say } from '../words.ts';
@@ -20,6 +21,9 @@ type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missin
 
 /** How many characters of a message a row quotes. */
 const MAX_QUOTED = 70;
+
+/** A timeout this long stands for none, in ms. */
+const NO_TIMEOUT_MS = 1e7;
 
 /** A working link is rarely silent for this long, in ms. */
 const UNUSED_MS = 500;
@@ -76,7 +80,7 @@ function outageOf(run: FailedRun<unknown>, call: Sent): Outage | undefined {
 }
 
 /**
- * Describes a share as one row, by its longest wait.
+ * Describes a share as one row, by its longest wait on a node that the test was waiting for.
  *
  * @param endedBy the wait that each event ended.
  */
@@ -85,7 +89,10 @@ export function describeShare(
   { waits, ms }: Share,
   endedBy: ReadonlyMap<number, Wait>,
 ): Finding {
-  const wait = waits.reduce((most, one) => (lengthOf(run, one) >= lengthOf(run, most) ? one : most));
+  const awaited = waits.filter(({ node }) => leadOf<Stall>(run, 'stall')?.waiting?.includes(node));
+  const wait = (awaited.length > 0 ? awaited : waits).reduce((most, one) =>
+    lengthOf(run, one) >= lengthOf(run, most) ? one : most,
+  );
   const others = listNodes(waits.map(({ node }) => node)).filter((node) => node !== wait.node);
   const [line, ...callers] = wait.lines;
   // One of a goroutine's callers may hold the lock.
@@ -145,7 +152,8 @@ function describeCall(run: FailedRun<unknown>, wait: Wait, call: Sent): Sentence
   const values = { node, to, method: methodOf(call), at: formatMs(atMs) };
   if (wait.kind === 'request' || wait.kind === 'reply') return say(`wait/${wait.kind}`, values);
   const [fate, timeout] = [fateOf(call), formatMs(deadlineMs - atMs)];
-  const end = wait.ended === undefined ? 'open' : wait.ended.atMs < deadlineMs ? 'failed' : 'timeout';
+  const open = deadlineMs - atMs < NO_TIMEOUT_MS ? 'open' : 'never';
+  const end = wait.ended === undefined ? open : wait.ended.atMs < deadlineMs ? 'failed' : 'timeout';
   const reply = quote(call.reply?.value, MAX_QUOTED);
   return say('wait/call', {
     ...values,

@@ -56,13 +56,17 @@ export function longestWaits(
     const { kind, call, error } = wait;
     if (kind === 'input' || kind === 'request' || kind === 'reply' || isCovered(wait)) return false;
     if (call === undefined) return error !== undefined || lengthOf(run, wait) >= longMs;
+    // An earlier fault leaves calls behind. If they ended early in the period, they didn't hold anything up.
+    const isLeftOver = wait.atMs < fromMs && (wait.ended?.atMs ?? endMs) < (fromMs + endMs) / 2;
+    if (isLeftOver && faultOf(run, call) !== undefined) return false;
     return fateOf(call) === 'answered'
       ? lengthOf(run, wait) >= Math.min(longMs, SLOW_CALL_MS)
       : !isReplaced(wait);
   };
   const keyOf = (wait: Wait): string =>
     `${kindOfWait(wait)} ${(wait.call && faultOf(run, wait.call))?.id} ${unusedSince(run, wait) === undefined}`;
-  const shares = groupBy(recent.filter(matters), keyOf)
+  const endedBy = byEnd(run.waits ?? []);
+  const shares = groupBy(ofRequest(run, recent.filter(matters), endedBy), keyOf)
     .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
     .filter(({ ms }) => ms > 0 && ms >= longMs)
     .filter((share) => !isExplained || rankOf(run, share) < ROUTINE)
@@ -77,12 +81,28 @@ export function longestWaits(
     .slice(0, MAX_ROWS);
   const [first] = shares;
   if (first === undefined) return [];
-  const endedBy = byEnd(run.waits ?? []);
   const sentence = say('waits/open', { from: formatMs(fromMs), to: formatMs(endMs) });
   // The timeline already shows what keeps repeating, but not the one call that everything waits for.
   const isSingleCall = first.waits.length === 1 && first.waits[0].kind === 'call';
   const events = isSingleCall || rankOf(run, first) < 0 ? [first.waits[0], { atMs: endMs }] : [];
   return [{ sentence, events }, ...shares.map((share) => describeShare(run, share, endedBy))];
+}
+
+/** If one request went unanswered, keeps the waits that it led to. Without any, it's waiting for other work. */
+function ofRequest(
+  run: FailedRun<unknown>,
+  waits: readonly Wait[],
+  endedBy: ReadonlyMap<number, Wait>,
+): readonly Wait[] {
+  const { node, lead } = run.violation;
+  const sinceMs = lead?.['sinceMs'];
+  if (lead?.kind !== 'request' || typeof sinceMs !== 'number') return waits;
+  const caused = new Set<number>();
+  const isCaused = (wait: Wait): boolean =>
+    wait.cause === 0 ? wait.node === node && wait.atMs >= sinceMs : caused.has(wait.cause);
+  for (const [event, wait] of endedBy) if (isCaused(wait)) caused.add(event);
+  const own = waits.filter(isCaused);
+  return own.some(({ kind }) => kind !== 'await') ? own : waits;
 }
 
 /** Returns the waits of the student's code on the nodes that are running. */

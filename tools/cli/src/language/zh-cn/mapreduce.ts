@@ -186,6 +186,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   counts: '记下 {total} 个 {phase} 任务中已完成 {done} 个',
   'phase as held': '{total} 个中完成了 {done} 个，{running} 个在执行',
   finished: '已经结束',
+  'bound/repeated work/input bytes read': '作业读取了 {value} 字节的输入。上限是 {limit}。',
   'bound/too much buffered data/bytes of intermediate data in memory between two writes':
     '一个 worker 在内存中缓存了 {value} 字节的中间数据。上限是 {limit}。',
   'bound/repeated work/map calls for each record': '平均每条记录调用了 {value} 次 map。上限是 {limit}。',
