@@ -301,7 +301,7 @@ const ENGLISH = {
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/too much traffic/bytes in all messages': 'The servers sent {value} bytes. The limit is {limit}.',
   'bound/too many disk writes/disk writes in an idle second':
-    'The idle cluster made {value} disk writes. The limit is {limit}.',
+    'The idle cluster made {value} disk writes per second. The limit is {limit}.',
   'bound/too many disk writes/disk writes for 5 commands':
     'Five commands took {value} disk writes. The limit is {limit}.',
   'bound/too many calls/calls for reads': 'The reads took {value} calls. The limit is {limit}.',

@@ -48,7 +48,14 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   const parts = moves.map(({ number, id }) => say('owner since', { number, owner: ownerName(id) }));
   const owners = say('owners of a key', { key: quote(key), shard: shardOf(key), parts });
   const outdated = describeOutdated(store, operation, key);
-  yield* paragraph([owners, ...outdated, ...describeProgress(store)]);
+  yield* paragraph([
+    owners,
+    ...outdated,
+    ...describeProgress(
+      store,
+      moves.slice(-2).map(({ id }) => id),
+    ),
+  ]);
   if (outdated.length > 0 || last === undefined) return;
   const reached = (group: Group): number => store.latestOf(group)?.configuration.number ?? 0;
   const groups = [...new Set(moves.slice(-2).flatMap(({ group }) => group ?? []))];
@@ -82,7 +89,8 @@ function describeOutdated(store: ShardRun, { called: { node } }: Operation, key:
   return [say('outdated client', { node, number: known.number, at: formatMs(asked.at(-1)?.atMs ?? 0) })];
 }
 
-function describeProgress(store: ShardRun): Sentence[] {
+/** Other groups can hold a shard up only if one of its latest `owners` is behind. */
+function describeProgress(store: ShardRun, owners: readonly unknown[]): Sentence[] {
   const latest = store.configurations.at(-1)?.number ?? 0;
   const reached = store.shardGroups.map((group) => ({ id: group.id, last: store.latestOf(group) }));
   if (reached.every(({ last }) => last === undefined)) return [];
@@ -105,6 +113,10 @@ function describeProgress(store: ShardRun): Sentence[] {
     const values = { id, number, at: formatMs(last.entry.atMs), moves };
     return [say(moves.length === 0 ? 'stuck at' : 'stuck at a move', values)];
   });
+  const isBehind = reached.some(
+    ({ id, last }) => owners.includes(id) && last?.configuration.number !== latest,
+  );
+  if (parts.length > 0 && !isBehind) return [];
   return parts.length === 0
     ? [say('all current', { latest })]
     : [say('lagging', { latest, parts: parts.slice(0, 3) })];

@@ -15,7 +15,7 @@ function runOf(clients: number, servers: number, onPath: readonly string[]): Run
     setOff: -1,
   }));
   const roles = named('n', servers).map((_, i) => ({ lane: clients + i }));
-  return { view: { nodes, why: onPath.map((node) => ({ node })) }, messages, roles } as never;
+  return { view: { nodes, why: onPath.map((node) => ({ node })) }, lanes: nodes, messages, roles } as never;
 }
 
 test('the path shows the servers first, then only the clients and messages that are on it', () => {

@@ -66,26 +66,38 @@ export function longestWaits(
   const keyOf = (wait: Wait): string =>
     `${kindOfWait(wait)} ${(wait.call && faultOf(run, wait.call))?.id} ${unusedSince(run, wait) === undefined}`;
   const endedBy = byEnd(run.waits ?? []);
-  const shares = groupBy(ofRequest(run, recent.filter(matters), endedBy), keyOf)
+  const all = groupBy(ofRequest(run, recent.filter(matters), endedBy), keyOf)
     .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
-    .filter(({ ms }) => ms > 0 && ms >= longMs)
-    .filter((share) => !isExplained || rankOf(run, share) < ROUTINE)
-    .sort(
-      (a, b) =>
-        rankOf(run, a) - rankOf(run, b) ||
-        b.ms - a.ms ||
-        a.waits[0].atMs - b.waits[0].atMs ||
-        Number(isLock(b)) - Number(isLock(a)),
-    )
-    .filter((share, i, all) => fitsAfter(all.slice(0, i), share))
-    .slice(0, MAX_ROWS);
+    .filter(({ ms }) => ms > 0 && ms >= longMs);
+  const shares = mostTelling(run, all, isExplained);
   const [first] = shares;
   if (first === undefined) return [];
   const sentence = say('waits/open', { from: formatMs(fromMs), to: formatMs(endMs) });
   // The timeline already shows what keeps repeating, but not the one call that everything waits for.
   const isSingleCall = first.waits.length === 1 && first.waits[0].kind === 'call';
-  const events = isSingleCall || rankOf(run, first) < 0 ? [first.waits[0], { atMs: endMs }] : [];
+  const events = isSingleCall || first.rank < 0 ? [first.waits[0], { atMs: endMs }] : [];
   return [{ sentence, events }, ...shares.map((share) => describeShare(run, share, endedBy))];
+}
+
+function mostTelling(
+  run: FailedRun<unknown>,
+  shares: readonly Share[],
+  isExplained: boolean,
+): (Share & { rank: number })[] {
+  const byTime = shares
+    .filter(isLock)
+    .flatMap(({ waits }) => waits)
+    .sort((a, b) => lengthOf(run, b) - lengthOf(run, a));
+  const locks = groupBy(byTime, ({ node }) => node).map(([longest]) => longest);
+  // A goroutine deep in its calls may be waiting for a lock that it holds itself.
+  const byStart = ([a]: Share['waits'], [b]: Share['waits']): number =>
+    a.atMs - b.atMs || b.lines.length - a.lines.length;
+  return shares
+    .map((share) => ({ ...share, rank: rankOf(run, share, locks) }))
+    .filter(({ rank }) => !isExplained || rank < ROUTINE)
+    .sort((a, b) => a.rank - b.rank || b.ms - a.ms || byStart(a.waits, b.waits))
+    .filter((share, i, all) => fitsAfter(all.slice(0, i), share))
+    .filter(({ rank }, i) => i < MAX_ROWS || (rank < -1 && i < MAX_ROWS + 2));
 }
 
 /** If one request went unanswered, keeps the waits that it led to. Without any, it's waiting for other work. */
@@ -157,8 +169,14 @@ function coveredMs(waits: readonly Wait[], fromMs: number, toMs: number): number
   return sum;
 }
 
-function lockedNodes({ waits = [] }: FailedRun<unknown>): Set<string> {
-  return new Set(waits.filter(({ on }) => on === 'lock').map(({ node }) => node));
+/** Go doesn't record who holds a lock. But the holder's own wait covers a wait for that lock, and ends with it. */
+function mayHoldLock({ waits }: Share, locks: readonly Wait[]): boolean {
+  return locks.some((lock) =>
+    waits.some(
+      ({ on, node, atMs, ended }) =>
+        on !== 'condition' && node === lock.node && atMs <= lock.atMs && ended?.atMs === lock.ended?.atMs,
+    ),
+  );
 }
 
 /** Locks and idle loops must leave room for the call that they may be waiting for. */
@@ -172,14 +190,14 @@ function isLock({ waits }: Share): boolean {
 }
 
 /** Correct code also has idle loops and calls to unreachable nodes, so those come last. */
-function rankOf(run: FailedRun<unknown>, { waits }: Share): number {
-  const [{ kind, call, on }] = waits;
+function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): number {
+  const { waits } = share;
+  const [{ kind, call, on, ended }] = waits;
   const { waiting = [] } = leadOf<Stall>(run, 'stall') ?? {};
   const isAwaited = waits.some(({ node }) => waiting.includes(node));
-  // Correct code abandons senders too. But if a lock is stuck, the sender may be holding it.
-  const locked = on === 'send' || on === 'group' ? lockedNodes(run) : undefined;
-  const mayHoldLock = waits.some(({ node }) => locked?.has(node));
-  if (mayHoldLock || on === 'lock') return -2;
+  if (on === 'lock') return -3;
+  // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
+  if (mayHoldLock(share, locks)) return on === 'send' || on === 'group' || ended !== undefined ? -3 : -2;
   if (unusedSince(run, waits[0]) !== undefined) return -1;
   if (call !== undefined && faultOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
   if (on === 'sleep' || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
@@ -187,5 +205,5 @@ function rankOf(run: FailedRun<unknown>, { waits }: Share): number {
     (one) =>
       one.call.reply === undefined && waits.some(({ node, atMs }) => node === one.node && atMs === one.atMs),
   );
-  return isAwaited || isInHandler || locked !== undefined ? 3 : 4;
+  return isAwaited || isInHandler || on === 'send' || on === 'group' ? 3 : 4;
 }

@@ -221,7 +221,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   restores: '恢复截至索引 {index} 的快照（任期 {term}）',
   'bound/too much traffic/bytes in all messages': '服务器共发送了 {value} 字节。上限是 {limit}。',
   'bound/too many disk writes/disk writes in an idle second':
-    '空闲的集群写了 {value} 次磁盘。上限是 {limit}。',
+    '空闲的集群每秒写了 {value} 次磁盘。上限是 {limit}。',
   'bound/too many disk writes/disk writes for 5 commands':
     '五条命令用了 {value} 次磁盘写入。上限是 {limit}。',
   'bound/too many calls/calls for reads': '这些读操作用了 {value} 次调用。上限是 {limit}。',
