@@ -3,6 +3,37 @@
 /** The identifiers in some Go files. A method that they declare is also there as `Name()`. */
 export type Words = ReadonlySet<string>;
 
+/** How an edition tests MapReduce. */
+export interface MapReduceTester {
+  /** The function that starts the coordinator. */
+  readonly make: 'MakeMaster' | 'MakeCoordinator';
+  /** Matches the course's number in the skeleton. */
+  readonly course: RegExp;
+  /** The time limit of a job, and that of the crash test. */
+  readonly limitMs: number;
+  readonly crashLimitMs: number;
+  /** It counts the calls of Map, and reads the output as soon as a process exits. */
+  readonly isStrict: boolean;
+  /**
+   * It's a Go test instead of a script. That passes in the socket's name, runs the coordinator in another folder,
+   * waits for it to exit with status 0, and reads only `mr-out-0` to `mr-out-9`.
+   */
+  readonly isGoTest: boolean;
+}
+
+const MR2020: MapReduceTester = {
+  make: 'MakeMaster',
+  course: /824/,
+  limitMs: 180_000,
+  crashLimitMs: 180_000,
+  isStrict: false,
+  isGoTest: false,
+};
+const MR2021: MapReduceTester = { ...MR2020, make: 'MakeCoordinator', isStrict: true };
+const MR2023: MapReduceTester = { ...MR2021, course: /5840/, limitMs: 45_000, crashLimitMs: 120_000 };
+/** This tester has no time limits of its own. */
+const MR2026: MapReduceTester = { ...MR2021, course: /5840/, isGoTest: true };
+
 /** The years that share an interface and a tester, as far as we can tell the difference. */
 export interface Edition {
   /** Results and failure files store this. */
@@ -48,6 +79,8 @@ export interface Edition {
   readonly logFactor: number;
   /** A store must not take snapshots if `maxraftstate` is -1. */
   readonly forbidsUnwantedSnapshots: boolean;
+  /** Missing before 2020, when that lab had another design. */
+  readonly mapReduce?: MapReduceTester;
   /** The course has `kvsrv`, which may keep this many bytes for a clerk that has written once. */
   readonly bytesPerClerk?: number;
   /** Each server has its own process, so tests of memory don't measure the clerks. */
@@ -99,6 +132,7 @@ const E2020: Edition = {
   ...E2018,
   name: '2020',
   years: [2020],
+  mapReduce: MR2020,
   isTester: (tester) => tester.has('CommandValid') && tester.has('bytesTotal'),
   preference: 4,
   checksFirstTerm: true,
@@ -110,6 +144,7 @@ const E2021: Edition = {
   ...E2020,
   name: '2021',
   years: [2021],
+  mapReduce: MR2021,
   isTester: (tester) => tester.has('SnapshotValid'),
   fits: (own) => own.has('CondInstallSnapshot()'),
   preference: 1,
@@ -131,6 +166,7 @@ const E2023: Edition = {
   ...E2022,
   name: '2023-2024',
   years: [2023],
+  mapReduce: MR2023,
   isTester: (tester) => tester.has('SnapshotValid') && !tester.has('CondInstallSnapshot'),
   fits: (own) => own.has('SnapshotValid') || (own.has('Save') && !own.has('SaveRaftState')),
   preference: 3,
@@ -164,6 +200,7 @@ export const LATEST: Edition = {
   ...E2025,
   name: '2026',
   years: [2026],
+  mapReduce: MR2026,
   isTester: (tester) => tester.has('TesterClnt'),
   fits: () => true,
   preference: 7,

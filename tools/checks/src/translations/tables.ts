@@ -16,6 +16,7 @@ const FILES = {
   go: 'tools/go/src/run/words.ts',
   'go-shards': 'tools/go/src/labs/shardkv/words.ts',
   kvsrv: 'tools/go/src/labs/kv/single/words.ts',
+  'go-mapreduce': 'tools/go/src/labs/mapreduce/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',
   trace: 'test-harness/simulator/src/trace/words.ts',
   world: 'test-harness/simulator/src/suite/words.ts',

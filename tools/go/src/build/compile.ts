@@ -5,6 +5,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Unbuildable } from '../source/workspace.ts';
+import { OVERLAY } from './overlay.ts';
 import { GO, type Toolchain } from './toolchain.ts';
 
 /** The limits for each of the compiler's processes. */
@@ -69,6 +70,7 @@ async function compileNow(
     const program = join(go.root, 'bin', GO);
     const target = join(out, 'solution.wasm');
     const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', LINKER_FLAGS, '-o', target];
+    if (workspace.has(OVERLAY)) flags.push('-overlay', OVERLAY);
     const env = environment(go, out, cache);
     const needs = { ...limits, script: program, reads: [go.root, code], writes: [out, cache], env };
     const { command, args } = sandboxedCompiler([program, 'build', '-C', code, ...flags, '.'], needs);

@@ -5,15 +5,17 @@ import { compile, CompilerStopped } from './compile.ts';
 import { refuseDirectives } from './directives.ts';
 import { instrument } from './instrument.ts';
 import { withMemoryLimit } from './memory.ts';
+import { withOverlay } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
 /** Turns a workspace into the text that a `Machine` runs. It throws the errors of {@link compile}. */
 export async function buildProgram(
-  workspace: ReadonlyMap<string, string>,
+  sources: ReadonlyMap<string, string>,
   go: Toolchain,
   env: readonly string[],
 ): Promise<string> {
-  refuseDirectives(workspace);
+  refuseDirectives(sources);
+  const workspace = withOverlay(sources, go);
   const module = await compile(await instrument(workspace, go), go).catch(async (error: unknown) => {
     if (!(error instanceof Unbuildable)) throw error;
     // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.

@@ -5,7 +5,8 @@ import { contentsOf, entriesOf, fail, FileSystem, type Inode } from './file-syst
 export const [ROOT, IDLE] = [3, 100];
 /** A program's home folder, and its current folder at the start. */
 export const [HOME, START] = ['/home/user', '/home/user/src/lab'];
-const NULL = '/dev/null';
+/** The file that discards what is written to it. */
+export const NULL = '/dev/null';
 const MOST_OPEN = 100_000;
 
 /** The flags of `open`. */

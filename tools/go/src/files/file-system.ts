@@ -1,6 +1,8 @@
 /** The error numbers of WASI. */
 export const ERRNO = {
+  EADDRINUSE: 3,
   EBADF: 8,
+  ECONNREFUSED: 14,
   EEXIST: 20,
   EINVAL: 28,
   EISDIR: 31,
@@ -29,6 +31,16 @@ export function fail(code: FileError['code']): never {
   throw new FileError(code);
 }
 
+/** Returns `undefined` instead of throwing a {@link FileError}. */
+export function unlessFailing<T>(act: () => T): T | undefined {
+  try {
+    return act();
+  } catch (error) {
+    if (error instanceof FileError) return undefined;
+    throw error;
+  }
+}
+
 /** A file or a folder. */
 export interface Inode {
   readonly number: number;
@@ -41,7 +53,8 @@ export interface Inode {
   holders: number;
 }
 
-const CAPACITY = 64 << 20;
+/** The size of a file system, in bytes. */
+export const CAPACITY = 64 << 20;
 /** Each name takes space too, so that empty files can't exhaust the host's memory. */
 const NAME_BYTES = 1024;
 const NOTHING = Buffer.alloc(0);

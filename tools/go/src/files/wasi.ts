@@ -1,6 +1,7 @@
 /* The file calls of WASI preview 1, which defines the numbers and the layouts in this file. */
-import { IDLE, ROOT, type Descriptors, type Mode } from './descriptors.ts';
-import { entriesOf, ERRNO, fail, FileError, kindOf, type Inode } from './file-system.ts';
+import { IDLE, NULL, ROOT, type Descriptors, type Mode } from './descriptors.ts';
+import { entriesOf, ERRNO, fail, FileError, kindOf, unlessFailing, type Inode } from './file-system.ts';
+import type { FileOperation, Gate, GATED_CALLS } from './gate.ts';
 
 /** The program that makes the calls. */
 export interface Caller {
@@ -8,6 +9,7 @@ export interface Caller {
   descriptors(): Descriptors;
   /** Charges for one call that moves this many bytes. */
   charge(bytes: number): void;
+  gate(): Gate | undefined;
 }
 
 /** It returns the number of bytes that it has moved, if any. */
@@ -31,17 +33,70 @@ export function fileCalls(caller: Caller): Record<string, (...given: (number | b
       }
     };
   const calls = Object.entries({ ...descriptorCalls(caller), ...pathCalls(caller) });
-  return Object.fromEntries(calls.map(([name, call]) => [name, guarded(call)]));
+  const plain = Object.fromEntries(calls.map(([name, call]) => [name, guarded(call)]));
+  const gated = Object.entries(operations(caller)).map(([name, describe]) => {
+    const call = (...given: (number | bigint)[]): number => {
+      const [gate, perform] = [caller.gate(), () => plain[name]?.(...given) ?? ERRNO.ENOSYS];
+      const operation = gate && unlessFailing(() => describe(...given.map(Number)));
+      return gate === undefined || operation === undefined ? perform() : gate(operation, perform);
+    };
+    return [name, call] as const;
+  });
+  return { ...plain, ...Object.fromEntries(gated) };
+}
+
+/** Describes calls for a gate. Writes to the terminal and to /dev/null aren't file operations. */
+function operations(
+  caller: Caller,
+): Record<(typeof GATED_CALLS)[number], (...numbers: number[]) => FileOperation | undefined> {
+  const path = pathReader(caller);
+  const write = (fd = 0, buffers = 0): FileOperation | undefined => {
+    const opened = fd < ROOT ? undefined : caller.descriptors().get(fd);
+    if (opened === undefined || opened.path === NULL) return undefined;
+    return {
+      kind: 'write',
+      path: opened.path,
+      inode: opened.inode,
+      bytes: firstBuffer(caller.memory(), buffers),
+    };
+  };
+  return {
+    path_open(fd, _lookup, at, size, how, rights) {
+      const { creates, writes, isFolder } = modeOf(how, rights, 0);
+      const isForWriting = isFolder !== true && (creates === true || writes === true);
+      return { kind: isForWriting ? 'create' : 'open', path: path(fd, at, size) };
+    },
+    path_rename: (fd, at, size, ...to) => ({ kind: 'rename', path: path(fd, at, size), to: path(...to) }),
+    path_link: (fd, _lookup, at, size, ...to) => ({
+      kind: 'link',
+      path: path(fd, at, size),
+      to: path(...to),
+    }),
+    path_unlink_file: (...given) => ({ kind: 'remove', path: path(...given) }),
+    path_create_directory: (...given) => ({ kind: 'mkdir', path: path(...given) }),
+    fd_write: write,
+    fd_pwrite: write,
+    fd_filestat_set_size: (fd) => ({ ...caller.descriptors().get(fd), kind: 'truncate' }),
+  };
+}
+
+/** A call may move fewer bytes than it was asked to, so the first buffer is enough. Go passes only one. */
+function firstBuffer(memory: Buffer, buffers: number): Buffer {
+  const at = memory.readUInt32LE(buffers);
+  return memory.subarray(at, at + memory.readUInt32LE(buffers + 4));
+}
+
+function pathReader(caller: Caller): (...given: number[]) => string {
+  return (folder = 0, at = 0, size = 0) =>
+    caller.descriptors().resolve(folder, caller.memory().toString('latin1', at, at + size));
 }
 
 function descriptorCalls(caller: Caller): Record<string, Call> {
   const inodeOf = (fd: number): Inode | undefined =>
     fd > IDLE ? caller.descriptors().get(fd).inode : undefined;
-  // A call may move fewer bytes than it was asked to, so the first buffer is enough. Go passes only one.
   const move = (how: 'read' | 'write', fd: number, buffers: number, out: number, offset?: number): number => {
     const memory = caller.memory();
-    const [at, size] = [memory.readUInt32LE(buffers), memory.readUInt32LE(buffers + 4)];
-    const count = caller.descriptors()[how](fd, memory.subarray(at, at + size), offset);
+    const count = caller.descriptors()[how](fd, firstBuffer(memory, buffers), offset);
     memory.writeUInt32LE(count, out);
     return count;
   };
@@ -87,8 +142,7 @@ function descriptorCalls(caller: Caller): Record<string, Call> {
 
 function pathCalls(caller: Caller): Record<string, Call> {
   const files = (): Descriptors['files'] => caller.descriptors().files;
-  const path = (folder = 0, at = 0, size = 0): string =>
-    caller.descriptors().resolve(folder, caller.memory().toString('latin1', at, at + size));
+  const path = pathReader(caller);
   return {
     path_open(fd, _lookup, at, size, how, rights, _inherited, flags, out) {
       caller

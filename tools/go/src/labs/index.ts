@@ -8,6 +8,8 @@ import type { Rules } from '../rules.ts';
 import type { Files, Solution } from '../source/solution.ts';
 import { rules as kvRules } from './kv/rules.ts';
 import { findStores } from './kv/solution.ts';
+import { PARTS } from './mapreduce/parts.ts';
+import { findMapReduce } from './mapreduce/solution.ts';
 import { rules as raftRules } from './raft/rules.ts';
 import { findRaft } from './raft/solution.ts';
 import { findShards } from './shardkv/solution.ts';
@@ -24,6 +26,7 @@ export interface GoLab {
 
 /** The labs that accept Go, by id. */
 export const LABS: ReadonlyMap<string, GoLab> = new Map([
+  ['mapreduce', { find: findMapReduce, parts: () => PARTS }],
   ['raft', { find: findRaft, rules: raftRules }],
   ['kv', { find: findStores, rules: kvRules }],
   ['shardkv', { find: findShards, parts: describeParts }],

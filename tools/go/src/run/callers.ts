@@ -5,9 +5,9 @@ import { locatorOf } from './layouts.ts';
 const CALLERS = 6;
 
 /** Returns the solution's lines that are sending or saving, innermost first. It only reads the instance's memory. */
-export function callersAt(program: string, memory: Buffer, address: number): SourcePlace[] {
+export function callersAt(program: string, memory: Buffer, address: number, length = CALLERS): SourcePlace[] {
   try {
-    return Array.from({ length: CALLERS }, (_, i) => memory.readUIntLE(address + 8 * i, 6))
+    return Array.from({ length }, (_, i) => memory.readUIntLE(address + 8 * i, 6))
       .map(locatorOf(program))
       .flatMap(ownPlace);
   } catch {

@@ -1,5 +1,6 @@
 import { Descriptors, HOME, IDLE, START } from '../files/descriptors.ts';
 import { ERRNO, type FileSystem } from '../files/file-system.ts';
+import type { Gate } from '../files/gate.ts';
 import { fileCalls } from '../files/wasi.ts';
 import { unpackProgram, type Program } from './program.ts';
 import type { Message } from './protocol.ts';
@@ -30,6 +31,10 @@ export interface Owner {
   random(): number;
   /** Files that the program shares with others. By default, it has its own until it ends. */
   readonly files?: FileSystem;
+  readonly gate?: Gate;
+  /** The command line, and variables that override the program's own. */
+  readonly args?: readonly string[];
+  readonly env?: readonly string[];
 }
 
 /** The program has ended by a panic, a fatal error or `os.Exit`. */
@@ -57,7 +62,7 @@ interface Compiled {
 let loaded: (Compiled & { program: string; image?: Buffer; machines: Map<string, Machine> }) | undefined;
 
 function compiled({ wasm, env }: Program): Compiled {
-  return { module: new Module(wasm), env: [...FIXED_ENV, ...env, `HOME=${HOME}`].map((pair) => `${pair}\0`) };
+  return { module: new Module(wasm), env: [...FIXED_ENV, ...env, `HOME=${HOME}`] };
 }
 
 /** A WebAssembly instance of a Go program, with a system interface (WASI) that has no real files and no real time. */
@@ -211,19 +216,25 @@ export class Machine {
     };
   }
 
-  #runtime(env: readonly string[]): object {
+  /** Returns the two calls with which a program reads a list of strings. */
+  #strings(name: string, strings: () => readonly string[]): object {
     return {
-      args_sizes_get: (count: number, size: number) => this.#put(count, 1) + this.#put(size, 4),
-      args_get: (list: number, text: number) => this.#put(list, text) + this.#put(text, 0x6f67),
-      environ_sizes_get: (count: number, size: number) =>
-        this.#put(count, env.length) + this.#put(size, Buffer.byteLength(env.join(''))),
-      environ_get: (list: number, text: number) => {
-        for (const [i, pair] of env.entries()) {
+      [`${name}_sizes_get`]: (count: number, size: number) =>
+        this.#put(count, strings().length) + this.#put(size, Buffer.byteLength(`${strings().join('\0')}\0`)),
+      [`${name}_get`]: (list: number, text: number) => {
+        for (const [i, one] of strings().entries()) {
           this.#put(list + 4 * i, text);
-          text += this.#memory.write(pair, text);
+          text += this.#memory.write(`${one}\0`, text);
         }
         return 0;
       },
+    };
+  }
+
+  #runtime(env: readonly string[]): object {
+    return {
+      ...this.#strings('args', () => this.#owner.args ?? ['go']),
+      ...this.#strings('environ', () => [...(this.#owner.env ?? []), ...env]),
       sched_yield: () => 0,
       // Each reading takes a nanosecond, so no two are equal.
       clock_time_get: (clock: number, _precision: bigint, at: number) => {
@@ -279,6 +290,7 @@ export class Machine {
     return fileCalls({
       memory: () => this.#memory,
       descriptors: () => (this.#descriptors ??= new Descriptors(print, this.#owner.files)),
+      gate: () => this.#owner.gate,
       charge: (bytes) => this.#charge(COST.call + bytes * COST.fileByte),
     });
   }

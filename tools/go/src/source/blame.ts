@@ -8,7 +8,7 @@ import { placeOf } from './workspace.ts';
 const IN_OURS = /^tester:|\blockstep_\w+\.go:\d/m;
 /** Our versions of these have only what solutions usually need, and WebAssembly lacks some system calls. */
 const OF_OURS =
-  /undefined: (?:tester1?|kvtest1?|labrpc|labgob|syscall|unix)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
+  /undefined: (?:tester1?|kvtest1?|labrpc|labgob|syscall|unix|net|http)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk|Conn|Listener|Server|ServeMux) has no field|lockstep\/net/;
 /** The names in those files of the course that a student may leave unchanged, and so not upload. */
 const OF_SKELETON = new RegExp(
   String.raw`undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|(?:rpc|raftapi)\.\w+|` +

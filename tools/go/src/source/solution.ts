@@ -71,6 +71,7 @@ export function isTesters(path: string, text: string): boolean {
   // A student's own file may import "testing" too. We can compile it, unless it builds on the tester.
   return (
     ['config.go', 'test.go'].includes(name) ||
+    /^func runMR\w*\(/m.test(text) ||
     /\*(?:config|Test)\b|\b(?:make_config|[mM]akeTest)\(/.test(text)
   );
 }

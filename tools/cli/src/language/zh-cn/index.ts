@@ -32,6 +32,7 @@ import { DYNAMO } from './dynamo.ts';
 import { EXPLAIN } from './explain.ts';
 import { FIGURE_2 } from './figure-2.ts';
 import { GO_SHARDS } from './go-shards.ts';
+import { GO_MAPREDUCE } from './go-mapreduce.ts';
 import { GO } from './go.ts';
 import { KVSRV } from './kvsrv.ts';
 import { HISTORY } from './history.ts';
@@ -59,6 +60,7 @@ const TABLES = {
   go: GO,
   'go-shards': GO_SHARDS,
   kvsrv: KVSRV,
+  'go-mapreduce': GO_MAPREDUCE,
   history: HISTORY,
   kv: KV,
   mapreduce: MAPREDUCE,

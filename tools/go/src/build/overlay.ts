@@ -1,0 +1,62 @@
+/*
+ * A WASI call can't block, and every program has the same process id. A lab whose programs share files needs both to
+ * change. So `go build -overlay` replaces three files of the installed standard library with edited copies.
+ */
+import { MissingCompiler } from '@lockstep/test-harness/runner';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { GATED_CALLS, NOT_YET } from '../files/gate.ts';
+import type { Toolchain } from './toolchain.ts';
+
+/** The file that lists a workspace's replacements. */
+export const OVERLAY = 'overlay.json';
+
+type Patch = readonly [pattern: RegExp, replace: (...matched: string[]) => string];
+
+const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
+  'syscall/fs_wasip1.go': GATED_CALLS.map((name) => [
+    new RegExp(String.raw`^func ${name}\((.*)\) Errno$`, 'm'),
+    (_, parameters = '') => `func now_${name}(${parameters}) Errno
+      func ${name}(${parameters}) Errno {
+        for ; ; LockstepAwaitFile() {
+          if errno := now_${name}(${parameters.replace(/(\w+) [^,]+/g, '$1')}); errno != ${NOT_YET} { return errno }
+        }
+      }`,
+  ]),
+  'syscall/syscall_wasip1.go': [
+    [
+      /^func Getpid\(\) int \{[^}]*\}/m,
+      () => `var LockstepAwaitFile func()
+      var LockstepExit = Exit
+      func Getpid() (pid int) {
+        digits, _ := Getenv("LOCKSTEP_PID")
+        for _, digit := range digits { pid = 10*pid + int(digit-'0') }
+        return
+      }`,
+    ],
+  ],
+  'os/proc.go': [[/\bsyscall\.Exit\(/, () => 'syscall.LockstepExit(']],
+};
+
+/** Adds the overlay to a workspace whose main package needs it. */
+export function withOverlay(
+  workspace: ReadonlyMap<string, string>,
+  go: Pick<Toolchain, 'root' | 'version'>,
+): ReadonlyMap<string, string> {
+  if (workspace.get('main.go')?.includes('syscall.Lockstep') !== true) return workspace;
+  const all = new Map(workspace);
+  const replaced: Record<string, string> = {};
+  for (const [path, patches] of Object.entries(PATCHES)) {
+    const original = join(go.root, 'src', path);
+    let text = readFileSync(original, 'utf8');
+    for (const [pattern, replace] of patches) {
+      if (!pattern.test(text))
+        throw new MissingCompiler(
+          `Lockstep can't run MapReduce with ${go.version}, because its ${path} has changed.`,
+        );
+      text = text.replace(pattern, replace);
+    }
+    all.set((replaced[original] = `_overlay/${path}`), text);
+  }
+  return all.set(OVERLAY, JSON.stringify({ Replace: replaced }));
+}

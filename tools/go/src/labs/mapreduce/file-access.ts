@@ -1,0 +1,114 @@
+import type { Sentence } from '@lockstep/test-harness/suite';
+import { CAPACITY, ERRNO, type Inode } from '../../files/file-system.ts';
+import { NOT_YET, type FileOperation } from '../../files/gate.ts';
+import type { Fault } from './job.ts';
+import type { Entry, Step } from './journal.ts';
+import type { Process, Question } from './process.ts';
+import { broken, say } from './words.ts';
+
+/** A job of MIT's size needs about 100 files. */
+const MOST_FILES = 10_000;
+/** How much of what one process writes to a file a report can search. */
+const KEPT = { writes: 256, bytes: 16_384 };
+/** A process that opens one file this often is waiting for something, and gets a slower disk. */
+const POLLING = { after: 300, ms: 20 };
+
+/** The file operations of one process. They take time, so processes interleave, and each can meet a fault. */
+export class FileAccess {
+  readonly #process: Process;
+  readonly #putOff: { readonly step: Step; readonly fault: Fault | undefined }[] = [];
+  /** The operations that may happen when their goroutines call again, with the lines that made them. */
+  readonly #allowed: (Step & Pick<Question, 'lines'>)[] = [];
+  /** The journal has only the first write to each file that was opened. */
+  readonly #writes = new WeakMap<Inode, { readonly entry: Entry; count: number }>();
+
+  constructor(process: Process) {
+    this.#process = process;
+  }
+
+  /** See `Gate`. */
+  gate(operation: FileOperation, perform: () => number): number {
+    if (!this.#process.isRunning) return NOT_YET;
+    const { kind, path: subject, inode } = operation;
+    const at = this.#allowed.findIndex((one) => one.kind === kind && one.subject === subject);
+    if (at >= 0) return this.#perform(operation, perform, this.#allowed.splice(at, 1)[0]?.lines ?? []);
+    const step = { kind, subject };
+    const fault = this.#process.job.faultAt(this.#process, step);
+    // Most operations are small writes. Only those whose number is a power of two take time.
+    const count = (inode && this.#writes.get(inode)?.count) ?? 0;
+    if (fault === undefined && (count & (count + 1)) !== 0) return this.#perform(operation, perform, []);
+    this.#putOff.push({ step, fault });
+    return NOT_YET;
+  }
+
+  /** The goroutine whose operation was put off is now waiting. */
+  wait(question: Question): void {
+    const [process, { lines }, { step, fault } = {}] = [this.#process, question, this.#putOff.shift()];
+    if (step === undefined) return question.answer();
+    const isPolling = step.kind !== 'write' && process.repeats(step.subject) > POLLING.after;
+    process.schedule(step, fault, lines, isPolling ? POLLING.ms : process.job.diskMs, () => {
+      this.#allowed.push({ ...step, lines });
+      question.answer();
+    });
+  }
+
+  #perform(operation: FileOperation, perform: () => number, lines: Question['lines']): number {
+    const [{ kind, path, to, bytes }, { job, node }] = [operation, this.#process];
+    const { folder } = job;
+    const oldSize = (operation.inode ?? folder.find(to ?? path))?.size;
+    const errno = perform();
+    const inode = operation.inode ?? folder.find(to ?? path);
+    let writes = kind === 'write' && errno === 0 && inode !== undefined ? this.#writes.get(inode) : undefined;
+    if (writes === undefined) {
+      const isSuspect = errno !== 0 || (inode?.size ?? 0) < (oldSize ?? 0);
+      const text = this.#describe(operation, errno, oldSize, inode?.size ?? 0);
+      writes = {
+        entry: this.#process.note({ kind, subject: path, to, inode, text, lines, isSuspect, data: [] }),
+        count: 0,
+      };
+      if (inode !== undefined && kind === 'write') this.#writes.set(inode, writes);
+      if (inode !== undefined && kind === 'create') this.#writes.delete(inode);
+    }
+    const { entry } = writes;
+    if (bytes !== undefined && writes.count++ < KEPT.writes && entry.lines?.length !== 0)
+      entry.data?.push(bytes.toString('latin1', 0, KEPT.bytes));
+    if (errno === ERRNO.ENOSPC)
+      job.abort(
+        broken(
+          'full disk/bytes',
+          { node, name: folder.nameOf(path), mib: CAPACITY >> 20 },
+          { kind: 'budget' },
+        ),
+      );
+    if (errno === 0 && oldSize === undefined && kind !== 'rename' && ++job.created > MOST_FILES)
+      job.abort(
+        broken(
+          'full disk/files',
+          { node, name: folder.nameOf(to ?? path), count: MOST_FILES },
+          { kind: 'budget' },
+        ),
+      );
+    return errno;
+  }
+
+  #describe(
+    { kind, path, to }: FileOperation,
+    errno: number,
+    oldSize: number | undefined,
+    size: number,
+  ): Sentence {
+    const { folder } = this.#process.job;
+    const values = { name: folder.nameOf(path), to: folder.nameOf(to ?? ''), size, oldSize: oldSize ?? 0 };
+    if (errno !== 0) {
+      const error = Object.entries(ERRNO).find(([, number]) => number === errno)?.[0] ?? '';
+      return say(errno === ERRNO.ENOENT ? 'file/missing' : 'file/failed', {
+        ...values,
+        operation: kind,
+        error,
+      });
+    }
+    if (oldSize !== undefined && kind === 'create')
+      return say(size < oldSize ? 'file/truncate' : 'file/reopen', values);
+    return say(oldSize !== undefined && kind === 'rename' ? 'file/replace' : `file/${kind}`, values);
+  }
+}

@@ -1,0 +1,123 @@
+/* What MIT's tester or handout demands costs points. Whatever else looks wrong is advice. */
+import type { Violation } from '@lockstep/test-harness/suite';
+import { NOT_IMPLEMENTED } from '../../run/judging.ts';
+import { blockedGoroutines } from '../../run/stacks.ts';
+import type { Difference } from './folder.ts';
+import { COORDINATOR, type Job } from './job.ts';
+import { quoted } from './journal.ts';
+import { broken, say } from './words.ts';
+
+/** Which of MIT's tests a job stands for. With `ours`, it has faults that MIT's tester doesn't inject. */
+export type Standard = 'plain' | 'early exit' | 'crash' | 'ours';
+
+/** In our own tests, a job has this long after the last fault. It's the longest limit of any edition. */
+const PATIENCE_MS = 180_000;
+/** MIT's tester needs a moment to notice an exit and read the files. */
+const LOOK_MS = 20;
+/** How long workers get to exit after the coordinator, and how long if that costs points. */
+const [EXIT_MS, LONGEST_EXIT_MS] = [15_000, 120_000];
+
+/** Fails the run, or only records advice. */
+export function demand({ world }: Job, counts: boolean, violation: Violation): void {
+  if (counts) world.fail(violation);
+  world.note(violation.message);
+  world.bound(`advice: ${violation.property}`, 1, {});
+}
+
+/** Starts a job, and fails if the workers are still the skeleton's. */
+async function begin(job: Job): Promise<void> {
+  await job.start();
+  await job.world.sleep(1);
+  const haveReturned = job.processes.slice(1).every(({ end }) => end !== undefined && end.isSuspect !== true);
+  if (haveReturned && Object.keys(job.counts).length === 0 && job.warnings.size === 0 && !job.isOver)
+    job.world.fail(broken('not implemented/Worker', {}, NOT_IMPLEMENTED));
+}
+
+/** Runs a job to its end, and judges it. */
+export async function judge(job: Job, standard: Standard): Promise<void> {
+  const { world, tester, folder } = job;
+  const limitMs =
+    standard === 'ours' ? PATIENCE_MS : standard === 'crash' ? tester.crashLimitMs : tester.limitMs;
+  const deadline = (): number => (standard === 'ours' ? job.disturbedMs : job.startMs) + limitMs;
+  await begin(job);
+  if (
+    standard === 'early exit' &&
+    (await job.runUntil(() => job.running.length < job.processes.length, deadline))
+  )
+    await checkFirstExit(job);
+  if (!(await job.runUntil(() => job.isOver, deadline))) {
+    // The script kills the processes at its time limit, and then accepts a right output.
+    const counts = standard !== 'plain' || tester.isGoTest || folder.difference() !== undefined;
+    return demand(
+      job,
+      counts,
+      unfinished(job, limitMs, standard === 'ours' && job.disturbedMs > job.startMs),
+    );
+  }
+  await world.sleep(LOOK_MS);
+  checkCoordinator(job, standard);
+  const early = folder.isComplete ? undefined : wrongOutput(job, 'at exit');
+  const looksNow = standard === 'crash' ? tester.isGoTest : standard !== 'ours' && tester.isStrict;
+  if (early !== undefined && looksNow) world.fail(early);
+  const mustExit = standard === 'early exit' && tester.isGoTest;
+  const [overMs, waitMs] = [world.now, mustExit ? LONGEST_EXIT_MS : EXIT_MS];
+  await job.runUntil(
+    () => job.running.length === 0,
+    () => overMs + waitMs,
+  );
+  const wrong = wrongOutput(job, 'at the end');
+  if (wrong !== undefined) demand(job, standard !== 'ours' || !folder.isComplete, wrong);
+  if (early !== undefined) demand(job, false, { ...early, property: 'completion' });
+  for (const { node } of job.running.slice(0, 1))
+    demand(
+      job,
+      mustExit,
+      broken('worker exit/running', { node, seconds: waitMs / 1000 }, { kind: 'liveness' }),
+    );
+}
+
+/** Describes a job that has run out of time. Its processes have no effects after this. */
+function unfinished(job: Job, limitMs: number, isAfterFault = false): Violation {
+  const when = say(isAfterFault ? 'after the fault' : 'after the start', { seconds: limitMs / 1000 });
+  const difference = job.folder.isComplete ? undefined : job.folder.difference();
+  const what = difference === undefined ? say('difference/complete', {}) : describe(job, difference);
+  const stack = job.running
+    .flatMap((process) => blockedGoroutines(process.node, process.stacks()))
+    .join('\n');
+  const facts = { kind: 'liveness', node: COORDINATOR } as const;
+  return { ...broken('job completion/late', { when, what }, facts), ...(stack === '' ? {} : { stack }) };
+}
+
+/** Compares the output with that of a sequential run. */
+function wrongOutput(job: Job, when: 'at exit' | 'at the end'): Violation | undefined {
+  const difference = job.folder.difference();
+  if (difference === undefined) return undefined;
+  const what = describe(job, difference);
+  return broken(job.folder.isComplete ? 'leftover file/read' : `output/${when}`, { what });
+}
+
+async function checkFirstExit(job: Job): Promise<void> {
+  await job.world.sleep(LOOK_MS);
+  checkCoordinator(job, 'early exit');
+  const [exit, difference] = [job.journal.find(({ kind }) => kind === 'exit'), job.folder.difference()];
+  if (exit === undefined || difference === undefined) return;
+  const values = { node: exit.node, what: describe(job, difference) };
+  demand(job, job.tester.isStrict, broken('completion/exit', values, { events: [exit] }));
+}
+
+function checkCoordinator(job: Job, standard: Standard): void {
+  const { end, panic } = job.processes[0] ?? {};
+  if (end?.isSuspect !== true) return;
+  const violation = broken('no crash/process', { node: COORDINATOR, what: end.text }, { kind: 'crash' });
+  const counts = !job.folder.isComplete || (job.tester.isGoTest && standard !== 'ours');
+  demand(job, counts, { ...violation, ...(panic && { stack: panic.stack }) });
+}
+
+function describe(
+  { folder }: Job,
+  { kind, key, found, expected, paths, missing }: Difference,
+): ReturnType<typeof say> {
+  const names = paths.map((path) => folder.nameOf(path));
+  const lines = { key: quoted(key), found: quoted(found, 260), expected: quoted(expected, 260) };
+  return say(`difference/${kind}`, { ...lines, names, missing, total: folder.groups.size });
+}

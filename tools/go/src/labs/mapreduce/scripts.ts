@@ -1,0 +1,123 @@
+/* The scripts of the tests that parts.ts describes. */
+import type { Draw } from '@lockstep/test-harness/suite';
+import { drawInputs, letters, wordCount } from './applications.ts';
+import { combined, CRASH, crashAtWorst, crashesEverywhere, crashOthers, drawnFaults } from './faults.ts';
+import { inAttempts, lateWorker, stall, type DrawnFault, type Phase } from './faults.ts';
+import type { Faults, Job, Setup } from './job.ts';
+import { demand, judge, type Standard } from './judge.ts';
+import type { TestName } from './parts.ts';
+import { broken } from './words.ts';
+
+/** What a script can use. */
+export interface Stage {
+  readonly draw: Draw;
+  readonly plan: readonly DrawnFault[];
+  /** Ends the previous job, and prepares another in an empty folder. */
+  readonly prepare: (setup: Setup) => Promise<Job>;
+}
+
+type Script = (stage: Stage) => Promise<unknown>;
+
+/** This is past the timeout of 10 s, even for a coordinator that looks only every 5 s. */
+const LATE_MS = 16_000;
+
+async function run({ prepare }: Stage, standard: Standard, setup: Setup): Promise<Job> {
+  const job = await prepare(setup);
+  await judge(job, standard);
+  return job;
+}
+
+function parallelism(phase: Phase): Script {
+  return async (stage) => {
+    const takesMs: Setup['takesMs'] = ({ kind }) => (kind === phase ? stage.draw.integer(1000, 1005) : 1);
+    const job = await run(stage, 'plain', { application: letters(10), workers: 2, takesMs });
+    if (!job.overlaps.has(phase))
+      job.world.fail(broken('no parallelism/workers', { name: phase }, { kind: 'budget' }));
+  };
+}
+
+/** The first reduces are slow, so that a late map ends while they run and before the others begin. */
+function withLateMap(stage: Stage, faults: Faults): Promise<Job> {
+  let slow = 3;
+  const takesMs: Setup['takesMs'] = ({ kind }, isFirst) =>
+    kind === 'Reduce' && isFirst && slow-- > 0 ? 2000 : undefined;
+  return run(stage, 'ours', { faults, takesMs });
+}
+
+/** Code that never reassigns a task must not pass, so there is always a crash in each phase. */
+const worlds: Script = (stage) => {
+  const { draw, plan } = stage;
+  const crashes = [
+    inAttempts('Map', draw.integer(0, 3), CRASH),
+    inAttempts('Reduce', draw.integer(0, 3), CRASH),
+  ];
+  const longestMs = draw.pick([300, 2000]);
+  let tasks = 30;
+  return run(stage, 'ours', {
+    workers: draw.integer(2, 4),
+    takesMs: (_, isFirst) => (isFirst && tasks-- > 0 ? draw.integer(20, longestMs) : 0),
+    faults: combined(...crashes, drawnFaults(plan)),
+  });
+};
+
+/** The script of each test. */
+export const SCRIPTS: Readonly<Record<TestName, Script>> = {
+  'A/word-count'(stage) {
+    const inputs = drawInputs(stage.draw, 8, 100);
+    // One input is as long as a short book, for code that reads only one buffer of it.
+    for (const [name, text] of [...inputs].slice(-1))
+      inputs.set(name, `${'* '.repeat(35)}\n`.repeat(1500) + text);
+    return run(stage, 'plain', { application: wordCount, inputs });
+  },
+  'A/indexer': (stage) => run(stage, 'plain', { workers: 2 }),
+  'A/map-parallelism': parallelism('Map'),
+  'A/reduce-parallelism': parallelism('Reduce'),
+  async 'A/job-count'(stage) {
+    const takesMs: Setup['takesMs'] = ({ kind }) => (kind === 'Map' ? stage.draw.integer(2000, 4999) : 1);
+    const job = await run(stage, 'plain', { application: letters(1), workers: 2, takesMs });
+    const [count = 0, inputs] = [job.counts.Map, job.folder.inputs.size];
+    if (count !== inputs)
+      demand(job, job.tester.isStrict, broken('repeated work/maps', { count, inputs }, { kind: 'budget' }));
+  },
+  'A/early-exit'(stage) {
+    const slow = stage.draw.sample('a b c d e f g h'.split(' '), 2);
+    return run(stage, 'early exit', {
+      application: letters(8),
+      takesMs: ({ subject }) => (slow.includes(subject) ? 3000 : 1),
+    });
+  },
+  // MIT's test has six crashes and six delays on average. Ours has fewer, so that bad luck can't exceed its time limit.
+  'A/crash'(stage) {
+    const { draw } = stage;
+    const faults = combined(
+      inAttempts('Map', draw.integer(0, 3), CRASH, CRASH),
+      inAttempts('Map', draw.integer(0, 3), stall(draw.integer(0, 9500))),
+      inAttempts('Reduce', draw.integer(0, 1), CRASH),
+      inAttempts('Reduce', draw.integer(0, 1), stall(draw.integer(0, 9500))),
+    );
+    return run(stage, 'crash', { application: letters(4), faults });
+  },
+  async 'B/hung-to-the-end'(stage) {
+    const hang = (phase: Phase): Faults => inAttempts(phase, stage.draw.integer(0, 7), stall(Infinity));
+    await run(stage, 'ours', { faults: combined(hang('Map'), hang('Reduce')) });
+  },
+  async 'B/reported-twice'(stage) {
+    for (const phase of ['Map', 'Reduce'] as const) {
+      const faults = combined(inAttempts(phase, 0, stall(LATE_MS)), inAttempts(phase, 0, CRASH, CRASH));
+      await run(stage, 'ours', { workers: 4, faults });
+    }
+  },
+  'B/late-map': (stage) => withLateMap(stage, lateWorker('Map', crashOthers)),
+  'B/late-reduce': (stage) => run(stage, 'ours', { faults: lateWorker('Reduce') }),
+  'B/slow-only-worker'(stage) {
+    const late = (phase: Phase): Faults => inAttempts(phase, stage.draw.integer(0, 7), stall(LATE_MS));
+    return run(stage, 'ours', {
+      workers: 1,
+      faults: combined(late('Map'), late('Reduce'), inAttempts('Reduce', 25, CRASH)),
+    });
+  },
+  'B/file-crashes': (stage) => run(stage, 'ours', { faults: crashesEverywhere(stage.draw) }),
+  'B/late-map-crash': (stage) => withLateMap(stage, lateWorker('Map', crashAtWorst)),
+  'B/late-reduce-crash': (stage) => run(stage, 'ours', { faults: lateWorker('Reduce', crashAtWorst) }),
+  'B/worlds': worlds,
+};

@@ -1,0 +1,54 @@
+import { posix } from 'node:path';
+import { EDITIONS, type Edition } from '../../editions.ts';
+import { ownTexts, packagesWith, type Files, type Solution } from '../../source/solution.ts';
+import { edited, importsOf, tokensOf } from '../../source/tokens.ts';
+import { findRaft } from '../raft/solution.ts';
+
+const MAKE = /^func (MakeCoordinator|MakeMaster)\(\s*(\w+ string\b)?/m;
+
+/** Finds the package `mr`. Returns a sentence if there is none, or more than one. */
+export function findMapReduce(files: Files): Solution | string {
+  const folders = packagesWith(files, /^package mr\b/m, MAKE);
+  const usual = folders.filter((folder) => /^(?:mr|\.)$/.test(posix.basename(folder)));
+  const [folder, ...others] = usual.length > 0 ? usual : folders;
+  if (folder === undefined)
+    return 'There are Go files, but no package mr with a function MakeCoordinator or MakeMaster.';
+  if (others.length > 0)
+    return `There is more than one MapReduce in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
+  const own = ownTexts(files, folder).join('\n');
+  const [, make = '', socket] = MAKE.exec(own) ?? [];
+  const buildable = EDITIONS.filter(({ mapReduce }) => mapReduce?.isGoTest === (socket !== undefined));
+  const fitting = buildable.filter(({ mapReduce }) => socket !== undefined || mapReduce?.make === make);
+  return {
+    folder,
+    packages: [folder],
+    withTester: [folder],
+    buildable,
+    editions: likeliestFirst(fitting, files, own),
+    assemble(bench) {
+      for (const [path, text] of bench.files)
+        if (path.startsWith('solution/') && !path.includes('/vendored/'))
+          bench.files.set(path, withOurNetwork(text));
+      const main = bench.glue('mapreduce.go', { mr: bench.placeOf(folder) }).replace('MakeCoordinator', make);
+      const withoutSocket = main.replace(/os\.Args\[\d\], /g, '').replace('Args[2:]', 'Args[1:]');
+      bench.files.set('main.go', socket === undefined ? withoutSocket : main);
+    },
+  };
+}
+
+/** The interface is the same from 2021 to 2025. Only the socket's name and the Raft beside it show the year. */
+function likeliestFirst(editions: readonly Edition[], files: Files, own: string): Edition[] {
+  const [raft, socket = ''] = [findRaft(files), /\d+-mr-/.exec(own)?.[0]];
+  const evidence = (edition: Edition): number =>
+    2 * Number(edition.mapReduce?.course.test(socket)) +
+    Number(typeof raft !== 'string' && raft.editions[0] === edition);
+  return editions.toSorted((a, b) => evidence(b) - evidence(a));
+}
+
+function withOurNetwork(source: string): string {
+  const imports = importsOf(tokensOf(source)).filter(({ text }) => /^"net(?:\/rpc|\/http)?"$/.test(text));
+  return edited(
+    source,
+    imports.map(({ at }) => ({ at: at + 1, text: 'lockstep/' })),
+  );
+}
