@@ -19,11 +19,24 @@ const EDITS: readonly Edit[] = [
     'func has(name string) bool { return strings.Contains(os.Getenv("HAS"), name) }\nvar old',
     'mr/has.go',
   ],
+  [
+    'func must[',
+    `func deep(depth int, f *os.File) {
+      data, back := [300]byte{byte(depth)}, [300]byte{}
+      f.Close(); f = must(os.Create(f.Name())); go runtime.GC(); f.Write(data[:])
+      if f.ReadAt(back[:], 0); back != data { panic("wrote other bytes") }
+      if depth > 0 { deep(depth-1, f) }
+    }
+    func must[`,
+    WORKER,
+  ],
+  ['"os"', '"os"; "runtime"', WORKER],
   before(WORKER, 'coordinator := must(', {
     skeleton: 'return',
     'full disk': 'f := must(os.Create("log")); for b := make([]byte, 1<<20); ; { f.Write(b) }',
     flood: 'for { must(os.CreateTemp("", "x")).Close() }',
     'looks around': `if len(must(os.ReadDir("/etc"))) != 1 { return }`,
+    'writes from its stack': `deep(40, must(os.Create(fmt.Sprint(os.Getpid()))))`,
     'never exits': 'defer time.Sleep(time.Hour)',
   }),
   before(WORKER, 'if coordinator.Call(', { 'reused reply': 'task = old' }),

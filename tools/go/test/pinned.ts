@@ -8,6 +8,7 @@ export const PINNED_GO = 'go1.26.3';
 export const TABLE = join(PACKAGE, 'test', 'trace-hashes.tsv');
 
 const TESTS = {
+  mapreduce: ['A/crash', 'B/late-map'],
   raft: ['A/re-election', 'B/rejoin', 'C/persist-1', 'D/snapshot-init', 'E/uneven-snapshot-worlds'],
   kv: ['A/lock-unreliable', 'B/leader-failure', 'C/recover'],
 };

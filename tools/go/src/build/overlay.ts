@@ -13,16 +13,25 @@ export const OVERLAY = 'overlay.json';
 
 type Patch = readonly [pattern: RegExp, replace: (...matched: string[]) => string];
 
-const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
-  'syscall/fs_wasip1.go': GATED_CALLS.map((name) => [
+/** Wraps an imported function, so that it's called again for as long as the host puts it off. */
+function retried(name: string): Patch {
+  const retry = (call: string): string =>
+    `for ; ; LockstepAwaitFile() { if errno := ${call}; errno != ${NOT_YET} { return errno } }`;
+  // A write passes its data's address as a number. Stacks move while a goroutine waits, so it must take that again.
+  if (name.endsWith('write'))
+    return [
+      new RegExp(String.raw`(?<=errno := )${name}\(.*makeIOVec.*\)$`, 'm'),
+      (call = '') => `func() Errno { ${retry(call)} }()`,
+    ];
+  return [
     new RegExp(String.raw`^func ${name}\((.*)\) Errno$`, 'm'),
-    (_, parameters = '') => `func now_${name}(${parameters}) Errno
-      func ${name}(${parameters}) Errno {
-        for ; ; LockstepAwaitFile() {
-          if errno := now_${name}(${parameters.replace(/(\w+) [^,]+/g, '$1')}); errno != ${NOT_YET} { return errno }
-        }
-      }`,
-  ]),
+    (declaration, parameters = '') => `func now_${name}(${parameters}) Errno
+      ${declaration} { ${retry(`now_${name}(${parameters.replace(/(\w+) [^,]+/g, '$1')})`)} }`,
+  ];
+}
+
+const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
+  'syscall/fs_wasip1.go': GATED_CALLS.map(retried),
   'syscall/syscall_wasip1.go': [
     [
       /^func Getpid\(\) int \{[^}]*\}/m,

@@ -34,5 +34,8 @@ export const LABS: ReadonlyMap<string, GoLab> = new Map([
 
 /** Finds one lab's code, or returns a sentence that says why there is none. */
 export function solutionFor(lab: string, files: Files): Solution | string {
-  return LABS.get(lab)?.find(files) ?? `The ${lab} lab doesn't accept Go yet. Only raft and kv do.`;
+  return (
+    LABS.get(lab)?.find(files) ??
+    `The ${lab} lab doesn't accept Go yet. Only mapreduce, raft, kv and shardkv do.`
+  );
 }

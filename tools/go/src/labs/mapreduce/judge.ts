@@ -46,8 +46,12 @@ export async function judge(job: Job, standard: Standard): Promise<void> {
   )
     await checkFirstExit(job);
   if (!(await job.runUntil(() => job.isOver, deadline))) {
-    // The script kills the processes at its time limit, and then accepts a right output.
-    const counts = standard !== 'plain' || tester.isGoTest || folder.difference() !== undefined;
+    // The script kills the processes at its limit, and then accepts a right output. But the handout demands Done().
+    const counts =
+      standard === 'early exit' ||
+      standard === 'ours' ||
+      tester.isGoTest ||
+      folder.difference() !== undefined;
     return demand(
       job,
       counts,

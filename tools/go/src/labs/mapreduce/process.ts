@@ -157,7 +157,7 @@ export class Process {
 
   /** Returns the stack traces of all goroutines. The process has no effects after that. */
   stacks(): string {
-    if (this.isRunning) {
+    if (this.isRunning && this.#hasStarted) {
       this.#dump = '';
       this.#go.inputs.push({ kind: INPUT.stacks });
       this.#guarded(() => this.#go.step());

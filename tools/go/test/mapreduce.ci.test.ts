@@ -1,0 +1,95 @@
+import type { Row } from '@lockstep/test-harness/runner';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { PARTS } from '../src/labs/mapreduce/parts.ts';
+import { needGo, outcomes } from './example.ts';
+import { lineWith, rowsWith } from './mapreduce-bugs.ts';
+
+beforeEach(needGo);
+
+const ALL = PARTS.flatMap(({ tests }) => tests.map(({ id }) => id.replace('mapreduce/', '')));
+const WITH_FAULTS = ALL.slice(ALL.indexOf('A/crash'));
+
+/** The bug, the outcome or advice of each test, and the edition. */
+type Case = [bug: string, expected: Record<string, string>, edition?: string];
+
+async function check(...[bug, expected, edition = '2025']: Case): Promise<void> {
+  const rows = await rowsWith(bug, Object.keys(expected), { edition });
+  const advice = ({ bounds, verdict }: Row) => (verdict.status === 'pass' ? bounds[0]?.name : undefined);
+  expect(rows.map((row) => advice(row) ?? outcomes([row])[0])).toEqual(Object.values(expected));
+}
+
+const each = (tests: readonly string[], outcome: string) =>
+  Object.fromEntries(tests.map((test) => [test, outcome]));
+
+async function reportOf(bug: string, test: string): Promise<string> {
+  const [{ verdict } = {}] = await rowsWith(bug, [test], { record: true });
+  if (verdict?.status !== 'fail') return 'passes';
+  const told = [verdict, verdict.explanation, ...(verdict.explanation?.details ?? [])];
+  return [...told.map((one) => one?.message), verdict.stack].join('\n');
+}
+
+describe('a MapReduce', () => {
+  it.each<Case>([
+    ['nothing', each(ALL, 'pass')],
+    ['skeleton', each(ALL, 'not implemented')],
+    [
+      'in place',
+      { 'A/crash': 'pass', 'B/late-map-crash': 'job completion', 'B/late-reduce-crash': 'output' },
+    ],
+    ['any phase', { 'B/late-map': 'output' }],
+  ])('with the bug "%s" gets its verdicts', check);
+
+  it.each<Case>([
+    ['no timeout', { 'A/word-count': 'pass', ...each(WITH_FAULTS, 'job completion') }],
+    ['never done', { 'A/indexer': 'advice: job completion', 'A/early-exit': 'job completion' }],
+    ['never exits', { 'A/early-exit': 'advice: worker exit' }],
+    ['serial', each(['A/map-parallelism', 'A/reduce-parallelism'], 'no parallelism')],
+    ['impatient', { 'A/job-count': 'repeated work' }],
+    ['impatient', { 'A/job-count': 'advice: repeated work' }, '2020'],
+    ['leaves early', { 'A/early-exit': 'completion' }],
+    ['leaves early', { 'A/early-exit': 'advice: completion', 'A/crash': 'pass' }, '2020'],
+    ['counts twice', { 'A/crash': 'pass', 'B/reported-twice': 'job completion' }],
+    ['appends', { 'A/crash': 'pass', 'B/late-reduce': 'output', 'B/hung-to-the-end': 'output' }],
+    ['removes first', { 'B/late-reduce': 'pass', 'B/late-reduce-crash': 'output' }],
+    ['removes input', { 'B/file-crashes': 'job completion' }],
+    ['draft as output', { 'B/file-crashes': 'advice: leftover file' }],
+    ['no pause', each(['A/reduce-parallelism', 'A/crash', 'B/worlds'], 'pass')],
+    ['looks around, writes from its stack', { 'A/indexer': 'pass' }],
+  ])('with the bug "%s" gets %j', { tags: 'full' }, check);
+
+  it('has one trace hash in 50 runs, and when it is recorded', { tags: 'full' }, async () => {
+    const rows = [
+      ...(await rowsWith(
+        'nothing',
+        Array.from({ length: 50 }, () => 'B/worlds'),
+      )),
+      ...(await rowsWith('nothing', ['B/worlds'], { record: true })),
+    ];
+    expect([rows.length, new Set(rows.map(({ traceHash }) => traceHash)).size]).toEqual([51, 1]);
+  });
+});
+
+describe('the report about a MapReduce', () => {
+  it('names the line that truncated an output, and the crash after it', async () => {
+    const line = await lineWith('has("in place")');
+    expect(await reportOf('in place', 'B/late-reduce-crash')).toMatch(
+      new RegExp(
+        String.raw`(w\d) truncates (mr-out-\d) from \d+ to 0 bytes \(${line}.*\1 is killed .* to \2`,
+      ),
+    );
+  });
+
+  it.each([
+    ['no timeout', 'A/crash', /no worker calls Map\(.*\) again[^]*Kind: "wait"/, 'time.Sleep(500'],
+    ['drops a bucket', 'A/indexer', /The history of mr-3-1|pg-douglas_fir.txt is missing/, 'reducef(key'],
+    ['deadlock', 'B/slow-only-worker', /sync.Mutex.Lock/, 'has("deadlock")'],
+    ['panics', 'A/indexer', /coordinator ends with panic: runtime error: index out/, 'has("panics")'],
+    ['reused reply', 'A/indexer', /Task.Number kept its old value/, 'time.Sleep(500'],
+    ['full disk', 'A/indexer', /disk was full when w\d wrote to log/, 'has("full disk")'],
+    ['flood', 'A/indexer', /already created 10000 files/, 'has("flood")'],
+  ])('explains the bug "%s" with its line', { tags: 'full' }, async (bug, test, words, code) => {
+    const report = await reportOf(bug, test);
+    expect(report).toMatch(words);
+    expect(report).toContain(await lineWith(code));
+  });
+});
