@@ -41,13 +41,13 @@ describe('a MapReduce', () => {
 
   it.each<Case>([
     ['no timeout', { 'A/word-count': 'pass', ...each(WITH_FAULTS, 'job completion') }],
-    ['never done', { 'A/indexer': 'advice: job completion', 'A/early-exit': 'job completion' }],
-    ['never exits', { 'A/early-exit': 'advice: worker exit' }],
+    ['never done', { 'A/indexer': 'advice: Done() never true', 'A/early-exit': 'job completion' }],
+    ['never exits', { 'A/early-exit': "advice: workers don't exit" }],
     ['serial', each(['A/map-parallelism', 'A/reduce-parallelism'], 'no parallelism')],
     ['impatient', { 'A/job-count': 'repeated work' }],
     ['impatient', { 'A/job-count': 'advice: repeated work' }, '2020'],
     ['leaves early', { 'A/early-exit': 'completion' }],
-    ['leaves early', { 'A/early-exit': 'advice: completion', 'A/crash': 'pass' }, '2020'],
+    ['leaves early', { 'A/early-exit': 'advice: early exit', 'A/crash': 'pass' }, '2020'],
     ['counts twice', { 'A/crash': 'pass', 'B/reported-twice': 'job completion' }],
     ['appends', { 'A/crash': 'pass', 'B/late-reduce': 'output', 'B/hung-to-the-end': 'output' }],
     ['removes first', { 'B/late-reduce': 'pass', 'B/late-reduce-crash': 'output' }],

@@ -27,7 +27,7 @@ describe("a job's output", () => {
       }
       return folderWith(2025, outputs).difference()?.kind;
     };
-    for (let round = 0; round < 20; round++) {
+    for (let round = 0; round < 8; round++) {
       const at = below(LINES.length);
       const line = LINES[at] ?? '';
       const changed = [

@@ -71,7 +71,7 @@ export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
   'story/file': '{name} 的经过：',
   'story/never again': '此后再没有 worker 调用 {name}({argument})。',
   'story/assignment': '这是它在该任务之前的最后一次 RPC。',
-  'story/late': '它在 {time} 后继续运行。',
+  'story/late': '{node} 在 {time} 后继续运行。',
   'story/call': '{at} 时，{node} 以 {args} 调用 {method}，得到 {reply}。',
   'story/no reply': '{at} 时，{node} 以 {args} 调用 {method}，没有得到回复。',
   'story/waits': '结束时，{node} 停在 {place}。',

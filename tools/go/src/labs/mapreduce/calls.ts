@@ -13,7 +13,8 @@ const FOREVER = { timeoutMs: 36_000_000 };
 const [REFUSED, PEER_ENDED] = [1, 2];
 /** An error travels as a reply with this field, because many solutions return one to say "no task yet". */
 const ERROR = '(error)';
-const CLOSED = 'the process has exited';
+/** The error of a call whose handler's process has ended. */
+export const CLOSED = 'the process has exited';
 /** MIT allows polling without a pause, which would take hours to simulate. Such a process gets slower, down to this. */
 const SLOWEST_MS = 100;
 

@@ -16,18 +16,46 @@ export interface Trail {
 /** Finds a fault that ended the last attempt at a task whose results are missing. */
 export function abandonedTask({ journal, folder }: Job): Entry | undefined {
   if (folder.isComplete) return undefined;
-  const isSame = (a: Entry, b: Entry): boolean => a.kind === b.kind && a.subject === b.subject;
-  return journal.find(({ kind, pid, task }, at) => {
-    if ((kind !== 'crash' && kind !== 'stop') || task === undefined) return false;
+  return journal.find(({ kind, pid, task, subject }) => {
+    // Before an RPC, and once it opens another file, a worker may be past the task.
+    if (
+      (kind !== 'crash' && kind !== 'stop') ||
+      task === undefined ||
+      subject === 'open' ||
+      subject === 'call'
+    )
+      return false;
+    const isSame = (one: Entry): boolean => one.kind === task.kind && one.subject === task.subject;
     const later = journal.slice(journal.indexOf(task) + 1);
-    // A worker that has opened a file since then may have been at its next task.
-    const hasMovedOn = later.some((one) => one.pid === pid && (one.kind === 'open' || one.kind === 'resume'));
-    const isOnlyAttempt = !journal
-      .slice(0, at)
-      .some((one) => one.task && isSame(one.task, task) && one.pid !== pid && one.kind === 'write');
-    const isCut = journal[at]?.subject !== 'open' && journal[at]?.subject !== 'call';
-    return isCut && !hasMovedOn && isOnlyAttempt && !later.some((one) => isSame(one, task));
+    return (
+      !later.some((one) => isSame(one) || (one.pid === pid && one.kind === 'open')) &&
+      // A late worker's task was someone else's by then.
+      !journal.some(
+        (one) =>
+          one.pid === pid &&
+          one.kind === 'resume' &&
+          (one.atMs > task.atMs || journal.filter(isSame).length > 1),
+      )
+    );
   });
+}
+
+/** Finds the step in a file's history that discarded data for good, or at least until a reduce needed it. */
+export function lossIn(
+  history: readonly Entry[],
+  reduce: Entry | undefined,
+): { readonly loss: Entry; readonly crash: Entry | undefined } | undefined {
+  const past = history.filter(({ atMs }) => atMs <= (reduce?.atMs ?? Infinity));
+  const at = past.findLastIndex(({ isSuspect }) => isSuspect === true);
+  const [loss, later] = [past[at], past.slice(at + 1)];
+  if (loss === undefined) return undefined;
+  const crash = later.find(({ kind, pid }) => kind === 'crash' && pid === loss.pid);
+  const isRewritten = later.some(
+    ({ kind, pid }) => (kind === 'write' || kind === 'rename') && pid !== crash?.pid,
+  );
+  const isCleanup =
+    loss.kind === 'remove' && later.length === 0 && (reduce === undefined || reduce.pid === loss.pid);
+  return isRewritten || isCleanup ? undefined : { loss, crash };
 }
 
 /** Follows the first wrong key of the output back through Reduce, the intermediate files and Map. */

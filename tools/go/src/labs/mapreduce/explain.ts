@@ -1,9 +1,10 @@
 /* Retells the part of a job's journal that is about the wrong file or the stuck task. */
-import { factsOf, paragraph, quote } from '@lockstep/test-harness/explain';
+import { contains, factsOf, paragraph, quote } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Sent, Stamp } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import { ownFrames } from '../../run/stacks.ts';
-import { abandonedTask, historyOf, traceKey } from './evidence.ts';
+import { CLOSED } from './calls.ts';
+import { abandonedTask, historyOf, lossIn, traceKey } from './evidence.ts';
 import { COORDINATOR, type Job } from './job.ts';
 import { quoted, type Entry, type Noted } from './journal.ts';
 import { say } from './words.ts';
@@ -83,7 +84,7 @@ class Story {
       ...this.#first(fault, 'task never redone', [
         say('story/never again', { name, argument: quoted(subject) }),
       ]),
-      ...paragraph([call && describeCall(call), call && say('story/assignment', {})], [call]),
+      ...describeAssignment(call),
     ];
   }
 
@@ -91,21 +92,14 @@ class Story {
   file(): Finding[] {
     const { finding, cause, path } = traceKey(this.#job) ?? {};
     const history = path === undefined ? [] : historyOf(this.#job, path);
-    const loss = history.findLast(
-      ({ isSuspect, kind }) => isSuspect === true && kind !== 'open' && kind !== 'exit',
-    );
-    const isLoss =
-      loss !== undefined && (cause === undefined || loss.atMs < cause.atMs) && finding !== undefined;
-    const next = isLoss
-      ? history.find(({ pid, kind, atMs }) => pid === loss.pid && kind === 'crash' && atMs >= loss.atMs)
-      : undefined;
+    const { loss, crash } = lossIn(history, cause) ?? {};
+    const call = cause && this.#callBefore(cause);
+    const title = cause?.kind === 'Map' ? 'wrong input to Map' : 'wrong input to Reduce';
     return [
-      ...(isLoss ? this.#first(loss, 'a file lost its data', [next && sentenceOf(next)]) : []),
-      ...(cause === undefined
-        ? paragraph([finding])
-        : this.#first(cause, cause.kind === 'Map' ? 'wrong input to Map' : 'wrong input to Reduce', [
-            finding,
-          ])),
+      ...(loss === undefined ? [] : this.#first(loss, 'a file lost its data', [crash && sentenceOf(crash)])),
+      ...(cause === undefined || loss !== undefined
+        ? paragraph([cause && sentenceOf(cause), finding], [this.#stamps.get(cause)])
+        : [...this.#first(cause, title, [finding]), ...describeAssignment(call)]),
       ...(path === undefined
         ? []
         : this.tell(history, say('story/file', { name: this.#job.folder.nameOf(path) }))),
@@ -123,8 +117,18 @@ class Story {
         const endMs = this.#job.processes.find(({ command }) => command.pid === pid)?.end?.atMs ?? Infinity;
         const call = this.#calls.find((one) => one.node === node && one.atMs >= atMs && one.atMs <= endMs);
         if (stop === undefined || call === undefined) return [];
-        const late = say('story/late', { time: formatMs(atMs - stop.atMs) });
-        return paragraph([sentenceOf(stop), late, describeCall(call)], [stop, call, call.received]);
+        const late = say('story/late', { node, time: formatMs(atMs - stop.atMs) });
+        const again = journal.find(
+          (one) =>
+            one.kind === stop.subject &&
+            one.subject === stop.task?.subject &&
+            one.atMs > stop.atMs &&
+            one.atMs < atMs,
+        );
+        return paragraph(
+          [sentenceOf(stop), again && sentenceOf(again), late, describeCall(call)],
+          [stop, call, call.received],
+        );
       });
   }
 
@@ -204,9 +208,13 @@ function sentenceOf({ node, atMs, text, lines = [] }: Entry, hasTime = true): Se
   return say(hasTime ? 'story/at' : 'story/then', { at: formatMs(atMs), node, what });
 }
 
+function describeAssignment(call: Sent | undefined): Finding[] {
+  return call === undefined ? [] : paragraph([describeCall(call), say('story/assignment', {})], [call]);
+}
+
 function describeCall({ node, atMs, method, value, reply }: Sent): Sentence {
   const values = { at: formatMs(atMs), node, method, args: quote(value) };
-  return reply === undefined
+  return reply === undefined || contains(reply.value, CLOSED)
     ? say('story/no reply', values)
     : say('story/call', { ...values, reply: quote(reply.value) });
 }

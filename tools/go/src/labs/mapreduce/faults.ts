@@ -45,17 +45,21 @@ export function crashesEverywhere(draw: Draw): Faults {
 }
 
 /**
- * Freezes a worker that has just got a task, before it touches a file. It continues when others have redone its work:
- * after a map, once the reduces have begun, and after a reduce, once the output is complete.
+ * Freezes a worker at the start of a task, or before it creates the task's first file. It continues when others have
+ * redone its work: after a map, once the reduces have begun, and after a reduce, once the output is complete.
  *
  * @param sequel returns the faults that apply from then on.
  */
-export function lateWorker(phase: Phase, sequel?: (late: Process) => Faults): Faults {
+export function lateWorker(phase: Phase, at: 'start' | 'create', sequel?: (late: Process) => Faults): Faults {
   let late: Process | undefined;
   let after: Faults | undefined;
   return (worker, step) => {
     if (late !== undefined) return after?.(worker, step);
-    if (!beginsTask(phase, worker, step)) return undefined;
+    const isDue =
+      at === 'start'
+        ? beginsTask(phase, worker, step)
+        : step.kind === 'create' && worker.task?.kind === phase;
+    if (!isDue && !isLastChance(phase, worker.job, step)) return undefined;
     const { job } = (late = worker);
     let redoneMs = Infinity;
     const until = (elapsedMs: number): boolean => {
@@ -70,13 +74,17 @@ export function lateWorker(phase: Phase, sequel?: (late: Process) => Faults): Fa
   };
 }
 
+/** A design may never take the step that we're waiting for. A call near the end of the phase then has to do. */
+function isLastChance(phase: Phase, { counts, folder }: Job, { kind }: Step): boolean {
+  return (
+    kind === phase && (counts[phase] ?? 0) > 0.7 * (phase === 'Map' ? folder.inputs : folder.groups).size
+  );
+}
+
 function beginsTask(phase: Phase, { job, previous }: Process, { kind, subject }: Step): boolean {
   if (phase === 'Map') return kind === 'Map' || (kind === 'open' && /\/pg-\w+\.txt$/.test(subject));
-  const reduces = job.counts.Reduce ?? 0;
-  // If the tasks begin in some other way, a call of Reduce has to do.
-  if (kind === 'Reduce' && reduces > job.folder.groups.size * 0.7) return true;
   const isOutput = kind === 'create' && subject.includes('mr-out');
-  return reduces > 0 && previous === 'call' && (kind === 'open' || isOutput);
+  return job.counts.Reduce !== undefined && previous === 'call' && (kind === 'open' || isOutput);
 }
 
 /**

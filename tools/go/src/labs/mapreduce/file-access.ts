@@ -60,7 +60,7 @@ export class FileAccess {
     const inode = operation.inode ?? folder.find(to ?? path);
     let writes = kind === 'write' && errno === 0 && inode !== undefined ? this.#writes.get(inode) : undefined;
     if (writes === undefined) {
-      const isSuspect = errno !== 0 || (inode?.size ?? 0) < (oldSize ?? 0);
+      const isSuspect = (inode?.size ?? 0) < (oldSize ?? 0);
       const text = this.#describe(operation, errno, oldSize, inode?.size ?? 0);
       writes = {
         entry: this.#process.note({ kind, subject: path, to, inode, text, lines, isSuspect, data: [] }),

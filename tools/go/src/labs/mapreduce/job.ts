@@ -27,7 +27,7 @@ export interface Setup {
   readonly inputs?: ReadonlyMap<string, string>;
   readonly workers?: number;
   /** How long a call of Map or Reduce takes. `isFirst` is true for the first call after an RPC. */
-  readonly takesMs?: (step: Step, isFirst: boolean) => number | undefined;
+  readonly takesMs?: (step: Step, isFirst: boolean, job: Job) => number | undefined;
   /** With faults, a worker that ends for any reason is replaced, as in MIT's crash test. */
   readonly faults?: Faults;
 }
@@ -36,8 +36,8 @@ const SOCKET = '/tmp/mr-socket';
 const TICK_MS = 50;
 /** A coordinator may refuse to use a worker that was late. So this long after a fault, a new worker joins. */
 const SPARE_AFTER_MS = 40_000;
-/** Each panic costs an instance, so workers that keep failing are replaced more slowly. */
-const RESTART = { ms: 1000, slowAfter: 20, slowMs: 15_000 };
+/** Starting a process is expensive, so workers that keep ending are replaced more slowly. */
+const RESTART = { ms: 1000, slowAfter: 30, slowMs: 10_000 };
 /** A job that needs this many calls of Map, or entries in its journal, is going round in circles. */
 const MOST = { maps: 300, entries: 100_000, warnings: 3 };
 
@@ -138,7 +138,7 @@ export class Job {
     const { now, draw } = this.world;
     const isFirst = this.#hasAsked.delete(process) || step.kind === 'Map';
     const ms =
-      this.#setup.takesMs?.(step, isFirst) ??
+      this.#setup.takesMs?.(step, isFirst, this) ??
       (isFirst ? draw.integer(20, step.kind === 'Map' ? 300 : 60) : 0);
     if (
       this.running.some(
@@ -190,8 +190,7 @@ export class Job {
       await stopped.resume();
     }
     if (this.#setup.faults === undefined || this.isOver) return;
-    const failures = this.processes.filter(({ end }) => end?.isSuspect === true).length;
-    const delayMs = failures > RESTART.slowAfter ? RESTART.slowMs : RESTART.ms;
+    const delayMs = this.processes.length > RESTART.slowAfter ? RESTART.slowMs : RESTART.ms;
     for (const [node, { end }] of this.#workers)
       if (end !== undefined && world.now >= end.atMs + delayMs) await this.#launch(node);
     const spare = world.servers.at(-1) ?? '';

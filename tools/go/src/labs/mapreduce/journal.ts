@@ -25,7 +25,7 @@ export interface Deed {
   readonly to?: string | undefined;
   /** The values that Reduce got, the contents that Map got, or the first data that was written. */
   readonly data?: string[];
-  /** A file operation has failed or discarded data, or a process has ended with an error. */
+  /** A file operation has discarded data, or a process has ended with an error. */
   readonly isSuspect?: boolean;
 }
 

@@ -17,11 +17,20 @@ const LOOK_MS = 20;
 /** How long workers get to exit after the coordinator, and how long if that costs points. */
 const [EXIT_MS, LONGEST_EXIT_MS] = [15_000, 120_000];
 
+/** A list of advice has only these names, so they say what is wrong. */
+const ADVICE: Readonly<Record<string, string>> = {
+  'job completion': 'Done() never true',
+  output: 'Done() too early',
+  completion: 'early exit',
+  'worker exit': "workers don't exit",
+  'no crash': 'a process failed',
+};
+
 /** Fails the run, or only records advice. */
 export function demand({ world }: Job, counts: boolean, violation: Violation): void {
   if (counts) world.fail(violation);
   world.note(violation.message);
-  world.bound(`advice: ${violation.property}`, 1, {});
+  world.bound(`advice: ${ADVICE[violation.property] ?? violation.property}`, 1, {});
 }
 
 /** Starts a job, and fails if the workers are still the skeleton's. */
@@ -71,7 +80,7 @@ export async function judge(job: Job, standard: Standard): Promise<void> {
   );
   const wrong = wrongOutput(job, 'at the end');
   if (wrong !== undefined) demand(job, standard !== 'ours' || !folder.isComplete, wrong);
-  if (early !== undefined) demand(job, false, { ...early, property: 'completion' });
+  if (early !== undefined) demand(job, false, early);
   for (const { node } of job.running.slice(0, 1))
     demand(
       job,

@@ -4,6 +4,7 @@ import { drawInputs, letters, wordCount } from './applications.ts';
 import { combined, CRASH, crashAtWorst, crashesEverywhere, crashOthers, drawnFaults } from './faults.ts';
 import { inAttempts, lateWorker, stall, type DrawnFault, type Phase } from './faults.ts';
 import type { Faults, Job, Setup } from './job.ts';
+import type { Step } from './journal.ts';
 import { demand, judge, type Standard } from './judge.ts';
 import type { TestName } from './parts.ts';
 import { broken } from './words.ts';
@@ -33,6 +34,16 @@ function parallelism(phase: Phase): Script {
     const job = await run(stage, 'plain', { application: letters(10), workers: 2, takesMs });
     if (!job.overlaps.has(phase))
       job.world.fail(broken('no parallelism/workers', { name: phase }, { kind: 'budget' }));
+  };
+}
+
+/** The tester of 2020 has no call that is slow in every attempt, so there a short timeout must not stop the job. */
+function slowCalls(takesMs: (step: Step) => number): NonNullable<Setup['takesMs']> {
+  const seen = new Set<string>();
+  return (step, _, { tester }) => {
+    if (seen.has(step.subject) && !tester.isStrict) return 1;
+    seen.add(step.subject);
+    return takesMs(step);
   };
 }
 
@@ -73,7 +84,7 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
   'A/map-parallelism': parallelism('Map'),
   'A/reduce-parallelism': parallelism('Reduce'),
   async 'A/job-count'(stage) {
-    const takesMs: Setup['takesMs'] = ({ kind }) => (kind === 'Map' ? stage.draw.integer(2000, 4999) : 1);
+    const takesMs = slowCalls(({ kind }) => (kind === 'Map' ? stage.draw.integer(2000, 4999) : 1));
     const job = await run(stage, 'plain', { application: letters(1), workers: 2, takesMs });
     const [count = 0, inputs] = [job.counts.Map, job.folder.inputs.size];
     if (count !== inputs)
@@ -83,7 +94,7 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
     const slow = stage.draw.sample('a b c d e f g h'.split(' '), 2);
     return run(stage, 'early exit', {
       application: letters(8),
-      takesMs: ({ subject }) => (slow.includes(subject) ? 3000 : 1),
+      takesMs: slowCalls(({ subject }) => (slow.includes(subject) ? 3000 : 1)),
     });
   },
   // MIT's test has six crashes and six delays on average. Ours has fewer, so that bad luck can't exceed its time limit.
@@ -107,8 +118,8 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
       await run(stage, 'ours', { workers: 4, faults });
     }
   },
-  'B/late-map': (stage) => withLateMap(stage, lateWorker('Map', crashOthers)),
-  'B/late-reduce': (stage) => run(stage, 'ours', { faults: lateWorker('Reduce') }),
+  'B/late-map': (stage) => withLateMap(stage, lateWorker('Map', 'start', crashOthers)),
+  'B/late-reduce': (stage) => run(stage, 'ours', { faults: lateWorker('Reduce', 'start') }),
   'B/slow-only-worker'(stage) {
     const late = (phase: Phase): Faults => inAttempts(phase, stage.draw.integer(0, 7), stall(LATE_MS));
     return run(stage, 'ours', {
@@ -117,7 +128,8 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
     });
   },
   'B/file-crashes': (stage) => run(stage, 'ours', { faults: crashesEverywhere(stage.draw) }),
-  'B/late-map-crash': (stage) => withLateMap(stage, lateWorker('Map', crashAtWorst)),
-  'B/late-reduce-crash': (stage) => run(stage, 'ours', { faults: lateWorker('Reduce', crashAtWorst) }),
+  'B/late-map-crash': (stage) => withLateMap(stage, lateWorker('Map', 'create', crashAtWorst)),
+  'B/late-reduce-crash': (stage) =>
+    run(stage, 'ours', { faults: lateWorker('Reduce', 'create', crashAtWorst) }),
   'B/worlds': worlds,
 };

@@ -76,7 +76,7 @@ export const GO_MAPREDUCE = violations('go-mapreduce', {
   'story/file': 'The history of {name}:',
   'story/never again': 'After that, no worker calls {name}({argument}) again.',
   'story/assignment': 'That was its last RPC before the task.',
-  'story/late': 'It continues {time} later.',
+  'story/late': '{node} continues after {time}.',
   'story/call': 'At {at}, {node} calls {method} with {args}, and gets {reply}.',
   'story/no reply': 'At {at}, {node} calls {method} with {args}, and gets no reply.',
   'story/waits': 'At the end, {node} is at {place}.',
