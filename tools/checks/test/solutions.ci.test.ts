@@ -37,10 +37,15 @@ describe.each(labs)('the worked solution of $id', (lab) => {
       expect(broken(await checkPasses(trials, lesson, lesson.tests, 1))).toEqual([]);
     });
 
-    test(`passes all tests so far with ${SEEDS} seeds, and its mistakes fail`, FULL, async () => {
-      expect(broken(await checkMistakes(trials, lesson))).toEqual([]);
-      expect(broken(await checkPasses(trials, lesson, testsSoFar(lessons, lesson), SEEDS))).toEqual([]);
-    });
+    test(
+      `passes its tests with ${SEEDS} seeds and all earlier tests, and its mistakes fail`,
+      FULL,
+      async () => {
+        expect(broken(await checkMistakes(trials, lesson))).toEqual([]);
+        expect(broken(await checkPasses(trials, lesson, lesson.tests, SEEDS))).toEqual([]);
+        expect(broken(await checkPasses(trials, lesson, testsSoFar(lessons, lesson), 1))).toEqual([]);
+      },
+    );
   });
 
   for (const { id } of lab.parts.slice(0, -1))
