@@ -256,9 +256,8 @@ async function withProgress(
   progress.line(said(io, `${lab} on ${name}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   progress.planned(requests.length);
   try {
-    const isSlow = loaded.lab.dialect !== undefined && tests.length > 1 && options.bail !== true;
-    const isUrgent = options.watch === true || isSlow;
-    let isFailureDue = requests.length > 1;
+    const isUrgent = options.watch === true || (loaded.lab.dialect !== undefined && tests.length > 1);
+    let isFailureDue = requests.length > 1 && options.bail !== true;
     let report: string[] = [];
     const outcome = await awaitRuns((row) => {
       if (report.length === 0) report = earlyReport(io, row);
