@@ -101,6 +101,7 @@ export async function rowsWith(
       layers: {},
       runs: tests.map((test) => ({ test: `mapreduce/${test}`, seed: '1' })),
       record,
+      inspect: record,
       recordLines: record,
     },
     () => undefined,

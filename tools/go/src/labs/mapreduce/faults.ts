@@ -50,7 +50,11 @@ export function crashesEverywhere(draw: Draw): Faults {
  *
  * @param sequel returns the faults that apply from then on.
  */
-export function lateWorker(phase: Phase, at: 'start' | 'create', sequel?: (late: Process) => Faults): Faults {
+export function lateWorker(
+  phase: Phase,
+  at: 'start' | 'create',
+  sequel?: (late: Process, next: Step) => Faults,
+): Faults {
   let late: Process | undefined;
   let after: Faults | undefined;
   return (worker, step) => {
@@ -67,7 +71,7 @@ export function lateWorker(phase: Phase, at: 'start' | 'create', sequel?: (late:
         redoneMs = Math.min(redoneMs, elapsedMs);
       // The other worker still has to report.
       if (elapsedMs < redoneMs + 100 && !job.isOver) return false;
-      after = sequel?.(worker);
+      after = sequel?.(worker, step);
       return true;
     };
     return { kind: 'freeze', until };
@@ -91,11 +95,11 @@ function beginsTask(phase: Phase, { job, previous }: Process, { kind, subject }:
  * Considers a crash before each step of a late worker, and picks the first that leaves a file shorter than the worker
  * found it. A crash anywhere else would lose no data. Files that a reduce has already read don't matter.
  */
-export function crashAtWorst(late: Process): Faults {
+export function crashAtWorst(late: Process, next: Step): Faults {
   const { folder, journal } = late.job;
   const paths = journal.flatMap(({ kind, subject = '', to }) => to ?? (kind === 'write' ? subject : []));
   const sizes = new Map(paths.map((path) => [path, folder.find(path)?.size ?? 0]));
-  const touched = new Set<string>();
+  const touched = new Set([next.subject]);
   const isDamaged = (path: string): boolean =>
     (folder.find(path)?.size ?? 0) < (sizes.get(path) ?? 0) && !wasRead(late.job, path);
   return (worker, { subject }) => {

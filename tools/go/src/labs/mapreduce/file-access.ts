@@ -70,7 +70,7 @@ export class FileAccess {
       if (inode !== undefined && kind === 'create') this.#writes.delete(inode);
     }
     const { entry } = writes;
-    if (bytes !== undefined && writes.count++ < KEPT.writes && entry.lines?.length !== 0)
+    if (bytes !== undefined && writes.count++ < KEPT.writes && this.#process.isInspected)
       entry.data?.push(bytes.toString('latin1', 0, KEPT.bytes));
     if (errno === ERRNO.ENOSPC)
       job.abort(

@@ -85,6 +85,11 @@ export class Process {
     return this.end === undefined && this.#dump === undefined;
   }
 
+  /** True if a failure will be explained. Only then does the journal keep data. */
+  get isInspected(): boolean {
+    return this.context.peek !== undefined;
+  }
+
   start(): void {
     this.#go.nowNs = this.#worldNs + this.command.pid;
     this.#guarded(() => this.#go.initialize());
@@ -288,7 +293,7 @@ export class Process {
     const step = { kind, subject };
     const ms = this.job.timeFor(this, step);
     const text = say(kind, { argument: quoted(subject), count });
-    this.task = this.note({ ...step, text, lines, ...(lines.length === 0 ? {} : { data: values }) });
+    this.task = this.note({ ...step, text, lines, ...(this.isInspected ? { data: values } : {}) });
     this.#repeats.clear();
     this.schedule(step, this.job.faultAt(this, step), lines, ms, () => question.answer({ data: result }));
   }

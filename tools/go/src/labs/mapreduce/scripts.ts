@@ -128,8 +128,14 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
     });
   },
   'B/file-crashes': (stage) => run(stage, 'ours', { faults: crashesEverywhere(stage.draw) }),
-  'B/late-map-crash': (stage) => withLateMap(stage, lateWorker('Map', 'create', crashAtWorst)),
-  'B/late-reduce-crash': (stage) =>
-    run(stage, 'ours', { faults: lateWorker('Reduce', 'create', crashAtWorst) }),
+  // A worker may remove old files at the start of a task, or check there whether it's late. So both places matter.
+  async 'B/late-map-crash'(stage) {
+    for (const at of ['start', 'create'] as const)
+      await withLateMap(stage, lateWorker('Map', at, crashAtWorst));
+  },
+  async 'B/late-reduce-crash'(stage) {
+    for (const at of ['start', 'create'] as const)
+      await run(stage, 'ours', { faults: lateWorker('Reduce', at, crashAtWorst) });
+  },
   'B/worlds': worlds,
 };
