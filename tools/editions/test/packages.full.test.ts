@@ -84,6 +84,13 @@ describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, (
   });
 
   // npm first installs all dependencies of a checkout, which takes longer than everything else here.
+  it('tests a MapReduce in Go', async (context) => {
+    context.skip(!hasGo, "Go isn't installed");
+    const one = ['--impl', GO_EXAMPLE, '--test', 'B/file-crashes', '--seeds', '1'];
+    const { output } = await lockstep(await projectWith(tarball), 'test', 'mapreduce', ...one);
+    expect(output).toContain('1 of 1 test passed');
+  });
+
   it('works the same when installed from the git URL, including in scripts', async () => {
     const project = await projectWith(`git+file://${REPO_ROOT}`);
     copyExample('raft/async-loops', join(project, 'mine'));

@@ -8,7 +8,9 @@ import { placeOf } from './workspace.ts';
 const IN_OURS = /^tester:|\blockstep_\w+\.go:\d/m;
 /** Our versions of these have only what solutions usually need, and WebAssembly lacks some system calls. */
 const OF_OURS =
-  /undefined: (?:tester1?|kvtest1?|labrpc|labgob|syscall|unix|net|http)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk|Conn|Listener|Server|ServeMux) has no field|lockstep\/net/;
+  /undefined: (?:tester1?|kvtest1?|labrpc|labgob|syscall|unix)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
+/** The same goes for the packages in guest/net. */
+const OF_NETWORK = /\b(?:net|http)"?\.[A-Z]|\brpc"?\.(?:Client|Serve|NewClient|Request|Response)/;
 /** The names in those files of the course that a student may leave unchanged, and so not upload. */
 const OF_SKELETON = new RegExp(
   String.raw`undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|(?:rpc|raftapi)\.\w+|` +
@@ -21,7 +23,7 @@ export function doubtAbout(errors: string, files: Files): string | undefined {
   if (errors.includes(': syntax error: ')) return undefined;
   const [name, path] = leftOut(errors, files) ?? [];
   if (path !== undefined) return `${name} is in ${show(path)}, but Lockstep doesn't compile that file.`;
-  if (IN_OURS.test(errors) || OF_OURS.test(errors))
+  if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors))
     return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
   const isWhole = [...files.keys()].some((one) => posix.basename(one) === 'go.mod');
   return !isWhole && (OF_SKELETON.test(errors) || errors.includes('-lang was set to'))
