@@ -42,7 +42,7 @@ test("a failure and its replay print the student's line, its surroundings and it
 
 test.each([
   ['a hang', 'for (;;);'],
-  ['a failed call that nothing catches', "void host.peer('n2').missing(1);"],
+  ['a failed call that nothing catches', "void host.peer('n2').missing(1).then(String);"],
 ])('the report of %s quotes its line', async (_, line) => {
   const cwd = makeFolder({ 'raft.ts': RAFT.replace(/apply\(\{.*/, line) });
   const { out } = await lockstep(TEST, { cwd });

@@ -47,8 +47,10 @@ export const EXPLAIN = sentences('explain', {
   'on/loop': 'in a busy loop',
   'woke together': 'Other goroutines woke at the same instant, at {lines, }.',
   'link unused': '{to} was reachable again from {at}, but {node} sent it nothing while this call waited.',
-  'locked up':
-    '{node} stopped answering, and its goroutines are stuck on a lock. Requests that it has left unanswered since then: {count}.',
+  'locked up': [
+    '{node} stopped answering, and its goroutines are stuck on a lock. ',
+    'Requests that it has left unanswered since then: {count}.',
+  ],
   'wait/disk': '{node} waited for a disk write from {at}.',
   'wait/device': '{node} waited for {name} from {at}.',
   'wait/open': "{node} called {name} at {at}, and it hasn't returned.",

@@ -24,7 +24,7 @@ export function emptyRepliesSentence(kind: string, events?: readonly TraceEvent[
   return emptyReplies(kind, events)?.toString();
 }
 
-/** Like {@link emptyRepliesSentence}, but returns a sentence that can be translated. `files` may declare a method void. */
+/** Like {@link emptyRepliesSentence}, but returns a translatable sentence. `files` may declare a method void. */
 export function emptyReplies(
   kind: string,
   events: readonly TraceEvent[] | undefined = [],

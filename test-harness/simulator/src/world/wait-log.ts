@@ -20,7 +20,7 @@ export class WaitLog {
   #ended: Wait[] = [];
   readonly #open = new Map<object, Wait>();
   readonly #inFlight = new WeakMap<Sent | Replied, Wait>();
-  /** The event that started the current step, and the wait that it ended. A scheduler's timer has no wait of its own. */
+  /** The event that started the current step, and the wait that it ended. A scheduler's timer ends none. */
   #woken: { readonly sequence: number; readonly event: number; readonly by?: Wait } | undefined;
 
   constructor(world: World) {

@@ -45,7 +45,7 @@ export function showWhy(
   { why = [], verdict, trace }: Failure,
   options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: LineIndex },
 ): void {
-  // The violation's message is printed next to the timeline, so its row only names it. Without a stack, a hang's row says more.
+  // The violation is printed next to the timeline, so its row only names it. Without a stack, a hang's row says more.
   const steps = why.map((step) =>
     step.kind === 'violation' && (verdict.kind !== 'hang' || verdict.stack !== undefined)
       ? { ...step, text: said(io, headline(verdict)) }

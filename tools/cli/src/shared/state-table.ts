@@ -15,6 +15,7 @@ const COLUMNS = [
   /^inspect\//,
   /^raft\/(commitIndex|lastApplied|snapshot|vote)/,
   /^guest\/(instructions|inputs)/,
+  /^fields\/service\..*(num$|shard|applied)/i,
   /^fields\/.*(term$|commit|applied|len\()/i,
   /^fields\/.*(vote|index)/i,
   /^(channel|job)\/|^fields\/(?!(service\.)?(me|dead)$)/,
@@ -47,7 +48,10 @@ export function showStateTable(io: Io, failure: Failure): void {
       visibleText(name.slice(name.indexOf('/') + 1)),
       ...nodes.map((node) => states.get(node)?.get(name) ?? ''),
     ])
-    .filter((cells) => widthOf(cells) <= MAX_CELL);
+    .filter(
+      (cells) =>
+        widthOf(cells) <= MAX_CELL && cells.slice(1).some((cell) => cell !== '' && cell !== 'unlocked'),
+    );
   const first = [
     said(io, 'At the end'),
     ...nodes.map((node) => `${visibleText(node).padEnd(widthOf(nodes))}  ${statusOf(node)}`),
