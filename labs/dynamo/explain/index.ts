@@ -33,10 +33,19 @@ function requestCalls(run: FailedRun): Finding[] {
     }),
   );
   const nodes = run.servers.filter((other) => other !== node && calls.every(({ to }) => to !== other));
+  const events = [
+    calls[0],
+    calls.find(({ returned }) => returned)?.returned,
+    calls.at(-1),
+    { atMs: run.endMs },
+  ];
   const parts = rounds.length > 4 ? [...rounds.slice(0, 3), '…', ...rounds.slice(-1)] : rounds;
   return calls.length === 0
     ? []
-    : paragraph([say('calls for a key', { node, parts }), nodes.length > 0 && say('never asked', { nodes })]);
+    : paragraph(
+        [say('calls for a key', { node, parts }), nodes.length > 0 && say('never asked', { nodes })],
+        events,
+      );
 }
 
 /** Gives an example of a value that is on too many disks, or on too few. */

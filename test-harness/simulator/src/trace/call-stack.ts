@@ -66,6 +66,7 @@ export class Frame {
   readonly #originStatement: number;
   #statement: number;
   #isPaused = false;
+  #hasPaused = false;
   /** The `return` that has begun, and the call whose result it passes on. */
   #return: Statement | undefined = undefined;
   #delegate: Frame | undefined = undefined;
@@ -102,7 +103,7 @@ export class Frame {
   /** The function is about to await or yield this value. */
   pause<T>(value: T): T {
     this.#leave();
-    this.#isPaused = true;
+    this.#isPaused = this.#hasPaused = true;
     const { suspended, nowMs } = this.#stack;
     if (suspended !== undefined && suspended.size < MAX_SUSPENDED) suspended.set(this, nowMs);
     return value;
@@ -111,15 +112,21 @@ export class Frame {
   /** The function returns or throws. */
   exit(): void {
     this.#leave();
-    this.#origin = undefined;
+    if (this.#hasPaused) this.#origin = undefined;
   }
 
   /** Like {@link lines}, but it goes on with the functions that await this one. */
   asyncLines(depth: number = MAX_DEPTH): number[] {
-    const origin = this.#origin;
-    const isAwaited = origin !== undefined && origin.#isPaused && origin.#statement === this.#originStatement;
-    const next = this.#caller ?? (isAwaited ? origin : undefined);
+    const next = this.#caller ?? this.#awaiter;
     return depth === 0 ? [] : [this.#line, ...(next?.asyncLines(depth - 1) ?? [])];
+  }
+
+  /** A function that never paused may have passed this one's promise on to its own caller. */
+  get #awaiter(): Frame | undefined {
+    const origin = this.#origin;
+    if (origin === undefined || origin.#statement !== this.#originStatement) return undefined;
+    if (origin.#isPaused) return origin;
+    return origin.#hasPaused ? undefined : origin.#awaiter;
   }
 
   #leave(): void {

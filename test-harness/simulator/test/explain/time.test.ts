@@ -153,6 +153,18 @@ describe('a missed deadline', () => {
     ]);
   });
 
+  it('follows a promise through a function that only returns it', async () => {
+    const rows = await rowsOf({
+      act: (_host, _context, { enter }) => {
+        const [outer, wrapper] = [enter(0), enter(0)];
+        const promise = enter(1).pause(forever());
+        wrapper.exit();
+        return outer.pause(promise);
+      },
+    });
+    expect(rows).toEqual([expect.stringContaining('(a.ts:20, called from a.ts:10)')]);
+  });
+
   it('leads from a long pause to the device call that failed before it', async () => {
     const rows = await rowsOf({
       act: async ({ clock }, { deps }, { enter }) => {

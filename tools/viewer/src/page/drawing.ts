@@ -389,10 +389,12 @@ export class Drawing {
         x: this.#x(message.endUs),
         y: from.y + (this.#y(message.to) - from.y) * (isLost ? LOST_AT : 1),
       };
-      // Beside its cross, the label doesn't hide the short arrow.
-      const cross = { ...to, x: Math.max(to.x, from.x + LOST_SLANT) + 4 };
-      if (isLost) this.#taken.push({ ...cross, x: cross.x - 5, width: 8, height: 8 });
-      this.#tag(labelOf(message), isLost ? cross : from, isLost ? cross : to, isLost ? some : accent);
+      if (isLost) {
+        // A label on such a short arrow would hide it.
+        const x = Math.max(to.x, from.x + LOST_SLANT) + 4;
+        this.#taken.push({ x: x - 5, y: (from.y + to.y) / 2, width: 8, height: Math.abs(to.y - from.y) });
+        this.#tag(labelOf(message), { ...from, x }, { ...to, x }, some);
+      } else this.#tag(labelOf(message), from, to, accent);
     }
   }
 

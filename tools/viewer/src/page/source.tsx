@@ -49,7 +49,7 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
     <aside class={isOpen ? 'source' : 'source folded'} aria-label={say('Your code')}>
       <ul class="actions">
         {code.main === undefined && <li class="soft">{say('This step has no lines of your code.')}</li>}
-        {first !== undefined && run.steps[step]?.opener.kind !== 'boot' && (
+        {first !== undefined && isBeginning(run, step, first) && (
           <li>
             {say('begins')} {link(first)}
           </li>
@@ -189,4 +189,9 @@ function labelOf(kind: Action['kind']): string {
     timer: say('sets a timer'),
     log: say('logs'),
   }[kind];
+}
+
+/** A boot begins with the imports. In Go, we know only the lines at which goroutines woke or stopped. */
+function isBeginning({ steps, lines }: Run, step: number, line: number): boolean {
+  return steps[step]?.opener.kind !== 'boot' && !lines.placeOf(line).file.endsWith('.go');
 }

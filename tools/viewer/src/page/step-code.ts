@@ -36,7 +36,9 @@ export function codeOf({ steps, lines, view }: Run, step: number): StepCode {
   const devices = new Map(
     calls.map((call) => [lines.actionOf(call.sequence)?.stack[0], deviceMethod(call.text)]),
   );
-  return { ...code, devices, main: thrownAt ?? waitedAt ?? lines.lineOf(sequence) };
+  // A boot begins with the imports, so where it got to says more.
+  const bootedTo = steps[step]?.opener.kind === 'boot' ? code.ran.at(-1) : undefined;
+  return { ...code, devices, main: thrownAt ?? waitedAt ?? bootedTo ?? lines.lineOf(sequence) };
 }
 
 /** Returns the method with which the text of a device's event starts, such as `network.send`, or else nothing. */
