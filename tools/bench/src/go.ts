@@ -25,7 +25,7 @@ const BENCHES = new Map<string, Bench>([
   ['kvraft', { args: ['kv', '--part', 'B,C'], first: 'B/basic', packages: ['kvraft', 'kvraft1'] }],
   [
     'shardkv',
-    { args: ['shardkv'], first: 'B/static', packages: ['shardmaster', 'shardctrler', 'shardkv', 'shardkv1'] },
+    { args: ['shardkv'], first: 'A/m', packages: ['shardmaster', 'shardctrler', 'shardkv', 'shardkv1'] },
   ],
 ]);
 

@@ -126,6 +126,8 @@ class Settlement {
     const given = this.#overrides.filter(
       ({ target }) =>
         target.startsWith(`${lab.lab}/`) &&
+        // Another language may lack the test, and its own tests already share all points.
+        (lab.dialect === undefined || tests.length === 0) &&
         ![...tests, ...(lab.skippedTests ?? [])].some(({ id }) => id === target),
     );
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));

@@ -43,6 +43,9 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   'calls of groups': '各组最近一次对其他组或控制器的调用：',
   'stored configurations': '控制器最近对 kvsrv 的几次写入：',
   'never moved': '没有任何服务器或控制器发出过能迁移分片的调用。',
+  restarted: '此后 {servers、} 重启过，最近一次在 {at}。重放日志必须得到与原来相同的状态。',
+  'restarted with snapshots':
+    '此后 {servers、} 重启过，最近一次在 {at}。快照必须包含日志会改变的一切，例如每个分片的状态和配置编号。',
   answered: '{at}，{node} 向 {to} 发送 {method} {args}，得到回复 {reply}。',
   'reply lost': '{at}，{node} 向 {to} 发送 {method} {args}。回复 {reply} 没有送达。',
   unanswered: '{at}，{node} 向 {to} 发送 {method} {args}，处理函数尚未返回。',

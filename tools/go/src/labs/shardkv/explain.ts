@@ -1,6 +1,7 @@
 /* A Go server's applyCh is out of our sight, so we follow a shard through the RPCs. */
 import {
   explainAnomaly,
+  factsOf,
   fieldsOf,
   findAnomaly,
   hasString,
@@ -11,6 +12,7 @@ import {
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
+import type { Config } from './config.ts';
 import { CONFIGURATIONS, groupOf, serversOf, shardOfKey } from './names.ts';
 import type { ShardRun } from './run.ts';
 import { say } from './words.ts';
@@ -32,7 +34,12 @@ export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Findi
   if (kind === 'liveness' && node !== undefined) {
     const own = operation === undefined ? [] : store.callsOf(operation);
     const calls = own.length > 0 ? own : store.calls.filter((call) => call.node === node);
-    yield* listed(say('latest calls', { node }), lastOfEach(calls, ({ to }) => to).slice(-3));
+    // The very last call is often still under way.
+    const ended = calls.filter(({ atMs, reply }) => reply !== undefined || atMs < failed.endMs - 200);
+    const latest = lastOfEach(ended, ({ to }) => to).slice(-4);
+    const decisive = latest.filter((call) => reachedLeader(call) && groupOf(call.to) !== CONFIGURATIONS);
+    yield* listed(say('latest calls', { node }), decisive.length > 0 ? decisive : latest);
+    if (operation === undefined) yield* explainConfiguration(store, run);
   }
   if (operation !== undefined) yield* explainShard(store, run, operation);
 }
@@ -57,8 +64,10 @@ function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Oper
   );
   const distinct = lastOfEach(about, (call) => linkOf(call) + quote([call.value, call.reply?.value], 1000));
   yield* listed(say('calls about the shard', { shard }), distinct.slice(-MOST_CALLS));
-  if (returned !== undefined) return;
-  if (run.edition.hasVersions) return yield* explainConfiguration(store, run);
+  yield* explainRestart(store, owners.at(-1)?.gid, about.at(-1)?.atMs ?? 0, returned?.atMs ?? Infinity);
+  const hasRivals = inner.some(({ node }) => node.startsWith('ctl'));
+  if (hasRivals) yield* explainConfiguration(store, run, returned?.atMs);
+  if (returned !== undefined || run.edition.hasVersions) return;
   const ofGroups = inner.filter((call) => groupOf(call.node) !== undefined && reachedLeader(call));
   yield* listed(
     say('calls of groups', {}),
@@ -66,13 +75,34 @@ function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Oper
   );
 }
 
-function explainConfiguration({ calls, run: { violation } }: StoreRun, run: ShardRun): Finding[] {
-  const toStore = calls.filter((call) => groupOf(call.to) === CONFIGURATIONS && reachedLeader(call));
-  if (run.edition.hasVersions)
-    return listed(
-      say('stored configurations', {}),
-      toStore.filter(({ method }) => method === 'Put').slice(-3),
+/** Says so if the shard's owner has lost its memory since the shard last moved. */
+function explainRestart(
+  { run }: StoreRun,
+  gid: number | undefined,
+  fromMs: number,
+  untilMs: number,
+): Finding[] {
+  const boots = factsOf(run, 'boot').filter(
+    ({ node, atMs }) => groupOf(node) === gid && atMs > fromMs && atMs < untilMs,
+  );
+  const [last, servers] = [boots.at(-1), [...new Set(boots.map(({ node }) => node))]];
+  if (last === undefined) return [];
+  const id = run.settings['hasSnapshots'] === true ? 'restarted with snapshots' : 'restarted';
+  return paragraph([say(id, { servers, at: formatMs(last.atMs) })], [last]);
+}
+
+function explainConfiguration(
+  { calls, run: { violation } }: StoreRun,
+  run: ShardRun,
+  untilMs = Infinity,
+): Finding[] {
+  if (run.edition.hasVersions) {
+    const puts = calls.filter(
+      ({ to, method, reply, atMs }) =>
+        groupOf(to) === CONFIGURATIONS && method === 'Put' && reply && atMs < untilMs,
     );
+    return listed(say('stored configurations', {}), puts.slice(-4));
+  }
   const { found, earlier } = violation.phrase?.values ?? {};
   if (typeof found !== 'string' || typeof earlier !== 'string') return [];
   return paragraph([
@@ -108,12 +138,22 @@ function listed(heading: Sentence, calls: readonly Sent[]): Finding[] {
   if (calls.length === 0) return [];
   return paragraph(
     [heading, ...calls.map(describeRpc)],
-    calls.map((call) => call.reply ?? call),
+    calls.map((call) => call.received ?? call),
   );
 }
 
+/** A configuration in the kvsrv is a long text, whose number and owners would be cut out. */
+function withoutGroups(args: unknown): unknown {
+  try {
+    const { Num, Shards } = JSON.parse((args as { Value: string }).Value) as Config;
+    return { ...(args as object), Value: `Num ${Num}: ${Shards.join(' ')}` };
+  } catch {
+    return args;
+  }
+}
+
 function describeRpc({ atMs, node, method, value, to, received, reply, returned }: Sent): Sentence {
-  const values = { at: formatMs(atMs), node, method, args: quote(value), to };
+  const values = { at: formatMs(atMs), node, method, args: quote(withoutGroups(value), 140), to };
   if (reply === undefined) return say(received === undefined ? 'undelivered' : 'unanswered', values);
   return say(returned === undefined ? 'reply lost' : 'answered', { ...values, reply: quote(reply.value) });
 }

@@ -117,6 +117,8 @@ export function idCounters(texts: readonly string[]): string[] {
   return [...variables].filter(
     (name) =>
       /^\w*(?:id|client|clerk|count|seq)\w*$/i.test(name) &&
-      new RegExp(String.raw`(?<!\.) ${name} (?:\+ ?[+=1]|\. Add \()|Add\w+ \( & ${name} ,`).test(code),
+      new RegExp(String.raw`(?<!\.) ${name} (?:\+ ?[+=]|= ${name} \+|\. Add \()|Add\w+ \( & ${name} ,`).test(
+        code,
+      ),
   );
 }

@@ -45,9 +45,15 @@ export const GO_SHARDS = violations('go-shards', {
   owner: 'group {gid} from configuration {number}',
   'calls about the shard': 'The latest calls about shard {shard}:',
   'latest calls': 'The latest calls of {node}:',
-  'calls of groups': "Each group's latest calls to other groups and to the controller:",
+  'calls of groups': "Each group's latest call to another group or to the controller:",
   'stored configurations': "The controllers' latest writes to the kvsrv:",
   'never moved': 'No server or controller has made a call that could move a shard.',
+  restarted:
+    'Later, {servers, } restarted, last at {at}. Replaying the log must lead to the same state again.',
+  'restarted with snapshots': [
+    'Later, {servers, } restarted, last at {at}. A snapshot must include everything that the log changes, such ',
+    'as the state and the configuration number of each shard.',
+  ],
   answered: 'At {at}, {node} sent {method} {args} to {to}, which replied {reply}.',
   'reply lost': "At {at}, {node} sent {method} {args} to {to}. The reply, {reply}, didn't arrive.",
   unanswered: "At {at}, {node} sent {method} {args} to {to}, whose handler hasn't returned.",

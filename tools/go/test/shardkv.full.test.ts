@@ -1,0 +1,112 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { editionNamed } from '../src/editions.ts';
+import { describeParts } from '../src/labs/shardkv/suite/index.ts';
+import { OLD_CONTROLLER, OLD_GROUP, RSM, SHARDS_IN_2024 } from './earlier-years.ts';
+import { needGo, outcomes, rowsIn, type Edit } from './example.ts';
+
+beforeEach(needGo);
+
+const [CLERK, GROUP] = ['shardkv1/client.go', 'shardkv1/shardgrp/server.go'];
+const CONTROLLER = 'shardkv1/shardctrler/controller.go';
+
+/** A mistake, the outcomes of some tests, and the edits that plant it. */
+type Bug = [what: string, expected: Record<string, string>, ...edits: Edit[]];
+
+async function expectOutcomes(expected: Record<string, string>, edits: readonly Edit[]): Promise<void> {
+  const rows = await rowsIn('shardkv', Object.keys(expected), edits);
+  const hasAdvice = (i: number) => rows[i]?.bounds.some(({ name }) => name.startsWith('advice'));
+  expect(outcomes(rows).map((one, i) => (hasAdvice(i) ? 'advice' : one))).toEqual(Object.values(expected));
+}
+
+function allPass(year: number): Record<string, string> {
+  const tests = describeParts(editionNamed(year)).flatMap((part) => part.tests);
+  return Object.fromEntries(tests.map(({ id }) => [id.replace('shardkv/', ''), 'pass']));
+}
+
+describe('a sharded store of 2025', () => {
+  it('passes if it is correct', () => expectOutcomes(allPass(2025), []));
+
+  it.each<Bug>([
+    [
+      'has no ChangeConfigTo yet',
+      { 'A/one-group': 'pass', 'A/join': 'not implemented' },
+      ['if c.write("next"', 'if false && c.write("next"', CONTROLLER],
+    ],
+    [
+      'has no recovery yet',
+      {
+        'B/recovery': 'configurations',
+        'B/crash-at-each-call': 'progress',
+        'C/late-at-each-call': 'configurations',
+      },
+      ['c.finish(c.read("next"))', '', CONTROLLER],
+    ],
+    ['keeps moved shards', { 'A/delete': 'snapshot size' }, ['shard.Entries = nil', '', GROUP]],
+    [
+      'forgets its attempts at the old owner',
+      { 'A/lost-reply': 'linearizability' },
+      ['(isRetry || hasRetried)', '!isRetry && hasRetried', CLERK],
+    ],
+    [
+      'installs a shard again',
+      { 'B/crash-at-each-call': 'linearizability' },
+      ['args.Num > shard.Num', 'args.Num >= shard.Num', GROUP],
+    ],
+    [
+      'obeys a late DeleteShard',
+      { 'C/late-at-each-call': 'linearizability' },
+      ['args.Num == shard.Num', 'true', GROUP],
+    ],
+    [
+      'takes ErrMaybe for a win',
+      { 'C/race': 'pass', 'C/race-lost-replies': 'progress' },
+      ['winner := c.read("next")', 'winner := wanted', CONTROLLER],
+    ],
+  ])('earns only what it does if it %s', (_, expected, ...edits) => expectOutcomes(expected, edits));
+});
+
+describe('a sharded store of 2024', () => {
+  it("passes if it is correct, even with a global counter for its clerks' ids", () =>
+    expectOutcomes(allPass(2024), [
+      ...SHARDS_IN_2024,
+      ['"math/rand"', '"sync/atomic"', OLD_GROUP],
+      ['rand.Int63()}\n}', 'clerks.Add(1)}\n}\nvar clerks atomic.Int64', OLD_GROUP],
+    ]));
+
+  it('earns part A with only a controller', () =>
+    expectOutcomes({ 'A/basic': 'pass', 'B/static': 'not implemented' }, SHARDS_IN_2024.slice(0, -1)));
+
+  it.each<Bug>([
+    [
+      'shares a map between configurations',
+      { 'A/historical': 'configurations' },
+      ['c.Groups = maps.Clone(c.Groups)', '', OLD_CONTROLLER],
+    ],
+    [
+      'rebalances in the order of a map',
+      { 'A/same-on-all-servers': 'configurations' },
+      ['slices.Sorted(', 'slices.Collect(', OLD_CONTROLLER],
+    ],
+    [
+      'leaves its table of duplicates behind',
+      { 'B/retries': 'exactly once' },
+      ['maps.Copy(own.Latest, given.Latest)', '', OLD_GROUP],
+    ],
+    [
+      'reads without the log',
+      { 'B/deposed-owner': 'exactly once' },
+      [
+        '*reply = s.submit(*request)',
+        'if _, leads := s.rf.GetState(); leads && request.Method == "Get" { *reply = s.DoOp(*request).(Reply) } else { *reply = s.submit(*request) }',
+        OLD_GROUP,
+      ],
+    ],
+    [
+      'takes no snapshots yet',
+      { 'B/snapshots': 'snapshot kept', 'B/challenge-deletion': 'advice' },
+      ['maxRaftState > 0', 'false', RSM],
+    ],
+  ])('earns only what it does if it %s', (_, expected, ...edits) =>
+    expectOutcomes(expected, [...SHARDS_IN_2024, ...edits]),
+  );
+});
