@@ -15,6 +15,8 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
     '组 {gid} 处理了 {operation}，但这个分片属于组 {owner}。应当回复 ErrWrongGroup。',
   'snapshot kept/never': 'maxraftstate 是 {max}，但 {node} 在 {writes} 次写入期间没有生成快照，或生成得太少',
   'snapshot size/moved shards': '组 {gid} 的一半数据已经迁出，但它的快照大小仍是原来的 {percent}%',
+  'Put gives up/ErrMaybe':
+    '{node} 上的 {operation} 返回了 ErrMaybe，但这个键的版本仍是 {found}。请向分片的新负责组重试，否则 MIT 的检查器可能判错。',
   'speed/Get': '在没有迁移的分片上，一次 Get 平均用了 {ms} ms，上限是 {limit} ms。',
   'configurations/nil': 'InitConfig 已经返回，Query() 却返回了 nil',
   'configurations/number': '{operation} 返回了 {found}，而不是先前的 Query 已经返回过的配置 {number}。',

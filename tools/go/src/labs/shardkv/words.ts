@@ -16,6 +16,10 @@ export const GO_SHARDS = violations('go-shards', {
     '{node} took too few snapshots or none during {writes} writes, although maxraftstate is {max}',
   'snapshot size/moved shards':
     'Half of the data has moved away from group {gid}, but its snapshot still has {percent}% of its earlier size',
+  'Put gives up/ErrMaybe': [
+    '{operation} on {node} returned ErrMaybe, but the key is still at version {found}. ',
+    "Retry at the shard's new owner, because MIT's checker may reject this.",
+  ],
   'speed/Get': "A Get on a shard that wasn't moving took {ms} ms on average. The limit is {limit} ms.",
   'configurations/nil': 'Query() returned nil, although InitConfig had returned',
   'configurations/number':

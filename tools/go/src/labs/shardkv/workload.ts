@@ -13,6 +13,8 @@ import { broken } from './words.ts';
 /** How long a test waits for an answer that must not come. */
 export const QUIET_MS = 1000;
 const CLERKS = 4;
+/** With their pauses, this many attempts at a Put take 30 s. */
+const MOST_ATTEMPTS = 25;
 
 /** The clerks of a test. The judges check what they read. */
 export class Workload {
@@ -50,7 +52,7 @@ export class Workload {
   }
 
   /** Writes a unique value. Up to 2024, a key gets one Put and then Appends. From 2025, it's a Put of the latest version. */
-  async put(clerk: Caller, key: string, bytes = 0): Promise<void> {
+  async put(clerk: Caller, key: string, bytes = 0, attempt = 1): Promise<void> {
     const { world, run } = this.#cluster;
     const [value, version = 0] = [`<${world.nonce().slice(0, 7)}>`, run.versions.get(key)];
     let filler = '';
@@ -60,10 +62,16 @@ export class Workload {
       : { op: version === 0 ? 'put' : 'append', key, value: filler + value };
     const outcome = await this.#cluster.end(await this.begin(clerk, input));
     if (typeof outcome === 'number') return;
-    // In MIT's model too, a Put of the current version takes effect even if it returns ErrMaybe.
     const { version: found } = await this.get(clerk, key);
-    if (outcome === MAYBE && found === version)
-      world.fail(GO.broken('contract/ErrMaybe', { node: clerk.node, operation: describeCall(input), found }));
+    if (outcome !== MAYBE || found !== version) return;
+    // MIT's model rejects a Put that gives up, but its handout can be read to allow one while the shard moves.
+    const values = { node: clerk.node, operation: describeCall(input), found };
+    if (attempt === MOST_ATTEMPTS) world.fail(GO.broken('contract/ErrMaybe', values));
+    await this.#cluster.asAdvice(() =>
+      world.fail(broken('Put gives up/ErrMaybe', values, { kind: 'liveness' })),
+    );
+    await world.sleep(attempt * 100);
+    await this.put(clerk, key, bytes, attempt + 1);
   }
 
   /** Reads these keys, a few at a time. */

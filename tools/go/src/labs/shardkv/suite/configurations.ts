@@ -1,7 +1,7 @@
 /* Up to 2024, part A. */
 import { Administrator } from '../administrator.ts';
 import type { Cluster } from '../cluster.ts';
-import { balanced, gidsOf, groupsOf, movedShards, showConfig } from '../config.ts';
+import { balanced, gidsOf, groupsOf, movedShards, shardsOf, showConfig } from '../config.ts';
 import { CONFIGURATIONS, upTo } from '../names.ts';
 import { broken, say } from '../words.ts';
 import type { ShardTest } from './test.ts';
@@ -62,7 +62,10 @@ export const configurations: ShardTest[] = [
     course: ['TestBasic'],
     async run(cluster) {
       const admin = await setUp(cluster, 7, 8);
-      for (const [shard, gid] of admin.config.Shards.entries()) await admin.move(shard, gid === 7 ? 8 : 7);
+      const before = admin.config;
+      // Each group keeps a shard, because MIT leaves open what happens to a group that loses its last one.
+      for (const shard of shardsOf(before, 7).slice(1)) await admin.move(shard, 8);
+      for (const shard of shardsOf(before, 8).slice(1)) await admin.move(shard, 7);
     },
   },
   {
