@@ -11,6 +11,7 @@ const TESTS = {
   mapreduce: ['A/crash', 'B/late-map'],
   raft: ['A/re-election', 'B/rejoin', 'C/persist-1', 'D/snapshot-init', 'E/uneven-snapshot-worlds'],
   kv: ['A/lock-unreliable', 'B/leader-failure', 'C/recover'],
+  shardkv: ['C/reconnected'],
 };
 
 /** Runs the pinned tests, and returns the table's text. Throws if one of them fails. */

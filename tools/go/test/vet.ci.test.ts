@@ -14,6 +14,7 @@ import {
   AS_IN_2021,
   AS_IN_2024,
   AS_IN_2026,
+  SHARDS_IN_2024,
   SINGLE_OF_2024,
   SINGLE_OF_2026,
 } from './earlier-years.ts';
@@ -31,6 +32,8 @@ describe('go vet accepts the glue', { tags: 'full' }, () => {
     ['kv', 2021, AS_IN_2021],
     ['kv', 2024, [...AS_IN_2024, ...SINGLE_OF_2024]],
     ['kv', 2026, [...AS_IN_2026, ...SINGLE_OF_2026]],
+    ['shardkv', 2024, SHARDS_IN_2024],
+    ['shardkv', 2025, []],
   ])('of %s in %i', (lab, year, edits) => vetLab(lab, edits, year));
 });
 
