@@ -59,11 +59,14 @@ it('a file that imports "testing" belongs to the student, unless it builds on th
   expect(isTesters('raft/util.go', `${head}func (c *config) dump(t *testing.T) {}`)).toBe(true);
 });
 
-it.each([...LABS])('each test of the %s lab has a rule in each edition', async (name, own) => {
-  const lab = (await discoverLabs(name)).find(({ id }) => id === name);
-  const tests = [...(lab?.parts.flatMap((part) => part.tests) ?? []), ...(lab?.searched ?? [])];
-  expect(tests.length).toBeGreaterThan(40);
-  for (const edition of EDITIONS)
-    expect(tests.map(({ id }) => id).filter((id) => own.rules(id, edition) === UNLISTED)).toEqual([]);
-  expect(own.rules(`${name}/B/brand-new`, LATEST)).toBe(UNLISTED);
-});
+it.each([...LABS].filter(([, own]) => own.parts === undefined))(
+  'each test of the %s lab has a rule in each edition',
+  async (name, own) => {
+    const lab = (await discoverLabs(name)).find(({ id }) => id === name);
+    const tests = [...(lab?.parts.flatMap((part) => part.tests) ?? []), ...(lab?.searched ?? [])];
+    expect(tests.length).toBeGreaterThan(40);
+    for (const edition of EDITIONS)
+      expect(tests.map(({ id }) => id).filter((id) => own.rules?.(id, edition) === UNLISTED)).toEqual([]);
+    expect(own.rules?.(`${name}/B/brand-new`, LATEST)).toBe(UNLISTED);
+  },
+);

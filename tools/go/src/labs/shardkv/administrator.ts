@@ -75,7 +75,9 @@ export class Administrator extends Querier {
     complain = complaintAboutBalance,
   ): Promise<Config> {
     const [before, after] = [this.config, await this.query()];
-    let complaint = complain(after);
+    // MIT's tests of the groups take any division of the shards.
+    const hasGroups = this.cluster.world.settings['gids'] !== undefined;
+    let complaint = complaintAboutOwners(after) ?? (hasGroups ? undefined : complain(after));
     if (after.Num <= before.Num) complaint = say('expected number', { number: before.Num });
     if (showConfig(after) !== showConfig({ ...after, Groups: groupsOf(gids) }))
       complaint = say('expected groups', { gids: gids.toSorted((a, b) => a - b) });
@@ -88,11 +90,14 @@ export class Administrator extends Querier {
 }
 
 /** MIT leaves open who has the shards once the last group has left. */
-function complaintAboutBalance(config: Config): Sentence | undefined {
+function complaintAboutOwners(config: Config): Sentence | undefined {
   const gids = gidsOf(config);
   const shard = config.Shards.findIndex((gid) => !gids.includes(gid));
-  if (gids.length > 0 && shard >= 0) return say('no owner', { shard });
-  const counts = gids.map((gid) => shardsOf(config, gid).length);
+  return gids.length > 0 && shard >= 0 ? say('no owner', { shard }) : undefined;
+}
+
+function complaintAboutBalance(config: Config): Sentence | undefined {
+  const counts = gidsOf(config).map((gid) => shardsOf(config, gid).length);
   const [most, fewest] = [Math.max(...counts), Math.min(...counts)];
   return most - fewest > 1 ? say('unbalanced', { most, fewest }) : undefined;
 }

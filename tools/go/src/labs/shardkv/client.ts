@@ -76,15 +76,13 @@ export class Client {
   async administer(caller: Caller, request: Request): Promise<Config | null> {
     const [operation, before, { observe }] = [describeRequest(request), this.#calls, this.#context];
     observe({ kind: 'asked', text: TRACE.say('calls', { operation }) });
+    const isFirst = !this.#run.methods.has(request.Method);
+    this.#run.methods.add(request.Method);
     const found = await this.#invoke<Partial<Config> | null>('controller', caller, request);
     const config = found && { Num: found.Num ?? 0, Shards: found.Shards ?? [], Groups: found.Groups ?? {} };
-    if (
-      this.#calls === before &&
-      config === null &&
-      request.Method !== 'InitController' &&
-      caller.node === 'admin'
-    )
-      return this.#failAsSkeleton(request.Method);
+    // A controller that knows that it has been superseded needs no RPC either.
+    const mayBeSilent = config !== null || request.Method === 'InitController' || !isFirst;
+    if (this.#calls === before && !mayBeSilent) return this.#failAsSkeleton(request.Method);
     const text = config
       ? TRACE.say('gives', { operation, answer: showConfig(config) })
       : say('returns', { method: request.Method });

@@ -25,6 +25,8 @@ export interface ShardRun extends StoreRun {
   readonly destroyed: Set<NodeId>;
   /** What `Query` has returned, by number. */
   readonly configs: Map<number, Config>;
+  /** The controller's methods that the test has called. */
+  readonly methods: Set<string>;
   boots: number;
   /** The program has only the controller. */
   lacksGroups?: boolean;
@@ -37,5 +39,13 @@ export function freshShardRun(all: readonly NodeId[]): ShardRun {
     serversOf(gid).map((node, me) => [namesOf(gid)[me] ?? '', node] as const),
   );
   const nodes = new Map(named.filter(([, node]) => all.includes(node)));
-  return { ...freshRun(), nodes, started: new Set(), destroyed: new Set(), configs: new Map(), boots: 0 };
+  return {
+    ...freshRun(),
+    nodes,
+    started: new Set(),
+    destroyed: new Set(),
+    configs: new Map(),
+    methods: new Set(),
+    boots: 0,
+  };
 }

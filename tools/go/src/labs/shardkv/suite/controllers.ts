@@ -54,10 +54,8 @@ async function race(cluster: Cluster, rounds: number, losesReplies: boolean): Pr
     const before = await admin.query();
     const rivals = [];
     for (const i of [0, 1]) {
-      const [controller, config] = [
-        await Controller.on(cluster, `ctl${i + 1}`),
-        toggled(before, 2 + i, shards.slice(i, i + 1)),
-      ];
+      const controller = await Controller.on(cluster, `ctl${i + 1}`);
+      const config = toggled(await controller.query(), 2 + i, shards.slice(i, i + 1));
       await controller.allow(0);
       rivals.push({ controller, config, change: await controller.propose(config) });
     }
@@ -74,10 +72,10 @@ async function race(cluster: Cluster, rounds: number, losesReplies: boolean): Pr
       }
     for (const { controller } of rivals) await controller.allow(Infinity);
     for (const { change } of rivals) await cluster.end(change);
-    // A winner that can't tell whether it won may leave the work to the next controller.
-    await (
-      await Controller.on(cluster, 'admin')
-    ).expect('ChangeConfigTo', ...rivals.map(({ config }) => config));
+    // MIT accepts it if both give up, or if the winner leaves its work to the next controller.
+    const next = await Controller.on(cluster, 'admin');
+    const after = await next.expect('ChangeConfigTo', ...rivals.map(({ config }) => config), before);
+    if (after.Num === before.Num) await next.changeTo(toggled(before, 2, shards.slice(0, 1)));
     await load.update(shards.flatMap((shard) => load.keys[shard] ?? []));
   }
   await load.read();

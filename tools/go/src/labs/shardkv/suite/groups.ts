@@ -123,7 +123,7 @@ export const groups: ShardTest[] = [
       await admin.join(A);
       await cluster.world.sleep(QUIET_MS);
       await load.update();
-      await load.snapshotSize(C, load.keysIn(admin.config, C)[0] ?? '');
+      await load.snapshotSize(admin.config.Shards[0] ?? A, load.keys[0] ?? '');
       await load.checkLogs(...ALL);
       await cluster.restart(...ALL);
       await load.read();

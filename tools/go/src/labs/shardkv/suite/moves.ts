@@ -188,6 +188,14 @@ export const moves: ShardTest[] = [
         await admin.join(2);
       };
       await Promise.all([read(), change()]);
+      // A change may be too quick to slow the Gets down, so the last one waits for a Get at each of its calls.
+      const last = await admin.stopAfter(0, await admin.toggled(2));
+      for (let calls = 0; calls < GETS && (await admin.delayed(last)) !== undefined; calls++) {
+        await load.get(reader, world.draw.pick(keys));
+        await admin.allow(1);
+      }
+      await admin.allow(Infinity);
+      await cluster.end(last);
       await load.read();
     },
   },
