@@ -32,3 +32,13 @@ func (end *ClientEnd) Call(method string, args any, reply any) bool {
 	}
 	return bridge.Call(end.server, end.name, method, args, reply)
 }
+
+// Some solutions register their handlers with a Server of their own. That has no effect, in the course's tests either.
+type (
+	Server  struct{}
+	Service struct{}
+)
+
+func MakeServer() *Server           { return new(Server) }
+func MakeService(any) *Service      { return new(Service) }
+func (*Server) AddService(*Service) {}

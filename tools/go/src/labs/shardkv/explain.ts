@@ -17,7 +17,7 @@ import { CONFIGURATIONS, groupOf, serversOf, shardOfKey } from './names.ts';
 import type { ShardRun } from './run.ts';
 import { say } from './words.ts';
 
-const MOST_CALLS = 5;
+const MOST_CALLS = 4;
 
 /** Explains a wrong result, a wrong configuration, or a call that doesn't return. */
 export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Finding> {
@@ -57,22 +57,51 @@ function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Oper
     ({ node, atMs }) => !isClerk(node) && atMs <= (returned?.atMs ?? Infinity),
   );
   const moves = inner.filter(({ to }) => (groupOf(to) ?? 0) > 0);
-  if (moves.length === 0 && owners.length > 1) yield* paragraph([say('never moved', {})]);
+  const asked = store.calls.filter(({ value, to }) => hasString(value, key) && (groupOf(to) ?? 0) > 0);
+  if (moves.length === 0 && new Set(asked.map(({ to }) => groupOf(to))).size > 1)
+    yield* paragraph([say('never moved', {})]);
   const about = moves.filter(
     (call) =>
       reachedLeader(call) && (mentions(call.value, shard) || hasString([call.value, call.reply?.value], key)),
   );
   const distinct = lastOfEach(about, (call) => linkOf(call) + quote([call.value, call.reply?.value], 1000));
+  yield* explainLateCall(about);
   yield* listed(say('calls about the shard', { shard }), distinct.slice(-MOST_CALLS));
   yield* explainRestart(store, owners.at(-1)?.gid, about.at(-1)?.atMs ?? 0, returned?.atMs ?? Infinity);
-  const hasRivals = inner.some(({ node }) => node.startsWith('ctl'));
-  if (hasRivals) yield* explainConfiguration(store, run, returned?.atMs);
+  // A move whose configuration never became the current one was interrupted, or had lost a race.
+  const lastMove = Math.max(0, ...about.slice(-MOST_CALLS).map(numberOf));
+  if (run.edition.hasVersions && lastMove > (owners.at(-1)?.number ?? 0))
+    yield* explainConfiguration(store, run, returned?.atMs);
   if (returned !== undefined || run.edition.hasVersions) return;
   const ofGroups = inner.filter((call) => groupOf(call.node) !== undefined && reachedLeader(call));
   yield* listed(
     say('calls of groups', {}),
     lastOfEach(ofGroups, ({ node }) => String(groupOf(node))),
   );
+}
+
+/** Finds the last step of a move that a group accepted from one controller, although another was already past it. */
+function explainLateCall(about: readonly Sent[]): Finding[] {
+  const steps = about.filter(
+    ({ node, reply }) => groupOf(node) === undefined && hasString(reply?.value, 'OK'),
+  );
+  for (const [i, call] of [...steps.entries()].reverse()) {
+    const [gid = 0, number] = [groupOf(call.to), numberOf(call)];
+    const ahead = steps
+      .slice(0, i)
+      .filter(({ node, to }) => node !== call.node && groupOf(to) === gid)
+      .findLast((one) => numberOf(one) > number || (numberOf(one) === number && /Install/.test(call.method)));
+    if (ahead !== undefined)
+      return paragraph(
+        [describeRpc(call), say('late call', { gid, number: numberOf(ahead) })],
+        [call.received],
+      );
+  }
+  return [];
+}
+
+function numberOf({ value }: Sent): number {
+  return Number(fieldsOf(value).find(([name]) => name === 'Num')?.[1] ?? 0);
 }
 
 /** Says so if the shard's owner has lost its memory since the shard last moved. */

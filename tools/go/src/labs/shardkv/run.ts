@@ -9,6 +9,8 @@ export type Settings = {
   readonly gids?: readonly number[];
   /** The client machines. The default is `admin` and `c1`. */
   readonly clients?: readonly NodeId[];
+  /** How many clerks share the reads and writes of all keys. */
+  readonly clerks?: number;
   /** If true, `maxraftstate` is 1,000 instead of -1. */
   readonly hasSnapshots?: boolean;
   /** True in a test that measures time. Pauses before `Lock` would count against the solution. */

@@ -58,6 +58,8 @@ export const GO_SHARDS = violations('go-shards', {
     'Later, {servers, } restarted, last at {at}. A snapshot must include everything that the log changes, such ',
     'as the state and the configuration number of each shard.',
   ],
+  'late call':
+    'That call was late: group {gid} had already seen Num {number} for this shard. Check that it changed nothing.',
   answered: 'At {at}, {node} sent {method} {args} to {to}, which replied {reply}.',
   'reply lost': "At {at}, {node} sent {method} {args} to {to}. The reply, {reply}, didn't arrive.",
   unanswered: "At {at}, {node} sent {method} {args} to {to}, whose handler hasn't returned.",

@@ -23,10 +23,10 @@ export class Workload {
   readonly #cluster: Cluster;
   readonly #clerks: readonly Caller[];
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, clerks = CLERKS) {
     this.#cluster = cluster;
     this.keys = keysOf(cluster.run.edition);
-    this.#clerks = upTo(CLERKS).map(() => cluster.caller('c1'));
+    this.#clerks = upTo(clerks).map(() => cluster.caller('c1'));
   }
 
   /** Returns the keys that a group has in a configuration. */

@@ -45,12 +45,12 @@ async function supersede(cluster: Cluster, down: number): Promise<[successor: Co
   return [successor, change];
 }
 
-/** Lets two controllers propose different configurations with one number. They take turns for their first calls. */
-async function race(cluster: Cluster, rounds: number, losesReplies: boolean): Promise<void> {
+/** Lets two controllers propose different configurations with one number. After one's head start, they take turns. */
+async function race(cluster: Cluster, headStarts: readonly number[], losesReplies: boolean): Promise<void> {
   const [{ world }, [admin, load]] = [cluster, await setUp(cluster)];
   const shards = world.draw.sample([...load.keys.keys()], 2);
   await cluster.start(2, 3);
-  for (const round of upTo(rounds)) {
+  for (const headStart of headStarts) {
     const before = await admin.query();
     const rivals = [];
     for (const i of [0, 1]) {
@@ -59,11 +59,13 @@ async function race(cluster: Cluster, rounds: number, losesReplies: boolean): Pr
       await controller.allow(0);
       rivals.push({ controller, config, change: await controller.propose(config) });
     }
-    // The first controller's head start grows with each round.
-    for (const turn of upTo(round + 6))
-      for (const { controller, change } of turn < round ? rivals.slice(0, 1) : world.draw.sample(rivals, 2)) {
+    const mayLose = new Set(losesReplies ? rivals.map(({ change }) => change.node) : []);
+    for (const turn of upTo(headStart + 6))
+      for (const { controller, change } of turn < headStart
+        ? rivals.slice(0, 1)
+        : world.draw.sample(rivals, 2)) {
         const [call] = cluster.client(change.node).gate.held;
-        const isLost = losesReplies && call?.method.endsWith('Put') === true && world.draw.chance(0.6);
+        const isLost = call?.method === 'Put' && mayLose.delete(change.node);
         if (isLost) world.network.block(call.to, change.node);
         await controller.allow(1);
         await world.sleep(15);
@@ -170,7 +172,7 @@ export const competition: ShardTest[] = [
     course: ['TestConcurrentReliable5C'],
     gids: [1, 2, 3],
     clients,
-    run: (cluster) => race(cluster, 6, false),
+    run: (cluster) => race(cluster, upTo(6), false),
   },
   {
     id: 'race-lost-replies',
@@ -181,7 +183,7 @@ export const competition: ShardTest[] = [
     course: ['TestAcquireLockConcurrentUnreliable5C'],
     gids: [1, 2, 3],
     clients,
-    run: (cluster) => race(cluster, 6, true),
+    run: (cluster) => race(cluster, [0, 0, 1, 2], true),
   },
   {
     id: 'reconnected',
@@ -219,7 +221,10 @@ export const competition: ShardTest[] = [
         const old = await Controller.on(cluster, 'ctl1');
         const before = await old.query();
         const change = await old.stopAfter(Math.floor(round / 2), toggled(before, 2, [shard]));
-        if ('result' in change) break;
+        if ('result' in change) {
+          await old.expect('ChangeConfigTo', toggled(before, 2, [shard]));
+          break;
+        }
         const successor = await Controller.on(cluster, 'ctl2');
         let config = await successor.expect('InitController', before, toggled(before, 2, [shard]));
         // The shard ends up at its old owner in even rounds, and at its new owner in odd ones.

@@ -14,10 +14,10 @@ const WITH_C2 = ['admin', 'c1', 'c2'];
 
 /** Starts all servers, lets these groups join, and writes a key of each shard. */
 async function setUp(cluster: Cluster, ...members: readonly number[]): Promise<[Administrator, Workload]> {
-  const { gids = [] }: Settings = cluster.world.settings;
+  const { gids = [], clerks }: Settings = cluster.world.settings;
   await cluster.start(CONFIGURATIONS);
   await cluster.start(...gids);
-  const [admin, load] = [new Administrator(cluster), new Workload(cluster)];
+  const [admin, load] = [new Administrator(cluster), new Workload(cluster, clerks)];
   for (const gid of members) await admin.join(gid);
   await load.write();
   return [admin, load];
@@ -48,6 +48,7 @@ export const groups: ShardTest[] = [
       "Two groups join before any key exists. While one of them is down, only the other's keys are available.",
     points: 6,
     course: ['TestStaticShards'],
+    clerks: 1,
     gids: [A, B],
     async run(cluster) {
       const [admin, load] = await setUp(cluster, A, B);
@@ -64,6 +65,7 @@ export const groups: ShardTest[] = [
       "A second controller tells some clerks that one group has all shards. That group must reject the keys that it doesn't own.",
     points: 3,
     course: ['TestRejection5A'],
+    clerks: 1,
     gids: [OTHER_CONFIGURATIONS, A, B],
     clients: WITH_C2,
     async run(cluster) {
@@ -91,6 +93,7 @@ export const groups: ShardTest[] = [
       'A second group joins, and the first one leaves and is shut down. The data must move with the shards.',
     points: 8,
     course: ['TestJoinLeave'],
+    clerks: 1,
     gids: [A, B],
     async run(cluster) {
       const [admin, load] = await setUp(cluster, A);
