@@ -62,6 +62,7 @@ describe('a MapReduce in Go, without a Raft', () => {
       'class/bo_worker.go': IN_PLACE,
       'class/bo_go.mod': 'module 6.5840\ngo 1.22\n',
     });
+    expect((await lockstep(['grade', 'class'], { cwd })).err).toContain('--lab mapreduce');
     await lockstep(['new', 'mapreduce', 'class/cy'], { cwd });
     await lockstep(['submit', 'mapreduce', 'mit'], { cwd });
     const archive = readdirSync(cwd).find((name) => /\.(?:zip|tgz|gz)$/.test(name)) ?? '';

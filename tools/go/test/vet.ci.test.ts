@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { OVERLAY, withOverlay } from '../src/build/overlay.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
 import { editionNamed, type Edition } from '../src/editions.ts';
 import { solutionFor } from '../src/labs/index.ts';
@@ -27,6 +28,7 @@ test.each(['raft', 'kv'])('go vet accepts the example and the glue of %s', (lab)
 
 describe('go vet accepts the glue', { tags: 'full' }, () => {
   test.each([
+    ['mapreduce', 2025, []],
     ['raft', 2016, AS_IN_2016],
     ['raft', 2020, AS_IN_2020],
     ['kv', 2021, AS_IN_2021],
@@ -49,14 +51,23 @@ async function vetLab(lab: string, edits: readonly Edit[], year?: number): Promi
 }
 
 function vet(files: Files, solution: Solution, edition: Edition): void {
-  const { root, minor } = findToolchain();
+  const { root, minor, version } = findToolchain();
   const isStandard = (path: string) => existsSync(join(root, 'src', path));
   const cwd = mkdtempSync(join(tmpdir(), 'vet-'));
-  for (const [path, text] of makeWorkspace(files, solution, { edition, minor, isStandard })) {
+  const workspace = withOverlay(makeWorkspace(files, solution, { edition, minor, isStandard }), {
+    root,
+    version,
+  });
+  const flags = workspace.has(OVERLAY) ? ['-overlay', OVERLAY] : [];
+  for (const [path, text] of workspace) {
     mkdirSync(dirname(join(cwd, path)), { recursive: true });
     writeFileSync(join(cwd, path), text);
   }
   const env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', GOPROXY: 'off' };
-  const { status, stderr } = spawnSync('go', ['vet', '.', 'solution/...'], { cwd, env, encoding: 'utf8' });
+  const { status, stderr } = spawnSync('go', ['vet', ...flags, '.', 'solution/...'], {
+    cwd,
+    env,
+    encoding: 'utf8',
+  });
   expect([status, stderr]).toEqual([0, '']);
 }

@@ -57,6 +57,7 @@ async function labsHandedIn(
   labs: readonly LabInfo[],
 ): Promise<LabInfo[]> {
   const found = new Set<LabInfo>();
+  let begun: LabInfo | undefined;
   for (const { handin } of submissions) {
     const read = await engine.readSubmission(handin);
     if (!read.ok) continue;
@@ -66,7 +67,10 @@ async function labsHandedIn(
         ? locateEntry(lab, read.sources).sources !== undefined
         : lab.id === LANGUAGE_FILES.defaultLab && language.ownFiles(lab, read.sources).size > 0;
     for (const lab of labs.filter(isIn)) found.add(lab);
+    if (found.size === 0) begun ??= labs.find((lab) => language?.hasBegun(lab, read.sources));
   }
+  if (found.size === 0 && begun !== undefined)
+    throw new NothingToGrade(`The Go code has no Raft. Name the lab to grade, as in --lab ${begun.id}.`);
   return labs.filter((lab) => found.has(lab));
 }
 

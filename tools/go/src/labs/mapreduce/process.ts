@@ -269,7 +269,10 @@ export class Process {
         return this.#files.wait(question);
       case 'Map':
       case 'Reduce':
-        return this.#apply(topic, question);
+        // A report shows one line for each event, so the call must not share one with the file operation before it.
+        return this.schedule({ kind: topic, subject }, undefined, lines, 0.001, () =>
+          this.#apply(topic, question),
+        );
       case 'done':
         return void this.note({ kind: 'done', text: say('done', {}) });
       case 'return':
