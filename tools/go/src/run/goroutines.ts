@@ -47,12 +47,17 @@ export class Goroutines {
       this.#report?.(...this.#changes(memory));
     } catch {
       // An old program has no `unwind`, and a new runtime may have other fields. The report then lacks these waits.
-      this.#report?.(
-        this.#known.flatMap(({ blocked }) => blocked ?? []),
-        [],
-      );
-      this.#report = undefined;
+      this.stop();
     }
+  }
+
+  /** Ends all waits, and records no more. */
+  stop(): void {
+    this.#report?.(
+      this.#known.flatMap(({ blocked }) => blocked ?? []),
+      [],
+    );
+    this.#report = undefined;
   }
 
   #changes(memory: Buffer): [woken: Blocked[], blocked: Blocked[]] {

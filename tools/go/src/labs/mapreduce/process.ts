@@ -4,6 +4,7 @@ import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { callersAt } from '../../run/callers.ts';
 import { crashOf } from '../../run/crash.ts';
 import { Fields } from '../../run/fields.ts';
+import { Goroutines } from '../../run/goroutines.ts';
 import { ENDLESS, Exit, Machine } from '../../run/machine.ts';
 import { INPUT, OUTPUT, type Message } from '../../run/protocol.ts';
 import { Calls } from './calls.ts';
@@ -54,6 +55,7 @@ export class Process {
   readonly #program: string;
   readonly #go: Machine;
   readonly #fields: Fields | undefined;
+  readonly #goroutines: Goroutines | undefined;
   readonly #repeats = new Map<string, number>();
   #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
   #hasStarted = false;
@@ -66,6 +68,7 @@ export class Process {
     [this.job, this.context, this.command, this.node] = [job, context, command, context.host.id];
     this.#program = String(context.exports['program']);
     this.#fields = context.show && new Fields(this.#program, context.show);
+    this.#goroutines = context.switched && new Goroutines(this.#program, context.switched);
     // Shrinking may set every draw to zero, and even then all processes must differ.
     let random = context.host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(command.pid, 0x9e3779b9);
     this.#go = Machine.for(this.#program, this.node, {
@@ -157,6 +160,7 @@ export class Process {
     if (!this.isRunning) return;
     this.end = this.note(deed);
     this.#timer?.timer.cancel();
+    this.#goroutines?.stop();
     this.calls.disconnect();
   }
 
@@ -192,6 +196,7 @@ export class Process {
     go.nowNs = Math.max(go.nowNs, this.#worldNs);
     this.#guarded(() => go.step());
     this.#fields?.show(go.bytes);
+    this.#goroutines?.look(go.bytes);
     if (!this.isRunning) return;
     this.#print();
     const dueNs = Math.ceil(Math.max(go.dueNs, this.#isIdle ? go.nowNs + IDLE_NS : 0) / 1000) * 1000;
