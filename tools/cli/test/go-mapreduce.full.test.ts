@@ -30,6 +30,8 @@ describe('a MapReduce in Go, without a Raft', () => {
     expect((await lockstep(['replay', FILE, '--recorded', '--lang', 'zh-CN'], { cwd })).out).toContain(
       '截断',
     );
+    const searched = await lockstep(['explore', 'mapreduce', '--impl', 'mit', '--minutes', '1'], { cwd });
+    expect(searched.err).toContain('has no search');
     let waits = 0;
     const { out } = await lockstep([...TEST, '--watch'], {
       cwd,

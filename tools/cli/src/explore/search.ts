@@ -38,6 +38,10 @@ export async function searchFor(
   if (lab.searched === undefined) throw new UsageError(`${lab.title} has no randomized tests to search.`);
   if (options.bug !== undefined) return searchForBugs(io, labs, lab, options, options.bug);
   const loaded = await loadImplementation(labs, lab, options);
+  if (loaded.lab.searched?.length === 0)
+    throw new UsageError(
+      'In Go, this lab has no search. Run its tests with more seeds instead, as in --seeds 50.',
+    );
   const path = resolve(outputFolder(loaded), 'search', `${lab.id}.json`);
   const code = await codeOf(loaded, options.seed);
   const from = readSearchState(path, code);

@@ -1,5 +1,6 @@
 import { writeWhole } from '@lockstep/grader/files';
 import { ReferenceShelf, type Loaded } from '@lockstep/grader/runs/implementation';
+import { otherLanguage } from '@lockstep/grader/runs/languages';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -54,9 +55,10 @@ export async function loadRecorded(
     else if (other !== undefined) layers[id] = { bundle: await shelf.bundle(other), lab: other, ...spare };
   }
   const bundle = readCode(file, failure.implementation.hash);
-  const dialect = failure.dialect === undefined ? {} : { dialect: failure.dialect };
+  const [whole, { dialect }] = [await loadSuites(lab, suites), failure];
+  const parts = dialect && (await otherLanguage()).partsOf?.(lab, dialect);
   return {
-    lab: { ...(await loadSuites(lab, suites)), ...dialect },
+    lab: { ...whole, ...(dialect && { dialect }), ...(parts && { parts }) },
     source: failure.source,
     bundle,
     layers,
