@@ -36,7 +36,7 @@ describe('a sharded store of 2025', () => {
       'has no recovery yet',
       {
         'B/recovery': 'configurations',
-        'B/crash-at-each-call': 'progress',
+        'B/crash-at-each-call': 'configurations',
         'C/late-at-each-call': 'configurations',
       },
       ['c.finish(c.read("next"))', '', CONTROLLER],
