@@ -97,7 +97,8 @@ describe('a sharded store of 2024', () => {
       { 'B/deposed-owner': 'exactly once' },
       [
         '*reply = s.submit(*request)',
-        'if _, leads := s.rf.GetState(); leads && request.Method == "Get" { *reply = s.DoOp(*request).(Reply) } else { *reply = s.submit(*request) }',
+        'if _, leads := s.rf.GetState(); leads && request.Method == "Get" { *reply = ' +
+          's.DoOp(*request).(Reply) } else { *reply = s.submit(*request) }',
         OLD_GROUP,
       ],
     ],

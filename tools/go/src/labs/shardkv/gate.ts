@@ -8,7 +8,10 @@ export interface Outgoing {
   readonly args: unknown;
 }
 
-/** Delays a controller's RPCs, so that a test can stop it at any of its calls. A retry at a group isn't another call. */
+/**
+ * Delays a controller's RPCs, so that a test can stop it at any of its calls. A retry at a group isn't another
+ * call.
+ */
 export class Gate {
   readonly held: (Outgoing & { readonly send: () => void })[] = [];
   readonly #made = new Set<string>();

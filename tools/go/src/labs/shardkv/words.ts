@@ -24,8 +24,10 @@ export const GO_SHARDS = violations('go-shards', {
   'configurations/nil': 'Query() returned nil, although InitConfig had returned',
   'configurations/number':
     '{operation} returned {found} instead of configuration {number}, which an earlier Query had returned.',
-  'configurations/two contents':
-    '{operation} returned {found}, but an earlier Query returned {earlier}. A number must always stand for the same configuration.',
+  'configurations/two contents': [
+    '{operation} returned {found}, but an earlier Query returned {earlier}. A number must always stand ',
+    'for the same configuration.',
+  ],
   'configurations/wrong': 'After {change}, Query(-1) returned {found}. {complaint}',
   'concurrent changes': 'all concurrent changes',
   'expected groups': 'The groups must be [{gids }], each with the servers that it joined with.',

@@ -51,7 +51,10 @@ export class Workload {
     return (await this.#cluster.end(await this.begin(clerk, { op: 'get', key }), withinMs)) as KvEntry;
   }
 
-  /** Writes a unique value. Up to 2024, a key gets one Put and then Appends. From 2025, it's a Put of the latest version. */
+  /**
+   * Writes a unique value. Up to 2024, a key gets one Put and then Appends. From 2025, it's a Put of the latest
+   * version.
+   */
   async put(clerk: Caller, key: string, bytes = 0, attempt = 1): Promise<void> {
     const { world, run } = this.#cluster;
     const [value, version = 0] = [`<${world.nonce().slice(0, 7)}>`, run.versions.get(key)];

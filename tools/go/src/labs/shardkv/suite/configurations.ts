@@ -25,7 +25,8 @@ export const configurations: ShardTest[] = [
     id: 'basic',
     title: 'Join and leave',
     about:
-      'Groups join and leave, alone and together. Each change must create a configuration that divides the shards evenly.',
+      'Groups join and leave, alone and together. Each change must create a configuration that divides the ' +
+      'shards evenly.',
     points: 7,
     course: ['TestBasic', 'TestMulti'],
     async run(cluster) {
@@ -92,7 +93,8 @@ export const configurations: ShardTest[] = [
     id: 'minimal-transfers',
     title: 'Few moves',
     about:
-      'When a third group joins or leaves, no shard may move between the other two. With more groups, needless moves are advice.',
+      'When a third group joins or leaves, no shard may move between the other two. With more groups, ' +
+      'needless moves are advice.',
     points: 4,
     course: ['TestMinimalAgain'],
     async run(cluster) {
@@ -122,7 +124,8 @@ export const configurations: ShardTest[] = [
     id: 'same-on-all-servers',
     title: 'The same on all servers',
     about:
-      'A new leader must have the same configurations as the old one. Go iterates over a map in random order, so sort the groups before you rebalance.',
+      'A new leader must have the same configurations as the old one. Go iterates over a map in random ' +
+      'order, so sort the groups before you rebalance.',
     points: 5,
     course: ['TestMulti'],
     async run(cluster) {
@@ -137,7 +140,8 @@ export const configurations: ShardTest[] = [
     id: 'look-ahead',
     title: 'Lost messages and future numbers',
     about:
-      "Groups join and leave while messages are lost. A Query for a number that doesn't exist yet must return the latest configuration.",
+      "Groups join and leave while messages are lost. A Query for a number that doesn't exist yet must " +
+      'return the latest configuration.',
     points: 2,
     isUnreliable: true,
     async run(cluster) {

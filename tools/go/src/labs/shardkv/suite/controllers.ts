@@ -12,7 +12,10 @@ const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
 /** A controller that polls never runs out of calls. The usual design needs about a dozen to move two shards. */
 const MOST_CALLS = 24;
 
-/** Returns the configuration in which a group has joined and taken only these shards, or has left. Few moves keep tests short. */
+/**
+ * Returns the configuration in which a group has joined and taken only these shards, or has left. Few moves keep
+ * tests short.
+ */
 function toggled(before: Config, gid: number, shards: readonly number[]): Config {
   const Shards = before.Shards.map((owner, shard) =>
     shards.includes(shard) ? (owner === gid ? 1 : gid) : owner,
@@ -118,7 +121,8 @@ export const recovery: ShardTest[] = [
     id: 'recovery',
     title: 'A new controller recovers',
     about:
-      "A controller is disconnected during a join, and another during a leave. The next controller's InitController must finish each change.",
+      "A controller is disconnected during a join, and another during a leave. The next controller's " +
+      'InitController must finish each change.',
     points: 7,
     course: ['TestRecoverCtrler5B'],
     gids: [1, 2],
@@ -137,7 +141,8 @@ export const recovery: ShardTest[] = [
     id: 'crash-at-each-call',
     title: 'A crash at each call',
     about:
-      'A controller crashes after its first call, the next after its second, and so on. Each successor repeats some calls, which must not lose or overwrite a shard.',
+      'A controller crashes after its first call, the next after its second, and so on. Each successor ' +
+      'repeats some calls, which must not lose or overwrite a shard.',
     points: 5,
     gids: [1, 2],
     clients,
@@ -167,7 +172,8 @@ export const competition: ShardTest[] = [
     id: 'race',
     title: 'Two controllers, one number',
     about:
-      'Two controllers propose different configurations with the same number. Only one of them may move shards, and both must return.',
+      'Two controllers propose different configurations with the same number. Only one of them may move ' +
+      'shards, and both must return.',
     points: 6,
     course: ['TestConcurrentReliable5C'],
     gids: [1, 2, 3],
@@ -178,7 +184,8 @@ export const competition: ShardTest[] = [
     id: 'race-lost-replies',
     title: 'A race with lost replies',
     about:
-      "Two controllers propose the same number, and replies from the kvsrv are lost. After ErrMaybe, a controller can't assume that it has won.",
+      'Two controllers propose the same number, and replies from the kvsrv are lost. After ErrMaybe, a ' +
+      "controller can't assume that it has won.",
     points: 4,
     course: ['TestAcquireLockConcurrentUnreliable5C'],
     gids: [1, 2, 3],
@@ -189,7 +196,8 @@ export const competition: ShardTest[] = [
     id: 'reconnected',
     title: 'An old controller reconnects',
     about:
-      'A controller is disconnected during a join, which another one finishes. When it reconnects, it must return without doing any harm.',
+      'A controller is disconnected during a join, which another one finishes. When it reconnects, it must ' +
+      'return without doing any harm.',
     points: 5,
     course: ['TestPartitionControllerJoin5C'],
     gids: [1, 2],
@@ -208,7 +216,8 @@ export const competition: ShardTest[] = [
     id: 'late-at-each-call',
     title: 'A delay at each call',
     about:
-      'Each call of a controller is delayed in turn, until another controller is two or three configurations ahead. The groups and the kvsrv must reject what it sends then.',
+      'Each call of a controller is delayed in turn, until another controller is two or three ' +
+      'configurations ahead. The groups and the kvsrv must reject what it sends then.',
     points: 4,
     gids: [1, 2],
     clients,
@@ -247,7 +256,8 @@ export const competition: ShardTest[] = [
     id: 'takeovers',
     title: 'Takeovers under load',
     about:
-      'Controllers are disconnected, replaced and reconnected, while clerks compete for a few keys and messages are lost.',
+      'Controllers are disconnected, replaced and reconnected, while clerks compete for a few keys and ' +
+      'messages are lost.',
     points: 5,
     course: ['TestPartitionRecoveryReliableClerks5C', 'TestPartitionRecoveryUnreliableClerks5C'],
     gids: [1, 2],

@@ -1,4 +1,7 @@
-/* Up to 2024, part B. As in MIT's tests, the controller never fails, the last group never leaves, and there is no Move. */
+/*
+ * Up to 2024, part B. As in MIT's tests, the controller never fails, the last group never leaves, and there is
+ * no Move.
+ */
 import { Administrator } from '../administrator.ts';
 import type { Cluster } from '../cluster.ts';
 import { gidsOf, groupsOf } from '../config.ts';
@@ -62,7 +65,8 @@ export const groups: ShardTest[] = [
     id: 'rejection',
     title: 'The wrong group',
     about:
-      "A second controller tells some clerks that one group has all shards. That group must reject the keys that it doesn't own.",
+      'A second controller tells some clerks that one group has all shards. That group must reject the ' +
+      "keys that it doesn't own.",
     points: 3,
     course: ['TestRejection5A'],
     clerks: 1,
@@ -111,7 +115,8 @@ export const groups: ShardTest[] = [
     id: 'snapshots',
     title: 'Snapshots',
     about:
-      'Shards move, the groups trim their logs, and all of them restart. A snapshot must include the configuration and the state of each shard.',
+      'Shards move, the groups trim their logs, and all of them restart. A snapshot must include the ' +
+      'configuration and the state of each shard.',
     points: 8,
     course: ['TestSnapshot'],
     gids: ALL,
@@ -158,7 +163,8 @@ export const groups: ShardTest[] = [
     id: 'there-and-back',
     title: 'Quick changes under load',
     about:
-      'Clerks append while shards move back and forth, faster than the groups can follow. Then two groups restart and replay their logs.',
+      'Clerks append while shards move back and forth, faster than the groups can follow. Then two groups ' +
+      'restart and replay their logs.',
     points: 8,
     course: ['TestConcurrent2'],
     gids: ALL,
@@ -175,7 +181,8 @@ export const groups: ShardTest[] = [
     id: 'power-failures',
     title: 'Restarts during changes',
     about:
-      'Clerks append while groups join and leave. All groups crash while shards are moving, and must finish the moves from their disks.',
+      'Clerks append while groups join and leave. All groups crash while shards are moving, and must ' +
+      'finish the moves from their disks.',
     points: 9,
     course: ['TestConcurrent1', 'TestConcurrent3'],
     gids: ALL,
@@ -197,7 +204,8 @@ export const groups: ShardTest[] = [
     id: 'unreliable',
     title: 'Lost messages',
     about:
-      'Clerks append while groups join and leave, and messages are lost or delayed. Each append must take effect exactly once.',
+      'Clerks append while groups join and leave, and messages are lost or delayed. Each append must take ' +
+      'effect exactly once.',
     points: 9,
     course: ['TestUnreliable1', 'TestUnreliable2', 'TestUnreliable3'],
     gids: ALL,
@@ -214,7 +222,8 @@ export const groups: ShardTest[] = [
     id: 'retries',
     title: 'Retries at the next owner',
     about:
-      'A group applies some appends, but its replies are lost. The shards move, and the clerks retry at the new owner. The table of duplicates must move too.',
+      'A group applies some appends, but its replies are lost. The shards move, and the clerks retry at ' +
+      'the new owner. The table of duplicates must move too.',
     points: 5,
     gids: [A, B],
     clients: WITH_C2,
@@ -232,7 +241,8 @@ export const groups: ShardTest[] = [
     id: 'deposed-owner',
     title: 'A leader misses a move',
     about:
-      "A leader is cut off from all other servers while its group's shards move away. It must not answer a Get from its old data.",
+      "A leader is cut off from all other servers while its group's shards move away. It must not answer a " +
+      'Get from its old data.',
     points: 3,
     gids: [A, B],
     clients: WITH_C2,
@@ -271,7 +281,8 @@ export const groups: ShardTest[] = [
     id: 'challenge-availability',
     title: 'Challenge: serve during a change',
     about:
-      'Two groups leave, and one of them is down. The third should serve its own shards and those that have arrived. This is only advice.',
+      'Two groups leave, and one of them is down. The third should serve its own shards and those that ' +
+      'have arrived. This is only advice.',
     points: 0,
     course: ['TestChallenge2Unaffected', 'TestChallenge2Partial'],
     gids: ALL,

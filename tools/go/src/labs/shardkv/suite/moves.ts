@@ -35,7 +35,8 @@ export const moves: ShardTest[] = [
     id: 'init-query',
     title: 'InitConfig and Query',
     about:
-      "One controller stores the first configuration in the kvsrv, which runs on cfg0. Another controller's Query must return it.",
+      'One controller stores the first configuration in the kvsrv, which runs on cfg0. Another ' +
+      "controller's Query must return it.",
     points: 3,
     course: ['TestInitQuery5A'],
     async run(cluster) {
@@ -108,7 +109,8 @@ export const moves: ShardTest[] = [
     id: 'many-groups',
     title: 'Many groups and lost messages',
     about:
-      'Groups join and leave while messages are lost. Every ChangeConfigTo must succeed, even if a Put to the kvsrv returns ErrMaybe.',
+      'Groups join and leave while messages are lost. Every ChangeConfigTo must succeed, even if a Put to ' +
+      'the kvsrv returns ErrMaybe.',
     points: 7,
     course: ['TestManyJoinLeaveReliable5A', 'TestManyJoinLeaveUnreliable5A'],
     gids: [1, 2, 3, 4],
@@ -143,7 +145,8 @@ export const moves: ShardTest[] = [
     id: 'snapshot-restart',
     title: 'Restart from snapshots',
     about:
-      'Both groups restart from snapshots that they took after a move. A snapshot must include which shards the group owns.',
+      'Both groups restart from snapshots that they took after a move. A snapshot must include which ' +
+      'shards the group owns.',
     points: 3,
     gids: [1, 2],
     hasSnapshots: true,
@@ -161,7 +164,8 @@ export const moves: ShardTest[] = [
     id: 'unaffected',
     title: 'Shards that stay',
     about:
-      "A group joins, leaves, and joins again with empty disks. Meanwhile, a Get on a shard that doesn't move may take 50 ms on average.",
+      "A group joins, leaves, and joins again with empty disks. Meanwhile, a Get on a shard that doesn't " +
+      'move may take 50 ms on average.',
     points: 4,
     course: ['TestProgressJoin5A'],
     gids: [1, 2],
@@ -203,7 +207,8 @@ export const moves: ShardTest[] = [
     id: 'clerks',
     title: 'Clerks during changes',
     about:
-      'Clerks compete for a few keys while groups join and leave. A group that has left never answers again, so a clerk must look for a newer configuration.',
+      'Clerks compete for a few keys while groups join and leave. A group that has left never answers ' +
+      'again, so a clerk must look for a newer configuration.',
     points: 7,
     course: ['TestOneConcurrentClerkReliable5A', 'TestManyConcurrentClerkReliable5A'],
     gids: [1, 2, 3],
@@ -223,7 +228,8 @@ export const moves: ShardTest[] = [
     id: 'lost-reply',
     title: 'A Put just before its shard moves',
     about:
-      'A Put takes effect, but its reply is lost and its shard moves. The new owner rejects the retry, so the clerk must return ErrMaybe instead of ErrVersion.',
+      'A Put takes effect, but its reply is lost and its shard moves. The new owner rejects the retry, so ' +
+      'the clerk must return ErrMaybe instead of ErrVersion.',
     points: 3,
     gids: [1, 2],
     clients: ['admin', 'c1', 'c2'],
