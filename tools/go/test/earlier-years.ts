@@ -19,6 +19,7 @@ const times = (count: number, edit: Edit): Edit[] => Array.from({ length: count 
 /** Gives the example the interface of 2024, where Raft's own package has the Persister and ApplyMsg. */
 export const AS_IN_2024: Edit[] = [
   ['', readFileSync(join(PACKAGE, 'test/fixtures', OLD_STORE), 'utf8'), OLD_STORE],
+  ['func StartKVServer', 'func unused', 'kvraft1/server.go'],
   [`${IMPORTS})`, `)\n${APPLY_MSG}`],
   ['raftapi.Raft', '*Raft'],
   ...times(4, ['raftapi.', '']),

@@ -16,6 +16,25 @@ describe('a kvraft of 2025', () => {
     expect(rows.at(-1)?.traceHash).toBe(rows[0]?.traceHash);
   });
 
+  it.each([
+    [6000, 'pass'],
+    [1000, 'no crash'],
+  ])('whose clerk panics after %i ms in one of our own tests gets "%s"', async (ms, outcome) => {
+    const patience = `defer time.AfterFunc(${ms}*time.Millisecond, func() { panic("no reply") }).Stop()`;
+    // The test's own keys get no answer, but the check without faults does.
+    const rows = await rowsIn(
+      'kv',
+      ['B/leads-again'],
+      [['args := rpc.PutArgs', `${patience}\nif key == "k2" { select {} }\nargs := rpc.PutArgs`, CLERK]],
+    );
+    expect(outcomes(rows)).toEqual([outcome]);
+  });
+
+  it("passes if it lets Raft's state grow to seven times maxraftstate, which MIT allows", async () => {
+    const late: Edit = ['disk, maxRaftState, s)', 'disk, 7*maxRaftState, s)', SERVER];
+    expect(outcomes(await rowsIn('kv', ['C/snapshot-size'], [late]))).toEqual(['pass']);
+  });
+
   it.each<Bug>([
     ['never returns ErrMaybe', 'B/unreliable', 'linearizability', ['rpc.ErrMaybe', 'reply.Err', CLERK]],
     [

@@ -8,6 +8,8 @@ export const GO = violations('go', {
     'No server has sent an RPC. Make must start a goroutine that calls an election after a timeout.',
   'not implemented/Start': 'Start() on {node} returned index -1 and true, as the skeleton does',
   'not implemented/clerk': '{operation} on {node} returned without sending an RPC, as the skeleton does',
+  'progress/gave up':
+    '{node} crashed after a clerk had waited for {seconds} s: {error}. A clerk should keep retrying.',
   'progress/time limit': "The test didn't finish within {seconds} s",
   'snapshot kept/never': [
     '{node} saved no snapshot, although 200 more commands were committed. Snapshot() must trim the log, and pass ',

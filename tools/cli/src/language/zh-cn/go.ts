@@ -8,6 +8,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'not implemented/silent': '没有任何服务器发送过 RPC。Make 必须启动一个 goroutine，在超时后发起选举。',
   'not implemented/Start': '{node} 的 Start() 返回了索引 -1 和 true，与框架代码相同',
   'not implemented/clerk': '{node} 上的 {operation} 没有发送 RPC 就返回了，与框架代码相同',
+  'progress/gave up': '一个 clerk 等待了 {seconds} s 之后，{node} 崩溃：{error}。clerk 应当一直重试。',
   'progress/time limit': '测试没有在 {seconds} s 内结束',
   'snapshot kept/never':
     '又提交了 200 条命令，{node} 仍未保存快照。Snapshot() 必须截短日志，并把快照交给 Persister。',

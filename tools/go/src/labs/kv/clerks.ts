@@ -33,10 +33,12 @@ export class Clerks {
   readonly #go: GoServer;
   readonly #recorder: Recorder<StoreInput, Outcome>;
   readonly #waiting = new Map<number, (result: Required<Message>) => void>();
+  readonly #since = new Map<number, number>();
   #hasCalled = false;
 
   constructor(context: BootContext, run: StoreRun) {
     [this.#context, this.#run] = [context, run];
+    run.pendingSince.set(context.host.id, this.#since);
     const name = `${context.host.id}.${context.boot}`;
     const shown = (input: StoreInput, outcome?: Outcome): string | Sentence =>
       describe(input, outcome, run.edition.hasVersions);
@@ -130,6 +132,7 @@ export class Clerks {
     return this.#recorder.record(`${host.id}.${boot}.${clerk + 1}`, input, async () => {
       const result = await new Promise<Required<Message>>((resolve) => {
         this.#waiting.set(clerk, resolve);
+        this.#since.set(clerk, host.clock.now());
         this.#go.send({
           kind: INPUT.operation,
           a: clerk,
@@ -138,6 +141,7 @@ export class Clerks {
           data: input.op === 'get' ? '' : toBytes(input.value),
         });
       });
+      this.#since.delete(clerk);
       this.#run.answers++;
       const outcome = outcomeOf(input, result);
       if (input.op === 'put-if' && input.version !== NEVER)

@@ -7,6 +7,7 @@ import { failing, stepRecorder } from '../../run/judging.ts';
 import { INPUT, OUTPUT, type Message } from '../../run/protocol.ts';
 import { GoServer, type Listener } from '../../run/server.ts';
 import { Watchdog } from '../../run/watchdog.ts';
+import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
 
 /** The settings of a test for a Go solution. */
@@ -14,6 +15,9 @@ export interface StoreSettings extends KvSettings {
   /** True in a test that measures time. Pauses before `Lock` would count against the solution. */
   readonly isTimed?: boolean;
 }
+
+/** Our own tests may keep a clerk from the leader for longer than MIT's do. If it then gives up, that is only advice. */
+const LONG_WAIT_MS = 5000;
 
 /** Creates the Go program of a server or a client machine. */
 export function programOn(
@@ -39,7 +43,12 @@ export function programOn(
       recordStep(go, isLooking);
       watchdog.stepped(isLooking);
     },
-    crashed: (error, frames) => watchdog.crashed(error, frames),
+    crashed(error, frames) {
+      const waitedMs = host.clock.now() - Math.min(...(run.pendingSince.get(host.id)?.values() ?? []));
+      if (waitedMs < LONG_WAIT_MS || run.isLenient?.() !== true) return watchdog.crashed(error, frames);
+      const values = { node: host.id, seconds: Math.round(waitedMs / 1000), error };
+      failing(run, context)(broken('progress/gave up', values, { kind: 'budget' }));
+    },
     hostFor(method): Host {
       onRpc?.();
       return method.startsWith('Raft.') ? raft : store;

@@ -12,6 +12,8 @@ export interface StoreRun extends GoRun {
   readonly versions: Map<string, number>;
   /** The versioned Puts that have returned, and whether that was with ErrVersion. */
   readonly puts: (Put & { readonly isRejected: boolean })[];
+  /** For each client machine, when the current operation of each of its clerks began. */
+  readonly pendingSince: Map<string, ReadonlyMap<number, number>>;
   /** How many clerks there are, and when the latest was made. */
   clerks: number;
   latestClerkMs: number;
@@ -29,6 +31,7 @@ export function freshRun(): StoreRun {
     edition: LATEST,
     versions: new Map(),
     puts: [],
+    pendingSince: new Map(),
     ...counts,
   };
 }

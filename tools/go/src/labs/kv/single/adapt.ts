@@ -102,7 +102,7 @@ export function singleLab(
       return [
         ...warnings,
         ...rejectedRetry(failed, run),
-        ...(lab.explainers ?? []).flatMap((one) => [...one(failed)]),
+        ...(lab.explainers ?? []).flatMap((one) => [...one(failed as never)]),
       ];
     },
   };
