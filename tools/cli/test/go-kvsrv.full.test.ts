@@ -38,6 +38,7 @@ test('each store earns only its own parts, and a class of an earlier release kee
     ...Object.fromEntries(loose.filter(([path]) => path?.endsWith('.go'))),
     ...(await filesOf('class/bo', /raft1/)),
     ...(await filesOf('class/cy', /./, BROKEN_RAFT)),
+    ...(await filesOf('class/di', /./, ['for !c.', 'for false && !c.', 'kvsrv1/client.go'])),
     'grading.yaml':
       'version: lockstep-grading/1\nseeds: 1\nlabs: { kv: { tests: [kv/A/lock-basic, kv/B/basic], parts: { A: 3, B: 7 } } }\n',
   });
@@ -46,9 +47,9 @@ test('each store earns only its own parts, and a class of an earlier release kee
     await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
     return readResults(results)?.submissions.map((row) => (row.labs[0]?.needsReview ? 'review' : row.points));
   };
-  expect(await points()).toEqual([3, 7, 'review']);
+  expect(await points()).toEqual([3, 7, 'review', 7]);
   writeFiles(cwd, {
     'out/results.json': readFileSync(results, 'utf8').replace(/"edition": \d+/g, '"edition": 5'),
   });
-  expect(await points()).toEqual(['review', 10, 0]);
+  expect(await points()).toEqual(['review', 10, 0, 10]);
 });

@@ -19,12 +19,17 @@ function stepsOf({ facts }: FailedRun<KvSeen>): Step[] {
 /** Lists the last steps of a lock that has two holders, or that nobody can get. */
 export function explainLock(run: FailedRun<KvSeen>): Finding[] {
   const all = stepsOf(run);
+  const releasing = new Set<string>();
   const steps = all.filter(({ seen }, i) => {
+    if (seen.kind === 'releasing') releasing.add(seen.holder);
     if (seen.call === undefined) return 'holder' in seen;
     const next = all[i + 1]?.seen;
     // Most reads and rejections are those of clerks that go on waiting.
     const isLast = next?.kind === 'acquired' && next.holder === clerkName(seen.call.clerk);
-    return isLast || (seen.call.op === 'put-if' && ['OK', MAYBE].includes(seen.result?.Err ?? ''));
+    const isRelease = seen.call.op === 'put-if' && releasing.delete(clerkName(seen.call.clerk));
+    return (
+      isLast || isRelease || (seen.call.op === 'put-if' && ['OK', MAYBE].includes(seen.result?.Err ?? ''))
+    );
   });
   const last = steps.slice(-LISTED);
   const poll =
@@ -38,6 +43,10 @@ export function explainLock(run: FailedRun<KvSeen>): Finding[] {
       seen.call.value === result?.Value &&
       seen.call.version + 1 === result.Version,
   );
+  // If an Acquire has returned since, the lock did notice that its Put took effect.
+  const isUnnoticed = !steps.some(
+    ({ seen, atMs }) => seen.kind === 'acquired' && atMs >= (writer?.atMs ?? 0),
+  );
   const told = ({ atMs, seen }: Step): { at: string; what: string } => ({
     at: formatMs(atMs),
     what: (seen as { text: string }).text,
@@ -50,7 +59,7 @@ export function explainLock(run: FailedRun<KvSeen>): Finding[] {
     ...paragraph(
       [
         poll && say('last poll', told(poll)),
-        writer?.seen.result?.Err === MAYBE && say('took effect', told(writer)),
+        isUnnoticed && writer?.seen.result?.Err === MAYBE && say('took effect', told(writer)),
       ],
       [poll, writer],
     ),
