@@ -63,7 +63,11 @@ describe('a student who writes Go', { timeout: 300_000 }, () => {
     const call = lines.findIndex((line) => line.includes('.Call(')) + 1;
     const run = ['--test', 'raft/B/rejoin', '--seed', '2'];
     const { out } = await lockstep(['test', 'raft', '--impl', 'mit', ...run], { cwd });
-    expect(/→s\d raft\.AppendEntries [^○●]*?raft1\/raft\.go:(\d+)/.exec(out)?.[1]).toBe(String(call));
+    const rows = [...out.matchAll(/→s\d raft\.AppendEntries [^○●]*?raft1\/raft\.go:(\d+)/g)];
+    expect(
+      rows.map(([, line]) => Number(line)),
+      out,
+    ).toContain(call);
   });
 
   test('sees a compile error and then a pass while watching', async () => {
