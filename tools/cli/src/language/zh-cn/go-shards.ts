@@ -49,6 +49,7 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   'restarted with snapshots':
     '此后 {servers、} 重启过，最近一次在 {at}。快照必须包含日志会改变的一切，例如每个分片的状态和配置编号。',
   'late call': '这次调用来晚了：组 {gid} 此前已经见过这个分片的 Num {number}。请检查它是否没有改变任何状态。',
+  'change retried': '最近一次变更不止一次到达领导者，但它只能生效一次：',
   answered: '{at}，{node} 向 {to} 发送 {method} {args}，得到回复 {reply}。',
   'reply lost': '{at}，{node} 向 {to} 发送 {method} {args}。回复 {reply} 没有送达。',
   unanswered: '{at}，{node} 向 {to} 发送 {method} {args}，处理函数尚未返回。',

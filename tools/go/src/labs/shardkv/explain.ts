@@ -50,9 +50,6 @@ function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Oper
   const owners = [...run.configs.values()]
     .map(({ Num, Shards }) => ({ number: Num, gid: Shards[shard] ?? 0 }))
     .filter(({ gid }, i, all) => gid !== all[i - 1]?.gid);
-  yield* paragraph([
-    say('owners', { key: quote(key), shard, owners: owners.slice(-4).map((one) => say('owner', one)) }),
-  ]);
   const inner = store.calls.filter(
     ({ node, atMs }) => !isClerk(node) && atMs <= (returned?.atMs ?? Infinity),
   );
@@ -66,6 +63,9 @@ function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Oper
   );
   const distinct = lastOfEach(about, (call) => linkOf(call) + quote([call.value, call.reply?.value], 1000));
   yield* explainLateCall(about);
+  yield* paragraph([
+    say('owners', { key: quote(key), shard, owners: owners.slice(-4).map((one) => say('owner', one)) }),
+  ]);
   yield* listed(say('calls about the shard', { shard }), distinct.slice(-MOST_CALLS));
   yield* explainRestart(store, owners.at(-1)?.gid, about.at(-1)?.atMs ?? 0, returned?.atMs ?? Infinity);
   // A move whose configuration never became the current one was interrupted, or had lost a race.
@@ -133,10 +133,17 @@ function explainConfiguration(
     return listed(say('stored configurations', {}), puts.slice(-4));
   }
   const { found, earlier } = violation.phrase?.values ?? {};
-  if (typeof found !== 'string' || typeof earlier !== 'string') return [];
+  if (typeof found !== 'string' || typeof earlier !== 'string') return explainRetry(calls);
   return paragraph([
     say(found.split('Groups')[0] === earlier.split('Groups')[0] ? 'shared map' : 'map order', {}),
   ]);
+}
+
+/** Says so if the latest change may have been applied twice. */
+function explainRetry(calls: readonly Sent[]): Finding[] {
+  const changes = calls.filter((call) => /Join|Leave|Move/.test(call.method) && reachedLeader(call));
+  const copies = changes.filter(({ value }) => quote(value, 1000) === quote(changes.at(-1)?.value, 1000));
+  return copies.length > 1 ? listed(say('change retried', {}), copies.slice(-2)) : [];
 }
 
 function isClerk(node: string): boolean {

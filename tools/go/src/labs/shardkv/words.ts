@@ -62,6 +62,7 @@ export const GO_SHARDS = violations('go-shards', {
   ],
   'late call':
     'That call was late: group {gid} had already seen Num {number} for this shard. Check that it changed nothing.',
+  'change retried': 'The latest change reached a leader more than once, and must take effect only once:',
   answered: 'At {at}, {node} sent {method} {args} to {to}, which replied {reply}.',
   'reply lost': "At {at}, {node} sent {method} {args} to {to}. The reply, {reply}, didn't arrive.",
   unanswered: "At {at}, {node} sent {method} {args} to {to}, whose handler hasn't returned.",
