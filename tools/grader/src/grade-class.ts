@@ -18,10 +18,10 @@ import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
-import { lockstepVersion } from './version.ts';
-import { nodeMajor, ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
+import { describeGrading, describeOwnTests } from './describe-grading.ts';
+import { ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
 import { inDialect, languageOf, listAdvice } from './runs/languages.ts';
-import { RESULTS_VERSION, TIMES_VERSION } from './results.ts';
+import { TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
 import type { TestScore } from './points/score.ts';
 import { findCeiling } from './points/ceiling.ts';
@@ -38,7 +38,6 @@ import type { Submission } from './class/submissions.ts';
 import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { roundPoints, sum } from './points/credit.ts';
-import type { ResultsHeader } from './output/merge-rows.ts';
 
 /** Callbacks that report a grading's progress. */
 export interface GradeProgress {
@@ -161,20 +160,7 @@ export async function gradeClass(
   };
 }
 
-/** The header of the results, which records the grading's settings. */
-export function describeGrading(grading: Grading): ResultsHeader {
-  return {
-    version: RESULTS_VERSION,
-    lockstepVersion: lockstepVersion(),
-    nodeMajor: nodeMajor(),
-    credit: grading.credit,
-    seeds: grading.seeds,
-    hasSecretSeeds: grading.hasSecret,
-    ...(grading.secretCheck === undefined ? {} : { secretCheck: grading.secretCheck }),
-    ...(grading.untilDecided ? { untilDecided: true as const } : {}),
-    labs: grading.plans.map((plan) => describeLab(plan, grading.seeds)),
-  };
-}
+export { describeGrading };
 
 interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading'> {
   readonly allLabs: readonly LabInfo[];
@@ -302,7 +288,8 @@ class SubmissionGrader {
     const { search, ...unsearched } = plan;
     const applied = skippedTests.some(({ id }) => id === search?.test.id) ? unsearched : plan;
     const result = await this.#score({ ...applied, lab }, built.bundle, {});
-    return { ...result, ...facts, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
+    const own = language.partsOf?.(lab, dialect) && describeOwnTests(lab);
+    return { ...result, ...facts, ...own, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
   }
 
   async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers']): Promise<LabResult> {
@@ -477,32 +464,5 @@ function unscored(
     points: 0,
     possible,
     tests: [],
-  };
-}
-
-function describeLab(plan: LabPlan, usual: number): Results['labs'][number] {
-  const { lab, hidden, edition, laterTests, safetyCeiling } = plan;
-  return {
-    id: lab.id,
-    title: lab.title,
-    contract: lab.contract,
-    possible: roundPoints(sum(testsOf(lab).map(({ points }) => points))),
-    tests: lab.parts.flatMap((part) =>
-      part.tests.map(({ id, title, about, points }) => {
-        const seeds = plan.seedsOf(id);
-        return {
-          id,
-          part: part.id,
-          title,
-          about,
-          points: roundPoints(points),
-          ...(seeds === usual ? {} : { seeds }),
-          ...(hidden.has(id) ? { hidden: true as const } : {}),
-        };
-      }),
-    ),
-    ...(safetyCeiling === undefined ? {} : { safetyCeiling }),
-    ...(edition === 1 ? {} : { edition }),
-    ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
   };
 }

@@ -140,6 +140,20 @@ const labResult = z.strictObject({
     .int()
     .exactOptional()
     .describe('For a submission in Go: the version of the rules that graded it. Default: 1.'),
+  ownTests: z
+    .array(
+      z.strictObject({
+        id: z.string(),
+        part: z.string(),
+        title: z.string(),
+        about: z.string(),
+        points: z.number(),
+      }),
+    )
+    .exactOptional()
+    .describe(
+      "The tests that a submission in Go has instead of the lab's, in MapReduce and the sharded store.",
+    ),
   skippedTests: z
     .array(z.strictObject({ id: z.string(), reason: z.string() }))
     .exactOptional()

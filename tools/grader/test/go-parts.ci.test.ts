@@ -2,6 +2,9 @@ import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { planLab } from '../src/config/plan.ts';
 import type { LabConfig } from '../src/config/schema.ts';
+import { reportedTests } from '../src/export/one-row.ts';
+import { bySuite } from '../src/report/by-suite.ts';
+import type { Results } from '../src/results.ts';
 import { inDialect, otherLanguage } from '../src/runs/languages.ts';
 
 test.each<[LabConfig, Record<string, number>]>([
@@ -26,3 +29,24 @@ test.each<[LabConfig, Record<string, number>]>([
     expect(Object.fromEntries(worth)).toEqual(expected);
   },
 );
+
+test('exports and the class report show each student the tests that graded them', () => {
+  const graded = { lab: 'shardkv', status: 'graded' };
+  const results = {
+    labs: [{ id: 'shardkv', tests: [{ id: 'ours' }] }],
+    submissions: [
+      { name: 'ann', labs: [{ ...graded, tests: [{ id: 'go', points: 3 }], ownTests: [{ id: 'go' }] }] },
+      { name: 'bo', labs: [{ ...graded, tests: [{ id: 'ours', points: 2 }] }] },
+      { name: 'cy', labs: [] },
+    ],
+  } as unknown as Results;
+  const exported = results.submissions.flatMap((row) => reportedTests(results, row));
+  expect(exported.map(({ id, points }) => `${id} ${points}`)).toEqual(['go 3', 'ours 2', 'ours 0']);
+  const tables = results.labs.flatMap((lab) => bySuite(results, lab));
+  expect(
+    tables.map((one) => [one.lab.tests[0]?.id, ...one.results.submissions.map(({ name }) => name)]),
+  ).toEqual([
+    ['go', 'ann', 'cy'],
+    ['ours', 'bo'],
+  ]);
+});

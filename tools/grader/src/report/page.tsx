@@ -9,6 +9,7 @@ import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
 import { say, speaking, anchorOf, peopleOf, type PageSpeech } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
+import { bySuite } from './by-suite.ts';
 import { Matrix } from './matrix.tsx';
 import { SCRIPT } from './script.ts';
 import { SubmissionSection } from './submission.tsx';
@@ -72,7 +73,9 @@ function Report({
       {results.labs.map((lab) => (
         <>
           <h2>{say(results.labs.length > 1 ? `${lab.title}: hardest tests` : 'Hardest tests')}</h2>
-          <HardestTests results={results} lab={lab} />
+          {bySuite(results, lab).map((suite) => (
+            <HardestTests {...suite} />
+          ))}
         </>
       ))}
       <h2>{say('Students')}</h2>
@@ -83,7 +86,9 @@ function Report({
       {results.labs.map((lab) => (
         <>
           {results.labs.length > 1 && <h2>{say(`${lab.title}: students`)}</h2>}
-          <Matrix results={byName} lab={lab} />
+          {bySuite(byName, lab).map((suite) => (
+            <Matrix {...suite} />
+          ))}
         </>
       ))}
       <IdenticalSources results={results} times={times} />
