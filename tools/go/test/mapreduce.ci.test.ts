@@ -82,6 +82,7 @@ describe('the report about a MapReduce', () => {
   it.each([
     ['no timeout', 'A/crash', /no worker calls Map\(.*\) again[^]*Kind: "wait"/, 'time.Sleep(500'],
     ['drops a bucket', 'A/indexer', /The history of mr-3-1|pg-douglas_fir.txt is missing/, 'reducef(key'],
+    ['in place', 'B/late-map-crash', /truncates (mr-0-\d) [^]*The history of \1/, 'has("in place")'],
     ['deadlock', 'B/slow-only-worker', /sync.Mutex.Lock/, 'has("deadlock")'],
     ['panics', 'A/indexer', /coordinator ends with panic: runtime error: index out/, 'has("panics")'],
     ['reused reply', 'A/indexer', /Task.Number kept its old value/, 'time.Sleep(500'],

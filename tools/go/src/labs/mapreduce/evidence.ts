@@ -75,6 +75,8 @@ export function traceKey(job: Job): Trail | undefined {
         size === undefined ? say('trail/name', { name: quoted(name) }) : say('trail/contents', { size }),
     };
   }
+  const damaged = fatalFile(job);
+  if (damaged !== undefined) return { path: damaged };
   if (group === undefined) return { path: paths.at(-1) };
   const reduces = journal.filter(({ kind, subject }) => kind === 'Reduce' && subject === key);
   const right = group
@@ -136,6 +138,13 @@ export function historyOf({ journal }: Job, path: string): Entry[] {
     );
   const kept = new Set(uses);
   return journal.filter((entry) => kept.has(entry) || isNear(entry));
+}
+
+/** A worker that dies of a damaged file loses all of its task's keys, including those from other files. */
+function fatalFile(job: Job): string | undefined {
+  const exit = job.journal.find(({ kind, isSuspect }) => kind === 'exit' && isSuspect === true);
+  const { kind, subject = '' } = job.journal.findLast((one) => one.pid === exit?.pid && one !== exit) ?? {};
+  return kind === 'open' && lossIn(historyOf(job, subject), exit) !== undefined ? subject : undefined;
 }
 
 function finalName({ journal }: Job, write: Entry | undefined): string | undefined {
