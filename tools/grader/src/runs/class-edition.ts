@@ -59,8 +59,8 @@ async function editionsIn(
 }
 
 /**
- * Returns the edition that fits the most students, given each student's possible editions. A tie goes to the one that is
- * likeliest for more of them, and then to the later one, because unfinished code looks older than it is.
+ * Returns the edition that fits the most students, given each student's possible editions. A tie goes to the one
+ * that is likeliest for more of them, and then to the later one, because unfinished code looks older than it is.
  */
 export function commonest(students: readonly (readonly string[])[]): string | undefined {
   const count = (name: string): number => students.filter((editions) => editions.includes(name)).length;

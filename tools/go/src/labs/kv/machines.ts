@@ -16,7 +16,7 @@ export interface StoreSettings extends KvSettings {
   readonly isTimed?: boolean;
 }
 
-/** Our own tests may keep a clerk from the leader for longer than MIT's do. If it then gives up, that is only advice. */
+/** Our own tests may keep a clerk from the leader for longer than MIT's do. If it then gives up, that is advice. */
 const LONG_WAIT_MS = 5000;
 
 /** Creates the Go program of a server or a client machine. */

@@ -3,8 +3,8 @@ import type { Script, Stage } from './stage.ts';
 import { broken, say } from './words.ts';
 
 /**
- * Go's maps double in size. After each of these batches, a map of clerks is as full as with MIT's 100,000. Only a server
- * that exceeds the limit in every batch fails, because a table of a fixed size would be small among that many clerks.
+ * Go's maps double in size. After each of these batches, a map of clerks is as full as with MIT's 100,000. A server
+ * fails only if it exceeds the limit in every batch, because a table of a fixed size is small among that many clerks.
  */
 const BATCHES = [390, 390, 780];
 const [VALUE_BYTES, LARGE_BYTES] = [1000, 100_000];
