@@ -63,6 +63,7 @@ export function showStateTable(io: Io, failure: Failure): void {
     columns.push(cells);
     room -= widthOf(cells) + 2;
   }
+  if (columns.length === 1 && nodes.every((node) => statusOf(node) === '')) return;
   const rows = nodes.map((_, i) => columns.map((cells) => cells[i + 1] ?? ''));
   io.out('');
   for (const line of renderTable(
