@@ -61,7 +61,7 @@ export async function testSeveral(
     const announce = (sentence: string): void => io.err(said(io, sentence));
     const prepare = async (lab: LabInfo, start: (suite: SuiteRun) => AwaitRuns): Promise<Step> => {
       try {
-        const suite = await prepareSuite(labs, lab, { ...own.get(lab), announce }, range, together);
+        const suite = await prepareSuite(labs, lab, { ...options, ...own.get(lab), announce }, range, together);
         return { suite, awaitRuns: start(suite) };
       } catch (error) {
         // If one lab's code doesn't build, still test the others.

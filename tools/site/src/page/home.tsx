@@ -106,7 +106,7 @@ function Facts(): VNode {
       </ul>
       {hasAsset('en/go.json') && (
         <p class="soft">
-          {say("Taking MIT's 6.824 (6.5840)?")} <a href="#/go">{say('Test your Raft in Go')}</a>
+          {say("Taking MIT's 6.824 (6.5840)?")} <a href="#/go">{say('Test your labs in Go')}</a>
         </p>
       )}
     </div>
