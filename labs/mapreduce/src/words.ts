@@ -168,8 +168,8 @@ const ENGLISH = {
     '(job.workerTimeoutMs).',
   ],
   'check the assignment': [
-    "The coordinator hadn't reported the loss of a worker or a task. A worker has {timeoutMs} ms to send a ",
-    'message.',
+    'A task may run again only if its worker sent nothing for {timeoutMs} ms. Check the gaps between ',
+    "that worker's messages, and when the coordinator gives a task away.",
   ],
   held: [
     'On {node}, map emitted {pairs} pairs, but the worker wrote none of them to deps.local. The latest pairs ',

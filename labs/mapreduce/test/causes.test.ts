@@ -154,8 +154,8 @@ it.for<{ after: Parameters<Run['report']>; crashed: string[]; why: string }>([
   { after: [{ map: { done: 1 } }], crashed: [], why: 'still on disk' },
   { after: [{ map: { done: 0 } }], crashed: ['n3'], why: "from 2 to 0. n1 didn't crash" },
   { after: [{ map: { done: 1 } }], crashed: ['n1'], why: 'may have been necessary' },
-  { after: [{}], crashed: [], why: 'reported the loss' },
-  { after: [{ workers: 0 }, 2], crashed: [], why: "hadn't reported the loss" },
+  { after: [{}], crashed: [], why: 'Check the gaps' },
+  { after: [{ workers: 0 }, 2], crashed: [], why: 'may run again only if' },
 ])('a map task that ran again is explained: $why', ({ after, crashed, why }) => {
   const { watch } = new Run()
     .map('n1')

@@ -1,9 +1,42 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { lockstep, makeFolder } from './run-cli.ts';
 
+const FIXTURES = join(import.meta.dirname, 'fixtures/natural-failures');
+
 test("replies that are still in flight on a slow link don't count as idle traffic", async () => {
-  const impl = join(import.meta.dirname, 'fixtures/natural-failures/late-replies.tgz');
+  const impl = join(FIXTURES, 'late-replies.tgz');
   const args = ['test', 'primary-backup', '--impl', impl, '--test', 'D/scale-worlds', '--seed', '3'];
   expect(await lockstep(args, { cwd: makeFolder() })).toMatchObject({ status: 0 });
 });
+
+test.each<[name: string, clue: RegExp, marked: number[]]>([
+  ['dynamo-1', /n2 dropped <v7\S+ from its disk by overwriting "k0"/, []],
+  ['mapreduce-1', /"records" is 0.* 0 of 3 done/, []],
+  ['mapreduce-3', /sent nothing for 100 ms\. Check the gaps/, []],
+  ['paxos-1', /n1 sent it nothing else in that time/, []],
+  ['paxos-5', /100 raft.accept calls from n3 to n2 .*first: 28.*acceptedUpTo: 0/, []],
+  ['paxos-7', /n2 waited for a 100 ms timer/, [209]],
+  ['primary-backup-1', /took 147 packets .* maxWaitingPackets is 64/, []],
+  ['primary-backup-3', /called from channel.ts:37 .*not a backup/, [41]],
+  ['primary-backup-5', /must tell its backup which packets have gone out/, []],
+  ['shardkv-1', /moves 8 shards, although 4 would be enough/, []],
+  ['zab-3', /applies "30" at index 2, but only n2, n3/, []],
+  ['zab-9', /raft.newLeader {epoch: 7, after: 0.*matching: 0/, []],
+])(
+  'the report on %s has its clue, and marks no innocent line',
+  { tags: 'full' },
+  async (name, clue, marked) => {
+    const cwd = makeFolder();
+    execFileSync('tar', ['-xzf', join(FIXTURES, 'sealed.tgz'), '--strip-components=2', `sealed/${name}`], {
+      cwd,
+    });
+    const run = JSON.parse(readFileSync(join(cwd, 'run.json'), 'utf8'));
+    const args = ['test', run.lab, '--impl', 'impl', '--test', run.test, '--seed', String(run.seed)];
+    const { out } = await lockstep(args, { cwd });
+    expect(out.replace(/\s+/g, ' ')).toMatch(clue);
+    expect([...out.matchAll(/^ +> +(\d+) /gm)].map(([, line]) => Number(line))).toEqual(marked);
+  },
+);

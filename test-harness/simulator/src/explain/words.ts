@@ -30,6 +30,10 @@ export const EXPLAIN = sentences('explain', {
   'sent earlier': ', a request sent {age} earlier',
   // Waits that timed out.
   'waits/path': 'Where the time went, in one example that took {time} (from {from} to {to}):',
+  'waits/poll': [
+    'One example took {time} (from {from} to {to}). The first row is a loop that kept waking up, so it may only be ',
+    'waiting for other code. The list also has the other sleeps that ended on its node:',
+  ],
   'waits/open': 'What the nodes waited for between {from} and {to}:',
   wait: '{time}: {parts }{place}',
   'so many': 'That is the longest of {count} such waits.',

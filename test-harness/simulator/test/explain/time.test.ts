@@ -69,6 +69,28 @@ async function rowsOf(scene: Scene): Promise<string[]> {
 const forever = (): Promise<never> => new Promise(() => undefined);
 
 describe('a slow request', () => {
+  it("doesn't blame a loop that polls, and lists the sleep beside it", async () => {
+    const { verdict, traceHash } = await run({
+      async act({ clock }, _, calls) {
+        let isReady = false;
+        const frame = calls.enter(0);
+        void clock.sleep(300).then(() => (isReady = true));
+        frame.exit();
+        for (;;) {
+          await clock.sleep(7);
+          if (isReady) return;
+        }
+      },
+    });
+    const rows = verdict.status === 'pass' ? [] : reportOf({ verdict, traceHash }).waits?.rows;
+    expect(
+      rows?.map(({ sentence, isCulprit }) => [/\d+ ms timer/.exec(String(sentence))?.[0], isCulprit]),
+    ).toEqual([
+      ['7 ms timer', false],
+      ['300 ms timer', false],
+    ]);
+  });
+
   it('lists the waits on its path, longest first, and none beside the path', async () => {
     const ms = fc.integer({ min: 100, max: 900 });
     const property = fc.asyncProperty(ms, ms, async (timeoutMs, napMs) => {

@@ -29,7 +29,6 @@ const BROKEN_BY_A_CALL: ReadonlySet<string> = new Set([
   'genuine inputs',
   'genuine outputs',
   'genuine state',
-  'no packet twice',
   'one primary',
   'output rule',
   'whole records',
@@ -40,6 +39,13 @@ const MADE_BY_A_REQUEST: ReadonlySet<string> = new Set([
   'election too soon',
   'request differs from the log',
   'wrong last entry',
+]);
+
+/** A worker's step only reveals these mistakes. The wrong line may be anywhere, even in the coordinator. */
+const MADE_ELSEWHERE: ReadonlySet<string> = new Set([
+  'task never redone',
+  'wrong input to Map',
+  'wrong input to Reduce',
 ]);
 
 /** The line that did the wrong thing. */
@@ -93,6 +99,7 @@ function isBrokenByACall({ property, phrase }: Failure['verdict']): boolean {
 }
 
 function isMadeBy(mistake: string, { kind }: Action): boolean {
+  if (MADE_ELSEWHERE.has(mistake)) return false;
   return kind === 'reply' || kind === 'report' || MADE_BY_A_REQUEST.has(mistake);
 }
 

@@ -24,7 +24,7 @@ export const GO = violations('go', {
   'labgob/not zero':
     "labgob decodes into {what}, which isn't zero. A field keeps its old value if the sender's is zero.",
   'labgob/kept old':
-    "{what} kept its old value, because gob doesn't send a field that is zero. Use a new variable each time.",
+    "{what} kept its old value, because gob doesn't send a field that is zero. Decode only into a zero value.",
   'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
   'contract/ErrMaybe': [
     '{operation} on {node} returned ErrMaybe, but the next Get found version {found}. A clerk must retry until a ',

@@ -18,6 +18,9 @@ export interface Timed {
 
 const MAX_ROWS = 4;
 
+/** A sleep that directly follows itself this often is a poll. */
+const MIN_REPEATS = 3;
+
 /** A row needs this fraction of the total time. */
 const MIN_SHARE = 0.05;
 
@@ -53,7 +56,18 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
     .sort((a, b) => b.ms - a.ms)
     .slice(0, MAX_ROWS);
   if (shares.length === 0) return [];
-  const sentence = say('waits/path', {
+  const poll = pollIn(shares[0]?.waits ?? [], endedBy);
+  if (poll !== undefined) {
+    const others = waits.filter(
+      (one) =>
+        isSleep(one) && one.node === poll.node && (one.ended?.atMs ?? Infinity) <= end.atMs && msOf(one) > 0,
+    );
+    const longest = groupBy(others, kindOfWait)
+      .filter(([one]) => shares.every((share) => kindOfWait(share.waits[0]) !== kindOfWait(one)))
+      .map((same): Share => ({ waits: same, ms: same.reduce((most, one) => Math.max(most, msOf(one)), 0) }));
+    shares.push(...longest.sort((a, b) => b.ms - a.ms).slice(0, MAX_ROWS));
+  }
+  const sentence = say(poll === undefined ? 'waits/path' : 'waits/poll', {
     time: formatMs(totalMs),
     from: formatMs(fromMs),
     to: formatMs(end.atMs),
@@ -66,6 +80,17 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
     })),
     ...earlierAttempt(run, path, fromMs),
   ];
+}
+
+function isSleep({ kind, on }: Wait): boolean {
+  return kind === 'timer' || on === 'sleep';
+}
+
+/** A loop that sleeps again and again waits for something else, and the chain of causes doesn't say for what. */
+function pollIn(waits: readonly Wait[], endedBy: ReadonlyMap<number, Wait>): Wait | undefined {
+  const own = new Set<Wait | undefined>(waits);
+  const repeated = waits.filter((wait) => isSleep(wait) && own.has(endedBy.get(wait.cause)));
+  return repeated.length >= MIN_REPEATS ? repeated[0] : undefined;
 }
 
 /** If a request on the path waited for a timer, describes an earlier one on its link that the network disturbed. */

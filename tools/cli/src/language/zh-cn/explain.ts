@@ -26,6 +26,8 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'handling a reply': '当时 {node} 正在处理 {from} 的回复 {reply}，对应的请求是 {request}{age}。',
   'sent earlier': '，该请求是 {age} 之前发出的',
   'waits/path': '时间花在了哪里（以 {from} 到 {to} 的一次为例，共 {time}）：',
+  'waits/poll':
+    '以 {from} 到 {to} 的一次为例，共 {time}。第一行是反复醒来的循环，它可能只是在等别的代码。列表还包括该节点上已结束的其他休眠：',
   'waits/open': '{from} 到 {to} 之间，各节点在等什么：',
   wait: '{time}：{parts}{place}',
   'so many': '同类等待共 {count} 次，这是最长的一次。',

@@ -19,7 +19,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'labgob/Decode': '一次 Decode 调用返回了错误：{what}。',
   'labgob/lower case': '字段 {what} 的首字母没有大写，labgob 会丢弃它。',
   'labgob/not zero': 'labgob 解码的目标 {what} 不是零值。如果发送方的字段是零值，该字段会保留旧值。',
-  'labgob/kept old': '{what} 保留了旧值，因为 gob 不发送值为零的字段。请每次都使用新的变量。',
+  'labgob/kept old': '{what} 保留了旧值，因为 gob 不发送值为零的字段。请只解码到零值中。',
   'contract/error': '{node} 上的 {operation} 返回了错误 {error}，clerk 不能把这种错误交给调用者',
   'contract/ErrMaybe':
     '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的版本是 {found}。' +

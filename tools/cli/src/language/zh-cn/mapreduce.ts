@@ -126,7 +126,8 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'maps dropped': '在 {at}，协调者统计的已完成 map 任务数从 {from} 降到了 {to}。',
   'check the timeout': 'worker 连续 {timeoutMs} ms（job.workerTimeoutMs）没有任何消息，才算失效。',
   'check the fetch': '输出仍在磁盘上。只有持续 {timeoutMs} ms（job.workerTimeoutMs）都取不到，它才算丢失。',
-  'check the assignment': '协调者没有报告过 worker 或任务丢失。worker 有 {timeoutMs} ms 的时间发送消息。',
+  'check the assignment':
+    '只有 worker 连续 {timeoutMs} ms 没有消息，任务才可以重跑。请检查该 worker 的消息间隔，以及协调者何时重新分配任务。',
   held: [
     '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
     '缓冲区一达到 deps.memoryBytes（这里是 {memoryBytes}）就应该写盘。',
