@@ -1,6 +1,8 @@
+import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { findBegun } from '../src/test/begun.ts';
 import { suiteReportSchema } from '../src/test/suite-report.ts';
 import { idleRaft, lockstep, makeFolder } from './run-cli.ts';
 
@@ -105,4 +107,13 @@ describe('lockstep test without a lab', () => {
     expect(err).toContain(why);
     expect(status).toBe(2);
   });
+});
+
+test.each([
+  [{}, ['mapreduce', 'raft', 'kv', 'shardkv']],
+  [{ pattern: 'crash-at-each-call' }, ['shardkv']],
+  [{ part: 'D' }, ['raft']],
+])("the choice %j finds these labs in a Go repository, by Go's own tests: %j", async (choice, ids) => {
+  const found = await findBegun(await discoverLabs(), join(REPO_ROOT, 'tools/go/example'), choice);
+  expect([...found.keys()]).toEqual(ids);
 });

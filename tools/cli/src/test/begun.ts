@@ -1,7 +1,7 @@
 import { locateEntry, workFolder } from '@lockstep/grader/class/entry';
-import { holdsGo, languageOf } from '@lockstep/grader/runs/languages';
-import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
-import { readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
+import { holdsGo, inDialect, languageOf } from '@lockstep/grader/runs/languages';
+import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
+import { LANGUAGE_FILES, readSubmission, type LabInfo, type Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { withoutComments } from '../new/comments.ts';
@@ -25,7 +25,7 @@ export async function findBegun(
   if (!existsSync(impl)) throw new UsageError(`There is no folder or archive ${impl}.`);
   const inFolders = new Map(labs.flatMap((lab) => ownFolder(lab, impl).map((folder) => [lab, folder])));
   const inWhole = inFolders.size === 0 || holdsGo(impl) ? await begunInWhole(labs, impl) : [];
-  const begun = labs.filter((lab) => inFolders.has(lab) || inWhole.includes(lab));
+  const begun = labs.flatMap((lab) => (inFolders.has(lab) ? lab : inWhole.filter(({ id }) => id === lab.id)));
   if (begun.length === 0)
     throw new UsageError(
       `No lab in ${impl} has been begun. To test one anyway, name it: ${ownCommand()} test LAB --impl FOLDER`,
@@ -58,8 +58,19 @@ async function begunInWhole(labs: readonly LabInfo[], impl: string): Promise<Lab
   if (!read.ok && (isArchive || holdsGo(path))) throw new BrokenWork(read.message);
   if (!read.ok) return [];
   const language = await languageOf(read.sources);
-  if (language !== undefined) return labs.filter((lab) => language.hasBegun(lab, read.sources));
+  if (language !== undefined)
+    return labs
+      .filter((lab) => language.hasBegun(lab, read.sources))
+      .map((lab) => adapted(lab, language, read.sources));
   return labs.filter((lab) => isArchive && locateEntry(lab, read.sources).sources !== undefined);
+}
+
+/** A lab has other tests in another language. If its code can't be run, its turn will say why. */
+function adapted(lab: LabInfo, language: Language, sources: Sources): LabInfo {
+  const [edition] = language.editionsOf(lab, sources);
+  return edition === undefined
+    ? lab
+    : inDialect(lab, language, { id: LANGUAGE_FILES.id, edition, compiler: '' }, () => false);
 }
 
 function hasChosenTest(lab: LabInfo, choice: TestChoice): boolean {

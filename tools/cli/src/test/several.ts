@@ -53,7 +53,10 @@ export async function testSeveral(
     together.map((lab) => [lab, withOwnWork(lab, optionsFor(lab, together, options, folders?.get(lab.id)))]),
   );
   const choice = choiceOf(options);
-  for (const lab of together) chooseTests(labFor(lab, choice), choice);
+  // Go takes long to compile and shares no child between labs. So it goes lab by lab, for early results.
+  const isLabByLab = [...own].some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
+  // Go's tests depend on the edition, so they are chosen later.
+  if (!isLabByLab) for (const lab of together) chooseTests(labFor(lab, choice), choice);
   const range = chooseSeeds(options);
   const keepers = await early;
   return interruptible(async (signal) => {
@@ -61,7 +64,13 @@ export async function testSeveral(
     const announce = (sentence: string): void => io.err(said(io, sentence));
     const prepare = async (lab: LabInfo, start: (suite: SuiteRun) => AwaitRuns): Promise<Step> => {
       try {
-        const suite = await prepareSuite(labs, lab, { ...options, ...own.get(lab), announce }, range, together);
+        const suite = await prepareSuite(
+          labs,
+          lab,
+          { ...options, ...own.get(lab), announce },
+          range,
+          together,
+        );
         return { suite, awaitRuns: start(suite) };
       } catch (error) {
         // If one lab's code doesn't build, still test the others.
@@ -74,8 +83,6 @@ export async function testSeveral(
       queues.push(queue);
       return (onRow) => queue.outcome(onRow);
     };
-    // Go takes long to compile and shares no child between labs. So it goes lab by lab, for early results.
-    const isLabByLab = [...own].some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
     const queued = new Map<LabInfo, Step>();
     if (!isLabByLab) for (const lab of together) queued.set(lab, await prepare(lab, enqueue));
     const running = runTogether(queues, keepers);
