@@ -1,7 +1,7 @@
 import { locateEntry, workFolder } from '@lockstep/grader/class/entry';
 import { holdsGo, inDialect, languageOf } from '@lockstep/grader/runs/languages';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
-import { LANGUAGE_FILES, readSubmission, type LabInfo, type Language } from '@lockstep/test-harness/runner';
+import { readSubmission, type LabInfo, type Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { withoutComments } from '../new/comments.ts';
@@ -70,7 +70,7 @@ function adapted(lab: LabInfo, language: Language, sources: Sources): LabInfo {
   const [edition] = language.editionsOf(lab, sources);
   return edition === undefined
     ? lab
-    : inDialect(lab, language, { id: LANGUAGE_FILES.id, edition, compiler: '' }, () => false);
+    : inDialect(lab, language, { id: 'go', edition, compiler: '' }, () => false);
 }
 
 function hasChosenTest(lab: LabInfo, choice: TestChoice): boolean {

@@ -98,7 +98,6 @@ export class Workload {
     const { world } = this.#cluster;
     let isOver = false;
     const work = async (clerk: Caller): Promise<void> => {
-      // oxlint-disable-next-line no-unmodified-loop-condition -- the script ends it
       while (!isOver) {
         const key = world.draw.pick(keys);
         await (world.draw.chance(0.7) ? this.put(clerk, key) : this.get(clerk, key));
