@@ -113,6 +113,11 @@ describe('a store', () => {
       { 'C/recover': 'linearizability' },
       ['disk.SnapshotSize() > 0', 'false', RSM],
     ],
+    [
+      "keeps its snapshot in Raft's state",
+      { 'C/lagging-server': 'log size' },
+      ['encoder.Encode(r.log)', 'encoder.Encode(r.log)\nencoder.Encode(r.snapshot)'],
+    ],
     ["can't commit", { 'B/deposed-leader': 'progress' }, ...UP_TO_A],
     [
       "has the skeleton's clerk",

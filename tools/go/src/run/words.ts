@@ -44,7 +44,7 @@ export const GO = violations('go', {
   'speed/slow': 'A Put took {ms} ms on average, and the limit is {limit} ms.',
   'log size/large': [
     "{node}'s Raft state takes at least {bytes} bytes in gob, and the limit is {limit}. Take a snapshot whenever the ",
-    'state reaches maxraftstate, which is {max}.',
+    'state reaches maxraftstate, which is {max}. Store the snapshot separately.',
   ],
   'snapshot size/large':
     "{node}'s snapshot takes at least {bytes} bytes in gob, for one key and one clerk. The limit is {limit}.",

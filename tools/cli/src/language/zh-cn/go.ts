@@ -34,7 +34,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'got a snapshot': '{at} 时，{node} 收到截至索引 {index} 的快照。',
   'speed/slow': '每次 Put 平均耗时 {ms} ms，上限是 {limit} ms。',
   'log size/large':
-    '{node} 的 Raft 状态用 gob 编码至少有 {bytes} 字节，上限是 {limit}。状态一达到 maxraftstate（这里是 {max}）就应该生成快照。',
+    '{node} 的 Raft 状态用 gob 编码至少有 {bytes} 字节，上限是 {limit}。状态一达到 maxraftstate（这里是 {max}）就应该生成快照。快照要单独保存。',
   'snapshot size/large':
     '只有一个键和一个 clerk，{node} 的快照用 gob 编码却至少有 {bytes} 字节。上限是 {limit}。',
   'snapshot size/unwanted': 'maxraftstate 是 -1，{node} 却保存了快照',

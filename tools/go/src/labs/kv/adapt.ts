@@ -14,7 +14,7 @@ import { Clerks } from './clerks.ts';
 import { CourseCluster, withoutCopies } from './cluster.ts';
 import { rejectedRetry, sentEntries } from './explain.ts';
 import { linearizability } from './history.ts';
-import { checkSizes, checkSpeed, MAX_RAFT_STATE } from './limits.ts';
+import { checkSizes, checkSpeed, LAGGING, sendLargeSnapshot, MAX_RAFT_STATE } from './limits.ts';
 import { startServer } from './machines.ts';
 import { rules } from './rules.ts';
 import { freshRun } from './run.ts';
@@ -123,7 +123,8 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
     async play(world, plan) {
       const cluster = new CourseCluster(world, run, test.general === true);
       await (isTimed ? checkSpeed(cluster) : test.run(cluster, plan));
-      await checkSizes(cluster, run, test.id.endsWith('/snapshot-size'));
+      if (test.id.endsWith(LAGGING)) await sendLargeSnapshot(cluster);
+      await checkSizes(cluster, run, test.id);
     },
   });
 }

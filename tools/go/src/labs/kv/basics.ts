@@ -25,7 +25,7 @@ export async function checkBasics(cluster: Cluster, run: StoreRun, needs: Abilit
     const node = await cluster.waitForLeader();
     if (run.servers.get(node)?.saved.snapshot === '')
       world.fail(broken('snapshot kept/never', { node }, { kind: 'budget' }));
-    await checkSizes(cluster, run, false);
+    await checkSizes(cluster, run);
   }
   cluster.crash(...servers);
   cluster.restart(...servers);

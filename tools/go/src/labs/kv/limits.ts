@@ -8,11 +8,14 @@ import type { StoreRun } from './run.ts';
 
 /** The only `maxraftstate` that the tests use, besides -1. */
 export const MAX_RAFT_STATE = 1000;
+/** The test that ends with a large snapshot. */
+export const LAGGING = '/lagging-server';
 /** For a snapshot with one key and one clerk. */
 const SNAPSHOT_BYTES = 500;
 /** A third of a heartbeat interval. */
 const PUT_MS = 100 / 3;
 const PUTS = 300;
+const VALUE_BYTES = 500;
 /** The time that a server gets to catch up and take a snapshot. */
 const TRIM_MS = 5000;
 
@@ -37,8 +40,25 @@ export async function checkSpeed(cluster: Cluster): Promise<void> {
     );
 }
 
+/**
+ * Lets a server catch up from a snapshot that is larger than the limit on Raft's state. MIT's clerks write that much,
+ * and only then does it show if the state contains the snapshot.
+ */
+export async function sendLargeSnapshot(cluster: Cluster): Promise<void> {
+  const leader = await cluster.waitForLeader();
+  const lagging = cluster.servers.find((server) => server !== leader);
+  cluster.splitServers((server) => server === lagging);
+  await cluster.run(cluster.client(0), 'a hundred puts', async (machine) => {
+    const clerk = machine.makeClerk();
+    for (let i = 0; i < 100; i++)
+      await clerk.putIf(`k${100 + i}`, cluster.token().padEnd(VALUE_BYTES, '.'), 0);
+  });
+  cluster.network.heal();
+  await cluster.world.sleep(TRIM_MS);
+}
+
 /** Checks the size of each server's Raft state and snapshot, at the end of a test. */
-export async function checkSizes({ world }: Cluster, run: StoreRun, hasOneKey: boolean): Promise<void> {
+export async function checkSizes({ world }: Cluster, run: StoreRun, test = ''): Promise<void> {
   const { maxLogBytes }: KvSettings = world.settings;
   const saved = (node: NodeId): { state: string; snapshot: string } =>
     run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
@@ -50,7 +70,10 @@ export async function checkSizes({ world }: Cluster, run: StoreRun, hasOneKey: b
         world.fail(broken('snapshot size/unwanted', { node }, { kind }));
       continue;
     }
-    const logBytes = (): number => Math.round(sizeInGob(saved(node).state));
+    const logBytes = (): number => {
+      const { state } = saved(node);
+      return Math.round(Math.max(sizeInGob(state), test.endsWith(LAGGING) ? largestValue(state) : 0));
+    };
     await world.until(() => logBytes() <= limit, {
       withinMs: TRIM_MS,
       everyMs: 100,
@@ -59,7 +82,16 @@ export async function checkSizes({ world }: Cluster, run: StoreRun, hasOneKey: b
     });
     // The keys of a map take up space, unlike the names of fields. Only the former can have many digits.
     const bytes = Math.round(sizeInGob(saved(node).snapshot.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')));
-    if (hasOneKey && bytes > SNAPSHOT_BYTES)
+    if (test.endsWith('/snapshot-size') && bytes > SNAPSHOT_BYTES)
       world.fail(broken('snapshot size/large', { node, bytes, limit: SNAPSHOT_BYTES }, { kind }));
   }
+}
+
+/** `sizeInGob` takes every string for a short command. This is a low estimate of the longest one. */
+function largestValue(state: string): number {
+  const strings = state
+    .replace(/^\w+ gob=.*/gm, '')
+    .replace(/\\(?:u....|.)/g, '.')
+    .split('"');
+  return strings.reduce((most, { length }, i) => (i % 2 === 1 ? Math.max(most, length) : most), 0) / 4;
 }
