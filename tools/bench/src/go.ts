@@ -11,7 +11,7 @@ import { print, timed } from './measure.ts';
 import { sampled, type Usage } from './process-tree.ts';
 
 interface Bench {
-  /** The arguments of `lockstep test`, and a short test among those that they choose. */
+  /** The arguments of `lockstep test`, and one short test from that selection. */
   readonly args: readonly string[];
   readonly first: string;
   /** The packages that may have MIT's tests. Each edition has some of them. */

@@ -1,6 +1,6 @@
 import { isDeviceCall, type TraceEvent } from './event.ts';
 
-/** A packet between a node and whoever is behind a device, such as a client. That side has a lane, but is no node. */
+/** A packet between a node and a device's remote end, such as a client. That side has a lane, but is no node. */
 export interface Packet {
   readonly from: string;
   readonly to: string;

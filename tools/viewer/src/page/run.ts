@@ -47,7 +47,7 @@ export class Run {
   readonly view: RunView;
   /** The steps of all nodes and of the test, in order. Each step is one simulator event. */
   readonly steps: readonly Work[];
-  /** The nodes, followed by whoever is behind the devices. */
+  /** The nodes, followed by the devices' remote ends. */
   readonly lanes: readonly string[];
   readonly lines: LineIndex;
   readonly history: History;

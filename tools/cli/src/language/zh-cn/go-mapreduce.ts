@@ -3,7 +3,7 @@ import type { GO_MAPREDUCE as ENGLISH } from '../../../../go/src/labs/mapreduce/
 
 /** The sentences about a MapReduce job in Go. */
 export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
-  'not implemented/Worker': 'Worker 没有发送任何 RPC 就返回了，和骨架代码一样',
+  'not implemented/Worker': 'Worker 没有发送任何 RPC 就返回了，与框架代码相同',
   'no crash/process': '{node} {what}',
   'job completion/late': '{when}，Done() 仍未返回 true。{what}',
   'job completion/circles':

@@ -60,7 +60,7 @@ class Story {
     );
   }
 
-  /** The first process that failed by itself before the job was over, or else the one that left too early. */
+  /** Describes the first process that failed or exited before the job was over. */
   exit(isAnyWrong: boolean): Finding[] {
     const { journal, processes } = this.#job;
     const overMs = processes[0]?.end?.atMs ?? Infinity;
@@ -160,7 +160,7 @@ class Story {
     return this.tell(this.#job.journal.filter(({ kind }) => kind === 'done'));
   }
 
-  /** What the processes were doing at the end. Workers that do the same are told once. */
+  /** What the processes were doing at the end. Each distinct state appears once. */
   waits(): Finding[] {
     const latest = new Map(this.#job.processes.map((process) => [process.node, process]));
     const told = new Set<string>();

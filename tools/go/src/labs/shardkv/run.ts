@@ -5,7 +5,7 @@ import { namesOf, serversOf, groupOf } from './names.ts';
 
 /** The settings of a test. */
 export type Settings = {
-  /** The groups that the test may start, besides the one that stores the configurations. */
+  /** The groups that the test may start. The configuration store isn't included. */
   readonly gids?: readonly number[];
   /** The client machines. The default is `admin` and `c1`. */
   readonly clients?: readonly NodeId[];

@@ -16,7 +16,7 @@ function stepsOf({ facts }: FailedRun<KvSeen>): Step[] {
   return facts.filter((fact): fact is Step => fact.kind === 'seen');
 }
 
-/** Lists the last steps of a lock that has two holders, or that nobody can get. */
+/** Lists the last steps of a lock that has two holders, or that is stuck. */
 export function explainLock(run: FailedRun<KvSeen>): Finding[] {
   const all = stepsOf(run);
   const releasing = new Set<string>();
