@@ -3,7 +3,7 @@ import { askGo } from '../src/build/toolchain.ts';
 import { LATEST } from '../src/editions.ts';
 import { findRaft } from '../src/labs/raft/solution.ts';
 import type { Solution } from '../src/source/solution.ts';
-import { addedMethods } from '../src/source/persister.ts';
+import { addedMethods, besidesPersister } from '../src/source/persister.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
 const MAKE = 'package raft\nfunc Make(a, b, c, d T) R {}\n';
@@ -25,6 +25,28 @@ describe('a Go submission', () => {
     expect(addedMethods(theirs.join('\n'), 'func (p *Persister) Save() {}')).toEqual([
       'func (ps *Persister) SaveSnapshot(data []byte) { defer ps.lockstepSave(); ps.snapshot = lockstepClone(data) }',
     ]);
+  });
+
+  it.each([
+    ['in a group', ['import (', '"bytes"', '-"sync"', 'gob "6.824/labgob"', ')']],
+    ['one by one', ['import "bytes"', '-import "sync"', 'import gob "../labgob"']],
+  ])('keeps the code that it needs from persister.go on its lines, with imports %s', (_, imports) => {
+    // A line that starts with a minus must become empty.
+    const lines = [
+      'package raft',
+      ...imports,
+      '-type Persister struct {\n-mu sync.Mutex\n-}',
+      '-func MakePersister() *Persister { return nil }',
+      '-func (ps *Persister) Save(a []byte) {}',
+      '-func unused(ps *Persister) { ps.file.Close() }',
+      'const (\nfirst = iota\nformat\n)',
+      'func encode(b *bytes.Buffer) []byte { gob.NewEncoder(b).Encode(format) }',
+      'func (rf *Raft) persist() { rf.persister.Save(encode(nil)) }',
+    ].join('\n');
+    const theirs = lines.replace(/^-/gm, '');
+    const others = 'func Make(p *Persister) { MakePersister().Save(nil) }';
+    expect(besidesPersister(theirs, [others, 'func f() { rf.persist() }'])).toBe(lines.replace(/^-.*/gm, ''));
+    expect(besidesPersister(theirs, [others])).toBeUndefined();
   });
 
   it('names the cause if Go is missing', () => {

@@ -127,12 +127,13 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
     );
   const shown = errorsIn(output)
     .replace(/solution(?:@v0\.0\.0)?[/\\]/g, '')
-    .replace(/^(?:\.[/\\])?main\.go:\d+:\d+/gm, 'tester');
+    .replace(/^(?:\.[/\\])?(?:main|groups)\.go:\d+:\d+/gm, 'tester');
   if (output.includes('missing function body'))
     return new Unbuildable(
       `${shown}\nLockstep compiles only Go files, so a function can't be written in assembly.`,
     );
-  const isOwn = /^\s*(?:solution[/\\@].*|(?:\.[/\\])?main)\.go:\d+|import cycle not allowed|found packages /m;
+  const isOwn =
+    /^\s*(?:solution[/\\@].*|(?:\.[/\\])?(?:main|groups))\.go:\d+|import cycle not allowed|found packages /m;
   return isOwn.test(output) ? new Unbuildable(shown) : new CompilerStopped(shown);
 }
 

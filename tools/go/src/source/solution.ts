@@ -61,10 +61,15 @@ export function filesIn(files: Files, folder: string): [path: string, text: stri
   );
 }
 
+/** Reports whether a file has the name of the course's Persister. */
+export function isPersister(path: string): boolean {
+  return posix.basename(path) === 'persister.go';
+}
+
 /** Reports whether a file is the course's tester or Persister, which Lockstep replaces. */
 export function isTesters(path: string, text: string): boolean {
   const name = posix.basename(path);
-  if (name === 'persister.go') return /^type Persister struct/m.test(text);
+  if (isPersister(path)) return /^type Persister struct/m.test(text);
   if (name === 'server.go') return /^type (?:rfsrv|rsmSrv) struct/m.test(text);
   if (name === 'proxy.go') return /\.(?:Daemon|Tester)Clnt\b/.test(text);
   if (!importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"')) return false;
@@ -128,7 +133,8 @@ export function borrowedDeclarations(files: Files, folder: string): string[] {
   const used = new Set(
     all.flatMap((file) => (isDropped(file) ? [] : tokensOf(file[1]).map(({ text }) => text))),
   );
-  return all.filter(isDropped).flatMap(([, source]) =>
+  const lenders = all.filter((file) => isDropped(file) && !isPersister(file[0]));
+  return lenders.flatMap(([, source]) =>
     declarationsOf(tokensOf(source)).flatMap((tokens) => {
       const [first, name, last] = [tokens[0], tokens[1]?.text ?? '', tokens.at(-1)];
       if (first === undefined || last === undefined || !/^(?:const|func|type)$/.test(first.text)) return [];

@@ -3,7 +3,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import type { Edition } from '../editions.ts';
 import { missingDebugPrints } from './debug-prints.ts';
-import { borrowedDeclarations, filesIn, isTesters, languageVersion } from './solution.ts';
+import { besidesPersister } from './persister.ts';
+import {
+  borrowedDeclarations,
+  filesIn,
+  isPersister,
+  isTesters,
+  languageVersion,
+  ownTexts,
+} from './solution.ts';
 import type { Files, Solution } from './solution.ts';
 import { edited, importsOf, tokensOf } from './tokens.ts';
 
@@ -62,8 +70,7 @@ export function makeWorkspace(
     const borrowed = hasTester ? borrowedDeclarations(files, folder) : [];
     if (hasTester && !borrowed.some((text) => /\b(?:DPrintf|Debug)\b/.test(text)))
       borrowed.push(...missingDebugPrints(files, folder));
-    for (const [path, text] of filesIn(files, folder)) {
-      if (hasTester && isTesters(path, text)) continue;
+    for (const [path, text] of hasTester ? withoutTester(files, folder) : filesIn(files, folder)) {
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
         at,
@@ -87,6 +94,14 @@ export function makeWorkspace(
   workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
   workspace.set('go.mod', rootManifest(version));
   return workspace;
+}
+
+function withoutTester(files: Files, folder: string): [path: string, text: string][] {
+  return filesIn(files, folder).flatMap(([path, text]): [string, string][] => {
+    if (!isTesters(path, text)) return [[path, text]];
+    const added = isPersister(path) ? besidesPersister(text, ownTexts(files, folder)) : undefined;
+    return added === undefined ? [] : [[path, added]];
+  });
 }
 
 /** Sets each of the guest's switches that glue/edition.go names to the edition's field of that name. */
