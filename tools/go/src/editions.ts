@@ -79,6 +79,8 @@ export interface Edition {
   readonly logFactor: number;
   /** A store must not take snapshots if `maxraftstate` is -1. */
   readonly forbidsUnwantedSnapshots: boolean;
+  /** The shard controller's tests let the last group leave. Before, they repeat a Join and a Leave instead. */
+  readonly removesLastGroup: boolean;
   /** Missing before 2020, when that lab had another design. */
   readonly mapReduce?: MapReduceTester;
   /** The course has `kvsrv`, which may keep this many bytes for a clerk that has written once. */
@@ -111,6 +113,7 @@ const E2016: Edition = {
   hasVersions: false,
   logFactor: 2,
   forbidsUnwantedSnapshots: false,
+  removesLastGroup: false,
   hasProcesses: false,
   hasNamedLocks: false,
 };
@@ -126,6 +129,7 @@ const E2018: Edition = {
   savesSnapshotAlone: false,
   alwaysRetries: false,
   hasTimeLimit: true,
+  removesLastGroup: true,
 };
 
 const E2020: Edition = {

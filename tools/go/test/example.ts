@@ -80,14 +80,16 @@ export async function rowsIn(
   id: string,
   tests: readonly string[],
   edits: readonly Edit[],
+  edition?: string,
 ): Promise<readonly Row[]> {
   const [lab, sources] = [
     (await discoverLabs(id)).find((one) => one.id === id),
     onlyFor(id, tests, await planted(edits)),
   ];
-  const [dialect, outcome] = [lab && go.recognize(lab, sources), await go.build(sources, { id })];
-  if (lab === undefined || typeof dialect !== 'object' || !outcome.ok)
-    throw new Error(JSON.stringify(outcome));
+  const dialect = lab && go.recognize(lab, sources, edition);
+  assert(lab !== undefined && typeof dialect === 'object', JSON.stringify(dialect));
+  const outcome = await go.build(sources, { id, dialect });
+  if (!outcome.ok) throw new Error(outcome.message);
   const runs = tests
     .map((test) => test.split(' '))
     .map(([test, seed = '1']) => ({ test: `${id}/${test}`, seed }));

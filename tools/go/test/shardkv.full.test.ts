@@ -73,6 +73,15 @@ describe('a sharded store of 2024', () => {
       ['rand.Int63()}\n}', 'clerks.Add(1)}\n}\nvar clerks atomic.Int64', OLD_GROUP],
     ]));
 
+  it.each([
+    ['2016-2017', 'pass'],
+    ['2018', 'no crash'],
+  ])("whose controller can't lose its last group gets, by the rules of %s: %s", async (edition, outcome) => {
+    const divides: Edit = ['c.rebalance()', 'c.rebalance(); _ = NShards / len(c.Groups)', OLD_CONTROLLER];
+    const rows = await rowsIn('shardkv', ['A/basic'], [...SHARDS_IN_2024, divides], edition);
+    expect(outcomes(rows)).toEqual([outcome]);
+  });
+
   it('earns part A with only a controller', () =>
     expectOutcomes({ 'A/basic': 'pass', 'B/static': 'not implemented' }, SHARDS_IN_2024.slice(0, -1)));
 
