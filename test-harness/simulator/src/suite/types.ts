@@ -135,8 +135,8 @@ export interface BootContext<Seen extends Observation = Observation> {
    */
   readonly fromLines?: ((stack: readonly SourcePlace[], act: () => void) => void) | undefined;
   /**
-   * For code with its own scheduler: reports the goroutines that woke in this step, and those that stopped. Reports
-   * then show these waits instead of the node's timers. It is present if the run records lines.
+   * For code with its own scheduler: records which goroutines woke or blocked in this step. A failure then shows
+   * their waits instead of the node's timers. It is present if the run records lines.
    */
   readonly switched?: ((woken: readonly Blocked[], stopped: readonly Blocked[]) => void) | undefined;
 }

@@ -83,7 +83,7 @@ export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
   'trail/not mapped': '有 {count} 个输入从未执行 Map，其中包括 {name}。',
   'trail/not reduced': 'Map 返回了键 {key}，但从未对它调用 Reduce。',
   'trail/no reduces': '每个输入都执行了 Map，但从未调用 Reduce。',
-  'trail/values': '这些不是 Map 为该键返回的那 {count} 个值。',
+  'trail/values': '它应得到 Map 为该键返回的那些值（共 {count} 个）。',
   'trail/value missing': '它应得到 {count} 个值。来自 {name} 的值丢失了。',
   'trail/value repeated': '它应得到 {count} 个值。来自 {name} 的值出现了 {times} 次。',
 };

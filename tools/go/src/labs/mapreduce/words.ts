@@ -89,7 +89,7 @@ export const GO_MAPREDUCE = violations('go-mapreduce', {
   'trail/not mapped': 'Map was never called for {count} of the inputs, including {name}.',
   'trail/not reduced': 'Map returned the key {key}, but Reduce was never called for it.',
   'trail/no reduces': 'Map was called for every input, but Reduce was never called.',
-  'trail/values': "Those aren't the values that Map returned for that key, of which there are {count}.",
+  'trail/values': 'It should get the values that Map returned for that key ({count} in all).',
   'trail/value missing': 'It should get {count}. The value from {name} is missing.',
   'trail/value repeated': 'It should get {count}. The value from {name} is there {times} times.',
 });

@@ -281,8 +281,8 @@ export const groups: ShardTest[] = [
     id: 'challenge-availability',
     title: 'Challenge: serve during a change',
     about:
-      'Two groups leave, and one of them is down. The third should serve its own shards and those that ' +
-      'have arrived. This is only advice.',
+      'Two groups leave, and one of them is down. The remaining group should serve every shard that it ' +
+      'already has. This is only advice.',
     points: 0,
     course: ['TestChallenge2Unaffected', 'TestChallenge2Partial'],
     gids: ALL,
