@@ -34,6 +34,8 @@ export interface Language {
   ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the parts that replace all of the lab's tests, if the course's lab is too different to share any. */
   partsOf?(lab: Pick<LabInfo, 'id'>, dialect: Dialect): readonly PartInfo[] | undefined;
+  /** Returns each result that {@link partsOf} can have, the latest edition's first, or only that of one edition. */
+  suitesOf?(lab: Pick<LabInfo, 'id'>, edition?: string): readonly (readonly PartInfo[])[];
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Describes a test that has another script in this language. */
@@ -44,8 +46,8 @@ export interface Language {
    * Compiles a submission. The bundle only exports the compiled program as data, for the adapted lab to run.
    *
    * @param options with `isOwn`, the code is the user's own, and may use the libraries that the user has downloaded.
-   *   `env` has the program's environment variables, as `NAME=value`. `tests` are the ids of those that will run, by
-   *   default all. Code that none of them needs may have errors.
+   *   `env` has the program's environment variables, as `NAME=value`. `tests` lists the tests that will run.
+   *   Errors in code that they don't need are ignored.
    */
   build(
     sources: Sources,

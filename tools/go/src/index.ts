@@ -1,13 +1,13 @@
 /**
- * Lets Lockstep test Go solutions of MIT's Raft and key/value labs. This is the parent process's side. The run child
- * loads a lab's adapt.ts.
+ * Lets Lockstep test Go solutions of MIT's labs. This is the parent process's side. The run child loads a lab's
+ * adapt.ts.
  *
  * @packageDocumentation
  */
 import type { Language } from '@lockstep/test-harness/runner';
 import { buildBundle } from './build/bundle.ts';
 import { findToolchain } from './build/toolchain.ts';
-import { editionNamed, findEdition, type Edition } from './editions.ts';
+import { editionNamed, EDITIONS, findEdition, type Edition } from './editions.ts';
 import { LABS, solutionFor } from './labs/index.ts';
 import { UNLISTED, type Rule } from './rules.ts';
 import { describeChanges, ownFiles } from './source/course-files.ts';
@@ -29,6 +29,10 @@ export const go: Language = {
     return { id: 'go', edition: editionFor(solution, wanted).name, compiler: findToolchain().version };
   },
   partsOf: ({ id }, { edition }) => LABS.get(id)?.parts?.(editionNamed(edition)),
+  suitesOf({ id }, name) {
+    const [parts, edition] = [LABS.get(id)?.parts, findEdition(name)];
+    return parts === undefined ? [] : (edition === undefined ? EDITIONS.toReversed() : [edition]).map(parts);
+  },
   whySkipped(test, { edition }) {
     const rule = ruleOf(test, edition);
     return rule.use === 'skipped' ? rule.why : undefined;

@@ -1,8 +1,7 @@
-import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { roundPoints, sum } from './points/credit.ts';
-import { RESULTS_VERSION, type LabResult, type Results } from './results.ts';
+import { RESULTS_VERSION, type Results } from './results.ts';
 import { nodeMajor, testsOf } from './runs/implementation.ts';
 import { lockstepVersion } from './version.ts';
 
@@ -22,42 +21,34 @@ export function describeGrading(grading: Grading): Omit<Results, 'submissions'> 
 }
 
 function describeLab(plan: LabPlan, usual: number): Results['labs'][number] {
-  const { lab, hidden, edition, laterTests, safetyCeiling } = plan;
+  const { lab, edition, laterTests, safetyCeiling } = plan;
   return {
     id: lab.id,
     title: lab.title,
     contract: lab.contract,
     possible: roundPoints(sum(testsOf(lab).map(({ points }) => points))),
-    tests: lab.parts.flatMap((part) =>
-      part.tests.map(({ id, title, about, points }) => {
-        const seeds = plan.seedsOf(id);
-        return {
-          id,
-          part: part.id,
-          title,
-          about,
-          points: roundPoints(points),
-          ...(seeds === usual ? {} : { seeds }),
-          ...(hidden.has(id) ? { hidden: true as const } : {}),
-        };
-      }),
-    ),
+    tests: describeTests(plan, usual),
     ...(safetyCeiling === undefined ? {} : { safetyCeiling }),
     ...(edition === 1 ? {} : { edition }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
   };
 }
 
-/** Describes the tests of a language that has its own. The header lists only those for TypeScript. */
-export function describeOwnTests({ parts }: LabInfo): Pick<LabResult, 'ownTests'> {
-  const ownTests = parts.flatMap((part) =>
-    part.tests.map(({ id, title, about, points }) => ({
-      id,
-      part: part.id,
-      title,
-      about,
-      points: roundPoints(points),
-    })),
+/** Describes the graded tests. It names their number of seeds only if that isn't the usual one. */
+export function describeTests(plan: LabPlan, usual: number): Results['labs'][number]['tests'] {
+  const { lab, hidden } = plan;
+  return lab.parts.flatMap((part) =>
+    part.tests.map(({ id, title, about, points }) => {
+      const seeds = plan.seedsOf(id);
+      return {
+        id,
+        part: part.id,
+        title,
+        about,
+        points: roundPoints(points),
+        ...(seeds === usual ? {} : { seeds }),
+        ...(hidden.has(id) ? { hidden: true as const } : {}),
+      };
+    }),
   );
-  return { ownTests };
 }

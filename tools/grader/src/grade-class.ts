@@ -18,7 +18,7 @@ import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
-import { describeGrading, describeOwnTests } from './describe-grading.ts';
+import { describeGrading, describeTests } from './describe-grading.ts';
 import { ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
 import { inDialect, languageOf, listAdvice } from './runs/languages.ts';
 import { TIMES_VERSION } from './results.ts';
@@ -38,6 +38,8 @@ import type { Submission } from './class/submissions.ts';
 import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { roundPoints, sum } from './points/credit.ts';
+
+const NO_TESTS = 'None of the graded tests applies.';
 
 /** Callbacks that report a grading's progress. */
 export interface GradeProgress {
@@ -222,6 +224,7 @@ class SubmissionGrader {
         const doubt = work ?? (extension && `${missing} ${extension}`);
         return doubt === undefined ? unscored(lab, 'missing', missing) : forReview(lab, 'missing', doubt);
       }
+      if (plan.excludesTypeScript === true) return forReview(lab, 'not-graded', NO_TESTS);
       const { problem, notes } = otherVersions(
         lab,
         read.sources,
@@ -273,7 +276,7 @@ class SubmissionGrader {
       isAdded,
       plan.choose,
     );
-    if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', 'None of the graded tests applies.');
+    if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', NO_TESTS);
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources)];
     const facts = { dialect, rules: DIALECT_RULES, ...(warnings.length === 0 ? {} : { warnings }) };
@@ -288,7 +291,10 @@ class SubmissionGrader {
     const { search, ...unsearched } = plan;
     const applied = skippedTests.some(({ id }) => id === search?.test.id) ? unsearched : plan;
     const result = await this.#score({ ...applied, lab }, built.bundle, {});
-    const own = language.partsOf?.(lab, dialect) && describeOwnTests(lab);
+    const hasOwnTests =
+      language.partsOf?.(lab, dialect) !== undefined ||
+      testsOf(lab).some(({ id }) => language.textOf?.(id, dialect) !== undefined);
+    const own = hasOwnTests && { ownTests: describeTests({ ...plan, lab }, this.#task.grading.seeds) };
     return { ...result, ...facts, ...own, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
   }
 

@@ -97,6 +97,21 @@ const ceiling = z
   })
   .describe("Present if `safetyCeiling` lowered the lab's points.");
 
+const gradedTest = z.strictObject({
+  id: z.string(),
+  part: z
+    .string()
+    .describe(
+      'The letter of the part, or `search` if this row is the result of the bug search. For a search, ' +
+        '`seeds` is the maximum number of runs.',
+    ),
+  title: z.string(),
+  about: z.string(),
+  points: z.number(),
+  seeds: z.int().exactOptional().describe("The test's number of seeds, if it differs from the default."),
+  hidden: z.literal(true).exactOptional().describe("True if students don't have this test."),
+});
+
 const labResult = z.strictObject({
   lab: z.string(),
   status: z
@@ -141,19 +156,9 @@ const labResult = z.strictObject({
     .exactOptional()
     .describe('For a submission in Go: the version of the rules that graded it. Default: 1.'),
   ownTests: z
-    .array(
-      z.strictObject({
-        id: z.string(),
-        part: z.string(),
-        title: z.string(),
-        about: z.string(),
-        points: z.number(),
-      }),
-    )
+    .array(gradedTest)
     .exactOptional()
-    .describe(
-      "The tests that a submission in Go has instead of the lab's, in MapReduce and the sharded store.",
-    ),
+    .describe("For a submission in Go: its tests, if their ids or descriptions differ from the lab's."),
   skippedTests: z
     .array(z.strictObject({ id: z.string(), reason: z.string() }))
     .exactOptional()
@@ -238,25 +243,7 @@ export const resultsSchema = z.strictObject({
       title: z.string(),
       contract: z.string(),
       possible: z.number(),
-      tests: z.array(
-        z.strictObject({
-          id: z.string(),
-          part: z
-            .string()
-            .describe(
-              'The letter of the part, or `search` if this row is the result of the bug search. For a search, ' +
-                '`seeds` is the maximum number of runs.',
-            ),
-          title: z.string(),
-          about: z.string(),
-          points: z.number(),
-          seeds: z
-            .int()
-            .exactOptional()
-            .describe("The test's number of seeds, if it differs from the default."),
-          hidden: z.literal(true).exactOptional().describe("True if students don't have this test."),
-        }),
-      ),
+      tests: z.array(gradedTest),
       safetyCeiling: z.number().exactOptional().describe('As set in `grading.yaml`.'),
       edition: z
         .int()

@@ -1,11 +1,30 @@
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
-import { expect, test } from 'vitest';
-import { planLab } from '../src/config/plan.ts';
+import assert from 'node:assert/strict';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { needGo, planted } from '../../go/test/example.ts';
 import type { LabConfig } from '../src/config/schema.ts';
 import { reportedTests } from '../src/export/one-row.ts';
 import { bySuite } from '../src/report/by-suite.ts';
-import type { Results } from '../src/results.ts';
 import { inDialect, otherLanguage } from '../src/runs/languages.ts';
+import { makeTest, makeToyGrading, rowOf, ToyClass, type How } from './helpers.ts';
+
+async function labNamed(name: string): Promise<LabInfo> {
+  const lab = (await discoverLabs(name)).find(({ id }) => id === name);
+  assert(lab !== undefined);
+  return { ...lab, layers: [] };
+}
+
+/** Grades Ann's Go and Bo's TypeScript. Every run passes. */
+async function gradeBoth(name: string, config: LabConfig, overrides: string[] = [], more: How['more'] = {}) {
+  const [lab, toy] = [await labNamed(name), new ToyClass()];
+  for (const [path, text] of (await planted([])).files) toy.write(`class/ann/${path}`, text);
+  toy.write(`class/bo/${lab.entry}`);
+  toy.write('overrides.csv', ['student,test,points,reason', ...overrides].join('\n'));
+  const settings = { seeds: 1, labs: { [name]: config }, overrides: 'overrides.csv' };
+  const reached = lab.parts.flatMap(({ tests }) => tests).flatMap((one) => Object.keys(one.situations));
+  const graded = await toy.grade({ labs: [lab], config: settings, more, script: () => ({ reached }) });
+  return { results: graded.results, ann: rowOf(graded, 'ann'), bo: rowOf(graded, 'bo') };
+}
 
 test.each<[LabConfig, Record<string, number>]>([
   [{}, { A: 60, B: 16, C: 24 }],
@@ -15,38 +34,73 @@ test.each<[LabConfig, Record<string, number>]>([
     { tests: ['shardkv/A/*', 'shardkv/B/*'], parts: { A: 7, B: 3 } },
     { A: 7, B: 3 },
   ],
+  [{ tests: ['shardkv/A/*', 'shardkv/B/recovery'] }, { A: 60, B: 7 }],
+  [{ tests: ['shardkv/A/init-query', 'shardkv/C/race*'] }, { A: 3, C: 10 }],
+  [{ points: { 'shardkv/B/recovery': 17 } }, { A: 60, B: 26, C: 24 }],
+  [
+    { seeds: { 'shardkv/B/recovery': 2 }, weight: 50 },
+    { A: 30, B: 8, C: 12 },
+  ],
 ])(
-  "with the settings %j, Go's own parts are worth %j, which is TypeScript's total",
+  "with the settings %j, Go's own parts are worth %j, which is the lab's total",
   async (config, expected) => {
-    const lab = (await discoverLabs('shardkv')).find(({ id }) => id === 'shardkv') as LabInfo;
-    const plan = planLab({ lab, whole: lab, suites: [], testsBySuite: new Map(), config, seeds: 1 });
+    const [plan] = (await makeToyGrading([await labNamed('shardkv')], { labs: { shardkv: config } })).plans;
+    assert(plan !== undefined);
     const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
     const { parts } = inDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
-    const worth = parts.map(({ id, tests }) => [
-      id,
-      Math.round(tests.reduce((sum, one) => sum + one.points, 0)),
-    ]);
-    expect(Object.fromEntries(worth)).toEqual(expected);
+    const total = (some: LabInfo['parts']): number =>
+      Math.round(some.flatMap(({ tests }) => tests).reduce((sum, one) => sum + one.points, 0));
+    expect(Object.fromEntries(parts.map((part) => [part.id, total([part])]))).toEqual(expected);
+    expect(total(plan.lab.parts)).toBe(total(parts));
   },
 );
 
-test('exports and the class report show each student the tests that graded them', () => {
-  const graded = { lab: 'shardkv', status: 'graded' };
-  const results = {
-    labs: [{ id: 'shardkv', tests: [{ id: 'ours' }] }],
-    submissions: [
-      { name: 'ann', labs: [{ ...graded, tests: [{ id: 'go', points: 3 }], ownTests: [{ id: 'go' }] }] },
-      { name: 'bo', labs: [{ ...graded, tests: [{ id: 'ours', points: 2 }] }] },
-      { name: 'cy', labs: [] },
-    ],
-  } as unknown as Results;
-  const exported = results.submissions.flatMap((row) => reportedTests(results, row));
-  expect(exported.map(({ id, points }) => `${id} ${points}`)).toEqual(['go 3', 'ours 2', 'ours 0']);
-  const tables = results.labs.flatMap((lab) => bySuite(results, lab));
-  expect(
-    tables.map((one) => [one.lab.tests[0]?.id, ...one.results.submissions.map(({ name }) => name)]),
-  ).toEqual([
-    ['go', 'ann', 'cy'],
-    ['ours', 'bo'],
-  ]);
+test("the settings can't name a test of another edition than the class's", async () => {
+  const config = { goEdition: '2024', labs: { shardkv: { tests: ['shardkv/B/recovery'] } } };
+  await expect(makeToyGrading([await labNamed('shardkv')], config)).rejects.toThrow('has no test');
+});
+
+describe('in a class with both languages', () => {
+  beforeEach(needGo);
+
+  test('exports and the class report show each student the tests that graded them', async () => {
+    const { results, ann, bo } = await gradeBoth('mapreduce', { tests: ['*/late-map', '*/splits'] });
+    const [go, ours] = ['mapreduce/B/late-map', 'mapreduce/A/splits'];
+    expect(reportedTests(results, ann)).toMatchObject([{ id: go, possible: 5 }]);
+    expect(reportedTests(results, bo)).toMatchObject([{ id: ours, possible: 5 }]);
+    expect(results.labs.flatMap((lab) => bySuite(results, lab))).toMatchObject([
+      { lab: { tests: [{ id: go }] }, results: { submissions: [ann] } },
+      { lab: { tests: [{ id: ours }] }, results: { submissions: [bo] } },
+    ]);
+  });
+
+  test("TypeScript is listed for review if only Go's tests are graded", async () => {
+    const { ann, bo } = await gradeBoth('mapreduce', { tests: ['mapreduce/B/late-map'] });
+    expect(ann).toMatchObject({ points: 5, possible: 5 });
+    expect(bo.labs).toMatchObject([{ needsReview: true, reason: 'None of the graded tests applies.' }]);
+  });
+
+  test("an override is measured by the student's own test, and has no effect without it", async () => {
+    const { ann, bo } = await gradeBoth('mapreduce', {}, [
+      'ann,mapreduce/B/late-map,1,copied',
+      'ann,mapreduce/B/worlds,5,appeal',
+      'ann,mapreduce/A/crash,12,appeal',
+      'bo,mapreduce/B/late-map,500,appeal',
+    ]);
+    expect([ann.points, ann.possible, ann.notes]).toEqual([96, 100, undefined]);
+    expect(bo.points).toBe(100);
+    expect(bo.notes).toEqual([expect.stringContaining('late-map has no effect')]);
+  });
+
+  test('kvsrv has its own titles, and a hidden test stays hidden', async () => {
+    const part = { id: 'H', title: 'Hidden', tests: [makeTest('kv/H/secret', 1)] };
+    const { results, ann } = await gradeBoth('kv', { tests: ['kv/A/lock-in-doubt', 'kv/H/*'] }, [], {
+      suites: { kv: [import.meta.filename] },
+      withSuites: (lab) => Promise.resolve({ ...lab, parts: [...lab.parts, part] }),
+    });
+    expect(reportedTests(results, ann)).toMatchObject([
+      { title: 'The lock handles ErrMaybe', isHidden: false },
+      { id: 'kv/H/secret', isHidden: true },
+    ]);
+  });
 });

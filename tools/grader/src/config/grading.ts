@@ -12,6 +12,7 @@ import type { ResultsHeader } from '../output/merge-rows.ts';
 import type { Results } from '../results.ts';
 import { hardestFirst, namesSeeds } from './hardest-first.ts';
 import { asNamed, readOverrides, type Override } from './overrides.ts';
+import { patternsOf } from './patterns.ts';
 import { overrideTargets, planLab, type LabPlan } from './plan.ts';
 import { readSecret, type ReadConfig } from './read.ts';
 import { suiteFiles } from './suite-files.ts';
@@ -84,11 +85,13 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { roster, overrides, notes } = readLists(read);
   const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
   const zone = config.late?.zone === undefined ? {} : { zone: config.late.zone };
+  const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
   const plans: LabPlan[] = [];
   for (const lab of labs) {
     const own = config.labs?.[lab.id] ?? {};
     const files = [...suiteFiles(own.suites ?? [], folder), ...(suites[lab.id] ?? [])];
     const whole = files.length === 0 ? lab : await withSuites(lab, files);
+    const namesTests = patternsOf(own).length + overrides.length > 0;
     const plan = planLab({
       lab,
       whole,
@@ -103,6 +106,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       seeds,
       secret,
       namedTests,
+      otherSuites: namesTests ? ((await otherLanguage()).suitesOf?.(lab, goEdition) ?? []) : [],
       release: releaseOf(lab.id, before),
     });
     plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));
@@ -115,7 +119,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     hasSecret: secret !== undefined,
     ...(secret === undefined ? {} : { secretCheck: secretCheck(secret) }),
     untilDecided,
-    ...(config.goEdition === undefined ? {} : { goEdition: await readEdition(String(config.goEdition)) }),
+    ...(goEdition === undefined ? {} : { goEdition }),
     showsHiddenFailures: config.hiddenFailures === 'shown',
     limits: limitsOf(config.limits, credit),
     roster,

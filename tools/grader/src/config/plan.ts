@@ -36,6 +36,10 @@ export interface LabPlan {
   readonly displacedTests?: readonly string[];
   /** Applies the settings to the parts that another language has instead of the lab's. The total stays the same. */
   readonly choose?: (parts: readonly PartInfo[]) => PartInfo[];
+  /** The graded tests that only another language has. */
+  readonly otherTests?: readonly TestInfo[];
+  /** The settings choose none of TypeScript's tests, so `lab` has the other language's. */
+  readonly excludesTypeScript?: boolean;
   /** The additional suite files that define a test. */
   suitesOf(test: string): readonly string[];
   /** The minimum number of seeds for a test. */
@@ -58,6 +62,8 @@ export interface PlanInput {
   readonly release?: number | undefined;
   /** The test ids that the overrides and the expected scores mention. */
   readonly namedTests?: readonly string[];
+  /** The suites that another language has instead of the lab's. The settings may name their tests too. */
+  readonly otherSuites?: readonly (readonly PartInfo[])[];
   /** The default number of seeds per test. */
   readonly seeds: number;
   readonly secret?: string | undefined;
@@ -65,26 +71,35 @@ export interface PlanInput {
 
 /** Plans the grading of a lab. Throws {@link BadGrading} if the configuration names an unknown test or part. */
 export function planLab(input: PlanInput): LabPlan {
-  const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE } = input;
+  const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE, otherSuites = [] } = input;
   const patterns = config.tests ?? ['*'];
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
   const own = classTests(input.lab, config, release, input.namedTests ?? []);
   const [lab, whole] = [own.apply(input.lab), own.apply(input.whole)];
   const all = testsOf(whole);
-  checkNames(whole, [...all, ...(whole.replaced ?? [])], config);
+  const ours = [...all, ...(whole.replaced ?? [])];
+  checkNames(whole, [...ours, ...otherSuites.flatMap(testsIn)], config);
   const late = latePolicy(config.late);
   const { safetyCeiling = 100 } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
   const isGraded = ({ id }: TestInfo): boolean =>
     ![...own.later, ...own.displaced].includes(id) && isListed(id);
-  const graded = whole.parts
-    .map((part) => planPart(part, isGraded, config))
-    .filter(({ tests }) => tests.length > 0);
+  const planOther = (others: readonly PartInfo[]): PartInfo[] =>
+    planParts(others, ({ id }) => isListed(id), config);
+  const inTypeScript = planParts(whole.parts, isGraded, config);
+  const named = suiteNamedBy(config, ours, otherSuites);
+  const graded =
+    named === undefined
+      ? inTypeScript
+      : inTypeScript.length === 0
+        ? planOther(named)
+        : scaled(inTypeScript, totalOf(planOther(named)));
   if (graded.length === 0) throw new BadGrading(`${lab.title} has no tests left to grade.`);
   const search = planSearch(lab, config);
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
-  const weighted = parts.flatMap(({ tests }) => tests).find(({ id }) => id === search?.test.id);
+  const weighted = testsIn(parts).find(({ id }) => id === search?.test.id);
+  const choose = (others: readonly PartInfo[]): PartInfo[] => scaled(planOther(others), totalOf(parts));
   return {
     lab: { ...whole, parts },
     suites,
@@ -97,13 +112,12 @@ export function planLab(input: PlanInput): LabPlan {
     laterTests: own.later,
     restoredTests: own.restored,
     displacedTests: own.displaced,
-    choose: (others) =>
-      scaled(
-        others
-          .map((part) => planPart(part, ({ id }) => isListed(id), config))
-          .filter(({ tests }) => tests.length > 0),
-        totalOf(parts),
-      ),
+    choose,
+    otherTests: otherSuites
+      .map(choose)
+      .flatMap(testsIn)
+      .filter(({ id }) => !testsIn(parts).some((test) => test.id === id)),
+    excludesTypeScript: inTypeScript.length === 0,
     suitesOf: (test) => suites.filter((file) => testsBySuite.get(file)?.has(test) === true),
     seedsOf: (test) => (search?.test.id === test ? search.runs : (lastFitting(test, config.seeds) ?? seeds)),
     seedAt: (test, index) => (secret === undefined ? graderSeed(index) : secretSeed(secret, test, index)),
@@ -112,8 +126,32 @@ export function planLab(input: PlanInput): LabPlan {
 
 /** The valid targets of an override. */
 export function overrideTargets(plans: readonly LabPlan[]): string[] {
-  const tests = plans.flatMap(({ lab }) => lab.parts.flatMap(({ tests: own }) => own.map(({ id }) => id)));
-  return ['total', ...plans.map(({ lab }) => lab.id), ...tests];
+  const tests = plans.flatMap(({ lab, otherTests = [] }) => [...testsOf(lab), ...otherTests]);
+  return ['total', ...plans.map(({ lab }) => lab.id), ...new Set(tests.map(({ id }) => id))];
+}
+
+/** Settings that choose or weigh a test of another language were written for its suite, which then sets the total. */
+function suiteNamedBy(
+  { tests = ['*'], points = {} }: LabConfig,
+  ours: readonly TestInfo[],
+  otherSuites: readonly (readonly PartInfo[])[],
+): readonly PartInfo[] | undefined {
+  const foreign = [...tests, ...Object.keys(points)].filter((pattern) => !hasMatch(ours, pattern));
+  return otherSuites.find((parts) =>
+    [foreign, tests].every((patterns) => patterns.some((pattern) => hasMatch(testsIn(parts), pattern))),
+  );
+}
+
+function hasMatch(tests: readonly TestInfo[], pattern: string): boolean {
+  return tests.some(({ id }) => fitsPattern(id, pattern));
+}
+
+function planParts(
+  parts: readonly PartInfo[],
+  isGraded: (test: TestInfo) => boolean,
+  config: LabConfig,
+): PartInfo[] {
+  return parts.map((part) => planPart(part, isGraded, config)).filter(({ tests }) => tests.length > 0);
 }
 
 function planPart(part: PartInfo, isGraded: (test: TestInfo) => boolean, config: LabConfig): PartInfo {
@@ -125,8 +163,12 @@ function planPart(part: PartInfo, isGraded: (test: TestInfo) => boolean, config:
   return worth === undefined ? planned : (scaled([planned], worth)[0] ?? planned);
 }
 
+function testsIn(parts: readonly PartInfo[]): TestInfo[] {
+  return parts.flatMap(({ tests }) => tests);
+}
+
 function totalOf(parts: readonly PartInfo[]): number {
-  return parts.flatMap(({ tests }) => tests).reduce((total, { points }) => total + points, 0);
+  return testsIn(parts).reduce((total, { points }) => total + points, 0);
 }
 
 /** Scales the parts' points to the given total. */
@@ -142,7 +184,7 @@ function scaled(parts: readonly PartInfo[], worth: number): PartInfo[] {
 /** A misspelled name would otherwise be ignored silently. */
 function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig): void {
   for (const pattern of patternsOf(config)) {
-    if (!tests.some(({ id }) => fitsPattern(id, pattern)))
+    if (!hasMatch(tests, pattern))
       throw new BadGrading(`${lab.title} has no test "${pattern}"; \`lockstep labs\` lists them.`);
   }
   const letters = lab.parts.map(({ id }) => id);

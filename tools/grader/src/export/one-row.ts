@@ -65,7 +65,7 @@ export interface ReportedTest {
 export function reportedTests(results: Results, row: SubmissionResult): readonly ReportedTest[] {
   return results.labs.flatMap((lab) => {
     const own = row.labs.find((one) => one.lab === lab.id);
-    const tests: typeof lab.tests = own?.ownTests ?? lab.tests;
+    const tests = own?.ownTests ?? lab.tests;
     const applicable = tests.filter((test) => own?.skippedTests?.some(({ id }) => id === test.id) !== true);
     return applicable.map((test): ReportedTest => {
       const result = own?.tests.find(({ id }) => id === test.id);

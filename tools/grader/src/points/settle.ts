@@ -80,6 +80,7 @@ class Settlement {
     const isGraded = labs.some((lab) => lab.status === 'graded');
     const notes = [
       ...this.#notes(isGraded),
+      ...this.#overrides.flatMap((override) => this.#noteOnOverride(override, labs)),
       ...(isGraded ? this.#notesOnTime() : []),
       ...labs.flatMap(noteOnTimeLimit),
     ];
@@ -113,22 +114,20 @@ class Settlement {
    * includes a broken test that doesn't count toward the student's total.
    */
   #worth(target: string): number {
-    const tests = this.#grading.plans.flatMap(({ lab }) =>
-      testsOf(lab).filter(({ id }) => target === 'total' || target === lab.id || target === id),
+    const tests = this.#grading.plans.flatMap(({ lab, otherTests = [] }) =>
+      target === 'total' || target === lab.id
+        ? testsOf(lab)
+        : ([...testsOf(lab), ...otherTests].find(({ id }) => id === target) ?? []),
     );
     return sum(tests.map(({ points }) => points));
   }
 
   #settleLab(lab: LabResult): LabResult {
-    const exact = lab.tests.map((test) => this.#settleTest(test));
+    const exact = lab.tests.map((test) => this.#settleTest(test, lab));
     const tests = exact.map(roundTest);
     // If the code couldn't run, there are no test rows, so add the points of overridden tests here.
     const given = this.#overrides.filter(
-      ({ target }) =>
-        target.startsWith(`${lab.lab}/`) &&
-        // Another language may lack the test, and its own tests already share all points.
-        (lab.dialect === undefined || tests.length === 0) &&
-        ![...tests, ...(lab.skippedTests ?? [])].some(({ id }) => id === target),
+      ({ target }) => tests.length === 0 && target.startsWith(`${lab.lab}/`),
     );
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
     const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
@@ -147,12 +146,13 @@ class Settlement {
     return { ...uncapped, possible: roundPoints(this.#worth(lab.lab)), points: whole.points, override };
   }
 
-  #settleTest(test: TestResult): TestResult {
+  #settleTest(test: TestResult, { ownTests }: LabResult): TestResult {
     const own = this.#overrideOf(test.id);
     if (own === undefined) return test;
     const override = { earned: test.points, reason: own.reason };
+    const worth = ownTests?.find(({ id }) => id === test.id)?.points ?? this.#worth(test.id);
     // In another language, a test also has its share of the skipped tests' points.
-    return { ...test, points: own.points, possible: Math.max(test.possible, this.#worth(test.id)), override };
+    return { ...test, points: own.points, possible: Math.max(test.possible, worth), override };
   }
 
   /** An override of the lab settles a review. An override of one test says nothing about the other tests. */
@@ -247,15 +247,19 @@ class Settlement {
     // Canvas marks late work, so unmarked work was on time.
     else if (anyPolicy(this.#grading) !== undefined && hasNoTime && platform !== 'Canvas')
       notes.push('The submission time is unknown, so no late penalty was applied.');
-    for (const { target, points } of this.#overrides) {
-      // This may be a bonus or a typo.
-      const most = roundPoints(this.#worth(target));
-      if (points > most)
-        notes.push(
-          `The override of ${target} gives ${points} points, but the maximum is ${shortPoints(most)}.`,
-        );
-    }
     return notes;
+  }
+
+  #noteOnOverride({ target, points }: Override, labs: readonly LabResult[]): string[] {
+    const tests = labs.find(({ lab }) => target.startsWith(`${lab}/`))?.tests ?? [];
+    const test = tests.find(({ id }) => id === target);
+    if (tests.length > 0 && test === undefined)
+      return [`The override of ${target} has no effect, because that test doesn't apply to this submission.`];
+    // This may be a bonus or a typo.
+    const most = roundPoints(test?.possible ?? this.#worth(target));
+    return points > most
+      ? [`The override of ${target} gives ${points} points, but the maximum is ${shortPoints(most)}.`]
+      : [];
   }
 }
 

@@ -87,7 +87,10 @@ export async function checkSizes({ world }: Cluster, run: StoreRun, test = ''): 
   }
 }
 
-/** `sizeInGob` takes every string for a short command. This is a low estimate of the longest one. */
+/**
+ * Returns a low estimate of the longest string. `sizeInGob` must take each for a short command, because other tests
+ * have far longer commands than MIT's, and a compacted log may keep one.
+ */
 function largestValue(state: string): number {
   const strings = state
     .replace(/^\w+ gob=.*/gm, '')

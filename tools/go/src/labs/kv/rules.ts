@@ -14,7 +14,18 @@ const listed = rulesFrom('kv', [
     needs: 'snapshot',
     tests: 'C/snapshot-size C/recover C/unreliable C/unreliable-recover C/everything',
   },
-  { use: 'counts', needs: 'snapshot', hidesSituations: true, tests: 'C/lagging-server' },
+  {
+    use: 'counts',
+    needs: 'snapshot',
+    hidesSituations: true,
+    tests: 'C/lagging-server',
+    text: {
+      title: 'A server that missed everything',
+      about:
+        'One server is disconnected while the others compact their logs, so it must catch up from a ' +
+        "snapshot. The test repeats this with a snapshot of 50 kB, which must not become part of Raft's state.",
+    },
+  },
   { use: 'counts', needs: 'persist', since: 2021, tests: 'B/speed' },
   { use: 'counts', needs: 'snapshot', since: 2021, tests: 'C/speed' },
 
