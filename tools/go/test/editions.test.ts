@@ -47,6 +47,11 @@ describe('the edition', () => {
     expect(solutionFor('raft', (await planted(edits)).files)).toContain(`its ${name} is from none`);
   });
 
+  it('is accepted if its Make has a variadic parameter too', async () => {
+    const { files } = await planted([[') raftapi.Raft {', ', labels ...string) raftapi.Raft {']]);
+    expect(solutionFor('raft', files)).toMatchObject({ folder: 'raft1' });
+  });
+
   it('decides whether a test counts', () => {
     const uses = [2020, 2021, 2022].map((year) => rules('raft/D/snapshot-all-crash', editionNamed(year)).use);
     expect(uses).toEqual(['skipped', 'safety', 'counts']);

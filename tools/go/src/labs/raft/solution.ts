@@ -66,8 +66,11 @@ function unknownDeclaration(texts: readonly string[]): string | undefined {
     const lengthAt = (open: number): number => {
       if (words[open] !== '(') return words[open] === '{' ? 0 : 1;
       let count = 0;
-      for (let i = open + 1, end = closing(tokens, open); i < end; i = closing(tokens, i) + 1)
+      for (let i = open + 1, end = closing(tokens, open); i < end; i = closing(tokens, i) + 1) {
         if (i === open + 1 || words[i - 1] === ',') count++;
+        // The tester can leave out a variadic parameter.
+        if (words.slice(i, i + 3).join('') === '...') count--;
+      }
       return count;
     };
     const open = start.split(' ').length - 1;
