@@ -51,6 +51,27 @@ describe('a correct Raft in Go', () => {
       inVote('if r.disk.ReadSnapshot() == nil { panic("nil") }'),
     ],
     [
+      'saves through a method that it has added to the Persister of 2025',
+      ['C/persist-1'],
+      [
+        '',
+        'package tester\nfunc (p *Persister) Keep(a, b []byte) { p.raftstate = a }\n',
+        'tester1/persister.go',
+      ],
+      ['disk.Save(', 'disk.Keep('],
+    ],
+    [
+      'has one of its own methods in persister.go',
+      ['A/initial-election'],
+      ...AS_IN_2024,
+      [
+        '',
+        'package raft\nimport "sync"\ntype Persister struct{ mu sync.Mutex }\nfunc (r *Raft) note() {}\n',
+        'raft1/persister.go',
+      ],
+      inVote('r.note()'),
+    ],
+    [
       'has log entries that only gob can encode',
       ['C/persist-1', 'D/snapshot-init'],
       ['type Entry struct {', 'type Entry struct {\nNext *Entry'],

@@ -5,6 +5,8 @@ import { filesIn, isTesters, ownTexts, packagesWith, wordsOf } from '../../sourc
 import type { Files, Solution, Workbench } from '../../source/solution.ts';
 import { closing, declarationsOf, tokensOf } from '../../source/tokens.ts';
 
+const PERSISTER = 'tester1/persister.go';
+
 /** Finds the Raft. Returns a sentence if there is none, more than one, or one with an unknown interface. */
 export function findRaft(files: Files): Solution | string {
   const folders = packagesWith(files, /^package raft\b/m, /^func Make\(/m);
@@ -87,12 +89,15 @@ export function addPersister(
   edition: Edition,
 ): Record<'raft' | 'api' | 'disk', string> {
   const raft = bench.placeOf(folder);
+  const plain = bench.files.get(PERSISTER) ?? '';
   if (edition.hasRaftApi) {
+    const theirs = files.get(posix.join(folder, '..', PERSISTER)) ?? '';
+    bench.files.set(PERSISTER, [plain, ...addedMethods(theirs, plain)].join('\n'));
     const api = bench.files.get('raftapi/raftapi.go') ?? '';
     if (!edition.hasKill) bench.files.set('raftapi/raftapi.go', api.replace('\tKill()\n', ''));
     return { raft, api: bench.resolve('raftapi', folder), disk: 'lockstep/tester1' };
   }
-  let ours = (bench.files.get('tester1/persister.go') ?? '').replace('package tester', 'package raft');
+  let ours = plain.replace('package tester', 'package raft');
   if (edition.readsNil) ours = ours.replace(/(var lockstepEmpty .*) = .*/, '$1');
   const theirs =
     files.get(posix.join(folder, 'persister.go')) ??
