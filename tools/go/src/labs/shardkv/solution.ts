@@ -42,8 +42,13 @@ export function findShards(files: Files): Solution | string {
       return `There is a Raft in Go, but no package ${name} with a function ${declares}.`;
   }
   const { controller = '', kv } = folders;
-  if (/^func MakeShardCtrler\([^)]*,\s*\w/m.test(ownTexts(files, controller).join('\n')))
-    return "This controller has an interface with leases, which MIT replaced during 2025. Lockstep doesn't run it.";
+  const added = /^func MakeShardCtrler\([^),]*,\s*(\w+ (?!\.)[^)]*)/m.exec(
+    ownTexts(files, controller).join('\n'),
+  )?.[1];
+  if (added !== undefined)
+    return /lease/i.test(added)
+      ? "This controller has an interface with leases, which MIT replaced during 2025. Lockstep doesn't run it."
+      : "MakeShardCtrler has more parameters than in MIT's skeleton, so Lockstep can't call it.";
   const whole = solutionOf(files, raft, folders);
   if (hasVersions) return whole;
   const isInPartA = (test: string): boolean => test.includes('/A/');
