@@ -65,6 +65,8 @@ describe('a MapReduce in Go, without a Raft', () => {
       'class/bo_go.mod': 'module 6.5840\ngo 1.22\n',
     });
     expect((await lockstep(['grade', 'class'], { cwd })).err).toContain('--lab mapreduce');
+    const preview = await lockstep(['grade', 'class', '--lab', 'mapreduce', '--dry-run'], { cwd });
+    expect(preview.out).toMatch(/160 runs to do in Go\. .*\s*$/);
     await lockstep(['new', 'mapreduce', 'class/cy'], { cwd });
     await lockstep(['submit', 'mapreduce', 'mit'], { cwd });
     const archive = readdirSync(cwd).find((name) => /\.(?:zip|tgz|gz)$/.test(name)) ?? '';

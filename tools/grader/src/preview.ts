@@ -22,8 +22,12 @@ export interface Preview {
   readonly known: number;
   /** The estimated CPU time in ms, based on a few runs of the reference on this machine. */
   readonly estimatedMs: number;
+  /** The number of runs in another language. The estimate omits them, because it times only the reference. */
+  readonly untimed?: number;
 }
 
+/** The key under which the runs in another language are counted. */
+const UNTIMED = '(untimed)';
 /** How many tests of each lab are timed for the estimate. */
 const TIMED = 6;
 /** How many runs of a search are timed. We need more of these, because they are short and the first few are slow. */
@@ -75,7 +79,13 @@ export async function previewClass(
       if (own > 0) estimatedMs += own * (await timeOfRun(engine, labs, lab, timed));
     }
   }
-  return { submissions: results.submissions, runs, known: Math.max(0, all - runs), estimatedMs };
+  return {
+    submissions: results.submissions,
+    runs,
+    known: Math.max(0, all - runs),
+    estimatedMs,
+    untimed: asked.get(UNTIMED) ?? 0,
+  };
 }
 
 /** Wraps the engine to count runs instead of executing them. Each lab and each search has its own count. */
@@ -83,7 +93,7 @@ function countRuns(engine: Engine, asked: Map<string, number>): Engine {
   return {
     ...engine,
     runJob: ({ lab, runs, search }, onRow) => {
-      const what = search === undefined ? lab.id : searchOf(lab.id);
+      const what = lab.dialect !== undefined ? UNTIMED : search === undefined ? lab.id : searchOf(lab.id);
       asked.set(what, (asked.get(what) ?? 0) + (search?.runs ?? runs.length));
       if (search !== undefined) return Promise.resolve({ rows: [], search: { runs: search.runs } });
       const tests = new Map(testsOf(lab).map((test) => [test.id, test]));

@@ -5,7 +5,11 @@ import { count, renderTable } from '../shared/table.ts';
 import { duration } from './duration.ts';
 
 /** Prints a dry run: one line per submission or absent student, then the estimated time. */
-export function showPreview(io: Io, { submissions, runs, known, estimatedMs }: Preview, jobs: number): void {
+export function showPreview(
+  io: Io,
+  { submissions, runs, known, estimatedMs, untimed = 0 }: Preview,
+  jobs: number,
+): void {
   const rows = submissions.map((row) => [
     fit(visibleText(row.name), 32),
     fit(visibleText(whose(row)), 28),
@@ -33,7 +37,15 @@ export function showPreview(io: Io, { submissions, runs, known, estimatedMs }: P
     );
   const open = submissions.filter(({ status }) => status === 'not-graded').length;
   if (open > 0) io.out(said(io, `${open} will get no score in the gradebook until you review them`));
-  const [more, time, beside] = [count(runs, 'run'), duration(estimatedMs / jobs), count(jobs, 'job')];
+  if (untimed > 0) {
+    io.out(said(io, `${count(untimed, 'run')} to do in Go. To estimate their time, grade one submission.`));
+    if (untimed === runs) return;
+  }
+  const [more, time, beside] = [
+    count(runs - untimed, 'run'),
+    duration(estimatedMs / jobs),
+    count(jobs, 'job'),
+  ];
   io.out(
     known === 0
       ? said(io, `${more} to do: about ${time} with ${beside}`)
