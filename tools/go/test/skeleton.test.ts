@@ -15,6 +15,7 @@ func (c *Clerk) Get(key string) string { return c.ask(key) }
 test.each([
   ['is untouched', BLANK, false],
   ['has only other line ends', BLANK.replaceAll('\n', '\r\n'), false],
+  ['returns only a constant', BLANK.replace('return nil', 'return rpc.OK'), false],
   ['has a filled struct', BLANK.replace('// Add', 'Key, Value string //'), true],
   ['has a filled function', BLANK.replace('return nil', 'return s.apply(op)'), true],
   ['has another kind of type', BLANK.replace(/struct {[^}]*}/, 'Command'), true],

@@ -11,12 +11,18 @@ const BLANKS: Readonly<Record<string, Readonly<Record<string, readonly string[]>
     rsm: ['Op'],
   },
   shardkv: {
-    'shardmaster|shardctrler': ['Op', 'ShardMaster.Join', 'ShardCtrler.Join', 'ShardCtrler.InitConfig'],
+    'shardmaster|shardctrler': [
+      'Op',
+      'ShardMaster.Join',
+      'ShardCtrler.Join',
+      'ShardCtrler.InitConfig',
+      'ShardCtrlerClerk.Init',
+    ],
     shardgrp: ['KVServer.Get', 'KVServer.DoOp'],
   },
 };
 
-/** A blank holds at most a `return` or an assignment. */
+/** A blank holds at most a `return` or an assignment. Dots don't count. */
 const MAX_TOKENS = 3;
 
 /** Every clone has the skeletons of all labs. A lab is begun once one of its blanks is filled in, or all are gone. */
@@ -39,7 +45,7 @@ function bodySizes(source: string): [name: string, size: number][] {
     if (name === undefined) return [];
     let open = 0;
     for (let i = 0; i < tokens.length; i = closing(tokens, i) + 1) open = i;
-    const size = words.slice(open + 1, -1).filter((word) => word !== '\n').length;
+    const size = words.slice(open + 1, -1).filter((word) => word !== '\n' && word !== '.').length;
     // A declaration without a body has been changed too.
     return [
       [
