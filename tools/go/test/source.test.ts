@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { askGo } from '../src/build/toolchain.ts';
 import { LATEST } from '../src/editions.ts';
 import { findRaft } from '../src/labs/raft/solution.ts';
-import type { Solution } from '../src/source/solution.ts';
+import { usualFolders, type Solution } from '../src/source/solution.ts';
 import { addedMethods, besidesPersister } from '../src/source/persister.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
@@ -47,6 +47,18 @@ describe('a Go submission', () => {
     const others = 'func Make(p *Persister) { MakePersister().Save(nil) }';
     expect(besidesPersister(theirs, [others, 'func f() { rf.persist() }'])).toBe(lines.replace(/^-.*/gm, ''));
     expect(besidesPersister(theirs, [others])).toBeUndefined();
+  });
+
+  it.each([
+    [['src/kvsrv1', 'src/shardkv1/kvsrv1', 'src/backup'], ['src/kvsrv1']],
+    [
+      ['kvsrv1', 'final/kvsrv1'],
+      ['kvsrv1', 'final/kvsrv1'],
+    ],
+    [['shardkv1/kvsrv1'], ['shardkv1/kvsrv1']],
+    [['store'], ['store']],
+  ])('with a package in %j may mean %j', (folders, meant) => {
+    expect(usualFolders(folders, /^kvsrv1$/)).toEqual(meant);
   });
 
   it('names the cause if Go is missing', () => {

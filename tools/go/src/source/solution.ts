@@ -2,6 +2,8 @@ import { posix } from 'node:path';
 import type { Edition, Words } from '../editions.ts';
 import { closing, declarationsOf, importsOf, tokensOf } from './tokens.ts';
 
+const IN_A_LAB = /^(?:kvraft|shardkv)1?\//;
+
 /** Go files by path. */
 export type Files = ReadonlyMap<string, string>;
 
@@ -92,6 +94,14 @@ export function packagesWith(files: Files, ...patterns: readonly RegExp[]): stri
     ([path, text]) => !path.endsWith('_test.go') && patterns.every((pattern) => pattern.test(text)),
   );
   return [...new Set(matching.map(([path]) => posix.dirname(path)))];
+}
+
+/** Keeps the folders with the usual name, if there are any. It leaves out copies inside another lab's folder. */
+export function usualFolders(folders: readonly string[], name: RegExp): readonly string[] {
+  const named = folders.filter((folder) => name.test(posix.basename(folder)));
+  const isCopy = (folder: string): boolean =>
+    named.some((other) => other !== folder && IN_A_LAB.test(posix.relative(posix.dirname(other), folder)));
+  return named.length > 0 ? named.filter((folder) => !isCopy(folder)) : folders;
 }
 
 /** Returns the words by which an edition is recognized. */

@@ -1,6 +1,5 @@
-import { posix } from 'node:path';
 import { EDITIONS, type Edition } from '../../editions.ts';
-import { ownTexts, packagesWith, type Files, type Solution } from '../../source/solution.ts';
+import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../source/solution.ts';
 import { edited, importsOf, tokensOf } from '../../source/tokens.ts';
 import { findRaft } from '../raft/solution.ts';
 
@@ -9,8 +8,7 @@ const MAKE = /^func (MakeCoordinator|MakeMaster)\(\s*(\w+ string\b)?/m;
 /** Finds the package `mr`. Returns a sentence if there is none, or more than one. */
 export function findMapReduce(files: Files): Solution | string {
   const folders = packagesWith(files, /^package mr\b/m, MAKE);
-  const usual = folders.filter((folder) => /^(?:mr|\.)$/.test(posix.basename(folder)));
-  const [folder, ...others] = usual.length > 0 ? usual : folders;
+  const [folder, ...others] = usualFolders(folders, /^(?:mr|\.)$/);
   if (folder === undefined)
     return 'There are Go files, but no package mr with a function MakeCoordinator or MakeMaster.';
   if (others.length > 0)

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { EDITIONS, type Edition } from '../../editions.ts';
 import { addedMethods } from '../../source/persister.ts';
-import { filesIn, isTesters, ownTexts, packagesWith, wordsOf } from '../../source/solution.ts';
+import { filesIn, isTesters, ownTexts, packagesWith, usualFolders, wordsOf } from '../../source/solution.ts';
 import type { Files, Solution, Workbench } from '../../source/solution.ts';
 import { closing, declarationsOf, tokensOf } from '../../source/tokens.ts';
 
@@ -10,8 +10,7 @@ const PERSISTER = 'tester1/persister.go';
 /** Finds the Raft. Returns a sentence if there is none, more than one, or one with an unknown interface. */
 export function findRaft(files: Files): Solution | string {
   const folders = packagesWith(files, /^package raft\b/m, /^func Make\(/m);
-  const usual = folders.filter((folder) => /^(?:raft1?|\.)$/.test(posix.basename(folder)));
-  const [folder, ...others] = usual.length > 0 ? usual : folders;
+  const [folder, ...others] = usualFolders(folders, /^(?:raft1?|\.)$/);
   if (folder === undefined) return 'There are Go files, but no package raft with a function Make.';
   if (others.length > 0)
     return `There is more than one Raft in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { with2024 } from '../../editions.ts';
-import { declaredNames, ownTexts, packagesWith } from '../../source/solution.ts';
+import { declaredNames, ownTexts, packagesWith, usualFolders } from '../../source/solution.ts';
 import type { Files, Solution, Workbench } from '../../source/solution.ts';
 import { tokensOf } from '../../source/tokens.ts';
 import { addPersister, findRaft } from '../raft/solution.ts';
@@ -32,8 +32,7 @@ export function findShards(files: Files): Solution | string {
   for (const [role, [name, declares, usual]] of Object.entries(hasVersions ? FROM_2025 : UP_TO_2024)) {
     const clause = new RegExp(`^package ${name.replace('ctrler', '(?:ctrler|master)')}\\b`, 'm');
     const all = packagesWith(files, clause, new RegExp(`^func ${declares}\\(`, 'm'));
-    const named = all.filter((folder) => usual.test(posix.basename(folder)));
-    const [folder, ...others] = named.length > 0 ? named : all;
+    const [folder, ...others] = usualFolders(all, usual);
     if (others.length > 0)
       return `There is more than one package ${name}: ${[folder, ...others].join(', ')}. Keep only the right one.`;
     if (folder !== undefined) folders[role] = folder;
@@ -74,7 +73,7 @@ export function findShards(files: Files): Solution | string {
 function solutionOf(files: Files, raft: Solution, folders: Readonly<Record<string, string>>): Solution {
   const { controller = '', kv = controller, config } = folders;
   const own = Object.values(folders).filter((folder) => folder !== config);
-  const imported = packagesWith(files, /^package (?:kvraft|raftkv|rsm|lock)\b/m);
+  const imported = packagesWith(files, /^package (?:kvsrv|kvraft|raftkv|rsm|lock)\b/m);
   return {
     ...raft,
     editions: with2024(raft.editions),

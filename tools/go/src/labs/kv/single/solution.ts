@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { EDITIONS } from '../../../editions.ts';
-import { ownTexts, packagesWith, type Files, type Solution } from '../../../source/solution.ts';
+import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../../source/solution.ts';
 import { addInside, useOwnTypes } from '../tester.ts';
 
 /**
@@ -10,8 +10,7 @@ import { addInside, useOwnTypes } from '../tester.ts';
 export function findSingle(files: Files, hasVersions: boolean): Solution | string | undefined {
   const start = hasVersions ? /^func StartKVServer\(\s*[^\s)]/m : /^func StartKVServer\(\s*\)/m;
   const folders = packagesWith(files, /^package kvsrv\b/m, start);
-  const usual = folders.filter((one) => /^kvsrv1?$/.test(posix.basename(one)));
-  const [folder, ...others] = usual.length > 0 ? usual : folders;
+  const [folder, ...others] = usualFolders(folders, /^kvsrv1?$/);
   if (folder === undefined) return undefined;
   if (others.length > 0)
     return `There is more than one kvsrv: ${[folder, ...others].join(', ')}. Keep only the right one.`;
