@@ -38,6 +38,11 @@ export const GO = violations('go', {
     '{operation} returned ErrVersion after its clerk had sent it {count} times. An earlier attempt may have taken ',
     'effect, so the clerk must return ErrMaybe.',
   ],
+  'no such key': '{operation} returned ErrNoKey, which counts as a rejection.',
+  'two leaders': [
+    'At {at}, {node} became leader of term {term}, which {other} had already won. That is a bug in your Raft, so run ',
+    'the tests of the raft lab first.',
+  ],
   'sent at': 'In the AppendEntries requests, {value} is at index {indexes and }.',
   'entry replaced': 'The leader of term {term} put another entry at index {index}: {entry}.',
   'got a snapshot': 'At {at}, {node} received a snapshot up to index {index}.',

@@ -29,6 +29,9 @@ export const GO: Translation<typeof ENGLISH> = {
     '测试只通过 GetState() 得知谁是领导者。如果这台服务器确实已经退位，请检查 GetState() 的返回值。',
   'retry rejected':
     'clerk 把 {operation} 发送了 {count} 次，随后返回了 ErrVersion。先前的某次尝试可能已经生效，所以必须返回 ErrMaybe。',
+  'no such key': '{operation} 返回了 ErrNoKey，这算作写入被拒绝。',
+  'two leaders':
+    '在 {at}，{node} 成为任期 {term} 的领导者，但 {other} 已经赢得了这个任期。这是 Raft 的缺陷，请先运行 raft 实验的测试。',
   'sent at': '在 AppendEntries 请求中，{value} 位于索引 {indexes, }。',
   'entry replaced': '任期 {term} 的领导者在索引 {index} 处放了另一个条目：{entry}。',
   'got a snapshot': '{at} 时，{node} 收到截至索引 {index} 的快照。',

@@ -12,7 +12,7 @@ import { underRule } from '../../run/under-rule.ts';
 import { checkBasics } from './basics.ts';
 import { Clerks } from './clerks.ts';
 import { CourseCluster, withoutCopies } from './cluster.ts';
-import { rejectedRetry, sentEntries } from './explain.ts';
+import { rejectedRetry, sentEntries, twoLeaders } from './explain.ts';
 import { linearizability } from './history.ts';
 import { checkSizes, checkSpeed, LAGGING, sendLargeSnapshot, MAX_RAFT_STATE } from './limits.ts';
 import { startServer } from './machines.ts';
@@ -63,6 +63,7 @@ function replicatedLab(lab: KvLab): KvLab {
     ...lab,
     traceHints: { ...lab.traceHints, vocabulary },
     explainers: [
+      (failed: FailedRun) => twoLeaders(failed),
       () => run.shared.warnings.explain(),
       (failed: FailedRun) => rejectedRetry(failed, run),
       ...(lab.explainers ?? []),

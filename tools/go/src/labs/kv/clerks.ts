@@ -145,7 +145,7 @@ export class Clerks {
       this.#run.answers++;
       const outcome = outcomeOf(input, result);
       if (input.op === 'put-if' && input.version !== NEVER)
-        this.#run.puts.push({ ...input, isRejected: outcome === false });
+        this.#run.puts.push({ ...input, error: result.name });
       if (outcome !== undefined && this.#hasCalled) return outcome;
       const values = { node: host.id, operation: describeCall(input), error: quoted(result.name) };
       failing(

@@ -10,10 +10,10 @@ import {
   StoreRun,
   valueOf,
 } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { say } from '../../run/words.ts';
-import { describeCall } from './clerks.ts';
+import { describeCall, MAYBE } from './clerks.ts';
 import type { StoreRun as GoStoreRun } from './run.ts';
 
 /** Says at which indexes leaders sent a repeated or missing write, and what took its place there. */
@@ -63,17 +63,40 @@ export function sentEntries(run: FailedRun): Finding[] {
     : paragraph([say('sent at', { value: quote(value), indexes: shown }), ...replaced, snapshot]);
 }
 
-/** Finds a Put in the violation that was retried and rejected, although no other Put has used its version. */
+/** Finds a Put in the violation that was rejected, although no other Put has used its version. */
 export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
   if (run.violation.property !== 'linearizability') return [];
   const used = new Set(
-    puts.flatMap(({ key, version, isRejected }) => (isRejected ? [] : `${version} ${key}`)),
+    puts.flatMap(({ key, version, error }) => (['OK', MAYBE].includes(error) ? `${version} ${key}` : [])),
   );
   const requests = factsOf(run, 'sent').filter(({ node }) => !run.servers.includes(node));
   for (const put of puts.filter(({ key, version }) => !used.has(`${version} ${key}`))) {
-    const count = requests.filter(({ value }) => contains(value, put.value)).length;
-    if (count > 1 && run.violation.message.includes(put.value))
-      return paragraph([say('retry rejected', { operation: describeCall(put), count })]);
+    if (!run.violation.message.includes(put.value)) continue;
+    const [operation, count] = [
+      describeCall(put),
+      requests.filter(({ value }) => contains(value, put.value)).length,
+    ];
+    if (put.error === 'ErrNoKey') return paragraph([say('no such key', { operation })]);
+    if (count > 1) return paragraph([say('retry rejected', { operation, count })]);
+  }
+  return [];
+}
+
+/** A store's tests don't judge its Raft. But if a group had two leaders in one term, that is the place to look. */
+export function twoLeaders(run: FailedRun, groupOf: (node: string) => unknown = () => 0): Finding[] {
+  let leaders: (Observed<unknown> & { readonly term: unknown })[] = [];
+  for (const fact of run.facts) {
+    // A group may return with empty disks, and use its terms again.
+    if (fact.kind === 'boot') leaders = leaders.filter(({ node }) => node !== fact.node);
+    if (fact.kind !== 'seen') continue;
+    const { kind, term, isLeader } = Object.fromEntries(fieldsOf(fact.seen));
+    if (kind !== 'status' || isLeader !== true) continue;
+    const first = leaders.find((one) => one.term === term && groupOf(one.node) === groupOf(fact.node));
+    if (first === undefined) leaders.push({ ...fact, term });
+    else if (first.node !== fact.node) {
+      const values = { at: formatMs(fact.atMs), node: fact.node, other: first.node, term: Number(term) };
+      return paragraph([say('two leaders', values)], [first, fact]);
+    }
   }
   return [];
 }

@@ -10,8 +10,8 @@ export type Put = Extract<StoreInput, { op: 'put-if' }>;
 export interface StoreRun extends GoRun {
   /** The highest version of each key that a clerk has seen. Up to 2024, we count the writes instead. */
   readonly versions: Map<string, number>;
-  /** The versioned Puts that have returned, and whether that was with ErrVersion. */
-  readonly puts: (Put & { readonly isRejected: boolean })[];
+  /** The versioned Puts that have returned, with their results. */
+  readonly puts: (Put & { readonly error: string })[];
   /** For each client machine, when the current operation of each of its clerks began. */
   readonly pendingSince: Map<string, ReadonlyMap<number, number>>;
   /** How many clerks there are, and when the latest was made. */

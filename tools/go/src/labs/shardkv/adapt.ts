@@ -8,12 +8,12 @@ import { editionNamed } from '../../editions.ts';
 import { noCrash, NOT_IMPLEMENTED, overriding } from '../../run/judging.ts';
 import { BUDGET, diagnosed } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
-import { rejectedRetry } from '../kv/explain.ts';
+import { rejectedRetry, twoLeaders } from '../kv/explain.ts';
 import { linearizability } from '../kv/history.ts';
 import { Client } from './client.ts';
 import { Cluster, type Driver } from './cluster.ts';
 import { explainShards } from './explain.ts';
-import { CONFIGURATIONS, serversOf } from './names.ts';
+import { CONFIGURATIONS, groupOf, serversOf } from './names.ts';
 import { freshShardRun, type Settings } from './run.ts';
 import { Server } from './server.ts';
 import { PARTS } from './suite/index.ts';
@@ -38,6 +38,7 @@ export function adapt({ id, title, entry, contract, reference, layers }: Lab): L
     traceHints: { vocabulary },
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map((test) => adaptTest(test, part.servers)) })),
     explainers: [
+      (failed: FailedRun) => twoLeaders(failed, groupOf),
       () => run.shared.warnings.explain(),
       (failed: FailedRun) => rejectedRetry({ ...failed, servers: [...run.nodes.values()] }, run),
       (failed: FailedRun) => explainShards(failed, run),

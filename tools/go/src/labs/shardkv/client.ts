@@ -62,7 +62,7 @@ export class Client {
         { ...input, Method: METHODS[input.op] },
       );
       const outcome = outcomeOf(input, { name: Err, b: Version, data: Value });
-      if (input.op === 'put-if') this.#run.puts.push({ ...input, isRejected: outcome === false });
+      if (input.op === 'put-if') this.#run.puts.push({ ...input, error: Err });
       if (outcome !== undefined) return outcome;
       const operation = describeCall(input);
       if (this.#calls === before) return this.#failAsSkeleton(operation);

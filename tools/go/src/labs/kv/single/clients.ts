@@ -144,7 +144,7 @@ export class Clients {
         await this.fail(
           broken('wrong result/error', { operation: values.operation, error: quoted(result.Err), errors }),
         );
-      if (call.op === 'put-if') this.run.puts.push({ ...call, isRejected: result.Err === 'ErrVersion' });
+      if (call.op === 'put-if') this.run.puts.push({ ...call, error: result.Err });
       return result;
     });
   }

@@ -1,0 +1,38 @@
+import type { FailedRun } from '@lockstep/test-harness/explain';
+import { expect, it } from 'vitest';
+import { rejectedRetry, twoLeaders } from '../src/labs/kv/explain.ts';
+import { freshRun } from '../src/labs/kv/run.ts';
+import { groupOf } from '../src/labs/shardkv/names.ts';
+
+/** A run with only the fields that these explainers read. */
+function failed(...facts: object[]): FailedRun {
+  const violation = { property: 'linearizability', message: 'A Get saw <a>.' };
+  return { facts: facts.map((fact, atMs) => ({ ...fact, atMs })), servers: [], violation } as never;
+}
+
+const status = (node: string, term: number, isLeader = true) => ({
+  kind: 'seen',
+  node,
+  seen: { kind: 'status', term, isLeader },
+});
+
+it('a report names two leaders of one term', () => {
+  const [finding] = twoLeaders(failed(status('g1s0', 3), status('g1s2', 3)), groupOf);
+  expect(String(finding?.sentence)).toContain('g1s2 became leader of term 3, which g1s0 had already won');
+});
+
+it.each([
+  ['itself', [status('g1s0', 3)]],
+  ['a follower', [status('g1s1', 3, false)]],
+  ['the leader of a later term', [status('g1s1', 4)]],
+  ["another group's leader", [status('g2s0', 3)]],
+  ['a leader of its group with new disks', [{ kind: 'boot', node: 'g1s0' }, status('g1s1', 3)]],
+])('a leader has no rival in %s', (_, later) => {
+  expect(twoLeaders(failed(status('g1s0', 3), ...later), groupOf)).toEqual([]);
+});
+
+it.each(['ErrVersion', 'ErrNoKey'])('a report on a retried Put names the %s that it returned', (error) => {
+  const [run, sent] = [freshRun(), { kind: 'sent', node: 'c1', value: { Value: '<a>' } }];
+  run.puts.push({ op: 'put-if', key: 'k', value: '<a>', version: 1, error });
+  expect(String(rejectedRetry(failed(sent, sent), run)[0]?.sentence)).toContain(`returned ${error}`);
+});
