@@ -94,7 +94,7 @@ describe('a sharded store of 2024', () => {
     [
       'rebalances in the order of a map',
       { 'A/same-on-all-servers': 'configurations' },
-      ['slices.Sorted(', 'slices.Collect(', OLD_CONTROLLER],
+      ['slices.Sort(gids)', '', OLD_CONTROLLER],
     ],
     [
       'leaves its table of duplicates behind',
