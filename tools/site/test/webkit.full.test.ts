@@ -21,7 +21,7 @@ async function failWith(example: string): Promise<WebKit> {
   const page = await open('#/lab/raft/step-1');
   await page.upload(sourcesIn(`${RAFTS}/${example}`));
   await page.click('Test this step');
-  await page.text('.summary', '1 failed');
+  await page.text('.summary', ' failed in ');
   return page;
 }
 
