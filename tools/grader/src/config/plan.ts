@@ -88,12 +88,7 @@ export function planLab(input: PlanInput): LabPlan {
     planParts(others, ({ id }) => isListed(id), config);
   const inTypeScript = planParts(whole.parts, isGraded, config);
   const named = suiteNamedBy(config, ours, otherSuites);
-  const graded =
-    named === undefined
-      ? inTypeScript
-      : inTypeScript.length === 0
-        ? planOther(named)
-        : scaled(inTypeScript, totalOf(planOther(named)));
+  const graded = named === undefined ? inTypeScript : alignedWith(inTypeScript, planOther(named));
   if (graded.length === 0) throw new BadGrading(`${lab.title} has no tests left to grade.`);
   const search = planSearch(lab, config);
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
@@ -140,6 +135,11 @@ function suiteNamedBy(
   return otherSuites.find((parts) =>
     [foreign, tests].every((patterns) => patterns.some((pattern) => hasMatch(testsIn(parts), pattern))),
   );
+}
+
+/** Gives TypeScript's parts the total of another language's. If it has none, those take their place. */
+function alignedWith(parts: readonly PartInfo[], others: PartInfo[]): PartInfo[] {
+  return parts.length === 0 ? others : scaled(parts, totalOf(others));
 }
 
 function hasMatch(tests: readonly TestInfo[], pattern: string): boolean {
