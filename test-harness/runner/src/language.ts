@@ -28,8 +28,11 @@ export interface Language {
   recognize(lab: LabInfo, sources: Sources, edition?: string): Dialect | string;
   /** Returns sentences about what was recognized. */
   describe(dialect: Dialect, sources: Sources): readonly string[];
-  /** Returns a sentence for each file of the course that the student has changed, although it won't be used. */
-  warnings(sources: Sources): readonly string[];
+  /**
+   * Returns a sentence for each file of the course that the student has changed, although it won't be used. With a
+   * lab, it leaves out the files that mean nothing there.
+   */
+  warnings(sources: Sources, lab?: Pick<LabInfo, 'id'>): readonly string[];
   /** Returns the files that the student wrote for this lab, for plagiarism checks. It needs no compiler. */
   ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the parts that replace all of the lab's tests, if the course's lab is too different to share any. */

@@ -45,7 +45,8 @@ export const go: Language = {
   describe: ({ edition, compiler }) => [
     `Found Go code with MIT's interface of ${edition}. Compiling it with ${compiler}.`,
   ],
-  warnings: ({ files }) => describeChanges(files),
+  warnings: ({ files }, lab) =>
+    lab && LABS.get(lab.id)?.isSelfContained === true ? [] : describeChanges(files),
   ownFiles({ id }, { files }) {
     const solution = solutionFor(id, files);
     const programs =

@@ -37,6 +37,12 @@ describe('a file of the course', () => {
     ]);
   });
 
+  it("isn't reported in MapReduce, which doesn't use it", () => {
+    const sources = sourcesOf({ 'raft/persister.go': save('') });
+    const labs = [{ id: 'mapreduce' }, { id: 'raft' }, undefined];
+    expect(labs.map((lab) => go.warnings(sources, lab).length)).toEqual([0, 1, 1]);
+  });
+
   it("may have a tester's message reworded, or a race fixed", () => {
     const fixed = 'c.mu.Lock()\nage := c.age()\nc.mu.Unlock()\nif age > 60 {\nc.t.Fatalf("late: %v", age)\n}';
     expect(changesIn('raft/config.go', wait(fixed))).toEqual([]);

@@ -278,7 +278,7 @@ class SubmissionGrader {
     );
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', NO_TESTS);
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
-    const warnings = [...language.warnings(sources)];
+    const warnings = [...language.warnings(sources, lab)];
     const facts = { dialect, rules: DIALECT_RULES, ...(warnings.length === 0 ? {} : { warnings }) };
     const built = await language.build(sources, lab, { tests: testsOf(lab).map(({ id }) => id) });
     if (!built.ok) {

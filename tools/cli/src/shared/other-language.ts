@@ -78,7 +78,7 @@ export async function loadOtherLanguage(
   try {
     const dialect = language.recognize(lab, read.sources, edition);
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
-    const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources)];
+    const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources, lab)];
     for (const sentence of found) announce?.(visibleText(sentence));
     const own = new Set(testIds(lab));
     const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));

@@ -22,11 +22,13 @@ export interface GoLab {
   /** A lab has either rules for the TypeScript lab's tests, or its own parts. */
   readonly rules?: Rules;
   readonly parts?: (edition: Edition) => readonly PartInfo[];
+  /** MIT's lab uses none of the files that we replace, such as labrpc and the Persister. */
+  readonly isSelfContained?: boolean;
 }
 
 /** The labs that accept Go, by id. */
 export const LABS: ReadonlyMap<string, GoLab> = new Map([
-  ['mapreduce', { find: findMapReduce, parts: () => PARTS }],
+  ['mapreduce', { find: findMapReduce, parts: () => PARTS, isSelfContained: true }],
   ['raft', { find: findRaft, rules: raftRules }],
   ['kv', { find: findStores, rules: kvRules }],
   ['shardkv', { find: findShards, parts: describeParts }],
