@@ -1,4 +1,4 @@
-import type { FailedRun } from '@lockstep/test-harness/explain';
+import { StoreRun, type FailedRun } from '@lockstep/test-harness/explain';
 import { expect, it } from 'vitest';
 import { rejectedRetry, twoLeaders } from '../src/labs/kv/explain.ts';
 import { freshRun } from '../src/labs/kv/run.ts';
@@ -35,4 +35,26 @@ it.each(['ErrVersion', 'ErrNoKey'])('a report on a retried Put names the %s that
   const [run, sent] = [freshRun(), { kind: 'sent', node: 'c1', value: { Value: '<a>' } }];
   run.puts.push({ op: 'put-if', key: 'k', value: '<a>', version: 1, error });
   expect(String(rejectedRetry(failed(sent, sent), run)[0]?.sentence)).toContain(`returned ${error}`);
+});
+
+it('a clerk that asks all servers at once is answered by the last reply before it returns', () => {
+  const asked = (to: string, atMs: number) => ({
+    kind: 'sent',
+    node: 'c1',
+    value: { Key: 'k' },
+    returned: { atMs, isInTime: true, reply: { node: to } },
+  });
+  const seen = (kind: string) => ({
+    kind: 'seen',
+    node: 'c1',
+    seen: { kind, id: '1', input: { op: 'get', key: 'k' } },
+  });
+  const run = failed(
+    seen('called'),
+    asked('leader', 3.8),
+    asked('slow', 9),
+    asked('follower', 3.2),
+    seen('returned'),
+  );
+  expect(new StoreRun(run, []).answerAt(run.facts.at(-1))?.node).toBe('leader');
 });

@@ -115,8 +115,14 @@ export class StoreRun {
     if (last?.atMs === result?.atMs && last?.isInTime === true) return last.reply;
     // A Go clerk may wait for a mutex before it returns.
     const [operation] = this.operationsAt.get(result as Stamp) ?? [];
-    const returned = operation && this.callsOf(operation).at(-1)?.returned;
-    return returned?.isInTime === true && returned.atMs <= (result?.atMs ?? 0) ? returned.reply : undefined;
+    const calls = operation === undefined ? [] : this.callsOf(operation);
+    const [fromMs = 0, toMs = 0] = [calls.at(-1)?.atMs, result?.atMs];
+    // It may also ask all servers at once. The followers refuse before the leader answers.
+    return calls
+      .flatMap(({ returned }) => returned ?? [])
+      .filter(({ isInTime, atMs }) => isInTime && atMs > fromMs && atMs <= toMs)
+      .sort((a, b) => a.atMs - b.atMs)
+      .at(-1)?.reply;
   }
 
   /** Returns the write whose value a client's request carries. */
