@@ -22,6 +22,9 @@ const MAX_ROWS = 4;
 /** The first waits for a lock may form a cycle. Later ones only queue up behind them. */
 const MAX_LOCKS = 3;
 
+/** The rank of waits that may just be waits for work. */
+const IDLE = 4;
+
 /** The rank of calls that only a fault has stopped. */
 const ROUTINE = 5;
 
@@ -95,6 +98,7 @@ function mostTelling(
   return shares
     .map((share) => ({ ...share, rank: rankOf(run, share, locks) }))
     .filter(({ rank }) => !isExplained || rank < ROUTINE)
+    .filter((share) => share.rank !== IDLE || !isUsual(run, share))
     .sort((a, b) => a.rank - b.rank || b.ms - a.ms || byStart(a.waits, b.waits))
     .filter((share, i, all) => fitsAfter(all.slice(0, i), share))
     .filter(({ rank }, i) => i < MAX_ROWS || (rank < -1 && i < MAX_ROWS + 2));
@@ -185,6 +189,13 @@ function fitsAfter(earlier: readonly Share[], { waits: [{ kind, on }] }: Share):
   return earlier.filter(({ waits: [one] }) => one.kind === kind && one.on === on).length < most;
 }
 
+/** Reports whether most servers of one of the stall's groups have this wait. */
+function isUsual(run: FailedRun<unknown>, { waits }: Share): boolean {
+  const { groups = [] } = leadOf<Stall>(run, 'stall') ?? {};
+  const nodes = new Set(waits.map(({ node }) => node));
+  return groups.some((group) => group.filter((node) => nodes.has(node)).length > group.length / 2);
+}
+
 function isLock({ waits }: Share): boolean {
   return waits[0].on === 'lock';
 }
@@ -205,5 +216,5 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
     (one) =>
       one.call.reply === undefined && waits.some(({ node, atMs }) => node === one.node && atMs === one.atMs),
   );
-  return isAwaited || isInHandler || on === 'send' || on === 'group' ? 3 : 4;
+  return isAwaited || isInHandler || on === 'send' || on === 'group' ? 3 : IDLE;
 }

@@ -19,12 +19,16 @@ import { say } from './words.ts';
 
 const MOST_CALLS = 4;
 
+/** The report lists the waits of this last part of the run, in ms. */
+const RECENT_MS = 5000;
+
 /** Explains a wrong result, a wrong configuration, or a call that doesn't return. */
 export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Finding> {
   const { kind, property, node, message } = failed.violation;
   if (kind !== 'safety' && kind !== 'liveness') return;
   const gids = new Set([...run.started].flatMap((server) => groupOf(server) ?? []));
-  const store = new StoreRun(failed, [...gids].map(serversOf));
+  const groups = [...gids].map(serversOf);
+  const store = new StoreRun(failed, groups);
   if (property === 'configurations') return yield* explainConfiguration(store, run);
   const anomaly = findAnomaly(store);
   const named = store.operations.filter(({ input }) => message.includes(quote(keysOf(input)[0])));
@@ -39,9 +43,23 @@ export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Findi
     const latest = lastOfEach(ended, ({ to }) => to).slice(-4);
     const decisive = latest.filter((call) => reachedLeader(call) && groupOf(call.to) !== CONFIGURATIONS);
     yield* listed(say('latest calls', { node }), decisive.length > 0 ? decisive : latest);
+    yield* withoutIdleLoops(failed, decisive, groups);
     if (operation === undefined) yield* explainConfiguration(store, run);
   }
   if (operation !== undefined) yield* explainShard(store, run, operation);
+}
+
+/** If the clerk keeps being turned away, idle goroutines would only hide the shard's story. */
+function withoutIdleLoops(
+  { endMs }: FailedRun,
+  calls: readonly Sent[],
+  groups: readonly (readonly string[])[],
+): Finding[] {
+  const sinceMs = Math.max(0, endMs - RECENT_MS);
+  const isRefused = calls.some(
+    ({ atMs, reply }) => atMs > sinceMs && hasString(reply?.value, 'ErrWrongGroup'),
+  );
+  return isRefused ? [{ stall: { kind: 'stall', sinceMs, groups } }] : [];
 }
 
 function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Operation): Iterable<Finding> {
