@@ -4,6 +4,7 @@ import {
   readSubmission,
   runJob,
   type BuildOutcome,
+  type Job,
   type Row,
 } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
@@ -81,6 +82,7 @@ export async function rowsIn(
   tests: readonly string[],
   edits: readonly Edit[],
   edition?: string,
+  options: Partial<Job> = {},
 ): Promise<readonly Row[]> {
   const [lab, sources] = [
     (await discoverLabs(id)).find((one) => one.id === id),
@@ -93,7 +95,7 @@ export async function rowsIn(
   const runs = tests
     .map((test) => test.split(' '))
     .map(([test, seed = '1']) => ({ test: `${id}/${test}`, seed }));
-  const job = { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {}, runs };
+  const job = { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {}, runs, ...options };
   const { rows, internalError } = await runJob(job, () => undefined);
   assert.equal(internalError, undefined);
   return rows;

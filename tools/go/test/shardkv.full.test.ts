@@ -1,3 +1,4 @@
+import { LineIndex, reportOf } from '@lockstep/test-harness/trace';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { editionNamed } from '../src/editions.ts';
 import { describeParts } from '../src/labs/shardkv/suite/index.ts';
@@ -8,6 +9,7 @@ beforeEach(needGo);
 
 const [CLERK, GROUP] = ['shardkv1/client.go', 'shardkv1/shardgrp/server.go'];
 const CONTROLLER = 'shardkv1/shardctrler/controller.go';
+const MOVE = 'c.Shards[request.Shard] = request.Gid';
 
 /** A mistake, the outcomes of some tests, and the edits that plant it. */
 type Bug = [what: string, expected: Record<string, string>, ...edits: Edit[]];
@@ -63,6 +65,20 @@ describe('a sharded store of 2025', () => {
       ['winner := c.read("next")', 'winner := wanted', CONTROLLER],
     ],
   ])('earns only what it does if it %s', (_, expected, ...edits) => expectOutcomes(expected, edits));
+
+  it("that turns a clerk away is reported with a stuck goroutine, but no group's idle loop", async () => {
+    const edits: Edit[] = [
+      ['winner := c.read("next")', 'winner := wanted', CONTROLLER],
+      ['go r.tick()', 'go r.tick()\nif me == 0 {\ngo func() { <-make(chan int) }()\n}'],
+    ];
+    const recorded = { record: true, recordLines: true, inspect: true };
+    const [row] = await rowsIn('shardkv', ['C/race-lost-replies'], edits, undefined, recorded);
+    if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
+    const { waits } = reportOf({ verdict: row.verdict, traceHash: '' });
+    const quoted = waits?.rows.map(({ line }) => new LineIndex(row.lines).textOf(line).trim());
+    expect(quoted).toContain('go func() { <-make(chan int) }()');
+    expect(quoted).not.toContain('for message := range applyCh {');
+  });
 });
 
 describe('a sharded store of 2024', () => {
@@ -95,6 +111,31 @@ describe('a sharded store of 2024', () => {
       'rebalances in the order of a map',
       { 'A/same-on-all-servers': 'configurations' },
       ['slices.Sort(gids)', '', OLD_CONTROLLER],
+    ],
+    ['ignores Move', { 'A/move': 'configurations' }, [MOVE, '', OLD_CONTROLLER]],
+    [
+      'undoes earlier Moves',
+      { 'A/move': 'configurations' },
+      [MOVE, `clear(c.Shards[:]); c.rebalance(); ${MOVE}`, OLD_CONTROLLER],
+    ],
+    [
+      'keeps the balance in a Move, by a trade',
+      { 'A/move': 'pass' },
+      [
+        MOVE,
+        'for i := NShards - 1; i >= 0; i-- {\n' +
+          `if c.Shards[i] == request.Gid { c.Shards[i] = c.Shards[request.Shard]; break }\n}\n${MOVE}`,
+        OLD_CONTROLLER,
+      ],
+    ],
+    [
+      "looks up a shard's next owner in the latest configuration",
+      { 'B/join-leave': 'pass', 'B/interrupted-moves': 'progress' },
+      [
+        'range backlog.outgoing {',
+        'range backlog.outgoing {\nbacklog.config.Groups = controller.Query(-1).Groups',
+        OLD_GROUP,
+      ],
     ],
     [
       'leaves its table of duplicates behind',

@@ -26,7 +26,9 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   'concurrent changes': '所有并发变更',
   'expected groups': '应当有的组是 [{gids }]，且各组的服务器要与加入时一致。',
   'expected number': '它的编号必须大于 {number}。',
-  'expected owners': '各分片应当属于 [{owners}]。',
+  'expected owner': '分片 {shard} 必须属于组 {gid}。',
+  'configurations/move undone':
+    '之后对其他分片的 Move 撤销了 Move({shard}, {gid})。Query(-1) 返回了 {found}。',
   'no owner': '分片 {shard} 不属于其中任何一个组。',
   unbalanced: '一个组有 {most} 个分片，另一个组有 {fewest} 个。两者最多只能相差一个。',
   'configurations/needless moves':

@@ -60,11 +60,11 @@ export class Administrator extends Querier {
     );
   }
 
+  /** MIT's handout leaves open whether other shards move too. */
   async move(shard: number, gid: number): Promise<Config> {
-    const owners = this.config.Shards.with(shard, gid).join(' ');
     await this.call({ Method: 'Move', Shard: shard, Gid: gid });
     return this.expect(`Move(${shard}, ${gid})`, gidsOf(this.config), ({ Shards }) =>
-      Shards.join(' ') === owners ? undefined : say('expected owners', { owners }),
+      Shards[shard] === gid ? undefined : say('expected owner', { shard, gid }),
     );
   }
 

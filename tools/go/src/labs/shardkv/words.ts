@@ -32,7 +32,9 @@ export const GO_SHARDS = violations('go-shards', {
   'concurrent changes': 'all concurrent changes',
   'expected groups': 'The groups must be [{gids }], each with the servers that it joined with.',
   'expected number': 'Its number must be higher than {number}.',
-  'expected owners': 'The owners must be [{owners}].',
+  'expected owner': 'Shard {shard} must belong to group {gid}.',
+  'configurations/move undone':
+    'A later Move of another shard undid Move({shard}, {gid}). Query(-1) returned {found}.',
   'no owner': 'Shard {shard} belongs to none of its groups.',
   unbalanced: 'One group has {most} shards and another has {fewest}. They may differ by at most one.',
   'configurations/needless moves':

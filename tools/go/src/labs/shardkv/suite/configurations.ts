@@ -62,15 +62,29 @@ export const configurations: ShardTest[] = [
   {
     id: 'move',
     title: 'Move',
-    about: 'Move must create a configuration in which only that shard has a new owner.',
+    about:
+      'Move must create a configuration in which that group owns the shard. Two groups trade shards, and ' +
+      'each shard must end up where it was moved.',
     points: 4,
     course: ['TestBasic'],
     async run(cluster) {
       const admin = await setUp(cluster, 7, 8);
       const before = admin.config;
       // Each group keeps a shard, because MIT leaves open what happens to a group that loses its last one.
-      for (const shard of shardsOf(before, 7).slice(1)) await admin.move(shard, 8);
-      for (const shard of shardsOf(before, 8).slice(1)) await admin.move(shard, 7);
+      const moves = [
+        ...shardsOf(before, 7)
+          .slice(1)
+          .map((shard) => ({ shard, gid: 8 })),
+        ...shardsOf(before, 8)
+          .slice(1)
+          .map((shard) => ({ shard, gid: 7 })),
+      ];
+      for (const { shard, gid } of moves) await admin.move(shard, gid);
+      const undone = moves.find(({ shard, gid }) => admin.config.Shards[shard] !== gid);
+      if (undone !== undefined)
+        cluster.world.fail(
+          broken('configurations/move undone', { ...undone, found: showConfig(admin.config) }),
+        );
     },
   },
   {

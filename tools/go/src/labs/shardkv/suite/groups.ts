@@ -183,7 +183,7 @@ export const groups: ShardTest[] = [
     about:
       'Clerks append while groups join and leave. All groups crash while shards are moving, and must ' +
       'finish the moves from their disks.',
-    points: 9,
+    points: 6,
     course: ['TestConcurrent1', 'TestConcurrent3'],
     gids: ALL,
     hasSnapshots: true,
@@ -198,6 +198,35 @@ export const groups: ShardTest[] = [
           await cluster.world.sleep(QUIET_MS);
         }
       });
+    },
+  },
+  {
+    id: 'interrupted-moves',
+    title: 'A restart in the middle of a move',
+    about:
+      "A move can't finish, because one of its two groups is down. The other one restarts. It must finish " +
+      'the move, although its partner has left the latest configuration.',
+    points: 3,
+    course: ['TestConcurrent1'],
+    clerks: 1,
+    gids: [A, B],
+    hasSnapshots: true,
+    async run(cluster) {
+      const [admin, load] = await setUp(cluster, A);
+      // Random crashes seldom hit a move. Here the old owner waits in the middle of one, and then the new owner does.
+      cluster.stop(B);
+      await admin.join(B);
+      await cluster.world.sleep(QUIET_MS / 2);
+      cluster.stop(A);
+      await admin.leave(B);
+      await cluster.start(A, B);
+      await load.update();
+      cluster.stop(A);
+      await admin.join(B);
+      await admin.leave(A);
+      await cluster.world.sleep(QUIET_MS / 2);
+      await cluster.restart(A, B);
+      await load.update();
     },
   },
   {
