@@ -45,6 +45,13 @@ describe('a sharded store of 2025', () => {
     ],
     ['keeps moved shards', { 'A/delete': 'snapshot size' }, ['shard.Entries = nil', '', GROUP]],
     [
+      'deletes moved shards, but remembers its replies',
+      { 'A/delete': 'pass' },
+      ['IsServed bool', 'IsServed bool\nReplies []Entry', GROUP],
+      ['args.Num, true, ', 'args.Num, true, nil, ', GROUP],
+      ['Entries[key]; ok {', 'Entries[key]; ok {\nshard.Replies = append(shard.Replies, entry)', GROUP],
+    ],
+    [
       'forgets its attempts at the old owner',
       { 'A/lost-reply': 'linearizability' },
       ['(isRetry || hasRetried)', '!isRetry && hasRetried', CLERK],

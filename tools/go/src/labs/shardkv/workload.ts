@@ -159,14 +159,15 @@ export class Workload {
   async checkDeletion(gid: number, move: () => Promise<Config>): Promise<void> {
     const { world, run } = this.#cluster;
     const large = [1, 2].flatMap((set) => keysOf(run.edition, set));
-    await this.write(large, 500);
+    await this.write(large, 1000);
     const before = await this.snapshotSize(gid, this.keys[0] ?? '');
     const [kept = ''] = this.keysIn(await move(), gid);
-    await this.read(large);
     await this.read();
     await world.sleep(QUIET_MS);
     const percent = Math.round((100 * (await this.snapshotSize(gid, kept))) / before);
     if (percent > 85) world.fail(broken('snapshot size/moved shards', { gid, percent }, { kind: 'budget' }));
+    // Only now, because a table of duplicates may keep the replies.
+    await this.read(large);
   }
 
   /** Checks the size of Raft's state, or that there are no snapshots if `maxraftstate` is -1. */
