@@ -62,6 +62,8 @@ it('a file that imports "testing" belongs to the student, unless it builds on th
   const head = 'package raft\nimport "testing"\n';
   expect(isTesters('raft/util.go', `${head}var quiet = testing.Testing()`)).toBe(false);
   expect(isTesters('raft/util.go', `${head}func (c *config) dump(t *testing.T) {}`)).toBe(true);
+  expect(isTesters('raft/demo.go', 'func Demo(c *config) {\nc.net = labrpc.MakeNetwork()\n}')).toBe(true);
+  expect(isTesters('raft/raft.go', 'func f(c *config) {\n// labrpc.MakeNetwork()\n}')).toBe(false);
 });
 
 it.each([...LABS].filter(([, own]) => own.parts === undefined))(

@@ -9,6 +9,7 @@ beforeEach(needGo);
 
 const [CLERK, GROUP] = ['shardkv1/client.go', 'shardkv1/shardgrp/server.go'];
 const CONTROLLER = 'shardkv1/shardctrler/controller.go';
+const UNREGISTERED: Edit = [', shardctrler.Config{}} {', '} {', OLD_GROUP];
 const MOVE = 'c.Shards[request.Shard] = request.Gid';
 
 /** A mistake, the outcomes of some tests, and the edits that plant it. */
@@ -73,6 +74,22 @@ describe('a sharded store of 2025', () => {
     ],
   ])('earns only what it does if it %s', (_, expected, ...edits) => expectOutcomes(expected, edits));
 
+  it.each([
+    ['2025', true],
+    ['2026', false],
+  ])(
+    'that registers a type after reading its disk can restart by the rules of %s: %s',
+    async (edition, passes) => {
+      const late: Edit[] = [
+        ['rpc.PutArgs{}, Freeze', 'Freeze', GROUP],
+        ['return []tester', 'labgob.Register(rpc.PutArgs{})\nreturn []tester', GROUP],
+        ['s.rsm.Raft()}', 's.rsm.Raft().(tester.IService)}', GROUP],
+      ];
+      const rows = await rowsIn('shardkv', ['A/one-group', 'A/restart'], late, edition);
+      expect(outcomes(rows).map((one) => one === 'pass')).toEqual([true, passes]);
+    },
+  );
+
   it("that turns a clerk away is reported with a stuck goroutine, but no group's idle loop", async () => {
     const edits: Edit[] = [
       ['winner := c.read("next")', 'winner := wanted', CONTROLLER],
@@ -118,6 +135,13 @@ describe('a sharded store of 2024', () => {
       'rebalances in the order of a map',
       { 'A/same-on-all-servers': 'configurations' },
       ['slices.Sort(gids)', '', OLD_CONTROLLER],
+    ],
+    ['never registers a type', { 'B/static': 'no crash' }, UNREGISTERED],
+    [
+      'leaves it to the controller to register a type',
+      { 'B/static': 'pass' },
+      UNREGISTERED,
+      ['labgob.Register(Request{})', 'labgob.Register(Request{}); labgob.Register(Config{})', OLD_CONTROLLER],
     ],
     ['ignores Move', { 'A/move': 'configurations' }, [MOVE, '', OLD_CONTROLLER]],
     [

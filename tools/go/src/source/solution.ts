@@ -21,6 +21,8 @@ export interface Solution {
   readonly editions: readonly Edition[];
   /** The editions whose packages it imports. A teacher can have it graded by any of these. */
   readonly buildable: readonly Edition[];
+  /** MIT's tests of this lab start separate processes in all editions. */
+  readonly hasProcesses?: true;
   /** Adds the main package, and whatever else the edition's tester supplies. */
   assemble(bench: Workbench, edition: Edition): void;
   /** For a lab that covers several of MIT's. Each is compiled on its own, instead of this solution. */
@@ -74,7 +76,9 @@ export function isTesters(path: string, text: string): boolean {
   if (isPersister(path)) return /^type Persister struct/m.test(text);
   if (name === 'server.go') return /^type (?:rfsrv|rsmSrv) struct/m.test(text);
   if (name === 'proxy.go') return /\.(?:Daemon|Tester)Clnt\b/.test(text);
-  if (!importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"')) return false;
+  const isForTests = importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"');
+  // A demo may be a copy of the tester without that import.
+  if (!isForTests && !/^[^/\n]*\blabrpc\.MakeNetwork\(/m.test(text)) return false;
   // A student's own file may import "testing" too. We can compile it, unless it builds on the tester.
   return (
     ['config.go', 'test.go'].includes(name) ||

@@ -4,8 +4,10 @@ import { join, posix, sep } from 'node:path';
 import type { Edition } from '../editions.ts';
 import { missingDebugPrints } from './debug-prints.ts';
 import { besidesPersister } from './persister.ts';
+import { earlyRegistrations } from './registrations.ts';
 import {
   borrowedDeclarations,
+  declaredNames,
   filesIn,
   isPersister,
   isTesters,
@@ -64,12 +66,16 @@ export function makeWorkspace(
     if (isConditional(from, files.get(from) ?? '')) return path;
     throw new (path === 'C' ? Unbuildable : Incomplete)(describeMissing(from, path));
   };
+  const isOneProcess = !(solution.hasProcesses ?? options.edition.hasProcesses);
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     const hasTester = solution.withTester.includes(folder);
     const borrowed = hasTester ? borrowedDeclarations(files, folder) : [];
     if (hasTester && !borrowed.some((text) => /\b(?:DPrintf|Debug)\b/.test(text)))
       borrowed.push(...missingDebugPrints(files, folder));
+    // A lab may import an earlier lab's store, but its tests don't start that.
+    const isStarted = solution.packages.includes(folder) || posix.basename(folder) === 'rsm';
+    const globals = isStarted && isOneProcess ? declaredNames(ownTexts(files, folder)) : undefined;
     for (const [path, text] of hasTester ? withoutTester(files, folder) : filesIn(files, folder)) {
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
@@ -77,7 +83,8 @@ export function makeWorkspace(
         length: quoted.length,
         text: JSON.stringify(resolve(quoted.slice(1, -1), path)),
       }));
-      workspace.set(placeOf(path), edited(text, imports));
+      const early = globals === undefined ? [] : earlyRegistrations(tokens, globals);
+      workspace.set(placeOf(path), edited(text, [...imports, ...early]));
       const name = tokens[1]?.text ?? 'main';
       if (borrowed.length > 0 && name !== 'main')
         workspace.set(

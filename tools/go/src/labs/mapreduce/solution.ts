@@ -21,6 +21,7 @@ export function findMapReduce(files: Files): Solution | string {
     folder,
     packages: [folder],
     withTester: [folder],
+    hasProcesses: true,
     buildable,
     editions: likeliestFirst(fitting, files, own),
     assemble(bench) {
