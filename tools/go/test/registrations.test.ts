@@ -11,6 +11,7 @@ it.each([
   '&rpc.Args{}',
   'map[int][]Op{}',
   '[]interface{}{}',
+  'struct{Op int}{}',
   'new(Op)',
   'make(map[string]int)',
   'Op("")',

@@ -143,6 +143,20 @@ describe('a sharded store of 2024', () => {
       UNREGISTERED,
       ['labgob.Register(Request{})', 'labgob.Register(Request{}); labgob.Register(Config{})', OLD_CONTROLLER],
     ],
+    [
+      "registers a type in a helper package, on the controller's machines",
+      { 'B/static': 'pass' },
+      [
+        '',
+        'package wire\nimport "example/labgob"\ntype Note struct{ N int }\n' +
+          'func Prepare() { labgob.Register(Note{}) }',
+        'wire/wire.go',
+      ],
+      ['import (', 'import ("example/wire"', OLD_CONTROLLER],
+      ['labgob.Register(', 'wire.Prepare(); labgob.Register(', OLD_CONTROLLER],
+      ['import (', 'import ("example/wire"', OLD_GROUP],
+      ['s.submit(next)', 's.submit(wire.Note{}); s.submit(next)', OLD_GROUP],
+    ],
     ['ignores Move', { 'A/move': 'configurations' }, [MOVE, '', OLD_CONTROLLER]],
     [
       'undoes earlier Moves',

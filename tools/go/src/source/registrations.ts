@@ -20,7 +20,9 @@ export function earlyRegistrations(tokens: readonly Token[], globals: ReadonlySe
     const calls = words.flatMap((word, i) => {
       if (!/^(?:lab)?gob$/.test(word) || words.slice(i + 1, i + 4).join('') !== '.Register(') return [];
       const argument = words.slice(i + 4, closing(declaration, i + 3));
-      return isEmptyValue(argument, globals) ? `${word}.Register(${argument.join('')})` : [];
+      return isEmptyValue(argument, globals)
+        ? `${word}.Register(${argument.join(' ').replace(/\B | \B/g, '')})`
+        : [];
     });
     return calls.length === 0 ? [] : { at: first.at, text: `func init() { ${calls.join('; ')} }; ` };
   });

@@ -73,9 +73,9 @@ export function makeWorkspace(
     const borrowed = hasTester ? borrowedDeclarations(files, folder) : [];
     if (hasTester && !borrowed.some((text) => /\b(?:DPrintf|Debug)\b/.test(text)))
       borrowed.push(...missingDebugPrints(files, folder));
+    const globals = declaredNames(ownTexts(files, folder));
     // A lab may import an earlier lab's store, but its tests don't start that.
-    const isStarted = solution.packages.includes(folder) || posix.basename(folder) === 'rsm';
-    const globals = isStarted && isOneProcess ? declaredNames(ownTexts(files, folder)) : undefined;
+    const isStarted = solution.packages.includes(folder) || !globals.has('StartKVServer');
     for (const [path, text] of hasTester ? withoutTester(files, folder) : filesIn(files, folder)) {
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
@@ -83,7 +83,7 @@ export function makeWorkspace(
         length: quoted.length,
         text: JSON.stringify(resolve(quoted.slice(1, -1), path)),
       }));
-      const early = globals === undefined ? [] : earlyRegistrations(tokens, globals);
+      const early = isOneProcess && isStarted ? earlyRegistrations(tokens, globals) : [];
       workspace.set(placeOf(path), edited(text, [...imports, ...early]));
       const name = tokens[1]?.text ?? 'main';
       if (borrowed.length > 0 && name !== 'main')
