@@ -23,6 +23,9 @@ const LAST_RELEASE_WITH_NARROW_PATTERNS = 3;
 /** In this release, a pattern matched all replaced tests, and they took their points from the current ones. */
 const RELEASE_WITH_WIDE_PATTERNS = 4;
 
+/** Up to this release, a pattern that matched none of a class's tests selected its matches in every later version. */
+const LAST_RELEASE_WITH_GROWING_PATTERNS = 5;
+
 /**
  * Decides which replaced and which newer tests count for a class.
  *
@@ -59,7 +62,7 @@ export function classTests(
   const all = testsOf(apply(current)).map(({ id }) => id);
   const asked = [...restored, ...selected].map(({ id }) => id);
   const known = [...since.map((labs) => labs[lab.id]?.tests ?? []), all];
-  const later = laterTests(all, patterns, known).filter((id) => !asked.includes(id));
+  const later = laterTests(all, patterns, known, release).filter((id) => !asked.includes(id));
   return { later, restored: restoredIds, displaced, apply };
 }
 
@@ -136,7 +139,7 @@ function mentionedByPatterns(lab: LabInfo, config: LabConfig, release: number): 
 
 /**
  * Lists the tests that match a pattern but were added after the class was first graded. If a pattern matches only
- * such tests, the teacher must have meant them: the released ones, or else those of this version.
+ * such tests, the teacher must have meant them, as they were in the first version that had any.
  *
  * @param known the tests of the class's release and of each later version.
  */
@@ -144,11 +147,13 @@ function laterTests(
   all: readonly string[],
   patterns: readonly string[],
   known: readonly (readonly string[])[],
+  release: number,
 ): string[] {
   const meant = patterns.flatMap((pattern) => {
     const matches = known.map((ids) => ids.filter((id) => fitsPattern(id, pattern)));
     const first = matches.findIndex((ids) => ids.length > 0);
-    return first === 0 ? (matches[0] ?? []) : matches.slice(0, Math.max(first, known.length - 2) + 1).flat();
+    const last = first === 0 ? 0 : Math.max(first, LAST_RELEASE_WITH_GROWING_PATTERNS - release);
+    return matches.slice(0, last + 1).flat();
   });
   return all.filter((id) => patterns.some((pattern) => fitsPattern(id, pattern)) && !meant.includes(id));
 }
