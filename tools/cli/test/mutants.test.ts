@@ -28,6 +28,18 @@ describe('lockstep mutants', () => {
     expect(again.out).toContain(`0 of ${open.length} mutant`);
   });
 
+  test("mutates a student's solution, and refuses one that fails", { tags: 'ci' }, async () => {
+    const cwd = makeFolder();
+    await lockstep(['new', 'raft', 'begun', '--step', '5a'], { cwd });
+    const args = ['mutants', 'raft', '--impl', 'begun', '--operator', 'no recheck', '--seeds', '1'];
+    const { out } = await lockstep([...args, '--part', 'A', '--json', 'mutants.json'], { cwd });
+    const { mutants } = mutantsSchema.parse(JSON.parse(readFileSync(join(cwd, 'mutants.json'), 'utf8')));
+    expect(new Set(mutants.map(({ file }) => file))).toEqual(new Set(['raft.ts']));
+    expect(out).toMatch(/[1-9]\d* of \d+ mutants killed/);
+    const failing = await lockstep([...args, '--test', 'raft/C/persist-1'], { cwd });
+    expect([failing.status, failing.err]).toEqual([2, expect.stringContaining('fails raft/C/persist-1')]);
+  });
+
   test("refuses --again with a file that the command didn't write", async () => {
     const cwd = makeFolder();
     const missing = await lockstep(['mutants', 'raft', '--again', 'none.json'], { cwd });

@@ -10,7 +10,7 @@ const explainedMutant = z.strictObject({
     .string()
     .min(1)
     .describe(
-      'A file of the reference, relative to its `src` folder, or a file of a library that it imports.',
+      'A file of the solution, or of the reference relative to its `src` folder, or of a library that it imports.',
     ),
   before: z.string().min(1).describe('The original lines, with white space collapsed.'),
   after: z.string().describe('The same lines after the change.'),

@@ -1,11 +1,17 @@
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { join, resolve } from 'node:path';
 import type ts from 'typescript';
 import { keyOf, applyEdit, isLogged, type Edit, type Mutant, type Tools } from './mutant.ts';
 import { OPERATORS } from './operators.ts';
 import { loadTypeScript, type TypeScript } from './typescript.ts';
 
+const API_FOLDER = join(REPO_ROOT, 'libs/api/src');
+
 /** The sources to mutate: an implementation and its libraries, as the harness reads them. */
 export interface MutableSources {
   readonly files: ReadonlyMap<string, string>;
+  /** If set, only this file and the files that it imports are mutated. */
+  readonly entry?: string;
   /** Returns a file's absolute path, from which its imports are resolved. */
   pathOf(file: string): string;
 }
@@ -14,15 +20,14 @@ export interface MutableSources {
 export async function findMutants(sources: MutableSources): Promise<Mutant[]> {
   const ts = await loadTypeScript();
   const paths = [...sources.files.keys()].filter((path) => path.endsWith('.ts')).sort();
-  const program = ts.createProgram({
-    rootNames: paths.map((path) => sources.pathOf(path)),
-    options: optionsFor(ts),
-  });
+  const options = optionsFor(ts);
+  const roots = sources.entry === undefined ? paths : [sources.entry];
+  const rootNames = [join(API_FOLDER, 'globals.d.ts'), ...roots.map((path) => sources.pathOf(path))];
+  const program = ts.createProgram({ rootNames, options, host: hostOf(ts, options, sources) });
   const checker = program.getTypeChecker();
   return paths.flatMap((path) => {
     const source = program.getSourceFile(sources.pathOf(path));
-    if (source === undefined || source.text !== sources.files.get(path)) return [];
-    return mutantsOf(path, { ts, checker, source });
+    return source === undefined ? [] : mutantsOf(path, { ts, checker, source });
   });
 }
 
@@ -38,16 +43,26 @@ function optionsFor(ts: TypeScript): ts.CompilerOptions {
     strict: true,
     noUncheckedIndexedAccess: true,
     skipLibCheck: true,
+    paths: { '@lockstep/api': [join(API_FOLDER, 'index.ts')] },
   };
+}
+
+/** Serves the sources from memory, because they may come from an archive or have been decoded. */
+function hostOf(ts: TypeScript, options: ts.CompilerOptions, sources: MutableSources): ts.CompilerHost {
+  const texts = new Map([...sources.files].map(([path, text]) => [resolve(sources.pathOf(path)), text]));
+  const host = ts.createCompilerHost(options);
+  host.readFile = (path) => texts.get(resolve(path)) ?? ts.sys.readFile(path);
+  host.fileExists = (path) => texts.has(resolve(path)) || ts.sys.fileExists(path);
+  host.directoryExists = () => true;
+  return host;
 }
 
 function mutantsOf(file: string, tools: Tools): Mutant[] {
   const { ts, source } = tools;
   const found = new Map<string, Mutant>();
   const occurrences = new Map<string, number>();
-  const visit = (node: ts.Node, functionBody: number | undefined): void => {
+  const visit = (node: ts.Node): void => {
     if (isBeyondTests(node, tools)) return;
-    const body = bodyOf(node, tools) ?? functionBody;
     for (const [operator, change] of Object.entries(OPERATORS)) {
       for (const edit of change(node, tools)) {
         const place = JSON.stringify(edit);
@@ -57,13 +72,12 @@ function mutantsOf(file: string, tools: Tools): Mutant[] {
         const occurrence = (occurrences.get(name) ?? 0) + 1;
         occurrences.set(name, occurrence);
         const line = source.getLineAndCharacterOfPosition(edit.start).line + 1;
-        const where = body === undefined ? {} : { functionBody: body };
-        found.set(place, { file, line, operator, ...lines, occurrence, edit, ...where });
+        found.set(place, { file, line, operator, ...lines, occurrence, edit });
       }
     }
-    ts.forEachChild(node, (child) => visit(child, body));
+    ts.forEachChild(node, visit);
   };
-  visit(source, undefined);
+  visit(source);
   return [...found.values()].sort((a, b) => a.edit.start - b.edit.start);
 }
 
@@ -75,11 +89,6 @@ function isBeyondTests(node: ts.Node, tools: Tools): boolean {
   if (ts.isMethodDeclaration(node)) return node.name.getText(source) === 'inspect';
   if (ts.isPropertyAssignment(node)) return node.name.getText(source) === 'inspect';
   return isLogged(node, tools);
-}
-
-function bodyOf(node: ts.Node, { ts, source }: Tools): number | undefined {
-  if (!ts.isFunctionLike(node) || !('body' in node) || node.body === undefined) return undefined;
-  return ts.isBlock(node.body) ? node.body.getStart(source) + 1 : undefined;
 }
 
 /** Returns the lines that an edit touches, before and after the edit. */

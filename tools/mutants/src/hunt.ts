@@ -1,18 +1,20 @@
-import { isVoid } from '@lockstep/grader';
 import {
+  changedPlaces,
   ChildKeeper,
   runJob,
-  type AskedRun,
   type Bundle,
   type Job,
   type ReferenceSources,
   type Row,
   type TestInfo,
 } from '@lockstep/test-harness/runner';
-import { applyEdit, Order, type Mutant } from './mutant.ts';
+import { baselineRun, executes, isVoidIn, type BaselineRun } from './baseline.ts';
+import { Journal } from './journal.ts';
+import { applyEdit, keyOf, Order, type Mutant } from './mutant.ts';
 
 /** The options of a mutation run. */
 export interface HuntOptions {
+  /** The code to mutate: a reference, or see `solutionSources`. */
   readonly sources: ReferenceSources;
   /** The lab and its lower layers. */
   readonly base: Omit<Job, 'runs' | 'implementation'>;
@@ -22,6 +24,8 @@ export interface HuntOptions {
   readonly jobs: number;
   /** Selects the mutants that are expected to survive. They run with the first seed only. */
   readonly isExpected?: (mutant: Mutant) => boolean;
+  /** A file that keeps finished work for the next call. Its name must depend on the code, the layers and the suite. */
+  readonly journal?: string;
   readonly signal?: AbortSignal;
   /** Called when a mutant is killed, or survives a round of seeds. */
   readonly onOutcome?: (outcome: Outcome) => void;
@@ -31,13 +35,13 @@ export interface HuntOptions {
 export interface Outcome {
   readonly mutant: Mutant;
   /**
-   * `unbuilt`: the mutant doesn't build, or its bundle equals the reference's. It isn't counted.
-   * `unreached`: the mutant survived, and no run calls the function that contains it.
+   * `unbuilt`: the mutant doesn't build, or its bundle equals the original's. It isn't counted.
+   * `unreached`: no run executes the changed statement.
    */
   readonly fate: 'killed' | 'survived' | 'unreached' | 'unbuilt';
-  /** The number of runs made. */
+  /** The number of runs made. Runs that don't execute the changed statement are skipped. */
   readonly runs: number;
-  /** The number of runs whose trace differs from the reference's. */
+  /** The number of runs whose trace differs from the original's. */
   readonly changed: number;
   /** For each test, the number of runs that passed without reaching a required situation. */
   readonly voids: Readonly<Record<string, number>>;
@@ -56,21 +60,26 @@ export interface Killer {
   readonly message: string;
 }
 
-/** Thrown if the suite can't be used to test mutants, for example because the reference fails it. */
+/** Thrown if the suite can't be used to test mutants, for example because the unchanged code fails it. */
 export class UnfitSuite extends Error {
   override readonly name = 'UnfitSuite';
 }
+
+/** An outcome as the journal keeps it. */
+type Result = Omit<Outcome, 'mutant' | 'isFinal'>;
 
 /** The order of tests changes only between batches of this size, so timing can't affect the outcome. */
 const BATCH = 16;
 
 /**
  * Runs the suite on each mutant until a test fails. All mutants run with the first seed, and the survivors then run
- * with the other seeds. The same mutants, tests and seeds always give the same outcomes, including which test kills
+ * with the next. The same mutants, tests and seeds always give the same outcomes, including which test kills
  * which mutant.
  */
 export async function hunt(mutants: readonly Mutant[], options: HuntOptions): Promise<Outcome[]> {
-  const hunting = new Hunt(options);
+  const built = await options.sources.bundleWith('unchanged', new Map());
+  if (!built.ok) throw new UnfitSuite(`the unchanged code can't be bundled: ${built.message}`);
+  const hunting = new Hunt(options, built.bundle);
   try {
     return await hunting.run(mutants);
   } finally {
@@ -82,15 +91,19 @@ class Hunt {
   readonly #options: HuntOptions;
   readonly #order: Order;
   readonly #keepers: readonly ChildKeeper[];
-  /** Trace hashes of the reference's runs, by test and seed. */
-  readonly #hashes = new Map<string, string>();
-  readonly #reached = new Map<string, Promise<boolean>>();
-  #reference: Bundle | undefined;
+  readonly #journal: Journal;
+  /** The runs of the unchanged code, by test and seed. */
+  readonly #baseline = new Map<string, BaselineRun>();
+  readonly #original: Bundle;
+  readonly #placesOf: ReturnType<typeof changedPlaces>;
 
-  constructor(options: HuntOptions) {
+  constructor(options: HuntOptions, original: Bundle) {
     this.#options = options;
     this.#order = new Order(options.tests.map(({ id }) => id));
     this.#keepers = Array.from({ length: options.jobs }, () => new ChildKeeper());
+    this.#journal = new Journal(options.journal);
+    this.#original = original;
+    this.#placesOf = changedPlaces(original);
   }
 
   async end(): Promise<void> {
@@ -99,193 +112,135 @@ class Hunt {
 
   async run(mutants: readonly Mutant[]): Promise<Outcome[]> {
     const { seeds } = this.#options;
-    await this.#runReference();
-    const early = await this.#stage(mutants, seeds.slice(0, 1), []);
-    for (const { mutant, changed } of early)
-      if (changed > 0) this.#reached.set(functionOf(mutant), Promise.resolve(true));
-    if (seeds.length === 1) return early.map((outcome) => this.#finish(outcome));
-    const alive = early.filter(({ fate, isFinal }) => fate === 'survived' && !isFinal);
-    const late = await this.#stage(
-      alive.map(({ mutant }) => mutant),
-      seeds.slice(1),
-      alive,
-    );
-    const final = new Map(late.map((outcome) => [outcome.mutant, this.#finish(outcome)]));
-    return early.map((outcome) => final.get(outcome.mutant) ?? outcome);
+    await this.#runOriginal();
+    const outcomes = new Map<Mutant, Outcome>();
+    for (const seed of seeds) {
+      const open = mutants.filter((mutant) => outcomes.get(mutant)?.isFinal !== true);
+      for (let start = 0; start < open.length; start += BATCH)
+        await this.#tryBatch(open.slice(start, start + BATCH), seed, outcomes);
+    }
+    return mutants.flatMap((mutant) => outcomes.get(mutant) ?? []);
   }
 
-  /** A test also kills the mutant if none of its runs reached the test's situation. */
-  #finish(outcome: Outcome): Outcome {
-    const { seeds } = this.#options;
-    const [test] = Object.entries(outcome.voids).find(([, runs]) => runs === seeds.length) ?? [];
-    if (outcome.fate !== 'survived' || test === undefined) return outcome;
-    const message = `none of ${seeds.length} seeds reached the situation that the test is about`;
-    return {
-      ...outcome,
-      fate: 'killed',
-      killer: { test, kind: 'not-reached', property: 'situation', message },
-    };
-  }
-
-  /** Records the reference's traces for comparison, and checks that the reference passes every test. */
-  async #runReference(): Promise<void> {
-    const { sources, tests, seeds } = this.#options;
-    const built = await sources.bundleWith('reference', new Map());
-    if (!built.ok) throw new UnfitSuite(`the reference cannot be bundled: ${built.message}`);
-    this.#reference = built.bundle;
-    const runs = seeds.flatMap((seed) => tests.map(({ id }) => ({ test: id, seed })));
-    await this.#share(runs, 1 + Math.floor(runs.length / this.#keepers.length), async (hand, keeper) => {
-      for (const row of await this.#job(built.bundle, hand, keeper)) {
-        if (row.verdict.status === 'fail') {
-          throw new UnfitSuite(
-            `the reference fails ${row.test} with seed ${row.seed}: ${row.verdict.message}`,
-          );
-        }
-        this.#hashes.set(nameOf(row), row.traceHash);
-        this.#order.costs(row.test, row.counters.events);
+  /** Records what each run of the unchanged code executes, and checks that it passes. */
+  async #runOriginal(): Promise<void> {
+    const { tests, seeds } = this.#options;
+    await this.#share(tests, async ({ id: test }, keeper) => {
+      const runs = await this.#journal.once(JSON.stringify([test, seeds]), async () => {
+        const asked = seeds.map((seed) => ({ test, seed }));
+        const rows = await this.#job(
+          { implementation: this.#original, runs: asked, tellPlaces: true },
+          keeper,
+        );
+        const failure = killerOf(rows ?? []);
+        if (failure === undefined) return rows?.map((row) => baselineRun(row, tests));
+        const { seed = '', message } = failure;
+        throw new UnfitSuite(`the unchanged code fails ${test} with seed ${seed}: ${message}`, {
+          cause: failure,
+        });
+      });
+      for (const run of runs ?? []) {
+        this.#baseline.set(nameOf(run), run);
+        this.#order.costs(test, run.events);
       }
     });
   }
 
-  /** Tests the mutants with these seeds, adding to their `known` outcomes. */
-  async #stage(
-    mutants: readonly Mutant[],
-    seeds: readonly string[],
-    known: readonly Outcome[],
-  ): Promise<Outcome[]> {
-    const outcomes: Outcome[] = [];
-    for (let start = 0; start < mutants.length && this.#options.signal?.aborted !== true; start += BATCH) {
-      const batch = mutants.slice(start, start + BATCH);
-      const tests = this.#order.tests();
-      const runs = seeds.flatMap((seed) => tests.map((test) => ({ test, seed })));
-      const found = new Map<Mutant, Outcome>();
-      await this.#share(batch, 1, async (hand, keeper) => {
-        for (const mutant of hand) {
-          const before = known.find((one) => one.mutant === mutant);
-          const outcome = await this.#try(mutant, runs, keeper, before);
-          if (outcome === undefined) return;
-          found.set(mutant, outcome);
-          this.#options.onOutcome?.(outcome);
-        }
-      });
-      for (const mutant of batch) {
-        const outcome = found.get(mutant);
-        if (outcome === undefined) continue;
-        outcomes.push(outcome);
-        if (outcome.killer) this.#order.killed(outcome.killer.test);
-      }
+  /** Tests the mutants with one more seed, and updates their outcomes. */
+  async #tryBatch(batch: readonly Mutant[], seed: string, outcomes: Map<Mutant, Outcome>): Promise<void> {
+    const tests = this.#order.tests();
+    const runs = tests.flatMap((test) => this.#baseline.get(nameOf({ test, seed })) ?? []);
+    await this.#share(batch, async (mutant, keeper) => {
+      const key = JSON.stringify([keyOf(mutant), seed]);
+      const result = await this.#journal.once(key, () => this.#try(mutant, runs, keeper));
+      if (result === undefined) return;
+      const outcome = this.#conclude(mutant, sumOf(outcomes.get(mutant), result), seed);
+      outcomes.set(mutant, outcome);
+      this.#options.onOutcome?.(outcome);
+    });
+    for (const mutant of batch) {
+      const killer = outcomes.get(mutant)?.killer;
+      if (killer !== undefined) this.#order.killed(killer.test);
     }
-    return outcomes;
   }
 
-  /** Tests one mutant. Returns `undefined` if interrupted. */
-  async #try(
-    mutant: Mutant,
-    runs: readonly AskedRun[],
-    keeper: ChildKeeper,
-    before: Outcome | undefined,
-  ): Promise<Outcome | undefined> {
-    const bundle = await this.#build(mutant.file, applyEdit(this.#textOf(mutant.file), mutant.edit));
-    if (bundle === undefined)
-      return { mutant, fate: 'unbuilt', runs: 0, changed: 0, voids: {}, isFinal: true };
-    if (before?.changed === 0 && !(await this.#isReached(mutant, keeper)))
-      return { ...before, fate: 'unreached', isFinal: true };
-    const rows = await this.#job(bundle, runs, keeper);
-    if (this.#options.signal?.aborted === true) return undefined;
-    const changed = rows.filter((row) => row.traceHash !== this.#hashes.get(nameOf(row))).length;
+  /** Decides whether a mutant needs more seeds. A test also kills it if no run reaches that test's situation. */
+  #conclude(mutant: Mutant, result: Result, seed: string): Outcome {
+    const { seeds, isExpected } = this.#options;
+    const isDead = result.fate === 'killed' || result.fate === 'unbuilt';
+    const isFinal = isDead || seed === seeds.at(-1) || isExpected?.(mutant) === true;
+    const [test] = Object.entries(result.voids).find(([, runs]) => runs === seeds.length) ?? [];
+    if (result.fate !== 'survived' || test === undefined) return { mutant, ...result, isFinal };
+    const message = `none of ${seeds.length} seeds reached the situation that the test is about`;
+    const killer = { test, kind: 'not-reached', property: 'situation', message };
+    return { mutant, ...result, fate: 'killed', isFinal, killer };
+  }
+
+  /** Repeats the runs that execute the changed statement, until one fails. Returns `undefined` if interrupted. */
+  async #try(mutant: Mutant, all: readonly BaselineRun[], keeper: ChildKeeper): Promise<Result | undefined> {
+    const implementation = await this.#build(mutant);
+    if (implementation === undefined) return { fate: 'unbuilt', runs: 0, changed: 0, voids: {} };
+    const places = this.#placesOf(implementation);
+    const runs = all.filter((run) => executes(run, places)).map(({ test, seed }) => ({ test, seed }));
+    const rows = runs.length === 0 ? [] : await this.#job({ implementation, runs }, keeper);
+    if (rows === undefined) return undefined;
+    const voids = [
+      ...all.filter((run) => run.isVoid && !executes(run, places)),
+      ...rows.filter((row) => isVoidIn(row, this.#options.tests)),
+    ];
     const counts = {
-      runs: (before?.runs ?? 0) + rows.length,
-      changed: (before?.changed ?? 0) + changed,
-      voids: this.#voids(rows, before),
+      runs: rows.length,
+      changed: rows.filter((row) => row.traceHash !== this.#baseline.get(nameOf(row))?.traceHash).length,
+      voids: Object.fromEntries(voids.map(({ test }) => [test, 1])),
     };
     const killer = killerOf(rows);
-    const { isExpected = () => false } = this.#options;
-    const isFinal = before !== undefined || this.#options.seeds.length === 1 || isExpected(mutant);
-    return killer === undefined
-      ? { mutant, fate: 'survived', ...counts, isFinal }
-      : { mutant, fate: 'killed', ...counts, isFinal: true, killer };
+    if (killer !== undefined) return { fate: 'killed', ...counts, killer };
+    return { fate: runs.length === 0 ? 'unreached' : 'survived', ...counts };
   }
 
-  #voids(rows: readonly Row[], before: Outcome | undefined): Record<string, number> {
-    const voids: Record<string, number> = { ...before?.voids };
-    for (const row of rows) {
-      const test = this.#options.tests.find(({ id }) => id === row.test);
-      if (test !== undefined && isVoid(test, row)) voids[row.test] = (voids[row.test] ?? 0) + 1;
-    }
-    return voids;
+  async #build({ file, edit }: Mutant): Promise<Bundle | undefined> {
+    const { sources } = this.#options;
+    const text = applyEdit(sources.files.get(file) ?? '', edit);
+    const built = await sources.bundleWith(`changed in ${file}`, new Map([[file, text]]));
+    return built.ok && built.bundle.js !== this.#original.js ? built.bundle : undefined;
   }
 
-  /** Reports whether any run calls the mutant's function, by making that function throw. */
-  async #isReached(mutant: Mutant, keeper: ChildKeeper): Promise<boolean> {
-    const { file, functionBody } = mutant;
-    if (functionBody === undefined) return true;
-    const key = functionOf(mutant);
-    const known = this.#reached.get(key) ?? this.#poison(file, functionBody, keeper);
-    this.#reached.set(key, known);
-    return known;
-  }
-
-  async #poison(file: string, functionBody: number, keeper: ChildKeeper): Promise<boolean> {
-    const text = " throw new Error('this function is called');";
-    const poisoned = applyEdit(this.#textOf(file), { start: functionBody, end: functionBody, text });
-    const bundle = await this.#build(file, poisoned);
-    if (bundle === undefined) return true;
-    const { seeds } = this.#options;
-    const tests = this.#order.tests();
-    const runs = seeds.flatMap((seed) => tests.map((test) => ({ test, seed })));
-    const rows = await this.#job(bundle, runs, keeper);
-    return rows.length < runs.length || rows.some((row) => row.traceHash !== this.#hashes.get(nameOf(row)));
-  }
-
-  #textOf(file: string): string {
-    return this.#options.sources.files.get(file) ?? '';
-  }
-
-  async #build(file: string, text: string): Promise<Bundle | undefined> {
-    const built = await this.#options.sources.bundleWith(
-      `reference, changed in ${file}`,
-      new Map([[file, text]]),
-    );
-    return built.ok && built.bundle.js !== this.#reference?.js ? built.bundle : undefined;
-  }
-
+  /** Returns `undefined` if interrupted. */
   async #job(
-    implementation: Bundle,
-    runs: readonly AskedRun[],
+    job: Pick<Job, 'implementation' | 'runs' | 'tellPlaces'>,
     keeper: ChildKeeper,
-  ): Promise<readonly Row[]> {
+  ): Promise<readonly Row[] | undefined> {
     const { base, signal } = this.#options;
-    const job = { ...base, implementation, runs, untilFailure: true };
-    const { rows, internalError } = await runJob(job, () => undefined, {
+    const { rows, internalError } = await runJob({ ...base, ...job, untilFailure: true }, () => undefined, {
       keeper,
       ...(signal === undefined ? {} : { signal }),
     });
-    const isOver = signal?.aborted === true || rows.some(({ verdict }) => verdict.status === 'fail');
-    if (internalError !== undefined && !isOver) throw new UnfitSuite(internalError);
+    if (signal?.aborted === true) return undefined;
+    if (internalError !== undefined && killerOf(rows) === undefined) throw new UnfitSuite(internalError);
     return rows;
   }
 
-  /** Distributes the items among the child processes. Each idle process takes the next few. */
-  async #share<T>(
-    items: readonly T[],
-    atOnce: number,
-    work: (hand: readonly T[], keeper: ChildKeeper) => Promise<void>,
-  ): Promise<void> {
-    let next = 0;
+  /** Distributes the items among the child processes. Each idle process takes the next one. */
+  async #share<T>(items: readonly T[], work: (item: T, keeper: ChildKeeper) => Promise<void>): Promise<void> {
+    const waiting = items.values();
     await Promise.all(
       this.#keepers.map(async (keeper) => {
-        while (next < items.length && this.#options.signal?.aborted !== true) {
-          const hand = items.slice(next, next + atOnce);
-          next += hand.length;
-          await work(hand, keeper);
+        for (const item of waiting) {
+          if (this.#options.signal?.aborted === true) return;
+          await work(item, keeper);
         }
       }),
     );
   }
 }
 
-function functionOf({ file, functionBody }: Mutant): string {
-  return `${file} ${functionBody ?? ''}`;
+/** Adds the result of one more seed to that of the earlier ones. */
+function sumOf(earlier: Result | undefined, next: Result): Result {
+  if (earlier === undefined) return next;
+  const voids = { ...earlier.voids };
+  for (const test of Object.keys(next.voids)) voids[test] = (voids[test] ?? 0) + 1;
+  const fate = next.fate === 'unreached' ? earlier.fate : next.fate;
+  return { ...next, fate, runs: earlier.runs + next.runs, changed: earlier.changed + next.changed, voids };
 }
 
 function nameOf({ test, seed }: { readonly test: string; readonly seed: string }): string {

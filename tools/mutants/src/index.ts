@@ -14,4 +14,5 @@ export type { HuntOptions, Killer, Outcome } from './hunt.ts';
 export { keyOf } from './mutant.ts';
 export type { Edit, Mutant, MutantKey } from './mutant.ts';
 export { OPERATOR_NAMES } from './operators.ts';
+export { solutionSources } from './solution.ts';
 export { sample } from './mutant.ts';

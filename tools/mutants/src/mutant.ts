@@ -2,7 +2,7 @@ import type ts from 'typescript';
 import type { TypeScript } from './typescript.ts';
 import { createHash } from 'node:crypto';
 
-/** One small change to one file of a reference. */
+/** One small change to one file of a reference or a solution. */
 export interface Mutant {
   /**
    * The path in the `src` folder. A library's file has the library's name as a prefix: `@lockstep/rsm/waiters.ts`.
@@ -19,8 +19,6 @@ export interface Mutant {
   readonly occurrence: number;
   /** The replacement text and the offsets that it replaces. */
   readonly edit: Edit;
-  /** The offset just after the opening brace of the enclosing function. Absent outside of functions. */
-  readonly functionBody?: number;
 }
 
 /** See {@link Mutant.edit}. */

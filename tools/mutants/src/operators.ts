@@ -1,6 +1,7 @@
 import type ts from 'typescript';
 import { isPassedOn, replace, type Edit, type Operator, type Tools } from './mutant.ts';
 import { OMISSIONS } from './omissions.ts';
+import { SLIPS } from './slips.ts';
 import { SWAPS } from './swaps.ts';
 
 const RELATIONS: Readonly<Record<string, readonly string[]>> = {
@@ -222,8 +223,9 @@ function isLiteralSum(node: ts.Node, { ts }: Tools): boolean {
   return ts.isNumericLiteral(node) || (ts.isBinaryExpression(node) && ts.isNumericLiteral(node.right));
 }
 
-/** The operators by name. */
+/** The operators by name. If two make the same edit, the first one names it. */
 export const OPERATORS: Readonly<Record<string, Operator>> = {
+  ...SLIPS,
   relation: token(RELATIONS),
   arithmetic,
   logic: token(LOGIC),

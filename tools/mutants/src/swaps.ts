@@ -1,5 +1,6 @@
 import type ts from 'typescript';
 import { isLogged, type Edit, type Operator, type Tools } from './mutant.ts';
+import { isGuard } from './slips.ts';
 
 /**
  * Swaps two adjacent statements, such as a write and its acknowledgement. The second statement must have a side
@@ -17,17 +18,6 @@ function swapped(node: ts.Node, tools: Tools): Edit[] {
     const text = `${second.getText(source)} ${first.getText(source)}`;
     return [{ start: first.getStart(source), end: second.getEnd(), text }];
   });
-}
-
-/** Matches `if (…) return …;` without an `else`. */
-function isGuard(node: ts.Statement, { ts }: Tools): boolean {
-  if (!ts.isIfStatement(node) || node.elseStatement !== undefined) return false;
-  const { thenStatement } = node;
-  const last = ts.isBlock(thenStatement) ? thenStatement.statements.at(-1) : thenStatement;
-  return (
-    last !== undefined &&
-    (ts.isReturnStatement(last) || ts.isContinueStatement(last) || ts.isThrowStatement(last))
-  );
 }
 
 /** Matches two plain assignments that don't refer to each other's targets, so their order can't matter. */

@@ -15,8 +15,8 @@ export async function counterLab(): Promise<{ readonly lab: LabInfo; readonly so
 }
 
 /** A file that is only searched for mutants, and never run. */
-export function ledgerSources(): MutableSources {
+export function ledgerSources(name = 'ledger.ts'): MutableSources {
   const folder = join(REPO_ROOT, 'tools/mutants/test/fixtures/ledger');
   const pathOf = (file: string): string => join(folder, file);
-  return { files: new Map([['ledger.ts', readFileSync(pathOf('ledger.ts'), 'utf8')]]), pathOf };
+  return { files: new Map([[name, readFileSync(pathOf(name), 'utf8')]]), pathOf };
 }

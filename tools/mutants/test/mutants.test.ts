@@ -1,8 +1,17 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { discoverLabs, readReference } from '@lockstep/test-harness/runner';
-import { describe, expect, it } from 'vitest';
-import { account, findMutants, hunt, parseExplained, sample, type Outcome } from '../src/index.ts';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import {
+  account,
+  findMutants,
+  hunt,
+  parseExplained,
+  sample,
+  type HuntOptions,
+  type Outcome,
+} from '../src/index.ts';
 import { counterLab, ledgerSources } from './lab.ts';
 
 const seeds = ['1', '2'];
@@ -11,10 +20,10 @@ const seeds = ['1', '2'];
 const ofCounters = counterLab().then(({ sources }) => findMutants(sources));
 const ofLedgers = findMutants(ledgerSources());
 
-async function huntCounters(jobs: number): Promise<Outcome[]> {
+async function huntCounters(jobs: number, more: Partial<HuntOptions> = {}): Promise<Outcome[]> {
   const { lab, sources } = await counterLab();
   const tests = lab.parts.flatMap((part) => part.tests);
-  return hunt(await ofCounters, { sources, base: { lab, layers: {} }, tests, seeds, jobs });
+  return hunt(await ofCounters, { sources, base: { lab, layers: {} }, tests, seeds, jobs, ...more });
 }
 
 let hunted: Promise<Outcome[]> | undefined;
@@ -49,6 +58,7 @@ describe('the mutants of some sources', () => {
       'if (value > 0) sum = value;',
       'return (Math.min(sum, 10)) + 1;',
       'return (Math.min(sum, 10)) - 1;',
+      'return (sum);',
       'return Math.max(sum, 10);',
       'return Math.min(sum + 1, 10);',
       'return Math.min(sum - 1, 10);',
@@ -107,14 +117,38 @@ describe('a hunt', () => {
     expect(find(outcomes, 'if (true) sum += value;')?.killer?.test).toBe('counter/A/negative');
   });
 
-  it('reports the survivors, and those in functions that are never called', async () => {
+  it('reports the survivors, and those that no run executes', async () => {
     const outcomes = await huntOnce();
     expect(find(outcomes, 'return Math.min(sum, 100);')).toMatchObject({
       fate: 'survived',
       runs: 4,
       changed: 0,
     });
-    expect(find(outcomes, 'return 2;')?.fate).toBe('unreached');
+    expect(find(outcomes, 'return 2;')).toMatchObject({ fate: 'unreached', runs: 0 });
+  });
+
+  it('continues after an interruption, and builds no finished mutant again', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'lockstep-journal-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const journal = join(folder, 'journal.ndjson');
+    const controller = new AbortController();
+    const done = new Set<string>();
+    const onOutcome = ({ mutant, fate }: Outcome) => {
+      if (fate === 'killed' && mutant.file === 'total.ts') done.add(mutant.after);
+      if (done.size === 3) controller.abort();
+    };
+    const first = await huntCounters(1, { journal, signal: controller.signal, onOutcome });
+    expect(first.length).toBeLessThan((await ofCounters).length);
+
+    const { sources } = await counterLab();
+    const built: string[] = [];
+    const bundleWith: typeof sources.bundleWith = (name, changed) => {
+      built.push(...changed.values());
+      return sources.bundleWith(name, changed);
+    };
+    const second = await huntCounters(1, { journal, sources: { ...sources, bundleWith } });
+    expect(fates(second)).toEqual(fates(await huntOnce()));
+    expect([...done].filter((line) => built.some((text) => text.includes(line)))).toEqual([]);
   });
 
   it('gives the same outcome with any number of child processes', { tags: 'full' }, async () => {

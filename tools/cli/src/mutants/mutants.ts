@@ -1,4 +1,4 @@
-import { homeSeed, ReferenceShelf, toJson, writeWhole } from '@lockstep/grader';
+import { homeSeed, toJson, writeWhole } from '@lockstep/grader';
 import {
   account,
   explains,
@@ -9,6 +9,7 @@ import {
   OPERATOR_NAMES,
   parseExplained,
   sample,
+  solutionSources,
   UnfitSuite,
   type Account,
   type ExplainedGroup,
@@ -16,10 +17,18 @@ import {
   type Mutant,
   type Outcome,
 } from '@lockstep/mutants';
-import { readReference, type LabInfo, type ReferenceSources } from '@lockstep/test-harness/runner';
+import {
+  buildSources,
+  readReference,
+  readSubmission,
+  runIdentity,
+  type LabInfo,
+  type ReferenceSources,
+} from '@lockstep/test-harness/runner';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { createHash } from 'node:crypto';
+import { basename, join, resolve } from 'node:path';
 import * as z from 'zod';
 import { chooseTests, findLab, generalOf } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
@@ -27,6 +36,8 @@ import { engine, shortPath } from '../shared/harness.ts';
 import { asInternalError } from '../shared/internal-error.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
+import { loadLayers } from '../shared/layers.ts';
+import { ownInCourse } from '../shared/load.ts';
 import { suggest } from '../shared/nearest.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { Progress } from '../shared/progress.ts';
@@ -45,13 +56,13 @@ const mutantReport = z.strictObject({
   fate: z
     .enum(['killed', 'survived', 'unreached', 'unbuilt'])
     .describe(
-      'What happened to the mutant. `unreached`: no run calls the mutated function. `unbuilt`: the mutant ' +
+      'What happened to the mutant. `unreached`: no run executes the changed statement. `unbuilt`: the mutant ' +
         "doesn't build, or its bundle is unchanged.",
     ),
   runs: z.int(),
   changed: z
     .int()
-    .describe('The number of runs in which the mutant produced a different trace from the reference.'),
+    .describe('The number of runs in which the mutant produced a different trace from the original.'),
   killer: z
     .strictObject({
       test: z.string(),
@@ -77,6 +88,10 @@ export const mutantsSchema = z.strictObject({
 
 /** The options of `lockstep mutants`. */
 export interface MutantsOptions {
+  /** A folder. Default: the reference. */
+  readonly impl?: string;
+  /** The list of explained mutants. */
+  readonly explained?: string;
   readonly seeds: number;
   readonly sample?: number;
   readonly file?: readonly string[];
@@ -84,25 +99,30 @@ export interface MutantsOptions {
   /** The `--json` file of an earlier run. Only its unexplained survivors are tested. */
   readonly again?: string;
   readonly part?: string;
+  readonly test?: string;
   readonly general?: true;
   readonly jobs?: number;
   readonly json?: string;
 }
 
-/** Runs the suite on mutants of the reference, and prints the survivors. */
+/** Runs the suite on mutants of a solution or the reference, and prints the survivors. */
 export async function mutants(io: Io, labId: string, options: MutantsOptions): Promise<number> {
   const labs = await engine.discoverLabs();
   const lab = findLab(labs, labId);
-  const sources = readReference(lab);
-  const list = join(lab.folder, 'mutants.json');
-  const groups = readList(list);
+  const { impl = ownInCourse(lab).impl } = options;
+  const sources = impl === undefined ? readReference(lab) : await readSolution(impl, lab);
+  const list = options.explained ?? join(impl ?? lab.folder, 'mutants.json');
+  const groups = options.explained === undefined && !existsSync(list) ? [] : readList(list);
   const survivors = options.again === undefined ? undefined : readSurvivors(options.again);
   checkNames(sources, options);
   const all = await findMutants(sources);
   const chosen = choose(all, options, survivors);
-  const layers = await new ReferenceShelf(engine, labs).layersOf(lab);
+  const layers = await loadLayers(labs, lab, {});
   const below = Object.fromEntries(Object.entries(layers).map(([id, { bundle }]) => [id, bundle]));
-  const inParts = chooseTests(lab, options.part === undefined ? {} : { part: options.part });
+  const inParts = chooseTests(lab, {
+    ...options,
+    ...(options.test === undefined ? {} : { pattern: options.test }),
+  });
   const tests = options.general === true ? generalOf(lab, inParts) : inParts;
   const seeds = Array.from({ length: options.seeds }, (_, i) => homeSeed(i));
   const progress = new Progress(io, 'mutants', 'mutants');
@@ -111,22 +131,39 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
       'test',
   );
   progress.planned(chosen.length);
-  const { outcomes, isInterrupted } = await interruptible(async (signal) => {
+  const { found, isInterrupted } = await interruptible(async (signal) => {
     const given = { sources, tests, seeds, jobs: options.jobs ?? defaultJobs(), signal };
-    const found = await huntOrExplain(chosen, {
+    const outcomes = await huntOrExplain(chosen, impl, {
       ...given,
       base: { lab, layers: below },
+      journal: await journalOf(lab, [[...sources.files], Object.values(below), tests.map(({ id }) => id)]),
       isExpected: explains(groups),
       onOutcome: (outcome) => reportOutcome(progress, outcome),
     });
-    return { outcomes: found, isInterrupted: signal.aborted };
+    return { found: outcomes, isInterrupted: signal.aborted };
   });
   progress.end();
+  if (isInterrupted) io.err(said(io, 'Interrupted. Run the same command again to continue.'));
+  const outcomes = found.filter(({ isFinal }) => isFinal);
   const result = account(outcomes, all, groups);
   if (options.json !== undefined) writeJson(options.json, lab, seeds, outcomes, result);
   show(io, outcomes, result, shortPath(list));
   if (isInterrupted) return EXIT.interrupted;
   return result.unexplained.length + result.refuted.length === 0 ? EXIT.ok : EXIT.failed;
+}
+
+async function readSolution(impl: string, lab: LabInfo): Promise<ReferenceSources> {
+  const read = await readSubmission({ name: basename(resolve(impl)), path: impl }, { isOwn: true });
+  if (!read.ok) throw new UsageError(read.message);
+  const built = await buildSources(read.sources, lab);
+  if (!built.ok) throw new UsageError(built.message);
+  return solutionSources(read.sources, lab);
+}
+
+/** Names the file that keeps the finished work. Any change to the code or the suite starts a new one. */
+async function journalOf(lab: LabInfo, inputs: unknown): Promise<string> {
+  const hash = createHash('sha256').update(JSON.stringify([await runIdentity(lab, []), inputs]));
+  return resolve('.lockstep/mutants', `${lab.id}-${hash.digest('hex').slice(0, 16)}.ndjson`);
 }
 
 /**
@@ -140,17 +177,22 @@ function reportOutcome(progress: Progress, { mutant, fate, isFinal }: Outcome): 
     progress.line(`${fate}: ${mutant.file}:${mutant.line} [${mutant.operator}] ${mutant.after}`);
 }
 
-async function huntOrExplain(chosen: readonly Mutant[], options: HuntOptions): Promise<Outcome[]> {
+async function huntOrExplain(
+  chosen: readonly Mutant[],
+  impl: string | undefined,
+  options: HuntOptions,
+): Promise<Outcome[]> {
   try {
     return await hunt(chosen, options);
   } catch (error) {
-    if (error instanceof UnfitSuite) throw asInternalError(error.message);
-    throw error;
+    if (!(error instanceof UnfitSuite)) throw error;
+    if (impl === undefined || error.cause === undefined) throw asInternalError(error.message);
+    throw new UsageError(`Mutants need a solution that passes, but ${visibleText(error.message)}`);
   }
 }
 
 function readList(file: string): readonly ExplainedGroup[] {
-  if (!existsSync(file)) return [];
+  if (!existsSync(file)) throw new UsageError(`There is no file ${shortPath(file)}.`);
   try {
     return parseExplained(readFileSync(file, 'utf8'), shortPath(file));
   } catch (error) {
@@ -163,7 +205,7 @@ function checkNames(sources: ReferenceSources, { file: files, operator: operator
   const unknownFile = files?.find((file) => !sources.files.has(file));
   if (unknownFile !== undefined) {
     throw new UsageError(
-      `The reference has no file "${unknownFile}". ${suggest(unknownFile, [...sources.files.keys()])}`,
+      `The code has no file "${unknownFile}". ${suggest(unknownFile, [...sources.files.keys()])}`,
     );
   }
   const unknownOperator = operators?.find((name) => !OPERATOR_NAMES.includes(name));
@@ -266,7 +308,7 @@ function survivorTable(io: Io, unexplained: readonly Outcome[]): string {
     [
       io.colors.bold(`${mutant.file}:${mutant.line}`),
       mutant.operator,
-      fate === 'unreached' ? 'never called' : `${changed} of ${runs}`,
+      fate === 'unreached' ? 'never executed' : `${changed} of ${runs}`,
       fit(visibleText(mutant.before), room),
     ],
     ['', '', '', io.colors.red(fit(visibleText(mutant.after), room))],
