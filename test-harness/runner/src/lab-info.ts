@@ -50,9 +50,26 @@ export const labDescriptionSchema = z
 /** A lab's definition as data. Paths are relative to the lab's folder. */
 export type LabDescription = z.infer<typeof labDescriptionSchema>;
 
+/** What the students of a course may know about the teacher's settings for a lab. */
+export interface CourseTerms {
+  /** The graded tests that students have, with their points. */
+  readonly points: Readonly<Record<string, number>>;
+  /** The same for each suite that another language has instead of the lab's. */
+  readonly otherSuites: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** The points of the tests that only the grader has. */
+  readonly hiddenPoints: number;
+  readonly due?: string;
+  /** Sentences that follow a score. */
+  readonly summary: readonly string[];
+  /** Sentences for the handout. */
+  readonly rules: readonly string[];
+}
+
 /** A lab as the parent process sees it. `folder`, `reference` and the paths in `libraries` are absolute. */
 export interface LabInfo extends LabDescription {
   readonly folder: string;
+  /** Set in a students' edition with the teacher's settings. `parts` then has the teacher's tests and points. */
+  readonly course?: CourseTerms;
   /** Set if the lab is adapted to a submission in another language. */
   readonly dialect?: Dialect;
   /** The tests that don't apply to that submission. They aren't in `parts`. */

@@ -19,6 +19,8 @@ import { addNew } from './new/command.ts';
 import { addReplay } from './replay/command.ts';
 import { addResults } from './results/command.ts';
 import { addRun } from './run/command.ts';
+import { lackingCommands } from './shared/edition.ts';
+import { UsageError } from './shared/exit.ts';
 import { exitHelp } from './shared/exit-help.ts';
 import { expandHome } from './shared/home.ts';
 import { said, type Io } from './shared/io.ts';
@@ -60,7 +62,7 @@ const GROUPS = [
 /**
  * Defines the commands and their options. Each command loads its code only when it runs, which keeps `--help` fast.
  */
-export function makeProgram(io: Io, settle: Settle): Command {
+export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): Command {
   const say = (text: string): string => said(io, text);
   const program = new Command('lockstep')
     .description(
@@ -81,7 +83,13 @@ export function makeProgram(io: Io, settle: Settle): Command {
       'print the version',
     )
     .addOption(languageOption())
-    .configureHelp(helpIn(say))
+    .hook('preSubcommand', (_, command) => {
+      if (lacks.includes(command.name()))
+        throw new UsageError(
+          `Your course's edition has no "${command.name()}", because it needs our solutions.`,
+        );
+    })
+    .configureHelp(helpIn(say, lacks))
     .addHelpText('afterAll', ({ command }) => exitHelp(command, say));
   for (const [heading, commands] of GROUPS) {
     program.commandsGroup(heading);
@@ -114,12 +122,14 @@ function languageOption(): Option {
 }
 
 /** Translates the titles and descriptions in the help, but not the names of commands and options. */
-function helpIn(say: (text: string) => string): Partial<Help> {
+function helpIn(say: (text: string) => string, lacks: readonly string[]): Partial<Help> {
   const help = new Help();
   const translated = (text: string, description: string): string =>
     say(description) + translateNotes(text.slice(description.length), say);
   return {
     displayWidth,
+    visibleCommands: (command) =>
+      help.visibleCommands(command).filter((one) => command.parent !== null || !lacks.includes(one.name())),
     // Commander breaks lines only at spaces, and Chinese has none.
     boxWrap: (text, width) =>
       displayWidth(text) === text.length || width < help.minWidthToWrap

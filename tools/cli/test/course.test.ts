@@ -5,7 +5,8 @@ import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { makeLab } from '../../grader/test/helpers.ts';
 import { isInEdition, packEdition } from '../src/course/edition.ts';
-import { handoutText, SITE_WORKFLOW, workflowText } from '../src/course/texts.ts';
+import { handoutText } from '../src/course/handouts.ts';
+import { SITE_WORKFLOW, workflowText } from '../src/course/texts.ts';
 import { demandJobs } from '../src/mr/demand-jobs.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
 

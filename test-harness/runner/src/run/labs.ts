@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { childOptions } from './child-options.ts';
+import { readCourseTerms, withCourseTerms } from './course-terms.ts';
 import { bundleOf } from '../bundle/program-cache.ts';
 import { keepNote, readNote } from '../cache.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
@@ -54,6 +55,13 @@ export async function withSuites(lab: LabInfo, suites: readonly string[]): Promi
 
 /** Loads the lab whose `lab.ts` is in `folder`. The folder's name must be the lab's id. */
 export async function labIn(folder: string, suites: readonly string[] = []): Promise<LabInfo> {
+  const lab = await stockLabIn(folder, suites);
+  const terms = readCourseTerms(folder);
+  if (terms === undefined) return lab;
+  return withCourseTerms(lab, terms, suites.length === 0 ? lab : await stockLabIn(folder, []));
+}
+
+async function stockLabIn(folder: string, suites: readonly string[]): Promise<LabInfo> {
   const id = basename(folder);
   const script = await bundleOf(labProgram(id, folder, suites));
   const description =

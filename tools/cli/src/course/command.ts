@@ -10,7 +10,8 @@ export function addCourse(program: Command, io: Io, settle: (status: number) => 
       'Create a repository for your students, with handouts, starters and suites but no solutions.',
     )
     .argument('<folder>', 'the folder to create')
-    .option('--labs <ids>', 'the labs to include, e.g. raft,kv (default: all)')
+    .option('--config <file>', 'the grading.yaml file with your labs, parts, points and due dates')
+    .option('--labs <ids>', 'the labs to include, e.g. raft,kv (default: those in --config, or all)')
     .option('--reference <ids>', 'include the compiled solutions to these labs, e.g. after their deadline')
     .option(
       '--solutions <parts>',

@@ -1,30 +1,38 @@
-import { toJson } from '@lockstep/grader';
-import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
-import { importedLabs } from '../shared/imported-labs.ts';
+import { readGradingConfig, toJson, writeWhole, type ReadConfig } from '@lockstep/grader';
+import {
+  COURSE_TERMS,
+  IS_CHECKOUT,
+  REPO_ROOT,
+  type CourseTerms,
+  type LabInfo,
+} from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { languageNamed } from '../language/language.ts';
+import { translate } from '../language/translate.ts';
+import { refreshTypes, writeWork } from '../new/new.ts';
 import { findLab } from '../shared/choose.ts';
+import { LACKING_COMMANDS } from '../shared/edition.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine, ownCommand, shortPath } from '../shared/harness.ts';
+import { engine, shortPath } from '../shared/harness.ts';
+import { importedLabs } from '../shared/imported-labs.ts';
 import { said, type Io } from '../shared/io.ts';
 import { wordsOf } from '../shared/options.ts';
-import { refreshTypes, writeWork } from '../new/new.ts';
-import { isEditionFile, packEdition, place } from './edition.ts';
+import { readText } from '../shared/read-files.ts';
+import { withUsageErrors } from '../shared/usage-errors.ts';
+import { commandsLackingIn, packEdition, place, type Edition } from './edition.ts';
+import { courseHandout, isLimitsPage, isOfHandout } from './handouts.ts';
+import { planUpdate, type Texts } from './merge.ts';
+import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
+import { reportCourse, reportUpdate, warnOfReferences } from './report.ts';
 import { chooseParts, releasedDiffs, type ReleasedParts } from './solutions.ts';
-import {
-  GIT_IGNORE,
-  handoutText,
-  isLimitsPage,
-  isOfHandout,
-  manifestText,
-  readmeText,
-  SITE_WORKFLOW,
-  workflowText,
-} from './texts.ts';
+import { refusePrivateFiles, termsOf } from './terms.ts';
+import { manifestText, projectTexts } from './texts.ts';
 
 /** The options of `lockstep course`. */
 export interface CourseOptions {
+  readonly config?: string;
   /** Ids, separated by commas. */
   readonly labs?: string;
   readonly reference?: string;
@@ -33,44 +41,61 @@ export interface CourseOptions {
 }
 
 /** Creates a course repository, or updates an existing one. */
-export async function makeCourse(io: Io, folder: string, options: CourseOptions): Promise<number> {
-  const target = resolve(folder);
+export function makeCourse(io: Io, folder: string, options: CourseOptions): Promise<number> {
+  return withUsageErrors(() => writeCourse(io, resolve(folder), options));
+}
+
+async function writeCourse(io: Io, target: string, options: CourseOptions): Promise<number> {
   const all = await engine.discoverLabs();
-  const labs = chooseLabs(all, target, options);
+  const read = readConfig(target, options);
   checkFolder(target, options.update === true);
+  const manifest = readManifest(target);
+  const previous = await readPrevious(target, all, manifest.dependencies?.['lockstep']);
+  const labs = chooseLabs(all, previous, options, read);
   const given = givenReferences(target, options).map((id) => findLab(all, id));
   const own = labs.filter((lab) => !given.includes(lab));
-  const below = [...new Set([...given, ...labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)))])];
-  const solutions = {
-    ...readManifest(target).lockstep?.solutions,
-    ...chooseParts(all, labs, options.solutions ?? ''),
-  };
-  if (IS_CHECKOUT) makePrograms(io);
-  const packages = join(target, 'lockstep');
-  const before = existsSync(packages) ? readdirSync(packages).filter(isEditionFile) : [];
+  const layers = labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)));
+  const solutions = { ...manifest.lockstep?.solutions, ...chooseParts(all, labs, options.solutions ?? '') };
+  const terms = new Map([...previous.terms, ...(read === undefined ? [] : await termsOf(read, labs))]);
   const edition = {
     own,
-    below: below.filter((lab) => !own.includes(lab)),
+    below: [...new Set([...given, ...layers])].filter((lab) => !own.includes(lab)),
     released: releasedDiffs(labs, solutions),
   };
-  const tarball = await packEdition(REPO_ROOT, edition, packages);
-  for (const name of before) if (name !== tarball) rmSync(join(packages, name));
-  const added = labs.filter(({ id }) => !hasLab(target, id));
-  writeOurs(target, labs, tarball, given, solutions);
-  if (options.update !== true) writeTheirs(target, labs);
-  // A course from an earlier release doesn't have this workflow yet.
-  const site = join(target, '.github/workflows/site.yml');
-  if (!existsSync(site)) place(site, SITE_WORKFLOW);
+  warnOfReferences(io, edition, given, previous);
+  const handouts = handoutsOf(labs, edition, terms);
+  const update = planUpdate(target, previous.texts, new Map([...projectTexts(labs), ...handouts]));
+  const texts = new Map([
+    ...handouts,
+    ...[...update.bases].map(([path, text]) => [ORIGINALS + path, text] as const),
+    ...[...terms].map(([id, one]) => [`labs/${id}/${COURSE_TERMS}`, toJson(one)] as const),
+    [LACKING_COMMANDS, toJson(commandsLackingIn(edition))],
+  ]);
+  if (IS_CHECKOUT) makePrograms(io);
+  const tarball = await packEdition(REPO_ROOT, { ...edition, texts }, join(target, 'lockstep'));
+  for (const [path, content] of update.writes) writeWhole(join(target, path), content);
   for (const lab of labs) {
     const work = join(target, 'work', lab.id);
-    if (added.includes(lab)) writeWork(io, work, lab);
+    if (!previous.labs.includes(lab)) writeWork(io, work, lab);
     else if (existsSync(work)) refreshTypes(io, work);
   }
+  // The old tarball goes last, so that an interrupted update can be repeated.
+  writeManifest(target, tarball, given, solutions);
+  for (const name of previous.tarballs) if (name !== tarball) rmSync(join(target, 'lockstep', name));
   for (const [id, part] of Object.entries(solutions))
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
-  if (options.update === true) reportUpdate(io, target, added);
-  else report(io, target, labs);
+  if (read === undefined && terms.size > 0)
+    io.out(said(io, 'The graded tests, points and due dates are unchanged. To change them, use --config.'));
+  if (options.update === true) reportUpdate(io, target, labs, previous, update);
+  else reportCourse(io, target, edition, labs, options.config);
   return EXIT.ok;
+}
+
+function readConfig(target: string, { config }: CourseOptions): ReadConfig | undefined {
+  if (config === undefined) return undefined;
+  const read = readGradingConfig(config);
+  refusePrivateFiles(config, read, target);
+  return read;
 }
 
 /** The fields of the course's package.json that an update reads. */
@@ -89,10 +114,8 @@ function givenReferences(target: string, { reference }: CourseOptions): string[]
   return [...new Set([...(readManifest(target).lockstep?.references ?? []), ...wordsOf(reference ?? '')])];
 }
 
-/** Writes the files that every update replaces: package.json and the handouts. */
-function writeOurs(
+function writeManifest(
   target: string,
-  labs: readonly LabInfo[],
   tarball: string,
   given: readonly LabInfo[],
   solutions: ReleasedParts,
@@ -109,39 +132,50 @@ function writeOurs(
   const lockstep =
     Object.keys(released).length === 0 ? {} : { lockstep: { ...manifest.lockstep, ...released } };
   place(path, toJson({ ...manifest, dependencies, ...lockstep }));
+}
+
+/** Returns the handouts with their pictures and limits, by path. */
+function handoutsOf(
+  labs: readonly LabInfo[],
+  edition: Edition,
+  terms: ReadonlyMap<string, CourseTerms>,
+): Texts {
+  const texts = new Map<string, string>();
+  const setting = { labs, references: edition.below.map(({ id }) => id), lacks: commandsLackingIn(edition) };
   for (const lab of labs) {
     for (const name of readdirSync(lab.folder).filter(isOfHandout)) {
-      const text = readFileSync(join(lab.folder, name), 'utf8');
-      place(join(target, 'labs', lab.id, name), name.endsWith('.md') ? handoutText(text, lab, labs) : text);
+      const text = readText(join(lab.folder, name));
+      const language = languageNamed(name.split('.')[1] ?? '') ?? 'en';
+      const own = { ...setting, terms: terms.get(lab.id), say: (one: string) => translate(one, language) };
+      texts.set(`labs/${lab.id}/${name}`, name.endsWith('.md') ? courseHandout(text, lab, own) : text);
     }
   }
   // Paxos and Zab have Raft's limits, even in a course without Raft.
   for (const id of importedLabs(REPO_ROOT, labs)) {
     const folder = join(REPO_ROOT, 'labs', id);
     for (const name of readdirSync(folder).filter(isLimitsPage))
-      place(join(target, 'labs', id, name), readFileSync(join(folder, name)));
+      texts.set(`labs/${id}/${name}`, readText(join(folder, name)));
   }
-}
-
-/** Writes the files that belong to the teacher. Updates leave them alone. */
-function writeTheirs(target: string, labs: readonly LabInfo[]): void {
-  place(join(target, 'README.md'), readmeText(labs));
-  place(join(target, '.gitignore'), GIT_IGNORE);
-  place(join(target, '.github/workflows/labs.yml'), workflowText(labs));
+  return texts;
 }
 
 /**
  * Returns the named labs, or all labs. An update keeps the course's existing labs, because dropping one could publish
  * its reference.
  */
-function chooseLabs(all: readonly LabInfo[], target: string, { labs, update }: CourseOptions): LabInfo[] {
-  const named = wordsOf(labs ?? '').map((id) => findLab(all, id));
-  if (update !== true) return named.length > 0 ? named : [...all];
-  return all.filter((lab) => named.includes(lab) || hasLab(target, lab.id));
-}
-
-function hasLab(target: string, id: string): boolean {
-  return existsSync(join(target, 'labs', id, 'README.md'));
+function chooseLabs(
+  all: readonly LabInfo[],
+  previous: Previous,
+  { labs, update }: CourseOptions,
+  read: ReadConfig | undefined,
+): LabInfo[] {
+  const configured = Object.keys(read?.config.labs ?? {}).map((id) => findLab(all, id));
+  const named = labs === undefined ? configured : wordsOf(labs).map((id) => findLab(all, id));
+  if (update !== true && named.length === 0) return [...all];
+  // The order stays the same, so that an update only appends to the README's table.
+  const order = [...(previous.texts.get('README.md') ?? '').matchAll(/\(labs\/([\w-]+)\/README/g)];
+  const listed = order.flatMap(([, id]) => previous.labs.filter((lab) => lab.id === id));
+  return [...new Set([...listed, ...previous.labs, ...named])];
 }
 
 function checkFolder(target: string, isUpdate: boolean): void {
@@ -168,39 +202,4 @@ function makePrograms(io: Io): void {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
   if (status !== 0) throw new Error(`can't build the programs: ${stderr}`);
-}
-
-function reportUpdate(io: Io, target: string, added: readonly LabInfo[]): void {
-  io.out(
-    said(
-      io,
-      `Updated Lockstep, the suites and the handouts in ${shortPath(target)}. Existing work is unchanged.`,
-    ),
-  );
-  for (const { id, title } of added) {
-    io.out(
-      said(
-        io,
-        `Added ${title}, with its starter in work/${id}. List it in README.md and .github/workflows/labs.yml.`,
-      ),
-    );
-  }
-  io.out(said(io, 'Commit and push the changes. Students then pull and run "npm install".'));
-}
-
-function report(io: Io, target: string, labs: readonly LabInfo[]): void {
-  const path = shortPath(target);
-  const layered = labs.filter(({ layers }) => layers.some((id) => labs.some((lab) => lab.id === id)));
-  io.out(said(io, `Wrote the course to ${path}: ${labs.map(({ title }) => said(io, title)).join(', ')}.`));
-  for (const { title, layers } of layered) {
-    io.out(said(io, `${title} runs on the student's own ${layers.join(', ')}.`));
-  }
-  io.out('');
-  io.out(said(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
-  io.out(`  ${ownCommand()} grade CLASS --lab ${labs[0]?.id ?? 'raft'}`);
-  if (layered.length > 0) {
-    const [id = 'raft'] = layered[0]?.layers ?? [];
-    const command = `${ownCommand()} course ${path} --update --reference ${id}`;
-    io.out(said(io, `After the deadline for ${id}, run "${command}" to add our compiled reference.`));
-  }
 }

@@ -15,6 +15,8 @@ export interface Edition {
   readonly below: readonly LabInfo[];
   /** The paths of the worked steps that the teacher has released. */
   readonly released?: readonly string[];
+  /** Texts to add to the package or to replace in it, by path. */
+  readonly texts?: ReadonlyMap<string, string>;
 }
 
 /**
@@ -25,7 +27,7 @@ const FOR_OTHER_SUITES = /^labs\/[^/]+\/(lab\.ts|package\.json|limits\.|(explain
 
 /** Paths that students don't need, or that give away a solution. */
 const NOT_FOR_STUDENTS = [
-  /^docs\//,
+  /^(docs|examples|tools\/go\/example)\//,
   /^libs\/(?!(api|sentences|linearizability|guest-machine)\/)/,
   /^labs\/[^/]+\/(bugs|steps|mutants\.json|starter\/\.)/,
   /^dist\/programs\/(reference|log)-/,
@@ -43,7 +45,7 @@ export function isInEdition(
   shared: readonly string[] = [],
 ): boolean {
   const labs = [...own, ...below].map(({ id }) => id);
-  const compiled = below.map((lab) => prebuiltReference(lab, 'dist/programs').split(sep).join('/'));
+  const compiled = below.map(referencePath);
   if (compiled.includes(path) || released.includes(path)) return true;
   if (NOT_FOR_STUDENTS.some((pattern) => pattern.test(path))) return false;
   const [, lab] =
@@ -54,6 +56,24 @@ export function isInEdition(
   return !isMapReduce || below.some(({ id }) => id === 'mapreduce');
 }
 
+/** Returns the path of a lab's compiled reference in the package. */
+export function referencePath(lab: LabInfo): string {
+  return prebuiltReference(lab, 'dist/programs').split(sep).join('/');
+}
+
+/** Lists the commands that can't work in an edition, because they need our sources or references. */
+export function commandsLackingIn({ below }: Edition): string[] {
+  const has = (...ids: string[]): boolean => below.some(({ id }) => ids.includes(id));
+  return [
+    'tour',
+    'demo',
+    'bugs',
+    'course',
+    ...(below.length > 1 && has('paxos', 'zab', 'dynamo') ? [] : ['compare']),
+    ...(has('mapreduce') ? [] : ['mr']),
+  ];
+}
+
 /** Writes the students' edition as a tarball into a folder. Returns the file name, which includes a content hash. */
 export async function packEdition(root: string, edition: Edition, target: string): Promise<string> {
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-course-'));
@@ -62,9 +82,13 @@ export async function packEdition(root: string, edition: Edition, target: string
     const shared = importedLabs(root, [...edition.own, ...edition.below]);
     const files = packageFiles(root, manifest.files).filter((path) => isInEdition(path, edition, shared));
     for (const path of files) place(join(stage, 'package', path), readFileSync(join(root, path)));
+    const { texts = new Map<string, string>() } = edition;
+    for (const [path, text] of texts) place(join(stage, 'package', path), text);
     const { files: _, ...kept } = tarballManifest(manifest);
     place(join(stage, 'package', 'package.json'), `${JSON.stringify(kept, undefined, 2)}\n`);
-    const contents = [...files, 'package.json'].sort().map((path) => `package/${path}`);
+    const contents = [...new Set([...files, ...texts.keys(), 'package.json'])]
+      .sort()
+      .map((path) => `package/${path}`);
     const hash = createHash('sha256');
     for (const path of contents) hash.update(path).update(readFileSync(join(stage, path)));
     const name = `lockstep-students-${kept.version}-${hash.digest('hex').slice(0, 8)}.tgz`;

@@ -1,8 +1,10 @@
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { stepsOf } from '@lockstep/site/handout/steps';
+import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
+import { join } from 'node:path';
 import { findLab } from '../shared/choose.ts';
 import { UsageError } from '../shared/exit.ts';
 import { wordsOf } from '../shared/options.ts';
-import { readSteps } from '../test/handout-order.ts';
+import { readText } from '../shared/read-files.ts';
 
 /** For each lab, the last part whose worked solution the teacher has released. */
 export type ReleasedParts = Readonly<Record<string, string>>;
@@ -32,12 +34,16 @@ export function releasedDiffs(labs: readonly LabInfo[], released: ReleasedParts)
   return labs.flatMap((lab) => {
     const parts = partsOf(lab);
     const finished = parts.slice(0, parts.indexOf(released[lab.id] ?? '') + 1);
-    return readSteps(lab)
+    return stepsOf(readText(join(lab.folder, 'README.md')), allParts(lab))
       .filter(({ part }) => finished.includes(part))
       .map(({ id }) => `labs/${lab.id}/steps/${id}.diff`);
   });
 }
 
-function partsOf({ firstSteps, parts }: LabInfo): string[] {
-  return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].map(({ id }) => id);
+function allParts({ firstSteps, parts }: LabInfo): PartInfo[] {
+  return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts];
+}
+
+function partsOf(lab: LabInfo): string[] {
+  return allParts(lab).map(({ id }) => id);
 }

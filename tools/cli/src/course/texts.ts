@@ -1,6 +1,15 @@
 import { toJson } from '@lockstep/grader';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { basename } from 'node:path';
+
+/** Returns the course's texts besides the handouts, by path. */
+export function projectTexts(labs: readonly LabInfo[]): Map<string, string> {
+  return new Map([
+    ['README.md', readmeText(labs)],
+    ['.gitignore', GIT_IGNORE],
+    ['.github/workflows/labs.yml', workflowText(labs)],
+    ['.github/workflows/site.yml', SITE_WORKFLOW],
+  ]);
+}
 
 /** Returns the course's package.json. */
 export function manifestText(tarball: string, engines: string): string {
@@ -15,7 +24,7 @@ export function manifestText(tarball: string, engines: string): string {
 }
 
 /** Returns the course's README. */
-export function readmeText(labs: readonly LabInfo[]): string {
+function readmeText(labs: readonly LabInfo[]): string {
   const [first] = labs;
   const id = first?.id ?? 'raft';
   const rows = labs.map(
@@ -102,33 +111,7 @@ jobs:
 `;
 
 /** The course's .gitignore. */
-export const GIT_IGNORE = `node_modules/
+const GIT_IGNORE = `node_modules/
 .lockstep/
 *-submission.zip
 `;
-
-/** Reports whether a file in a lab's folder is a handout, in any language, or one of its pictures. */
-export function isOfHandout(name: string): boolean {
-  return /^README(\.[\w-]+)?\.md$|\.svg$/.test(name);
-}
-
-/** Reports whether a file in a lab's folder is the reference page with its limits, in any language. */
-export function isLimitsPage(name: string): boolean {
-  return /^limits(\.[\w-]+)?\.md$/.test(name);
-}
-
-/** The questions at the end of a handout need our references, which a course doesn't have. */
-const QUESTIONS = /^## (Questions|问题)\n[^]*/m;
-
-/** Adapts a handout for a course repository. Links to files that the course lacks become plain text. */
-export function handoutText(text: string, lab: LabInfo, labs: readonly LabInfo[]): string {
-  return text
-    .replace(QUESTIONS, '')
-    .replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
-      if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
-      const api = /^\.\.\/\.\.\/libs\/api\/src\/(.*)$/.exec(target);
-      if (api !== null) return `[${label}](../../work/${lab.id}/.lockstep-api/${api[1] ?? ''})`;
-      const other = /^\.\.\/([^/]+)\/README(\.[\w-]+)?\.md/.exec(target);
-      return other !== null && labs.some(({ id }) => id === other[1]) ? whole : label;
-    });
-}

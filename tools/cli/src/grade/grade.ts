@@ -1,6 +1,5 @@
 import {
   hasEarlierRules,
-  BadGrading,
   classBefore,
   compareWithExpected,
   copySources,
@@ -11,7 +10,6 @@ import {
   makeGrading,
   matchClass,
   NO_CONFIG,
-  NothingToGrade,
   notesOnUnnamedConfigs,
   notesOnUnnamedLists,
   previewClass,
@@ -45,6 +43,7 @@ import { speechOf } from '../shared/page-language.ts';
 import { suggest } from '../shared/nearest.ts';
 import { defaultJobs, GRADER_SEEDS } from '../shared/options.ts';
 import { count, renderTable } from '../shared/table.ts';
+import { withUsageErrors } from '../shared/usage-errors.ts';
 import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
 import { showClass } from './class-table.ts';
@@ -243,16 +242,6 @@ async function run(
     );
   } finally {
     progress.end();
-  }
-}
-
-/** Turns errors that the user can fix into usage errors. */
-async function withUsageErrors<T>(work: () => Promise<T>): Promise<T> {
-  try {
-    return await work();
-  } catch (error) {
-    if (error instanceof NothingToGrade || error instanceof BadGrading) throw new UsageError(error.message);
-    throw error;
   }
 }
 

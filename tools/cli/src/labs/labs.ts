@@ -78,6 +78,7 @@ function showLab(io: Io, lab: LabInfo): void {
   const size = `${count(tests.length, 'test')}, ${formatPoints(points)} points`;
   const head = `${lab.entry} (contract ${lab.contract}${below}), ${size}`;
   io.out(`${io.colors.bold(lab.id)}  ${said(io, lab.title)}: ${said(io, head)}`);
+  for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
   const rows = parts.flatMap((part) => [
     [io.colors.bold(said(io, `Part ${part.id}: ${part.title}`)), '', ''],

@@ -2,7 +2,15 @@ import type { Loaded } from '@lockstep/grader/runs/implementation';
 import { holdsGo, inDialect, languageOf } from '@lockstep/grader/runs/languages';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
-import { LANGUAGE_FILES, MissingCompiler, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
+import {
+  LANGUAGE_FILES,
+  MissingCompiler,
+  readSubmission,
+  suiteKey,
+  withPoints,
+  type LabInfo,
+  type PartInfo,
+} from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -81,7 +89,13 @@ export async function loadOtherLanguage(
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources, lab)];
     for (const sentence of found) announce?.(visibleText(sentence));
     const own = new Set(testIds(lab));
-    const adapted = inDialect(whole, language, dialect, (id) => !own.has(id));
+    const adapted = inDialect(
+      whole,
+      language,
+      dialect,
+      (id) => !own.has(id),
+      (parts) => inCourse(lab, parts),
+    );
     const options = { isOwn: !isForGrader, env, tests: testsIn?.(adapted) };
     const built = await language.build(read.sources, { ...lab, dialect }, options);
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
@@ -94,6 +108,12 @@ export async function loadOtherLanguage(
   } catch (error) {
     throw error instanceof MissingCompiler ? new UsageError(error.message) : error;
   }
+}
+
+/** Gives a language's own parts the teacher's tests and points. */
+function inCourse({ course }: LabInfo, parts: readonly PartInfo[]): readonly PartInfo[] {
+  const points = course?.otherSuites[suiteKey(parts)];
+  return points === undefined ? parts : withPoints(parts, points);
 }
 
 /** A compiler's messages keep their line breaks. */

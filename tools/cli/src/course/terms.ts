@@ -1,0 +1,120 @@
+/* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
+import {
+  GRADING_VERSION,
+  makeGrading,
+  testsOf,
+  type Grading,
+  type LabPlan,
+  type ReadConfig,
+} from '@lockstep/grader';
+import { toLocal } from '@lockstep/grader/points/zones';
+import { otherLanguage } from '@lockstep/grader/runs/languages';
+import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
+import { existsSync, realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { UsageError } from '../shared/exit.ts';
+import { isInside, shortPath } from '../shared/harness.ts';
+import { loadSuites } from '../shared/load.ts';
+import { count, formatPoints } from '../shared/table.ts';
+
+/** Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`. */
+export async function termsOf(read: ReadConfig, labs: readonly LabInfo[]): Promise<Map<string, CourseTerms>> {
+  // The class lists and the secret may not exist yet.
+  const { secret: _, roster: __, overrides: ___, ...config } = read.config;
+  const grading = await makeGrading({
+    labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
+    read: { config: { ...config, version: GRADING_VERSION }, folder: read.folder },
+    seeds: 1,
+    withSuites: loadSuites,
+  });
+  const language = await otherLanguage();
+  return new Map(
+    grading.plans.map((plan) => [
+      plan.lab.id,
+      termsOfLab(plan, grading, language.suitesOf?.(plan.lab, grading.goEdition) ?? []),
+    ]),
+  );
+}
+
+function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly PartInfo[])[]): CourseTerms {
+  const isPrivate = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
+  const pointsIn = (parts: readonly PartInfo[]): CourseTerms['points'] =>
+    Object.fromEntries(
+      parts.flatMap(({ tests }) => tests).flatMap(({ id, points }) => (isPrivate(id) ? [] : [[id, points]])),
+    );
+  const tests = testsOf(plan.lab);
+  const hiddenPoints = tests.reduce((sum, { id, points }) => sum + (isPrivate(id) ? points : 0), 0);
+  const total = tests.reduce((sum, { points }) => sum + points, 0);
+  const late = plan.late ?? grading.late;
+  const due = late && `${localTime(late.dueMs, late.zone)} (${late.zone.replace(/^(?:Z|(?=[+-]))/i, 'UTC')})`;
+  return {
+    points: pointsIn(plan.lab.parts),
+    otherSuites: Object.fromEntries(
+      others.map((parts) => [suiteKey(parts), pointsIn(plan.choose?.(parts) ?? parts)]),
+    ),
+    hiddenPoints,
+    ...(due === undefined ? {} : { due }),
+    summary: [
+      ...(hiddenPoints === 0
+        ? []
+        : [
+            `The lab is worth ${formatPoints(total)} points, including ${formatPoints(hiddenPoints)} for hidden tests.`,
+          ]),
+      ...(due === undefined ? [] : [`The lab is due on ${due}.`]),
+    ],
+    rules: [...lateRules(plan, grading), ...scoringRules(plan, grading)],
+  };
+}
+
+function localTime(ms: number, zone: string): string {
+  return new Date(toLocal(ms, zone))
+    .toISOString()
+    .replace('T', ' ')
+    .replace(/(?::00)?\.\d+Z$/, '');
+}
+
+function lateRules(plan: LabPlan, grading: Grading): string[] {
+  const late = plan.late ?? grading.late;
+  if (late === undefined) return [];
+  const { freeDays, penaltyPerDay, lastDay } = late;
+  return [
+    `Each late day costs ${penaltyPerDay} % of your points.`,
+    ...(freeDays === 0 ? [] : [`This lab has ${count(freeDays, 'free late day')}.`]),
+    ...(lastDay === undefined ? [] : [`Work that is more than ${count(lastDay, 'day')} late earns nothing.`]),
+  ];
+}
+
+function scoringRules({ lab, layers, safetyCeiling }: LabPlan, { credit }: Grading): string[] {
+  return [
+    ...(credit === 'all-seeds' ? [] : ['The grader gives partial credit if only some seeds of a test pass.']),
+    ...(safetyCeiling === undefined
+      ? []
+      : [`Code that violates a safety property earns at most ${safetyCeiling} % of the points.`]),
+    ...lab.layers.map((id) =>
+      layers === 'own'
+        ? `The grader runs this lab on your own ${id}, so hand in both.`
+        : `The grader runs this lab on a correct ${id}, so a bug in yours costs no points here.`,
+    ),
+  ];
+}
+
+/** Refuses private files inside the course's folder, because the next commit would publish them. */
+export function refusePrivateFiles(file: string, { config, folder }: ReadConfig, target: string): void {
+  const { secret, roster, overrides, labs = {} } = config;
+  const named = [
+    secret !== undefined && 'file' in secret ? secret.file : undefined,
+    roster?.file,
+    roster?.groups,
+    overrides,
+    ...Object.values(labs).map((lab) => lab?.suites),
+  ].flatMap((paths) => paths ?? []);
+  const real = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
+  const inside = [resolve(file), ...named.map((path) => resolve(folder, path))].filter((path) =>
+    isInside(real(target), real(path)),
+  );
+  if (inside.length > 0)
+    throw new UsageError(
+      `Students would get these private files: ${inside.map(shortPath).join(', ')}. Move them out of the course's ` +
+        "folder. If you have committed them, remove them from the repository's history too.",
+    );
+}

@@ -1,0 +1,134 @@
+import { makeGrading, readGradingConfig, testsOf } from '@lockstep/grader';
+import { stepsOf } from '@lockstep/site/handout/steps';
+import { discoverLabs, withCourseTerms, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { commandsLackingIn } from '../src/course/edition.ts';
+import { courseHandout } from '../src/course/handouts.ts';
+import { readPrevious } from '../src/course/previous.ts';
+import { warnOfReferences } from '../src/course/report.ts';
+import { refusePrivateFiles, termsOf } from '../src/course/terms.ts';
+import { makeProgram } from '../src/program.ts';
+import { findLab } from '../src/shared/choose.ts';
+import { loadSuites } from '../src/shared/load.ts';
+import { makeFolder, quietIo } from './run-cli.ts';
+
+const labs = await discoverLabs();
+const raft = findLab(labs, 'raft');
+const kv = findLab(labs, 'kv');
+const lacks = commandsLackingIn({ own: labs, below: [] });
+
+const folder = makeFolder({
+  'grading.yaml': `version: lockstep-grading/1
+secret: { file: private/secret }
+late: { due: 2026-10-01T23:59:00+02:00, zone: Europe/Berlin }
+labs:
+  raft:
+    weight: 50
+    parts: { A: 10, C: 20 }
+    tests: [raft/A/initial-election, raft/A/leader-crash, raft/C/*]
+    search: { runs: 10, points: 10 }
+`,
+  'private/secret': 'the secret of this course',
+});
+const read = readGradingConfig(join(folder, 'grading.yaml'));
+const terms = (await termsOf(read, [raft, kv])).get('raft');
+
+function handout(lab: LabInfo, given?: CourseTerms, references: string[] = [], name = 'README.md'): string {
+  const setting = { labs, references, lacks, terms: given, say: (text: string) => text };
+  return courseHandout(readFileSync(join(lab.folder, name), 'utf8'), lab, setting);
+}
+
+describe("a course with the teacher's settings", () => {
+  test("gives each test the grader's points", async () => {
+    const { plans } = await makeGrading({ labs: [raft], read, seeds: 1, withSuites: loadSuites });
+    const graded = plans.flatMap(({ lab }) => testsOf(lab)).filter(({ id }) => id !== 'raft/search');
+    expect(terms && testsOf(withCourseTerms(raft, terms))).toEqual(graded);
+    expect(terms?.summary).toEqual([
+      'The lab is worth 50 points, including 12.5 for hidden tests.',
+      'The lab is due on 2026-10-01 23:59 (Europe/Berlin).',
+    ]);
+  });
+
+  test("keeps a student's own tests", () => {
+    const own = { id: 'H', title: 'Mine', tests: testsOf(kv).slice(0, 1) };
+    const whole = { ...raft, parts: [...raft.parts, own] };
+    expect(terms && withCourseTerms(whole, terms, raft).parts.at(-1)).toEqual(own);
+  });
+
+  test('has their parts, points and due date in the handout', () => {
+    const text = handout(raft, terms);
+    expect(text).toContain('| due | 2026-10-01 23:59 (Europe/Berlin) |');
+    expect(text.match(/(?<=^## Part .*\().*(?=\)$)/gm)).toEqual(['12.5 points', 'not graded', '25 points']);
+    expect(text.match(/(?<=^\| (?:[A-E] )?\| .*\| )[\d.]+(?= \|$)/gm)).toEqual(['12.5', '0', '25', '12.5']);
+    expect(text).toMatch(/^\| time \| about \d+ hours: A \d+, B \d+, C \d+ \|$/m);
+    expect(text).not.toMatch(/Tests:[^.]*raft\/(B|A\/re-election)/);
+    expect(stepsOf(text, raft.parts).flatMap(({ tests }) => tests)).toContain('raft/A/leader-crash');
+  });
+
+  test('has them in the translated handout too', () => {
+    const text = handout(raft, terms, [], 'README.zh-CN.md');
+    expect(text.match(/(?<=^## [A-E] .*（).*(?=）$)/gm)).toEqual(['12.5 points', 'not graded', '25 points']);
+  });
+
+  test('is refused if a private file is inside it', () => {
+    const file = join(folder, 'grading.yaml');
+    expect(() => refusePrivateFiles(file, read, join(folder, 'private'))).toThrow(/private.secret/);
+    expect(() => refusePrivateFiles(file, read, folder)).toThrow('grading.yaml');
+    expect(() => refusePrivateFiles(file, read, join(folder, 'course'))).not.toThrow();
+  });
+});
+
+describe("a students' edition", () => {
+  test.each(labs.map((lab) => [lab.id, lab] as const))(
+    "has nothing in the handout of %s that it can't do",
+    (_, lab) => {
+      const text = handout(lab);
+      expect(text).not.toMatch(/`npx lockstep (demo|bugs|compare|mr|[^`]*--patch)\b/);
+      if (lab.layers.length > 0) expect(text).not.toMatch(/reference Raft|\bour Raft|\bours\b/);
+      expect(stepsOf(text, lab.parts).map(({ id, tests }) => [id, tests])).toEqual(
+        stepsOf(readFileSync(join(lab.folder, 'README.md'), 'utf8'), lab.parts).map(({ id, tests }) => [
+          id,
+          tests,
+        ]),
+      );
+      expect(text.split('<!-- terminal -->').length).toBe(text.split('<!-- /terminal -->').length);
+    },
+  );
+
+  test('says that the store runs on our Raft only once it does', () => {
+    expect(handout(kv)).toContain('Your tests run on your own raft');
+    expect(handout(kv, undefined, ['raft'])).toContain('runs on the reference Raft');
+  });
+
+  test('neither lists nor runs the commands that it lacks', async () => {
+    const program = makeProgram(quietIo().io, () => undefined, lacks);
+    expect(program.helpInformation()).not.toMatch(/^ {2}(tour|demo|bugs|compare|course|mr) /m);
+    await expect(program.parseAsync(['tour'], { from: 'user' })).rejects.toThrow('has no "tour"');
+  });
+});
+
+describe('the warning about references', async () => {
+  const empty = await readPrevious(makeFolder(), labs);
+  const warnings = (own: LabInfo[], below: LabInfo[], given: LabInfo[], previous = empty): string => {
+    const { io, said } = quietIo();
+    warnOfReferences({ ...io, err: (text) => io.out(text) }, { own, below }, given, previous);
+    return said.join('\n');
+  };
+
+  test('appears when a lower layer is shipped, and when that lab is added later', () => {
+    expect(warnings([kv], [raft], [])).toContain('If they will ever write raft');
+    expect(warnings([kv, raft], [], [], { ...empty, labs: [kv], references: [raft] })).toContain(
+      'Git history',
+    );
+  });
+
+  test('appears when a reference shares code with an open lab', () => {
+    expect(warnings([findLab(labs, 'shardkv'), raft], [kv], [kv])).toContain('our solution to shardkv');
+  });
+
+  test("doesn't appear for a reference that the teacher releases after its deadline", () => {
+    expect(warnings([kv], [raft], [raft], { ...empty, labs: [raft, kv] })).toBe('');
+  });
+});
