@@ -2,14 +2,14 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults, type Results } from '@lockstep/grader';
 import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { needGo } from '../../go/test/example.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 /**
  * Each `released-class*` folder holds the configuration, results and stored runs of a class that a release graded.
- * `handed-in` holds the students' code. Don't edit it: runs are stored under its hash.
+ * Its `class` and `handed-in` hold the students' code. Don't edit that: runs are stored under its hash.
  */
 const FIXTURES = join(ROOT, 'tools/grader/test/fixtures');
 
@@ -51,6 +51,7 @@ test.each([
   { release: 'cd46579', fixture: 'released-class-cd46579', students: ['ali', 'jdoe', 'okhan'] },
   { release: 'eecf59b6', fixture: 'released-class-eecf59b6', students: ['ali', 'jdoe', 'okhan'] },
   { release: '6d09c285', fixture: 'released-class-6d09c285', students: ['ali', 'jdoe', 'okhan'] },
+  { release: '56dda278', fixture: 'released-class-56dda278', students: ['ali', 'okhan'] },
 ])(
   'a class graded by $release keeps its tests and points, and only corrected failures are run again',
   async ({ fixture, students }) => {
@@ -115,3 +116,45 @@ test(
     expect(out).not.toContain('the code changed');
   },
 );
+
+/** A regrade runs Go again, so a failure's message may change. Its points may not. */
+function pointsIn(folder: string): unknown {
+  return (grades(folder) as Results).submissions.flatMap(({ name, labs }) =>
+    labs.map(({ lab, dialect, points, possible, tests }) => ({
+      name,
+      lab,
+      edition: dialect?.edition,
+      points,
+      possible,
+      tests: tests.map((one) => [one.id, one.status, one.points, one.possible]),
+    })),
+  );
+}
+
+describe.each([
+  { edition: 2024, row: 'bo,,,bo,4.889,6,2,2.889,' },
+  { edition: 2025, row: 'ann,,,ann,24,36,8,1,10,5,' },
+])('a Go class that 56dda278 graded with `goEdition: $edition`', ({ edition, row }) => {
+  const released = join(FIXTURES, `released-class-56dda278-go-${edition}`);
+
+  test('has results that open whole, and can be exported without Go', async () => {
+    const file = join(released, 'out/results.json');
+    expect(readResults(file)).toMatchObject(JSON.parse(readFileSync(file, 'utf8')) as Results);
+    const cwd = makeFolder();
+    cpSync(released, cwd, { recursive: true });
+    const { out } = await lockstep(['results', 'export', 'csv', '--from', 'out'], { cwd });
+    expect(out).toContain(row);
+  });
+
+  test('keeps its tests and points in a regrade', { tags: 'ci' }, async (context) => {
+    needGo(context);
+    const cwd = makeFolder();
+    cpSync(released, cwd, { recursive: true });
+    const { status, out } = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], {
+      cwd,
+    });
+    expect(status, out).toBe(0);
+    expect(pointsIn(cwd)).toEqual(pointsIn(released));
+    expect(storedRuns(cwd)).toMatchObject(storedRuns(released));
+  });
+});

@@ -1,6 +1,7 @@
+import { parseFailure } from '@lockstep/test-harness/trace';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { gunzipSync, inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
@@ -34,4 +35,36 @@ test('a stored failure in Go opens, and its replay finds the same bug', { tags: 
   expect(err).not.toContain('The code has changed');
   appendFileSync(join(cwd, 'unsaved-vote/raft1/raft.go'), '// An edit.\n');
   expect((await lockstep(['replay', 'go.json'], { cwd })).err).toContain('The code has changed');
+});
+
+describe.each([
+  { name: 'raft', edition: 2025, message: 'claims to be the leader of term' },
+  { name: 'kvsrv', edition: 2025, message: 'has acquired the lock' },
+  { name: 'mapreduce', edition: 2025, message: 'The output lacks' },
+  { name: 'shardkv-2024', edition: 2024, message: 'but an earlier Query returned' },
+  { name: 'shardkv-2025', edition: 2025, message: 'are not linearizable' },
+])('the failure of $name in Go that 56dda278 stored', ({ name, edition, message }) => {
+  const text = gunzipSync(readFileSync(join(RELEASED, `56dda278-go-${name}.json.gz`))).toString();
+
+  test('opens whole, and has a page without its code', async () => {
+    // Reading a file upgrades it to the current revision.
+    const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
+    expect(parseFailure(text)).toMatchObject(stored);
+    const cwd = makeFolder({ 'go.json': text });
+    const { status, err } = await lockstep(['view', 'go.json', '--out', 'page.html'], { cwd });
+    expect(status, err).toBe(0);
+    const [, data = ''] = /id="data">(.*?)</.exec(readFileSync(join(cwd, 'page.html'), 'utf8')) ?? [];
+    expect(inflateRawSync(Buffer.from(data, 'base64')).toString()).toContain(message);
+  });
+
+  test('finds the same bug in a replay', { tags: 'full' }, async (context) => {
+    needGo(context);
+    const cwd = makeFolder({ 'go.json': text });
+    cpSync(join(ROOT, `tools/grader/test/fixtures/released-class-56dda278-go-${edition}`), cwd, {
+      recursive: true,
+    });
+    const { status, out, err } = await lockstep(['replay', 'go.json'], { cwd });
+    expect([status, out.replaceAll(/\s+/g, ' ')]).toEqual([1, expect.stringContaining(message)]);
+    expect(err).not.toContain('The code has changed');
+  });
 });
