@@ -1,3 +1,4 @@
+import { ArrayItems } from './array-items.ts';
 import { digitsOf, parseExactly, Times } from './exact-json.ts';
 import { HOW_TO_TELL, isTrouble, UnknownFields, type Line } from './fields.ts';
 import { timeComplaint } from './history.ts';
@@ -18,8 +19,6 @@ export class MalformedLine extends Error {
   }
 }
 
-const WANTS_LINES = 'a JSON array, not an object: write one operation per line, without brackets around them';
-
 /** Common mistakes in JSON. The patterns match the line without its strings. */
 const COMMON_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/^\s*(?:#|\/\/|```)/, 'it looks like a comment or a marker, but a history may contain only operations'],
@@ -32,14 +31,13 @@ const COMMON_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/^\s*\{\s*$/, 'each operation must fit on one line'],
   [/\}\s*\{/, 'each operation needs its own line'],
   [/\}\s*[,;]\s*$/, 'nothing may follow the last brace, not even a comma'],
+  [/,\s*[}\]]/, 'there is a comma before a closing bracket'],
 ];
 
 /** How many characters of a line are searched for these mistakes. */
 const MAX_SCANNED = 4000;
 
 function notJson(line: string): string {
-  // The start of a multi-line array.
-  if (line.trimStart().startsWith('[')) return WANTS_LINES;
   const plain = line.slice(0, MAX_SCANNED).replace(/"(?:[^"\\]|\\.)*"/g, '""');
   const why = COMMON_MISTAKES.find(([look]) => look.test(plain))?.[1];
   return why === undefined ? 'not a JSON object' : `not a JSON object: ${why}`;
@@ -52,6 +50,15 @@ function parseLine(line: string): unknown {
   } catch {
     return parseExactly(line.replace(/("ret"\s*:\s*)\+?inf(?:inity)?\b/i, '$1null'));
   }
+}
+
+/** Many encoders write a 64-bit time as a string. */
+function withoutQuotes(record: Line): Line {
+  const isQuoted = (name: string): boolean =>
+    typeof record[name] === 'string' && /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(record[name]);
+  if (!isQuoted('call') && !isQuoted('ret')) return record;
+  const times = ['call', 'ret'].filter(isQuoted).map((name) => `"${name}":${String(record[name])}`);
+  return { ...record, ...(parseExactly(`{${times.join()}}`) as Line) };
 }
 
 /** Just below the largest 64-bit integer. As nanoseconds since 1970, this is the year 2261. */
@@ -82,8 +89,8 @@ function plainValue(value: unknown, complain: (digits: string) => Error): unknow
 }
 
 /**
- * Reads a history incrementally, with one JSON object per line. Push text in pieces that may end anywhere. Only the
- * operations are kept.
+ * Reads a history incrementally, with one JSON object per line or as one JSON array. Push text in pieces that may end
+ * anywhere. Only the operations are kept.
  */
 export class HistoryReader {
   readonly #format: SomeFormat;
@@ -96,6 +103,8 @@ export class HistoryReader {
   readonly #failed: number[] = [];
   #rest = '';
   #line = 0;
+  /** Set once the first character shows that the file is an array. */
+  #array: ArrayItems | undefined;
 
   constructor(format: SomeFormat) {
     this.#format = format;
@@ -103,6 +112,22 @@ export class HistoryReader {
 
   /** Reads the next piece. Throws {@link MalformedLine}. */
   push(text: string): void {
+    if (this.#array === undefined && this.#isBlank()) {
+      const opening = /^\s*\[/.exec(text);
+      if (opening !== null) this.#array = new ArrayItems(this.#line + 1);
+    }
+    if (this.#array === undefined) return this.#pushLines(text);
+    for (const item of this.#array.push(text)) {
+      this.#line = item.line - 1;
+      this.#take(item.text);
+    }
+  }
+
+  #isBlank(): boolean {
+    return this.#operations.length + this.#failed.length === 0 && this.#rest.trim() === '';
+  }
+
+  #pushLines(text: string): void {
     let start = 0;
     let end = text.indexOf('\n');
     while (end >= 0) {
@@ -120,6 +145,8 @@ export class HistoryReader {
    * out. Throws {@link MalformedLine}.
    */
   end(): readonly Operation<unknown, unknown>[] {
+    const problem = this.#array?.problem();
+    if (problem !== undefined) throw new MalformedLine(problem.line, problem.reason);
     if (this.#rest !== '') this.#take(this.#rest);
     this.#rest = '';
     const complaint = this.#unknown.complaintAtEnd();
@@ -162,9 +189,9 @@ export class HistoryReader {
     } catch {
       throw this.#complaint(notJson(line));
     }
-    if (Array.isArray(value)) throw this.#complaint(WANTS_LINES);
-    if (typeof value !== 'object' || value === null) throw this.#complaint('not a JSON object');
-    const operation = this.#operationOf(withoutInfinity(value as Line));
+    if (typeof value !== 'object' || value === null || Array.isArray(value))
+      throw this.#complaint('not a JSON object');
+    const operation = this.#operationOf(withoutInfinity(withoutQuotes(value as Line)));
     if (operation === undefined) this.#failed.push(this.#operations.length + this.#failed.length);
     else this.#operations.push(operation);
   }

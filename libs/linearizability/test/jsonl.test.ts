@@ -221,8 +221,8 @@ describe('a malformed line is reported with the reason', () => {
     ]),
     ['{"client":1,"key":": NaN", oops}', 'not a JSON object'],
     ['\x1f\x8b\b', 'not a JSON object: the file is compressed; unpack it first'],
-    ['[1]', 'a JSON array, not an object: write one operation per line, without brackets around them'],
-    ['[', 'a JSON array, not an object: write one operation per line, without brackets around them'],
+    ['[1]', 'not a JSON object'],
+    ['{"client":1,}', 'not a JSON object: there is a comma before a closing bracket'],
     [
       '{"client":1,"op":"get","out":"","call":0,"retrun":1}',
       'unknown field "retrun", perhaps a misspelled `ret`',

@@ -19,16 +19,17 @@ import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
-import { ReferenceShelf, testsOf, type Loaded } from './runs/implementation.ts';
+import { ReferenceShelf, testsOf, type Loaded, type LoadedLayer } from './runs/implementation.ts';
 import { inDialect, languageOf, listAdvice } from './runs/languages.ts';
 import { TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
 import type { TestScore } from './points/score.ts';
 import { findCeiling } from './points/ceiling.ts';
-import { checkLists, refuseUnknownStudents } from './points/check-lists.ts';
+import { anyPolicy, checkLists, refuseUnknownStudents } from './points/check-lists.ts';
 import { settle } from './points/settle.ts';
 import { locateEntry, misplacedWork } from './class/entry.ts';
 import { runningExtension } from './class/evidence.ts';
+import { lastCommitMs } from './class/last-commit.ts';
 import { matchClass, othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
 import { otherVersions } from './class/other-versions.ts';
 import { followImports, hashOfCode, hashOfFiles } from './class/plain-code.ts';
@@ -101,9 +102,7 @@ export async function gradeClass(
   const started = new Date();
   const references = new ReferenceShelf(engine, allLabs);
   const everybody = matchClass(submissions, grading.roster);
-  const all = [...everybody.identities.values(), ...everybody.absent.map(({ identity }) => identity)];
-  checkLists(all, grading, options.hasUnknownOthers);
-  if (submissions.some(({ isNamedAlone }) => isNamedAlone !== true)) refuseUnknownStudents(everybody);
+  checkClass(everybody, grading, options);
   const { identities, absent } = options.select?.(everybody) ?? everybody;
   const editionOf = classEditions({
     engine,
@@ -135,7 +134,8 @@ export async function gradeClass(
     });
     const graded = await grader.grade();
     const notes = [...(submission.notes ?? []), ...grader.notes];
-    const handin = { ...submission, notes, others: othersOf(identity, everybody.identities) };
+    const committedMs = anyPolicy(grading) && lastCommitMs(submission.handin.path);
+    const handin = { ...submission, notes, committedMs, others: othersOf(identity, everybody.identities) };
     const result = settle(graded, identity, handin, grading);
     const { code, runs } = grader;
     const place = placeOf(submission.handin);
@@ -163,6 +163,13 @@ export async function gradeClass(
 }
 
 export { describeGrading };
+
+function checkClass(everybody: MatchedClass, grading: Grading, { hasUnknownOthers }: GradeOptions): void {
+  const { identities, absent } = everybody;
+  checkLists([...identities.values(), ...absent.map(({ identity }) => identity)], grading, hasUnknownOthers);
+  if ([...identities.keys()].some(({ isNamedAlone }) => isNamedAlone !== true))
+    refuseUnknownStudents(everybody);
+}
 
 interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading'> {
   readonly allLabs: readonly LabInfo[];
@@ -349,8 +356,9 @@ class SubmissionGrader {
     everything: Sources,
   ): Promise<{ loaded: Loaded['layers'] } | { refused: LabResult }> {
     const { engine, references, allLabs } = this.#task;
-    const layers = await references.layersOf(plan.lab);
-    for (const id of plan.layers === 'own' ? plan.lab.layers : []) {
+    if (plan.layers !== 'own') return { loaded: await references.layersOf(plan.lab) };
+    const layers: Record<string, LoadedLayer> = {};
+    for (const id of plan.lab.layers) {
       const below = references.lab(id);
       const { sources, folder = '', spelled, missing = '' } = locateEntry(below, everything);
       const doubt =
@@ -362,7 +370,8 @@ class SubmissionGrader {
       if (sources === undefined) return { refused: unscored(plan.lab, 'refused', `${missing} ${why}`) };
       const built = await engine.buildSources(sources, below);
       if (!built.ok) return { refused: refusal(plan.lab, below, sources, built) };
-      layers[id] = { bundle: built.bundle, path: this.#path, reference: await references.bundle(id) };
+      const reference = await references.bundleIfThere(id);
+      layers[id] = { bundle: built.bundle, path: this.#path, ...(reference && { reference }) };
     }
     return { loaded: layers };
   }

@@ -14,6 +14,7 @@ import {
 } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { hasWork, lostRows, mergeRows } from './output/merge-rows.ts';
+import { checkHiddenTests } from './runs/hidden-tests.ts';
 import { testsOf } from './runs/implementation.ts';
 import { withSpareCores } from './runs/spare-cores.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
@@ -104,6 +105,7 @@ async function update(
     suitesOf: (lab, test) => grading.plans.find((one) => one.lab.id === lab)?.suitesOf(test),
     onMade: () => progress?.made?.(),
   });
+  await checkHiddenTests(stored, labs, grading, signal);
   const replacement = await regrade.replacement(engine);
   const graded = await gradeClass(stored, labs, replacement?.graded ?? regrade.submissions, grading, {
     jobs,

@@ -173,9 +173,7 @@ class Scoring {
       if (progress.score !== undefined) continue;
       let assessment = assess(this.#evidence(progress));
       if (assessment.next === 'reference') {
-        const { rows, internalError } = await this.#tryReference(progress.test, assessment.seeds);
-        refuseFault(this.#task.signal, internalError);
-        progress.reference = rows;
+        progress.reference = await this.#referenceRuns(progress, assessment.seeds);
         assessment = assess(this.#evidence(progress));
       }
       if (assessment.next === 'done') progress.score = assessment.score;
@@ -184,6 +182,20 @@ class Scoring {
       }
     }
     return wanted;
+  }
+
+  /** A students' edition has no reference to ask. It assumes that correct code reaches every situation. */
+  async #referenceRuns({ test, runs }: Progress, seeds: readonly string[]): Promise<readonly Row[]> {
+    const { references, loaded, signal } = this.#task;
+    if ((await references.bundleIfThere(loaded.lab.id)) === undefined)
+      return runs.map((run) => ({
+        ...run,
+        verdict: { status: 'pass' },
+        reached: Object.keys(test.situations),
+      }));
+    const { rows, internalError } = await this.#tryReference(test, seeds);
+    refuseFault(signal, internalError);
+    return rows;
   }
 
   /** The size of the next round. The requested seeds run before any extra seeds, just as they do without rounds. */

@@ -6,6 +6,7 @@ import { Regrade } from './regrade.ts';
 import { searchOf } from './config/search-plan.ts';
 import type { Engine } from './runs/engine.ts';
 import { gradeClass, type GradeOptions } from './grade-class.ts';
+import { checkHiddenTests } from './runs/hidden-tests.ts';
 import { jobBase, ReferenceShelf, testsOf } from './runs/implementation.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { sum } from './points/credit.ts';
@@ -47,6 +48,7 @@ export async function previewClass(
 ): Promise<Preview> {
   const { students, ...rest } = options;
   const regrade = new Regrade(submissions, grading, folder, students);
+  await checkHiddenTests(engine, labs, grading, options.signal);
   const asked = new Map<string, number>();
   const stored = withStoredRuns(countRuns(engine, asked), folder.runs, {
     suitesOf: (lab, test) => grading.plans.find((plan) => plan.lab.id === lab)?.suitesOf(test),
@@ -135,8 +137,9 @@ async function timeOfRun(
   lab: LabInfo,
   runs: readonly AskedRun[],
 ): Promise<number> {
-  if (runs.length === 0) return 0;
-  const loaded = await new ReferenceShelf(engine, labs).load(labs.find(({ id }) => id === lab.id) ?? lab);
+  const references = new ReferenceShelf(engine, labs);
+  if (runs.length === 0 || (await references.bundleIfThere(lab.id)) === undefined) return 0;
+  const loaded = await references.load(labs.find(({ id }) => id === lab.id) ?? lab);
   const { rows } = await engine.runJob({ ...jobBase(loaded), runs }, () => undefined, {});
   return sum(rows.map(({ wallMs }) => wallMs)) / Math.max(1, rows.length);
 }

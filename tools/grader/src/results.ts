@@ -49,6 +49,8 @@ const override = z
 const late = z.strictObject({
   days: z.int().describe("Days after the student's deadline, rounded up."),
   charged: z.number().describe('The late days that cost points.'),
+  termDays: z.number().exactOptional().describe("How many of the term's late days this work used."),
+  termDaysLeft: z.number().exactOptional().describe("How many of the term's late days remain after that."),
   factor: z.number().describe('The fraction of the points that remains, from 0 to 1.'),
   before: z.number().describe('The points before the late penalty.'),
 });
@@ -188,7 +190,7 @@ const person = z.strictObject({
   email: z.string().exactOptional(),
 });
 
-const submission = z.strictObject({
+const score = z.strictObject({
   name: z.string().describe('An id, folder name or archive name that is unique in the class.'),
   students: z
     .array(person)
@@ -213,6 +215,15 @@ const submission = z.strictObject({
     ),
   possible: z.number(),
   labs: z.array(labResult),
+});
+
+const submission = score.extend({
+  members: z
+    .array(score)
+    .exactOptional()
+    .describe(
+      'A row for each member of a group, if their overrides or late days differ. Gradebooks use these.',
+    ),
 });
 
 /** The scores of a class. The same inputs give the same bytes, so timings are in `times.json`. */

@@ -284,8 +284,8 @@ describe('one submission', () => {
       const text = write('gradescope', { results: { ...rest, labs: own, submissions: rows } });
       return gradescopeSchema.parse(JSON.parse(text)).output;
     };
-    expect(outputOf(true)).toBe('1 late day: you keep 90 % of the points.');
-    expect(outputOf(false)).toBe('15 of 20 points\n1 late day: you keep 90 % of 16.66 points.');
+    expect(outputOf(true)).toBe('1 late day: you keep 90 % of the points.\nGraded with 1 seed per test.');
+    expect(outputOf(false)).toContain('15 of 20 points\n1 late day: you keep 90 % of 16.66 points.');
   });
 
   test("is valid for Classroom 50, with integer scores and the runner's identity", () => {

@@ -148,7 +148,7 @@ describe('grading.yaml', () => {
 
   test.each([
     ['sedes: 10', 'Unrecognized key'],
-    ['seeds: many', 'at "seeds": expected a number, without quotes or a unit;'],
+    ['seeds: many', 'at "seeds": expected a number, without a unit;'],
     ['roster: class.csv', 'at "roster": expected settings, each as `name: value`;'],
     ['labs: [toy]', 'at "labs": expected settings, each as `name: value`;'],
     ['labs: { toy: { tests: toy/A/one } }', 'at "labs.toy.tests": expected a list, such as `[one, two]`;'],

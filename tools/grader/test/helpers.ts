@@ -254,7 +254,7 @@ export class ToyClass {
     const named = paths.map((path) => this.in(path));
     const graded = gradesAll === true ? labs : [labs[0]];
     const { submissions } = await findSubmissions(engine, named, labs, graded);
-    const grading = await makeToyGrading(graded, config, this.folder, more);
+    const grading = await makeToyGrading(graded, config, this.folder, { out: this.in(out), ...more });
     const folder = new ResultsFolder(this.in(out));
     return {
       arguments: [engine, labs, submissions, grading, folder] as const,

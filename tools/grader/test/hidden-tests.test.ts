@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { exportResults, graderSeed, type Results } from '../src/index.ts';
-import { makeLab, makeTest, ToyClass, type Script } from './helpers.ts';
+import { makeLab, makeTest, ScriptedEngine, ToyClass, type Script } from './helpers.ts';
 
 const OWN = [makeTest('toy/A/one', 9), makeTest('toy/A/two', 5)];
 const LAB = makeLab(OWN);
@@ -29,6 +29,17 @@ async function grade(overrides = ''): Promise<Results> {
   });
   return results;
 }
+
+test('a hidden test that the reference fails stops the grading and the dry run, before any student runs', async () => {
+  const more = { suites: { toy: ['/mine.ts'] }, withSuites: () => Promise.resolve(WHOLE) };
+  const engine = new ScriptedEngine([LAB], ({ test: id }) => (id === 'toy/H/mine' ? 'fail' : 'pass'));
+  const message = 'The reference fails the hidden test toy/H/mine';
+  await expect(toy.preview({ labs: [LAB], engine, more })).rejects.toThrow(message);
+  await expect(toy.grade({ labs: [LAB], engine, more })).rejects.toThrow(message);
+  expect(new Set(engine.jobs.map(({ implementation }) => implementation.name))).toEqual(
+    new Set(['reference']),
+  );
+});
 
 describe('a hidden test that throws on the reference', () => {
   test('counts for no one, even students whose code fails before it throws', async () => {

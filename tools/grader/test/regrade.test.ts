@@ -278,10 +278,10 @@ describe('overrides and the roster', () => {
     const { late: _, ...rest } = lists;
     expect(rowOf(await grade(rest), '9')).toMatchObject({
       points: 3,
-      notes: ['The override for cyd applies to the whole group.'],
+      notes: ['The override for cyd applies to the whole group.', expect.stringContaining('"scope"')],
     });
-    toy.write('overrides.csv', 'student,test,points,reason\ncyd,total,3,copied\ndan,total,9,did not\n');
-    await expect(grade(rest)).rejects.toThrow('for "cyd" and "dan" are for the same submission');
+    toy.write('overrides.csv', 'student,test,points,reason\ncyd,total,3,copied\nCyd C.,total,9,did not\n');
+    await expect(grade(rest)).rejects.toThrow('for "cyd" and "Cyd C." are for the same submission');
   });
 
   test('flag a student who is not on the roster', async () => {

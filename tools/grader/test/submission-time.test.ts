@@ -103,7 +103,8 @@ test.each([
   ['an extension', '10-01', ['10-08'], 0],
   ['a shorter extension', '10-01', ['10-03'], 1],
   ["a teammate's extension", '10-01', ['10-01', '10-08'], 0],
-  ['no extension, only a later due date than that in grading.yaml', '10-08', ['10-08'], 3],
+  ['a due date that the teacher has moved for the whole class', '10-08', ['10-08'], 0],
+  ['an earlier due date than that in grading.yaml', '09-20', ['09-20'], 3],
 ])('on Gradescope, a student has %s', async (_, due, own, days) => {
   const dates = (day: string): object => ({ due_date: `2026-${day}T23:59:00.000000+02:00` });
   const users = own.map((day, i) => ({ email: `s${i}@x.edu`, assignment: dates(day) }));

@@ -1,12 +1,5 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
-import {
-  GRADING_VERSION,
-  makeGrading,
-  testsOf,
-  type Grading,
-  type LabPlan,
-  type ReadConfig,
-} from '@lockstep/grader';
+import { makeGrading, testsOf, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
 import { toLocal } from '@lockstep/grader/points/zones';
 import { otherLanguage } from '@lockstep/grader/runs/languages';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
@@ -20,10 +13,13 @@ import { count, formatPoints } from '../shared/table.ts';
 /** Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`. */
 export async function termsOf(read: ReadConfig, labs: readonly LabInfo[]): Promise<Map<string, CourseTerms>> {
   // The class lists and the secret may not exist yet.
-  const { secret: _, roster: __, overrides: ___, ...config } = read.config;
+  const { secret: _, roster: __, overrides: ___, termLateDays, ...config } = read.config;
   const grading = await makeGrading({
     labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
-    read: { config: { ...config, version: GRADING_VERSION }, folder: read.folder },
+    read: {
+      config: { ...config, ...(termLateDays && { termLateDays: { days: termLateDays.days } }) },
+      folder: read.folder,
+    },
     seeds: 1,
     withSuites: loadSuites,
   });
@@ -80,6 +76,9 @@ function lateRules(plan: LabPlan, grading: Grading): string[] {
   return [
     `Each late day costs ${penaltyPerDay} % of your points.`,
     ...(freeDays === 0 ? [] : [`This lab has ${count(freeDays, 'free late day')}.`]),
+    ...(grading.termDays === undefined
+      ? []
+      : [`You have ${count(grading.termDays.days, 'free late day')} for all labs of the term together.`]),
     ...(lastDay === undefined ? [] : [`Work that is more than ${count(lastDay, 'day')} late earns nothing.`]),
   ];
 }
@@ -106,6 +105,7 @@ export function refusePrivateFiles(file: string, { config, folder }: ReadConfig,
     roster?.file,
     roster?.groups,
     overrides,
+    config.termLateDays?.results,
     ...Object.values(labs).map((lab) => lab?.suites),
   ].flatMap((paths) => paths ?? []);
   const real = (path: string): string => (existsSync(path) ? realpathSync(path) : path);

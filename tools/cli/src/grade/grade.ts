@@ -10,6 +10,7 @@ import {
   makeGrading,
   matchClass,
   NO_CONFIG,
+  notesOnTermDays,
   notesOnUnnamedConfigs,
   notesOnUnnamedLists,
   previewClass,
@@ -47,6 +48,7 @@ import { withUsageErrors } from '../shared/usage-errors.ts';
 import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
 import { showClass } from './class-table.ts';
+import { belowFor, withOwnLayers } from './own-layers.ts';
 import { showPreview } from './preview-table.ts';
 import { describeSandbox, withRunsWhere } from './with-queue.ts';
 
@@ -120,7 +122,10 @@ function previewOf(
   jobs: number,
 ): Promise<Preview> {
   const students = student === undefined ? {} : { students: student };
-  return previewClass(engine, labs, submissions, grading, folder, { jobs, ...students });
+  return previewClass(withOwnLayers(engine, grading), labs, submissions, grading, folder, {
+    jobs,
+    ...students,
+  });
 }
 
 /** Finds the submissions and reads the settings. */
@@ -149,14 +154,15 @@ async function prepare(
     untilDecided: options.untilDecided ?? before?.untilDecided ?? false,
     hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
     suites: suitesOf(options.suite ?? [], graded.labs),
-    ...(options.below === undefined ? {} : { below: options.below }),
+    below: belowFor(graded.labs, options.below),
     env: process.env,
     before: classBefore(folder, list.submissions),
     expected,
+    out: folder.path,
     withSuites: loadSuites,
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
-  const { doubt } = isClass ? matchClass(list.submissions, grading.roster) : {};
+  const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
   const unnamed =
     options.config === undefined
       ? notesOnUnnamedConfigs([
@@ -168,7 +174,8 @@ async function prepare(
     ...grading.notes,
     ...unnamed,
     ...notesOnLabs(config, labs),
-    ...(doubt === undefined ? [] : [doubt]),
+    ...(matched?.doubt === undefined ? [] : [matched.doubt]),
+    ...(matched === undefined ? [] : notesOnTermDays(grading.termDays, matched)),
   ];
   return [graded, { ...grading, notes }];
 }
@@ -229,7 +236,7 @@ async function run(
     io.err(said(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));
   try {
     return await withRunsWhere(options, labs, say, (engine, pace) =>
-      gradeIntoFolder(withControlRuns(engine), labs, submissions, grading, folder, {
+      gradeIntoFolder(withOwnLayers(withControlRuns(engine), grading), labs, submissions, grading, folder, {
         ...pace,
         signal,
         ...(options.student === undefined ? {} : { students: options.student }),

@@ -22,6 +22,8 @@ export interface GradescopeEntry {
   readonly handedInAt?: string;
   /** The end of an extension, in ISO 8601. For a group it is the latest of any member. */
   readonly extendedTo?: string;
+  /** The assignment's due date, in ISO 8601. */
+  readonly classDue?: string;
 }
 
 /**
@@ -88,13 +90,16 @@ const metadataSchema = z.looseObject({
 });
 
 /** Every student has a due date. It is an extension only if it is later than the assignment's. */
-function extensionIn({
+function datesIn({
   assignment,
   users,
-}: z.infer<typeof metadataSchema>): Pick<GradescopeEntry, 'extendedTo'> {
+}: z.infer<typeof metadataSchema>): Pick<GradescopeEntry, 'extendedTo' | 'classDue'> {
   const dueMs = (of: z.infer<typeof dates>): number => Date.parse(of?.due_date ?? '') || 0;
   const latest = Math.max(0, ...users.map((user) => dueMs(user.assignment)));
-  return latest > dueMs(assignment) ? { extendedTo: new Date(latest).toISOString() } : {};
+  return {
+    ...(dueMs(assignment) > 0 ? { classDue: new Date(dueMs(assignment)).toISOString() } : {}),
+    ...(latest > dueMs(assignment) ? { extendedTo: new Date(latest).toISOString() } : {}),
+  };
 }
 
 /**
@@ -117,7 +122,7 @@ export function readAutograder(submission: string): GradescopeEntry | undefined 
       if (id === '') return [];
       return [{ id, ...(name ? { name } : {}), ...(email ? { email } : {}) }];
     }),
-    ...extensionIn(parsed.data),
+    ...datesIn(parsed.data),
     ...(Number.isNaN(time.getTime()) ? {} : { handedInAt: time.toISOString() }),
   };
 }

@@ -28,6 +28,8 @@ export interface Submission {
   readonly handedIn?: string;
   /** The end of an extension that the platform granted, in ISO 8601. */
   readonly extendedTo?: string;
+  /** The whole class's due date on the platform, in ISO 8601. It counts if it's later than the teacher's file says. */
+  readonly classDue?: string;
   /** The platform marked it as late but gave no time. */
   readonly isMarkedLate?: true;
   /** A sentence that explains why it can't be graded. */

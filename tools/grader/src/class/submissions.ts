@@ -162,6 +162,8 @@ function classWithin(folder: string, labs: readonly LabInfo[]): string {
   if (items.some(({ known }) => known !== undefined)) return folder;
   if (only?.item.isDirectory() !== true || others.length > 0) return folder;
   const inner = join(folder, only.item.name);
+  // The packages of one repository in Go would look like several submissions.
+  if (holdsGo(inner)) return folder;
   const within = classItems(inner);
   const ids = new Set(within.flatMap(({ known }) => known?.id ?? []));
   if (existsSync(join(inner, METADATA)) || ids.size > 1) return inner;
@@ -196,6 +198,7 @@ function alone(path: string, work = path): Submission {
     ...(exported?.attempt === undefined ? {} : { handedIn: exported.attempt }),
     ...(exported?.isLate === true ? { isMarkedLate: true as const } : {}),
     ...(gradescope?.extendedTo === undefined ? {} : { extendedTo: gradescope.extendedTo }),
+    ...(gradescope?.classDue === undefined ? {} : { classDue: gradescope.classDue }),
     ...(gradescope?.handedInAt === undefined ? {} : { handedInAt: gradescope.handedInAt }),
   };
 }

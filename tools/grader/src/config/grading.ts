@@ -18,6 +18,7 @@ import { readSecret, type ReadConfig } from './read.ts';
 import { suiteFiles } from './suite-files.ts';
 import { readClassLists } from './class-lists.ts';
 import { notesOnDeadlines } from './deadlines.ts';
+import { readTermDays, type TermDays } from './term-days.ts';
 import type { Roster } from './roster.ts';
 import { GRADING_VERSION, type GradingConfig } from './schema.ts';
 
@@ -42,6 +43,7 @@ export interface Grading {
   readonly notes: readonly string[];
   readonly overrides: readonly Override[];
   readonly late?: LatePolicy;
+  readonly termDays?: TermDays | undefined;
 }
 
 /** The input of {@link makeGrading}. */
@@ -64,6 +66,8 @@ export interface GradingInput {
   readonly before?: ResultsHeader | undefined;
   /** The expected scores. If they mention a replaced test, that test is graded too. */
   readonly expected?: Expected | undefined;
+  /** The folder for this grading's results. */
+  readonly out?: string;
   /** Loads a lab with additional suite files. */
   readonly withSuites: (lab: LabInfo, suites: readonly string[]) => Promise<LabInfo>;
 }
@@ -140,6 +144,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     ],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
     ...(late === undefined ? {} : { late }),
+    termDays: readTermDays(read, input.out),
   };
 }
 

@@ -13,6 +13,8 @@ export interface Override {
   readonly target: string;
   readonly points: number;
   readonly reason: string;
+  /** Whether it applies only to the named member of a group, if the line says so. */
+  readonly isPersonal?: boolean;
 }
 
 /** The accepted headers for each column. The first one is the name that we document. */
@@ -53,7 +55,8 @@ export function readOverrides(file: string, encoding?: string, options: Override
     const needed = [...names.keys()].join(', ');
     throw new BadGrading(`${file} has no column "${missing.join('", "')}"; it needs ${needed}.`);
   }
-  const further = headers.filter((header) => ![...names.values()].includes(header));
+  const scope = headerFor(headers, ['scope']);
+  const further = headers.filter((header) => ![...names.values(), scope].includes(header));
   const people = further.filter((header) => headerFor([header], [...NAME, ...EMAIL]) !== undefined);
   const unused = further.filter(
     (header) => !people.includes(header) && rows.some((row) => row[header] !== ''),
@@ -71,6 +74,7 @@ export function readOverrides(file: string, encoding?: string, options: Override
       target: cell('test'),
       points,
       reason: cell('reason'),
+      ...scopeIn(where, scope === undefined ? '' : (row[scope] ?? '')),
     };
     const own = findInRoster(roster, [override.student]);
     if (own !== undefined)
@@ -89,6 +93,12 @@ export function readOverrides(file: string, encoding?: string, options: Override
     seen.add(key);
     return override;
   });
+}
+
+function scopeIn(where: string, text: string): Pick<Override, 'isPersonal'> {
+  if (text === '') return {};
+  if (/^(?:student|group|team)$/i.test(text)) return { isPersonal: text.toLowerCase() === 'student' };
+  throw new BadGrading(`${where}: the scope is "${text}", but must be "student", "group" or empty.`);
 }
 
 function pointsIn(where: string, text: string): number {

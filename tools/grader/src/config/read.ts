@@ -16,18 +16,37 @@ export interface ReadConfig {
 export function readGradingConfig(file: string): ReadConfig {
   let data: unknown;
   try {
-    data = parse(readText(file), { maxAliasCount: 100 });
+    data = parse(plainYaml(readText(file)), { maxAliasCount: 100 });
   } catch (error) {
     if (error instanceof BadGrading) throw error;
     const [what = ''] = (error as Error).message.split('\n');
     throw new BadGrading(`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
   }
-  const parsed = gradingSchema.safeParse(data);
+  const parsed = gradingSchema.safeParse(tolerated(data));
   if (parsed.success) return { config: parsed.data, folder: dirname(resolve(file)) };
   const [issue] = parsed.error.issues;
   const place = issue?.path.join('.') ?? '';
   const what = issue === undefined ? 'the format is invalid' : sentenceOn(issue);
   throw new BadGrading(`${file}: ${place === '' ? '' : `at "${place}": `}${what}.`);
+}
+
+/** Undoes what copying from a web page or a chat adds: no-break spaces, and a Markdown fence. */
+function plainYaml(text: string): string {
+  return text.replace(/^[ \t]*(?:```|~~~)\w*[ \t]*$/gm, '').replace(/[\u00a0\u2007\u202f]/g, ' ');
+}
+
+/** Rewrites the values that the schema would refuse only for their form: a quoted number, or a word in capitals. */
+function tolerated(data: unknown): unknown {
+  for (const issue of gradingSchema.safeParse(data).error?.issues ?? []) {
+    const [key] = issue.path.slice(-1);
+    const parent = issue.path.slice(0, -1).reduce<unknown>((all, one) => Reflect.get(Object(all), one), data);
+    const value: unknown = key === undefined ? undefined : Reflect.get(Object(parent), key);
+    if (key === undefined || typeof value !== 'string') continue;
+    if (issue.code === 'invalid_value') Reflect.set(Object(parent), key, value.trim().toLowerCase());
+    if (issue.code === 'invalid_type' && /^\s*\d+(?:\.\d+)?\s*$/.test(value))
+      Reflect.set(Object(parent), key, Number(value));
+  }
+  return data;
 }
 
 /** Describes zod's type names in terms of YAML. */
@@ -36,7 +55,7 @@ const KINDS: Readonly<Record<string, string>> = {
   record: 'settings, each as `name: value`',
   array: 'a list, such as `[one, two]`',
   string: 'text',
-  number: 'a number, without quotes or a unit',
+  number: 'a number, without a unit',
   int: 'a whole number',
 };
 

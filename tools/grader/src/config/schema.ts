@@ -162,6 +162,17 @@ export const gradingSchema = z.strictObject({
     .exactOptional()
     .describe('The encoding of the roster and overrides if it is not Unicode, such as `windows-1252`.'),
   late: late.exactOptional(),
+  termLateDays: z
+    .strictObject({
+      days: amount.describe('The late days without a penalty that each student has for the whole term.'),
+      results: z
+        .array(z.string())
+        .exactOptional()
+        .describe(
+          "The `--out` folders of the term's assignments, in order. Those before the current one count.",
+        ),
+    })
+    .exactOptional(),
   limits: limits.exactOptional(),
 });
 

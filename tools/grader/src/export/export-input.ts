@@ -29,6 +29,7 @@ export interface GradebookChange {
   readonly before: string;
   /** The new points. Absent if the cell is left unchanged. */
   readonly after?: string;
+  readonly isAboveMaximum?: true;
 }
 
 /** An exported file, with notes for the teacher. */

@@ -1,5 +1,6 @@
 import { stringify } from 'csv-stringify/sync';
 import { shortPoints } from '../points/credit.ts';
+import { byMember } from '../points/members.ts';
 import { hasScore } from '../points/settle.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
@@ -29,7 +30,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
     'handed in',
     ...(hasCeiling ? ['capped for safety'] : []),
   ];
-  const lines = results.submissions.flatMap((row) => {
+  const lines = byMember(results).submissions.flatMap((row) => {
     const people = row.students ?? [{ id: row.name }];
     return people.map((person) => [
       ...[

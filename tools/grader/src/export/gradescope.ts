@@ -1,6 +1,7 @@
 import { visibleLines } from '@lockstep/test-harness/trace';
 import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
 import { shortPoints } from '../points/credit.ts';
+import { count } from '../count.ts';
 import { toJson } from '../files.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
@@ -27,7 +28,13 @@ export function toGradescope(input: ExportInput): string {
   return toJson({
     score: shortPoints(row.points),
     ...(ms === undefined ? {} : { execution_time: Math.round(ms / 1000) }),
-    output: visibleLines([...summary, ...row.labs.flatMap(remarksOn)].join('\n')),
+    output: visibleLines(
+      [
+        ...summary,
+        `Graded with ${count(results.seeds, 'seed')} per test.`,
+        ...row.labs.flatMap(remarksOn),
+      ].join('\n'),
+    ),
     output_format: 'text',
     visibility: 'visible',
     stdout_visibility: 'hidden',
@@ -61,7 +68,7 @@ export function summaryOf(row: SubmissionResult): string {
 }
 
 /** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */
-function circumstancesOf({ labs, late, override }: SubmissionResult, withPoints = false): string[] {
+function circumstancesOf({ labs, late, override, members }: SubmissionResult, withPoints = false): string[] {
   return [
     ...labs.flatMap(({ lab, status, reason }) => {
       if (status === 'not-graded') return [`${lab}: ${NOT_GRADED}`];
@@ -76,6 +83,14 @@ function circumstancesOf({ labs, late, override }: SubmissionResult, withPoints 
       own === undefined ? [] : [`Your teacher set the points for ${lab}: ${own.reason}`],
     ),
     ...(late === undefined ? [] : [describeLate(late, withPoints)]),
+    ...(late?.termDays === undefined || members !== undefined
+      ? []
+      : [
+          `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
+        ]),
+    ...(members === undefined
+      ? []
+      : ["These are your group's points. Your own may differ; see the gradebook."]),
     ...(override === undefined ? [] : [`Your teacher set the total: ${override.reason}`]),
   ];
 }

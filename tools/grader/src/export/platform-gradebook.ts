@@ -6,6 +6,7 @@ import { GRADE, headerFor, ID, MAXIMUM, ROSTER_HEADERS } from '../config/roster-
 import { BadGrading } from '../config/bad-grading.ts';
 import { adviceOnAmount, parseAmount, plainHeader, readTable, type Table } from '../config/tables.ts';
 import { roundPoints } from '../points/credit.ts';
+import { byMember } from '../points/members.ts';
 import type { Results, SubmissionResult } from '../results.ts';
 import { labOfColumn, namesLab, type Column } from './column-lab.ts';
 import type { Exported, ExportInput, GradebookChange } from './export-input.ts';
@@ -39,6 +40,13 @@ const POINTS = /^[+-]?\d[\d.,'’ ]*%?$/;
 
 /** Columns that Canvas calculates itself. */
 const CANVAS_TOTAL = /\b(current|final|override) (score|points|grade)\b/i;
+
+const CANVAS_DEDUCTS_TOO =
+  'Canvas applies its own late policy to imported points. If grading.yaml has a late penalty, turn that policy off, ' +
+  'or late work loses points twice.';
+const MOODLE_SKIPS_ROWS =
+  'Moodle skips students whose grade has changed since you downloaded the worksheet. After a regrade, download a new ' +
+  'worksheet and export again.';
 
 /** Fills in a Canvas gradebook. Keeps only the student columns and the assignment's column. */
 export function fillCanvasGradebook(input: ExportInput): Exported {
@@ -75,7 +83,8 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
         adviceOnAmount(possible),
     );
   const { rows, ...filled } = list.filled(column, { title: column, others }, () => most);
-  return { ...filled, content: stringify(linesOf([...students, column], [...above, ...rows])) };
+  const notes = [...filled.notes, CANVAS_DEDUCTS_TOO];
+  return { ...filled, notes, content: stringify(linesOf([...students, column], [...above, ...rows])) };
 }
 
 /** Fills in a Moodle grading worksheet. */
@@ -94,8 +103,20 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
   // Every worksheet's column is called "Grade". Moodle puts the assignment's name into the file name.
   const assignment = { title: `${column} (${basename(list.file)})`, others: [] };
   const { rows, ...filled } = list.filled(column, assignment, (row) => list.amount(row, mostColumn));
+  const tooHigh = filled.changes
+    .filter((change) => change.isAboveMaximum === true)
+    .map(({ student }) => student);
+  const notes = [
+    ...filled.notes,
+    ...(tooHigh.length === 0
+      ? []
+      : [
+          `Moodle won't import points above the maximum, so these students get no grade: ${tooHigh.join(', ')}.`,
+        ]),
+    MOODLE_SKIPS_ROWS,
+  ];
   const lines = [list.table.titles, ...rows.map((row) => headers.map((header) => row[header] ?? ''))];
-  return { ...filled, content: stringify(lines) };
+  return { ...filled, notes, content: stringify(lines) };
 }
 
 /** The columns that Blackboard needs besides the assignment's. It matches students by username. */
@@ -280,7 +301,7 @@ class ClassList {
       ...assignment,
       possible: possibleIn(this.table.rows[first] ?? {}),
     });
-    const { byRow, unknown } = this.#match(results);
+    const { byRow, unknown } = this.#match(byMember(results));
     // If none of the listed students has any work, we probably failed to match their names. Refuse to give everyone
     // 0.
     const hasNoWork = (row: SubmissionResult): boolean =>
@@ -316,7 +337,12 @@ class ClassList {
       if (isScaled) scales.add(`${result.possible} points in Lockstep are ${there} in the gradebook`);
       const points = isScaled ? (result.points / result.possible) * there : result.points;
       const after = String(Math.round(roundPoints(points) * 100) / 100);
-      changes.push({ student, before, after });
+      changes.push({
+        student,
+        before,
+        after,
+        ...(there > 0 && Number(after) > there && { isAboveMaximum: true }),
+      });
       return [{ ...row, [column]: after }];
     });
     notes.push(`The points go into the column "${column}".`);
@@ -331,7 +357,7 @@ class ClassList {
           'shows points or a submission.',
       );
     }
-    return { rows, notes: [...notes, ...notesOnUngraded(results)], changes };
+    return { rows, notes: [...notes, ...notesOnUngraded(byMember(results))], changes };
   }
 }
 

@@ -17,7 +17,10 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
   return {
     ...results,
     labs: results.labs.filter(({ id }) => ids.includes(id)),
-    submissions: results.submissions.map((row) => narrow(row, ids, hasOneDate)),
+    submissions: results.submissions.map(({ members, ...row }) => ({
+      ...narrow(row, ids, hasOneDate),
+      ...(members && { members: members.map((member) => narrow(member, ids, hasOneDate)) }),
+    })),
   };
 }
 

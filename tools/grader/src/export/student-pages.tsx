@@ -27,18 +27,28 @@ export function toStudentPages({ results, speech }: ExportInput): Exported {
     if (upload === undefined) files.set(pageName(row), strToU8(html));
     else if (feedback !== undefined && !/_(text|link)\.html$/.test(upload)) files.set(upload, feedback);
     else {
-      // Canvas ignores a file without numbers between underscores.
-      files.set(`by-hand/${safeFolderName(row.name).replaceAll('_', '-')}.html`, strToU8(html));
+      files.set(byHandPage(row.name), strToU8(html));
       byHand.push(row.name);
     }
   }
+  // The platform gives a group's page to every member, and they mustn't read each other's reasons.
+  const members = results.submissions.flatMap((row) => row.members ?? []);
+  const ids = members.map(({ name, students }) => students?.[0]?.id ?? name);
+  for (const [i, member] of members.entries())
+    files.set(byHandPage(`member-${ids[i]}`), strToU8(renderStudentPage(results, member, speech)));
+  const ofMembers = `These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
   const note =
     `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +
     'Their pages are in the folder by-hand. Add them as comments in SpeedGrader.';
   return {
     content: zipSync(Object.fromEntries(files), { mtime: EPOCH }),
-    notes: byHand.length === 0 ? [] : [note],
+    notes: [...(byHand.length === 0 ? [] : [note]), ...(members.length === 0 ? [] : [ofMembers])],
   };
+}
+
+/** Canvas ignores a file without numbers between underscores. */
+function byHandPage(name: string): string {
+  return `by-hand/${safeFolderName(name).replaceAll('_', '-')}.html`;
 }
 
 /** Returns the name of the student's upload in a Canvas export. If it's a folder, the teacher has unpacked a zip. */

@@ -6,6 +6,7 @@ import { overrideTargets } from '../config/plan.ts';
 import { extensionOf } from '../config/roster.ts';
 import { plainKey } from '../config/tables.ts';
 import type { LatePolicy } from './late.ts';
+import { divideOverrides } from './members.ts';
 import { parseExtension, parseMoment } from './moments.ts';
 
 /**
@@ -36,7 +37,7 @@ export function checkLists(
           ` Try ${nearestOf(target, targets).join(', ')} …`,
       );
   }
-  for (const identity of identities) refuseContradiction(overridesOf(identity, grading));
+  for (const identity of identities) divideOverrides(identity, overridesOf(identity, grading));
   const late = anyPolicy(grading);
   if (late === undefined) return;
   for (const { id, handedIn, extendedTo } of roster) {
@@ -81,20 +82,6 @@ function whyUnclear(time: string): string {
   if (/^#+$/.test(time)) return ' (the column was too narrow when the file was saved)';
   if (/^\d{1,2}[/-]\d{1,2}[/-]\d/.test(time)) return ' (day and month are ambiguous)';
   return /^\d{5}([.,]\d+)?$/.test(time) ? ' (a spreadsheet date serial number)' : '';
-}
-
-/**
- * Rejects contradictory overrides. Two overrides apply to the same submission if they name members of one group, or
- * refer to one student by different names.
- */
-function refuseContradiction(overrides: readonly Override[]): void {
-  for (const { student, target, points } of overrides) {
-    const other = overrides.find((one) => one.target === target && one.points !== points);
-    if (other !== undefined)
-      throw new BadGrading(
-        `The overrides of ${target} for "${student}" and "${other.student}" are for the same submission. Keep one.`,
-      );
-  }
 }
 
 /** The overrides that apply to a submission. */

@@ -17,6 +17,23 @@ export interface PointsChange {
 
 /** Lists the students whose points differ between two gradings, with the causes. */
 export function comparePoints(before: Results, after: Results): PointsChange[] {
+  const rows = [...before.submissions, ...after.submissions];
+  const divided = new Set(rows.flatMap(({ name, members }) => (members === undefined ? [] : name)));
+  const membersOf = (row: SubmissionResult): SubmissionResult[] =>
+    (row.members ?? row.students?.map((student) => ({ ...row, students: [student] })) ?? [row]).map(
+      (member) => ({
+        ...member,
+        name: member.students?.[0]?.id ?? row.name,
+      }),
+    );
+  const apart = (results: Results): Results => ({
+    ...results,
+    submissions: results.submissions.flatMap((row) => (divided.has(row.name) ? membersOf(row) : [row])),
+  });
+  return compareRows(apart(before), apart(after));
+}
+
+function compareRows(before: Results, after: Results): PointsChange[] {
   const left = new Set(before.submissions);
   const changes: PointsChange[] = [];
   for (const row of after.submissions) {

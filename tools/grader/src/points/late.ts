@@ -24,6 +24,9 @@ export interface Lateness {
   readonly days: number;
   /** The late days that cost points. */
   readonly charged: number;
+  /** The late days that came out of the term's allowance, and how many remain. */
+  readonly termDays?: number;
+  readonly termDaysLeft?: number;
   /** The share of the points that the student keeps, from 0 to 1. */
   readonly factor: number;
 }

@@ -1,12 +1,14 @@
 import { show } from '@lockstep/test-harness/load';
 import { noteOnDraft } from '../class/evidence.ts';
 import type { Identity } from '../class/match.ts';
-import type { Submission } from '../class/submissions.ts';
+import type { Person, Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { plainKey } from '../config/tables.ts';
+import { daysLeft } from '../config/term-days.ts';
 import { testsOf } from '../runs/implementation.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
+import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { applyCeiling } from './ceiling.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
 import { roundPoints, shortPoints, sum } from './credit.ts';
@@ -18,16 +20,19 @@ import {
   type Lateness,
   type LatePolicy,
 } from './late.ts';
+import { divideOverrides } from './members.ts';
 import { parseMoment } from './moments.ts';
 import { DAY_MS } from './zones.ts';
 
 /** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
   Submission,
-  'handedInAt' | 'handedIn' | 'extendedTo' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
+  'handedInAt' | 'handedIn' | 'extendedTo' | 'classDue' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
 > {
   /** Other submissions by the same students. */
   readonly others?: readonly string[];
+  /** The time of a clone's last commit, in ms since 1970. */
+  readonly committedMs?: number | undefined;
 }
 
 /** The note on work that is late by an unknown amount. */
@@ -43,7 +48,39 @@ export function settle(
   handin: HandedIn,
   grading: Grading,
 ): SubmissionResult {
-  return new Settlement(identity, handin, grading).settle(result);
+  const { shared, own } = divideOverrides(identity, overridesOf(identity, grading));
+  const leftTo = (student: Person): number => (grading.termDays ? daysLeft(grading.termDays, student) : 0);
+  const people = identity.students.length > 0 ? identity.students : [{ id: result.name }];
+  const settleWith = (overrides: readonly Override[], termDays: number): SubmissionResult =>
+    new Settlement(identity, handin, grading, { overrides, termDays }).settle(result);
+  const least = Math.min(...people.map(leftTo));
+  const group = settleWith(shared, least);
+  const isApart = ([student, overrides]: readonly [Person, readonly Override[]]): boolean =>
+    overrides.length > 0 || (group.late !== undefined && leftTo(student) !== least);
+  if (![...own].some(isApart)) return group;
+  const members = [...own].map(([student, overrides]) => {
+    const { notes: _, ...row } = settleWith([...overrides, ...besides(overrides, shared)], leftTo(student));
+    return { ...row, students: [student] };
+  });
+  return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
+}
+
+function besides(own: readonly Override[], shared: readonly Override[]): Override[] {
+  return shared.filter(({ target }) => own.every((one) => one.target !== target));
+}
+
+function noteOnMember(row: SubmissionResult): string {
+  const who = row.students?.[0]?.name ?? row.students?.[0]?.id ?? row.name;
+  if (row.status !== 'graded') return `${who} is not graded.`;
+  const points = formatArithmetic(row.points, adjustmentsOf(row)) || shortPoints(row.points);
+  return `${who} gets ${points} points.`;
+}
+
+/** What may differ between the members of a group. */
+interface Allowance {
+  readonly overrides: readonly Override[];
+  /** The term's late days that are left before this assignment. */
+  readonly termDays: number;
 }
 
 class Settlement {
@@ -54,11 +91,16 @@ class Settlement {
   /** The submission time in ms since 1970, if known. */
   readonly #time: number | undefined;
 
-  constructor(identity: Identity, handin: HandedIn, grading: Grading) {
+  readonly #termDays: number;
+  /** The term's late days that each due date uses. */
+  readonly #covered = new Map<number, number>();
+
+  constructor(identity: Identity, handin: HandedIn, grading: Grading, { overrides, termDays }: Allowance) {
     this.#identity = identity;
     this.#handin = handin;
     this.#grading = grading;
-    this.#overrides = overridesOf(identity, grading);
+    this.#overrides = overrides;
+    this.#termDays = termDays;
     // Prefer the roster's time to the export's, because a teacher may have corrected it.
     const zone = anyPolicy(grading)?.zone ?? 'Z';
     const times = identity.entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone) ?? []);
@@ -72,7 +114,9 @@ class Settlement {
   settle({ name, labs: given }: SubmissionResult): SubmissionResult {
     const { students } = this.#identity;
     const { exportName } = this.#handin;
-    const labs = given.map((lab) => this.#withLateness(this.#reviewed(this.#settleLab(lab))));
+    const settled = given.map((lab) => this.#reviewed(this.#settleLab(lab)));
+    const used = this.#useTermDays(settled);
+    const labs = settled.map((lab) => this.#withLateness(lab));
     const before = roundPoints(sum(labs.map(({ points }) => points)));
     const late = this.#lateness(labs);
     const earned = roundPoints(before * (late?.factor ?? 1));
@@ -81,7 +125,7 @@ class Settlement {
     const notes = [
       ...this.#notes(isGraded),
       ...this.#overrides.flatMap((override) => this.#noteOnOverride(override, labs)),
-      ...(isGraded ? this.#notesOnTime() : []),
+      ...(isGraded ? [...this.#notesOnTime(), ...this.#noteOnCommit()] : []),
       ...labs.flatMap(noteOnTimeLimit),
     ];
     if ((late?.charged ?? 0) > 0 && this.#identity.entries.some(({ isOnTime }) => isOnTime === true))
@@ -94,7 +138,7 @@ class Settlement {
       status: final !== undefined || labs.every(hasScore) ? 'graded' : 'not-graded',
       ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
       ...(exportName === undefined ? {} : { exportName }),
-      ...(late === undefined || late.days === 0 ? {} : { late: { ...late, before } }),
+      ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),
       ...(final === undefined ? {} : { override: { earned, reason: final.reason } }),
       ...(notes.length === 0 ? {} : { notes }),
       points: final?.points ?? earned,
@@ -162,6 +206,22 @@ class Settlement {
     return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
   }
 
+  /** Uses the term's late days in the order of the due dates, but only where they save points. */
+  #useTermDays(labs: readonly LabResult[]): Pick<Lateness, 'termDays' | 'termDaysLeft'> {
+    const policies = labs.flatMap((lab) =>
+      lab.points > 0 ? (this.#policyOf(lab) ?? this.#grading.late ?? []) : [],
+    );
+    let left = this.#termDays;
+    for (const policy of policies.toSorted((a, b) => a.dueMs - b.dueMs)) {
+      const { days = 0, charged = 0 } = this.#latenessBy(policy) ?? {};
+      if (this.#covered.has(policy.dueMs) || policy.penaltyPerDay === 0 || days > (policy.lastDay ?? days))
+        continue;
+      this.#covered.set(policy.dueMs, Math.min(left, charged));
+      left -= Math.min(left, charged);
+    }
+    return left === this.#termDays ? {} : { termDays: this.#termDays - left, termDaysLeft: left };
+  }
+
   /** If the labs have different due dates, each lab records its own lateness. */
   #withLateness(lab: LabResult): LabResult {
     if (this.#grading.plans.every(({ late }) => late === undefined)) return lab;
@@ -197,14 +257,35 @@ class Settlement {
     if (policy === undefined || timeMs === undefined) return undefined;
     const { entries } = this.#identity;
     const local = entries.reduce((own, { handedIn = '' }) => withClockChange(own, handedIn), policy);
-    const dueMs = Math.max(policy.dueMs, Date.parse(this.#handin.extendedTo ?? '') || policy.dueMs);
-    return lateness(timeMs, 0, { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }) });
+    const { extendedTo = '', classDue = '' } = this.#handin;
+    // The platform has one date for the assignment, which stands for that of its last lab.
+    const isLast = this.#policies.every((other) => other.dueMs <= policy.dueMs);
+    const dueMs = Math.max(policy.dueMs, Date.parse(extendedTo) || 0, (isLast && Date.parse(classDue)) || 0);
+    const freeDays = policy.freeDays + (this.#covered.get(policy.dueMs) ?? 0);
+    return lateness(timeMs, 0, { ...local, freeDays, dueMs: deadlineOf(entries, { ...local, dueMs }) });
+  }
+
+  get #policies(): LatePolicy[] {
+    return this.#grading.plans.flatMap(({ late }) => late ?? this.#grading.late ?? []);
+  }
+
+  /** A clone may be newer than the list of times. Students can set a commit's time, so it changes no points. */
+  #noteOnCommit(): string[] {
+    const { committedMs } = this.#handin;
+    if (committedMs === undefined) return [];
+    const daysAt = (policy: LatePolicy, atMs?: number): number => this.#latenessBy(policy, atMs)?.days ?? 0;
+    if (this.#policies.every((policy) => daysAt(policy, committedMs) <= daysAt(policy))) return [];
+    const time = new Date(committedMs).toISOString().slice(0, 16).replace('T', ' ');
+    return [
+      `The graded commit is from ${time} UTC, which is late, but that time wasn't used for the penalty. Check out ` +
+        'the commit that was handed in, or correct the time in the roster.',
+    ];
   }
 
   /** Names an extension that changed the points, and times that are probably mistyped. */
   #notesOnTime(): string[] {
     const time = this.#time;
-    const policies = this.#grading.plans.flatMap(({ late }) => late ?? this.#grading.late ?? []);
+    const policies = this.#policies;
     if (time === undefined || policies.length === 0) return [];
     const { entries } = this.#identity;
     const notes: string[] = [];
@@ -216,7 +297,11 @@ class Settlement {
     ]);
     if (
       extensions.length > 0 &&
-      policies.some((policy) => costs(policy) < 1 - lateness(time, 0, policy).factor)
+      policies.some(
+        (policy) =>
+          (this.#latenessBy(policy)?.days ?? 0) < lateness(time, 0, policy).days &&
+          costs(policy) < 1 - lateness(time, 0, policy).factor,
+      )
     )
       notes.push(`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
     const early = entries.find((entry) => endsBeforeDue(entry, policies));
@@ -224,6 +309,11 @@ class Settlement {
       notes.push(`The extension (${early.extendedTo}) ends before the due date, so it has no effect.`);
     if (policies.some((policy) => costs(policy) > 0 && costs(policy, time - 60_000) === 0))
       notes.push('The work is late by less than a minute. To forgive that, set `graceMinutes`.');
+    const classDueMs = Date.parse(this.#handin.classDue ?? '');
+    if (policies.every(({ dueMs }) => dueMs < time && dueMs + 60_000 < classDueMs))
+      notes.push(
+        "The assignment's due date on Gradescope is later than the one in grading.yaml, so it counts.",
+      );
     if (policies.every(({ dueMs }) => time < dueMs - TOO_EARLY_MS))
       notes.push('The submission time is many months before the due date. Check the year of both.');
     return notes;
@@ -237,8 +327,11 @@ class Settlement {
     const ofOne = this.#overrides.find(
       ({ student }) => entries.filter(({ keys }) => keys.has(plainKey(student))).length === 1,
     );
-    if (entries.length > 1 && ofOne !== undefined)
-      notes.push(`The override for ${ofOne.student} applies to the whole group.`);
+    if (entries.length > 1 && ofOne !== undefined && ofOne.isPersonal === undefined)
+      notes.push(
+        `The override for ${ofOne.student} applies to the whole group.`,
+        'To override the points of one member, write "student" in a column "scope".',
+      );
     if (this.#grading.roster.length > 0 && entries.length === 0) notes.push('Not on the roster.');
     if (others.length > 0)
       notes.push(`The roster matches this student to other submissions too: ${others.map(show).join(', ')}.`);

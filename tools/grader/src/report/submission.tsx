@@ -62,6 +62,9 @@ function Remarks({ submission }: { readonly submission: SubmissionResult }): VNo
       ? []
       : [`Handed in at ${handedInAt.replace('T', ' ').replace(/\.000Z$/, ' UTC')}.`]),
     ...(late === undefined ? [] : [describeLate(late)]),
+    ...(late?.termDays === undefined
+      ? []
+      : [`This used ${late.termDays} of the term's late days, which leaves ${late.termDaysLeft ?? 0}.`]),
     ...(override === undefined ? [] : [describeOverride('the total', submission.points, override)]),
     ...notes,
   ];

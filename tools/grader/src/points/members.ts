@@ -1,0 +1,58 @@
+/* The members of a group share their tests' points, but can have their own overrides and late days. */
+import type { Identity } from '../class/match.ts';
+import type { Person } from '../class/submission.ts';
+import { BadGrading } from '../config/bad-grading.ts';
+import type { Override } from '../config/overrides.ts';
+import { plainKey } from '../config/tables.ts';
+import type { Results, SubmissionResult } from '../results.ts';
+
+/** The overrides of a submission. */
+export interface GroupOverrides {
+  /** Those that apply to the whole group, or to the only student. */
+  readonly shared: readonly Override[];
+  /** Those that apply to one member. */
+  readonly own: ReadonlyMap<Person, readonly Override[]>;
+}
+
+/**
+ * Divides a submission's overrides. A line that names a member applies to the group, unless its scope is `student` or
+ * another line gives other points. Throws {@link BadGrading} if two lines contradict each other.
+ */
+export function divideOverrides(identity: Identity, overrides: readonly Override[]): GroupOverrides {
+  const rivalOf = ({ target, points }: Override, among: readonly Override[]): Override | undefined =>
+    among.find((one) => one.target === target && one.points !== points);
+  const unscoped = overrides.filter(({ isPersonal }) => isPersonal === undefined);
+  const own = new Map<Person, Override[]>(identity.students.map((student) => [student, []]));
+  const shared: Override[] = [];
+  for (const override of overrides) {
+    const member = memberNamed(identity, override.student);
+    const isOwn = override.isPersonal ?? rivalOf(override, unscoped) !== undefined;
+    ((isOwn && member !== undefined ? own.get(member) : undefined) ?? shared).push(override);
+  }
+  for (const list of [shared, ...own.values()]) {
+    for (const override of list) {
+      const other = rivalOf(override, list);
+      if (other !== undefined)
+        throw new BadGrading(
+          `The overrides of ${override.target} for "${override.student}" and "${other.student}" are for the same ` +
+            'submission. Keep one.',
+        );
+    }
+  }
+  return { shared, own };
+}
+
+function memberNamed({ students, entries }: Identity, name: string): Person | undefined {
+  const key = plainKey(name);
+  const named = students.filter((student) => {
+    const own = [student.id, student.name ?? '', student.email ?? ''].map(plainKey);
+    return own.includes(key) || entries.some(({ id, keys }) => id === student.id && keys.has(key));
+  });
+  return students.length > 1 && named.length === 1 ? named[0] : undefined;
+}
+
+/** Replaces each group whose members have their own points by a row for each member. */
+export function byMember(results: Results): Results {
+  const submissions = results.submissions.flatMap((row): SubmissionResult[] => row.members ?? [row]);
+  return { ...results, submissions };
+}
