@@ -82,6 +82,7 @@ describe('an exported gradebook', () => {
       'Points are converted: 20 points in Lockstep are 10 in the gradebook.',
       expect.stringMatching(/^Not graded: 5012\. .*text\.html/),
       expect.stringMatching(/^Not graded: 5013\. .*link\.html/),
+      expect.stringContaining('Canvas applies its own late policy'),
     ]);
   });
 
