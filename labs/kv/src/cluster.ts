@@ -1,8 +1,8 @@
-import type { NodeId } from '@lockstep/api';
+import type { KvClerk, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import { StoreCluster } from '@lockstep/test-harness/services';
-import type { Begun as BegunOn, RaftBelow } from '@lockstep/test-harness/services';
+import { ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
+import type { Begun as BegunOn, ClerkOptions, RaftBelow } from '@lockstep/test-harness/services';
 import { LEADER_MS, SETTLE_MS } from '../suite/shared/limits.ts';
 import { SAVED, Server } from './boot.ts';
 import type { Driver } from './boot.ts';
@@ -26,13 +26,18 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   // Client tasks.
 
+  /** Returns a new clerk on a client machine, by default `c1`. The script calls it like any other clerk. */
+  clerk(client: NodeId = this.client(0), { withinMs = SETTLE_MS }: ClerkOptions = {}): KvClerk {
+    return new ScriptClerk(this.tasks, client, withinMs);
+  }
+
   returnedOf(client: NodeId): number | undefined {
     const driver = this.world.driver(client);
     return driver instanceof Client ? driver.returned : undefined;
   }
 
   /** Waits for tasks to end. A task also ends when its machine crashes. */
-  ended(tasks: readonly Begun[], withinMs: number, why: string | Sentence): Promise<void> {
+  ended(tasks: readonly Begun[], withinMs: number = SETTLE_MS, why?: string | Sentence): Promise<void> {
     return this.tasks.ended(tasks, withinMs, why);
   }
 

@@ -31,6 +31,20 @@ export type JobOptions = Omit<Posting, 'job'> & {
   readonly isBad?: (record: string) => boolean;
 };
 
+/** The default job. Each of its three map tasks takes 200 ms, so that a fault can hit one. */
+const SMALL_JOB: JobOptions = {
+  app: 'word-count',
+  inputs: ['to be', 'or not', 'to be'].map((words, i) => ({
+    path: `in/${i}`,
+    text: `${2 * i} ${words}\n${2 * i + 1} that is the question\n`,
+  })),
+  recordMs: 100,
+  job: { reduceTasks: 2 },
+};
+
+/** The default time limit for a job. */
+const JOB_MS = 60_000;
+
 /** The expected result of a job. */
 export interface Expected extends Sequential {
   /** The total time of its map calls and of its reduce calls, in ms. */
@@ -76,8 +90,9 @@ export class Cluster extends BaseCluster<Driver> {
     return nodeAt(this.workers, position, 'worker');
   }
 
-  /** Posts a job: creates its inputs and announces it to the machines. */
-  post(options: JobOptions): Expected {
+  /** Posts a job: creates its inputs and announces it to the machines. The default is a small word count. */
+  post(given: Partial<JobOptions> = {}): Expected {
+    const options = { ...SMALL_JOB, ...given };
     const { inputs, isBad, app, recordMs = 0, keyMs = 0 } = options;
     const number = ++this.#jobs;
     const job: Job = {
@@ -232,7 +247,7 @@ export class Cluster extends BaseCluster<Driver> {
   }
 
   /** Waits until the job is over, and returns how long that took. */
-  async finish(withinMs: number, everyMs?: number): Promise<number> {
+  async finish(withinMs: number = JOB_MS, everyMs?: number): Promise<number> {
     const from = this.world.now;
     await this.world.until(() => this.isOver, {
       withinMs,
@@ -243,7 +258,7 @@ export class Cluster extends BaseCluster<Driver> {
   }
 
   /** Waits until the job has succeeded and all running workers have finished. */
-  async succeed(withinMs: number): Promise<number> {
+  async succeed(withinMs: number = JOB_MS): Promise<number> {
     const tookMs = await this.finish(withinMs);
     this.#rejectFailure();
     await this.exit();
@@ -339,7 +354,7 @@ export class Cluster extends BaseCluster<Driver> {
   }
 
   /** Crashes a machine. With `disk: 'lost'`, its local disk is wiped too. */
-  crash(node: NodeId, disk: 'kept' | 'lost' = 'kept'): void {
+  override crash(node: NodeId, disk: 'kept' | 'lost' = 'kept'): void {
     if (this.world.isUp(node)) this.world.crash(node);
     this.watch.mapping.delete(node);
     this.watch.reducing.delete(node);
@@ -348,7 +363,7 @@ export class Cluster extends BaseCluster<Driver> {
     if (this.watch.mappers.has(node)) this.watch.wiped ??= node;
   }
 
-  restart(node: NodeId): void {
+  override restart(node: NodeId): void {
     if (this.world.isUp(node)) return;
     this.watch.restarted(node);
     this.world.restart(node);

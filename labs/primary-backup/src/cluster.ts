@@ -101,7 +101,7 @@ export class Cluster extends BaseCluster<Driver> {
   }
 
   /** Waits until a server other than `before` is live. Fails with `violation` if none is. */
-  async nextLive(before: NodeId, violation?: Violation): Promise<NodeId> {
+  async nextLive(before: NodeId = this.live, violation?: Violation): Promise<NodeId> {
     return this.world.until(() => (this.live === before ? undefined : this.live), {
       withinMs: FAILOVER_MS,
       everyMs: 1,
@@ -157,7 +157,7 @@ export class Cluster extends BaseCluster<Driver> {
     if (from.includes('storage')) this.storage.cut(server);
   }
 
-  heal(): void {
+  override heal(): void {
     this.world.network.heal();
     for (const server of this.world.servers) {
       this.network.mend(server);

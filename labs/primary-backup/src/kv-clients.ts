@@ -73,6 +73,10 @@ export class KvClients {
     this.#network.fromClient(encodeKvRequest({ ...request, client, number }), 0.1);
   }
 
+  async put(client: number, key: string, value: string): Promise<void> {
+    await this.request(client, { operation: 'put', key, value });
+  }
+
   async get(client: number, key: string): Promise<string> {
     return (await this.request(client, { operation: 'get', key, value: '' })).value;
   }

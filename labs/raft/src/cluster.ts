@@ -268,7 +268,7 @@ export class Cluster extends ServerCluster<Driver> {
   untilApplied(
     node: NodeId,
     index: number,
-    options: { readonly withinMs: number; readonly everyMs?: number },
+    options: { readonly withinMs: number; readonly everyMs?: number } = { withinMs: N.AGREE_MS },
   ): Promise<boolean> {
     const from = this.world.now;
     return this.world.until(() => this.world.driver(node)?.appliedAt(index) !== undefined, {
@@ -285,13 +285,13 @@ export class Cluster extends ServerCluster<Driver> {
   }
 
   /**
-   * Submits commands until `expected` servers have applied one of them, and returns its index. The time limit is ten
-   * seconds. Without `retry`, the first accepted command must succeed within two seconds.
+   * Submits commands until `expected` servers have applied one of them, and returns its index. By default, all
+   * connected servers must, within ten seconds. With `retry: false`, the first accepted command must succeed within two seconds.
    */
   async agree(
     operation: string,
-    expected: number,
-    { retry, withinMs = N.AGREE_MS }: { readonly retry: boolean; readonly withinMs?: number },
+    expected: number = this.connected.length,
+    { retry = true, withinMs = N.AGREE_MS }: { readonly retry?: boolean; readonly withinMs?: number } = {},
   ): Promise<number> {
     const from = this.world.now;
     let next = 0;
@@ -324,7 +324,11 @@ export class Cluster extends ServerCluster<Driver> {
    * Waits up to about twenty seconds until `expected` servers have applied `index`, and returns the command. If
    * `term` is set, returns `undefined` as soon as a server moves to a later term.
    */
-  async waitFor(index: number, expected: number, term?: number): Promise<Command | undefined> {
+  async waitFor(
+    index: number,
+    expected: number = this.connected.length,
+    term?: number,
+  ): Promise<Command | undefined> {
     const from = this.world.now;
     let pauseMs = N.WAIT_FIRST_MS;
     for (let poll = 0; poll < N.WAIT_POLLS; poll++) {

@@ -1,7 +1,12 @@
-import type { NodeId, ShardConfiguration } from '@lockstep/api';
+import type { NodeId, ShardClerk, ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import { crashAtWork, mend, nodeAt, StoreCluster } from '@lockstep/test-harness/services';
-import type { Begun as BegunOn, RaftBelow, Task as TaskOf } from '@lockstep/test-harness/services';
+import { crashAtWork, mend, nodeAt, ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
+import type {
+  Begun as BegunOn,
+  ClerkOptions,
+  RaftBelow,
+  Task as TaskOf,
+} from '@lockstep/test-harness/services';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { Server } from './boot.ts';
 import type { Driver } from './boot.ts';
@@ -62,6 +67,14 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   // Tasks of clients and administrators.
 
+  /** Returns a new clerk on a client machine, by default `c1`. The script calls it like any other clerk. */
+  clerk(client: NodeId = this.client(0), { withinMs = N.SETTLE_MS }: ClerkOptions = {}): ShardClerk {
+    const clerk = new ScriptClerk<ShardClerk>(this.tasks, client, withinMs);
+    const transact: ShardClerk['transact'] = (reads, writes) =>
+      clerk.ask('transact', (own) => own.transact(reads, writes));
+    return Object.assign(clerk, { transact });
+  }
+
   returnedOf(client: NodeId): number | undefined {
     const driver = this.world.driver(client);
     return driver instanceof Client ? driver.returned : undefined;
@@ -82,7 +95,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
     return this.tasks.isOver(task);
   }
 
-  ended(tasks: readonly Begun[], why: string | Sentence, withinMs: number = N.SETTLE_MS): Promise<void> {
+  ended(tasks: readonly Begun[], why?: string | Sentence, withinMs: number = N.SETTLE_MS): Promise<void> {
     return this.tasks.ended(tasks, Math.max(withinMs, this.#leastWaitMs), why);
   }
 
@@ -163,7 +176,8 @@ export class Cluster extends StoreCluster<Driver, Client> {
     return `${isLeader ? 'leader' : 'follower'} in term ${term}`;
   }
 
-  async waitForLeader(among: readonly NodeId[]): Promise<NodeId> {
+  /** Waits for a leader among these servers, such as `group(1).servers`. The default is the controller. */
+  async waitForLeader(among: readonly NodeId[] = this.controllers): Promise<NodeId> {
     return this.world.until(() => this.leader(among), {
       withinMs: N.LEADER_MS,
       violation: () =>

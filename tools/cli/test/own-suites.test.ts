@@ -70,6 +70,6 @@ describe('the generated sample suite', async () => {
     await lockstep(['new', lab, 'mine', '--suite'], { cwd });
     const run = ['test', lab, '--suite', 'mine/hidden.ts', '--part', 'H', '--seed', '1'];
     const { status, out } = await lockstep(run, { cwd });
-    expect([status, out]).toEqual([0, expect.stringContaining(`✓ ${lab}/H/first`)]);
+    expect([status, out]).toEqual([0, expect.stringContaining(`✓ ${lab}/H/`)]);
   });
 });

@@ -22,6 +22,8 @@ export interface Program {
   readonly external?: readonly string[];
   /** The program runs in a web page. */
   readonly isForBrowsers?: true;
+  /** Appends a function `programSourceMap`, so that the program can find the lines of a user's test. */
+  readonly hasSourceMap?: true;
   /** Further options for the bundler. */
   readonly options?: Pick<BuildOptions, 'format' | 'supported'>;
 }
@@ -78,16 +80,25 @@ export function bundlerVersion(): string {
 
 async function build(program: Program): Promise<Built> {
   const esbuild = await import('esbuild');
-  const result = await esbuild.build(optionsFor(program)).catch((error: unknown): never => {
+  const mapped = {
+    sourcemap: 'external',
+    sourcesContent: false,
+    outfile: join(REPO_ROOT, 'program.js'),
+  } as const;
+  const options = { ...optionsFor(program), ...(program.hasSourceMap === true ? mapped : {}) };
+  const result = await esbuild.build(options).catch((error: unknown): never => {
     throw new Error(whyFailed(error));
   });
-  const [file] = result.outputFiles;
+  const map = result.outputFiles.find(({ path }) => path.endsWith('.map'));
+  const file = result.outputFiles.find((output) => output !== map);
   if (file === undefined) throw new Error(`the bundler produced no output for ${program.name}`);
   const inputs = Object.keys(result.metafile.inputs)
     // Skip inputs that aren't files: the program's entry text, and the modules that a `browser` field disables.
     .filter((input) => !input.startsWith('<') && !input.startsWith('(disabled):'))
     .map((input) => repoPath(resolve(REPO_ROOT, input)));
-  return { code: file.text, inputs };
+  const footer =
+    map === undefined ? '' : `function programSourceMap() { return ${JSON.stringify(map.text)}; }\n`;
+  return { code: file.text + footer, inputs };
 }
 
 /** Describes esbuild's first error, with its position. */

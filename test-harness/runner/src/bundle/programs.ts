@@ -1,5 +1,7 @@
+import { isOwnTest } from '@lockstep/simulator/suite';
+import { existsSync, readFileSync } from 'node:fs';
 import { isAbsolute, join, relative, sep } from 'node:path';
-import type { Program } from './program-cache.ts';
+import { isBelow, type Program } from './program-cache.ts';
 import type { LabInfo } from '../lab-info.ts';
 import { REPO_ROOT } from '../repo.ts';
 
@@ -34,7 +36,7 @@ export function labsProgram(labs: readonly LabPlace[]): Program {
 
 function program(labs: readonly LabPlace[], suites: readonly string[], language?: string): Program {
   const names = labs.map((_, index) => `lab${index}`);
-  const further = suites.map((_, index) => `suite${index}`);
+  const further = suites.map(importOf);
   const lines = [
     `import './test-harness/runner/src/compartment/lockdown.ts';`,
     // An adapter must load before the child drops its privileges.
@@ -43,10 +45,26 @@ function program(labs: readonly LabPlace[], suites: readonly string[], language?
       : [`import { adapt } from './tools/${language}/src/labs/${labs[0]?.id}/adapt.ts';`]),
     `import { serve } from './test-harness/runner/src/child/child.ts';`,
     ...labs.map(({ folder }, index) => `import ${names[index] ?? ''} from ${quote(join(folder, 'lab.ts'))};`),
-    ...suites.map((path, index) => `import ${further[index] ?? ''} from ${quote(path)};`),
-    `serve([${language === undefined ? names.join(', ') : 'adapt(lab0)'}], [${further.join(', ')}]);`,
+    ...further.map(({ line }) => line),
+    `serve([${language === undefined ? names.join(', ') : 'adapt(lab0)'}], [${further.map(({ parts }) => parts).join(', ')}]);`,
   ];
-  return { name: `run-${labs.map(({ id }) => id).join('-')}`, source: lines.join('\n') };
+  const hasUsersTests = suites.some((path) => !isBelow(join(REPO_ROOT, 'labs'), path));
+  return {
+    name: `run-${labs.map(({ id }) => id).join('-')}`,
+    source: lines.join('\n'),
+    ...(hasUsersTests ? { hasSourceMap: true } : {}),
+  };
+}
+
+/** Matches a file that declares its tests with a lab's `test`. It needs no default export. */
+const DECLARES_TESTS = /['"]@lockstep\/lab-[\w-]+\/test['"]|\btestsOf\b/;
+
+/** Returns the line that imports a suite file, and the expression for the parts that it exports. */
+function importOf(path: string, index: number): { line: string; parts: string } {
+  const name = `suite${index}`;
+  return isOwnTest(path) || (existsSync(path) && DECLARES_TESTS.test(readFileSync(path, 'utf8')))
+    ? { line: `import * as ${name} from ${quote(path)};`, parts: `${name}.default ?? []` }
+    : { line: `import ${name} from ${quote(path)};`, parts: name };
 }
 
 /** Quotes a path for an import. Paths inside the repository are relative, so every copy gets the same source. */

@@ -4,7 +4,13 @@
  */
 import '../compartment/lockdown.ts';
 import * as api from '@lockstep/api';
-import { defineLab, type Lab, type Part, type Implementation } from '@lockstep/simulator/suite';
+import {
+  defineLab,
+  takeDeclaredParts,
+  type Lab,
+  type Part,
+  type Implementation,
+} from '@lockstep/simulator/suite';
 import { makeImplementation } from '../compartment/compartment.ts';
 import { CallStack, cut } from '@lockstep/simulator/trace';
 import { runSimulation } from '@lockstep/simulator/node';
@@ -16,6 +22,7 @@ import { inputLines } from '../process/input-lines.ts';
 import { lastEvents } from './last-events.ts';
 import { chooseLayers, type Layers } from './layer-choice.ts';
 import { ResultChannel } from './result-channel.ts';
+import { testFrames } from './test-frames.ts';
 import { Watchdog, type Watch } from './watchdog.ts';
 import type { CodeRequest, DescribeRequest, RunRequest } from '../protocol/wire.ts';
 
@@ -31,7 +38,7 @@ process.on('uncaughtException', exitWithError);
 
 /** Serves requests for these labs, and exits the process when they end. */
 export function serve(labs: readonly Lab[], suites: readonly unknown[]): void {
-  const further = suites.flatMap(partsOf);
+  const further = [...suites.flatMap(partsOf), ...takeDeclaredParts()];
   const whole = labs.map((lab) => defineLab({ ...lab, parts: mergeParts([...lab.parts, ...further]) }));
   // Start from a macrotask. A module's top level runs in a microtask, where the simulator can't drain the queue.
   setImmediate(() => void serveAll(whole).then(() => privileged.exit(0), exitWithError));
@@ -156,7 +163,7 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
     const begun = channel.nowMs();
     try {
       const hooks = stop === undefined ? watchdog.begin(watchFor(request, index, channel)) : {};
-      const run = { ...asked, lab, implementation, ...hooks };
+      const run = { ...asked, lab, implementation, testFrames, ...hooks };
       const { probe, chosen } = chooseLayers(lab, asked.test, below);
       if (probe !== undefined) await runSimulation({ ...run, ...probe });
       // Discard the coverage of the probe, and of an earlier run that didn't finish.

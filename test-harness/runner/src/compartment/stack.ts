@@ -51,10 +51,7 @@ export class StackReader {
   }
 
   *#frames(error: unknown): Generator<RegExpExecArray> {
-    if (!types.isNativeError(error) || types.isProxy(error)) return;
-    const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
-    if (typeof message === 'string' && message.length > MAX_MESSAGE) return;
-    for (const line of getStackString(error).split('\n')) {
+    for (const line of stackOf(error)) {
       const match = this.#frame.exec(line);
       if (match !== null) yield match;
     }
@@ -81,6 +78,13 @@ export class StackReader {
     const path = source.startsWith('file:') ? fileURLToPath(source) : source;
     return `${cutFront(path, MAX_PATH)}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
   }
+}
+
+/** Returns the lines of an error's stack, or none if it isn't safe to read. */
+export function stackOf(error: unknown): string[] {
+  if (!types.isNativeError(error) || types.isProxy(error)) return [];
+  const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
+  return typeof message === 'string' && message.length > MAX_MESSAGE ? [] : getStackString(error).split('\n');
 }
 
 /** Returns a function's name without the wrappers that the bundler and the evaluator add. */

@@ -1,4 +1,5 @@
 import { LANGUAGE_FILES } from '../language-files.ts';
+import { isOwnTest } from '@lockstep/simulator/suite';
 import { visibleText } from '@lockstep/simulator/trace';
 import { decodeCode, decodeText } from './decode-text.ts';
 import { createHash } from 'node:crypto';
@@ -81,6 +82,8 @@ export class Refusal extends Error {
 }
 
 const SOURCE = /\.(ts|mts|json)$/i;
+/** The editor's settings for a student's own tests. */
+const TESTS_SETTINGS = /(^|\/)tests\/tsconfig\.json$/;
 /** The files that are read instead, if a submission is in Go. */
 export const GO_SOURCE = LANGUAGE_FILES.wanted;
 /** Folders that package managers and archive tools leave behind. They're neither read nor counted. */
@@ -119,9 +122,9 @@ export class SourceCollector {
     }
   }
 
-  /** Reports whether the path names a source file. */
+  /** Reports whether the path names a source file. A student's own tests aren't sources. */
   wants(path: string): boolean {
-    return this.#wanted.test(path);
+    return this.#wanted.test(path) && !isOwnTest(path) && !TESTS_SETTINGS.test(path);
   }
 
   /** A repository in Go has packages that no lab uses. A link among its files matters only if it's compiled. */

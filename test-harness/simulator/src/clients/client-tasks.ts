@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { ScriptWorld } from '../suite/types.ts';
 import { Interrupted } from '../suite/verdict.ts';
-import { broken, textOf } from '../suite/words.ts';
+import { broken, say, textOf } from '../suite/words.ts';
 import type { ClientMachine, Task } from './client-machine.ts';
 
 /** A task that was started on a client machine. */
@@ -55,7 +55,7 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
   async ended(
     tasks: readonly Begun<Machine>[],
     withinMs: number,
-    why: string | Sentence | ((waiting: readonly Machine[]) => string | Sentence),
+    why: string | Sentence | ((waiting: readonly Machine[]) => string | Sentence) = say('awaited tasks', {}),
     _needs?: (waiting: readonly Machine[]) => string | Needs | undefined,
   ): Promise<void> {
     const from = this.#world.now;

@@ -1,3 +1,7 @@
+import type { NodeId } from '@lockstep/api';
+import { disk } from '../faults/disk.ts';
+import { cut, mend } from '../nemesis/cuts.ts';
+import type { AwaitedMessage, HeldMessage, SentMessage } from '../suite/messages.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 
 /**
@@ -16,11 +20,98 @@ export abstract class BaseCluster<Driver> {
     return this.world.draw;
   }
 
+  /** Lets virtual time pass. */
   sleep(ms: number): Promise<void> {
     return this.world.sleep(ms);
   }
 
+  /** Sleeps until the run is `atMs` old, unless it already is. */
+  sleepUntil(atMs: number): Promise<void> {
+    return this.world.sleep(Math.max(0, atMs - this.world.now));
+  }
+
+  /** Runs the bodies concurrently, each one again and again, until `ms` have passed and all have returned. */
+  async repeat(ms: number, ...bodies: readonly (() => Promise<unknown>)[]): Promise<void> {
+    const endMs = this.world.now + ms;
+    const loop = async (body: () => Promise<unknown>): Promise<void> => {
+      while (this.world.now < endMs) {
+        const fromMs = this.world.now;
+        await body();
+        // Otherwise a body that takes no time would loop forever.
+        if (this.world.now === fromMs) await this.sleep(1);
+      }
+    };
+    await Promise.all(bodies.map(loop));
+  }
+
   reached(situation: string): void {
     this.world.reached(situation);
+  }
+
+  // Faults.
+
+  /** Crashes a machine, unless it's already down. Its disk survives, but unfinished writes may not. */
+  crash(node: NodeId): void {
+    if (this.world.isUp(node)) this.world.crash(node);
+  }
+
+  /** Restarts a machine, unless it's up. */
+  restart(node: NodeId): void {
+    if (!this.world.isUp(node)) this.world.restart(node);
+  }
+
+  /** Cuts these servers off from the other servers until {@link heal}. Clients still reach both sides. */
+  partition(...servers: readonly NodeId[]): void {
+    const others = this.peers.filter((node) => !servers.includes(node));
+    cut(this.world.network, servers, others);
+  }
+
+  /** Cuts the link between two machines in both directions. */
+  cutLink(a: NodeId, b: NodeId): void {
+    cut(this.world.network, [a], [b]);
+  }
+
+  /** Undoes {@link cutLink}. */
+  mendLink(a: NodeId, b: NodeId): void {
+    mend(this.world.network, [a], [b]);
+  }
+
+  /** Ends all partitions, and mends all links. */
+  heal(): void {
+    this.world.network.heal();
+  }
+
+  /** From now on, each write on this machine takes `writeMs`, and a crash loses all unfinished writes. */
+  slowDisk(node: NodeId, writeMs = 100): void {
+    this.world.useDisk(node, disk({ writeMs: [writeMs, writeMs], survival: 0 }));
+  }
+
+  /** The machines that aren't clients. */
+  protected get peers(): readonly NodeId[] {
+    return this.world.nodes;
+  }
+
+  // Messages. Each method watches from the call on, whether or not the script awaits it.
+
+  /** Waits until a message is sent, such as `{ reply: 'installSnapshot', to: 'n1' }`. */
+  next<Body = unknown>(awaited: AwaitedMessage<Body>): Promise<SentMessage<Body>> {
+    return this.world.message(awaited, 'pass');
+  }
+
+  /** Holds back the next such message, until the script calls `deliver` or `drop` on the result. */
+  hold<Body = unknown>(awaited: AwaitedMessage<Body>): Promise<HeldMessage<Body>> {
+    return this.world.message(awaited, 'hold');
+  }
+
+  /** Drops the next such message. */
+  drop<Body = unknown>(awaited: AwaitedMessage<Body>): Promise<SentMessage<Body>> {
+    return this.world.message(awaited, 'drop');
+  }
+
+  /** Crashes the sender of the next such message, right after it has sent it. The message still arrives. */
+  async crashSender<Body = unknown>(awaited: AwaitedMessage<Body>): Promise<SentMessage<Body>> {
+    const message = await this.next(awaited);
+    this.crash(message.from);
+    return message;
   }
 }

@@ -16,13 +16,17 @@ export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
   }
 
   /** Crashes machines at the same instant, unless they're already down. */
-  crash(...nodes: readonly NodeId[]): void {
-    for (const node of nodes) if (this.world.isUp(node)) this.world.crash(node);
+  override crash(...nodes: readonly NodeId[]): void {
+    for (const node of nodes) super.crash(node);
   }
 
   /** Restarts the machines that are down. */
-  restart(...nodes: readonly NodeId[]): void {
-    for (const node of nodes) if (!this.world.isUp(node)) this.world.restart(node);
+  override restart(...nodes: readonly NodeId[]): void {
+    for (const node of nodes) super.restart(node);
+  }
+
+  protected override get peers(): readonly NodeId[] {
+    return this.servers;
   }
 }
 

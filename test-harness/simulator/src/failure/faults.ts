@@ -27,6 +27,7 @@ const FAULTS: ReadonlyMap<string, readonly [fault: string, expected?: string]> =
     'bounded traffic': ['too much traffic'],
     'bounded work': ['too many events'],
     causality: ['wrong versions', 'a write replaces exactly the versions that its client had read'],
+    check: ['failed check'],
     'commitment needs a majority': [
       'commit without a majority',
       'a command commits only after a majority has stored it',

@@ -1,5 +1,9 @@
 /** The types and functions that define labs, tests and runs. */
 export { avoidableSituations, defineLab, definePart, defineTest, type TestDefinition } from './define.ts';
+export { isOwnTest, OWN_PART, takeDeclaredParts, testsOf } from './declared.ts';
+export type { DeclareTest, TestOptions } from './declared.ts';
+export { expect, type Checks } from './expect.ts';
+export type { AwaitedMessage, HeldMessage, MessageAction, SentMessage } from './messages.ts';
 export { defineGeneralTest, defineWorldsTest, OVERLAP } from './general.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
@@ -10,7 +14,15 @@ export { formatMs } from '../text/index.ts';
 export type { Broken, Violations } from './violations.ts';
 export type { Causality, Mark } from './causality.ts';
 export type { Counters } from './counters.ts';
-export type { BoundResult, Exploration, Implementation, RunOptions, RunPosition, RunResult } from './run.ts';
+export type {
+  BoundResult,
+  Exploration,
+  Implementation,
+  RunOptions,
+  RunPosition,
+  RunResult,
+  TestFrames,
+} from './run.ts';
 export type { FailureKind, Occurrence, Verdict, Violation } from './verdict.ts';
 export type {
   BootContext,

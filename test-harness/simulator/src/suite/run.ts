@@ -64,6 +64,16 @@ export interface RunOptions {
   readonly onNodeEvent?: (node: NodeId, atMs: number) => void;
   /** Called after each event of a node, before the lab samples it. It must not affect the run. */
   readonly onNodeLook?: () => void;
+  /** Finds the lines of a user's test in an error's stack, so that a report can show them. */
+  readonly testFrames?: (error: unknown) => TestFrames;
+}
+
+/** The frames of a user's test files in a stack. */
+export interface TestFrames {
+  /** One line for each frame, such as `at retry.lockstep.ts:7:3`. It's empty if there are none. */
+  readonly stack: string;
+  /** True if the innermost frame is one of them. */
+  readonly isThrower: boolean;
 }
 
 /** The progress of a run. */

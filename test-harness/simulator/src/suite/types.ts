@@ -9,6 +9,7 @@ import type { Bound, LabWords } from './bounds.ts';
 import type { Causality } from './causality.ts';
 import type { Counters } from './counters.ts';
 import type { Explainer } from './explainer.ts';
+import type { AwaitedMessage, HeldMessage, MessageAction } from './messages.ts';
 import type { Violation } from './verdict.ts';
 
 /**
@@ -424,6 +425,11 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
    * after the node has handled it, or with `undefined` after `withinMs`.
    */
   event(nodes: readonly NodeId[], awaited: AwaitedEvent): Promise<MetEvent | undefined>;
+  /**
+   * Waits for a message by its name, and applies `action` to it as it's sent. Resolves right after the sender's
+   * event. If the message doesn't come, the run fails.
+   */
+  message<Body>(awaited: AwaitedMessage<Body>, action: MessageAction): Promise<HeldMessage<Body>>;
   /** Boots a node that is down. */
   restart(node: NodeId): void;
   /** Pauses a node. When it resumes, it receives everything that arrived in the meantime. */

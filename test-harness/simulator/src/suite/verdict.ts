@@ -158,7 +158,7 @@ export type Verdict =
       readonly status: 'fail';
       /** Virtual time of the failure, in ms. */
       readonly atMs: number;
-      /** The source-mapped stack of the submission's own frames, if its code threw. */
+      /** The source-mapped stack of the submission's own frames if its code threw, or else of a user's test. */
       readonly stack?: string;
       /** The code itself reports that this part isn't written yet. */
       readonly notImplemented?: true;

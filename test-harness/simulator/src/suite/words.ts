@@ -25,6 +25,19 @@ const ENGLISH = {
   'no crash/rejected': '{node} crashed (unhandled promise rejection): {error}',
   'no crash/rejected at its start': '{node} crashed while starting (unhandled promise rejection): {error}',
   'bounded stack/host': '{node} ran out of stack space during a call to its Host or its service',
+  // A test's own checks.
+  'check/failed': 'The test expected {expected}, but got {actual}.',
+  'check/failed, negated': "The test didn't expect {expected}, but got {actual}.",
+  'value equal': '{value}',
+  'value containing': 'a value that contains {value}',
+  'value below': 'a number below {value}',
+  'value above': 'a number above {value}',
+  'check/threw': 'The test threw {error}',
+  'check/no message': "The test waited {waited} ms for the message {awaited}, but it wasn't sent. {instead}",
+  'no messages': 'No node sent any message in that time.',
+  'other messages': 'The messages in that time belonged to {methods, }.',
+  'awaited operation': 'the test expected {operation} to return',
+  'awaited tasks': 'the test expected them to return',
   // Limits.
   'bounded work/events':
     'the run exceeded {limit} events; something is probably looping without making progress',

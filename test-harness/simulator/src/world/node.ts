@@ -9,6 +9,7 @@ import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
 import type { SimDisk } from './disk.ts';
 import { NodeClock } from './node-clock.ts';
+import { atTestLine, thrownByTest } from './test-errors.ts';
 import { describeThrown } from './thrown.ts';
 import { CODE, Scheduled } from './world.ts';
 import type { CrashTime, Failure, World } from './world.ts';
@@ -210,7 +211,9 @@ export class Incarnation {
 
   crashOf(error: unknown, when: CrashTime): Failure {
     const violation = ViolationError.violationOf(error);
-    if (violation !== undefined) return violation;
+    if (violation !== undefined) return atTestLine(this.world, violation, error);
+    // A test's tasks run on client machines.
+    if (this.world.testFrames?.(error).isThrower === true) return thrownByTest(this.world, error);
     const { text, notImplemented, isAnonymous } = describeThrown(error, this.world.isProxy);
     const { explain, describeStack } = this.implementation;
     const what = explain?.(error) ?? (isAnonymous ? `threw ${text}` : text);

@@ -42,11 +42,14 @@ export class Rejections implements RejectionListener {
   /** Only kept when the run should explain its failure. */
   readonly #uncaught = new Map<Promise<unknown>, Uncaught>();
   #world: World | undefined;
+  #scriptFailed: ((reason: unknown) => void) | undefined;
   /** The first rejection that wasn't handled in time. */
   crash: FatalRejection | undefined;
 
-  watch(world: World): void {
+  /** @param scriptFailed gets the rejections that belong to no node. */
+  watch(world: World, scriptFailed: (reason: unknown) => void): void {
     this.#world = world;
+    this.#scriptFailed = scriptFailed;
   }
 
   /** Whether a running node could still handle a rejection. */
@@ -82,7 +85,7 @@ export class Rejections implements RejectionListener {
     const world = this.#world;
     const incarnation = world?.running;
     if (world === undefined || incarnation === undefined) {
-      world?.abort(reason);
+      this.#scriptFailed?.(reason);
       return;
     }
     this.#open.set(promise, incarnation);

@@ -67,9 +67,12 @@ function transmit(
   const outerCause = world.cause;
   if (isRecording) world.cause = message.record(world, 'send');
   if (world.facts !== undefined) message.noteSent(world.facts);
-  if (!network.isOpen(from.index, to.index)) {
+  const action = world.messageWaits?.meet(message);
+  if (action === 'hold') {
+    message.noteHeld();
+  } else if (!network.isOpen(from.index, to.index)) {
     message.lose(world, 'cut off', network.model.unreachable(draw));
-  } else if (fate.lost) {
+  } else if (fate.lost || action === 'drop') {
     world.countFault(message.isRequest ? 'requests lost' : 'replies lost');
     message.lose(world, 'lost', fate.failAfterUs);
   } else {
@@ -103,7 +106,8 @@ function checkBudget(world: World, node: SimNode): void {
   world.fail(broken(`bounded traffic/${what}`, { node: node.id, limit }, { kind: 'budget', lead }));
 }
 
-abstract class Message extends NodeWork {
+/** A request or a reply on its way. */
+export abstract class Message extends NodeWork {
   readonly call: Call;
   readonly content: unknown;
   readonly size: number;
@@ -135,6 +139,11 @@ abstract class Message extends NodeWork {
   abstract describe(body: string): Rpc;
   abstract override duplicate(): Message;
   abstract override get from(): SimNode;
+
+  /** True for a reply that carries an error instead of a result. */
+  get isError(): boolean {
+    return false;
+  }
 
   override get what(): string {
     return this.call.method;
@@ -391,6 +400,10 @@ class Reply extends Message {
 
   override get from(): SimNode {
     return this.call.callee;
+  }
+
+  override get isError(): boolean {
+    return this.#error !== undefined;
   }
 
   noteSent(facts: FactLog): void {

@@ -4,6 +4,7 @@ import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
 import { missedBound, type Bound, type LabWords } from '../suite/bounds.ts';
 import { textOf } from '../suite/words.ts';
+import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/messages.ts';
 import type { BoundResult } from '../suite/run.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { say } from '../trace/words.ts';
@@ -14,10 +15,12 @@ import type { DiskModel } from '../faults/disk-model.ts';
 import type { NetworkModel } from '../faults/network-model.ts';
 import { makeDraw } from './draw.ts';
 import { HappenedBefore } from './happened-before.ts';
+import { MessageWaits } from './message-waits.ts';
 import { NodeWork } from './node.ts';
 import type { Incarnation, SimNode, Waiter } from './node.ts';
 import { showNetwork } from './show-network.ts';
 import { deriveNonce } from './streams.ts';
+import { atTestLine, thrownByTest } from './test-errors.ts';
 import type { Cuts } from './cuts.ts';
 import { EventWaits, Waits } from './waits.ts';
 import { CODE, Scheduled } from './world.ts';
@@ -47,10 +50,15 @@ export interface ScriptOptions {
 export class ScriptScheduler {
   readonly #world: World;
   readonly #isCutShort: boolean;
+  readonly #isOwn: boolean;
 
-  /** @param isCutShort whether parts of the script were cut. If so, its errors don't fail the run. */
-  constructor(world: World, isCutShort: boolean) {
+  /**
+   * @param isCutShort whether parts of the script were cut. If so, its errors don't fail the run.
+   * @param isOwn whether this is a student's own test. If so, an error in it is an ordinary failure.
+   */
+  constructor(world: World, isCutShort: boolean, isOwn = false) {
     this.#world = world;
+    this.#isOwn = isOwn;
     this.#isCutShort = isCutShort;
   }
 
@@ -68,15 +76,17 @@ export class ScriptScheduler {
     }
   }
 
-  failed(error: unknown): void {
+  /** @param origin an error whose stack has the test's line. */
+  failed(error: unknown, origin = error): void {
     if (this.#isCutShort) return this.#world.finish();
     const violation = ViolationError.violationOf(error);
-    if (violation !== undefined) return this.#world.fail(violation);
+    if (violation !== undefined) return this.#world.fail(atTestLine(this.#world, violation, origin));
     // A test may rely on a node that the user has crashed.
     if (this.#world.whatIf?.crashes[0] !== undefined) {
       this.#world.trace('note', undefined, say('test cut short', {}));
       return this.#world.finish();
     }
+    if (this.#isOwn) return this.#world.fail(thrownByTest(this.#world, error));
     // The script threw, which is a bug in the suite. Don't report it as a failure of the submission.
     this.#world.abort(error);
   }
@@ -212,6 +222,7 @@ type NodeControl = Pick<
   | 'invoke'
   | 'overlap'
   | 'event'
+  | 'message'
   | 'driver'
   | 'crash'
   | 'crashAfterEffects'
@@ -239,6 +250,11 @@ function makeNodeControl(world: World, scheduler: ScriptScheduler, options: Scri
       const kept = keeps === undefined || options.cuts.skipsFault() ? {} : { keeps };
       return (world.eventWaits ??= new EventWaits()).wait(ids, { ...asked, ...kept }, later);
     },
+    message: <Body>(awaited: AwaitedMessage<Body>, action: MessageAction) =>
+      (world.messageWaits ??= new MessageWaits(world, scheduler)).wait(
+        awaited as AwaitedMessage,
+        action === 'pass' || options.cuts.skipsFault() ? 'pass' : action,
+      ) as Promise<HeldMessage<Body>>,
     driver: (id) => {
       const { incarnation } = world.node(id);
       return incarnation?.isBooted === true ? incarnation.driver : undefined;

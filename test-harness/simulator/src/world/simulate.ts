@@ -2,6 +2,7 @@ import { copyOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { Sentence, worded } from '@lockstep/sentences';
 import type { BootContext, Judge, Lab, Moment, NodeSpec, Observation, Test } from '../suite/types.ts';
+import { OWN_PART } from '../suite/declared.ts';
 import { firstStepsOf } from '../suite/define.ts';
 import type { FailedRun } from '../suite/explainer.ts';
 import { boundedViolation, ViolationError } from '../suite/verdict.ts';
@@ -223,7 +224,7 @@ class Simulation {
       onNodeEvent: this.#options.onNodeEvent,
       onNodeLook: this.#options.onNodeLook,
     });
-    this.#rejections.watch(world);
+    world.testFrames = this.#options.testFrames;
     if (this.#options.explore === true) world.novelty = new Novelty();
     const specs: NodeSpec[] = [
       ...this.#servers.map((id) => ({ id, role: 'server' })),
@@ -270,7 +271,9 @@ class Simulation {
       );
     };
     for (const node of world.nodes) boot(node);
-    const scheduler = new ScriptScheduler(world, isCutShort(this.#options.overrides));
+    const isOwn = this.#test.id.split('/')[1] === OWN_PART && this.#test.points === 0;
+    const scheduler = new ScriptScheduler(world, isCutShort(this.#options.overrides), isOwn);
+    this.#rejections.watch(world, (reason) => scheduler.failed(reason));
     const scriptWorld = makeScriptWorld(world, scheduler, {
       seed: this.#options.seed,
       servers: this.#servers,
@@ -303,6 +306,7 @@ class Simulation {
     scheduler.schedule(SCRIPT_START_US, () => {
       void scheduler.run(async () => {
         await this.#test.run(script, this.#plan);
+        world.messageWaits?.finish();
         this.#isScriptDone = world.ending === undefined;
         world.finish();
       });

@@ -18,6 +18,8 @@ import { Crossings } from './crossing.ts';
 import type { Drain, Engine, IsProxy } from './engine.ts';
 import { FactLog } from './fact-log.ts';
 import type { HappenedBefore } from './happened-before.ts';
+import type { RunOptions } from '../suite/run.ts';
+import type { MessageWaits } from './message-waits.ts';
 import type { Network } from './network.ts';
 import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
@@ -133,6 +135,10 @@ export class World {
   overlaps: Waits<Overlap, NodeId> | undefined = undefined;
   /** Set once a script has waited for an event. */
   eventWaits: EventWaits | undefined = undefined;
+  /** Set once a script has waited for a message by its name. */
+  messageWaits: MessageWaits | undefined = undefined;
+  /** See `RunOptions`. */
+  testFrames: RunOptions['testFrames'] = undefined;
   /** Counts the calls from code under test into the simulator. */
   readonly crossings = new Crossings();
   readonly nodes: SimNode[] = [];

@@ -3,6 +3,7 @@ import type { Io } from '../shared/io.ts';
 
 interface NewOptions {
   readonly suite?: true;
+  readonly test?: true;
   readonly step?: string;
 }
 
@@ -18,13 +19,17 @@ export function addNew(program: Command, io: Io, settle: (status: number) => voi
         'suite',
       ),
     )
+    .addOption(
+      new Option('--test', 'add a sample for your own tests to the folder').conflicts(['step', 'suite']),
+    )
     .option(
       '--suite',
-      'create a folder for your own tests instead, to use with "test --suite" and "grade --suite"',
+      'create a folder for hidden tests instead, to use with "test --suite" and "grade --suite"',
     )
-    .action(async (lab: string, folder: string | undefined, { suite, step }: NewOptions) => {
-      const { makeSuite, makeWork, startAtStep } = await import('./new.ts');
+    .action(async (lab: string, folder: string | undefined, { suite, step, test }: NewOptions) => {
+      const { addOwnTest, makeSuite, makeWork, startAtStep } = await import('./new.ts');
       if (step !== undefined) settle(await startAtStep(io, lab, step, folder));
+      else if (test === true) settle(await addOwnTest(io, lab, folder));
       else settle(await (suite === true ? makeSuite : makeWork)(io, lab, folder));
     });
 }

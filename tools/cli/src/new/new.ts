@@ -1,4 +1,5 @@
 import { IS_CHECKOUT, type LabInfo } from '@lockstep/test-harness/runner';
+import { OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { toJson, workFolder } from '@lockstep/grader';
@@ -11,7 +12,7 @@ import { readFiles } from '../shared/read-files.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import { showStep } from '../test/next-step.ts';
 import { withComments } from './comments.ts';
-import { sampleSuite, suiteSettings } from './suite-sample.ts';
+import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
 
 /** Creates a work folder for a lab. */
 export async function makeWork(io: Io, labId: string, folder: string | undefined): Promise<number> {
@@ -63,19 +64,46 @@ function refuseFile(target: string): void {
     throw new UsageError(`${shortPath(target)} is a file. Choose a folder for your work.`);
 }
 
-/** Creates a folder with a sample test for a lab. */
+/** Creates a folder with a sample of a hidden test. */
 export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}`): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
   const target = resolve(folder);
   const { added, kept } = addFiles(target, {
-    'hidden.ts': (file) => writeFileSync(file, sampleSuite(lab)),
+    'hidden.ts': (file) => writeFileSync(file, asHiddenTest(sampleFor(io, lab))),
     'tsconfig.json': (file) => writeFileSync(file, suiteSettings(lab, target, REPO_ROOT)),
   });
   showWritten(io, target, { added, kept });
   io.out(said(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
   const file = shellWord(join(shortPath(target), 'hidden.ts'));
-  io.out(`  ${nextCommand(io, `test ${lab.id} --suite ${file} --part H`)}`);
+  const work = resolve(workRoot(), workFolder(lab));
+  const impl = existsSync(join(work, lab.entry)) ? ` --impl ${shellWord(shortPath(work))}` : '';
+  io.out(`  ${nextCommand(io, `test ${lab.id}${impl} --suite ${file} --part H`)}`);
   return EXIT.ok;
+}
+
+/** Adds a sample test to a work folder. */
+export async function addOwnTest(io: Io, labId: string, folder: string | undefined): Promise<number> {
+  const lab = findLab(await engine.discoverLabs(), labId);
+  const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
+  const shown = shellWord(shortPath(target));
+  if (!existsSync(join(target, lab.entry)))
+    throw new UsageError(
+      `${shortPath(target)} has no ${lab.entry}. Create it first: ${nextCommand(io, `new ${lab.id} ${shown}`)}`,
+    );
+  const sample = 'tests/first.lockstep.ts';
+  const written = addFiles(target, {
+    [sample]: (file) => writeFileSync(file, sampleFor(io, lab)),
+    'tests/tsconfig.json': (file) => writeFileSync(file, suiteSettings(lab, dirname(file), REPO_ROOT)),
+    [VITEST_FILE]: (file) => writeFileSync(file, VITEST_SETTINGS),
+  });
+  showWritten(io, target, written);
+  io.out(said(io, `Next: write tests in ${join(shortPath(target), sample)}, and run`));
+  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shown} --part ${OWN_PART}`)}`);
+  return EXIT.ok;
+}
+
+function sampleFor(io: Speech, lab: LabInfo): string {
+  return withComments(sampleTest(lab, REPO_ROOT), (text) => said(io, text));
 }
 
 /** Inside a checkout, work folders go in the checkout's root. Elsewhere they go in the current folder. */
@@ -104,6 +132,7 @@ export function writeWork(
     ...(Object.fromEntries(copies) as Makers),
     'tsconfig.json': (file) => writeFileSync(file, toJson(SETTINGS)),
     '.vscode/launch.json': (file) => writeFileSync(file, toJson(launchSettings())),
+    [VITEST_FILE]: (file) => writeFileSync(file, VITEST_SETTINGS),
   });
   refreshTypes(io, target);
   return written;
@@ -164,7 +193,19 @@ export function refreshTypes(io: Io, work: string): void {
 const SETTINGS = {
   compilerOptions: submissionCompilerOptions(`./${API_FOLDER}`),
   include: ['**/*.ts', `${API_FOLDER}/globals.d.ts`],
+  // Tests import more than the code may.
+  exclude: ['**/*.lockstep.ts', '**/*.test.ts'],
 };
+
+const VITEST_FILE = 'vitest.config.mjs';
+
+/** Without settings of its own, vitest would use those of a folder further up. */
+const VITEST_SETTINGS = `import { fileURLToPath } from 'node:url';
+
+const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
+
+export default { resolve: { alias: { '@lockstep/api': api } } };
+`;
 
 /** A VS Code configuration that attaches to `lockstep replay --inspect-brk`. */
 function launchSettings(): object {

@@ -1,29 +1,39 @@
 import { toJson } from '@lockstep/grader';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { relative, sep } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
 import { importedLabs } from '../shared/imported-labs.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 
-/** Returns the source of a sample suite. */
-export function sampleSuite({ id }: LabInfo): string {
-  return `import { definePart, defineTest } from '@lockstep/test-harness/suite';
+/** Returns the source of a lab's sample test. A lab without one may share another lab's, as Paxos shares Raft's. */
+export function sampleTest(lab: LabInfo, root: string): string {
+  const files = importedLabs(root, [lab]).map((id) => join(root, 'labs', id, 'src/sample.lockstep.ts'));
+  const file = files.find((path) => existsSync(path));
+  if (file === undefined) return plainSample(lab);
+  return readFileSync(file, 'utf8').replace(/@lockstep\/lab-[\w-]+\/test/, `@lockstep/lab-${lab.id}/test`);
+}
+
+/** A sample for a teacher's own lab, whose clients we don't know. */
+function plainSample({ id }: LabInfo): string {
+  return `import { expect, testsOf } from '@lockstep/test-harness/suite';
 import type { Cluster } from '@lockstep/lab-${id}/cluster';
 
-// Your tests form an extra part, with ids like ${id}/H/first. See the lab's own suite for examples.
-const first = defineTest<Cluster>({
-  id: '${id}/H/first',
-  title: 'A first test',
-  about: 'Describe what this test checks, and why.',
-  points: 1,
-  servers: 3,
-  async run(cluster) {
-    // Your editor lists the cluster's methods. Use the cluster's world to fail the run with a reason.
-    await Promise.resolve(cluster);
-  },
-});
+const test = testsOf<Cluster>('${id}');
 
-export default definePart<Cluster>({ id: 'H', title: 'Hidden tests', tests: [first] });
+test('a server survives a restart', async (cluster) => {
+  cluster.world.crash('n1');
+  cluster.world.restart('n1');
+  await cluster.world.sleep(1000);
+  expect(cluster.world.isUp('n1')).toBe(true);
+});
 `;
+}
+
+/** Gives a sample's test one point, which puts it into part H. */
+export function asHiddenTest(sample: string): string {
+  return sample.replace(/^(test\('[^']*', )(\{ )?/m, (_, start: string, options?: string) =>
+    options === undefined ? `${start}{ points: 1 }, ` : `${start}{ points: 1, `,
+  );
 }
 
 /** Returns a tsconfig.json that points an editor to the suite types in this installation. */

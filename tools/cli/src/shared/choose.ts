@@ -19,9 +19,14 @@ export const FIRST_STEPS = '0';
 /** Returns the lab with its first steps added, if the user chose them. */
 export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
   const { firstSteps } = lab;
+  const isOfFirstSteps = (one: string): boolean => {
+    const finds = ({ id }: TestInfo): boolean => matches(id, one);
+    if (one.startsWith(`${lab.id}/${FIRST_STEPS}/`)) return true;
+    return firstSteps?.tests.some(finds) === true && !testsOf(lab).some(finds);
+  };
   const areFirst = [
     ...(part?.split(',').map((id) => id === FIRST_STEPS) ?? []),
-    ...(pattern?.split(',').map((id) => id.startsWith(`${lab.id}/${FIRST_STEPS}/`)) ?? []),
+    ...(pattern?.split(',').map(isOfFirstSteps) ?? []),
   ];
   if (firstSteps === undefined || !areFirst.includes(true)) return lab;
   return { ...lab, parts: [firstSteps, ...(areFirst.includes(false) ? lab.parts : [])] };

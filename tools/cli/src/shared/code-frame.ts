@@ -9,6 +9,9 @@ import {
   type Action,
   type Failure,
 } from '@lockstep/test-harness/trace';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { shortPath } from './harness.ts';
 import { rowColumns, said, type Io } from './io.ts';
 
 const MAX_CALLERS = 3;
@@ -57,6 +60,7 @@ interface Culprit {
 
 /** Prints the line that did the wrong thing, with its surroundings and callers. Prints nothing if it isn't known. */
 export function showCodeFrame(io: Io, failure: Failure): void {
+  if (showTestLine(io, failure)) return;
   const index = new LineIndex(failure.lines);
   const culprit = wrongCall(failure, index) ?? throwingLine(failure, index);
   if (culprit === undefined) return;
@@ -68,6 +72,21 @@ export function showCodeFrame(io: Io, failure: Failure): void {
     const row = `${said(io, `called from ${index.nameOf(id)}`)}  ${index.textOf(id).trim()}`;
     io.out(`    ${fit(visibleText(row), rowColumns(io) - 4)}`);
   }
+}
+
+/** Prints the line at which a user's test failed, if the stack names one and its file is still there. */
+function showTestLine(io: Io, { verdict, suites }: Failure): boolean {
+  const [, name, line = ''] = /^at (.+\.ts):(\d+):\d+$/m.exec(verdict.stack ?? '') ?? [];
+  const [file, another] = suites.filter((path) => basename(path) === name);
+  if (verdict.kind === 'crash' || verdict.kind === 'hang') return false;
+  if (file === undefined || another !== undefined || !existsSync(file)) return false;
+  const path = shortPath(file);
+  const index = new LineIndex({ steps: [], events: [], files: [{ path, text: readFileSync(file, 'utf8') }] });
+  const id = index.idOf({ file: path, line: Number(line) });
+  io.out('');
+  io.out(`  ${said(io, 'The test failed here:')} ${io.colors.cyan(visibleText(`${path}:${line}`))}`);
+  showAround(io, index, id);
+  return true;
 }
 
 /** Prints a marked line with a few lines around it. */

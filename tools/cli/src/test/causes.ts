@@ -45,8 +45,9 @@ function groupByCause(failures: readonly WrittenFailure[]): Cause[] {
   const causes = new Map<string, Cause>();
   for (const one of failures) {
     const { kind, message } = firstMistake(one.failure.verdict) ?? one.failure.verdict;
-    // All exceptions have the same headline, so only their messages tell them apart.
-    const key = `${summaryOf(one.failure.verdict)} ${kind === 'crash' ? textShape(firstSentence(message)) : ''}`;
+    // All exceptions have the same headline, so only their messages tell them apart. So do all failed checks.
+    const isVague = kind === 'crash' || one.failure.verdict.property === 'check';
+    const key = `${summaryOf(one.failure.verdict)} ${isVague ? textShape(firstSentence(message)) : ''}`;
     const known = causes.get(key);
     causes.set(key, known === undefined ? { first: one, others: 0 } : { ...known, others: known.others + 1 });
   }

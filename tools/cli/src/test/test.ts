@@ -2,7 +2,7 @@ import { workFolder } from '@lockstep/grader/class/entry';
 import { toJson, writeWhole } from '@lockstep/grader/files';
 import { recordFailures } from '@lockstep/grader/runs/artefacts';
 import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
-import { runMany } from '@lockstep/grader/runs/run-many';
+import { runMany, type RunRequest } from '@lockstep/grader/runs/run-many';
 import {
   discoverLabs,
   type ChildKeeper,
@@ -10,6 +10,7 @@ import {
   type Row,
   type TestInfo,
 } from '@lockstep/test-harness/runner';
+import { OWN_PART } from '@lockstep/test-harness/suite';
 import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -43,6 +44,7 @@ import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
 import { earlyReport, LastFailures } from './last-failures.ts';
 import { showNextStep } from './next-step.ts';
+import { loadOwnTests } from './own-tests.ts';
 import { inOrderOf, shortestFailures } from './pick-failure.ts';
 import type { LabOutcome, LabRuns } from './run-together.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
@@ -72,6 +74,8 @@ export interface SuiteRun extends LabRuns {
   readonly tests: readonly TestInfo[];
   readonly range: SeedRange;
   readonly seeds: readonly string[];
+  /** The tests in the work folder, which aren't among `requests`. */
+  readonly own: { readonly loaded: Loaded; readonly requests: readonly RunRequest[] };
 }
 
 /** Resolves when a suite's runs are done, and calls `onRow` with each row. */
@@ -165,15 +169,45 @@ export async function prepareSuite(
   const choice = choiceOf(options);
   const testsIn = (adapted: LabInfo): string[] => chooseTests(adapted, choice).map(({ id }) => id);
   const implementation = await loadImplementation(labs, labFor(lab, choice), { ...options, testsIn });
-  const loaded = { ...implementation, lab: withNamedTests(implementation.lab, choice) };
+  const named = withNamedTests(implementation.lab, choice);
+  // The user may have passed the same files with --suite.
+  const hasOwnPart = named.parts.some(({ id }) => id === OWN_PART);
+  const own =
+    options.impl === undefined || hasOwnPart ? undefined : await loadOwnTests(lab, options.impl, choice);
+  const loaded = {
+    ...implementation,
+    lab: own === undefined ? named : { ...named, parts: [...named.parts, own.part] },
+  };
   const tests = chooseTests(loaded.lab, choice);
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
   // Stopping at a later step's test would hide the step that the student is working on.
   const ordered = options.bail === true ? inHandoutOrder(tests, readHandout(lab)) : tests;
-  const requests = seeds.flatMap((seed) => ordered.map(({ id }) => ({ test: id, seed })));
+  const all = seeds.flatMap((seed) => ordered.map(({ id }) => ({ test: id, seed })));
+  const isOwn = ({ test: id }: RunRequest): boolean => own?.part.tests.some((one) => one.id === id) === true;
+  const ownRuns = { loaded: { ...loaded, suites: own?.files ?? [] }, requests: all.filter(isOwn) };
+  const requests = all.filter((request) => !isOwn(request));
   const tellPlaces = options.reached === true;
   const base = { ...jobBase(loaded), tellPlaces, ...(together === undefined ? {} : { together }) };
-  return { lab, options, loaded, tests, range, seeds, base, requests };
+  return { lab, options, loaded, tests, range, seeds, base, requests, own: ownRuns };
+}
+
+/** Runs the tests in the work folder after the others. They get their own children, so they can't affect the points. */
+function thenOwnTests(
+  { options, base, own }: SuiteRun,
+  awaitRuns: AwaitRuns,
+  signal: AbortSignal,
+): AwaitRuns {
+  return async (onRow) => {
+    const first = await awaitRuns(onRow);
+    const bail = options.bail === true;
+    const hasBailed = bail && first.rows.some(({ verdict }) => verdict.status === 'fail');
+    if (own.requests.length === 0 || first.internalError !== undefined || hasBailed || signal.aborted)
+      return first;
+    const job = { ...jobBase(own.loaded), tellPlaces: base.tellPlaces === true };
+    const parallel = options.jobs ?? defaultJobs();
+    const second = await runMany(engine, job, own.requests, { parallel, bail, signal, onRow });
+    return { ...second, rows: [...first.rows, ...second.rows] };
+  };
 }
 
 /** Waits for a suite's runs, and prints the results. */
@@ -187,7 +221,7 @@ export async function testOnce(
   for (const line of loaded.found ?? []) io.err(said(io, line));
   const checking =
     options.impl === undefined || loaded.found !== undefined ? [] : typeErrors(options.impl, lab, signal);
-  const outcome = await withProgress(io, suite, awaitRuns);
+  const outcome = await withProgress(io, suite, thenOwnTests(suite, awaitRuns, signal));
   if (outcome.internalError !== undefined && !signal.aborted) {
     await checking;
     throw faultOf(outcome.internalError, outcome.defects);
@@ -201,8 +235,13 @@ export async function testOnce(
   const isShown = ({ id }: { readonly id: string }): boolean =>
     unwritten?.later.every((one) => one.id !== id) ?? true;
   const failing = shortestFailures(tests.filter(isShown), outcome.rows);
-  const failures = await saveFailures(io, lab, loaded, tests, failing, signal);
-  const below = await blameLayer(loaded, failing, options.jobs ?? defaultJobs(), signal);
+  const failures = await saveFailures(io, suite, failing, signal);
+  const below = await blameLayer(
+    loaded,
+    splitOwn(suite, failing).others,
+    options.jobs ?? defaultJobs(),
+    signal,
+  );
   const report = withFailures(makeReport(loaded, tests, seeds, outcome.rows), failures);
   writeReports(report, options);
   showSuite(
@@ -248,16 +287,17 @@ function showUnwritten(io: Io, { part, later }: Unwritten): void {
 
 async function withProgress(
   io: Io,
-  { loaded, options, tests, seeds, requests }: SuiteRun,
+  { loaded, options, tests, seeds }: SuiteRun,
   awaitRuns: AwaitRuns,
 ): Promise<LabOutcome> {
   const [{ id: lab }, { name }] = [loaded.lab, loaded.bundle];
   const progress = new Progress(io, `${said(io, `${lab} on `)}${name}`);
   progress.line(said(io, `${lab} on ${name}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
-  progress.planned(requests.length);
+  const runs = tests.length * seeds.length;
+  progress.planned(runs);
   try {
     const isUrgent = options.watch === true || (loaded.lab.dialect !== undefined && tests.length > 1);
-    let isFailureDue = requests.length > 1 && options.bail !== true;
+    let isFailureDue = runs > 1 && options.bail !== true;
     let report: string[] = [];
     const outcome = await awaitRuns((row) => {
       if (report.length === 0) report = earlyReport(io, row);
@@ -275,18 +315,26 @@ async function withProgress(
   }
 }
 
+function splitOwn({ own }: SuiteRun, rows: readonly Row[]): { own: Row[]; others: Row[] } {
+  const isOwn = (row: Row): boolean => own.requests.some((request) => request.test === row.test);
+  return { own: rows.filter(isOwn), others: rows.filter((row) => !isOwn(row)) };
+}
+
 async function saveFailures(
   io: Io,
-  lab: LabInfo,
-  loaded: Loaded,
-  tests: readonly TestInfo[],
+  suite: SuiteRun,
   failing: readonly Row[],
   signal: AbortSignal,
 ): Promise<WrittenFailure[]> {
+  const { lab, loaded, tests } = suite;
   // Every installation has the lab's own tests, so their failures replay without the extra suite files.
   const known = testIds(lab);
   const suitesOf = (test: string): readonly string[] => (known.includes(test) ? [] : loaded.suites);
-  const { failures, defect } = await recordFailures(engine, loaded, tests, failing, { signal, suitesOf });
+  const { own, others } = splitOwn(suite, failing);
+  const ofLab = await recordFailures(engine, loaded, tests, others, { signal, suitesOf });
+  const ofUser = await recordFailures(engine, suite.own.loaded, tests, own, { signal });
+  const failures = [...ofLab.failures, ...ofUser.failures];
+  const defect = ofLab.defect ?? ofUser.defect;
   if (defect !== undefined && !signal.aborted) throw asInternalError(defect);
   const order = new Map(tests.map(({ id }, i) => [id, i]));
   const sorted = [...failures].sort((a, b) => (order.get(a.test.id) ?? 0) - (order.get(b.test.id) ?? 0));
@@ -350,9 +398,12 @@ function showEnd(io: Io, { lab, options, base }: SuiteRun, report: SuiteReport):
   io.out(io.colors.bold(isPass ? io.colors.green(line) : line));
   // Another suite follows.
   if (base.together !== undefined) return;
-  const areFirstSteps = report.tests.every(({ part }) => part === FIRST_STEPS);
-  if (!areFirstSteps && options.seed === undefined) io.out(said(io, GRADER_HAS_MORE));
-  if (options.impl !== undefined && base.lab.dialect === undefined) showNextStep(io, lab, report.tests);
+  const areUngraded = report.tests.every(({ part }) => part === FIRST_STEPS || part === OWN_PART);
+  if (!areUngraded && options.seed === undefined) io.out(said(io, GRADER_HAS_MORE));
+  // A few chosen tests that pass don't show which step is open.
+  const knowsStep = !isPass || options.test === undefined;
+  if (options.impl !== undefined && base.lab.dialect === undefined && knowsStep)
+    showNextStep(io, lab, report.tests);
   if (isPass) showNext(io, base.lab.dialect === undefined ? lab : base.lab, report, options);
   if (options.impl === undefined && options.patch === undefined) showOwnWork(io, lab);
 }

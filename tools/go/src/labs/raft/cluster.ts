@@ -28,7 +28,7 @@ export class CourseCluster extends Cluster {
     try {
       return await super.agree(operation, expected, options);
     } catch (error) {
-      if (options.retry || !this.#run().edition.alwaysRetries) throw error;
+      if (options?.retry !== false || !this.#run().edition.alwaysRetries) throw error;
       return super.agree(operation, expected, { retry: true });
     }
   }

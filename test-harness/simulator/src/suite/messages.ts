@@ -1,0 +1,40 @@
+import type { NodeId } from '@lockstep/api';
+
+/** Describes the message that a script waits for. A field that is left out matches any message. */
+export interface AwaitedMessage<Body = unknown> {
+  /** A request to this method of the code under test, such as `appendEntries`. */
+  readonly request?: string;
+  /** A reply from this method. */
+  readonly reply?: string;
+  /** The sender of this message. A reply comes from the node that handled the request. */
+  readonly from?: NodeId;
+  readonly to?: NodeId;
+  /** A condition on the request's argument, or on the reply's result. */
+  readonly where?: (body: Body) => boolean;
+  /** Which of the matching messages to take, counted from now. Default 1. */
+  readonly nth?: number;
+  /**
+   * The test fails if the message isn't sent within this time, or before the test ends. Default 10,000. With
+   * `Infinity`, the message is optional.
+   */
+  readonly withinMs?: number;
+}
+
+/** A message that has just been sent. */
+export interface SentMessage<Body = unknown> {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly method: string;
+  /** A copy of the request's argument, or of the reply's result. */
+  readonly body: Body;
+}
+
+/** A message that is held back. Only the first call of one of its methods has an effect. */
+export interface HeldMessage<Body = unknown> extends SentMessage<Body> {
+  /** Delivers the message now, unless its link is cut or its receiver is down. */
+  deliver(): void;
+  drop(): void;
+}
+
+/** What happens to an awaited message. With `pass`, the network treats it like any other. */
+export type MessageAction = 'pass' | 'hold' | 'drop';

@@ -1,0 +1,112 @@
+import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { readSubmission } from '@lockstep/test-harness/runner';
+import { describe, expect, test } from 'vitest';
+import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
+
+const MINE = `import { expect, test } from '@lockstep/lab-kv/test';
+
+test('wrong', async (cluster) => {
+  await cluster.clerk().put('x', '2');
+  expect((await cluster.clerk().get('x')).value).toBe('3');
+});
+
+test('throws in a task', (cluster) =>
+  cluster.run('c1', 'get', async (client) => {
+    throw new Error((await client.makeClerk().get('x')).value);
+  }),
+);
+
+test('throws', async (cluster) => cluster.crash('n9'));
+`;
+
+const TEST = ['test', 'kv', '--impl', 'kv', '--seed', '1', '--jobs', '1'];
+
+/** Returns a folder that has a working store in `kv`, with these files added. */
+async function storeWith(files: Readonly<Record<string, string>>): Promise<string> {
+  const cwd = makeFolder({});
+  await lockstep(['new', 'kv', 'kv', '--step', '8'], { cwd });
+  writeFiles(join(cwd, 'kv'), files);
+  return cwd;
+}
+
+describe('tests in a work folder', () => {
+  test('run beside the lab’s, fail at their own lines, and cost no points', async () => {
+    const cwd = await storeWith({ 'mine.lockstep.ts': MINE });
+    await lockstep(['new', 'kv', 'kv', '--test'], { cwd });
+    const chosen = ['--test', 'kv/A/unreliable,T/', '--json', 'out.json'];
+    const { status, out } = await lockstep([...TEST, ...chosen], { cwd });
+    expect(status).toBe(1);
+    expect(out).toContain('The test expected "3", but got "2".');
+    expect(out).toMatch(/The test failed here: kv.mine\.lockstep\.ts:5\n[^]*> +5 . +expect\(/);
+    const { points, tests } = JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8'));
+    expect(points.earned).toBe(points.possible);
+    const failedAt = (line: number): object => ({
+      runs: [{ verdict: { property: 'check', stack: expect.stringContaining(`mine.lockstep.ts:${line}:`) } }],
+    });
+    expect(tests).toMatchObject([
+      { id: 'kv/A/unreliable', status: 'pass' },
+      failedAt(5),
+      failedAt(10),
+      failedAt(14),
+      { part: 'T', status: 'pass' },
+    ]);
+    const replay = await lockstep(['replay', '.lockstep/failures/kv-T-wrong-1.json'], { cwd });
+    expect(replay.out).toContain('the same as when it was recorded');
+  });
+
+  test('are no part of the submission', async () => {
+    const cwd = await storeWith({});
+    const read = async (): Promise<unknown> => {
+      const outcome = await readSubmission({ name: 'kv', path: join(cwd, 'kv') });
+      return outcome.ok && [...outcome.sources.files];
+    };
+    const before = await read();
+    await lockstep(['new', 'kv', 'kv', '--test'], { cwd });
+    expect([before, await read()]).toEqual([expect.any(Array), before]);
+  });
+
+  test("are reported if they don't load, but don't block the lab's tests", { tags: 'ci' }, async () => {
+    const cwd = await storeWith({ 'a.lockstep.ts': 'test(' });
+    expect(await lockstep(TEST, { cwd })).toMatchObject({
+      status: 2,
+      err: expect.stringContaining('a.lockstep.ts:1'),
+    });
+    expect(await lockstep([...TEST, '--part', '0'], { cwd })).toMatchObject({ status: 0 });
+  });
+
+  test("can't have points", { tags: 'ci' }, async () => {
+    const cwd = await storeWith({ 'a.lockstep.ts': MINE.replace("'wrong',", "'wrong', { points: 9 },") });
+    expect((await lockstep(TEST, { cwd })).err).toContain('remove the points of kv/H/wrong');
+  });
+
+  test('may be unit tests for vitest', { tags: 'ci' }, async () => {
+    const cwd = await storeWith({
+      'a.test.ts': `import { SHARDS } from '@lockstep/api';
+        import { expect, test } from 'vitest';
+        test('shards', () => expect(SHARDS).toBeGreaterThan(1));`,
+    });
+    const vitest = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run'];
+    const { status, stderr } = spawnSync(process.execPath, vitest, {
+      cwd: join(cwd, 'kv'),
+      encoding: 'utf8',
+    });
+    expect(status, stderr).toBe(0);
+  });
+});
+
+test('the example on the page about own tests passes', { tags: 'ci' }, async () => {
+  const [, example = ''] =
+    /```ts\n([^]*?)```/.exec(readFileSync(join(ROOT, 'docs/own-tests.md'), 'utf8')) ?? [];
+  const cwd = makeFolder({ 'a.lockstep.ts': example });
+  const { out } = await lockstep(['test', 'raft', '--suite', 'a.lockstep.ts', '--part', 'T'], { cwd });
+  expect(out).toContain('1 of 1 test passed');
+});
+
+test('a part of an id finds a test of the first steps', async () => {
+  const { out } = await lockstep(['test', 'kv', '--test', '0/put-and', '--seed', '1'], {
+    cwd: makeFolder({}),
+  });
+  expect(out).toContain('✓ kv/0/put-and-get');
+});
