@@ -24,8 +24,9 @@ export function nextStep(steps: readonly Step[], results: readonly Result[]): St
   const open = firstWith('void') ?? firstWith('not-run');
   const last = steps.findLastIndex(({ tests }) => tests.some((test) => statusOf(test) !== undefined));
   if (open !== undefined || last < 0) return open;
+  // A course may leave out all tests of its last steps.
   return steps
-    .slice(last)
+    .slice(last, steps.findLastIndex(({ tests }) => tests.length > 0) + 1)
     .find(({ tests }) => tests.length === 0 || tests.some((test) => statusOf(test) === undefined));
 }
 

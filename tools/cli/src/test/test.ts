@@ -396,6 +396,7 @@ function showEnd(io: Io, { lab, options, base }: SuiteRun, report: SuiteReport):
   const line = said(io, summaryLine(report));
   const isPass = report.tests.every(({ status }) => status === 'pass');
   io.out(io.colors.bold(isPass ? io.colors.green(line) : line));
+  for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
   // Another suite follows.
   if (base.together !== undefined) return;
   const areUngraded = report.tests.every(({ part }) => part === FIRST_STEPS || part === OWN_PART);
