@@ -286,7 +286,8 @@ export class Cluster extends ServerCluster<Driver> {
 
   /**
    * Submits commands until `expected` servers have applied one of them, and returns its index. By default, all
-   * connected servers must, within ten seconds. With `retry: false`, the first accepted command must succeed within two seconds.
+   * connected servers must, within ten seconds. With `retry: false`, the first accepted command must succeed
+   * within two seconds.
    */
   async agree(
     operation: string,

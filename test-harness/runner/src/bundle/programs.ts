@@ -37,6 +37,7 @@ export function labsProgram(labs: readonly LabPlace[]): Program {
 function program(labs: readonly LabPlace[], suites: readonly string[], language?: string): Program {
   const names = labs.map((_, index) => `lab${index}`);
   const further = suites.map(importOf);
+  const exported = further.map(({ parts }) => parts).join(', ');
   const lines = [
     `import './test-harness/runner/src/compartment/lockdown.ts';`,
     // An adapter must load before the child drops its privileges.
@@ -46,7 +47,7 @@ function program(labs: readonly LabPlace[], suites: readonly string[], language?
     `import { serve } from './test-harness/runner/src/child/child.ts';`,
     ...labs.map(({ folder }, index) => `import ${names[index] ?? ''} from ${quote(join(folder, 'lab.ts'))};`),
     ...further.map(({ line }) => line),
-    `serve([${language === undefined ? names.join(', ') : 'adapt(lab0)'}], [${further.map(({ parts }) => parts).join(', ')}]);`,
+    `serve([${language === undefined ? names.join(', ') : 'adapt(lab0)'}], [${exported}]);`,
   ];
   const hasUsersTests = suites.some((path) => !isBelow(join(REPO_ROOT, 'labs'), path));
   return {

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { disk } from '../faults/disk.ts';
 import { cut, mend } from '../nemesis/cuts.ts';
-import type { AwaitedMessage, HeldMessage, SentMessage } from '../suite/messages.ts';
+import type { AwaitedMessage, HeldMessage, SentMessage } from '../suite/awaited.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 
 /**

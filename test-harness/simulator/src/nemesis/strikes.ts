@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
-import type { AwaitedEvent, Draw, MetEvent, ScriptWorld } from '../suite/types.ts';
+import type { AwaitedEvent, MetEvent } from '../suite/awaited.ts';
+import type { Draw, ScriptWorld } from '../suite/types.ts';
 import { drawEach } from '../draws/drawn.ts';
 import type { Drawn } from '../draws/drawn.ts';
 

@@ -80,6 +80,6 @@ function nameOf(title: string): string {
   const words = (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-');
   if (words.length <= MAX_NAME && !/(?![a-z])\p{L}/iu.test(title)) return words;
   let sum = 0;
-  for (const character of title) sum = (sum * 31 + (character.codePointAt(0) ?? 0)) % 36 ** 5;
+  for (const character of title) sum = (sum * 31 + (character.codePointAt(0) ?? 0)) % 60_000_011;
   return `${words.slice(0, MAX_NAME)}-${sum.toString(36)}`.replace(/^-|-(?=-)/g, '');
 }

@@ -3,7 +3,14 @@ export { avoidableSituations, defineLab, definePart, defineTest, type TestDefini
 export { isOwnTest, OWN_PART, takeDeclaredParts, testsOf } from './declared.ts';
 export type { DeclareTest, TestOptions } from './declared.ts';
 export { expect, type Checks } from './expect.ts';
-export type { AwaitedMessage, HeldMessage, MessageAction, SentMessage } from './messages.ts';
+export type {
+  AwaitedEvent,
+  AwaitedMessage,
+  HeldMessage,
+  MessageAction,
+  MetEvent,
+  SentMessage,
+} from './awaited.ts';
 export { defineGeneralTest, defineWorldsTest, OVERLAP } from './general.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
@@ -41,8 +48,6 @@ export type {
   Observation,
   Part,
   ScriptWorld,
-  AwaitedEvent,
-  MetEvent,
   Situation,
   Test,
   WorldView,

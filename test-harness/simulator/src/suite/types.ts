@@ -9,7 +9,7 @@ import type { Bound, LabWords } from './bounds.ts';
 import type { Causality } from './causality.ts';
 import type { Counters } from './counters.ts';
 import type { Explainer } from './explainer.ts';
-import type { AwaitedMessage, HeldMessage, MessageAction } from './messages.ts';
+import type { AwaitedEvent, AwaitedMessage, HeldMessage, MessageAction, MetEvent } from './awaited.ts';
 import type { Violation } from './verdict.ts';
 
 /**
@@ -457,32 +457,6 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
    * is appended to the failure's message.
    */
   bound(name: string, value: number, bound: Bound): void;
-}
-
-/** See {@link ScriptWorld.event}. */
-export interface AwaitedEvent {
-  /**
-   * Kinds of events are numbered in order of first occurrence, counted from the script's first wait. All requests to
-   * one method are one kind, and their replies are another.
-   */
-  readonly kind: number;
-  /** Which event of this kind to wait for. 1 is the next one. */
-  readonly count: number;
-  readonly withinMs: number;
-  /**
-   * With `it`, the message is held back until it is released. With `a copy`, the message is delivered and a duplicate
-   * is held back.
-   */
-  readonly keeps?: 'it' | 'a copy';
-}
-
-/** An event that a script has waited for. */
-export interface MetEvent {
-  readonly node: NodeId;
-  /** The sender of a message. */
-  readonly from?: NodeId;
-  /** Delivers the message that was held back. */
-  release(): void;
 }
 
 /** The script's control over the network. */

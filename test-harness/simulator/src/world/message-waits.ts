@@ -1,4 +1,4 @@
-import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/messages.ts';
+import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/awaited.ts';
 import { ViolationError } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 import { copyPlain } from './copy.ts';

@@ -4,7 +4,7 @@ import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
 import { missedBound, type Bound, type LabWords } from '../suite/bounds.ts';
 import { textOf } from '../suite/words.ts';
-import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/messages.ts';
+import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/awaited.ts';
 import type { BoundResult } from '../suite/run.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { say } from '../trace/words.ts';

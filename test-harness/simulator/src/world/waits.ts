@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { AwaitedEvent, MetEvent } from '../suite/types.ts';
+import type { AwaitedEvent, MetEvent } from '../suite/awaited.ts';
 import type { NodeWork } from './node.ts';
 
 /** What a script waits for: the n-th event of some kind, within a time limit. */

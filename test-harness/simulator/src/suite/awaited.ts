@@ -38,3 +38,29 @@ export interface HeldMessage<Body = unknown> extends SentMessage<Body> {
 
 /** What happens to an awaited message. With `pass`, the network treats it like any other. */
 export type MessageAction = 'pass' | 'hold' | 'drop';
+
+/** See `ScriptWorld.event`. */
+export interface AwaitedEvent {
+  /**
+   * Kinds of events are numbered in order of first occurrence, counted from the script's first wait. All requests to
+   * one method are one kind, and their replies are another.
+   */
+  readonly kind: number;
+  /** Which event of this kind to wait for. 1 is the next one. */
+  readonly count: number;
+  readonly withinMs: number;
+  /**
+   * With `it`, the message is held back until it is released. With `a copy`, the message is delivered and a duplicate
+   * is held back.
+   */
+  readonly keeps?: 'it' | 'a copy';
+}
+
+/** An event that a script has waited for. */
+export interface MetEvent {
+  readonly node: NodeId;
+  /** The sender of a message. */
+  readonly from?: NodeId;
+  /** Delivers the message that was held back. */
+  release(): void;
+}
