@@ -77,8 +77,8 @@ export function showCodeFrame(io: Io, failure: Failure): void {
 /** Prints the line at which a user's test failed, if the stack names one and its file is still there. */
 function showTestLine(io: Io, { verdict, suites }: Failure): boolean {
   const [, name, line = ''] = /^at (.+\.ts):(\d+):\d+$/m.exec(verdict.stack ?? '') ?? [];
+  if (name === undefined || verdict.kind === 'crash' || verdict.kind === 'hang') return false;
   const [file, another] = suites.filter((path) => basename(path) === name);
-  if (verdict.kind === 'crash' || verdict.kind === 'hang') return false;
   if (file === undefined || another !== undefined || !existsSync(file)) return false;
   const path = shortPath(file);
   const index = new LineIndex({ steps: [], events: [], files: [{ path, text: readFileSync(file, 'utf8') }] });
