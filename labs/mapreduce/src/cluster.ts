@@ -92,7 +92,10 @@ export class Cluster extends BaseCluster<Driver> {
 
   /** Posts a job: creates its inputs and announces it to the machines. The default is a small word count. */
   post(given: Partial<JobOptions> = {}): Expected {
-    const options = { ...SMALL_JOB, ...given };
+    const options = {
+      ...(given.inputs === undefined ? SMALL_JOB : { app: SMALL_JOB.app, inputs: [] }),
+      ...given,
+    };
     const { inputs, isBad, app, recordMs = 0, keyMs = 0 } = options;
     const number = ++this.#jobs;
     const job: Job = {
