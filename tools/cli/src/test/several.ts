@@ -3,7 +3,7 @@ import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { chooseTests, findLab, labFor } from '../shared/choose.ts';
+import { findLab } from '../shared/choose.ts';
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
@@ -15,7 +15,6 @@ import { LabQueue, runTogether } from './run-together.ts';
 import { chooseSeeds, sameSeedsAgain } from './seeds.ts';
 import type { SuiteReport } from './suite-report.ts';
 import {
-  choiceOf,
   GRADER_HAS_MORE,
   prepareSuite,
   runsOf,
@@ -52,11 +51,8 @@ export async function testSeveral(
   const own = new Map(
     together.map((lab) => [lab, withOwnWork(lab, optionsFor(lab, together, options, folders?.get(lab.id)))]),
   );
-  const choice = choiceOf(options);
   // Go takes long to compile and shares no child between labs. So it goes lab by lab, for early results.
   const isLabByLab = [...own].some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
-  // Go's tests depend on the edition, so they are chosen later.
-  if (!isLabByLab) for (const lab of together) chooseTests(labFor(lab, choice), choice);
   const range = chooseSeeds(options);
   const keepers = await early;
   return interruptible(async (signal) => {
