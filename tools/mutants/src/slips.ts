@@ -79,7 +79,9 @@ function hasWaitedSince(declaration: ts.Node, use: ts.Node, tools: Tools): boole
   const owner = ts.findAncestor(declaration, (node) => ts.isFunctionLike(node));
   if (owner === undefined) return false;
   const isLaterLoop = (node: ts.Node): boolean =>
-    ts.isIterationStatement(node, false) && node.pos >= declaration.end;
+    ts.isIterationStatement(node, false) &&
+    node.pos >= declaration.end &&
+    !(ts.isForOfStatement(node) && use.end <= node.expression.end);
   const until = ts.findAncestor(use, isLaterLoop)?.end ?? use.pos;
   return descendants(owner, tools).some(
     (node) => ts.isAwaitExpression(node) && node.pos >= declaration.end && node.end <= until,
@@ -156,15 +158,19 @@ function raceForAll(node: ts.Node, tools: Tools): Edit[] {
 /** Exempts one kind of operation or message from a guard. A kind is a field whose type is a union of strings. */
 function kindSkipped(node: ts.Node, tools: Tools): Edit[] {
   const { ts, checker, source } = tools;
-  if (!isGuard(node, tools)) return [];
+  // A guard that throws is an assertion, and correct code never triggers it.
+  if (!isGuard(node, tools) || ts.isThrowStatement(node.thenStatement)) return [];
   const owner = ts.findAncestor(node, (one) => ts.isFunctionLike(one));
   const condition = node.expression.getText(source);
   const kinds = checker
     .getSymbolsInScope(node, ts.SymbolFlags.Variable)
     .filter(({ valueDeclaration: at }) => at?.getSourceFile() === source && owner && at.pos >= owner.pos)
     .filter(({ valueDeclaration: at }) => (at?.end ?? Infinity) <= node.pos)
-    .flatMap((symbol) => kindsIn(symbol.name, checker.getTypeOfSymbolAtLocation(symbol, node), 2, tools))
-    .filter(({ path }) => !condition.includes(path.replaceAll('?.', '.')));
+    .flatMap((symbol) => kindsIn(symbol.name, checker.getTypeOfSymbolAtLocation(symbol, node), 2, tools));
+  // A condition that already names a kind chooses between kinds, and guards nothing.
+  const literals = descendants(node.expression, tools).filter((one) => ts.isStringLiteral(one));
+  if (literals.some(({ text }) => kinds.some(({ values }) => values.includes(JSON.stringify(text)))))
+    return [];
   const [nearest] = kinds.toSorted((a, b) => a.path.split('.').length - b.path.split('.').length);
   const exempt = (kind: string): string => `(${condition}) && ${nearest?.path ?? ''} !== ${kind}`;
   return replace(node.expression, tools, ...(nearest?.values ?? []).map(exempt));

@@ -18,6 +18,7 @@ it('drops only the guards that follow an await', async () => {
 });
 
 it('exempts each kind of request from a guard', async () => {
+  expect(await made('kind skipped')).not.toContainEqual(expect.stringContaining("=== 'look'"));
   expect(await made('kind skipped')).toEqual(
     expect.arrayContaining([
       'if ((this.isLocked) && request.kind !== "pay") return;',
