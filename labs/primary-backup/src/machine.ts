@@ -3,6 +3,7 @@ import type { DiskRequest, Exit, Host, Input, VirtualMachine } from '@lockstep/a
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import type { Machine, Exit as CoreExit } from '@lockstep/guest-machine';
 import type { Sentence } from '@lockstep/sentences';
+import { hostWork, WORK_STEPS } from '@lockstep/test-harness/services';
 import { asWork, type BootContext } from '@lockstep/test-harness/suite';
 import { CHECKPOINT, INSTRUCTIONS_PER_MS, SLICE, START_US } from './numbers.ts';
 import { shortHex, toHex } from './hex.ts';
@@ -121,13 +122,13 @@ export class MachineBoundary {
   }
 
   #refuseWhileRunning(method: string): void {
-    if (this.#finish !== undefined) throw new TypeError(`machine.${method}() during a run`);
+    if (this.#finish !== undefined) throw refusal(`machine.${method}() during a run`);
   }
 
   #run(until: number = Number.MAX_SAFE_INTEGER): Promise<Exit> {
     this.#refuseWhileRunning('run');
     if (!Number.isSafeInteger(until) || until < this.count) {
-      throw new TypeError(`machine.run(${String(until)}): the machine is at ${this.count} already`);
+      throw refusal(`machine.run(${String(until)}): the machine is at ${this.count} already`);
     }
     this.#isStopWanted = false;
     return new Promise<Exit>((resolve) => {
@@ -298,4 +299,10 @@ function describeInput(input: Input, count: number): Sentence {
       ? say('packet', { packet: shortHex(toHex(input.packet.subarray(0, SHOWN_BYTES))) })
       : input.kind;
   return say('guest gets', { what, count });
+}
+
+/** A loop with a missing `await` calls the machine again and again. Its errors must count toward a hang. */
+function refusal(message: string): TypeError {
+  hostWork.steps += WORK_STEPS.error;
+  return new TypeError(message);
 }

@@ -16,6 +16,11 @@ import { codeOf, type JobCode } from './job-code.ts';
 const DEBUGGER_PORT = 9229;
 /** A child that is silent for this much of its own time is stuck somewhere its watchdog can't interrupt. */
 const SILENCE_MS = 60_000;
+/**
+ * Node can lose the watchdog's interruption, if it arrives while a promise is being rejected. So a run that isn't
+ * counted gets only this much longer than the watchdog allows, and is then repeated like any other suspect.
+ */
+const LOST_INTERRUPT_MS = 5000;
 
 /** The outcome of one child's runs. */
 export interface Attempt {
@@ -97,6 +102,7 @@ export async function attempt(
   const reader = new MessageReader(job, runs, token, { onRow, onCpu, compiled });
   const code = await codeOf(job, isCounted && lab.dialect === undefined);
   const budget = budgetOf(job);
+  const silenceMs = isCounted ? Math.max(SILENCE_MS, 3 * budget.cpuMs) : interruptMs + LOST_INTERRUPT_MS;
   const end = await keeper.ask(child, {
     input: () =>
       JSON.stringify({
@@ -108,8 +114,9 @@ export async function attempt(
       } satisfies RunRequest),
     onLine: (line) => reader.read(line),
     signal,
-    ...(isDebugged ? {} : { silenceMs: Math.max(SILENCE_MS, 3 * budget.cpuMs) }),
+    ...(isDebugged ? {} : { silenceMs }),
   });
+  if (end.killed === 'silence' && !isCounted) reader.suspectOpenRun();
   return { ...reader.state, end, heapMb: limits?.heapMb ?? DEFAULT_HEAP_MB };
 }
 
@@ -181,6 +188,11 @@ class MessageReader {
     if (message === undefined) return false;
     this.#take(message);
     return 'kind' in message && message.kind === 'end';
+  }
+
+  /** Treats the run in progress as if the child had interrupted it. */
+  suspectOpenRun(): void {
+    this.#stopped({ kind: 'suspect', run: this.#next, cpuMs: this.#cpuMs, eventCpuMs: 0 });
   }
 
   #take(message: NonNullable<ReturnType<typeof parseChildLine>>): void {
