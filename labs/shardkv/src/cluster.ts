@@ -85,11 +85,6 @@ export class Cluster extends StoreCluster<Driver, Client> {
     this.#leastWaitMs = ms;
   }
 
-  /** Sets how often {@link ended} checks its tasks. */
-  pollEvery(ms: number): void {
-    this.tasks.pollMs = ms;
-  }
-
   /** True if a task has ended, or its machine has crashed. */
   isOver(task: Begun): boolean {
     return this.tasks.isOver(task);

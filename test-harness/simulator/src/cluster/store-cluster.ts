@@ -49,6 +49,11 @@ export abstract class StoreCluster<
     return driver.hasEnded(number);
   }
 
+  /** Sets how often a wait checks whether its tasks have ended. */
+  pollEvery(ms: number): void {
+    this.tasks.pollMs = ms;
+  }
+
   /** Stops the endless tasks of all clients. */
   stop(): Promise<void> {
     return this.tasks.stop(this.clients);

@@ -9,3 +9,7 @@ export { drawStrikes, strikeEvents } from './strikes.ts';
 export type { Strike } from './strikes.ts';
 export { drawSuccessions, succeed } from './successions.ts';
 export type { Successions } from './successions.ts';
+export { AIMED, aimFaults } from './aimed-faults.ts';
+export type { AimOptions, Performance } from './aimed-faults.ts';
+export { SINGLE_FAULTS } from './single-faults.ts';
+export type { Scene, SingleFault } from './single-faults.ts';

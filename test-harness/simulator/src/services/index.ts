@@ -7,3 +7,4 @@ export * from '../nemesis/index.ts';
 export * from '../workloads/index.ts';
 export { TRACE } from '../trace/words.ts';
 export { kindOf } from '../world/kind-of.ts';
+export { hostWork, WORK_STEPS } from '../world/host-work.ts';

@@ -53,3 +53,4 @@ export type {
   WorldView,
 } from './types.ts';
 export { asWork } from './work.ts';
+export type { Arrival } from './arrival.ts';

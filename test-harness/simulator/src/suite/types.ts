@@ -5,6 +5,7 @@ import type { DiskModel } from '../faults/disk-model.ts';
 import type { Blocked } from '../trace/record.ts';
 import type { SourcePlace } from '../trace/source-lines.ts';
 import type { TraceHints } from '../trace/hints.ts';
+import type { Arrival } from './arrival.ts';
 import type { Bound, LabWords } from './bounds.ts';
 import type { Causality } from './causality.ts';
 import type { Counters } from './counters.ts';
@@ -430,6 +431,11 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
    * event. If the message doesn't come, the run fails.
    */
   message<Body>(awaited: AwaitedMessage<Body>, action: MessageAction): Promise<HeldMessage<Body>>;
+  /**
+   * Calls `listener` just before a node handles a message or a disk's answer, until it's replaced by `undefined`.
+   * Don't wait for an {@link event} meanwhile.
+   */
+  watch(listener: ((arrival: Arrival) => void) | undefined): void;
   /** Boots a node that is down. */
   restart(node: NodeId): void;
   /** Pauses a node. When it resumes, it receives everything that arrived in the meantime. */

@@ -7,6 +7,7 @@ import { broken } from '../suite/words.ts';
 import type { TraceHash } from '../trace/hash.ts';
 import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
+import type { Call } from './call.ts';
 import type { SimDisk } from './disk.ts';
 import { NodeClock } from './node-clock.ts';
 import { atTestLine, thrownByTest } from './test-errors.ts';
@@ -66,6 +67,11 @@ export abstract class NodeWork extends Scheduled {
 
   /** For a message: its sender. */
   get from(): SimNode | undefined {
+    return undefined;
+  }
+
+  /** For a message: its call and its content. */
+  get message(): { readonly call: Call; readonly content: unknown } | undefined {
     return undefined;
   }
 
@@ -416,7 +422,7 @@ export class SimNode {
   #execute(work: NodeWork): void {
     const { world, incarnation } = this;
     if (incarnation === undefined) return;
-    const awaited = ARRIVALS.has(work.code) ? world.eventWaits?.meet(work) : undefined;
+    const awaited = ARRIVALS.has(work.code) ? (world.arrivals ?? world.eventWaits)?.meet(work) : undefined;
     if (awaited?.isHeld === true) return awaited.notify();
     world.begin(work.code, this.index, work.detail, work.parent);
     world.running = incarnation;

@@ -149,6 +149,10 @@ export abstract class Message extends NodeWork {
     return this.call.method;
   }
 
+  override get message(): this {
+    return this;
+  }
+
   override get bytes(): number {
     return this.size;
   }

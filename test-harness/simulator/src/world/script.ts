@@ -13,6 +13,7 @@ import { SITE } from './chooser.ts';
 import { copyValue } from './copy.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { NetworkModel } from '../faults/network-model.ts';
+import { Arrivals } from './arrivals.ts';
 import { makeDraw } from './draw.ts';
 import { HappenedBefore } from './happened-before.ts';
 import { MessageWaits } from './message-waits.ts';
@@ -223,6 +224,7 @@ type NodeControl = Pick<
   | 'overlap'
   | 'event'
   | 'message'
+  | 'watch'
   | 'driver'
   | 'crash'
   | 'crashAfterEffects'
@@ -255,6 +257,15 @@ function makeNodeControl(world: World, scheduler: ScriptScheduler, options: Scri
         awaited as AwaitedMessage,
         action === 'pass' || options.cuts.skipsFault() ? 'pass' : action,
       ) as Promise<HeldMessage<Body>>,
+    watch: (listener) => {
+      world.arrivals =
+        listener &&
+        new Arrivals(
+          listener,
+          (act) => later(0, act),
+          () => options.cuts.skipsFault(),
+        );
+    },
     driver: (id) => {
       const { incarnation } = world.node(id);
       return incarnation?.isBooted === true ? incarnation.driver : undefined;

@@ -23,6 +23,7 @@ import type { MessageWaits } from './message-waits.ts';
 import type { Network } from './network.ts';
 import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
+import type { Arrivals } from './arrivals.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
 import { rewordedViolation } from './reworded.ts';
 
@@ -135,6 +136,8 @@ export class World {
   overlaps: Waits<Overlap, NodeId> | undefined = undefined;
   /** Set once a script has waited for an event. */
   eventWaits: EventWaits | undefined = undefined;
+  /** See `ScriptWorld.watch`. */
+  arrivals: Arrivals | undefined = undefined;
   /** Set once a script has waited for a message by its name. */
   messageWaits: MessageWaits | undefined = undefined;
   /** See `RunOptions`. */

@@ -80,6 +80,7 @@ async function stoppable<Driver>(
   await new Promise<void>((resolve, reject) => {
     const fail = (error: unknown): void => {
       isStopped = true;
+      world.watch(undefined);
       reject(error as Error);
     };
     const own = overriding(world, {
