@@ -49,7 +49,7 @@ describe.each(labs)('the worked solution of $id', (lab) => {
   });
 
   for (const { id } of lab.parts.slice(0, -1))
-    test(`earns at most half of each later part at the end of part ${id}`, FULL, async () => {
+    test(`earns at most a quarter of each later part at the end of part ${id}`, FULL, async () => {
       expect(broken(await checkPoints(trials, lab, lessons, id, DEFAULT_SEEDS))).toEqual([]);
     });
 });

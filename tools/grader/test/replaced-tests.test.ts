@@ -9,7 +9,8 @@ import {
   type Expected,
 } from '../src/index.ts';
 import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '../src/released/corrected-verdicts.ts';
-import { RELEASED_TESTS, RELEASES } from '../src/released/releases.ts';
+import { classTests } from '../src/released/class-tests.ts';
+import { CURRENT_RELEASE, RELEASED_TESTS, RELEASES } from '../src/released/releases.ts';
 import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass } from './helpers.ts';
 
 const GENERAL = 'raft/E/worlds';
@@ -156,6 +157,13 @@ test.each([
 test('a class keeps the points that its own release gave to a test', async () => {
   const [kv] = (await discoverLabs()).filter(({ id }) => id === 'kv');
   expect([3, 4, 5].map((release) => pointsOf({}, release, kv)['kv/B/minority'])).toEqual([3, 3, 2]);
+});
+
+test("reads that go through the log keep an older class's points in kv's general tests, but not a new one's", async () => {
+  const [kv] = (await discoverLabs()).filter(({ id }) => id === 'kv');
+  const isCost = (release: number) =>
+    kv && classTests(kv, {}, release, []).apply(kv).costs?.flat().includes('writes to disks for a get');
+  expect([1, 6, CURRENT_RELEASE].map(isCost)).toEqual([true, true, false]);
 });
 
 test("an older class's patterns select the tests and points that they did in 663d50af", async () => {

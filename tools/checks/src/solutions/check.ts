@@ -64,8 +64,8 @@ export async function checkMistakes(trials: Trials, lesson: Lesson): Promise<Cla
 }
 
 /**
- * Checks that the solution at the end of a part earns at most half of each later part. A part without a required
- * step is exempt.
+ * Checks that the solution at the end of a part earns at most a quarter of each later part. A part without a
+ * required step is exempt, and the table of parts must say so.
  */
 export async function checkPoints(
   trials: Trials,
@@ -81,7 +81,7 @@ export async function checkPoints(
     const earning = (await trials.scores(last.after, tests, seeds)).filter(({ points }) => points > 0);
     const [earned, possible] = [total(earning), total(tests)];
     const isRequired = lessons.some((lesson) => lesson.part === id && lesson.kind === 'required');
-    const holds = !isRequired || earned <= possible / 2;
+    const holds = !isRequired || earned <= possible / 4;
     const sources = holds ? '' : `: ${earning.map((score) => `${score.id} ${total([score])}`).join(', ')}`;
     claims.push({ holds, text: `earns ${earned} of ${possible} points in part ${id}${sources}` });
   }

@@ -9,6 +9,7 @@ import { readFiles } from '../../../cli/src/shared/read-files.ts';
 import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
 
 const HARDER_FAULTS = '<!-- harder faults -->';
+const ONLY_HARDER_FAULTS = 'only harder faults';
 const OPTIONAL = '<!-- optional -->';
 
 /** A handout's step with its solution. */
@@ -26,7 +27,8 @@ export interface Lesson extends WorkedStep {
 export function readLessons(lab: LabInfo): { lessons: Lesson[]; problems: string[] } {
   const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
   const tests = parts.flatMap((part) => part.tests);
-  const steps = stepsOf(readFileSync(join(lab.folder, 'README.md'), 'utf8'), parts);
+  const handout = readFileSync(join(lab.folder, 'README.md'), 'utf8');
+  const steps = stepsOf(handout, parts);
   const folder = join(lab.folder, 'steps', 'mistakes');
   const mistakes = Object.entries(existsSync(folder) ? readFiles(folder) : {});
   const lessons = workedSteps(readSolution(lab.folder)).flatMap((worked): Lesson[] => {
@@ -58,6 +60,7 @@ export function readLessons(lab: LabInfo): { lessons: Lesson[]; problems: string
     ...mistakes
       .filter(([path]) => !steps.some(({ id }) => path.startsWith(`${id}/`)))
       .map(([path]) => `The mistake ${path} isn't in the folder of a step.`),
+    ...lab.parts.flatMap(({ id }) => problemsOfPart(id, lessons, handout)),
     ...lessons.flatMap((lesson) => problemsOf(lesson).map((problem) => `Step ${lesson.id} ${problem}`)),
   ];
   return { lessons, problems };
@@ -66,6 +69,14 @@ export function readLessons(lab: LabInfo): { lessons: Lesson[]; problems: string
 /** Returns a step's solution with a mistake in it. */
 export function withMistake({ after }: Lesson, mistake: Bug): Files {
   return Object.fromEntries(applyBug(mistake, new Map(Object.entries(after))));
+}
+
+/** Earlier code can earn a whole part that has no required step, so students must know which parts those are. */
+function problemsOfPart(part: string, lessons: readonly Lesson[], handout: string): string[] {
+  const isNewWork = lessons.some((lesson) => lesson.part === part && lesson.kind === 'required');
+  const row = handout.split('\n').find((line) => line.startsWith(`| ${part} |`)) ?? '';
+  if (row.includes(ONLY_HARDER_FAULTS) !== isNewWork) return [];
+  return [`The table of parts must ${isNewWork ? 'not ' : ''}say "${ONLY_HARDER_FAULTS}" of part ${part}.`];
 }
 
 function problemsOf(lesson: Lesson): string[] {

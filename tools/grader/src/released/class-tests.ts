@@ -2,6 +2,7 @@ import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { fitsPattern, patternsOf } from '../config/patterns.ts';
 import type { LabConfig } from '../config/schema.ts';
 import { testsOf } from '../runs/implementation.ts';
+import { costsAsReleased } from './former-costs.ts';
 import { RELEASES, scoredTestsOf, scoringOf, searchesOf, type ReleasedTest } from './releases.ts';
 import { reclaimPoints, replacedTestsMatching, restoreTests, successorsOf } from './replaced-tests.ts';
 
@@ -85,6 +86,7 @@ function asReleased(lab: LabInfo, release: number): LabInfo {
     ...lab,
     parts: parts.map((part) => ({ ...part, tests: undo(part.tests) })),
     replaced: undo(replaced),
+    ...costsAsReleased(lab, release),
     ...(searched.length === 0 ? {} : { searched }),
   };
 }
