@@ -28,6 +28,8 @@ export function validity(): Judge<Seen> {
 /** If the text is part of a real line, says which part of the line is missing. */
 function blameCut(piece: string, lines: readonly string[]): Value {
   if (piece === '') return say('cut to nothing', {});
+  if (lines.includes(`\ufeff${piece}`)) return say('lost a byte order mark', {});
+  if (lines.some((line) => line.trim() === piece.trim())) return say('trimmed', {});
   if (lines.some((line) => line.endsWith(piece))) return say('cut at the start', {});
   if (lines.some((line) => line.startsWith(piece))) return say('cut at the end', {});
   const whole = lines.find((line) => lacksMiddle(piece, line));

@@ -141,6 +141,11 @@ const ENGLISH = {
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
   'whole records/cut': 'map was called with "{line}", which isn\'t a line of {path}{cause}',
   'cut to nothing': '. That file has no empty line.',
+  'lost a byte order mark':
+    '. The real line starts with a byte order mark (U+FEFF), which `new TextDecoder()` drops. ' +
+    'Set its option `ignoreBOM`.',
+  trimmed:
+    '. It differs from a real line only in the white space at its ends. Only "\\n" ends a line, so trim nothing.',
   'cut at the start':
     '. That text is the end of a line. If a split starts inside a line, that line belongs to the previous split.',
   'cut at the end':

@@ -243,6 +243,14 @@ describe('whole records', () => {
     expect(verdict('in/1', 'a b')?.message).toContain("isn't an input of the job");
   });
 
+  it('names an invisible character that is missing, instead of blaming the split', () => {
+    const marked: Row = ['c', { ...job, records: { 'in/0': ['\ufeffa', 'b \r'] } }];
+    const message = (line: string) =>
+      verdictOf(validity(), [marked, ['w1', { kind: 'mapping', path: 'in/0', line }]])?.message;
+    expect(message('a')).toContain('byte order mark');
+    expect(message('b')).toContain('white space at its ends');
+  });
+
   it('says that the middle of a line is missing only if the rest matches', () => {
     expect(verdict('in/0', 'ab')?.message).toContain('a line of 3 characters with a piece missing');
     expect(verdict('in/0', 'ax')?.message).toMatch(/a line of in\/0$/);
