@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
+import { pairWorlds } from '../worlds/pairs.ts';
 import { backlogWorlds, storeWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
 import { leaderChanges } from './leader-changes.ts';
@@ -26,6 +27,7 @@ export const partB = definePart<Cluster>({
     ...repeatedRequests,
     ...released.faults,
     storeWorlds,
+    pairWorlds,
     scaleWorlds.B,
     backlogWorlds,
   ],

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
+import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { compactedWorlds, transitionWorlds } from '../worlds/tests.ts';
 import { forgottenClients } from './forgotten-clients.ts';
 import { laggingServer } from './lagging-server.ts';
@@ -31,5 +32,6 @@ export const partC = definePart<Cluster>({
     compactedWorlds,
     scaleWorlds.C,
     transitionWorlds,
+    singleFaultWorlds,
   ],
 });

@@ -42,7 +42,7 @@ export const backups = defineTest<Cluster, Straggler>({
     'One of four machines is ten times slower than the others. The same job runs first without backup ' +
     'tasks and then with them. The second run may take at most two thirds as long, and may repeat only a ' +
     'few tasks (paper §3.6; in §5.4, a job takes 44% longer without backup tasks).',
-  points: 4,
+  points: 3,
   servers: 4,
   network: reliable,
   situations: { 'a backup task was begun': 'always' },

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { emptyValues, manyValues, smallMemory } from '../released/index.ts';
 import { scaleJobs } from '../scale/tests.ts';
+import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { randomJobs, refinedWorlds } from '../worlds/tests.ts';
 import { backups, stuckRecord } from './backup-tasks.ts';
 import { badRecords, failedAttempts, failedJob } from './bad-records-and-failures.ts';
@@ -28,5 +29,6 @@ export const partC = definePart<Cluster>({
     randomJobs,
     scaleJobs,
     refinedWorlds,
+    singleFaultWorlds,
   ],
 });

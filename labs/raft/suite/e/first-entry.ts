@@ -11,7 +11,7 @@ export const firstEntry = defineTest<Cluster>({
     'A disconnected leader accepts the very first command and restarts, still disconnected. The entry is ' +
     'in its log but was never committed, so it must not be applied. The other servers commit a different ' +
     'command at the same index (Raft §5.3, Figure 2: commitIndex is volatile).',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   situations: { 'a server restarted with an entry that no other server had': 'always' },

@@ -12,6 +12,7 @@ import {
   swarmSnapshots,
 } from '../released/index.ts';
 import { scaledWorlds } from '../scale/tests.ts';
+import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { drawnWorlds, repairWorlds, swarm } from '../worlds/tests.ts';
 import { unevenSnapshotWorlds } from '../worlds/uneven-snapshots.ts';
 import { busyCosts } from './busy-costs.ts';
@@ -51,7 +52,7 @@ export const partE = definePart<Cluster>({
   id: 'E',
   title: "Cases that real-time tests can't reach",
   tests: [
-    followerAck,
+    { ...followerAck, replacedBy: 'raft/E/single-fault-worlds' },
     ownEntry,
     voteReply,
     truncation,
@@ -95,6 +96,7 @@ export const partE = definePart<Cluster>({
     busyCosts,
     repairWorlds,
     unevenSnapshotWorlds,
+    ...singleFaultWorlds,
     ...drawnWorlds,
     ...scaledWorlds,
   ],

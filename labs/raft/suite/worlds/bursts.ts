@@ -107,7 +107,7 @@ interface Spent {
 }
 
 /** Returns a function that reports what has been spent since this call. */
-function stopwatch({ world, size }: Cluster): () => Spent {
+export function stopwatch({ world, size }: Cluster): () => Spent {
   const [from, before] = [world.now, world.counters()];
   return () => {
     const now = world.counters();

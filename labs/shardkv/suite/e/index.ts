@@ -2,6 +2,8 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
+import { pairWorlds } from '../worlds/pairs.ts';
+import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { transactionWorlds } from '../worlds/tests.ts';
 import { abandoned } from './abandoned.ts';
 import { bank } from './bank.ts';
@@ -9,7 +11,6 @@ import { basic } from './basic.ts';
 import { begunAlready } from './begun-already.ts';
 import { behind } from './behind.ts';
 import { clientCrashes } from './client-crashes.ts';
-import { concurrent } from './concurrent.ts';
 import { copiedVotes } from './copied-votes.ts';
 import { deadGroup } from './dead-group.ts';
 import { duplicates } from './duplicates.ts';
@@ -31,7 +32,7 @@ export const partE = definePart<Cluster>({
   tests: [
     basic,
     singleReads,
-    concurrent,
+    pairWorlds,
     latePrepares,
     unreliableLoad,
     duplicates,
@@ -50,6 +51,7 @@ export const partE = definePart<Cluster>({
     emptyCoordinator,
     clientCrashes,
     transactionWorlds,
+    singleFaultWorlds.E,
     ...scaleWorlds.E,
     ...replaced.E,
   ],

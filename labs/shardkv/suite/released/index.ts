@@ -1,5 +1,6 @@
 import { atRest } from './at-rest.ts';
 import { concurrentAdministrators } from './concurrent-administrators.ts';
+import { concurrentTransactions } from './concurrent-transactions.ts';
 import { controllerCrashes, partitioned } from './controller-faults.ts';
 import { forgottenRequests } from './forgotten-requests.ts';
 import { forgottenTransactions } from './forgotten-transactions.ts';
@@ -31,5 +32,6 @@ export const replaced = {
     ...promises,
     everything,
     forgottenTransactions,
+    concurrentTransactions,
   ],
 };

@@ -74,7 +74,7 @@ export const longWorlds = worldsTest({
   finales: 1,
   load: 'operations',
   skipped: 200,
-  points: 6,
+  points: 5,
   course: ['TestConcurrentReliable5C', 'TestAcquireLockConcurrentUnreliable5C'],
 });
 
@@ -87,7 +87,7 @@ export const transactionWorlds = worldsTest({
   finales: 2,
   load: 'transactions',
   skipped: 400,
-  points: 3,
+  points: 2,
 });
 
 /** See `Lab.searched`. */

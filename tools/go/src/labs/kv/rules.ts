@@ -33,9 +33,10 @@ const listed = rulesFrom('kv', [
   {
     use: 'safety',
     needs: 'persist',
-    tests: 'B/leadership-lost B/deposed-leader B/leads-again B/inherited-requests B/worlds search/worlds',
+    tests:
+      'B/leadership-lost B/deposed-leader B/leads-again B/inherited-requests B/worlds B/pair-worlds search/worlds',
   },
-  { use: 'safety', needs: 'snapshot', tests: 'C/worlds C/transition-worlds' },
+  { use: 'safety', needs: 'snapshot', tests: 'C/worlds C/transition-worlds C/single-fault-worlds' },
   { use: 'safety', needs: 'snapshot', hidesSituations: true, tests: 'C/sessions C/snapshot-values' },
   {
     use: 'skipped',

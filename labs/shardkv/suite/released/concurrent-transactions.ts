@@ -2,7 +2,7 @@ import { reliable } from '../shared/networks.ts';
 import { loadTest } from '../shared/mixed-load.ts';
 
 /** Tests conflicting transactions without faults. */
-export const concurrent = loadTest({
+export const concurrentTransactions = loadTest({
   id: 'shardkv/E/concurrent',
   title: 'Four clients and four keys',
   about:
@@ -10,6 +10,7 @@ export const concurrent = loadTest({
     'history must be strictly serializable: each transaction appears to happen at one instant between ' +
     'its call and its return.',
   points: 1,
+  replacedBy: 'shardkv/E/pair-worlds',
   network: reliable,
   keys: 4,
 });
