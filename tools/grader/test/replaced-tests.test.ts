@@ -159,7 +159,7 @@ test('a class keeps the points that its own release gave to a test', async () =>
   expect([3, 4, 5].map((release) => pointsOf({}, release, kv)['kv/B/minority'])).toEqual([3, 3, 2]);
 });
 
-test("reads that go through the log keep an older class's points in kv's general tests, but not a new one's", async () => {
+test("reads that go through the log keep points in kv's general tests only in an older class", async () => {
   const [kv] = (await discoverLabs()).filter(({ id }) => id === 'kv');
   const isCost = (release: number) =>
     kv && classTests(kv, {}, release, []).apply(kv).costs?.flat().includes('writes to disks for a get');

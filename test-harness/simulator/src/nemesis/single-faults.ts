@@ -114,7 +114,11 @@ export const SINGLE_FAULTS = {
   swapped: (work: () => Promise<void>, withinMs: number): SingleFault => ({
     holds: true,
     fits: isRequest,
-    inject: ({ next, release }) => work().then(() => next(withinMs).then(release)),
+    async inject(scene) {
+      await work();
+      await scene.next(withinMs);
+      scene.release();
+    },
   }),
   duplicate: { fits: isRequest, inject: ({ repeat }) => repeat() } satisfies SingleFault,
   /** Duplicates of earlier requests arrive right after this one. */
