@@ -5,14 +5,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { commandsLackingIn } from '../src/course/edition.ts';
-import { courseHandout } from '../src/course/handouts.ts';
+import { courseHandout, studentPage } from '../src/course/handouts.ts';
 import { readPrevious } from '../src/course/previous.ts';
 import { warnOfReferences } from '../src/course/report.ts';
 import { refusePrivateFiles, termsOf } from '../src/course/terms.ts';
 import { makeProgram } from '../src/program.ts';
 import { findLab } from '../src/shared/choose.ts';
 import { loadSuites } from '../src/shared/load.ts';
-import { makeFolder, quietIo } from './run-cli.ts';
+import { makeFolder, quietIo, ROOT } from './run-cli.ts';
 
 const labs = await discoverLabs();
 const raft = findLab(labs, 'raft');
@@ -96,6 +96,12 @@ describe("a students' edition", () => {
       expect(text.split('<!-- terminal -->').length).toBe(text.split('<!-- /terminal -->').length);
     },
   );
+
+  test("has the page on one's own tests, without links to pages that it lacks", () => {
+    const text = studentPage(readFileSync(join(ROOT, 'docs/own-tests.md'), 'utf8'));
+    expect(text).toContain('## Unit tests');
+    expect(text).not.toMatch(/For teachers|\]\([^#]/);
+  });
 
   test('says that the store runs on our Raft only once it does', () => {
     expect(handout(kv)).toContain('Your tests run on your own raft');

@@ -72,6 +72,10 @@ export interface GradeOptions {
   readonly earlierFailure?: (path: string) => Failure | undefined;
   /** Receives each failure file with its path in the output folder. */
   readonly onFailure?: (path: string, failure: Failure) => Promise<void>;
+  /** Receives the sources of each lab that was graded, with the hash in its result. */
+  readonly onCode?:
+    | ((submission: string, lab: LabInfo, hash: string, sources: Sources) => Promise<void>)
+    | undefined;
   /** Selects the students to grade. Default: all. */
   readonly select?: (everybody: MatchedClass) => MatchedClass;
   /** Allows the lists to name students who aren't part of this grading. */
@@ -194,10 +198,15 @@ class SubmissionGrader {
 
   /** Returns the result before ceilings, overrides and lateness. */
   async grade(): Promise<SubmissionResult> {
-    const { grading, submission } = this.#task;
+    const { grading, submission, options } = this.#task;
     const labs: LabResult[] = [];
     const read = await this.#read();
-    for (const plan of grading.plans) labs.push(await this.#gradeLab(plan, read));
+    for (const plan of grading.plans) {
+      const result = await this.#gradeLab(plan, read);
+      labs.push(result);
+      if (result.hash !== undefined && !(read instanceof Error) && read.ok)
+        await options.onCode?.(submission.name, plan.lab, result.hash, read.sources);
+    }
     return resultOf(submission.name, labs);
   }
 

@@ -20,6 +20,9 @@ import { withSpareCores } from './runs/spare-cores.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { isClass, Regrade } from './regrade.ts';
 import type { Results, SubmissionResult } from './results.ts';
+import type { ClassCode } from './similarity/compare-class.ts';
+import { ownCode } from './similarity/own-code.ts';
+import type { Baseline, Similarity } from './similarity/similarity.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 
 /** Options for {@link gradeIntoFolder}. */
@@ -34,6 +37,8 @@ export interface FolderOptions extends Pick<
    * Default: 0.
    */
   readonly cores?: number;
+  /** Turns on the search for similar code, with each lab's baseline. */
+  readonly baselines?: ReadonlyMap<string, Baseline>;
   /** Discard the stored runs. */
   readonly isFresh?: boolean;
   /** Called with each new row as soon as it is ready. */
@@ -52,6 +57,7 @@ export interface FolderGrade {
   readonly updated: ReadonlySet<string>;
   /** True if the grading was interrupted and we kept the earlier results, which were more complete. */
   readonly hasKeptEarlier?: true;
+  readonly similarity?: Similarity | undefined;
   /** Stack traces of internal errors. The results hold only their first lines. */
   readonly faults: readonly string[];
 }
@@ -98,7 +104,7 @@ async function update(
   const warning = regrade.warning();
   if (warning !== undefined) options.onSetAside?.(warning);
   if (options.isFresh === true) rmSync(folder.runs, { recursive: true, force: true });
-  const { jobs, cores = 0, watchJobs, walls, progress, signal } = options;
+  const { jobs, cores = 0, watchJobs, walls, progress, signal, baselines } = options;
   const soFar = new SoFar(grading, folder, options);
   const helped = withSpareCores(engine, () => cores - soFar.left);
   const stored = withStoredRuns(helped, folder.runs, {
@@ -115,6 +121,10 @@ async function update(
     signal,
     earlierFailure: folder.earlierFailure,
     onFailure: (path, failure) => folder.unfinished.keep(path, failure),
+    onCode:
+      baselines &&
+      (async (name, lab, hash, sources) =>
+        folder.code.keep(name, lab.id, hash, await ownCode(lab, labs, sources))),
     select: (everybody) => regrade.select(everybody),
     kept: regrade.kept,
     hasUnknownOthers: regrade.hasUnknownOthers,
@@ -128,12 +138,21 @@ async function update(
   const lost = lostRows(folder.results?.submissions ?? [], rows.filter(hasWork));
   if (signal?.aborted === true && folder.results !== undefined && lost.length > 0)
     return { results: folder.results, updated: new Set(), hasKeptEarlier: true, faults };
+  const similarity =
+    baselines && (await compare({ results, roster: grading.roster, code: folder.code, baselines }));
   lock.assertHeld();
   if (warning !== undefined || (lost.length > 0 && isClass(folder.results)))
     folder.setAside(regrade.isOfOthers);
   if (signal?.aborted !== true) replacement?.keep();
-  await folder.write({ ...short, results }, regrade.kept.length === 0 ? undefined : updated);
-  return { results, updated, faults };
+  await folder.write({ ...short, results, similarity }, regrade.kept.length === 0 ? undefined : updated);
+  folder.code.keepOnly(rows.map(({ name }) => name));
+  return { results, updated, faults, similarity };
+}
+
+/** The comparison needs TypeScript's parser, which is slow to load. */
+async function compare(code: ClassCode): Promise<Similarity> {
+  const { compareClass } = await import('./similarity/compare-class.ts');
+  return compareClass(code);
 }
 
 /**

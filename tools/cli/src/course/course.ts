@@ -22,11 +22,11 @@ import { wordsOf } from '../shared/options.ts';
 import { readText } from '../shared/read-files.ts';
 import { withUsageErrors } from '../shared/usage-errors.ts';
 import { commandsLackingIn, packEdition, place, type Edition } from './edition.ts';
-import { courseHandout, isLimitsPage, isOfHandout } from './handouts.ts';
+import { courseHandout, isLimitsPage, isOfHandout, STUDENT_PAGES, studentPage } from './handouts.ts';
 import { planUpdate, type Texts } from './merge.ts';
 import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
 import { reportCourse, reportUpdate, warnOfReferences } from './report.ts';
-import { chooseParts, releasedDiffs, type ReleasedParts } from './solutions.ts';
+import { chooseParts, releasedDiffs, releasedIn, type ReleasedParts } from './solutions.ts';
 import { refusePrivateFiles, termsOf } from './terms.ts';
 import { manifestText, projectTexts } from './texts.ts';
 
@@ -55,7 +55,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const given = givenReferences(target, options).map((id) => findLab(all, id));
   const own = labs.filter((lab) => !given.includes(lab));
   const layers = labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)));
-  const solutions = { ...manifest.lockstep?.solutions, ...chooseParts(all, labs, options.solutions ?? '') };
+  const solutions = { ...releasedIn(target), ...chooseParts(all, labs, options.solutions ?? '') };
   const terms = new Map([...previous.terms, ...(read === undefined ? [] : await termsOf(read, labs))]);
   const edition = {
     own,
@@ -134,7 +134,7 @@ function writeManifest(
   place(path, toJson({ ...manifest, dependencies, ...lockstep }));
 }
 
-/** Returns the handouts with their pictures and limits, by path. */
+/** Returns the handouts with their pictures and the pages that they link to, by path. */
 function handoutsOf(
   labs: readonly LabInfo[],
   edition: Edition,
@@ -150,6 +150,8 @@ function handoutsOf(
       texts.set(`labs/${lab.id}/${name}`, name.endsWith('.md') ? courseHandout(text, lab, own) : text);
     }
   }
+  for (const page of STUDENT_PAGES.filter((one) => existsSync(join(REPO_ROOT, one))))
+    texts.set(page, studentPage(readText(join(REPO_ROOT, page))));
   // Paxos and Zab have Raft's limits, even in a course without Raft.
   for (const id of importedLabs(REPO_ROOT, labs)) {
     const folder = join(REPO_ROOT, 'labs', id);

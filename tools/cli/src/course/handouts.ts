@@ -32,6 +32,14 @@ export function isLimitsPage(name: string): boolean {
   return /^limits(\.[\w-]+)?\.md$/.test(name);
 }
 
+/** The pages of `docs` that a course has. */
+export const STUDENT_PAGES = ['docs/own-tests.md', 'docs/zh-CN/own-tests.md'];
+
+/** Adapts one of those pages. The section for teachers is its last, and the only one with links. */
+export function studentPage(text: string): string {
+  return text.slice(0, text.lastIndexOf('\n## '));
+}
+
 /** The questions at the end of a handout need our references, which a course doesn't have. */
 const QUESTIONS = /^## (Questions|问题)\n[^]*/m;
 
@@ -41,6 +49,7 @@ export function handoutText(text: string, lab: LabInfo, labs: readonly LabInfo[]
     .replace(QUESTIONS, '')
     .replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
       if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
+      if (STUDENT_PAGES.some((page) => target.replace(/#.*/, '').endsWith(page))) return whole;
       const api = /^\.\.\/\.\.\/libs\/api\/src\/(.*)$/.exec(target);
       if (api !== null) return `[${label}](../../work/${lab.id}/.lockstep-api/${api[1] ?? ''})`;
       const other = /^\.\.\/([^/]+)\/README(\.[\w-]+)?\.md/.exec(target);

@@ -1,5 +1,6 @@
 import { stepsOf } from '@lockstep/site/handout/steps';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findLab } from '../shared/choose.ts';
 import { UsageError } from '../shared/exit.ts';
@@ -29,15 +30,28 @@ export function chooseParts(
   return Object.fromEntries(chosen);
 }
 
-/** Lists the paths of the released diffs in the package. Releasing a part also releases the parts before it. */
+/** Reads which solutions a course has released. */
+export function releasedIn(course: string): ReleasedParts {
+  const file = join(course, 'package.json');
+  const { lockstep } = JSON.parse(existsSync(file) ? readText(file) : '{}') as {
+    lockstep?: { solutions?: ReleasedParts };
+  };
+  return lockstep?.solutions ?? {};
+}
+
+/** Lists a lab's released steps. Releasing a part also releases the parts before it. */
+export function releasedSteps(lab: LabInfo, released: ReleasedParts): string[] {
+  const parts = partsOf(lab);
+  const finished = parts.slice(0, parts.indexOf(released[lab.id] ?? '') + 1);
+  if (finished.length === 0) return [];
+  return stepsOf(readText(join(lab.folder, 'README.md')), allParts(lab))
+    .filter(({ part }) => finished.includes(part))
+    .map(({ id }) => id);
+}
+
+/** Lists the paths of the released diffs in the package. */
 export function releasedDiffs(labs: readonly LabInfo[], released: ReleasedParts): string[] {
-  return labs.flatMap((lab) => {
-    const parts = partsOf(lab);
-    const finished = parts.slice(0, parts.indexOf(released[lab.id] ?? '') + 1);
-    return stepsOf(readText(join(lab.folder, 'README.md')), allParts(lab))
-      .filter(({ part }) => finished.includes(part))
-      .map(({ id }) => `labs/${lab.id}/steps/${id}.diff`);
-  });
+  return labs.flatMap((lab) => releasedSteps(lab, released).map((id) => `labs/${lab.id}/steps/${id}.diff`));
 }
 
 function allParts({ firstSteps, parts }: LabInfo): PartInfo[] {

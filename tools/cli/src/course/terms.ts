@@ -106,6 +106,7 @@ export function refusePrivateFiles(file: string, { config, folder }: ReadConfig,
     roster?.groups,
     overrides,
     config.termLateDays?.results,
+    config.similarity?.with,
     ...Object.values(labs).map((lab) => lab?.suites),
   ].flatMap((paths) => paths ?? []);
   const real = (path: string): string => (existsSync(path) ? realpathSync(path) : path);

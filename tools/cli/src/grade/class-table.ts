@@ -7,6 +7,7 @@ import {
   type Adjustment,
   type FolderGrade,
   type LabResult,
+  type Similarity,
   type SubmissionResult,
 } from '@lockstep/grader';
 import { fit, headline, visibleText } from '@lockstep/test-harness/trace';
@@ -25,7 +26,7 @@ const SCREEN_LINES = 12;
  */
 export function showClass(
   io: Io,
-  { results: all, updated }: FolderGrade,
+  { results: all, updated, similarity }: FolderGrade,
   out: string,
   warnings: readonly string[] = [],
 ): void {
@@ -60,6 +61,8 @@ export function showClass(
   if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
   showNotes(io, results.submissions);
   showReviews(io, results.submissions);
+  // An autograder or a push has one submission, and its student may see this output.
+  if (similarity !== undefined && all.submissions.length > 1) showSimilarity(io, similarity);
   if (rows.length > SCREEN_LINES && warnings.length > 0)
     io.err(['', ...warnings.map((note) => visibleText(said(io, note)))].join('\n'));
   io.out('');
@@ -133,6 +136,27 @@ function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
   io.out('');
   io.out(said(io, 'These students get no score in the gradebook until you review them:'));
   for (const [reason, all] of names) io.out(visibleText(`${all.join(', ')}: ${said(io, reason)}`));
+}
+
+/** How many similar pairs to print. The report has the rest. */
+const SHOWN_PAIRS = 5;
+
+function showSimilarity(io: Io, { pairs }: Similarity): void {
+  io.out('');
+  if (pairs.length === 0) return io.out(said(io, 'No similar code was found.'));
+  io.out(
+    said(
+      io,
+      `Found ${count(pairs.length, 'similar pair')}, which the report shows side by side. No points were changed.`,
+    ),
+  );
+  for (const { lab, submission, other, isKnown, share } of pairs.slice(0, SHOWN_PAIRS)) {
+    const pair = said(
+      io,
+      `${submission} and ${isKnown ? said(io, other) : other} share ${Math.round(share * 100)} %`,
+    );
+    io.out(visibleText(`  ${lab}: ${pair}`));
+  }
 }
 
 /** Summarizes a submission in one line of the progress log. */

@@ -46,7 +46,10 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
       '--dry-run',
       "don't grade; list ready, missing, late and refused submissions, and estimate the grading time",
     )
-    .option('--sources <folder>', 'also copy all sources to this folder, for JPlag or Dolos')
+    .option(
+      '--sources <folder>',
+      'also copy all sources, and our solutions, to this folder, for JPlag or Dolos',
+    )
     .option('--fresh', 'run everything again, even if the --out folder has stored runs');
   addResultOptions(command).action(async (paths: string[], options: GradeOptions) => {
     const { grade } = await import('./grade.ts');

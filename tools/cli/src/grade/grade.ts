@@ -19,6 +19,7 @@ import {
   ResultsFolder,
   suiteFiles,
   withControlRuns,
+  type Baseline,
   type ClassList,
   type Difference,
   type Expected,
@@ -45,6 +46,7 @@ import { suggest } from '../shared/nearest.ts';
 import { defaultJobs, GRADER_SEEDS } from '../shared/options.ts';
 import { count, renderTable } from '../shared/table.ts';
 import { withUsageErrors } from '../shared/usage-errors.ts';
+import { baselineOf } from './baseline.ts';
 import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
 import { showClass } from './class-table.ts';
@@ -82,10 +84,11 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
   const compared = options.compare === undefined ? undefined : earlierResults(options.compare);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
   const before = compared ?? (hasEarlierRules(folder.results) ? folder.results : undefined);
-  const [list, grading] = await withUsageErrors(() => prepare(paths, labs, folder, options, expected));
+  const prepared = await withUsageErrors(() => prepare(paths, labs, folder, options, expected));
+  const { list, grading } = prepared;
   if (options.sources !== undefined) {
     const graded = grading.plans.map(({ lab }) => lab);
-    const written = await copySources(engine, list.submissions, graded, resolve(options.sources));
+    const written = await copySources(engine, list.submissions, graded, resolve(options.sources), prepared);
     io.err(said(io, `The sources of ${count(written, 'submission')} are in ${options.sources}.`));
   }
   if (options.dryRun === true) {
@@ -102,7 +105,7 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
     return EXIT.ok;
   }
   const [graded, isInterrupted] = await interruptible(async (signal) => {
-    const result = await withUsageErrors(() => run(io, labs, list, grading, folder, options, signal));
+    const result = await withUsageErrors(() => run(io, labs, prepared, folder, options, signal));
     return [result, signal.aborted] as const;
   });
   if (graded.faults.length > 0) writeErrorDetails(graded.faults.join('\n\n'));
@@ -128,6 +131,12 @@ function previewOf(
   });
 }
 
+interface Prepared {
+  readonly list: ClassList;
+  readonly grading: Grading;
+  readonly baselines: ReadonlyMap<string, Baseline>;
+}
+
 /** Finds the submissions and reads the settings. */
 async function prepare(
   paths: readonly string[],
@@ -135,7 +144,7 @@ async function prepare(
   folder: ResultsFolder,
   options: GradeOptions,
   expected: Expected | undefined,
-): Promise<[ClassList, Grading]> {
+): Promise<Prepared> {
   const read: ReadConfig = options.config === undefined ? NO_CONFIG : readGradingConfig(options.config);
   const { config } = read;
   const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
@@ -177,7 +186,9 @@ async function prepare(
     ...(matched?.doubt === undefined ? [] : [matched.doubt]),
     ...(matched === undefined ? [] : notesOnTermDays(grading.termDays, matched)),
   ];
-  return [graded, { ...grading, notes }];
+  const baselines = new Map<string, Baseline>();
+  for (const lab of graded.labs) baselines.set(lab.id, await baselineOf(lab, labs, read));
+  return { list: graded, grading: { ...grading, notes }, baselines };
 }
 
 /** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
@@ -213,8 +224,7 @@ function suitesOf(choices: readonly string[], labs: readonly LabInfo[]): Record<
 async function run(
   io: Io,
   labs: readonly LabInfo[],
-  { submissions }: ClassList,
-  grading: Grading,
+  { list: { submissions }, grading, baselines }: Prepared,
   folder: ResultsFolder,
   options: GradeOptions,
   signal: AbortSignal,
@@ -239,6 +249,7 @@ async function run(
       gradeIntoFolder(withOwnLayers(withControlRuns(engine), grading), labs, submissions, grading, folder, {
         ...pace,
         signal,
+        baselines,
         ...(options.student === undefined ? {} : { students: options.student }),
         isFresh: options.fresh === true,
         onSetAside: say,

@@ -1,7 +1,11 @@
 import type { Command } from 'commander';
 import type { Io } from '../shared/io.ts';
-import { collect } from '../shared/options.ts';
+import { collect, parseCount } from '../shared/options.ts';
 import type { ExportOptions } from './export.ts';
+import type { OralOptions } from './oral.ts';
+
+/** The default budget of `results oral`. */
+const ORAL_RUNS = 400;
 
 /** Adds `lockstep results`. */
 export function addResults(program: Command, io: Io, settle: (status: number) => void): void {
@@ -23,5 +27,18 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .action(async (format: string | undefined, options: ExportOptions) => {
       const { exportCommand } = await import('./export.ts');
       settle(exportCommand(io, format, options));
+    });
+  results
+    .command('oral')
+    .description(
+      "Write questions about each student's own code for an oral check, and their answers for you.",
+    )
+    .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
+    .option('--student <id>', 'only this student (name, id or email); repeatable', collect)
+    .option('--runs <n>', 'the most runs for each student and lab', parseCount, ORAL_RUNS)
+    .option('--jobs <n>', 'how many students to work on at once (default: one per core)', parseCount)
+    .action(async (options: OralOptions) => {
+      const { oral } = await import('./oral.ts');
+      settle(await oral(io, options));
     });
 }

@@ -2,12 +2,9 @@ import {
   BadGrading,
   EXPORT_FORMATS,
   exportResults,
-  plainKey,
-  ResultsFolder,
   writeWhole,
   type Exported,
   type ExportFormat,
-  type Results,
 } from '@lockstep/grader';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { resolve } from 'node:path';
@@ -16,6 +13,7 @@ import { said, type Io } from '../shared/io.ts';
 import { speechOf } from '../shared/page-language.ts';
 import { renderTable } from '../shared/table.ts';
 import { showChanges } from './changes.ts';
+import { readRows } from './rows.ts';
 
 /** The options of `lockstep results export`. */
 export interface ExportOptions {
@@ -63,20 +61,14 @@ function make(
   format: ExportFormat,
   { from, student, speech, ...options }: ExportOptions & ReturnType<typeof speechOf>,
 ): Exported {
-  const folder = new ResultsFolder(from);
-  if (folder.results === undefined) {
-    throw folder.isUnreadable
-      ? new UsageError(`Can't read results.json in ${from}. Run \`lockstep grade\` to write it again.`)
-      : new UsageError(`There is no results.json in ${from}. Run \`lockstep grade\` first.`);
-  }
-  const results = student === undefined ? folder.results : only(folder.results, student);
+  const { folder, results, isExcerpt } = readRows(from, student);
   const { roster, column, lab, encoding } = options;
   try {
     return exportResults(format, {
       results,
       times: folder.times,
       env: process.env,
-      isExcerpt: results.submissions.length < folder.results.submissions.length,
+      isExcerpt,
       ...(lab === undefined ? {} : { labs: lab }),
       ...(speech === undefined ? {} : { speech }),
       ...(roster === undefined ? {} : { roster }),
@@ -87,20 +79,6 @@ function make(
     if (error instanceof BadGrading) throw new UsageError(error.message);
     throw error;
   }
-}
-
-/** Keeps only the rows of these students. */
-function only(results: Results, students: readonly string[]): Results {
-  const rows = students.flatMap((student) => {
-    const own = results.submissions.filter(({ name, students: people = [] }) =>
-      [name, ...people.flatMap((one) => [one.id, one.name ?? '', one.email ?? ''])]
-        .map(plainKey)
-        .includes(plainKey(student)),
-    );
-    if (own.length === 0) throw new UsageError(`There is no student "${student}" in the results.`);
-    return own;
-  });
-  return { ...results, submissions: [...new Set(rows)] };
 }
 
 function write(file: string, content: string | Uint8Array): void {

@@ -48,6 +48,7 @@ const OWN: Readonly<Record<string, Meanings>> = {
     fault: "internal error, or a submission couldn't be graded",
     interrupted: 'interrupted',
   },
+  'lockstep results oral': { interrupted: 'interrupted' },
   'lockstep bugs': {
     ok: 'every bug and variant got the expected verdict',
     failed: 'a bug was missed, a correct variant failed, or a bug file is outdated',

@@ -3,6 +3,10 @@ import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import { locateEntry } from './entry.ts';
+import { matchClass } from './match.ts';
+import type { Grading } from '../config/grading.ts';
+import { handedInMs } from '../points/settle.ts';
+import type { Baseline } from '../similarity/similarity.ts';
 import { plainCode } from './plain-code.ts';
 import type { Submission } from './submissions.ts';
 import type { Engine } from '../runs/engine.ts';
@@ -17,6 +21,8 @@ const NO_TIME = new Date(0).toISOString();
  * uses `starter/` as its base code. Dolos reads `info.csv`. Both compare one language at a time, so Go has its own
  * folder, such as `raft-go`.
  *
+ * `grading` provides the students' names and times, and `baselines` adds the known code.
+ *
  * @returns the number of submissions that had files to copy.
  */
 export async function copySources(
@@ -24,25 +30,37 @@ export async function copySources(
   submissions: readonly Submission[],
   labs: readonly LabInfo[],
   folder: string,
+  {
+    grading,
+    baselines,
+  }: { readonly grading?: Grading; readonly baselines?: ReadonlyMap<string, Baseline> } = {},
 ): Promise<number> {
   const lines: string[][] = [];
   const written = new Set<string>();
+  const { identities } = matchClass(submissions, grading?.roster ?? []);
   for (const lab of labs) {
     const starter = await filesOf(engine, lab, { name: 'starter', path: join(lab.folder, 'starter') });
     for (const [file, text] of starter) writeWhole(join(folder, lab.id, 'starter', file), text);
     const given = new Set([...starter.values()].map(plainCode));
-    for (const { name, handin, handedInAt = NO_TIME, students, problem } of submissions) {
-      if (problem !== undefined) continue;
-      for (const [file, text] of await filesOf(engine, lab, handin)) {
-        if (given.has(plainCode(text))) continue;
+    const copy = (name: string, files: ReadonlyMap<string, string>, who: string, time = NO_TIME): boolean => {
+      const own = [...files].filter(([, text]) => !given.has(plainCode(text)));
+      for (const [file, text] of own) {
         const path = `submissions/${safeFolderName(name)}/${file}`;
         const group = isOtherSource(file) ? `${lab.id}-${LANGUAGE_FILES.id}` : lab.id;
         writeWhole(join(folder, group, path), text);
-        const who = students.map((one) => one.name ?? one.id).join(', ') || name;
-        lines.push([group, path, who, handedInAt]);
-        written.add(name);
+        lines.push([group, path, who, time]);
       }
+      return own.length > 0;
+    };
+    for (const [submission, identity] of identities) {
+      const { name, handin, handedInAt, problem } = submission;
+      if (problem !== undefined) continue;
+      const who = identity.students.map((one) => one.name ?? one.id).join(', ') || name;
+      const ms = grading && handedInMs(identity, submission, grading);
+      const time = ms === undefined ? handedInAt : new Date(ms).toISOString();
+      if (copy(name, await filesOf(engine, lab, handin), who, time)) written.add(name);
     }
+    for (const { name, title, files } of baselines?.get(lab.id)?.known ?? []) copy(name, files, title);
   }
   for (const id of new Set([...labs.map((lab) => lab.id), ...lines.map(([group = '']) => group)])) {
     const own = lines.filter(([lab]) => lab === id).map(([, ...cells]) => cells);

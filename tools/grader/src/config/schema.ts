@@ -173,6 +173,23 @@ export const gradingSchema = z.strictObject({
         ),
     })
     .exactOptional(),
+  similarity: z
+    .strictObject({
+      with: z
+        .array(z.string())
+        .exactOptional()
+        .describe(
+          'Other code to compare the submissions with: folders with one solution, or with a whole class.',
+        ),
+      course: z
+        .string()
+        .exactOptional()
+        .describe(
+          "The folder from `lockstep course`. Its starters, snippets and released solutions don't count.",
+        ),
+      ignore: z.array(z.string()).exactOptional().describe("Folders with other code that doesn't count."),
+    })
+    .exactOptional(),
   limits: limits.exactOptional(),
 });
 

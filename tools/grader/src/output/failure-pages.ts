@@ -16,9 +16,10 @@ export async function writeFailure(
   path: string,
   failure: Failure,
   speech?: PageSpeech,
+  reportName = REPORT,
 ): Promise<void> {
   writeWhole(join(folder, path), toJson(failure));
-  const report = relative(dirname(path), REPORT);
+  const report = relative(dirname(path), reportName);
   const file = basename(path);
   const commands = [{ name: 'Replay it', command: `npx lockstep replay ${file} --impl FOLDER` }];
   const links = [

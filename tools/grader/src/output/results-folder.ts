@@ -7,6 +7,8 @@ import type { Graded } from '../grade-class.ts';
 import type { PageSpeech } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
 import { resultsSchema, timesSchema, type Results, type Times } from '../results.ts';
+import type { Similarity } from '../similarity/similarity.ts';
+import { StoredCode } from '../similarity/stored-code.ts';
 import { FAILURES, REPORT } from './failure-pages.ts';
 import { UnfinishedFolder } from './unfinished-folder.ts';
 
@@ -63,6 +65,11 @@ export class ResultsFolder {
     return join(this.path, 'runs');
   }
 
+  /** The code that was graded. */
+  get code(): StoredCode {
+    return new StoredCode(join(this.path, 'code'));
+  }
+
   /** The folder of corrected submissions. */
   get replacements(): string {
     return join(this.path, REPLACEMENTS);
@@ -111,14 +118,21 @@ export class ResultsFolder {
    * @param updated the rows that this grading wrote. Other rows keep their failure files. Default: all.
    */
   async write(
-    { results, times }: Pick<Graded, 'results' | 'times'>,
+    {
+      results,
+      times,
+      similarity,
+    }: Pick<Graded, 'results' | 'times'> & { readonly similarity?: Similarity | undefined },
     updated?: ReadonlySet<string>,
   ): Promise<void> {
     try {
       this.#removeFailures(updated);
       this.unfinished.moveTo(this.path);
       const allTimes = updated === undefined ? times : this.#withEarlierTimes(times);
-      writeWhole(join(this.path, REPORT), renderReport(results, allTimes, undefined, this.#speech));
+      writeWhole(
+        join(this.path, REPORT),
+        renderReport(results, allTimes, undefined, this.#speech, similarity),
+      );
       writeWhole(join(this.path, TIMES), toJson(allTimes));
       writeWhole(join(this.path, RESULTS), toJson(results));
     } catch (error) {

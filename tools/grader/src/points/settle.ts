@@ -65,6 +65,16 @@ export function settle(
   return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
 }
 
+/** Returns the submission time, if known. The roster's comes before the export's, because teachers correct it there. */
+export function handedInMs({ entries }: Identity, handin: HandedIn, grading: Grading): number | undefined {
+  const zone = anyPolicy(grading)?.zone ?? 'Z';
+  const times = entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone) ?? []);
+  if (times.length > 0) return Math.max(...times);
+  return handin.handedInAt === undefined
+    ? parseMoment(handin.handedIn ?? '', zone)
+    : Date.parse(handin.handedInAt);
+}
+
 function besides(own: readonly Override[], shared: readonly Override[]): Override[] {
   return shared.filter(({ target }) => own.every((one) => one.target !== target));
 }
@@ -101,14 +111,7 @@ class Settlement {
     this.#grading = grading;
     this.#overrides = overrides;
     this.#termDays = termDays;
-    // Prefer the roster's time to the export's, because a teacher may have corrected it.
-    const zone = anyPolicy(grading)?.zone ?? 'Z';
-    const times = identity.entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone) ?? []);
-    const exported =
-      handin.handedInAt === undefined
-        ? parseMoment(handin.handedIn ?? '', zone)
-        : Date.parse(handin.handedInAt);
-    this.#time = times.length > 0 ? Math.max(...times) : exported;
+    this.#time = handedInMs(identity, handin, grading);
   }
 
   settle({ name, labs: given }: SubmissionResult): SubmissionResult {

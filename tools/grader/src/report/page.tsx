@@ -1,17 +1,18 @@
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
-import { identicalWork } from '../class/plain-code.ts';
 import { count } from '../count.ts';
 import { hasWork } from '../output/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../results.ts';
+import type { Similarity } from '../similarity/similarity.ts';
 import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
-import { say, speaking, anchorOf, peopleOf, type PageSpeech } from './language.ts';
+import { say, speaking, peopleOf, type PageSpeech } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
 import { bySuite } from './by-suite.ts';
 import { Matrix } from './matrix.tsx';
 import { SCRIPT } from './script.ts';
+import { SimilarCode } from './similar-code.tsx';
 import { SubmissionSection } from './submission.tsx';
 import { Totals } from './totals.tsx';
 
@@ -20,11 +21,17 @@ import { Totals } from './totals.tsx';
  *
  * @param all the final number of submissions, while grading is still in progress.
  */
-export function renderReport(results: Results, times?: Times, all?: number, speech?: PageSpeech): string {
+export function renderReport(
+  results: Results,
+  times?: Times,
+  all?: number,
+  speech?: PageSpeech,
+  similarity?: Similarity,
+): string {
   return speaking(speech, () =>
     renderDocument(
       say(`Lockstep report: ${titlesOf(results)}`),
-      <Report results={results} times={times} all={all} />,
+      <Report results={results} times={times} all={all} similarity={similarity} />,
       { script: SCRIPT },
     ),
   );
@@ -43,10 +50,12 @@ function Report({
   results,
   times,
   all,
+  similarity,
 }: {
   readonly results: Results;
   readonly times: Times | undefined;
   readonly all: number | undefined;
+  readonly similarity: Similarity | undefined;
 }): VNode {
   const ungraded = results.submissions
     .flatMap((row) => (row.status === 'not-graded' ? fullName(row) : []))
@@ -91,7 +100,7 @@ function Report({
           ))}
         </>
       ))}
-      <IdenticalSources results={results} times={times} />
+      {similarity && <SimilarCode results={results} similarity={similarity} />}
       <HowToRead results={results} walls={times?.walls} />
       <div class="each">
         <h2>{say('Details by submission')}</h2>
@@ -173,42 +182,6 @@ function compareNames(one: SubmissionResult, other: SubmissionResult): number {
     return family.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   });
   return (a ?? '') < (b ?? '') ? -1 : (a ?? '') > (b ?? '') ? 1 : 0;
-}
-
-/** Lists submissions with identical code. */
-function IdenticalSources({
-  results,
-  times,
-}: {
-  readonly results: Results;
-  readonly times: Times | undefined;
-}): VNode | null {
-  const same = identicalWork(results, times);
-  if (same.length === 0) return null;
-  return (
-    <>
-      <h2>{say('Identical code')}</h2>
-      <p class="soft">
-        {say(
-          'These students handed in the same code. They may be a group, or one may have helped another, so ' +
-            'check before you judge.',
-        )}
-      </p>
-      <ul>
-        {same.map(({ lab, submissions }) => (
-          <li>
-            {results.labs.length > 1 && <code>{lab} </code>}
-            {submissions.map((row, i) => (
-              <>
-                {i > 0 && ', '}
-                <a href={`#${anchorOf(row.name)}`}>{peopleOf(row) ?? visibleText(row.name)}</a>
-              </>
-            ))}
-          </li>
-        ))}
-      </ul>
-    </>
-  );
 }
 
 const CREDIT: Readonly<Record<Results['credit'], string>> = {

@@ -83,9 +83,19 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .tests { display: flex; flex-wrap: wrap; gap: .3rem .5rem; margin: .4rem 0 0; padding: 0; list-style: none;
   font-size: .9em; }
 .tests li { background: var(--page); border: 1px solid var(--line); border-radius: .3rem; padding: 0 .45rem; }
+.pair { margin: .3rem 0; overflow-wrap: anywhere; } .pair summary { cursor: pointer; }
+.passage { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: .6rem; margin: .6rem 0 1rem; }
+.passage figure { margin: 0; font-size: .9em; }
+.passage pre { margin: 0; padding: .5rem .7rem; background: var(--panel); border-radius: .3rem; overflow-x: auto; }
+.question { break-inside: avoid; } .question h3 { margin-top: 1.5rem; }
+.question pre { padding: .5rem 0; background: var(--panel); border-radius: .3rem; max-width: 60rem; }
+.question pre > * { display: block; padding: 0 .7rem 0 4.2em; text-indent: -3.5em;
+  white-space: pre-wrap; overflow-wrap: anywhere; }
+.question mark { background: var(--some-back); color: inherit; font-weight: 600; }
 .tag { font-size: .8em; border-radius: .3rem; padding: .05rem .45rem; border: 1px solid currentColor; }
 @media (max-width: 40rem) {
   body { padding: 1rem .8rem 3rem; }
+  .passage { grid-template-columns: minmax(0, 1fr); }
   .hard li { grid-template-columns: 6.5rem 1fr; } .hard li > :last-child { grid-column: 1 / -1; }
   .matrix .student { max-width: 9.5rem; overflow: hidden; text-overflow: ellipsis; }
   .matrix .student .id, .matrix .of-lab { display: none; }

@@ -1,0 +1,78 @@
+/* `findMutants` runs the type checker, which a hostile file could keep busy. These mutants need only a parser. */
+import type { Mutant } from '@lockstep/mutants';
+import { createHash } from 'node:crypto';
+import ts from 'typescript';
+import { parseTypeScript } from '../../../grader/src/similarity/typescript-tokens.ts';
+
+/** A mutant that removes whole lines. */
+export interface Removal extends Mutant {
+  readonly lastLine: number;
+}
+
+/** A longer statement makes a vague question. */
+const MAX_LINES = 3;
+/** How much likelier a guard is to come early than another statement. */
+const GUARD_WEIGHT = 4;
+
+/**
+ * Lists the statements that a question can ask about, in an order that depends on the code. Guards and waits tend to
+ * come first: they show whether a student understands the algorithm, while a missing assignment just breaks it all.
+ */
+export function removalsIn(files: ReadonlyMap<string, string>): Removal[] {
+  const all = [...files].flatMap(([file, text]) => removalsOf(file, text));
+  const rankOf = ({ operator, before, line }: Removal): number =>
+    (operator === 'guard' ? 1 : GUARD_WEIGHT) *
+    createHash('sha256').update(`${line} ${before}`).digest().readUInt32BE();
+  return all
+    .map((removal) => ({ removal, rank: rankOf(removal) }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ removal }) => removal);
+}
+
+function removalsOf(file: string, text: string): Removal[] {
+  const source = parseTypeScript(text);
+  const lines = text.split('\n');
+  const removals: Removal[] = [];
+  const open: ts.Node[] = [source];
+  for (const node of open) {
+    if (mayLoopForever(node)) continue;
+    ts.forEachChild(node, (child) => void open.push(child));
+    if (!ts.isBlock(node) && !ts.isCaseClause(node)) continue;
+    for (const statement of node.statements.filter((one) => ts.isExpressionStatement(one) || isGuard(one))) {
+      const [start, end] = [statement.getStart(source), statement.end];
+      const first = source.getLineAndCharacterOfPosition(start);
+      const last = source.getLineAndCharacterOfPosition(end);
+      const around = `${lines[first.line]?.slice(0, first.character)}${lines[last.line]?.slice(last.character)}`;
+      const before = text.slice(start, end);
+      if (
+        last.line - first.line >= MAX_LINES ||
+        !/^\s*(?:\/\/.*)?\s*$/.test(around) ||
+        /\blog\.\w+\(['"`]/.test(before)
+      )
+        continue;
+      removals.push({
+        file,
+        line: first.line + 1,
+        lastLine: last.line + 1,
+        operator: isGuard(statement) || /^await\b/.test(before) ? 'guard' : 'removal',
+        before,
+        after: '',
+        occurrence: first.line + 1,
+        // The failure's page then has the student's line numbers.
+        edit: { start, end, text: `;${'\n'.repeat(last.line - first.line)}` },
+      });
+    }
+  }
+  return removals;
+}
+
+/** Without its wait or its exit, such a loop hangs. That takes seconds to detect, and makes a poor question. */
+function mayLoopForever(node: ts.Node): boolean {
+  return (
+    ts.isWhileStatement(node) || ts.isDoStatement(node) || (ts.isForStatement(node) && !node.incrementor)
+  );
+}
+
+function isGuard(node: ts.Node): boolean {
+  return ts.isIfStatement(node) && node.elseStatement === undefined;
+}

@@ -1,0 +1,36 @@
+import { plainKey, ResultsFolder, type Results } from '@lockstep/grader';
+import { UsageError } from '../shared/exit.ts';
+
+/** The results that a command works on. */
+export interface Rows {
+  readonly folder: ResultsFolder;
+  readonly results: Results;
+  /** True if they are only some of the class. */
+  readonly isExcerpt: boolean;
+}
+
+/** Reads the results of these students, or of the whole class. */
+export function readRows(from: string, students: readonly string[] | undefined): Rows {
+  const folder = new ResultsFolder(from);
+  if (folder.results === undefined) {
+    throw folder.isUnreadable
+      ? new UsageError(`Can't read results.json in ${from}. Run \`lockstep grade\` to write it again.`)
+      : new UsageError(`There is no results.json in ${from}. Run \`lockstep grade\` first.`);
+  }
+  const results = students === undefined ? folder.results : only(folder.results, students);
+  return { folder, results, isExcerpt: results.submissions.length < folder.results.submissions.length };
+}
+
+/** Keeps only the rows of these students. */
+function only(results: Results, students: readonly string[]): Results {
+  const rows = students.flatMap((student) => {
+    const own = results.submissions.filter(({ name, students: people = [] }) =>
+      [name, ...people.flatMap((one) => [one.id, one.name ?? '', one.email ?? ''])]
+        .map(plainKey)
+        .includes(plainKey(student)),
+    );
+    if (own.length === 0) throw new UsageError(`There is no student "${student}" in the results.`);
+    return own;
+  });
+  return { ...results, submissions: [...new Set(rows)] };
+}

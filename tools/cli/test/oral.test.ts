@@ -1,0 +1,47 @@
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { removalsIn } from '../src/results/removals.ts';
+import { idleRaft, lockstep, makeFolder, ROOT } from './run-cli.ts';
+
+test('a question is about whole lines that hold one statement, outside of loops that could hang', () => {
+  const code = `async function f(a: number) {
+  const b = a + 1;
+  g(a); g(b);
+  g(b); // once more
+  host.log.debug('here');
+  if (a > b)
+    return;
+  if (a) g(a); else g(b);
+  await g(a);
+  while (a) {
+    await g(a);
+  }
+}`;
+  const found = removalsIn(new Map([['a.ts', code]])).map(({ line, lastLine }) => `${line}-${lastLine}`);
+  expect(found.sort()).toEqual(['4-4', '6-7', '9-9']);
+});
+
+test("a sheet has three questions, and only the teacher's copy has the answers", { tags: 'ci' }, async () => {
+  const cwd = makeFolder({
+    'class/bob/raft.ts': idleRaft(),
+    'grading.yaml':
+      'version: lockstep-grading/1\nseeds: 1\nlabs: { raft: { tests: [raft/A/initial-election] } }\n',
+  });
+  cpSync(join(ROOT, 'examples/submissions/raft/async-loops'), join(cwd, 'class/ann'), { recursive: true });
+  const graded = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
+  expect(graded.out).toContain('ann and our solution in the example async-loops share 100 %');
+  const { status, out } = await lockstep(
+    ['results', 'oral', '--from', 'out', '--runs', '50', '--jobs', '1'],
+    { cwd },
+  );
+  expect(status).toBe(0);
+  expect(Number(/ann, raft: 3 questions from (\d+) runs/.exec(out)?.[1])).toBeLessThanOrEqual(50);
+  expect(out).toContain('bob, raft: no questions');
+  const read = (path: string): string => readFileSync(join(cwd, 'out/oral', path), 'utf8');
+  expect(readdirSync(join(cwd, 'out/oral/sheets'))).toEqual(['ann.html']);
+  expect(read('sheets/ann.html').match(/were missing, what could go wrong/g)).toHaveLength(3);
+  expect(read('sheets/ann.html')).not.toMatch(/class="failure"|href=/);
+  const pages = read('report.html').match(/(?<=href=")failures[^"]+/g) ?? [];
+  expect(pages.map((page) => read(page).includes('raft/A/initial-election'))).toEqual([true, true, true]);
+});

@@ -1,0 +1,43 @@
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { safeFolderName, writeWhole } from '../files.ts';
+import type { Files } from './tokens.ts';
+
+const storedSchema = z.object({ hash: z.string(), files: z.array(z.tuple([z.string(), z.string()])) });
+const ENDING = '.code.json';
+
+/** Keeps the graded code in a results folder, so that a regrade of one student can compare them with the class. */
+export class StoredCode {
+  readonly #folder: string;
+
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  /** @param hash the hash in the submission's result. */
+  keep(name: string, lab: string, hash: string, files: Files): void {
+    writeWhole(this.#fileOf(name, lab), JSON.stringify({ hash, files: [...files] }));
+  }
+
+  /** Returns nothing if the stored code isn't what this result is about. */
+  read(name: string, lab: string, hash: string): Files | undefined {
+    try {
+      const stored = storedSchema.parse(JSON.parse(readFileSync(this.#fileOf(name, lab), 'utf8')));
+      return stored.hash === hash ? new Map(stored.files) : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Deletes the code of students who are no longer in the results. */
+  keepOnly(names: readonly string[]): void {
+    const kept = new Set(names.map(safeFolderName));
+    for (const file of existsSync(this.#folder) ? readdirSync(this.#folder) : [])
+      if (file.endsWith(ENDING) && !kept.has(file.split('.')[0] ?? '')) rmSync(join(this.#folder, file));
+  }
+
+  #fileOf(name: string, lab: string): string {
+    return join(this.#folder, `${safeFolderName(name)}.${lab}${ENDING}`);
+  }
+}
