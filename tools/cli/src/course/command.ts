@@ -11,7 +11,7 @@ export function addCourse(program: Command, io: Io, settle: (status: number) => 
     )
     .argument('<folder>', 'the folder to create')
     .option('--config <file>', 'the grading.yaml file with your labs, parts, points and due dates')
-    .option('--labs <ids>', 'the labs to include, e.g. raft,kv (default: those in --config, or all)')
+    .option('--labs <ids>', 'the labs to include, e.g. raft,kv; otherwise those in --config, or all')
     .option('--reference <ids>', 'include the compiled solutions to these labs, e.g. after their deadline')
     .option(
       '--solutions <parts>',

@@ -36,7 +36,7 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
     .option('--student <id>', 'only this student (name, id or email); repeatable', collect)
     .option('--runs <n>', 'the most runs for each student and lab', parseCount, ORAL_RUNS)
-    .option('--jobs <n>', 'how many students to work on at once (default: one per core)', parseCount)
+    .option('--jobs <n>', 'how many students to work on at once; otherwise one per core', parseCount)
     .action(async (options: OralOptions) => {
       const { oral } = await import('./oral.ts');
       settle(await oral(io, options));
