@@ -2,6 +2,7 @@ import { DYNAMO_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import { explainers } from './explain/index.ts';
 import { judges } from './judges/index.ts';
+import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -32,6 +33,7 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
+  traceHints: { picture },
   explainers,
   script: (world) => new Cluster(world),
 });

@@ -4,6 +4,7 @@ import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Test } from '@lockstep/test-harness/suite';
 import { explainStore } from './explain/index.ts';
 import { judges } from './judges/index.ts';
+import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -48,6 +49,7 @@ export default defineLab<Driver, Cluster, KvSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
+  traceHints: { picture },
   explainers: [explainStore, slowOperation],
   script: (world) => new Cluster(world),
 });

@@ -4,6 +4,8 @@ import type { Budget, WorldView } from '@lockstep/test-harness/suite';
 import { earlyExit } from './explain/early-exit.ts';
 import { slowJob } from './explain/slow-job.ts';
 import { judges } from './judges/index.ts';
+import { picture } from './picture/index.ts';
+import { withPeeks } from './picture/peeks.ts';
 import { boot, COORDINATOR } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
@@ -48,7 +50,7 @@ export default defineLab<Driver, Cluster, Seen>({
   searched: [...searchedWorlds, searchedScaleWorlds, searchedScaleJobs],
   common: { budget, devices },
   extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],
-  boot,
+  boot: (context) => boot(withPeeks(context)),
   sample: (driver) => driver.sample(),
   judges: (world) => [
     ...judges(
@@ -59,6 +61,7 @@ export default defineLab<Driver, Cluster, Seen>({
     watchOf(world),
     watchOf(world).reduceInput,
   ],
+  traceHints: { picture },
   explainers: [earlyExit, slowJob],
   script: (world) => new Cluster(world, watchOf(world)),
 });

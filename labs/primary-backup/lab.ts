@@ -4,6 +4,7 @@ import type { Part } from '@lockstep/test-harness/suite';
 import { oldReply, overtakenRequest, silence } from './explain/channel.ts';
 import { slowAnswer } from './explain/slow-answer.ts';
 import { judges, witnessOf } from './judges/index.ts';
+import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
@@ -44,6 +45,7 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
+  traceHints: { picture },
   explainers: [overtakenRequest, silence, oldReply, slowAnswer],
   script(world) {
     const witness = witnessOf(world);

@@ -3,6 +3,7 @@ import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Part } from '@lockstep/test-harness/suite';
 import { explainers } from './explain/index.ts';
 import { judges } from './judges/index.ts';
+import { picture } from './picture/index.ts';
 import { boot, RAFT_SCOPE } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
@@ -49,7 +50,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   contract: RAFT_CONTRACT,
   reference: '../../libs/raft/src/index.ts',
   layers: [],
-  traceHints: { replicationScopes: [RAFT_SCOPE] },
+  traceHints: { replicationScopes: [RAFT_SCOPE], picture },
   explainers,
   place: 3,
   firstSteps,

@@ -4,6 +4,7 @@ import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, NodeSpec, Test } from '@lockstep/test-harness/suite';
 import { explainShards } from './explain/index.ts';
 import { judges } from './judges/index.ts';
+import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -57,6 +58,7 @@ export default defineLab<Driver, Cluster, ShardSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
+  traceHints: { picture },
   explainers: [explainShards, slowOperation],
   script: (world) => new Cluster(world),
 });

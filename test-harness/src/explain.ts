@@ -1,1 +1,2 @@
 export * from '@lockstep/simulator/explain';
+export * from '@lockstep/simulator/picture';

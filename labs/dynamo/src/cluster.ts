@@ -6,6 +6,7 @@ import { Interrupted } from '@lockstep/test-harness/suite';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { Driver } from './boot.ts';
 import type { DynamoSettings, Look } from './boot.ts';
+import { cartOf, itemsOf } from './cart.ts';
 import type { Change } from './changes.ts';
 import { withLength } from './values.ts';
 import { broken, say, withHints } from './words.ts';
@@ -34,6 +35,7 @@ export class Cluster extends ServerCluster<Driver> {
   readonly #valueBytes: number;
   #writes = 0;
   #settled = 0;
+  #faults = 0;
 
   constructor(world: ScriptWorld<Driver>) {
     super(world);
@@ -59,6 +61,46 @@ export class Cluster extends ServerCluster<Driver> {
     if (look === undefined) return;
     const id = this.#name('r');
     await this.#ask(server, 'remove', key, (driver) => driver.write({ key, id, isRemoval: true, look }));
+  }
+
+  /** Reads the key `cart`, merges its siblings by their union, and writes it back with this item. */
+  addToCart(server: NodeId, item: string): Promise<void> {
+    return this.#changeCart(server, (items) => items.add(item));
+  }
+
+  /** Like {@link addToCart}, but writes the cart without this item. */
+  removeFromCart(server: NodeId, item: string): Promise<void> {
+    return this.#changeCart(server, (items) => items.delete(item));
+  }
+
+  /** Like {@link settle} for the cart, but it doesn't compare the replicas if a fault or a write came in between. */
+  async compareCarts(): Promise<void> {
+    await this.repair();
+    const disturbances = (): number => this.#writes + this.#faults;
+    const before = disturbances();
+    await this.sleep(SETTLE_MS);
+    if (disturbances() === before) await this.look(['cart']);
+  }
+
+  override crash(...nodes: readonly NodeId[]): void {
+    this.#faults++;
+    super.crash(...nodes);
+  }
+
+  override cutLink(a: NodeId, b: NodeId): void {
+    this.#faults++;
+    super.cutLink(a, b);
+  }
+
+  async #changeCart(server: NodeId, change: (items: Set<string>) => unknown): Promise<void> {
+    const key = 'cart';
+    const number = ++this.#writes;
+    await this.#ask(server, 'put', key, async (driver) => {
+      const look = await driver.read(key);
+      const items = new Set(look.values.flatMap((value) => itemsOf(value) ?? []));
+      change(items);
+      await driver.write({ key, id: cartOf(number, items), isRemoval: false, look });
+    });
   }
 
   /** Reads a key whose values aren't unique. The script must check the result itself. */

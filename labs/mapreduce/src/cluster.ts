@@ -390,6 +390,16 @@ export class Cluster extends BaseCluster<Driver> {
     for (const node of [COORDINATOR, ...this.workers]) this.restart(node);
   }
 
+  /** Posts the playground's job: a word count with four map tasks and two reduce tasks. An earlier job is dropped. */
+  startJob(): void {
+    if (this.#jobs > 0) this.renew();
+    const inputs = ['to be', 'or not', 'to be', 'that is'].map((words, i) => ({
+      path: `in/${i}`,
+      text: `${3 * i} ${words}\n${3 * i + 1} the question\n${3 * i + 2} ${words}\n`,
+    }));
+    this.post({ app: 'word-count', inputs, recordMs: 100, keyMs: 60, job: { reduceTasks: 2 } });
+  }
+
   #late(withinMs: number): Violation {
     const values = { waited: Math.round(withinMs), progress: this.#describe() };
     return broken('job completion/late', values, { kind: 'liveness' });

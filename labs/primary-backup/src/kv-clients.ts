@@ -77,6 +77,16 @@ export class KvClients {
     await this.request(client, { operation: 'put', key, value });
   }
 
+  async append(client: number, key: string, value: string): Promise<void> {
+    await this.request(client, { operation: 'append', key, value });
+  }
+
+  /** Lets each request take a minute. */
+  bePatient(): void {
+    this.patienceMs = 60_000;
+    this.takesTime = true;
+  }
+
   async get(client: number, key: string): Promise<string> {
     return (await this.request(client, { operation: 'get', key, value: '' })).value;
   }

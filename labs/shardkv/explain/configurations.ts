@@ -17,7 +17,8 @@ export function configurationIn(data: unknown): ShardConfiguration | undefined {
   return configurationsIn(data).at(-1);
 }
 
-function configurationsIn(data: unknown): ShardConfiguration[] {
+/** Finds all configurations in a message or a command. */
+export function configurationsIn(data: unknown): ShardConfiguration[] {
   const { number, shards, groups } = (data ?? {}) as Partial<ShardConfiguration>;
   const isOne =
     typeof number === 'number' && groups !== undefined && Array.isArray(shards) && shards.length === SHARDS;

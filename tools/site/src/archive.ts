@@ -6,7 +6,7 @@ import {
   SourceCollector,
 } from '@lockstep/runner/browser';
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import type { Files } from './formats.ts';
+import { isOwnTestFile, type Files } from './formats.ts';
 
 /** A fixed time, so that the same files always give the same archive. */
 const TIME = new Date(2020, 0, 1);
@@ -48,7 +48,7 @@ export async function readWork(picked: readonly Picked[], entry: string): Promis
   const wants = (path: string, size: number): boolean => {
     if (path.split('/').some(isIgnored)) return false;
     collector.countEntry();
-    return collector.wants(path) && collector.open(path, size);
+    return (collector.wants(path) || isOwnTestFile(path)) && collector.open(path, size);
   };
   if (isArchive) for (const [path, bytes] of await unzip(only, wants)) collector.take(path, bytes);
   else

@@ -1,9 +1,9 @@
 import type { CountedCode } from '@lockstep/runner/instrument';
 import type { Told } from '@lockstep/simulator/failure';
 import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
-import type { LineTable } from '@lockstep/simulator/trace';
+import type { LineTable, PhraseOfText } from '@lockstep/simulator/trace';
 import type { RunView } from '@lockstep/viewer/run-view';
-import type { Recording } from './playground/recording.ts';
+import type { Script, Take } from './playground/take.ts';
 
 export { LOOP_CHECK } from './released/loop-check.ts';
 
@@ -46,6 +46,8 @@ export interface Stack {
   readonly layers: Readonly<Record<string, Code>>;
   /** The references for the layers that the student wrote, if the site includes them. */
   readonly references: Readonly<Record<string, Code>>;
+  /** The student's own tests, or the reason why they don't compile. That mustn't stop the lab's tests. */
+  readonly tests?: Code | string;
 }
 
 /** One run of a lab. */
@@ -54,6 +56,8 @@ export interface AskedRun {
   readonly seed: string;
   readonly overrides?: Readonly<Record<string, number>> | undefined;
   readonly plan?: unknown;
+  /** Plays this script in the playground. `test` is then only a name for messages. */
+  readonly script?: Script;
 }
 
 /** The outcome of a run. */
@@ -70,8 +74,8 @@ export interface Outcome {
   readonly isFatal?: true;
   /** The recording, if it was asked for. */
   readonly view?: RunView;
-  /** What the playground draws, if the run is from its worker. */
-  readonly playground?: Recording | undefined;
+  /** What the playground draws, if the run had a script. */
+  readonly take?: Take;
 }
 
 /** A lab's entry in the list on the home page. */
@@ -206,6 +210,17 @@ export interface Types {
 /** The folder with the contracts, next to a student's files. It has the same name in a work folder. */
 export const API_FOLDER = '.lockstep-api';
 
+/** The folder with the sources behind the types of a student's own tests. */
+export const HARNESS_FOLDER = '.lockstep-tests';
+
+/** The simulator's `OWN_PART`. The page has its own copy, because importing the simulator would make it much larger. */
+export const OWN_TESTS = 'T';
+
+/** The simulator's `isOwnTest`; see {@link OWN_TESTS}. */
+export function isOwnTestFile(path: string): boolean {
+  return /\.lockstep\.ts$/i.test(path);
+}
+
 /** The folder in which the editor shows the files that a handout links to. */
 export const LINKED_FOLDER = '.handout';
 
@@ -230,4 +245,6 @@ export interface RunTranslator {
   view(view: RunView): RunView;
   verdict(verdict: Told): string;
   text(text: string): string;
+  /** Returns the translations of these texts, keyed by the English. */
+  words(phrases: readonly PhraseOfText[]): Record<string, string>;
 }

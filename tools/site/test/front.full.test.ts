@@ -19,7 +19,7 @@ test('the front page needs less than 300 kB in each language', async ({ open, si
 test('a famous failure plays without scrolling, on a laptop and on a phone', async ({ open }) => {
   const tab = await open();
   await tab.text('.rule', 'The test fails');
-  expect(await tab.page.$$('.server.rival')).toHaveLength(2);
+  expect(await tab.page.$$('.machine.tone-bad')).toHaveLength(2);
   for (const size of [
     { width: 1366, height: 650 },
     { width: 390, height: 750 },
@@ -66,7 +66,7 @@ test("the cards follow the course's order, and the links lead to their pages", a
     ['Open it in the playground', '//main', '.brief', 'Elect two leaders'],
     ['Split the vote', '//main', '.brief', 'Split the vote'],
     ['See how a test explains it', '//main', 'dialog', 'forgets its vote'],
-    ['MapReduce', '//main', '.top [aria-current]', 'mapreduce'],
+    ['MapReduce', '//main', '.top [aria-current]', 'MapReduce'],
   ] as const) {
     await tab.click(label, within);
     await tab.text(selector, text);

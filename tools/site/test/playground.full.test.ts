@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { textsOf } from '../../viewer/test/browser.ts';
+import { press, seek, SLIDER } from './controls.ts';
 import { pasteAll, RAFT_STEPS, write } from './student.ts';
 import type { Tab } from './tab.ts';
 import { testIn } from './visit.ts';
@@ -7,27 +8,7 @@ import { testIn } from './visit.ts';
 const test = testIn('chromium');
 const testInBoth = testIn('chromium', 'firefox');
 
-const SLIDER = `document.querySelector('[type=range]')`;
-const READY = '.board[aria-busy=false]';
-
 const now = (tab: Tab): Promise<number> => tab.read(`${SLIDER}.valueAsNumber`);
-
-/** Moves the slider to an exact time, which a mouse can't. */
-async function seek(tab: Tab, atMs: number): Promise<void> {
-  await tab.page.waitForSelector(READY);
-  await tab.read(`${SLIDER}.value = ${atMs}, ${SLIDER}.dispatchEvent(new Event('input'))`);
-}
-
-/** Clicks controls in turn. `n1: Crash` is a button in a server's row, and anything else is an accessible name. */
-async function press(tab: Tab, ...names: string[]): Promise<void> {
-  for (const name of names) {
-    const [label, button] = name.split(': ');
-    await tab.page.waitForSelector(READY);
-    if (button === undefined) await tab.page.click(`[aria-label="${label}"]`);
-    else await tab.click(button, `//*[@aria-label="${label}"]`);
-  }
-  await tab.page.waitForSelector(READY);
-}
 
 async function stepUntil(tab: Tab, text: string): Promise<void> {
   for (let i = 0; i < 30 && !(await tab.text('.readout')).includes(text); i++) await press(tab, 'Next event');
@@ -51,7 +32,7 @@ testInBoth(
     await press(tab, 'Pause');
     const picture = () =>
       tab.read<[number, number]>(`[document.querySelector('.cluster .packet').getBoundingClientRect().y,
-      parseFloat(document.querySelector('.is-follower .timer').getAttribute('stroke-dasharray'))]`);
+      parseFloat(document.querySelector('.cluster .timer.tone-active').getAttribute('stroke-dasharray'))]`);
     await tab.click('n1 asks for votes');
     const [y, left] = await picture();
     await seek(tab, 70);
@@ -96,12 +77,12 @@ testInBoth('every move works, and can be undone or replaced after a rewind', asy
   await press(tab, 'Crash n4', 'Cut n1–n5', 'n2: Write', 'n1: Write');
   await seek(tab, 380);
   await tab.text('.events', 'n2 rejects "a"');
-  expect(await textsOf(tab.page, '.logs .committed')).toEqual(['b1', 'b1', 'b1']);
+  expect(await textsOf(tab.page, '.logs .look-solid')).toEqual(['b1', 'b1', 'b1']);
   await press(tab, 'Reconnect n1–n5');
   await tab.read(`document.querySelector('[aria-label="Restart n4"]').focus()`);
   await tab.page.keyboard.press('Enter');
   await seek(tab, 2_000);
-  expect(await textsOf(tab.page, '.logs .committed')).toHaveLength(5);
+  expect(await textsOf(tab.page, '.logs .look-solid')).toHaveLength(5);
   await tab.click('Undo');
   await seek(tab, 2_000);
   await tab.text('.logs .is-down', 'n4');
@@ -181,14 +162,14 @@ test("a site without our Raft has recordings, and runs a student's part A", asyn
   await tab.text('.stage', 'This is a recording');
   expect(await textsOf(tab.page, '.switch a')).toEqual(['Your Raft', 'Watch a solution']);
   await tab.click('Your Raft');
-  await tab.click('Go to the Raft lab');
+  await tab.click('Go to the lab');
   await tab.text('.cm-content');
   await tab.click('Next', '//footer');
   await tab.text('.sheet h1', 'Elect a single server');
   await pasteAll(tab);
   await write(tab, [RAFT_STEPS['0.2'], RAFT_STEPS['1'], RAFT_STEPS['2'], RAFT_STEPS['3']].flat());
   await tab.run('A', 5);
-  await tab.click('Play with your Raft');
+  await tab.click('Play with your code');
   await seek(tab, 210);
   expect(
     await Promise.all(

@@ -1,199 +1,272 @@
-import * as api from '@lockstep/api';
-import { buildReference, REPO_ROOT, toNodeModule, type Implementation } from '@lockstep/runner';
+import { REPO_ROOT } from '@lockstep/runner';
 import { runSimulation } from '@lockstep/simulator/node';
+import type { Piece } from '@lockstep/simulator/picture';
 import { checkPassed, playgroundRun, type Scene } from '@lockstep/site/playground';
+import { OPENING, solvedAt as solvedInRelease } from '@lockstep/site/playground/challenges';
+import { Simulation } from '@lockstep/site/playground/simulation';
+import { Reel } from '@lockstep/viewer/page/system';
 import fc from 'fast-check';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runInThisContext } from 'node:vm';
-import { beforeAll, expect, test } from 'vitest';
-import {
-  CHALLENGE_IDS,
-  FORGETFUL_BUG,
-  OPENING,
-  solvedAt,
-  type ChallengeId,
-} from '../src/playground/challenges.ts';
-import { narrate } from '../src/playground/narration.ts';
-import {
-  electionTimerAt,
-  serversAt,
-  type Move,
-  type Recording,
-  type Script,
-} from '../src/playground/recording.ts';
-import { Simulation } from '../src/playground/simulation.ts';
+import { describe, expect, test } from 'vitest';
+import { playgroundOf } from '../src/build/playgrounds.ts';
+import { linesOf } from '../src/playground/lines.ts';
+import { scriptOf, solvedAt, type Take } from '../src/playground/take.ts';
+import { codeOf, labOf, LABS, Player, type Click } from './player.ts';
+import { SOLUTIONS } from './solutions.ts';
 
-let raft: Implementation;
-let forgetful: Implementation;
+const clicksOf = (lab: string, id: string): Click[] => SOLUTIONS[lab]?.[id]?.slice(1) as Click[];
+const piecesAt = ({ film }: Take, atMs: number): readonly Piece<string>[] =>
+  new Reel(film).at(atMs * 1000).pieces;
 
-async function load(entry: string, patch?: string): Promise<Implementation> {
-  const built = await buildReference({ reference: join(REPO_ROOT, entry), libraries: {} }, patch);
-  if (!built.ok) throw new Error(built.message);
-  const make = runInThisContext(`(module) => { ${toNodeModule(built.bundle)} return module.exports; }`)({});
-  return { name: entry, instantiate: () => make(api), describeStack: () => '' };
-}
-
-beforeAll(async () => {
-  raft = await load('libs/raft/src/index.ts');
-  forgetful = await load('libs/raft/src/index.ts', join(REPO_ROOT, `labs/raft/bugs/${FORGETFUL_BUG}.json`));
-});
-
-async function play(script: Partial<Script>, code = raft): Promise<Recording> {
-  const simulation = new Simulation(code, { servers: 3, moves: OPENING, untilMs: 1_000, ...script });
-  return simulation.recording(await runSimulation(simulation.options));
-}
-
-const at = (atMs: number, kind: 'crash' | 'restart' | 'timeout', node: string): Move => ({
-  atMs,
-  kind,
-  node,
-});
-const write = (atMs: number, node: string, value: string): Move => ({ atMs, kind: 'write', node, value });
-const linksOfN1 = (atMs: number, kind: 'cut' | 'mend'): Move[] =>
-  ['n2', 'n3'].map((other) => ({ atMs, kind, link: ['n1', other] }));
-
-const ISOLATED_WRITE = [...OPENING, ...linksOfN1(210, 'cut'), write(260, 'n1', 'a')];
-const SOLUTIONS: Record<ChallengeId, Pick<Script, 'moves' | 'untilMs'>> = {
-  'new-leader': { moves: [...OPENING, at(210, 'crash', 'n1')], untilMs: 900 },
-  'stale-leader': { moves: [...OPENING, ...linksOfN1(210, 'cut')], untilMs: 900 },
-  'split-vote': {
-    moves: [...OPENING, at(210, 'crash', 'n1'), at(300, 'timeout', 'n2'), at(303, 'timeout', 'n3')],
-    untilMs: 1_000,
-  },
-  'lost-write': {
-    moves: [...ISOLATED_WRITE, at(350, 'timeout', 'n2'), write(520, 'n2', 'b'), ...linksOfN1(700, 'mend')],
-    untilMs: 1_000,
-  },
-  'two-leaders': {
-    moves: [
-      { atMs: 0, kind: 'cut', link: ['n1', 'n2'] },
-      at(20, 'timeout', 'n2'),
-      at(150, 'crash', 'n3'),
-      at(195, 'restart', 'n3'),
-      at(245, 'timeout', 'n1'),
-    ],
-    untilMs: 500,
-  },
-};
-
-test('the recordings are what our Raft does, and each solves its challenge (update them with -u)', async () => {
-  const tours: Record<string, Recording> = {};
-  for (const id of CHALLENGE_IDS) {
-    const run = await play(SOLUTIONS[id], id === 'two-leaders' ? forgetful : raft);
-    expect(solvedAt(id, run), id).toBeLessThanOrEqual(run.endMs);
-    const { verdict } = run;
+/** Keeps what a page shows of a recording. Raft's messages are in its paper, but the others would reveal a design. */
+function recordingOf(lab: string, take: Take): Take {
+  const { film, verdict, messages, endMs } = take;
+  const frames = film.frames.map((frame) => ({
+    ...frame,
+    parts: frame.parts.map((piece) => (piece.kind === 'row' ? { ...piece, offers: undefined } : piece)),
+  }));
+  const shown = JSON.stringify([frames, take.news, take.moves]);
+  return {
+    ...take,
+    film: { ...film, frames },
+    messages: lab === 'raft' ? messages : messages.map((one) => ({ ...one, body: '' })),
     // The page doesn't show a recording's message, so rewording it shouldn't outdate the file.
-    tours[id] =
+    verdict:
       verdict.status === 'pass'
-        ? run
-        : {
-            ...run,
-            verdict: {
-              status: 'fail',
-              kind: verdict.kind,
-              property: verdict.property,
-              atMs: run.endMs,
-              message: '',
-            },
-          };
-  }
-  const text = JSON.stringify(tours).replace(/\{"(?:atMs|id|node)"/g, '\n$&');
-  await expect(`${text}\n`).toMatchFileSnapshot('../src/build/tours.json');
+        ? verdict
+        : { status: 'fail', kind: verdict.kind, property: verdict.property, atMs: endMs, message: '' },
+    phrases: take.phrases.filter(([text]) => shown.includes(JSON.stringify(text))),
+  };
+}
+
+describe.each(Object.keys(SOLUTIONS))('the playground of %s', (lab) => {
+  const { challenges } = new Player(lab).guide;
+
+  test('the recordings are what our code does, and each solves its challenge (update them with -u)', async () => {
+    const recordings: Record<string, Take> = {};
+    for (const challenge of challenges) {
+      const [untilMs = 0, ...clicks] = SOLUTIONS[lab]?.[challenge.id] ?? [];
+      const take = await new Player(lab, challenge.id).play(clicks, untilMs);
+      expect(solvedAt(challenge, take), challenge.id).toBeLessThanOrEqual(take.endMs);
+      expect(take.verdict.status, challenge.id).toBe(challenge.bug === undefined ? 'pass' : 'fail');
+      recordings[challenge.id] = recordingOf(lab, take);
+    }
+    const text = JSON.stringify(recordings).replace(/\{"(?:atMs|atUs|id|node)"/g, '\n$&');
+    await expect(`${text}\n`).toMatchFileSnapshot(join(labOf(lab).folder, 'picture/recordings.json'));
+  });
+
+  test('waiting solves no challenge', { tags: 'ci' }, async () => {
+    const take = await new Player(lab).play([], 2_500);
+    expect(take.verdict).toEqual({ status: 'pass' });
+    expect(challenges.filter((one) => solvedAt(one, take) !== undefined)).toEqual([]);
+  });
+
+  test("the solution to a challenge with a bug doesn't work without the bug", { tags: 'ci' }, async () => {
+    for (const challenge of challenges.filter(({ bug }) => bug !== undefined)) {
+      const [untilMs = 0, ...clicks] = SOLUTIONS[lab]?.[challenge.id] ?? [];
+      const script = await new Player(lab, challenge.id).script(clicks, untilMs);
+      const take = await new Player(lab, challenge.id, await codeOf(lab)).run(script);
+      expect([take.verdict, solvedAt(challenge, take)], challenge.id).toEqual([
+        { status: 'pass' },
+        undefined,
+      ]);
+    }
+  });
+
+  test('a move never changes the past, and no moves make our code fail', { tags: 'ci' }, async () => {
+    const player = new Player(lab, challenges[0]?.id);
+    const choices = fc.array(fc.nat(), { minLength: 1, maxLength: 8, size: 'max' });
+    const property = fc.asyncProperty(choices, fc.constantFrom(3, 50, 220), async (picks, gapMs) => {
+      const clicks: Click[] = [];
+      let atMs = scriptOf(player.guide, player.challenge, 0).startMs ?? 50;
+      let before = await player.play([], atMs);
+      for (const pick of picks) {
+        before = await player.play(clicks, (atMs += gapMs));
+        const names = controlsIn(piecesAt(before, atMs));
+        clicks.push([atMs, names[pick % names.length] ?? '']);
+      }
+      const after = await player.play(clicks, atMs + 500);
+      expect(after.verdict, JSON.stringify(clicks)).toEqual({ status: 'pass' });
+      expect(piecesAt(after, atMs - 1)).toEqual(piecesAt(before, atMs - 1));
+    });
+    await fc.assert(property, { seed: 1, numRuns: process.env['LOCKSTEP_FULL'] === '1' ? 100 : 2 });
+  });
 });
 
-test('waiting solves no challenge', async () => {
-  const run = await play({});
-  expect(CHALLENGE_IDS.filter((id) => solvedAt(id, run) !== undefined)).toEqual([]);
+/** Returns the names of the controls that a picture offers. */
+function controlsIn(pieces: readonly Piece<string>[]): string[] {
+  const isDown = (row: string): boolean =>
+    pieces.some((one) => one.kind === 'machine' && row === `row ${one.id}` && one.outage === 'down');
+  return pieces.flatMap((piece) => {
+    if (piece.kind === 'machine') return `${piece.outage === 'down' ? 'Restart' : 'Crash'} ${piece.id}`;
+    if (piece.kind === 'wire') return `${piece.isCut === true ? 'Reconnect' : 'Cut'} ${piece.ends.join('–')}`;
+    if (piece.kind !== 'row' || isDown(piece.id)) return [];
+    return (piece.offers ?? [])
+      .filter(({ isOff }) => isOff !== true)
+      .map(({ label }) => `${piece.title}: ${label}`);
+  });
+}
+
+test('every lab has solutions to its challenges', () => {
+  const withChallenges = LABS.filter((lab) => playgroundOf(lab).guide.challenges.length > 0);
+  expect(withChallenges.map(({ id }) => id).sort()).toEqual(Object.keys(SOLUTIONS).sort());
 });
 
-test.each<[ChallengeId, string, readonly Move[]]>([
+const ISOLATED_WRITE = clicksOf('raft', 'lost-write').slice(0, 3);
+
+test.each<[string, string, string, readonly Click[]]>([
   [
+    'raft',
     'new-leader',
     'the same server wins again',
-    [...OPENING, at(210, 'crash', 'n1'), at(213, 'restart', 'n1'), at(216, 'timeout', 'n1')],
+    [
+      [210, 'Crash n1'],
+      [213, 'Restart n1'],
+      [216, 'n1: Time out'],
+    ],
   ],
-  ['stale-leader', 'the old leader is down', SOLUTIONS['new-leader'].moves],
+  ['raft', 'stale-leader', 'the old leader is down', clicksOf('raft', 'new-leader')],
   [
+    'raft',
     'split-vote',
     'one of two candidates wins',
-    [...OPENING, at(43, 'timeout', 'n2'), at(300, 'timeout', 'n3')],
+    [
+      [43, 'n2: Time out'],
+      [300, 'n3: Time out'],
+    ],
   ],
   [
+    'raft',
     'split-vote',
     'a lone candidate loses',
-    [...linksOfN1(0, 'cut'), at(1, 'crash', 'n2'), at(1, 'crash', 'n3'), ...OPENING],
+    [
+      [41, 'Crash n2'],
+      [42, 'Crash n3'],
+    ],
   ],
-  ['lost-write', 'a follower rejects the write', [...OPENING, write(200, 'n2', 'a'), write(210, 'n1', 'b')]],
-  ['lost-write', 'the write could still be committed', ISOLATED_WRITE],
-  ['two-leaders', 'their terms differ', SOLUTIONS['stale-leader'].moves],
-  ['two-leaders', 'the server remembers its vote', SOLUTIONS['two-leaders'].moves],
-])("%s isn't solved if %s", async (id, _, moves) => {
-  expect(solvedAt(id, await play({ moves }))).toBeUndefined();
+  [
+    'raft',
+    'lost-write',
+    'a follower rejects the write',
+    [
+      [200, 'n2: Write'],
+      [210, 'n1: Write'],
+    ],
+  ],
+  ['raft', 'lost-write', 'the write could still be committed', ISOLATED_WRITE],
+  [
+    'kv',
+    'lost-reply',
+    'only the request is lost',
+    [
+      [250, 'c1: Append'],
+      [430, 'Drop c1 → n1'],
+    ],
+  ],
+  [
+    'shardkv',
+    'stranded-shard',
+    'the link works again in time',
+    [...clicksOf('shardkv', 'stranded-shard'), [1_200, 'Reconnect g1a–g2a']],
+  ],
+  [
+    'shardkv',
+    'long-lock',
+    'the groups can talk',
+    [
+      [720, 'group 2: Join'],
+      [1_150, 'c1: Set'],
+    ],
+  ],
+  [
+    'dynamo',
+    'removed-item',
+    'a replica is merely stale',
+    [...clicksOf('dynamo', 'removed-item').slice(0, 4), [500, 'n2: Read']],
+  ],
+  ['mapreduce', 'finished-twice', 'the first worker has crashed', clicksOf('mapreduce', 'lost-work')],
+  ['mapreduce', 'lost-work', "the task hadn't finished", [[200, 'Crash n1']]],
+  ['primary-backup', 'held-reply', 'the backup acknowledges', [[120, 'client 1: Append']]],
+])("%s's %s isn't solved if %s", async (lab, id, _, clicks) => {
+  const player = new Player(lab, id);
+  const take = await player.play(clicks, lab === 'raft' ? 1_000 : 3_500);
+  expect(player.challenge && solvedAt(player.challenge, take)).toBeUndefined();
+  expect(player.challenge?.id).toBe(id);
 });
 
 test('a correct Raft elects two leaders if it loses its disks', async () => {
-  const moves = [...SOLUTIONS['two-leaders'].moves.slice(0, -1), at(198, 'timeout', 'n1')];
-  expect(solvedAt('two-leaders', await play({ moves, losesDisks: true }))).toBeDefined();
+  const player = new Player('raft', 'two-leaders', await codeOf('raft'));
+  const script = await player.script(
+    [...clicksOf('raft', 'two-leaders').slice(0, -1), [198, 'n1: Time out']],
+    500,
+  );
+  expect((await player.run({ ...script, losesDisks: true })).goals).toHaveProperty('two-leaders');
 });
 
 test('a server stands for election when its ring runs out', async () => {
-  const run = await play({ moves: [] });
-  const { node = '', atMs = 0 } = run.states.find(({ role }) => role === 'candidate') ?? {};
-  expect(Math.abs((electionTimerAt(run.timers, node, 10)?.dueMs ?? 0) - atMs)).toBeLessThanOrEqual(1);
+  const { news, timers } = await new Player('raft', 'two-leaders').play([], 1_000);
+  const { text = '', atMs = 0 } = news[0] ?? {};
+  expect(text).toContain('asks for votes');
+  expect(Math.abs((timers.find(({ node }) => text.startsWith(node))?.dueMs ?? 0) - atMs)).toBeLessThanOrEqual(
+    1,
+  );
 });
 
 test('a Raft that sleeps until a deadline can be timed out too', async () => {
-  const run = await play({ untilMs: 150 }, await load('examples/submissions/raft/async-loops/raft.ts'));
-  expect(serversAt(run, 150).map(({ role }) => role)).toEqual(['leader', 'follower', 'follower']);
+  const code = await codeOf(
+    'raft',
+    undefined,
+    join(REPO_ROOT, 'examples/submissions/raft/async-loops/raft.ts'),
+  );
+  const { news } = await new Player('raft', undefined, code).play([], 150);
+  expect(news.map(({ text }) => text)).toContain('n1 is elected leader of term 1.');
 });
 
 test('a dropped message travels until the click, and never arrives', async () => {
-  const { id = '' } = (await play({ untilMs: 50 })).messages.find(({ to }) => to === 'n2') ?? {};
-  const run = await play({
-    moves: [...OPENING, { atMs: 70, kind: 'drop', link: ['n1', 'n2'], message: id }],
-    untilMs: 100,
-  });
-  expect(run.messages.find((message) => message.id === id)).toMatchObject({ endMs: 70, isLost: true });
-  expect(serversAt(run, 100).map(({ votedFor }) => votedFor)).toEqual(['n1', undefined, 'n1']);
+  const { messages, news } = await new Player('raft', 'new-leader').play([[70, 'Drop n1 → n2']], 100);
+  expect(messages.find(({ to }) => to === 'n2')).toMatchObject({ endMs: 70, isLost: true });
+  expect(news.map(({ text }) => text).filter((text) => text.includes('votes for'))).toEqual([
+    'n3 votes for n1 in term 1.',
+  ]);
 });
 
 test('the narration reports only the losses that happened', async () => {
-  const losses = (run: Recording) =>
-    narrate(run)
+  const losses = async (id: string, clicks = clicksOf('raft', id)): Promise<string[]> =>
+    linesOf(await new Player('raft', id).play(clicks, 1_000))
       .filter(({ tone }) => tone === 'bad')
       .map(({ text }) => text);
-  expect(losses(await play(SOLUTIONS['lost-write']))).toEqual(['n1 drops "a" from its log.']);
-  expect(losses(await play(SOLUTIONS['two-leaders'], forgetful))).toEqual(['n3 has forgotten its vote.']);
-  const moves = [...OPENING, write(200, 'n1', 'a'), at(400, 'crash', 'n2'), at(403, 'restart', 'n2')];
-  expect(losses(await play({ moves }))).toEqual([]);
+  expect(await losses('lost-write')).toEqual(['n1 drops "a" from its log.']);
+  expect(await losses('two-leaders')).toEqual(['n3 has forgotten its vote.']);
+  expect(
+    await losses('new-leader', [
+      [200, 'n1: Write'],
+      [400, 'Crash n2'],
+      [403, 'Restart n2'],
+    ]),
+  ).toEqual([]);
 });
 
-const node = fc.constantFrom('n1', 'n2', 'n3');
-const link = fc.constantFrom(['n1', 'n2'] as const, ['n1', 'n3'] as const, ['n2', 'n3'] as const);
-const action = fc.oneof(
-  fc.record({ kind: fc.constantFrom('crash', 'restart', 'timeout', 'write'), node }),
-  fc.record({ kind: fc.constantFrom('cut', 'mend'), link }),
-);
+test('a lab without a guide gets a plain one, and a faulty guide is named with its field', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-guide-'));
+  expect(playgroundOf({ id: 'new', folder }).guide).toMatchObject({
+    opening: { servers: 3 },
+    challenges: [],
+  });
+  mkdirSync(join(folder, 'picture'));
+  writeFileSync(join(folder, 'picture/playground.json'), '\uFEFF{ "opening": { "servers": "3" } }');
+  expect(() => playgroundOf({ id: 'new', folder })).toThrow(/playground\.json.*opening\.servers/s);
+});
 
-test('a move never changes the past, and no moves make our Raft fail', () =>
-  fc.assert(
-    fc.asyncProperty(
-      fc.array(action, { minLength: 1, maxLength: 20, size: 'max' }),
-      fc.constantFrom(3, 50, 120),
-      async (actions, gapMs) => {
-        const moves = actions.map((one, i) => ({ ...one, atMs: 1 + i * gapMs, value: `v${i}` }) as Move);
-        const lastMs = moves.at(-1)?.atMs ?? 0;
-        const past = ({ states }: Recording) => states.filter(({ atMs }) => atMs < lastMs);
-        const run = await play({ moves, untilMs: lastMs + 300 });
-        expect(run.verdict).toEqual({ status: 'pass' });
-        expect(past(await play({ moves: moves.slice(0, -1), untilMs: lastMs }))).toEqual(past(run));
-      },
-    ),
-    { seed: 1, numRuns: process.env['LOCKSTEP_FULL'] === '1' ? 300 : 10 },
-  ));
-
-test('the released exports still run a script of whole steps', async () => {
+test('the released exports still run their scripts', async () => {
+  const raft = await codeOf('raft');
   const scenes: Scene[] = [];
   checkPassed(await runSimulation(playgroundRun(raft, [{ kind: 'wait' }], scenes)));
   expect(scenes[1]?.servers.filter(({ role }) => role === 'leader')).toHaveLength(1);
+  const moves = [...OPENING, { atMs: 210, kind: 'crash', node: 'n1' } as const];
+  const simulation = new Simulation(raft, { servers: 3, moves, untilMs: 900 });
+  expect(
+    solvedInRelease('new-leader', simulation.recording(await runSimulation(simulation.options))),
+  ).toBeDefined();
 });

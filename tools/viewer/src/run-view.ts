@@ -1,4 +1,5 @@
 import type { Told } from '@lockstep/simulator/failure';
+import type { Film } from '@lockstep/simulator/picture';
 import type {
   PhraseOfText,
   Role,
@@ -27,6 +28,10 @@ export interface RunView {
   readonly roles?: Readonly<Record<string, Role>>;
   /** The student's code behind the events. */
   readonly lines?: SourceLines;
+  /** The lab's pictures. Older failure files have none. */
+  readonly film?: Film;
+  /** The ids of the lower layers, which are also the scopes of their messages. */
+  readonly layers?: readonly string[];
   /** The events that led to the failure. */
   readonly why: readonly WhyStep[];
   /** Suggested next steps, each with its command. */

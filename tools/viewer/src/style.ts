@@ -1,3 +1,5 @@
+import { SYSTEM_STYLE } from './system-style.ts';
+
 /** The page's style sheet, with light and dark themes. The site builds on it. It loads no fonts or images. */
 export const STYLE = `
 :root {
@@ -17,7 +19,7 @@ export const STYLE = `
 body { margin: 0; padding: .75rem 1.25rem 3rem; background: var(--page); color: var(--ink);
   font: 14px/1.45 system-ui, "Segoe UI", Roboto, "Helvetica Neue", sans-serif; }
 h1 { font-size: 1.15rem; margin: 0; font-weight: 600; overflow-wrap: anywhere; }
-h1 .soft, h2 .soft { font-weight: 400; font-size: .85em; }
+h1 .soft, h2 .soft { font-weight: 400; font-size: .85em; } h2 .soft { white-space: nowrap; }
 h2 { font-size: 1rem; margin: .9rem 0 .35rem; }
 h3 { font-size: .95rem; margin: 0 0 .25rem; }
 h4 { font-size: .78rem; margin: .5rem 0 .1rem; color: var(--soft); font-weight: 600; }
@@ -123,11 +125,15 @@ summary { cursor: pointer; color: var(--soft); }
 .folded { display: flex; gap: .8rem; align-items: baseline; white-space: nowrap; }
 .source.folded .actions { flex: 1; display: flex; flex-wrap: wrap; gap: 0 .8rem; height: 3.1em; }
 .run-page:has(.source) .selected { min-height: 3.5rem; }
+${SYSTEM_STYLE}
 @media (min-width: 1200px) {
-  .beside { display: grid; grid-template: auto auto 1fr / minmax(0, 1fr) min(40%, 52rem); column-gap: 1.2rem; }
-  .beside .source { grid-area: 1 / 2 / 4; align-self: start; position: sticky; top: .5rem; margin: 0; }
-  .beside .quote { display: none; }
+  .beside { display: grid; grid-template: auto auto 1fr / minmax(0, 1fr) min(46%, 56rem); column-gap: 1.2rem; }
+  .beside > aside { grid-area: 1 / 2 / 4; align-self: start; position: sticky; top: .5rem; }
+  .beside > aside > :first-child, .beside .system h2 { margin-top: 0; }
+  .beside:has(.source:not(.folded)) .quote { display: none; }
   .beside .actions { height: 4.5em; } .beside .listing { max-height: max(12rem, 100vh - 12rem); }
+  .beside .system + .source .listing { max-height: max(12rem, 100vh - 33rem); }
+  .beside .system + .source .actions { height: 3em; }
   .beside .panels { grid-template-columns: minmax(0, 5fr) minmax(0, 4fr); }
   .beside .nodes { grid-template-columns: repeat(auto-fill, minmax(13.5rem, 1fr)); }
 }

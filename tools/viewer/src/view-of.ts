@@ -25,16 +25,25 @@ export interface RecordedRun {
   readonly states?: readonly StateChange[];
   readonly phrases?: readonly PhraseOfText[];
   readonly lines?: SourceLines | undefined;
+  readonly film?: RunView['film'] | undefined;
 }
 
 /** Makes a page from a failure file alone, without running the test again. It shows the events that the file kept. */
 export function viewOfFailure(failure: Failure, commands: RunView['commands']): RunView {
-  const { lab, test, seed, implementation, trace, states, lines } = failure;
-  const facts = { lab, test, seed, implementation: implementation.name, commands };
+  const { lab, test, seed, implementation, trace, states, lines, film } = failure;
+  const facts = {
+    lab,
+    test,
+    seed,
+    implementation: implementation.name,
+    commands,
+    layers: Object.keys(failure.layers),
+  };
   const recorded = {
     ...(trace === null ? {} : { trace: trace.events }),
     ...(states === undefined ? {} : { states }),
     lines,
+    film,
   };
   const view = viewOf(recorded, facts, failure);
   const left = (trace?.total ?? 0) - (trace?.events.length ?? 0);
@@ -43,7 +52,7 @@ export function viewOfFailure(failure: Failure, commands: RunView['commands']): 
 }
 
 /** The information that a page shows in addition to the recording. */
-export type ViewFacts = Pick<RunView, 'lab' | 'test' | 'seed' | 'implementation' | 'commands'>;
+export type ViewFacts = Pick<RunView, 'lab' | 'test' | 'seed' | 'implementation' | 'commands' | 'layers'>;
 
 /** The parts of a failure that a page shows. */
 type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' | 'phrases'> &
@@ -51,7 +60,7 @@ type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' 
 
 /** Makes the page of a run. */
 export function viewOf(
-  { trace = [], states = [], phrases = [], lines }: RecordedRun,
+  { trace = [], states = [], phrases = [], lines, film }: RecordedRun,
   facts: ViewFacts,
   failure?: ShownFailure,
 ): RunView {
@@ -67,6 +76,7 @@ export function viewOf(
     phrases: known.entries(),
     roles: Object.fromEntries([...roles].map((text) => [text, roleOf(known.of(text))])),
     ...(lines === undefined ? {} : { lines }),
+    ...(film === undefined || film.frames.length === 0 ? {} : { film }),
     why: failure?.why ?? [],
     notes: [
       ...(trace.length === 0 ? ['The run crashed its process, so there is no recording.'] : []),

@@ -1,5 +1,11 @@
 import * as z from 'zod';
-import { contradictsSchema, linesSchema, phraseSchema, quickPhraseSchema } from '@lockstep/simulator/failure';
+import {
+  contradictsSchema,
+  filmSchema,
+  linesSchema,
+  phraseSchema,
+  quickPhraseSchema,
+} from '@lockstep/simulator/failure';
 import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
 import { TRACE_KINDS, withMessageText } from '@lockstep/simulator/trace';
 import { MAX_PLACES } from '../compartment/inserted-text.ts';
@@ -108,6 +114,8 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
   states: longListOf(stateSchema).exactOptional(),
   phrases: phrasesSchema.exactOptional(),
   lines: z.lazy(() => z.compile(linesSchema)).exactOptional(),
+  // A bug in a painter must not cost the user the run.
+  film: filmSchema.catch({ width: 0, height: 0, frames: [], isSampled: false }).exactOptional(),
   hints: z
     .strictObject({
       replicationScopes: z.array(name).exactOptional(),

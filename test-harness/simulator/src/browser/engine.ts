@@ -1,4 +1,5 @@
 import { explain } from '../explain/explain.ts';
+import { withFilm } from '../picture/with-film.ts';
 import type { RunOptions, RunResult } from '../suite/run.ts';
 import type { Engine } from '../world/engine.ts';
 import { simulate, type Explain } from '../world/simulate.ts';
@@ -12,7 +13,7 @@ export function runSimulation(options: RunOptions): RunResult {
   return run(options, explain);
 }
 
-/** Like {@link runSimulation}, but it never explains a failure. A program that uses only this is much smaller. */
+/** Like {@link runSimulation}, but it never explains a failure, and draws no pictures. */
 export function runUnexplained(options: RunOptions): RunResult {
   return run(options);
 }
@@ -27,7 +28,7 @@ function run(options: RunOptions, explaining?: Explain): RunResult {
     // JavaScript can't detect a proxy by itself. Only a grader needs this check, to protect itself.
     isProxy: () => false,
   };
-  const running: unknown = simulate(options, engine, explaining);
+  const running: unknown = simulate(options, engine, explaining, withFilm);
   if (!(running instanceof SimPromise)) throw new Error('the simulator is using the native Promise');
   const outcome: { result?: RunResult; error?: unknown } = {};
   void running.then(

@@ -2,6 +2,8 @@ import * as z from 'zod';
 import { TRACE_KINDS } from '../trace/event.ts';
 import { circumstancesOf } from './circumstances.ts';
 import { faultName } from './faults.ts';
+import { filmSchema } from './film-schema.ts';
+import { filmAt, textsOfFilm } from '../picture/film.ts';
 import { linesSchema } from './lines-schema.ts';
 import { linesOfEvents } from '../trace/source-lines.ts';
 import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
@@ -20,6 +22,9 @@ import { visibleText } from '../trace/visible-text.ts';
 
 /** The format of failure files. Increase it when an old reader would misread a new file. */
 export const FAILURE_VERSION = 'lockstep-failure/1';
+
+/** A file keeps the pictures of its path, and of this many of its last events. A class has thousands of files. */
+const LAST_PICTURES = 60;
 
 const bundle = z.strictObject({
   name: z.string().describe('A display name: a folder name, `reference`, or `reference + <patch>`.'),
@@ -208,6 +213,7 @@ export const failureSchema = z.strictObject({
   lines: linesSchema
     .exactOptional()
     .describe("The submission's lines behind the events. Absent for a reference and in older files."),
+  film: filmSchema.exactOptional().describe('Pictures of the system over time. Absent in older files.'),
   trace: z
     .strictObject({
       nodes: z.array(z.string()).describe('All nodes that took part.'),
@@ -278,10 +284,10 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
 
 /** Keeps the most relevant events and the events that led to the failure, along with the nodes' states at each one. */
 function recordingOf(
-  { trace, states = [], verdict, lines }: RunResult,
+  { trace, states = [], verdict, lines, film }: RunResult,
   why: readonly WhyStep[],
   phrases: Phrases,
-): Pick<Failure, 'trace' | 'states' | 'phrases' | 'lines'> {
+): Pick<Failure, 'trace' | 'states' | 'phrases' | 'lines' | 'film'> {
   if (trace === undefined) return { trace: null };
   const chosen = new Set([...selectNews(trace), ...why].map(({ sequence }) => sequence));
   // A step may name a message that it sent in vain, and the page draws that message.
@@ -304,10 +310,13 @@ function recordingOf(
   // If no node detected the violation, the page opens at the step before it.
   const opening = why.at(verdict.status === 'fail' && verdict.node === undefined ? -2 : -1)?.sequence;
   const held = condensedStates(states, events, opening).map((change) => [...change] as StateRow);
+  const timesUs = [...why, ...events.slice(-LAST_PICTURES)].map(({ atUs }) => atUs).sort((a, b) => a - b);
+  const pictures = film && filmAt(film, [0, ...timesUs, Infinity]);
   return {
     trace: { nodes: nodesOf(trace), total, events },
     ...(held.length === 0 ? {} : { states: held }),
-    phrases: phrases.entries(shownTexts([], held, why)),
+    ...(pictures === undefined ? {} : { film: pictures }),
+    phrases: phrases.entries([...shownTexts([], held, why), ...textsOfFilm(pictures)]),
     ...(lines === undefined ? {} : { lines: linesOfEvents(lines, events) }),
   };
 }

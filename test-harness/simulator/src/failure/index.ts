@@ -28,4 +28,6 @@ export { toldBy } from './told.ts';
 export type { Told } from './told.ts';
 export { labelOf } from '../suite/verdict.ts';
 export { SHARED_DEVICE_SITES } from '../world/chooser.ts';
+export { filmSchema } from './film-schema.ts';
+export { textsOfFilm } from '../picture/film.ts';
 export { linesSchema } from './lines-schema.ts';

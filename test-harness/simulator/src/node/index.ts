@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 import { explain } from '../explain/explain.ts';
+import { withFilm } from '../picture/with-film.ts';
 import type { RunOptions, RunResult } from '../suite/run.ts';
 import { simulate } from '../world/simulate.ts';
 import { NODE_ENGINE } from './engine.ts';
@@ -12,5 +13,5 @@ export { NODE_ENGINE } from './engine.ts';
 
 /** Runs one test with one seed; see `simulate`. */
 export async function runSimulation(options: RunOptions): Promise<RunResult> {
-  return simulate(options, NODE_ENGINE, explain);
+  return simulate(options, NODE_ENGINE, explain, withFilm);
 }

@@ -4,6 +4,7 @@ import type { Counters } from './counters.ts';
 import type { Lab } from './types.ts';
 import type { Verdict } from './verdict.ts';
 import type { Choice } from '../world/chooser.ts';
+import type { Film, Story } from '../picture/parts.ts';
 import type { CallStack } from '../trace/call-stack.ts';
 import type { SourceLines } from '../trace/source-lines.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -49,6 +50,8 @@ export interface RunOptions {
   readonly thinUntil?: number;
   /** Calls `inspect()` on implementations that have it. */
   readonly inspect?: boolean;
+  /** True in the playground. The film then has every picture and its buttons, and the result has a `story`. */
+  readonly isPlayed?: boolean;
   /** Collects the data that exploration needs. See `RunResult.exploration`. */
   readonly explore?: boolean;
   /** Records every choice, for exploration and shrinking. This costs memory. */
@@ -116,6 +119,10 @@ export interface RunResult {
   readonly hints?: TraceHints;
   /** With `record`, if the code reports its lines. */
   readonly lines?: SourceLines;
+  /** With `record` and `inspect`: the lab's pictures. */
+  readonly film?: Film;
+  /** With `isPlayed`. */
+  readonly story?: Story;
   /** With `explore`. */
   readonly exploration?: Exploration;
   /** With `recordChoices`: each choice made, in order. */

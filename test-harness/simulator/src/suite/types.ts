@@ -445,6 +445,8 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   slow(node: NodeId, factor: number): void;
   /** Shifts a node's clock once by `skewMs`, and sets its rate from now on. A rate of 1 is accurate. */
   bendClock(node: NodeId, bend: { readonly skewMs?: number; readonly rate?: number }): void;
+  /** Fires a node's latest timer of 150 ms or more, such as its election timeout. Its clock jumps two seconds. */
+  timeOut(node: NodeId): void;
   /** Replaces a node's disk model. Queued writes finish at the new speed if that is sooner. */
   useDisk(node: NodeId, model: DiskModel): void;
   /** Returns the bytes on a node's disk, in all scopes or in those that begin with `scope`. */

@@ -41,6 +41,13 @@ export class EventHeap<T> {
     this.#size++;
   }
 
+  /** Returns all payloads, in no particular order. This is slow. */
+  all(): T[] {
+    const entries = this.#first === undefined ? [] : [this.#first];
+    for (const { child, next } of entries) entries.push(...[child, next].flatMap((entry) => entry ?? []));
+    return entries.map(({ payload }) => payload);
+  }
+
   /** Removes and returns the first event's payload. */
   pop(): T | undefined {
     const first = this.#first;

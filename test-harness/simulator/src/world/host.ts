@@ -254,6 +254,18 @@ function dueAt({ whatIf, nowUs }: World, { id, account }: SimNode, dueUs: number
   return whatIf === undefined ? dueUs : whatIf.timerDueUs(id, account.timers, dueUs, nowUs);
 }
 
+/** The Raft paper's shortest election timeout. Shorter timers are for heartbeats, retries and polling. */
+const SHORTEST_TIMEOUT_MS = 150;
+
+/** Makes a node's latest long timer fire now. Code doesn't label its timers, so that's our guess at its timeout. */
+export function fireTimeout(world: World, node: SimNode): void {
+  const timers = world.scheduled
+    .filter((event) => event instanceof TimerWork)
+    .filter((one) => one.node === node);
+  const [latest] = timers.filter(({ rank }) => rank > 0).sort((a, b) => b.rank - a.rank);
+  if (latest !== undefined) world.schedule(world.nowUs, node.index, latest);
+}
+
 class TimerWork extends NodeWork {
   readonly code = CODE.timer;
   readonly detail = 0;
@@ -282,6 +294,13 @@ class TimerWork extends NodeWork {
   /** The timer's name in the recorded states. */
   get stateName(): string {
     return `timers/${this.#number}`;
+  }
+
+  /** For a pending long timer: a number that is higher for later ones. Otherwise 0. */
+  get rank(): number {
+    return this.#run !== undefined && this.#owner.alive && this.#ms >= SHORTEST_TIMEOUT_MS
+      ? this.#number + 1
+      : 0;
   }
 
   cancel(): void {

@@ -17,6 +17,7 @@ import { Arrivals } from './arrivals.ts';
 import { makeDraw } from './draw.ts';
 import { HappenedBefore } from './happened-before.ts';
 import { MessageWaits } from './message-waits.ts';
+import { fireTimeout } from './host.ts';
 import { NodeWork } from './node.ts';
 import type { Incarnation, SimNode, Waiter } from './node.ts';
 import { showNetwork } from './show-network.ts';
@@ -32,6 +33,9 @@ const SCRIPT = 65_535;
 
 /** The time that a client machine gets to boot. */
 const BOOT_US = 1_000;
+
+/** The longest election timeout that the handouts allow. */
+const LONGEST_TIMEOUT_MS = 2_000;
 
 /** What a script needs besides the world. */
 export interface ScriptOptions {
@@ -233,6 +237,7 @@ type NodeControl = Pick<
   | 'resume'
   | 'slow'
   | 'bendClock'
+  | 'timeOut'
   | 'useDisk'
   | 'diskBytes'
 >;
@@ -240,6 +245,7 @@ type NodeControl = Pick<
 function makeNodeControl(world: World, scheduler: ScriptScheduler, options: ScriptOptions): NodeControl {
   const later = (ms: number, act: () => void): void =>
     scheduler.schedule(world.nowUs + Math.round(ms * 1000), act);
+  const faults = options.cuts.faults(makeNodeFaults(world, options));
   return {
     isUp: (id) => world.node(id).incarnation !== undefined,
     isWriting: (id) => world.node(id).disk.isWriting,
@@ -275,7 +281,12 @@ function makeNodeControl(world: World, scheduler: ScriptScheduler, options: Scri
       world.facts?.add(id, { kind: 'measured', what: 'disk', scope });
       return bytes;
     },
-    ...options.cuts.faults(makeNodeFaults(world, options)),
+    timeOut: (id) => {
+      // Some designs compare the clock with a deadline when their timer fires.
+      faults.bendClock(id, { skewMs: LONGEST_TIMEOUT_MS });
+      fireTimeout(world, world.node(id));
+    },
+    ...faults,
   };
 }
 

@@ -1,16 +1,17 @@
 import { copyOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
-import { Sentence, worded } from '@lockstep/sentences';
+import { worded, type Sentence } from '@lockstep/sentences';
 import type { BootContext, Judge, Lab, Moment, NodeSpec, Observation, Test } from '../suite/types.ts';
 import { OWN_PART } from '../suite/declared.ts';
 import { firstStepsOf } from '../suite/define.ts';
 import type { FailedRun } from '../suite/explainer.ts';
-import { boundedViolation, ViolationError } from '../suite/verdict.ts';
+import { boundedViolation, Interrupted, ViolationError } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { broken, textOf } from '../suite/words.ts';
 import type { BoundResult, Exploration, RunOptions, RunResult, RunPosition } from '../suite/run.ts';
 import { labrpc } from '../faults/labrpc.ts';
 import { promptDisk } from '../faults/disk.ts';
+import type { Filmable } from '../picture/with-film.ts';
 import { cutPhrase } from '../trace/bounded.ts';
 import { TraceHash } from '../trace/hash.ts';
 import type { RunRecord } from '../trace/record.ts';
@@ -20,7 +21,6 @@ import { Account } from './accounts.ts';
 import { Boot, type OpenContext } from './boot.ts';
 import { OverridingChooser, RecordingChooser, SeedChooser, sharesDeviceSites, SITE } from './chooser.ts';
 import type { Choice, Chooser } from './chooser.ts';
-import { isCodeFree } from './code-free.ts';
 import { copyValue } from './copy.ts';
 import { crossing } from './crossing.ts';
 import { Deadlines } from './deadlines.ts';
@@ -28,12 +28,13 @@ import { makeDevicePorts, startDevices } from './devices.ts';
 import { SimDisk } from './disk.ts';
 import type { Engine } from './engine.ts';
 import { makeDraw } from './draw.ts';
-import { makeHost, previewOf } from './host.ts';
+import { makeHost } from './host.ts';
 import { Incarnation, SimNode } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
 import { endedByRejection, mayHideCrash, toVerdict } from './outcome.ts';
 import { reworded, rewordedViolation } from './reworded.ts';
+import { recordingOf, showState } from './recording.ts';
 import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
@@ -53,11 +54,19 @@ const DEFAULT_TIME_LIMIT_MS = 120_000;
 /** Explains a failed run. It's passed in, because explanations are above the world. */
 export type Explain = (result: RunResult, run: FailedRun, lab: Lab) => RunResult;
 
+/** Adds pictures to a recorded run. */
+export type Draw = (result: RunResult, run: Filmable, lab: Lab) => RunResult;
+
 /**
  * Runs one test with one seed in a new world and returns the result. It rejects only if the harness or the suite has
  * a bug, never because of the code under test.
  */
-export async function simulate(options: RunOptions, engine: Engine, explain?: Explain): Promise<RunResult> {
+export async function simulate(
+  options: RunOptions,
+  engine: Engine,
+  explain?: Explain,
+  draw?: Draw,
+): Promise<RunResult> {
   const simulation = new Simulation(options, engine, explain !== undefined);
   await new Promise<void>((resolve, reject) => {
     const proceed = (): void => {
@@ -72,7 +81,9 @@ export async function simulate(options: RunOptions, engine: Engine, explain?: Ex
   });
   const result = simulation.result();
   const run = explain && simulation.failedRun(result);
-  return run === undefined || explain === undefined ? result : explain(result, run, options.lab);
+  const explained = run === undefined || explain === undefined ? result : explain(result, run, options.lab);
+  const { filmable } = simulation;
+  return filmable === undefined || draw === undefined ? explained : draw(explained, filmable, options.lab);
 }
 
 class Simulation {
@@ -166,6 +177,15 @@ class Simulation {
     const { crash } = this.#rejections;
     if (crash === undefined || this.#isVerdictFinal) return result;
     return endedByRejection(result, crash, this.#explanation);
+  }
+
+  get filmable(): Filmable | undefined {
+    if (this.#record === undefined || this.#world?.recorder === undefined) return undefined;
+    const nodes = this.#world.nodes.map(({ id }) => id);
+    const { settings = {} } = this.#test;
+    const isPlayed = this.#options.isPlayed === true;
+    const violation = this.#world.ending?.reported;
+    return { facts: this.#record.facts, violation, nodes, servers: this.#servers, settings, isPlayed };
   }
 
   /** Returns what explainers need, if the run has failed and has kept a record. */
@@ -273,7 +293,8 @@ class Simulation {
     for (const node of world.nodes) boot(node);
     const isOwn = this.#test.id.split('/')[1] === OWN_PART && this.#test.points === 0;
     const scheduler = new ScriptScheduler(world, isCutShort(this.#options.overrides), isOwn);
-    this.#rejections.watch(world, (reason) => scheduler.failed(reason));
+    // A request that nobody awaits may well end in its client's crash.
+    this.#rejections.watch(world, (reason) => reason instanceof Interrupted || scheduler.failed(reason));
     const scriptWorld = makeScriptWorld(world, scheduler, {
       seed: this.#options.seed,
       servers: this.#servers,
@@ -432,37 +453,6 @@ function findTest(lab: Lab, id: string): Test<unknown> {
   ].find((candidate) => candidate.id === id);
   if (test === undefined) throw new RangeError(`the lab ${lab.id} has no test "${id}"`);
   return test;
-}
-
-/** Records a state without running any code of the implementation. */
-function showState(
-  { states, facts, isProxy, vocabulary }: World,
-  node: NodeId,
-  name: string,
-  value: unknown,
-  news?: string | Sentence,
-): void {
-  const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
-  const shown = isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy);
-  facts?.shown(node, name, shown);
-  states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
-}
-
-function recordingOf(
-  { recorder, states }: World,
-  lab: Lab,
-): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints' | 'lines'> {
-  if (recorder === undefined || states === undefined) return {};
-  const trace = recorder.events;
-  const { vocabulary: _, ...hints } = { replicationScopes: lab.layers, ...lab.traceHints };
-  const lines = recorder.lines && { lines: recorder.lines.recorded };
-  return {
-    ...lines,
-    trace,
-    states: [...states.changesSince(trace)],
-    phrases: recorder.phrases.entries(),
-    hints,
-  };
 }
 
 function explorationOf(world: World, drawn: readonly Choice[]): Exploration {

@@ -233,6 +233,11 @@ export class World {
     this.#heap.push(atUs, tie, event);
   }
 
+  /** The events that haven't run yet. This is slow. */
+  get scheduled(): Scheduled[] {
+    return this.#heap.all();
+  }
+
   /**
    * Runs up to `count` events, or fewer if they copy a lot of data. Returns false when the run is over.
    *

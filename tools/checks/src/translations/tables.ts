@@ -17,6 +17,7 @@ const FILES = {
   'go-shards': 'tools/go/src/labs/shardkv/words.ts',
   kvsrv: 'tools/go/src/labs/kv/single/words.ts',
   'go-mapreduce': 'tools/go/src/labs/mapreduce/words.ts',
+  picture: 'test-harness/simulator/src/picture/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',
   trace: 'test-harness/simulator/src/trace/words.ts',
   world: 'test-harness/simulator/src/suite/words.ts',
@@ -26,8 +27,9 @@ const FILES = {
 export async function englishTables(root: string): Promise<Tables> {
   const labs = readdirSync(join(root, 'labs')).map((id) => [id, `labs/${id}/src/words.ts`] as const);
   const explaining = labs.map(([id]) => [`${id}-explain`, `labs/${id}/explain/words.ts`] as const);
+  const pictures = labs.map(([id]) => [`${id}-picture`, `labs/${id}/picture/words.ts`] as const);
   const tables: Record<string, Tables[string]> = {};
-  for (const [name, path] of [...Object.entries(FILES), ...labs, ...explaining]) {
+  for (const [name, path] of [...Object.entries(FILES), ...labs, ...explaining, ...pictures]) {
     if (!existsSync(join(root, path))) continue;
     const exported = (await import(pathToFileURL(join(root, path)).href)) as Record<
       string,

@@ -6,6 +6,8 @@ import { withComments } from '../../../cli/src/new/comments.ts';
 import { makeProgram } from '../../../cli/src/program.ts';
 import { exitStatuses } from '../../../cli/src/shared/exit-help.ts';
 import { processIo } from '../../../cli/src/shared/io.ts';
+import { playgroundOf } from '../../../site/src/build/playgrounds.ts';
+import { textsOfGuide } from '../../../site/src/playground/guide.ts';
 import { filesIn } from '../files.ts';
 import { literalsIn } from './literals.ts';
 
@@ -81,6 +83,11 @@ async function labTexts(root: string): Promise<Text[]> {
       ),
     ]),
     ...commentTexts(root, join(folder, 'starter')),
+    ...textsOfGuide(playgroundOf({ id, folder }).guide).map((text): Text => ({
+      text,
+      place: `${id}'s playground`,
+      dictionary: 'page',
+    })),
   ]);
 }
 

@@ -23,7 +23,8 @@ export interface Edition {
  * The files that a suite may import from another lab. This excludes the handout, because copying it would add that
  * lab to the course.
  */
-const FOR_OTHER_SUITES = /^labs\/[^/]+\/(lab\.ts|package\.json|limits\.|(explain|judges|src|suite)\/)/;
+const FOR_OTHER_SUITES =
+  /^labs\/[^/]+\/(lab\.ts|package\.json|limits\.|(explain|judges|picture|src|suite)\/)/;
 
 /** Paths that students don't need, or that give away a solution. */
 const NOT_FOR_STUDENTS = [

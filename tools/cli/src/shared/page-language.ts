@@ -1,5 +1,5 @@
 import type { PageSpeech } from '@lockstep/grader';
-import { Phrases, shownTexts, worded } from '@lockstep/test-harness/trace';
+import { Phrases, shownTexts, textsOfFilm, worded, type PhraseOfText } from '@lockstep/test-harness/trace';
 import type { RunView } from '@lockstep/viewer';
 import { said, saidVerdict, type Io, type Speech } from './io.ts';
 
@@ -10,17 +10,21 @@ export function speechOf(io: Io): { readonly speech?: PageSpeech } {
   return { speech: { tag: page.tag, say, sayRun: (view) => inLanguage(io, view) } };
 }
 
+/** Returns the translations of a run's texts, keyed by the English. */
+export function wordsOf(io: Speech, phrases: readonly PhraseOfText[]): Record<string, string> {
+  return Object.fromEntries(phrases.map(([text, phrase]) => [text, said(io, worded(text, phrase))]));
+}
+
 /** Translates the page of a run. Text that comes from the code under test isn't translated. */
 export function inLanguage(io: Speech, view: RunView): RunView {
   const { page } = io;
   if (page === undefined) return view;
   const { test, failure, trace, states, phrases, why, notes, commands, links = [] } = view;
   const say = (text: string): string => said(io, text);
-  const known = new Phrases(phrases).entries(shownTexts(trace, states, why));
-  const words = known.map(([text, phrase]) => [text, said(io, worded(text, phrase))]);
+  const known = new Phrases(phrases).entries([...shownTexts(trace, states, why), ...textsOfFilm(view.film)]);
   return {
     ...view,
-    language: { ...page, words: { ...Object.fromEntries(words), ...page.words } },
+    language: { ...page, words: { ...wordsOf(io, known), ...page.words } },
     test: { ...test, title: say(test.title), about: say(test.about) },
     ...(failure === undefined
       ? {}

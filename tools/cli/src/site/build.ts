@@ -1,5 +1,5 @@
 import { ReferenceShelf } from '@lockstep/grader/runs/implementation';
-import { assembleSite, publishedCode } from '@lockstep/site';
+import { assembleSite, playgroundAsset, playgroundsOf, publishedCode } from '@lockstep/site';
 import { referenceAsset, type Code } from '@lockstep/site/formats';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { LANGUAGES } from '../language/language.ts';
@@ -9,6 +9,7 @@ import { buildWithBug } from '../shared/load.ts';
 import { textsIn } from './content.ts';
 import { helpFor } from './help.ts';
 import { sitePrograms } from './programs.ts';
+import { testTypes } from './test-types.ts';
 import { bugFile, ShownRuns } from './shown-runs.ts';
 
 /**
@@ -26,9 +27,20 @@ export async function buildSite(ids: readonly string[]): Promise<Map<string, str
   const shelf = new ReferenceShelf(engine, all);
   const shown = new ShownRuns(labs);
   const help = new Map(labs.flatMap(helpFor));
-  const data = new Map<string, unknown>(help);
+  const data = new Map<string, unknown>([...help, ['test-types.json', testTypes(labs)]]);
+  const playgrounds = playgroundsOf(labs);
+  for (const { lab, guide, recordings } of playgrounds) {
+    data.set(playgroundAsset(lab), guide);
+    // The catalogue has the recordings' translations.
+    for (const [id, take] of Object.entries(recordings))
+      data.set(playgroundAsset(lab, id), { ...take, phrases: [] });
+    for (const { bug } of guide.challenges) if (bug !== undefined) shown.needBug(lab, bug);
+  }
+  const phrases = playgrounds.flatMap(({ recordings }) =>
+    Object.values(recordings).flatMap((take) => take.phrases),
+  );
   for (const language of LANGUAGES)
-    for (const [name, content] of textsIn(language, labs, shown, help))
+    for (const [name, content] of textsIn(language, labs, shown, help, phrases))
       data.set(`${language}/${name}`, content);
   for (const { id } of labs.filter(hasReference))
     data.set(referenceAsset(id), await publishedCode(await shelf.bundle(id)));

@@ -10,12 +10,14 @@ import {
   type Types,
 } from '@lockstep/site/formats';
 import { dependencyFolder, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import type { PhraseOfText } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Language } from '../language/language.ts';
 import { siteWords, speech } from '../language/translate.ts';
 import { contractFiles, starterFiles } from '../new/new.ts';
 import { said } from '../shared/io.ts';
+import { wordsOf } from '../shared/page-language.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import { storedSteps } from '../solution/stored.ts';
 import { findHandout } from '../test/handout-order.ts';
@@ -26,12 +28,14 @@ import type { ShownRuns } from './shown-runs.ts';
  * Returns the site's texts in one language, keyed by file name.
  *
  * @param help the site's lists of mistakes and its solutions, by asset name.
+ * @param phrases the texts of the playgrounds' recordings.
  */
 export function textsIn(
   language: Language,
   labs: readonly LabInfo[],
   shown: ShownRuns,
   help: ReadonlyMap<string, unknown> = new Map(),
+  phrases: readonly PhraseOfText[] = [],
 ): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
@@ -65,7 +69,7 @@ export function textsIn(
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),
     demos: shown.demos(say),
-    words: siteWords(language),
+    words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...siteWords(language) },
   };
   const contracts = Object.entries(contractFiles(io)).map(([path, text]) => [`${API_FOLDER}/${path}`, text]);
   const types: Types = {

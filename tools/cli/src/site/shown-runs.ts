@@ -35,6 +35,12 @@ export class ShownRuns {
     return this.#bugs.values();
   }
 
+  /** Adds a bug that a playground needs, if this edition has it. */
+  needBug(id: string, bug: string): void {
+    const lab = this.#labs.find((one) => one.id === id);
+    if (lab !== undefined) this.#of(lab, bug, []);
+  }
+
   /** The demos that this edition can run. */
   demos(say: Say): ShownRun[] {
     return DEMOS.flatMap((demo) => this.#ofDemo(demo, say) ?? []);

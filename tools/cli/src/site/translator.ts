@@ -3,7 +3,7 @@ import type { RunTranslator } from '@lockstep/site/formats';
 import { languageNamed } from '../language/language.ts';
 import { speech } from '../language/translate.ts';
 import { said, saidVerdict } from '../shared/io.ts';
-import { inLanguage } from '../shared/page-language.ts';
+import { inLanguage, wordsOf } from '../shared/page-language.ts';
 
 /** Translates runs just as the command line does. */
 export function translatorFor(tag: string): RunTranslator {
@@ -12,5 +12,6 @@ export function translatorFor(tag: string): RunTranslator {
     view: (view) => inLanguage(io, view),
     verdict: (verdict) => saidVerdict(io, verdict),
     text: (text) => said(io, text),
+    words: (phrases) => wordsOf(io, phrases),
   };
 }

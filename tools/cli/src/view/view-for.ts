@@ -23,6 +23,7 @@ export function viewFor(
     test: context.test,
     seed: row.seed,
     implementation: context.implementation.name,
+    layers: Object.keys(context.layers),
     commands: viewCommands(io, failure, file, impl).slice(1),
   };
   return viewOf(row, facts, failure);

@@ -5,7 +5,6 @@ import { readFileSync } from 'node:fs';
 import { FRAME_SCRIPT } from '../frame.ts';
 import { checkLowered } from './lower.ts';
 import { SITE_STYLE } from './style.ts';
-import TOURS from './tours.json' with { type: 'json' };
 
 /** The folder for files whose names contain a content hash. */
 export const ASSETS = 'assets';
@@ -35,7 +34,7 @@ export async function assembleSite(
     return [name, program.options?.supported === undefined ? js : checkLowered(name, js)];
   });
   for (const [name, js] of await Promise.all(bundling)) add(name, js);
-  for (const [name, value] of [...data, ['tours.json', TOURS] as const]) add(name, JSON.stringify(value));
+  for (const [name, value] of data) add(name, JSON.stringify(value));
   const page = indexPage(paths);
   files.set('service-worker.js', serviceWorker(hashOf(page).slice(0, 12), Object.values(paths)));
   return files.set('index.html', page);

@@ -1,31 +1,6 @@
-/** The styles of the playground. The front page uses its picture and its slider too. */
+/** The styles of the playground. The front page uses its slider too. */
 export const PLAYGROUND_STYLE = `
-.is-follower, .tone-move, .packet.heartbeat { --tone: var(--link); }
-.is-candidate, .packet.vote { --tone: var(--some); } .is-leader, .tone-good, .packet.entries { --tone: var(--good); }
-.is-down, .tone-plain { --tone: var(--soft); } .rival, .tone-bad { --tone: var(--bad); }
-.cluster { display: block; width: 100%; min-height: 0; -webkit-user-select: none; user-select: none; }
-.cluster [role=button] { cursor: pointer; outline: none; -webkit-tap-highlight-color: transparent; }
-.cluster .target { fill: transparent; stroke: transparent; } .wire .line { pointer-events: none; }
-.wire { color: var(--down); } .wire .line { stroke: currentColor; stroke-width: 1.5; }
-.wire.cut { color: var(--bad); } .cut .line { stroke-dasharray: 3 6; }
-.scissors { fill: var(--page); stroke: currentColor; } .scissors path { fill: none; stroke: var(--soft); }
-.cut .scissors { fill: var(--bad); } .cut .scissors path { stroke: var(--page); }
-.wire[role]:is(:hover, :focus-visible) :is(.line, .knob) { stroke: var(--bad); stroke-width: 3; }
-.server .track { fill: var(--page); stroke: color-mix(in srgb, var(--tone) 18%, var(--page)); stroke-width: 5; }
-.server .timer { fill: none; stroke: var(--tone); stroke-width: 5; }
-.server .disc { fill: color-mix(in srgb, var(--tone) 14%, var(--page)); }
-.server text { text-anchor: middle; fill: var(--ink); font-size: 12px; }
-.ballot { fill: none; stroke: var(--tone); } .ballot.cast { fill: var(--tone); }
-.server .id { font-size: 19px; font-weight: 700; }
-.server .caption { fill: var(--tone); font-size: 13px; font-weight: 600; }
-.scene .server .caption { font-size: 16px; } .scene .server .term { font-size: 14px; }
-.is-leader .disc { fill: var(--tone); } .is-leader :is(.id, .term) { fill: var(--page); }
-.is-down .track { stroke: var(--soft); stroke-width: 1.5; stroke-dasharray: 4 5; } .is-down text { fill: var(--soft); }
-.server[role]:is(:hover, :focus-visible) .disc { stroke: var(--ink); stroke-width: 2; }
-.packet .shape { fill: var(--tone); stroke: var(--tone); stroke-width: 2; stroke-linejoin: round; }
-.packet.reply .shape { fill: var(--page); } .packet .cross { stroke: var(--bad); stroke-width: 2.5; }
-.packet[role]:is(.picked, :hover, :focus-visible) .target { stroke: var(--ink); stroke-width: 1.5; }
-
+.scene .machine .caption { font-size: 16px; } .scene .machine .detail { font-size: 14px; }
 .transport { display: flex; align-items: center; gap: .4rem; padding: .5rem .7rem; border-top: 1px solid var(--line);
   background: var(--page); font-size: 13px; white-space: nowrap; }
 .round { flex: none; display: grid; place-items: center;
@@ -52,6 +27,7 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
   color: var(--soft); }
 .challenges, .glossary { margin: 0; background: var(--panel); border-right: 1px solid var(--line); }
 .challenges { grid-area: list; flex-direction: column; gap: .1rem; padding: .8rem .6rem; font-size: 14px; }
+.challenges select { margin-bottom: .5rem; padding: .4rem; border-radius: .5rem; font-weight: 600; }
 .challenges h2 { margin: .8rem .5rem .3rem; }
 .challenges a { display: flex; align-items: center; gap: .6rem; padding: .4rem .5rem; border-radius: .5rem;
   color: inherit; text-decoration: none; }
@@ -75,11 +51,12 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .stage, .logs, .events, .ruling, .vacant { border: 1px solid var(--line); border-radius: .8rem; }
 .vacant { grid-column: 1 / -1; display: grid; place-content: center; justify-items: center; padding: 2rem; }
 .stage { display: flex; flex-direction: column; overflow: hidden; }
-.stage > header { display: flex; align-items: center; gap: .4rem; padding: .5rem .7rem; font-size: 13px; }
-.stage > header span { flex: 1; color: var(--soft); }
+.stage > header { display: flex; flex-wrap: wrap; align-items: center; gap: .4rem; padding: .5rem .7rem;
+  font-size: 13px; }
+.stage > header > span { flex: 1; color: var(--soft); }
 .stage .cluster { flex: 1; background: radial-gradient(var(--line) 1px, transparent 0) center / 22px 22px; }
 :is(.stage > header, .logs, .ruling) button { padding: .2rem .5rem; border-radius: .4rem; white-space: nowrap; }
-.board button:disabled { opacity: .55; border-color: var(--line); }
+.board button:is(:disabled, [aria-disabled=true]) { opacity: .55; border-color: var(--line); cursor: default; }
 .symbols { display: flex; flex-wrap: wrap; justify-content: center; gap: 0 .9rem; margin: 0; padding: .4rem;
   font-size: 12px; color: var(--soft); }
 .symbols li { display: flex; align-items: center; gap: .3rem; } .symbols svg { width: 1rem; }
@@ -91,34 +68,37 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .ruling.solved { --tone: var(--good); } .ruling.failed { --tone: var(--bad); } .ruling h3 { color: var(--tone); }
 .ruling pre { margin: .3rem 0; }
 .logs { order: -1; }
-.logs > div { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: .3rem 0;
-  padding: .45rem .7rem; }
-.logs > div + div { border-top: 1px solid var(--line); }
-.logs h3 { margin: 0; } .logs h3 span { font-size: 13px; font-weight: 400; color: var(--tone); }
-.logs p { display: flex; gap: .25rem; margin: 0; }
-.logs ol { display: grid; grid-template-columns: repeat(8, 1fr); gap: 3px; width: 100%; margin: 0; padding: 0; }
-.logs li { display: block; height: 1.45rem; overflow: hidden; border: 1px solid transparent; border-radius: .3rem;
-  background: var(--panel); text-align: center; font-weight: 600; }
-.logs [aria-hidden] { color: var(--down); font-weight: 400; }
-.logs sub { font-weight: 400; line-height: 0; } .logs .is-down ol { opacity: .5; }
-.logs .pending { border: 1px dashed var(--ink); } .logs .committed { background: var(--good); color: var(--page); }
+/* Buttons mustn't move when a row above them changes. */
+.board .logs p:has(button + button) + ol:not(.slots) { display: flex; flex-wrap: nowrap; overflow: hidden; }
 .events { flex: 1 1 0; min-height: 5rem; overflow: auto; margin-top: .7rem; padding: .6rem .7rem; }
 .events ol { list-style: none; margin: 0; padding: 0; } .events li:not(.tone-plain) { color: var(--tone); }
 .events button { display: flex; gap: .6rem; width: 100%; padding: .15rem 0; border: 0; background: none;
   text-align: left; }
 .events button:hover { background: var(--panel); } .events .time { flex: none; }
+.save-test { width: 54rem; max-width: calc(100% - 1rem); padding: .3rem 1.1rem .8rem; border: 1px solid var(--line);
+  border-radius: .8rem; background: var(--page); color: inherit; font-size: 14px; }
+.save-test::backdrop { background: #0008; } .save-test h2 { font-size: 1.1rem; color: inherit; margin: .7rem 0; }
+.save-test input { width: min(24rem, 80%); padding: .25rem .4rem; border: 1px solid var(--line); border-radius: .4rem;
+  background: none; }
+.save-test pre { max-height: 52vh; overflow: auto; padding: .6rem .8rem; border-radius: .5rem;
+  background: var(--panel); }
+.save-test .ways { display: flex; flex-wrap: wrap; gap: .5rem; margin-top: .7rem; }
+.stage .save-test button { padding: .35rem .8rem; }
 
 @media (min-width: 1101px) {
-  .playground { grid-template-rows: min-content 14rem minmax(12rem, 1fr); } .challenges { contain: size; }
+  .playground { grid-template-rows: min-content 16.5rem minmax(12rem, 1fr); } .challenges { contain: size; }
 }
 @media (max-width: 1100px) {
   .playground { display: block; } .challenges, .glossary { border: 0; } .challenges h2 { display: none; }
+  .challenges select { margin: 0 .4rem 0 0; }
   .challenges { flex-direction: row; overflow-x: auto; padding: .3rem .6rem; white-space: nowrap; }
 }
 @media (max-width: 800px) {
   .brief { padding: .6rem .7rem 0; font-size: 14px; } .brief h1 { font-size: 1.15rem; }
-  .board { display: block; padding: .6rem .7rem; } .stage .cluster { flex: none; max-height: 36vh; }
+  .board { display: block; padding: .6rem .7rem; } .stage .cluster { flex: none; max-height: 48vh; }
+  .stage > header > span { flex-basis: 100%; }
   .readout { overflow: visible; } .logs { order: 0; margin-top: .7rem; } .events { flex: none; height: 12rem; }
+  .switch a { padding: .25rem .45rem; font-size: 13px; white-space: nowrap; }
   .logs button { padding: .35rem .4rem; } .transport .time { display: none; }
 }
 `;

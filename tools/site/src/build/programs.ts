@@ -25,7 +25,6 @@ export const SITE_PROGRAMS: Readonly<Record<string, Program>> = {
   'file-formats.js': script('file-formats', 'page/file-formats.ts', { format: 'esm' }),
   'viewer.js': script('viewer', 'page/viewer.ts'),
   'compiler.js': script('compiler', 'compiler/main.ts'),
-  'playground.js': script('playground', 'worker/playground.ts', { supported: WITHOUT_ASYNC }),
 };
 
 /**
@@ -37,8 +36,11 @@ export function labProgram({ id, folder }: Pick<LabInfo, 'id' | 'folder'>): Prog
   const hasDemos = existsSync(join(folder, 'src/demos.ts'));
   const lines = [
     `import '${SOURCES}/worker/platform.ts';`,
-    `import { serveLab } from '${SOURCES}/worker/run.ts';`,
+    `import { serveLab, setTestKit } from '${SOURCES}/worker/run.ts';`,
     `import lab from '${own}/lab.ts';`,
+    existsSync(join(folder, 'src/test.ts'))
+      ? `import * as kit from '${own}/src/test.ts'; setTestKit(kit);`
+      : '',
     hasDemos ? `import demos from '${own}/src/demos.ts'; serveLab(lab, demos);` : 'serveLab(lab);',
   ];
   return {

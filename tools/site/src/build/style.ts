@@ -17,7 +17,6 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .bar .last { margin-left: auto; } .bar h2 { margin: 0; }
 .top { border-bottom: 1px solid var(--line); gap: .3rem .9rem; } .top a { text-decoration: none; color: var(--soft); }
 .top a:hover { color: var(--link); } a.primary:hover { filter: brightness(1.1); }
-.top :not(.lab) + .lab { padding-left: .9rem; border-left: 1px solid var(--line); }
 .brand svg { width: 1.25rem; margin-right: .4rem; vertical-align: -.25rem; fill: var(--link); }
 .top .brand { font-weight: 700; font-size: 1.05rem; color: var(--ink); }
 .top [aria-current] { color: var(--ink); font-weight: 600; }
@@ -55,10 +54,9 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
 .numbered span::before { counter-increment: line; content: counter(line); display: inline-block; width: 4ch;
   color: var(--soft); }
 
-@media (max-width: 1150px) { .top .lab { display: none; } }
 @media (max-width: 560px) {
   .top { column-gap: .6rem; font-size: 13px; }
-  .top .brand svg, .top :is([href="#/playground"], [href="#/go"]) { display: none; }
+  .top .brand svg, .top :is([href^="#/playground"], [href^="#/lab/"], [href="#/go"]) { display: none; }
 }
 @media (max-width: 900px) {
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }

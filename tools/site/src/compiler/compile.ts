@@ -3,7 +3,7 @@ import { hasOldDecorators, resolveImport } from '@lockstep/runner/browser';
 import { instrumentLines, instrumentSteps, type LineAt } from '@lockstep/runner/instrument';
 import { LINES_PER_FILE, type SourceFile, type Statement } from '@lockstep/simulator/trace';
 import ts from 'typescript';
-import { type Code, type Files, type Module } from '../formats.ts';
+import { isOwnTestFile, type Code, type Files, type Module } from '../formats.ts';
 
 /** Thrown if the code can't be compiled. The message begins with the file and the line. */
 export class CompileError extends Error {
@@ -34,16 +34,21 @@ const FILE_NAME = 'module.ts';
  * Compiles an entry file and its imports, following the grader's rules for imports. Type errors are ignored.
  *
  * @param hasLines makes the code report its lines, which slows it down.
+ * @param library the module that the code may import besides the API. Only a student's own tests have one.
  * @throws {@link CompileError}
  */
-export function compile(name: string, files: Files, entry: string, hasLines = false): Code {
-  const sources = new Map(Object.entries(files));
+export function compile(name: string, files: Files, entry: string, hasLines = false, library?: string): Code {
+  const sources = new Map(
+    Object.entries(files).filter(([path]) => library !== undefined || !isOwnTestFile(path)),
+  );
   if (!sources.has(entry)) throw new CompileError(`There is no ${entry}.`);
   const modules = new Map<string, Module>();
   const lines: Lines | undefined = hasLines ? { files: [], statements: [] } : undefined;
   const paths = new Set([entry]);
   for (const path of paths) {
-    const module = path.endsWith('.json') ? compileJson(path, sources) : compileModule(path, sources, lines);
+    const module = path.endsWith('.json')
+      ? compileJson(path, sources)
+      : compileModule(path, sources, lines, library);
     modules.set(path, module);
     for (const target of Object.values(module.imports ?? {})) paths.add(target);
   }
@@ -53,6 +58,14 @@ export function compile(name: string, files: Files, entry: string, hasLines = fa
     modules: Object.fromEntries(modules),
     ...(lines === undefined ? { files } : { lines }),
   };
+}
+
+/** Compiles a student's own tests into one program. */
+export function compileTests(name: string, files: Files, lab: string): Code {
+  const entry = 'all tests.ts';
+  const paths = Object.keys(files).filter(isOwnTestFile).sort();
+  const imports = paths.map((path) => `import ${JSON.stringify(`./${path}`)};`).join('\n');
+  return compile(name, { ...files, [entry]: imports }, entry, false, `@lockstep/lab-${lab}/test`);
 }
 
 /** A `LineTable` that grows with each module. */
@@ -84,7 +97,12 @@ function compileJson(path: string, sources: ReadonlyMap<string, string>): Module
   return { js: `module.exports = JSON.parse(${JSON.stringify(text)});` };
 }
 
-function compileModule(path: string, sources: ReadonlyMap<string, string>, lines: Lines | undefined): Module {
+function compileModule(
+  path: string,
+  sources: ReadonlyMap<string, string>,
+  lines: Lines | undefined,
+  library?: string,
+): Module {
   const text = (sources.get(path) ?? '').replace(/^#![^\r\n]*/, '');
   const refuse = (position: number, why: string): never => {
     throw new CompileError(`${path}:${text.slice(0, position).split('\n').length}: ${why}.`);
@@ -98,6 +116,7 @@ function compileModule(path: string, sources: ReadonlyMap<string, string>, lines
   };
   // Type-only imports have already been removed, so they aren't checked.
   const link = (specifier: string): void => {
+    if (specifier === library) return;
     const found = resolveImport(specifier, path, names);
     if (found.to === 'refusal')
       refuse(text.search(new RegExp(`['"]${specifier.replace(/\W/g, '\\$&')}['"]`)), found.why);

@@ -1,5 +1,5 @@
 import ts from 'typescript';
-import { API_FOLDER, type Files, type Types } from '../formats.ts';
+import { API_FOLDER, HARNESS_FOLDER, isOwnTestFile, type Files, type Types } from '../formats.ts';
 
 /** An error in a file, between two offsets. */
 export interface Problem {
@@ -186,7 +186,9 @@ export class LanguageService {
     return (found?.entries ?? []).filter(
       ({ name, source }) =>
         source === undefined ||
-        moduleOf(source) !== API ||
+        (moduleOf(source) !== API &&
+          !/^@lockstep\/(?!lab-.*\/test$)/.test(source) &&
+          !source.includes(HARNESS_FOLDER)) ||
         (api !== undefined && checker?.tryGetMemberInModuleExports(name, api) !== undefined),
     );
   }
@@ -206,7 +208,10 @@ export class LanguageService {
   }
 
   #open({ files, path }: Place): string {
-    this.#own = files;
+    // Tests bring in the whole harness, so they're left out while the student edits anything else.
+    this.#own = Object.fromEntries(
+      Object.entries(files).filter(([one]) => one === path || !isOwnTestFile(one)),
+    );
     return `/${path}`;
   }
 }

@@ -1,7 +1,7 @@
 /* The compiler's worker. It parses code and never runs it, so it needs no sandbox. */
 import { serve } from '../channel.ts';
 import type { Types } from '../formats.ts';
-import { compile } from './compile.ts';
+import { compile, compileTests } from './compile.ts';
 import { LanguageService } from './language-service.ts';
 
 /** The methods of the compiler's worker. */
@@ -10,6 +10,7 @@ export interface Compiler extends Pick<
   'problems' | 'completions' | 'explain' | 'imports' | 'definition' | 'parameters'
 > {
   compile: typeof compile;
+  compileTests: typeof compileTests;
   /** Call this before any request that needs types. */
   useTypes(types: Types): void;
 }
@@ -19,6 +20,7 @@ addEventListener('message', ({ ports: [port] }: MessageEvent) => {
   let service: LanguageService | undefined;
   serve<Compiler>(port, {
     compile,
+    compileTests,
     useTypes: (types) => void (service = new LanguageService(types)),
     problems: (place) => service?.problems(place) ?? [],
     completions: (place) => service?.completions(place) ?? [],

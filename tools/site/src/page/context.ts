@@ -50,6 +50,7 @@ const ENGLISH: RunTranslator = {
   view: (view) => view,
   verdict: ({ message }) => message,
   text: (text) => text,
+  words: () => ({}),
 };
 
 /** Loads the tables that translate runs. They are large, so the home page doesn't wait for them. */

@@ -1,8 +1,8 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { CHALLENGE_IDS } from '../playground/challenges.ts';
-import { hasAsset } from './assets.ts';
-import { useSite } from './context.ts';
+import { playgroundAsset, type Guide } from '../playground/guide.ts';
+import { hasAsset, loadJson } from './assets.ts';
+import { useLoaded, useSite } from './context.ts';
 import { FamousFailure } from './home/failure.tsx';
 import { LabCard, ProgressBar } from './home/lab-card.tsx';
 import { Method } from './home/method.tsx';
@@ -13,6 +13,7 @@ import { RunDialog } from './reading.tsx';
 /** The front page. With `failure`, the demo of that name is open on top of it. */
 export function Home({ failure }: { readonly failure: string | undefined }): VNode {
   const { demos } = useSite();
+  const { value: raft } = useLoaded(() => loadJson<Guide>(playgroundAsset('raft')), []);
   const open = failure === undefined ? undefined : demos.find(({ name }) => name === failure);
   return (
     <main class="front">
@@ -29,9 +30,9 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
           {say('Crash servers, cut links and rewind time. Each challenge takes a few minutes.')}
         </p>
         <div class="tiles small">
-          {CHALLENGE_IDS.map((id) => (
-            <a class="tile" href={`#/playground/${id}`}>
-              <ChallengeName id={id} />
+          {raft?.challenges.map((challenge, i) => (
+            <a class="tile" href={`#/playground/${challenge.id}`}>
+              <ChallengeName lab="raft" challenge={challenge} number={i + 1} />
             </a>
           ))}
         </div>

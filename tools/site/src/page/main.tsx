@@ -65,8 +65,9 @@ function App(): VNode {
 }
 
 function Links({ hash }: { readonly hash: string }): VNode {
-  const link = (href: string, label: string, kind?: string): VNode => (
-    <a class={kind} href={href} aria-current={`${hash}/`.startsWith(`${href}/`) ? 'page' : undefined}>
+  const lab = useSite().labs.find(({ id }) => id === /^#\/(?:lab|playground)\/([^/]*)/.exec(hash)?.[1]);
+  const link = (href: string, label: string): VNode => (
+    <a href={href} aria-current={`${hash}/`.startsWith(`${href}/`) ? 'page' : undefined}>
       {label}
     </a>
   );
@@ -81,9 +82,9 @@ function Links({ hash }: { readonly hash: string }): VNode {
         Lockstep
       </a>
       {hasAsset('en/course.json') && link('#/course', say('Course'))}
-      {link('#/playground', say('Playground'))}
+      {lab && link(`#/lab/${lab.id}`, lab.title)}
+      {link(lab ? `#/playground/${lab.id}` : '#/playground', say('Playground'))}
       {hasAsset('en/go.json') && link('#/go', say('In Go'))}
-      {useSite().labs.map(({ id }) => link(`#/lab/${id}`, id, 'lab'))}
     </>
   );
 }
@@ -91,14 +92,13 @@ function Links({ hash }: { readonly hash: string }): VNode {
 /** Routes are in the URL's fragment, so any static server can host the site at any path. */
 function Route({ hash, file }: { readonly hash: string; readonly file: File | undefined }): VNode {
   const { labs } = useSite();
-  const [, page, name, anchor] = hash
-    .split('/')
-    .map((piece) => new URLSearchParams(`x=${piece}`).get('x') ?? '');
+  const [, page, ...path] = hash.split('/').map((piece) => new URLSearchParams(`x=${piece}`).get('x') ?? '');
+  const [name, anchor] = path;
   const lab = page === 'lab' ? labs.find(({ id }) => id === name) : undefined;
   useEffect(() => void (document.title = lab === undefined ? 'Lockstep' : `${lab.title} · Lockstep`), [lab]);
   if (lab !== undefined) return <LabPage key={lab.id} lab={lab} anchor={anchor} />;
   if (page === 'course' || page === 'go') return <DocumentPage key={page} name={page} anchor={name} />;
-  if (page === 'playground') return <PlaygroundPage path={[name, anchor]} />;
+  if (page === 'playground') return <PlaygroundPage path={path} />;
   if (page === 'run') return <SharedPage key={hash} source={hash} />;
   if (page === 'file' && file !== undefined) return <SharedPage key={file} source={file} />;
   return <Home failure={page === 'failure' ? name : undefined} />;

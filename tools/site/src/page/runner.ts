@@ -1,6 +1,7 @@
-import { remote, type Remote } from '../channel.ts';
+import { messageOf, remote, type Remote } from '../channel.ts';
 import type { Compiler } from '../compiler/main.ts';
 import {
+  isOwnTestFile,
   referenceAsset,
   type AskedRun,
   type Code,
@@ -8,6 +9,7 @@ import {
   type LabSummary,
   type Outcome,
   type Stack,
+  type TestSummary,
 } from '../formats.ts';
 import { WorkClock } from '../work-clock.ts';
 import type { LabWorker } from '../worker/run.ts';
@@ -65,8 +67,12 @@ export async function stackOf(subject: Subject, labs: readonly LabSummary[], nam
     layers[id] = await codeOf(id, own);
     if (own !== undefined && hasAsset(referenceAsset(id))) references[id] = await codeOf(id, undefined);
   }
+  const { files = {} } = subject;
+  const tests = Object.keys(files).some(isOwnTestFile)
+    ? { tests: await (await loadCompiler()).compileTests(name, files, subject.lab).catch(messageOf) }
+    : {};
   if (subject.bug === undefined)
-    return { implementation: await codeOf(subject.lab, subject.files), layers, references };
+    return { implementation: await codeOf(subject.lab, subject.files), layers, references, ...tests };
   const faulty = await loadJson<Omit<Stack, 'references'>>(referenceAsset(subject.lab, subject.bug));
   return { implementation: faulty.implementation, layers: { ...layers, ...faulty.layers }, references };
 }
@@ -86,16 +92,23 @@ export class Runner {
   #isClosed = false;
   #traced: Promise<Code> | undefined;
 
-  constructor(lab: string, stack: Stack, program = `lab-${lab}.js`) {
-    this.#program = program;
+  constructor(lab: string, stack: Stack) {
+    this.#program = `lab-${lab}.js`;
     this.#stack = stack;
   }
 
   /** Rejects if the worker stops responding, or if the runner is closed during the run. */
   run(asked: AskedRun, record: boolean, traced?: Code): Promise<Outcome> {
-    const running = this.#queue.then(() => this.#runNow(asked, record, traced));
-    this.#queue = running.catch(() => undefined);
-    return running;
+    return this.#enqueue(asked.test, async (worker) => {
+      const outcome = await worker.run(asked, record, traced);
+      if (outcome.isFatal === true) this.#discard();
+      return outcome;
+    });
+  }
+
+  /** Lists the student's own tests. */
+  ownTests(): Promise<TestSummary[]> {
+    return this.#enqueue(say('Your own tests'), (worker) => worker.ownTests());
   }
 
   /** Records a run with the student's lines, unless the run hangs or the inserted calls change it. */
@@ -113,7 +126,13 @@ export class Runner {
     this.#end(say('Stopped.'));
   }
 
-  async #runNow(asked: AskedRun, record: boolean, traced: Code | undefined): Promise<Outcome> {
+  #enqueue<T>(name: string, ask: (worker: Remote<LabWorker>) => Promise<T>): Promise<T> {
+    const running = this.#queue.then(() => this.#askNow(name, ask));
+    this.#queue = running.catch(() => undefined);
+    return running;
+  }
+
+  async #askNow<T>(name: string, ask: (worker: Remote<LabWorker>) => Promise<T>): Promise<T> {
     const program = await loadText(this.#program);
     if (this.#isClosed) throw new Error(say('Stopped.'));
     this.#silence = undefined;
@@ -123,18 +142,13 @@ export class Runner {
       this.#end(
         say(
           '{1} stopped responding. The code may be stuck in a regular expression, or have run out of memory.',
-          asked.test,
+          name,
         ),
       );
     }, 1000);
     try {
       const aborted = new Promise<never>((_, reject) => (this.#abort = reject));
-      const outcome = await Promise.race([
-        (this.#worker ??= this.#start(program)).run(asked, record, traced),
-        aborted,
-      ]);
-      if (outcome.isFatal === true) this.#end('');
-      return outcome;
+      return await Promise.race([ask((this.#worker ??= this.#start(program))), aborted]);
     } finally {
       clearInterval(watch);
     }
@@ -149,9 +163,13 @@ export class Runner {
     return worker;
   }
 
-  #end(reason: string): void {
+  #discard(): void {
     this.#sandbox?.close();
     this.#worker = undefined;
+  }
+
+  #end(reason: string): void {
+    this.#discard();
     this.#abort(new Error(reason));
   }
 }

@@ -40,7 +40,12 @@ export interface Order {
 export interface Testing {
   readonly run: TestRun | undefined;
   /** Resolves with the finished run, or with `undefined` if a newer one replaced it. */
-  start(subject: Subject, parts: readonly Part[], seeds: number, order?: Order): Promise<TestRun | undefined>;
+  start(
+    subject: Subject,
+    parts: readonly Part[] | Promise<readonly Part[]>,
+    seeds: number,
+    order?: Order,
+  ): Promise<TestRun | undefined>;
   stop(): void;
 }
 
@@ -50,31 +55,41 @@ export function useTesting(labs: readonly LabSummary[]): Testing {
   const active = useRef<AbortController>(undefined);
   const stop = (): void => active.current?.abort();
   useEffect(() => stop, []);
-  const start: Testing['start'] = async (subject, parts, count, { seed, first = [] } = {}) => {
+  const start: Testing['start'] = async (subject, asked, count, { seed, first = [] } = {}) => {
     stop();
     const own = (active.current = new AbortController());
     const began = performance.now();
     const [outcomes, explanations] = [new Map<string, Outcome[]>(), new Map<string, FailureView>()];
     const seeds = seed === undefined ? count : 1;
-    let state: TestRun = { subject, parts, seeds, seed, outcomes, explanations, isRunning: true };
+    let state: TestRun = {
+      subject,
+      parts: asked instanceof Promise ? [] : asked,
+      seeds,
+      seed,
+      outcomes,
+      explanations,
+      isRunning: true,
+    };
     const update = (change: Partial<TestRun> = {}): void => {
       state = { ...state, ...change };
       if (active.current === own) setRun(state);
     };
     update();
+    const parts = await asked;
+    update({ parts });
     const waiting = testsIn(parts).sort((a, b) => Number(first.includes(b)) - Number(first.includes(a)));
     const work = async (runner: Runner): Promise<void> => {
       own.signal.addEventListener('abort', () => runner.close());
       for (let test = waiting.shift(); test !== undefined; test = waiting.shift())
         for (let i = 0; i < seeds; i++) {
-          const asked = { test, seed: seedAt(state, i) };
-          const outcome = await runner.run(asked, false);
+          const one = { test, seed: seedAt(state, i) };
+          const outcome = await runner.run(one, false);
           outcomes.set(test, [...(outcomes.get(test) ?? []), outcome]);
           update();
           // The other runs would probably end in the same way, and each would take seconds.
           if (outcome.isFatal === true) throw new Error(say('The remaining runs were skipped.'));
           if (firstFailure(outcomes.get(test)) !== i || explanations.size >= MAX_EXPLAINED) continue;
-          const failure = (await runner.run(asked, true)).view?.failure;
+          const failure = (await runner.run(one, true)).view?.failure;
           if (failure !== undefined) explanations.set(test, failure);
         }
     };

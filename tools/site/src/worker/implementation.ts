@@ -82,7 +82,8 @@ function ownName(name: string): string {
   return name.replace(/^Object\.|\b_[a-z]\.|[/<]+$/g, '');
 }
 
-function urlOf(label: string, path: string): string {
+/** Returns a module's name in stack traces. */
+export function urlOf(label: string, path: string): string {
   return `lockstep:${label}/${encodeURIComponent(path).replace(/['()]/g, escape)}`;
 }
 
@@ -90,7 +91,10 @@ function urlOf(label: string, path: string): string {
  * Extracts the stack frames that belong to this code. V8 writes them as `at name (url:1:2)`, and other engines as
  * `name@url:1:2`.
  */
-function frameReader(code: Code, label: string): (error: unknown) => { name: string; place: string }[] {
+export function frameReader(
+  code: Code,
+  label: string,
+): (error: unknown) => { name: string; place: string }[] {
   const frame = new RegExp(String.raw`^(?:\s+at (?:(.*) \()?|(.*)@)lockstep:${label}/(\S+):(\d+):(\d+)\)?$`);
   const maps = new Map<string, TraceMap>();
   const before = (json: string, { line, column }: Position): Position | undefined => {

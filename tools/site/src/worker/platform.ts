@@ -33,6 +33,8 @@ export function onConnect(start: (ports: readonly MessagePort[]) => void): void 
   });
 }
 
+// The grader's Node runs with `--disable-proto=delete`, so `__proto__` is an ordinary key there.
+Reflect.deleteProperty(Object.prototype, '__proto__');
 Object.assign(globalThis, { Promise: SimPromise });
 Object.defineProperty(String.prototype, 'localeCompare', { value: localeCompare });
 Error.stackTraceLimit = 30;

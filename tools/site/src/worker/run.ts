@@ -1,12 +1,14 @@
 import { chooseLayers, type Layers } from '@lockstep/runner/browser';
 import { runSimulation } from '@lockstep/simulator/browser';
 import { headline, makeFailure } from '@lockstep/simulator/failure';
-import { defineLab, type Lab, type Part, type RunResult } from '@lockstep/simulator/suite';
+import { defineLab, OWN_PART, type Lab, type Part, type RunResult } from '@lockstep/simulator/suite';
 import type { RunView } from '@lockstep/viewer/run-view';
 import { viewOf } from '@lockstep/viewer/view-of';
 import { serve } from '../channel.ts';
-import type { AskedRun, Code, Outcome, Stack } from '../formats.ts';
+import type { AskedRun, Code, Outcome, Stack, TestSummary } from '../formats.ts';
+import { optionsFor, takeOf } from '../playground/play.ts';
 import { implementationOf } from './implementation.ts';
+import { loadOwnTests, type OwnTests } from './own-tests.ts';
 import { onConnect } from './platform.ts';
 import { Watchdog } from './watchdog.ts';
 
@@ -16,34 +18,73 @@ export interface LabWorker {
   load(stack: Stack): void;
   /** @param traced the same implementation, compiled to report its lines. */
   run(asked: AskedRun, record: boolean, traced?: Code): Outcome;
+  /** Lists the student's own tests. */
+  ownTests(): TestSummary[];
 }
 
-/** Handles requests to run a lab's tests, and any extra parts such as its demos. */
+/** What the lab's `test` module exports, if it has one. */
+let kit: object = {};
+
+/** Sets the module that a student's own tests import. */
+export function setTestKit(exports: object): void {
+  kit = exports;
+}
+
+/** Handles requests to run a lab's tests, a student's own, the playground, and any extra parts such as the demos. */
 export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
-  const lab = defineLab({ ...own, parts: [...own.parts, ...further] });
+  let lab = defineLab({ ...own, parts: [...own.parts, ...further] });
   onConnect(([calls, beats]) => {
     if (calls === undefined || beats === undefined) return;
     let loaded: ReturnType<typeof loadStack> | undefined;
-    const outcomeOf = (row: RunResult): Outcome => describe(lab, row, loaded?.implementation.name ?? '');
+    let tests: Stack['tests'];
+    let ownTests: OwnTests | undefined;
+    let script: AskedRun['script'];
+    const outcomeOf = (row: RunResult): Outcome =>
+      script === undefined
+        ? describe(lab, row, loaded?.implementation.name ?? '')
+        : { verdict: row.verdict, traceHash: row.traceHash, unreached: [], take: takeOf(row, script) };
     const watchdog = new Watchdog(
       (row) => answerNow({ ...outcomeOf(row), isFatal: true }),
       beats.postMessage.bind(beats, undefined, {}),
     );
+    const loadTests = (): OwnTests | undefined => {
+      if (typeof tests === 'string') throw new Error(tests);
+      if (ownTests !== undefined || tests === undefined) return ownTests;
+      const added = loadOwnTests(tests, kit, watchdog);
+      lab = defineLab({ ...lab, parts: [...lab.parts, added.part] });
+      return (ownTests = added);
+    };
     const answerNow = serve<LabWorker>(calls, {
-      load: (stack) => void (loaded = loadStack(stack, watchdog)),
+      load: (stack) => {
+        loaded = loadStack(stack, watchdog);
+        ({ tests } = stack);
+      },
+      ownTests: () =>
+        (loadTests()?.part.tests ?? []).map(({ id, title, about }) => ({
+          id,
+          title,
+          about,
+          points: 0,
+          avoidable: [],
+        })),
       run: (asked, record, traced) => {
         if (loaded === undefined) throw new Error('no code is loaded');
         const { test, seed, overrides, plan } = asked;
+        ({ script } = asked);
+        const { testFrames } = (test.split('/')[1] === OWN_PART && loadTests()) || {};
         const implementation =
           traced === undefined ? loaded.implementation : implementationOf(traced, 'traced', watchdog);
+        const common = { implementation, ...watchdog.begin(asked) };
+        if (script !== undefined)
+          return outcomeOf(runSimulation({ ...optionsFor(own, script), ...common, layers: loaded.layers }));
         const run = {
           lab,
           test,
           seed,
           plan,
-          ...(overrides === undefined ? {} : { overrides }),
-          implementation,
-          ...watchdog.begin(asked),
+          ...(overrides && { overrides }),
+          ...(testFrames && { testFrames }),
+          ...common,
         };
         const { probe, chosen } = chooseLayers(lab, test, loaded);
         if (probe !== undefined) runSimulation({ ...run, ...probe });
@@ -81,7 +122,12 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
   };
 }
 
-function view({ id: lab, contract }: Lab, row: RunResult, test: RunView['test'], name: string): RunView {
+function view(
+  { id: lab, contract, layers }: Lab,
+  row: RunResult,
+  test: RunView['test'],
+  name: string,
+): RunView {
   // The page needs only the causes of the failure, so leave the file paths and the Node version empty.
   const failure = makeFailure(row, {
     lab,
@@ -95,5 +141,5 @@ function view({ id: lab, contract }: Lab, row: RunResult, test: RunView['test'],
     suites: [],
     overrides: {},
   });
-  return viewOf(row, { lab, test, seed: row.seed, implementation: name, commands: [] }, failure);
+  return viewOf(row, { lab, test, seed: row.seed, implementation: name, commands: [], layers }, failure);
 }

@@ -11,6 +11,7 @@ import { Selected } from './selected.tsx';
 import { Source } from './source.tsx';
 import { stepsOfLine, type Editor } from './step-code.ts';
 import { States } from './states.tsx';
+import { System } from './system/system.tsx';
 import { Timeline } from './timeline.tsx';
 import { WhatIf } from './what-if.tsx';
 import { Why } from './why.tsx';
@@ -51,6 +52,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
     return steps.length;
   };
   useImperativeHandle(handle, () => ({ selectLine: (place) => goToLine(run.lines.idOf(place)) }), [run]);
+  const { film } = run.view;
   const hasSource = run.lines.files.length > 0;
   if (run.steps.length === 0)
     return (
@@ -60,12 +62,15 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
       </div>
     );
   return (
-    <div class={hasSource && editor === undefined ? 'run-page beside' : 'run-page'}>
+    <div class={film !== undefined || (hasSource && editor === undefined) ? 'run-page beside' : 'run-page'}>
       <Head run={run} />
       <Timeline run={run} path={path} cursor={cursor} onMove={setCursor} partsAtUs={partsAtUs}>
         <Selected run={run} step={cursor.step} editor={editor} />
       </Timeline>
-      {hasSource && <Source run={run} step={cursor.step} editor={editor} onLine={goToLine} />}
+      <aside>
+        {film && <System run={run} film={film} cursor={cursor} />}
+        {hasSource && <Source run={run} step={cursor.step} editor={editor} onLine={goToLine} />}
+      </aside>
       <main class="panels">
         <div class="column">
           {path.length > 0 && <Why run={run} path={path} cursor={cursor} onPick={goTo} />}

@@ -1,10 +1,11 @@
 import type { Role } from '@lockstep/simulator/trace';
 import type { Axis } from './axis.ts';
 import { barsOf, type Bar } from './bars.ts';
+import { burstsOf, type Burst } from './bursts.ts';
 import { isFault } from './first-step.ts';
 import { everything, type Focus } from './focus.ts';
-import { placeLabel, type Box } from './labels.ts';
-import { MARKER_RADIUS, spreadMarkers, type Marker } from './markers.ts';
+import { Labels } from './labels.ts';
+import { MARKER_RADIUS, spreadMarkers } from './markers.ts';
 import type { Message, Run, Span } from './run.ts';
 import { deviceMethod } from './step-code.ts';
 import { say } from './words.ts';
@@ -47,6 +48,9 @@ const LOST_AT = 0.6;
 /** A message that is lost at once still leans this many pixels, which keeps it clear of the markers. */
 const LOST_SLANT = 16;
 
+/** This many messages in one place are drawn as a band. */
+const BURST = 4;
+
 /** Returns the height of each lane. */
 export function laneHeight(run: Run, { nodes, isPartial }: Focus = everything(run)): number {
   const room = isPartial ? ROOM.path : ROOM.everything;
@@ -78,8 +82,8 @@ export class Drawing {
   readonly #toUs: number;
   /** The bars of the operations that are in view. */
   readonly #bars: readonly Bar[];
-  /** The texts and markers drawn so far. An arrow's label must not cover them. */
-  readonly #taken: Box[] = [];
+  readonly #labels: Labels;
+  #bursts: readonly Burst[] = [];
 
   constructor(
     context: CanvasRenderingContext2D,
@@ -94,9 +98,15 @@ export class Drawing {
     this.#palette = palette;
     this.#focus = focus;
     this.#rows = run.lanes.map((node) => focus.nodes.indexOf(node));
-    this.#messages = focus.isPartial
-      ? run.messages.filter((one) => focus.shows(one) && this.#hasRow(one.from) && this.#hasRow(one.to))
-      : run.messages;
+    this.#messages = run.messages.filter(
+      (one) => focus.shows(one) && this.#hasRow(one.from) && this.#hasRow(one.to),
+    );
+    this.#labels = new Labels(context, palette.page, {
+      left: GUTTER,
+      right: view.width,
+      top: TOP,
+      bottom: view.height,
+    });
     this.#lane = laneHeight(run, focus);
     this.#fromUs = view.axis.timeAt(view.left);
     this.#toUs = view.axis.timeAt(view.left + (view.width - GUTTER) / view.scale);
@@ -124,10 +134,11 @@ export class Drawing {
     this.#drawMessages(path);
     this.#drawMarks(path);
     this.#drawPathMessages(path);
-    this.#drawOperationLabels();
     this.#drawNumbers(steps);
+    this.#labels.drawSpans();
     this.#drawArrowLabels(path);
     this.#drawDeviceLabels();
+    this.#drawBurstLabels();
     context.restore();
     this.#drawNames();
   }
@@ -192,25 +203,6 @@ export class Drawing {
     return [x, this.#y(span.lane) + top, Math.max(1, end - x), height];
   }
 
-  /** Draws the first of the texts that fits a rectangle. It leaves room for a numbered marker at the left edge. */
-  #label(texts: readonly string[], x: number, y: number, room: number, hasOutline = false): void {
-    const context = this.#context;
-    const left = x + MARKER_RADIUS + 2;
-    if (room < 3 * MARKER_RADIUS) return;
-    const text = texts.find((one) => left + context.measureText(one).width < x + room);
-    if (text === undefined) return;
-    const { width } = context.measureText(text);
-    this.#taken.push({ x: left + width / 2, y, width, height: 9 });
-    context.textAlign = 'left';
-    if (hasOutline) context.strokeText(text, left, y);
-    context.fillText(text, left, y);
-  }
-
-  /** Returns true if any operation overlaps the span. In that case, the operations' labels need the space. */
-  #hasOperations(span: Span): boolean {
-    return this.#bars.some((bar) => overlap(bar, span));
-  }
-
   #drawRoles(): void {
     for (const span of this.#run.roles) {
       if (!this.#isSeen(span)) continue;
@@ -228,9 +220,9 @@ export class Drawing {
     const role = this.#run.role(span.text);
     context.fillStyle = roleColour(role, this.#palette.isDark, isRival);
     context.fillRect(x, y, width, height);
-    context.fillStyle = role.leads ? this.#palette.ink : this.#palette.soft;
-    if (!role.name.startsWith('follower') && role.name !== 'not leader' && !this.#hasOperations(span))
-      this.#label([say(span.text)], x, y + 7, width);
+    const colour = role.leads ? this.#palette.ink : this.#palette.soft;
+    if (!role.name.startsWith('follower') && role.name !== 'not leader')
+      this.#labels.addSpan({ texts: [say(span.text)], x, y: y + 7, width, colour });
   }
 
   #drawBands(): void {
@@ -242,14 +234,9 @@ export class Drawing {
       const [x, y, width, height] = this.#box(band, isWhole ? -half : half - 3, isWhole ? 2 * half : 3);
       context.fillStyle = isWhole ? this.#palette.down : this.#palette.some;
       context.fillRect(x, y, width, height);
-      context.fillStyle = isWhole ? this.#palette.ink : this.#palette.some;
-      if (isWhole && this.#hasOperations(band)) continue;
-      this.#label(
-        [say(band.text), ...(isWhole ? [] : [say('cut off')])],
-        x,
-        isWhole ? this.#y(band.lane) : y - 6,
-        width,
-      );
+      const texts = [say(band.text), ...(isWhole ? [] : [say('cut off')])];
+      const colour = isWhole ? this.#palette.ink : this.#palette.some;
+      this.#labels.addSpan({ texts, x, y: isWhole ? this.#y(band.lane) : y - 6, width, colour });
     }
   }
 
@@ -264,51 +251,58 @@ export class Drawing {
       const [x, y, width, height] = this.#barBox(bar);
       context.globalAlpha = bar.count > 1 ? 0.4 : 0.25;
       context.fillRect(x, y, Math.max(1, width - 1), height);
+      const text = bar.count > 1 ? say('{1} operations', bar.count) : bar.text;
+      const texts = [text, text.replace(/\(.*/s, '')];
+      this.#labels.addSpan({ texts, x, y: y + height / 2 + 0.5, width, colour: this.#palette.ink, size: 10 });
     }
     context.globalAlpha = 1;
   }
 
-  /** These labels are drawn over the messages, with an outline that keeps them readable. */
-  #drawOperationLabels(): void {
-    const context = this.#context;
-    context.font = '10px system-ui, sans-serif';
-    context.fillStyle = this.#palette.ink;
-    context.strokeStyle = this.#palette.page;
-    context.lineWidth = 2;
-    context.lineJoin = 'round';
-    for (const bar of this.#bars) {
-      const [x, y, width, height] = this.#barBox(bar);
-      const text = bar.count > 1 ? say('{1} operations', bar.count) : bar.text;
-      this.#label([text, text.replace(/\(.*/s, '')], x, y + height / 2 + 0.5, width, true);
-    }
-  }
-
-  /** Messages that fall on the same pixels are drawn once, which bounds the work for long runs. */
+  /** A burst is drawn as one band, which also bounds the work for long runs. */
   #drawMessages(path: ReadonlySet<number>): void {
     const context = this.#context;
-    const drawn = new Set<number>();
     const strokes = new Map<string, Path2D>();
-    const lanes = this.#run.lanes.length + 1;
-    const { width } = this.#view;
-    for (const message of this.#messages) {
-      if (message.endUs < this.#fromUs || message.sentUs > this.#toUs) continue;
-      const [start, end] = [Math.round(this.#x(message.sentUs)), Math.round(this.#x(message.endUs))];
-      const key = ((start * (width + 999) + end) * lanes + message.from) * lanes + message.to;
-      if (drawn.has(key)) continue;
-      drawn.add(key);
-      if (path.has(message.setOff)) continue;
+    const seen = this.#messages.filter(
+      ({ sentUs, endUs, setOff }) => endUs >= this.#fromUs && sentUs <= this.#toUs && !path.has(setOff),
+    );
+    const bursts = burstsOf(seen, (atUs) => Math.round(this.#x(atUs)));
+    this.#bursts = bursts.filter(({ messages }) => messages.length >= BURST);
+    context.globalAlpha = this.#bursts.length > 20 ? 0.1 : 0.22;
+    for (const { first, startLeft, startRight, endLeft, endRight } of this.#bursts) {
+      const [from, to] = [this.#y(first.from), this.#endY(first)];
+      context.fillStyle = this.#colourOf(first);
+      context.fill(
+        new Path2D(`M${startLeft - 2} ${from}H${startRight + 2}L${endRight + 2} ${to}H${endLeft - 2}Z`),
+      );
+    }
+    for (const message of bursts.flatMap(({ messages }) => (messages.length < BURST ? messages : []))) {
       const colour = this.#colourOf(message);
       let stroke = strokes.get(colour);
       if (stroke === undefined) strokes.set(colour, (stroke = new Path2D()));
-      this.#arrow(stroke, message, start, end, drawn.size < 1500);
+      this.#arrow(stroke, message, this.#x(message.sentUs), this.#x(message.endUs), bursts.length < 1500);
     }
     context.lineWidth = 1;
-    context.globalAlpha = drawn.size > 1500 ? 0.25 : drawn.size > 300 || this.#focus.isPartial ? 0.5 : 0.8;
+    context.globalAlpha =
+      bursts.length > 1500 ? 0.25 : bursts.length > 300 || this.#focus.isPartial ? 0.5 : 0.8;
     for (const [colour, stroke] of strokes) {
       context.strokeStyle = colour;
       context.stroke(stroke);
     }
     context.globalAlpha = 1;
+  }
+
+  /** Counts the messages of the largest bursts. */
+  #drawBurstLabels(): void {
+    const largest = this.#bursts.toSorted((a, b) => b.messages.length - a.messages.length).slice(0, 8);
+    for (const { first, messages, startLeft, startRight, endLeft, endRight } of largest) {
+      const from = { x: (startLeft + startRight) / 2, y: this.#y(first.from) };
+      const to = { x: (endLeft + endRight) / 2, y: this.#endY(first) };
+      this.#labels.tag(`${messages.length} × ${labelOf(first)}`, from, to, this.#colourOf(first));
+    }
+  }
+
+  #endY({ from, to, fate }: Message): number {
+    return this.#y(from) + (this.#y(to) - this.#y(from)) * (fate === 'lost' ? LOST_AT : 1);
   }
 
   #colourOf({ fate, isCopy }: Message): string {
@@ -318,7 +312,7 @@ export class Drawing {
   #arrow(stroke: Path2D, message: Message, start: number, end: number, hasHead: boolean): void {
     const [from, to] = [this.#y(message.from), this.#y(message.to)];
     const isLost = message.fate === 'lost';
-    const y = isLost ? from + (to - from) * LOST_AT : to;
+    const y = this.#endY(message);
     const x = isLost ? Math.max(end, start + LOST_SLANT) : end;
     stroke.moveTo(start, from);
     stroke.lineTo(x, y);
@@ -375,26 +369,19 @@ export class Drawing {
 
   /** Names the messages of the path, the latest first, and then those that its steps sent in vain. */
   #drawArrowLabels(path: ReadonlySet<number>): void {
-    const context = this.#context;
     const { accent, some } = this.#palette;
-    context.font = '11px system-ui, sans-serif';
-    context.textAlign = 'center';
-    for (const x of [GUTTER, this.#view.width]) this.#taken.push({ x, y: 0, width: 0, height: Infinity });
     const arrived = this.#messages.filter(({ setOff }) => path.has(setOff)).reverse();
     const lost = this.#messages.filter(({ fate, sentBy }) => fate === 'lost' && path.has(sentBy));
     for (const message of [...arrived, ...new Map(lost.map((one) => [one.sentBy, one])).values()]) {
       const isLost = message.fate === 'lost';
       const from = { x: this.#x(message.sentUs), y: this.#y(message.from) };
-      const to = {
-        x: this.#x(message.endUs),
-        y: from.y + (this.#y(message.to) - from.y) * (isLost ? LOST_AT : 1),
-      };
+      const to = { x: this.#x(message.endUs), y: this.#endY(message) };
       if (isLost) {
         // A label on such a short arrow would hide it.
         const x = Math.max(to.x, from.x + LOST_SLANT) + 4;
-        this.#taken.push({ x: x - 5, y: (from.y + to.y) / 2, width: 8, height: Math.abs(to.y - from.y) });
-        this.#tag(labelOf(message), { ...from, x }, { ...to, x }, some);
-      } else this.#tag(labelOf(message), from, to, accent);
+        this.#labels.reserve({ x: x - 5, y: (from.y + to.y) / 2, width: 8, height: Math.abs(to.y - from.y) });
+        this.#labels.tag(labelOf(message), { ...from, x }, { ...to, x }, some);
+      } else this.#labels.tag(labelOf(message), from, to, accent);
     }
   }
 
@@ -404,21 +391,8 @@ export class Drawing {
     for (const { sequence, atUs, node } of run.view.why.filter(({ kind }) => kind === 'device')) {
       const event = run.steps[run.stepOf(sequence)]?.events.find((one) => one.sequence === sequence);
       const place = { x: this.#x(atUs), y: this.#y(run.lane(node)) + 2 * MARKER_RADIUS };
-      this.#tag(deviceMethod(event?.text ?? ''), place, place, this.#palette.accent);
+      this.#labels.tag(deviceMethod(event?.text ?? ''), place, place, this.#palette.accent);
     }
-  }
-
-  #tag(text: string, from: Marker, to: Marker, colour: string): void {
-    const context = this.#context;
-    const box = placeLabel(from, to, context.measureText(text).width + 6, this.#taken);
-    if (box === undefined || text === '') return;
-    this.#taken.push(box);
-    context.fillStyle = this.#palette.page;
-    context.beginPath();
-    context.roundRect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height, 4);
-    context.fill();
-    context.fillStyle = colour;
-    context.fillText(text, box.x, box.y + 0.5);
   }
 
   /** Labels the steps on the path with their numbers in the list. */
@@ -435,7 +409,7 @@ export class Drawing {
       return [{ i, x: this.#x(step.opener.atUs), y: this.#hasRow(lane) ? this.#y(lane) : TOP + 9 }];
     });
     for (const { i, x, y } of spreadMarkers(markers, GUTTER, this.#view.width)) {
-      this.#taken.push({ x, y, width: 2 * MARKER_RADIUS, height: 2 * MARKER_RADIUS });
+      this.#labels.reserve({ x, y, width: 2 * MARKER_RADIUS, height: 2 * MARKER_RADIUS });
       context.fillStyle = isFault(this.#run, i) ? bad : accent;
       context.beginPath();
       context.arc(x, y, MARKER_RADIUS, 0, 7);
@@ -450,10 +424,6 @@ function labelOf({ method = '', isReply, fate }: Message): string {
   const name = method.slice(method.lastIndexOf('.') + 1);
   const text = isReply ? say('{1} reply{2}', name, '') : name;
   return fate === 'lost' ? say('{1} lost', text) : text;
-}
-
-function overlap(a: Span, b: Span): boolean {
-  return a.lane === b.lane && a.fromUs < b.toUs && b.fromUs < a.toUs;
 }
 
 /** Formats a time in ms, with enough decimals to distinguish times `stepUs` apart. */

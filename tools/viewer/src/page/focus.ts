@@ -17,6 +17,11 @@ export function everything({ lanes: nodes }: Run): Focus {
   return { nodes, shows: () => true, isPartial: false };
 }
 
+/** Hides the messages of lower layers. */
+export function withoutLowerLayers(run: Run, focus: Focus): Focus {
+  return { ...focus, shows: (message) => focus.shows(message) && !run.isOfLowerLayer(message) };
+}
+
 /**
  * Shows the messages that the steps on the path sent or received. Servers come first, and clients that aren't on the
  * path are left out.

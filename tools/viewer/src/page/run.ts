@@ -96,6 +96,11 @@ export class Run {
     return (Object.hasOwn(roles, text) ? roles[text] : undefined) ?? roleOf(text);
   }
 
+  /** True for a message of a layer below the lab's own code. */
+  isOfLowerLayer({ method = '' }: Message): boolean {
+    return this.view.layers?.some((layer) => method.startsWith(`${layer}.`)) === true;
+  }
+
   lane(node: string | undefined): number {
     return node === undefined ? -1 : (this.#lanes.get(node) ?? -1);
   }

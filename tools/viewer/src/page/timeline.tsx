@@ -15,7 +15,7 @@ import {
 } from './drawing.ts';
 import { Find } from './find.tsx';
 import { firstStep } from './first-step.ts';
-import { everything, focusOn, type Focus } from './focus.ts';
+import { everything, focusOn, withoutLowerLayers, type Focus } from './focus.ts';
 import { Legend } from './legend.tsx';
 import { titleOf, type Run } from './run.ts';
 import { say } from './words.ts';
@@ -48,6 +48,7 @@ export function Timeline(props: Props): VNode {
   const { run, path, cursor, onMove } = props;
   const [isTrue, setTrue] = useState(false);
   const [showsAll, setShowsAll] = useState(false);
+  const [showsLayers, setShowsLayers] = useState(false);
   const moments = useMemo(() => momentsOf(run, path), [run, path]);
   const axis = useMemo(
     () =>
@@ -56,10 +57,11 @@ export function Timeline(props: Props): VNode {
         : spreadAxis(compressedAxis(run.steps, run.endUs), showsAll ? [] : moments),
     [run, isTrue, showsAll],
   );
-  const focus = useMemo(
-    () => (showsAll || path.length === 0 ? everything(run) : focusOn(run, path)),
-    [run, path, showsAll],
-  );
+  const focus = useMemo(() => {
+    const all = showsAll || path.length === 0 ? everything(run) : focusOn(run, path);
+    return showsLayers ? all : withoutLowerLayers(run, all);
+  }, [run, path, showsAll, showsLayers]);
+  const hasLayers = useMemo(() => run.messages.some((message) => run.isOfLowerLayer(message)), [run]);
   const here = axis.positionOf(cursor.atUs) / axis.length;
   const [stretch, setStretch] = useState<Stretch>(WHOLE);
   useLayoutEffect(() => setStretch(focus.isPartial ? around(axis, moments) : WHOLE), [axis]);
@@ -93,20 +95,37 @@ export function Timeline(props: Props): VNode {
         <button type="button" aria-pressed={!focus.isPartial} onClick={showWhole}>
           {say('Whole run')}
         </button>
-        <label>
-          <input
-            type="checkbox"
-            checked={isTrue}
-            onChange={({ currentTarget }) => setTrue(currentTarget.checked)}
-          />{' '}
-          {say('draw to scale')}
-        </label>
+        <Switch label={say('draw to scale')} isOn={isTrue} onChange={setTrue} />
+        {hasLayers && (
+          <Switch
+            label={say('{1} messages', run.view.layers?.join(', ') ?? '')}
+            isOn={showsLayers}
+            onChange={setShowsLayers}
+          />
+        )}
         <Find run={run} cursor={cursor} onFind={onFind} />
       </div>
       <Picture {...props} axis={axis} focus={focus} stretch={stretch} onStretch={setStretch} />
       {props.children}
       <Legend />
     </section>
+  );
+}
+
+function Switch(props: {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => void;
+}): VNode {
+  return (
+    <label>
+      <input
+        type="checkbox"
+        checked={props.isOn}
+        onChange={({ currentTarget }) => props.onChange(currentTarget.checked)}
+      />{' '}
+      {props.label}
+    </label>
   );
 }
 

@@ -8,6 +8,11 @@ export function setWords(given: Readonly<Record<string, string>>): void {
   words = given;
 }
 
+/** Adds the translations of a run's texts. */
+export function addWords(more: Readonly<Record<string, string>>): void {
+  words = { ...more, ...words };
+}
+
 /** Translates a string and replaces `{1}`, `{2}` and so on with the values. */
 export function say(text: string, ...values: readonly (string | number)[]): string {
   const own = Object.hasOwn(words, text) ? words[text] : undefined;

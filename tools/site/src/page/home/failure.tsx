@@ -1,14 +1,15 @@
+import { Reel } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Tours } from '../../playground/challenges.ts';
-import { narrate } from '../../playground/narration.ts';
-import type { Recording } from '../../playground/recording.ts';
+import { playgroundAsset, type Guide } from '../../playground/guide.ts';
+import { linesOf } from '../../playground/lines.ts';
+import type { Take } from '../../playground/take.ts';
 import { loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
-import { Cluster } from '../playground/cluster.tsx';
 import { Scrubber } from '../playground/controls.tsx';
 import { isMotionReduced, usePlayback } from '../playground/playback.ts';
+import { Stage } from '../playground/stage.tsx';
 import { Waiting } from '../run-pane.tsx';
 
 /** The name of both the demo and the challenge. */
@@ -16,7 +17,11 @@ const NAME = 'two-leaders';
 
 /** A famous failure in motion. It's a recording, so the front page needs neither the simulator nor a Raft. */
 export function FamousFailure(): VNode {
-  const { value, error } = useLoaded(() => loadJson<Tours>('tours.json'), []);
+  const { value, error } = useLoaded(
+    () =>
+      Promise.all([loadJson<Guide>(playgroundAsset('raft')), loadJson<Take>(playgroundAsset('raft', NAME))]),
+    [],
+  );
   const hasDemo = useSite().demos.some(({ name }) => name === NAME);
   return (
     <section class="famous">
@@ -25,7 +30,7 @@ export function FamousFailure(): VNode {
         <h2>{say('One forgotten vote, two leaders')}</h2>
       </header>
       {value ? (
-        <Replay recording={value[NAME]} />
+        <Replay guide={value[0]} take={value[1]} />
       ) : (
         <div class="scene">
           <Waiting error={error} />
@@ -39,17 +44,18 @@ export function FamousFailure(): VNode {
   );
 }
 
-function Replay({ recording }: { readonly recording: Recording }): VNode {
-  const { endMs } = recording;
+function Replay({ guide, take }: { readonly guide: Guide; readonly take: Take }): VNode {
+  const { endMs } = take;
   const playback = usePlayback(endMs, { slowdown: 30, nowMs: isMotionReduced() ? endMs : 0 });
-  const lines = useMemo(() => {
-    const crashes = recording.moves.filter(({ kind }) => kind === 'crash');
-    return narrate({ ...recording, moves: crashes });
-  }, []);
+  const lines = useMemo(
+    () => linesOf({ ...take, moves: take.moves.filter(({ call }) => call[0] === 'crash') }),
+    [],
+  );
+  const still = useMemo(() => new Reel(take.film), []).at(playback.nowMs * 1000);
   const current = lines.findLast(({ atMs }) => atMs <= playback.nowMs) ?? lines[0];
   return (
     <div class="scene">
-      <Cluster recording={recording} nowMs={playback.nowMs} />
+      <Stage guide={guide} take={take} still={still} nowMs={playback.nowMs} />
       <ol>
         {lines.map((line) => (
           <li
@@ -66,7 +72,7 @@ function Replay({ recording }: { readonly recording: Recording }): VNode {
           : `✗ ${say('The test fails: two servers have won the same election.')}`}
       </p>
       <div class="transport">
-        <Scrubber playback={playback} recording={recording} lines={[]} />
+        <Scrubber playback={playback} endMs={endMs} lines={[]} />
       </div>
     </div>
   );

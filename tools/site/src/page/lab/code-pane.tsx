@@ -1,7 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { SOLUTION_FOLDER, type Files, type Types } from '../../formats.ts';
+import { isOwnTestFile, SOLUTION_FOLDER, type Files, type Types } from '../../formats.ts';
 import { loadFormats, loadJson, loadModule } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import type { Editor, Viewpoint } from '../editor.ts';
@@ -22,10 +22,11 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
   const latest = useRef({ bench, opened, lines });
   latest.current = { bench, opened, lines };
   const viewpoints = useMemory<Record<string, Viewpoint | undefined>>(`viewpoints/${lab.id}`, {});
+  const hasTests = Object.keys(work.files()).some(isOwnTestFile);
   const { value, error } = useLoaded(async (): Promise<readonly [Editor, Types]> => {
     const [module, types] = await Promise.all([
       loadModule<typeof import('../editor.ts')>('editor.js'),
-      loadJson<Types>(`${language}/types.json`),
+      loadTypes(language, hasTests),
     ]);
     const isInSolution = (): boolean => latest.current.opened.path.startsWith(`${SOLUTION_FOLDER}/`);
     const editor = new module.Editor(place.current ?? document.createElement('div'), {
@@ -39,7 +40,7 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
       onMove: (path, viewpoint) => viewpoints.note({ [path]: viewpoint }),
     });
     return [editor, types];
-  }, []);
+  }, [hasTests]);
   const [editor, types] = value ?? [];
   const others = [types?.files, content.linked, solution].find((files = {}) =>
     Object.hasOwn(files, opened.path),
@@ -71,6 +72,16 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
       )}
     </>
   );
+}
+
+/** The types for a student's own tests are large, so only work that has such tests loads them. */
+async function loadTypes(language: string, hasTests: boolean): Promise<Types> {
+  const types = await loadJson<Types>(`${language}/types.json`);
+  if (!hasTests) return types;
+  const more = await loadJson<Types>('test-types.json');
+  const pathsOf = ({ options }: Types): object | undefined => (options as { paths?: object }).paths;
+  const paths = { ...pathsOf(types), ...pathsOf(more) };
+  return { options: { ...types.options, paths }, files: { ...types.files, ...more.files } };
 }
 
 /** Moves the editor to the opened line, and back to the student's own place when the timeline closes. */

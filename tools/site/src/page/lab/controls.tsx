@@ -11,8 +11,9 @@ const ONE_SEED = 'one';
 
 /** The bar that chooses and runs tests. */
 export function Controls(): VNode {
-  const { lab, content, trials, current, run } = useBench();
+  const { lab, trials, current, run } = useBench();
   const { choice } = trials;
+  const { content } = trials.own;
   const isRunning = trials.run?.isRunning === true;
   const hasReferences = lab.layers.every((id) => hasAsset(referenceAsset(id)));
   return (

@@ -61,9 +61,9 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
           </span>
           <Icon name="next" />
         </a>
-        {lab.id === 'raft' && part.id !== '0' && (
-          <a class="button" href="#/playground/free/own">
-            {say('Play with your Raft')}
+        {part.id !== '0' && (
+          <a class="button" href={`#/playground/${lab.id}/free/own`}>
+            {say('Play with your code')}
           </a>
         )}
         <button type="button" class="button" onClick={() => void downloadWork(work)}>

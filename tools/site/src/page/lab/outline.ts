@@ -1,6 +1,7 @@
 /* Questions about a lab's pages and steps. */
 import {
   LIMITS_ANCHOR,
+  OWN_TESTS,
   type HandoutPage,
   type LabContent,
   type PageStep,
@@ -93,6 +94,11 @@ export const STEP: Scope = 'step';
 /** The {@link Scope} of all graded parts. */
 export const ALL: Scope = '*';
 
+/** True for the part of the student's own tests, and for one of those tests. */
+export function isOwnScope(scope: Scope): boolean {
+  return (scope.split('/')[1] ?? scope) === OWN_TESTS;
+}
+
 /** Returns the parts in a scope, each with only those tests, in the order of the steps. */
 export function partsIn(content: LabContent, scope: Scope, step: PageStep | undefined): Part[] {
   const ofStep = step === undefined ? [] : testsOfStep(content, step);
@@ -101,7 +107,7 @@ export function partsIn(content: LabContent, scope: Scope, step: PageStep | unde
     scope === STEP
       ? ofStep.includes(test)
       : scope === ALL
-        ? part.id !== '0'
+        ? part.id !== '0' && part.id !== OWN_TESTS
         : [part.id, test.id].includes(scope);
   return content.parts
     .map((part) => ({

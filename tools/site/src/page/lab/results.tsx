@@ -7,7 +7,7 @@ import { testsIn } from '../testing.ts';
 import { useBench } from './bench.ts';
 import { Details, WithPlaces } from './details.tsx';
 import { Mark, type State } from './marks.tsx';
-import { partsIn, STEP } from './outline.ts';
+import { isOwnScope, partsIn, STEP } from './outline.ts';
 import { COUNTING_SEEDS, fingerprint } from './scores.ts';
 import type { Trials } from './trials.ts';
 
@@ -20,7 +20,7 @@ export function stateOfTest({ run, results }: Trials, test: string): State | und
 
 /** The chosen tests with their latest results, failures first. */
 export function Results({ onHints }: { readonly onHints: () => void }): VNode {
-  const { content, trials, current } = useBench();
+  const { trials, current } = useBench();
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
   const list = useRef<HTMLDivElement>(null);
@@ -28,14 +28,15 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
   const { run } = trials;
   useEffect(() => (setToggled({}), list.current?.scrollTo(0, 0)), [run?.outcomes]);
-  const tests = partsIn(content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
+  const tests = partsIn(trials.own.content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
+  const error = isOwnScope(trials.choice.scope) ? (trials.own.error ?? run?.error) : run?.error;
   const failed = tests.filter(({ id }) => ['fail', 'void'].includes(stateOfTest(trials, id) ?? ''));
   return (
     <div class="results" ref={list}>
       <Summary tests={tests} />
-      {run?.error !== undefined && (
+      {error !== undefined && (
         <p class="notice" role="alert">
-          <WithPlaces text={run.error} />
+          <WithPlaces text={error} />
         </p>
       )}
       <ul>
@@ -75,7 +76,10 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
   const isStale = results.some(({ code }) => code !== fingerprint(work.files()));
   const watched = passed === tests.length ? tests.at(-1)?.id : undefined;
-  const isTooFew = passed === tests.length && results.some(({ seeds }) => seeds < COUNTING_SEEDS);
+  const isTooFew =
+    !isOwnScope(trials.choice.scope) &&
+    passed === tests.length &&
+    results.some(({ seeds }) => seeds < COUNTING_SEEDS);
   return (
     <p class="summary" role="status">
       {results.length === 0 && run?.error === undefined && <span class="soft">{say('Not run yet.')}</span>}

@@ -1,6 +1,9 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { HandoutPage } from '../../formats.ts';
+import { playgroundAsset, type Guide } from '../../playground/guide.ts';
+import { loadJson } from '../assets.ts';
+import { useLoaded } from '../context.ts';
 import { useBench } from './bench.ts';
 import { stateOfStep } from './contents.tsx';
 import { Confetti } from './finished.tsx';
@@ -32,6 +35,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
       <div class="text">
         <Text text={page} />
       </div>
+      <PlaygroundLinks step={step.id} />
       <section class="goals">
         <h2>{step.tests.length > 0 ? say('Tests to pass') : say('Tests that must still pass')}</h2>
         <ul>
@@ -55,6 +59,26 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
       )}
       <Stuck page={page} />
     </>
+  );
+}
+
+/** The challenges that show this step's problem, or free play. */
+function PlaygroundLinks({ step }: { readonly step: string }): VNode | null {
+  const { lab } = useBench();
+  const { value: guide } = useLoaded(() => loadJson<Guide>(playgroundAsset(lab.id)), []);
+  if (guide === undefined) return null;
+  const all = [{ id: 'free', title: say('Free play'), steps: guide.steps }, ...guide.challenges];
+  const links = all.filter(({ steps }) => steps.includes(step));
+  if (links.length === 0) return null;
+  return (
+    <p class="to-playground">
+      {say('Try it in the playground:')}
+      {links.map(({ id, title }) => (
+        <a class="button" href={`#/playground/${lab.id}/${id}`}>
+          {say(title)}
+        </a>
+      ))}
+    </p>
   );
 }
 

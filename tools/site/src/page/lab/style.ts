@@ -101,6 +101,7 @@ const HANDOUT = `
 .sheet .text summary::before { position: absolute; left: .9rem; }
 :is(.goals, .stuck, .finished) h2 { margin: 1.7rem 0 .55rem; font-size: 14px; }
 :is(.goals, .finished) ul, .mistakes { list-style: none; margin: 0; padding: 0; }
+.to-playground { display: flex; flex-wrap: wrap; align-items: center; gap: .4rem .6rem; margin-top: 1rem; }
 .goals ul { border: 1px solid var(--line); border-radius: .55rem; }
 .goals li { display: grid; grid-template-columns: auto 1fr auto; gap: .15rem .65rem; padding: .65rem .9rem;
   font-size: 14px; line-height: 1.45; }

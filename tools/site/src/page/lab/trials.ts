@@ -16,7 +16,8 @@ import type { Subject } from '../runner.ts';
 import { passedParts, useTesting, type TestRun } from '../testing.ts';
 import { VERSIONS, type Work } from '../work.ts';
 import { useMemory } from './memory.ts';
-import { partsIn, STEP, stepOfTest, type Scope } from './outline.ts';
+import { isOwnScope, partsIn, STEP, stepOfTest, type Scope } from './outline.ts';
+import { useOwnTests, type OwnTests } from './own-tests.ts';
 import {
   COUNTING_SEEDS,
   fingerprint,
@@ -48,6 +49,7 @@ export interface Trials {
   readonly run: TestRun | undefined;
   readonly results: Results;
   readonly achieved: Achieved;
+  readonly own: OwnTests;
   /** True if the page itself chose to run a whole part, because the last of its steps has passed. */
   readonly isConfirming: boolean;
   choose(change: Partial<Choice>): void;
@@ -81,13 +83,12 @@ export function useTrials(
   };
   const [achieved, setAchieved] = useState(() => earn(NOTHING));
   const subjectOf = (files = work.files()): Subject => subjectWith(lab, files, below, choice.get());
+  const own = useOwnTests(content, work.files(), subjectOf);
   const runOnce = async (subject: Subject, step: PageStep | undefined): Promise<[TestRun, Achieved] | []> => {
     const { scope, seeds, seed } = choice.get();
     const first = Object.keys(results.get()).filter((test) => results.get()[test]?.status === 'fail');
-    const run = await testing.start(subject, partsIn(content, scope, step), seeds, {
-      seed: seed === '' ? '1' : seed,
-      first,
-    });
+    const parts = isOwnScope(scope) ? own.list(subject, scope) : partsIn(content, scope, step);
+    const run = await testing.start(subject, parts, seeds, { seed: seed === '' ? '1' : seed, first });
     if (run === undefined) return [];
     results.set(resultsOf(run));
     for (const test of run.outcomes.keys()) subjects.current.set(test, subject);
@@ -120,6 +121,7 @@ export function useTrials(
     stop,
     start,
     achieved,
+    own,
     isConfirming,
     wanted: (asked) => {
       const live = run?.isRunning === true && run.outcomes.has(asked.test) ? run.subject : undefined;

@@ -1,11 +1,11 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Files, LabContent, LabSummary } from '../../formats.ts';
+import { OWN_TESTS, type Files, type LabContent, type LabSummary } from '../../formats.ts';
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
 import { failureToShow, testsIn } from '../testing.ts';
-import { useWork } from '../work.ts';
+import { useWork, VERSIONS } from '../work.ts';
 import { BenchContext, useBench, type Bench } from './bench.ts';
 import { CodePane } from './code-pane.tsx';
 import { Contents, Header } from './contents.tsx';
@@ -129,17 +129,25 @@ function Layout(props: {
   readonly opened: Opened;
 }): VNode {
   const { panes, destination, opened } = props;
-  const { content, trials, current, run, open } = useBench();
+  const { lab, trials, current, run, open } = useBench();
   const sizes = useMemory('sizes', SIZES);
   const left = panes.side === 'run' || destination.page.startsWith('solution-') ? 'run' : 'page';
   const lower = useRef<'results' | 'failure'>('results');
-  const tests = testsIn(partsIn(content, trials.choice.scope, current?.step));
+  const tests = testsIn(partsIn(trials.own.content, trials.choice.scope, current?.step));
   const hasFailed = tests.some((test) => trials.results[test]?.status === 'fail');
   // The controls must not move while the tests run. An open timeline explains the failure, so the code gets the room.
   if (trials.run?.isRunning !== true) lower.current = hasFailed && left === 'page' ? 'failure' : 'results';
   const toEditor = (): void => open({ path: opened.path });
   const shortcuts = { Enter: () => run(), e: toEditor };
   useShortcuts(shortcuts);
+  // The playground leaves this note when it adds a test.
+  useEffect(() => {
+    const path = VERSIONS.note(`new-test/${lab.id}`);
+    if (typeof path !== 'string' || path === '') return;
+    VERSIONS.setNote(`new-test/${lab.id}`, '');
+    open({ path });
+    run({ scope: OWN_TESTS, seed: undefined });
+  }, []);
   const lines = useRunLines(panes);
   return (
     <main

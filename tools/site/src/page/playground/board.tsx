@@ -1,112 +1,158 @@
+import type { News, Row } from '@lockstep/simulator/picture';
+import { classOfFlight, Packet, Reel, Table, type Controls } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { ComponentChildren, VNode } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
-import { narrate, type Line } from '../../playground/narration.ts';
-import { serversAt } from '../../playground/recording.ts';
-import type { Action, Message, Recording, ServerState } from '../../playground/recording.ts';
-import { Cluster, Packet, sayRole } from './cluster.tsx';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import type { Guide, Move } from '../../playground/guide.ts';
+import { linesOf } from '../../playground/lines.ts';
+import { dropOf, shortMethod, type Message, type Take } from '../../playground/take.ts';
 import { sayTime, TimeControls } from './controls.tsx';
 import type { Playback } from './playback.ts';
+import { Stage } from './stage.tsx';
 
-/** The logs have at least this many slots. */
-const MIN_SLOTS = 8;
 const MAX_LINES = 60;
 
+type Act = (action: Omit<Move, 'atMs'>) => void;
+
 interface Props {
-  readonly recording: Recording;
+  readonly guide: Guide;
+  readonly take: Take;
   readonly playback: Playback;
   readonly isBusy?: boolean;
   /** Absent if the run can't be changed. */
-  readonly act?: ((action: Action) => void) | undefined;
+  readonly act?: Act | undefined;
   /** What to show above the picture. */
   readonly tools: ComponentChildren;
   /** The verdicts. */
   readonly children: ComponentChildren;
 }
 
-/** A run at one time: the picture, the controls, the logs and the events so far. */
-export function Board({ recording, playback, isBusy = false, act, tools, children }: Props): VNode {
+/** A run at one time: the picture, the controls, the table and the events so far. */
+export function Board({ guide, take, playback, isBusy = false, act, tools, children }: Props): VNode {
   const { nowMs } = playback;
-  const lines = useMemo(() => narrate(recording), [recording]);
+  const lines = useMemo(() => linesOf(take), [take]);
+  const still = useMemo(() => new Reel(take.film), [take]).at(nowMs * 1000);
   const [pickedId, setPickedId] = useState<string>();
-  const picked = recording.messages.find(
+  const picked = take.messages.find(
     ({ id, atMs, endMs }) => id === pickedId && atMs <= nowMs && nowMs < endMs,
   );
-  const onPick = ({ id }: Message): void => (playback.setPlaying(false), setPickedId(id));
-  const servers = serversAt(recording, nowMs);
-  const slots = Math.max(MIN_SLOTS, ...servers.map(({ log }) => log.length));
-  const value = nthValue(
-    recording.moves.filter(({ kind, atMs }) => kind === 'write' && atMs <= nowMs).length,
+  // `act` is new in each frame, and the picture should be rendered only when it changes.
+  const latest = useRef(act);
+  latest.current = act;
+  const steady = useMemo(
+    (): Act | undefined => act && ((action) => latest.current?.(action)),
+    [act === undefined],
   );
+  const controls = useMemo(() => steady && controlsFor(steady), [steady]);
+  const table = useMemo(
+    () => <Table still={still} buttonsOf={steady && ((...row) => buttonsOf(steady, ...row))} />,
+    [still, steady],
+  );
+  const count = lines.findLastIndex(({ atMs }) => atMs <= nowMs) + 1;
+  const events = useMemo(() => <Events lines={lines.slice(0, count)} playback={playback} />, [lines, count]);
+  const onPick = (id: string): void => (playback.setPlaying(false), setPickedId(id));
   return (
     <div class="board" aria-busy={isBusy}>
       <section class="stage">
         <header>{tools}</header>
-        <Cluster recording={recording} nowMs={nowMs} act={act} onPick={onPick} picked={picked} />
-        <Legend />
-        <TimeControls playback={playback} recording={recording} lines={lines} />
+        <Stage
+          guide={guide}
+          take={take}
+          still={still}
+          nowMs={nowMs}
+          controls={controls}
+          onPick={onPick}
+          pickedId={picked?.id}
+        />
+        <Legend guide={guide} hasTimers={take.timers.length > 0} />
+        <TimeControls playback={playback} endMs={take.endMs} lines={lines} />
       </section>
       <div class="readout">
         <div class="rulings" role="status">
           {children}
-          {picked && <Contents message={picked} act={act} onClose={() => setPickedId(undefined)} />}
+          {picked && (
+            <Contents
+              message={picked}
+              onDrop={act && (() => act(dropOf(picked, take)))}
+              onClose={() => setPickedId(undefined)}
+            />
+          )}
         </div>
-        <section class="logs">
-          {servers.map((server) => (
-            <ServerRow server={server} slots={slots} value={value} act={act} />
-          ))}
-        </section>
-        <Events lines={lines} playback={playback} />
+        {table}
+        {events}
       </div>
     </div>
   );
 }
 
-/** Counts a to z, then a1 to z1 and so on. */
-function nthValue(count: number): string {
-  return String.fromCharCode(97 + (count % 26)) + (count < 26 ? '' : Math.floor(count / 26));
+function controlsFor(act: Act): Controls {
+  return {
+    onToggleMachine: (node, isDown) => act({ call: [isDown ? 'restart' : 'crash', node] }),
+    onToggleWire: (ends, isCut) => act({ call: [isCut ? 'mendLink' : 'cutLink', ...ends] }),
+  };
 }
 
-function Legend(): VNode {
-  const kinds = {
-    vote: say('vote request'),
-    heartbeat: say('heartbeat'),
-    entries: say('log entries'),
-    'heartbeat reply': say('reply'),
-  };
+function buttonsOf(act: Act, { offers = [] }: Row<string>, node: string | undefined, isDown: boolean): VNode {
+  return (
+    <>
+      {node !== undefined && (
+        <button type="button" onClick={() => controlsFor(act).onToggleMachine(node, isDown)}>
+          {isDown ? say('Restart') : say('Crash')}
+        </button>
+      )}
+      {offers.map(({ label, isOff = false, ...action }) => (
+        // A disabled button would lose the keyboard's focus.
+        <button type="button" aria-disabled={isOff || isDown} onClick={() => isOff || isDown || act(action)}>
+          {say(label)}
+        </button>
+      ))}
+    </>
+  );
+}
+
+function Legend({ guide, hasTimers }: { readonly guide: Guide; readonly hasTimers: boolean }): VNode {
+  const kinds = [
+    ...guide.messages.map((kind) => ({ ...kind, name: say(kind.name), isReply: false })),
+    { name: say('reply'), tone: 'active', isReply: true } as const,
+  ];
   return (
     <ul class="symbols">
-      {Object.entries(kinds).map(([kind, name]) => (
+      {kinds.map((kind) => (
         <li>
-          <svg class={`packet ${kind}`} viewBox="-11 -11 22 22" aria-hidden="true">
+          <svg class={classOfFlight(kind)} viewBox="-11 -11 22 22" aria-hidden="true">
             <Packet />
           </svg>
-          {name}
+          {kind.name}
         </li>
       ))}
-      <li>
-        <i />
-        {say('election timer')}
-      </li>
+      {hasTimers && (
+        <li>
+          <i />
+          {say('election timer')}
+        </li>
+      )}
     </ul>
   );
 }
 
-function Contents(
-  props: Pick<Props, 'act'> & { readonly message: Message; readonly onClose: () => void },
-): VNode {
-  const { id, from, to, method, isReply, body } = props.message;
-  const { act, onClose } = props;
+interface ContentsProps {
+  readonly message: Message;
+  readonly onDrop: (() => void) | undefined;
+  readonly onClose: () => void;
+}
+
+function Contents({ message, onDrop, onClose }: ContentsProps): VNode {
+  const { from, to, isReply, body, isLost } = message;
   return (
     <div class="ruling">
       <h3>
-        {from} → {to}: {isReply ? say('reply to {1}', method) : method}
+        {from} → {to}: {isReply ? say('reply to {1}', shortMethod(message)) : shortMethod(message)}
       </h3>
       <p>
         <code>{body}</code>
       </p>
-      {act && (
-        <button type="button" onClick={() => act({ kind: 'drop', link: [from, to], message: id })}>
+      {onDrop && !isLost && (
+        <button type="button" onClick={onDrop}>
           {say('Drop this message')}
         </button>
       )}{' '}
@@ -117,67 +163,18 @@ function Contents(
   );
 }
 
-interface RowProps extends Pick<Props, 'act'> {
-  readonly server: ServerState;
-  readonly slots: number;
-  /** The next value to write. */
-  readonly value: string;
-}
-
-function ServerRow({ server: { node, role, log, commitIndex }, slots, value, act }: RowProps): VNode {
-  const isDown = role === 'down';
-  const button = (label: string, action: Action, isOff: boolean): VNode => (
-    <button type="button" disabled={isOff} onClick={() => act?.(action)}>
-      {label}
-    </button>
-  );
-  return (
-    <div class={`is-${role}`} role="group" aria-label={node}>
-      <h3>
-        {node} <span>{sayRole(role)}</span>
-      </h3>
-      {act && (
-        <p>
-          {button(
-            isDown ? say('Restart') : say('Crash'),
-            { kind: isDown ? 'restart' : 'crash', node },
-            false,
-          )}
-          {button(say('Time out'), { kind: 'timeout', node }, isDown || role === 'leader')}
-          {button(say('Write "{1}"', value), { kind: 'write', node, value }, isDown)}
-        </p>
-      )}
-      <ol aria-label={say('Log')}>
-        {log.map(([term, text], i) => (
-          <li
-            class={i < commitIndex ? 'committed' : 'pending'}
-            title={`${say('term {1}', term)}, ${i < commitIndex ? say('committed') : say('not committed')}`}
-          >
-            {text}
-            <sub>{term}</sub>
-          </li>
-        ))}
-        {Array.from({ length: slots - log.length }, (_, i) => (
-          <li aria-hidden="true">{log.length + i + 1}</li>
-        ))}
-      </ol>
-    </div>
-  );
-}
-
 function Events({
   lines,
   playback,
 }: {
-  readonly lines: readonly Line[];
+  readonly lines: readonly News[];
   readonly playback: Playback;
 }): VNode {
-  const past = [...lines.entries()].filter(([, { atMs }]) => atMs <= playback.nowMs);
   return (
     <section class="events">
       <h2>{say('What has happened')}</h2>
       <ol aria-live="polite">
-        {past
+        {[...lines.entries()]
           .slice(-MAX_LINES)
           .reverse()
           .map(([i, { atMs, text, tone }]) => (

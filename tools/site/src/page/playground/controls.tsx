@@ -1,8 +1,7 @@
+import type { News } from '@lockstep/simulator/picture';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { Line } from '../../playground/narration.ts';
-import type { Recording } from '../../playground/recording.ts';
 import type { Playback } from './playback.ts';
 
 const SLOWDOWNS = [100, 30, 10, 3, 1];
@@ -15,9 +14,9 @@ const ICONS = {
 
 interface Props {
   readonly playback: Playback;
-  readonly recording: Recording;
+  readonly endMs: number;
   /** The events to mark on the slider. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly News[];
 }
 
 /** Formats a virtual time. */
@@ -41,7 +40,7 @@ function IconButton(props: {
 }
 
 /** The play button and the time slider. At the end of a run, the button plays it again. */
-export function Scrubber({ playback, recording: { endMs }, lines }: Props): VNode {
+export function Scrubber({ playback, endMs, lines }: Props): VNode {
   const { nowMs, isPlaying, seek, setPlaying } = playback;
   const isOver = nowMs >= endMs;
   const percent = (atMs: number): string => `${(100 * atMs) / Math.max(1, endMs)}%`;
@@ -78,11 +77,14 @@ export function Scrubber({ playback, recording: { endMs }, lines }: Props): VNod
 }
 
 /** All controls of time. */
-export function TimeControls({ playback, recording, lines }: Props): VNode {
+export function TimeControls({ playback, endMs, lines }: Props): VNode {
   const { nowMs, isPlaying, slowdown, seek, setPlaying, setSlowdown } = playback;
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== ' ' || (event.target as Element).closest('button, select, summary, [role=button]'))
+      if (
+        event.key !== ' ' ||
+        (event.target as Element).closest('button, select, summary, dialog, [role=button]')
+      )
         return;
       event.preventDefault();
       setPlaying(!isPlaying);
@@ -92,9 +94,9 @@ export function TimeControls({ playback, recording, lines }: Props): VNode {
   }, [isPlaying]);
   const stopAt = (atMs: number): void => (setPlaying(false), seek(atMs));
   const previous = lines.findLast(({ atMs }) => atMs < nowMs)?.atMs ?? 0;
-  const next = lines.find(({ atMs }) => atMs > nowMs)?.atMs ?? Math.min(nowMs + 100, recording.endMs);
+  const next = lines.find(({ atMs }) => atMs > nowMs)?.atMs ?? Math.min(nowMs + 100, endMs);
   // Marks for what the servers will do would give away the outcome.
-  const marked = lines.filter(({ atMs, tone }) => atMs <= nowMs || tone === 'move');
+  const marked = lines.filter(({ atMs, tone }) => atMs <= nowMs || tone === 'active');
   // Rendering the list in every frame would reset it while it's open.
   const speeds = useMemo(
     () => (
@@ -113,7 +115,7 @@ export function TimeControls({ playback, recording, lines }: Props): VNode {
   );
   return (
     <div class="transport">
-      <Scrubber playback={playback} recording={recording} lines={marked} />
+      <Scrubber playback={playback} endMs={endMs} lines={marked} />
       <span class="time">{sayTime(nowMs)}</span>
       <IconButton icon="back" label={say('Previous event')} onClick={() => stopAt(previous)} />
       <IconButton icon="forward" label={say('Next event')} onClick={() => stopAt(next)} />

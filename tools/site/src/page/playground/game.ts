@@ -1,8 +1,9 @@
-import { say } from '@lockstep/viewer/page/words';
+import { addWords, say } from '@lockstep/viewer/page/words';
 import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../../channel.ts';
-import type { Action, Move, Recording, Script } from '../../playground/recording.ts';
-import { useSite } from '../context.ts';
+import type { Move, Opening } from '../../playground/guide.ts';
+import type { Script, Take } from '../../playground/take.ts';
+import { loadTranslator, useSite } from '../context.ts';
 import { Runner, stackOf, type Subject } from '../runner.ts';
 import { usePlayback, type Playback } from './playback.ts';
 
@@ -14,32 +15,32 @@ const GROWTH_MS = 3_000;
 const MOVE_MS = 3;
 
 /** How a game begins. */
-export interface Setup extends Omit<Script, 'untilMs'> {
+export interface Setup extends Omit<Script, 'untilMs'>, Pick<Opening, 'startMs' | 'isPaused'> {
   readonly subject: Subject;
-  readonly isPlaying: boolean;
 }
 
 /** A run that the player can change. */
 export interface Game {
-  readonly recording: Recording | undefined;
+  readonly take: Take | undefined;
+  readonly script: Script;
   readonly error: string | undefined;
-  /** True until the recording includes the last move. */
+  /** True until the take includes the last move. */
   readonly isBusy: boolean;
   readonly playback: Playback;
   /** Makes a move now. After a rewind, this discards the later moves. */
-  readonly act: (action: Action) => void;
+  readonly act: (action: Omit<Move, 'atMs'>) => void;
   /** Takes back the last move, if the player has made one. */
   readonly undo: (() => void) | undefined;
   readonly reset: () => void;
 }
 
-/** Runs a Raft in the sandbox. A run depends only on its script, so a rerun with one more move has the same past. */
-export function useGame({ subject, isPlaying, ...opening }: Setup): Game {
+/** Runs a system in the sandbox. A run depends only on its script, so a rerun with one more move has the same past. */
+export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: Setup): Game {
   const [script, setScript] = useState<Script>({ ...opening, untilMs: GROWTH_MS });
-  const { recording, moves, error } = useRecording(subject, script);
+  const { take, moves, error } = useTake(subject, script);
   const isBusy = moves !== script.moves;
-  const endMs = recording?.endMs ?? 0;
-  const playback = usePlayback(isBusy ? 0 : endMs, { isPlaying });
+  const endMs = take?.endMs ?? 0;
+  const playback = usePlayback(isBusy ? 0 : endMs, { isPlaying: !isPaused, nowMs: startMs });
   const nowMs = isBusy ? playback.nowMs : Math.min(playback.nowMs, endMs);
   const isNearEnd = nowMs > script.untilMs - GROWTH_MS / 6 && script.untilMs < LONGEST_RUN_MS;
   useEffect(() => {
@@ -51,45 +52,60 @@ export function useGame({ subject, isPlaying, ...opening }: Setup): Game {
   };
   const last = script.moves.findLast((move) => !opening.moves.includes(move));
   return {
-    recording,
+    take,
+    script,
     error,
     isBusy,
     playback: { ...playback, nowMs },
     act: (action) => {
       const atMs = Math.floor(nowMs) + 1;
-      change([...script.moves.filter((move) => move.atMs < atMs), { ...action, atMs }], atMs - 1 + MOVE_MS);
+      // A rewind to the very start must not discard the opening.
+      const kept = script.moves.filter((move) => move.atMs < atMs || opening.moves.includes(move));
+      change(
+        [...kept, { ...action, atMs }].sort((a, b) => a.atMs - b.atMs),
+        atMs - 1 + MOVE_MS,
+      );
     },
-    undo: last && (() => (change(script.moves.slice(0, -1), last.atMs - 1), playback.setPlaying(false))),
+    undo:
+      last &&
+      (() => (
+        change(
+          script.moves.filter((move) => move !== last),
+          last.atMs - 1,
+        ),
+        playback.setPlaying(false)
+      )),
     reset: () => {
-      change([...opening.moves], 0, GROWTH_MS);
-      if (!isPlaying) playback.setPlaying(false);
+      change([...opening.moves], startMs, GROWTH_MS);
+      if (isPaused) playback.setPlaying(false);
     },
   };
 }
 
 interface Recorded {
-  readonly recording?: Recording | undefined;
-  /** The very list that the script had. The recording has only a copy. */
+  readonly take?: Take | undefined;
+  /** The very list that the script had. The take has only a copy. */
   readonly moves?: readonly Move[];
   readonly error?: string;
 }
 
-/** Keeps the previous recording until the next one is ready. */
-function useRecording(subject: Subject, script: Script): Recorded {
-  const { labs } = useSite();
+/** Keeps the previous take until the next one is ready. */
+function useTake(subject: Subject, script: Script): Recorded {
+  const { labs, language } = useSite();
   const [recorded, setRecorded] = useState<Recorded>({});
-  const [starting] = useState(
-    async () => new Runner('raft', await stackOf(subject, labs, ''), 'playground.js'),
-  );
+  const [starting] = useState(async () => new Runner(subject.lab, await stackOf(subject, labs, '')));
   useEffect(() => () => void starting.then((runner) => runner.close()).catch(() => undefined), []);
   useEffect(() => {
     let isWanted = true;
-    starting
-      .then((runner) => runner.run({ test: say('Playground'), seed: '1', plan: script }, false))
-      .then(
-        ({ playground }) => isWanted && setRecorded({ recording: playground, moves: script.moves }),
-        (thrown: unknown) => isWanted && setRecorded({ error: messageOf(thrown) }),
-      );
+    const play = async (): Promise<Take | undefined> => {
+      const { take } = await (await starting).run({ test: say('Playground'), seed: '1', script }, false);
+      addWords((await loadTranslator(language)).words(take?.phrases ?? []));
+      return take;
+    };
+    play().then(
+      (take) => isWanted && setRecorded({ take, moves: script.moves }),
+      (thrown: unknown) => isWanted && setRecorded({ error: messageOf(thrown) }),
+    );
     return () => void (isWanted = false);
   }, [script]);
   return recorded;

@@ -1,145 +1,186 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { referenceAsset, type Files } from '../../formats.ts';
-import {
-  CHALLENGE_IDS,
-  FORGETFUL_BUG,
-  OPENING,
-  type ChallengeId,
-  type Tours,
-} from '../../playground/challenges.ts';
-import { LATENCY_MS } from '../../playground/recording.ts';
+import { referenceAsset, type Files, type LabSummary } from '../../formats.ts';
+import { playgroundAsset, type Challenge, type Guide } from '../../playground/guide.ts';
+import { scriptOf, type Take } from '../../playground/take.ts';
 import { hasAsset, loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
 import { VERSIONS } from '../work.ts';
 import type { Setup } from './game.ts';
 import { Live, Recorded } from './players.tsx';
-import { isSolved, saveSolved, tasks } from './tasks.ts';
+import { isSolved, saveSolved } from './solved.ts';
 
-/** Whose Raft is shown. */
+/** Whose code is shown. */
 type Source = 'ours' | 'own' | 'recording';
 
 interface Place {
+  readonly lab: string;
+  readonly guide: Guide;
   /** Absent in free play. */
-  readonly challenge: ChallengeId | undefined;
+  readonly challenge: Challenge | undefined;
   readonly source: Source;
 }
 
-function hrefOf({ challenge, source }: Place): string {
-  return `#/playground/${challenge ?? 'free'}/${source}`;
+function hrefOf({ lab, challenge, source }: Place): string {
+  return `#/playground/${lab}/${challenge?.id ?? 'free'}/${source}`;
 }
 
-/** The playground, at `#/playground/CHALLENGE/SOURCE`. A site without our Raft starts with the recordings. */
-export function PlaygroundPage({ path }: { readonly path: readonly (string | undefined)[] }): VNode {
-  const hasLab = useSite().labs.some(({ id }) => id === 'raft');
-  const sources: Source[] = hasLab ? ['own', 'recording'] : ['recording'];
-  const hasOurs = hasAsset(referenceAsset('raft'));
-  if (hasOurs) sources.unshift('ours');
-  const source = sources.find((one) => one === path[1]) ?? (hasOurs ? 'ours' : 'recording');
-  const challenge =
-    CHALLENGE_IDS.find((id) => id === path[0]) ?? (source === 'recording' ? CHALLENGE_IDS[0] : undefined);
-  const place = { challenge, source };
-  const [, setLastSolved] = useState<ChallengeId>();
-  const names = { ours: say('Our Raft'), own: say('Your Raft'), recording: say('Watch a solution') };
-  const { title, goal, hint } = challenge ? tasks()[challenge] : freePlay();
+/** The playground, at `#/playground/LAB/CHALLENGE/SOURCE`. Without a lab, it's Raft's, which every site has. */
+export function PlaygroundPage({ path }: { readonly path: readonly string[] }): VNode {
+  const [lab = 'raft', ...rest] = hasAsset(playgroundAsset(path[0] ?? '')) ? path : [undefined, ...path];
+  return <Loaded key={lab} lab={lab} path={rest} />;
+}
+
+function Loaded({
+  lab,
+  path,
+}: {
+  readonly lab: string;
+  readonly path: readonly (string | undefined)[];
+}): VNode {
+  const { value: guide, error } = useLoaded(() => loadJson<Guide>(playgroundAsset(lab)), []);
+  const hasLab = useSite().labs.some(({ id }) => id === lab);
+  const [, setLastSolved] = useState<Challenge>();
+  if (guide === undefined) return <Waiting error={error} />;
+  const recorded = guide.challenges.filter(({ id }) => hasAsset(playgroundAsset(lab, id)));
+  const named = guide.challenges.find(({ id }) => id === path[0]);
+  const has = {
+    ours: hasAsset(referenceAsset(lab)),
+    recording: recorded.includes(named ?? (recorded[0] as Challenge)),
+    own: hasLab,
+  };
+  // A site without our code starts with the recordings.
+  const source =
+    ([path[1], 'ours', 'recording', 'own'] as Source[]).find((one) => has[one] === true) ?? 'own';
+  const challenge = named ?? (source === 'recording' ? recorded[0] : undefined);
+  const place = { lab, guide, challenge, source };
+  const sources = (['ours', 'own', 'recording'] as const).filter(
+    (one) => has[one] && (challenge ?? one !== 'recording'),
+  );
   return (
     <main class="playground">
       <Challenges {...place} />
-      <header class="brief" key={challenge}>
-        <h1>{title}</h1>
-        <nav class="switch" aria-label={say('Code to run')}>
-          {sources
-            .filter((one) => challenge !== undefined || one !== 'recording')
-            .map((one) => (
-              <a href={hrefOf({ challenge, source: one })} aria-current={one === source}>
-                {names[one]}
-              </a>
-            ))}
-        </nav>
-        <p>{goal}</p>
-        {hint && (
-          <details>
-            <summary>{say('Hint')}</summary>
-            {hint}
-          </details>
-        )}
-        {source === 'own' && (
-          <p class="soft">
-            {say('Writes need part B. Until part C, a server forgets everything when it crashes.')}{' '}
-            <a href="#/lab/raft">{say('Edit your code')}</a>
-          </p>
-        )}
-      </header>
-      <Player key={hrefOf(place)} {...place} onSolved={(id) => (saveSolved(id), setLastSolved(id))} />
-      <Glossary />
+      <Brief key={challenge} {...place} sources={sources} />
+      <Player
+        key={hrefOf(place)}
+        {...place}
+        onSolved={(one) => (saveSolved(lab, one.id), setLastSolved(one))}
+      />
+      <aside class="glossary">
+        {guide.glossary.length > 0 && <h2>{say('What you see')}</h2>}
+        {guide.glossary.map((text) => (
+          <p>{say(text)}</p>
+        ))}
+        <p>{say('Each message takes {1} ms. The space bar pauses.', guide.latencyMs)}</p>
+      </aside>
     </main>
   );
 }
 
-function freePlay(): { title: string; goal: string; hint?: string } {
-  return {
-    title: say('Free play'),
-    goal: say(
-      'Five Raft servers keep copies of one log. ' +
-        'Write to the leader, crash servers and cut links. Then rewind and try something else.',
-    ),
+function Brief({ sources, ...place }: Place & { readonly sources: readonly Source[] }): VNode {
+  const { lab, guide, challenge, source } = place;
+  const name = say(guide.name);
+  const names = {
+    ours: say('Our {1}', name),
+    own: say('Your {1}', name),
+    recording: say('Watch a solution'),
   };
+  const isUnsolvable = challenge?.bug !== undefined && challenge.losesDisks !== true;
+  return (
+    <header class="brief">
+      <h1>{challenge ? say(challenge.title) : say('Free play')}</h1>
+      <nav class="switch" aria-label={say('Code to run')}>
+        {sources.map((one) => (
+          <a href={hrefOf({ ...place, source: one })} aria-current={one === source}>
+            {names[one]}
+          </a>
+        ))}
+      </nav>
+      <p>{say(challenge?.goal ?? guide.about)}</p>
+      {challenge && (
+        <details>
+          <summary>{say('Hint')}</summary>
+          {say(challenge.hint)}
+        </details>
+      )}
+      {source === 'own' && (
+        <p class="soft">
+          {isUnsolvable
+            ? say('We add this bug only to our code. If you can solve this here, your code has it too.')
+            : say(guide.needs)}{' '}
+          <a href={`#/lab/${lab}`}>{say('Edit your code')}</a>
+        </p>
+      )}
+    </header>
+  );
 }
 
 function Player({
-  challenge,
-  source,
   onSolved,
-}: Place & { readonly onSolved: (id: ChallengeId) => void }): VNode {
-  if (source === 'recording' && challenge) return <Tour challenge={challenge} />;
-  const files = source === 'own' ? VERSIONS.list('raft')[0]?.files : undefined;
+  ...place
+}: Place & { readonly onSolved: (challenge: Challenge) => void }): VNode {
+  const { lab, guide, challenge, source } = place;
+  const summary = useSite().labs.find(({ id }) => id === lab);
+  if (source === 'recording' && challenge) return <Tour lab={lab} guide={guide} challenge={challenge} />;
+  const files = source === 'own' ? VERSIONS.list(lab)[0]?.files : undefined;
   const toLab = (
-    <a class="primary" href="#/lab/raft">
-      {say('Go to the Raft lab')}
+    <a class="primary" href={`#/lab/${lab}`}>
+      {say('Go to the lab')}
     </a>
   );
-  if (source === 'own' && files === undefined)
+  if (summary === undefined || (source === 'own' && files === undefined))
     return (
       <div class="board">
         <div class="vacant">
-          <p>{say('Your own Raft runs here as soon as it can elect a leader. You write that in part A.')}</p>
+          <p>{say("Your own code runs here as soon as you've written some.")}</p>
           {toLab}
         </div>
       </div>
     );
-  const next = challenge && CHALLENGE_IDS[CHALLENGE_IDS.indexOf(challenge) + 1];
+  const next = challenge && guide.challenges[guide.challenges.indexOf(challenge) + 1];
   const onward = next ? (
-    <a class="primary" href={hrefOf({ challenge: next, source })}>
-      {say('Next: {1}', tasks()[next].title)}
+    <a class="primary" href={hrefOf({ ...place, challenge: next })}>
+      {say('Next: {1}', say(next.title))}
     </a>
   ) : (
     toLab
   );
-  return <Live setup={setupOf(challenge, files)} challenge={challenge} onward={onward} onSolved={onSolved} />;
+  return (
+    <Live
+      guide={guide}
+      setup={setupOf(place, summary, files)}
+      challenge={challenge}
+      onward={onward}
+      onSolved={onSolved}
+    />
+  );
 }
 
-function setupOf(challenge: Place['challenge'], files: Files | undefined): Setup {
-  const subject = { lab: 'raft', files };
-  if (challenge !== 'two-leaders')
-    return { subject, servers: challenge ? 3 : 5, moves: OPENING, isPlaying: true };
-  // We can patch only our own Raft. Any other forgets its vote by losing its whole disk.
+function setupOf({ lab, guide, challenge }: Place, { layers }: LabSummary, files: Files | undefined): Setup {
+  // We can patch only our own code.
   const bug =
-    files === undefined && hasAsset(referenceAsset('raft', FORGETFUL_BUG)) ? FORGETFUL_BUG : undefined;
+    files === undefined && hasAsset(referenceAsset(lab, challenge?.bug ?? '')) ? challenge?.bug : undefined;
+  const below = layers.flatMap((id) => {
+    const own = hasAsset(referenceAsset(id)) ? undefined : VERSIONS.list(id)[0]?.files;
+    return own === undefined ? [] : [[id, own] as const];
+  });
   return {
-    subject: { ...subject, bug },
-    servers: 3,
-    moves: [],
-    losesDisks: bug === undefined,
-    isPlaying: false,
+    ...scriptOf(guide, challenge, 0),
+    subject: { lab, files, bug, layers: Object.fromEntries(below) },
+    losesDisks: challenge?.losesDisks === true && bug === undefined,
   };
 }
 
-function Tour({ challenge }: { readonly challenge: ChallengeId }): VNode {
-  const { value, error } = useLoaded(() => loadJson<Tours>('tours.json'), []);
+function Tour({
+  lab,
+  guide,
+  challenge,
+}: Pick<Place, 'lab' | 'guide'> & { readonly challenge: Challenge }): VNode {
+  const { value, error } = useLoaded(() => loadJson<Take>(playgroundAsset(lab, challenge.id)), []);
   return value ? (
-    <Recorded challenge={challenge} recording={value[challenge]} />
+    <Recorded guide={guide} challenge={challenge} take={value} />
   ) : (
     <div class="board">
       <Waiting error={error} />
@@ -147,34 +188,48 @@ function Tour({ challenge }: { readonly challenge: ChallengeId }): VNode {
   );
 }
 
-function Challenges({ challenge, source: current }: Place): VNode {
+function Challenges(current: Place): VNode {
+  const { lab, challenge, guide } = current;
+  const { labs } = useSite();
   // Watching one solution shouldn't give away the next.
-  const source = current === 'recording' && hasAsset(referenceAsset('raft')) ? 'ours' : current;
+  const source = current.source === 'recording' && hasAsset(referenceAsset(lab)) ? 'ours' : current.source;
   const list = useRef<HTMLElement>(null);
   useEffect(() => {
     list.current
       ?.querySelector('[aria-current=true]')
-      ?.scrollIntoView({ block: 'nearest', inline: 'center' });
+      ?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [challenge]);
+  const systems = labs.some(({ id }) => id === lab) ? labs : [{ id: lab, title: say(guide.name) }, ...labs];
   return (
     <nav class="challenges" aria-label={say('Challenges')} ref={list}>
+      <select
+        aria-label={say('System')}
+        value={lab}
+        onChange={({ currentTarget }) => (location.hash = `#/playground/${currentTarget.value}`)}
+      >
+        {systems.map(({ id, title }) => (
+          <option value={id}>{title}</option>
+        ))}
+      </select>
       {source !== 'recording' && (
-        <a href={hrefOf({ challenge: undefined, source })} aria-current={challenge === undefined}>
+        <a href={hrefOf({ ...current, challenge: undefined, source })} aria-current={challenge === undefined}>
           <span class="badge" aria-hidden="true">
             ∞
           </span>
           {say('Free play')}
         </a>
       )}
-      <h2>
-        {say('Challenges')}{' '}
-        <span>
-          {CHALLENGE_IDS.filter(isSolved).length} / {CHALLENGE_IDS.length}
-        </span>
-      </h2>
-      {CHALLENGE_IDS.map((id) => (
-        <a href={hrefOf({ challenge: id, source })} aria-current={id === challenge}>
-          <ChallengeName id={id} />
+      {guide.challenges.length > 0 && (
+        <h2>
+          {say('Challenges')}{' '}
+          <span>
+            {guide.challenges.filter(({ id }) => isSolved(lab, id)).length} / {guide.challenges.length}
+          </span>
+        </h2>
+      )}
+      {guide.challenges.map((one, i) => (
+        <a href={hrefOf({ ...current, challenge: one, source })} aria-current={one === challenge}>
+          <ChallengeName lab={lab} challenge={one} number={i + 1} />
         </a>
       ))}
     </nav>
@@ -182,33 +237,22 @@ function Challenges({ challenge, source: current }: Place): VNode {
 }
 
 /** A challenge's title, after its number or a tick. */
-export function ChallengeName({ id }: { readonly id: ChallengeId }): VNode {
+export function ChallengeName(props: {
+  readonly lab: string;
+  readonly challenge: Challenge;
+  readonly number: number;
+}): VNode {
+  const { lab, challenge, number } = props;
   return (
     <>
-      {isSolved(id) ? (
+      {isSolved(lab, challenge.id) ? (
         <span class="badge ticked" role="img" aria-label={say('Solved')}>
           ✓
         </span>
       ) : (
-        <span class="badge">{CHALLENGE_IDS.indexOf(id) + 1}</span>
+        <span class="badge">{number}</span>
       )}
-      {tasks()[id].title}
+      {say(challenge.title)}
     </>
-  );
-}
-
-function Glossary(): VNode {
-  return (
-    <aside class="glossary">
-      <h2>{say('New to Raft?')}</h2>
-      <p>{say('A term is a numbered period that starts with an election. It has at most one leader.')}</p>
-      <p>
-        {say(
-          "The leader copies each write into every server's log. Once a majority has it, the leader commits it: " +
-            'the entry is final, and turns green. Its small number is its term.',
-        )}
-      </p>
-      <p>{say('Each message takes {1} ms. The space bar pauses.', LATENCY_MS)}</p>
-    </aside>
   );
 }

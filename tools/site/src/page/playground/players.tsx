@@ -1,36 +1,38 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { useEffect, useMemo } from 'preact/hooks';
-import { solvedAt, type ChallengeId } from '../../playground/challenges.ts';
-import type { Recording } from '../../playground/recording.ts';
+import { useEffect } from 'preact/hooks';
+import type { Challenge, Guide } from '../../playground/guide.ts';
+import { scriptOf, solvedAt, type Take } from '../../playground/take.ts';
 import { loadTranslator, useLoaded, useSite } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
 import { Board } from './board.tsx';
 import { LONGEST_RUN_MS, useGame, type Setup } from './game.ts';
 import { usePlayback } from './playback.ts';
-import { tasks } from './tasks.ts';
+import { useSaving } from './save-test.tsx';
 
 interface LiveProps {
+  readonly guide: Guide;
   readonly setup: Setup;
-  readonly challenge: ChallengeId | undefined;
+  readonly challenge: Challenge | undefined;
   /** The link to offer once the challenge is solved. */
   readonly onward: VNode;
-  readonly onSolved: (challenge: ChallengeId) => void;
+  readonly onSolved: (challenge: Challenge) => void;
 }
 
-/** A Raft that runs in the sandbox. */
-export function Live({ setup, challenge, onward, onSolved }: LiveProps): VNode {
-  const { recording, error, isBusy, playback, act, undo, reset } = useGame(setup);
-  const solvedMs = useMemo(() => challenge && recording && solvedAt(challenge, recording), [recording]);
+/** A system that runs in the sandbox. */
+export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): VNode {
+  const { take, script, error, isBusy, playback, act, undo, reset } = useGame(setup);
+  const solvedMs = challenge && take && solvedAt(challenge, take);
   const solved = playback.nowMs >= (solvedMs ?? Infinity) ? challenge : undefined;
   useEffect(() => (solved && !isBusy ? onSolved(solved) : undefined), [solved, isBusy]);
-  if (recording === undefined)
+  const saving = useSaving({ lab: setup.subject.lab, guide, challenge, script, playback });
+  if (take === undefined)
     return (
       <div class="board">
         <Waiting error={error} />
       </div>
     );
-  const { verdict, endMs } = recording;
+  const { verdict, endMs } = take;
   const hasFailed = verdict.status === 'fail' && playback.nowMs >= endMs;
   const isTooLong = playback.nowMs >= LONGEST_RUN_MS;
   const tools = (
@@ -42,11 +44,18 @@ export function Live({ setup, challenge, onward, onSolved }: LiveProps): VNode {
       <button type="button" onClick={reset}>
         {say('Start again')}
       </button>
+      {guide.hasTests === true && (
+        <button type="button" disabled={undo === undefined} onClick={saving.open}>
+          {say('Save as a test')}
+        </button>
+      )}
+      {saving.dialog}
     </>
   );
   return (
     <Board
-      recording={recording}
+      guide={guide}
+      take={take}
       playback={playback}
       isBusy={isBusy}
       act={hasFailed || isTooLong ? undefined : act}
@@ -55,7 +64,7 @@ export function Live({ setup, challenge, onward, onSolved }: LiveProps): VNode {
       {solved && (
         <div class="ruling solved">
           <h3>✓ {say('Solved')}</h3>
-          <p>{tasks()[solved].lesson}</p>
+          <p>{say(solved.lesson)}</p>
           {onward}
         </div>
       )}
@@ -70,24 +79,29 @@ export function Live({ setup, challenge, onward, onSolved }: LiveProps): VNode {
 }
 
 /** The recorded solution to a challenge. */
-export function Recorded(props: { readonly challenge: ChallengeId; readonly recording: Recording }): VNode {
-  const { challenge, recording } = props;
-  const playback = usePlayback(recording.endMs, {});
-  const tools = <span>{say('This is a recording. Click a message to read it.')}</span>;
+export function Recorded(props: {
+  readonly guide: Guide;
+  readonly challenge: Challenge;
+  readonly take: Take;
+}): VNode {
+  const { guide, challenge, take } = props;
+  const playback = usePlayback(take.endMs, { nowMs: scriptOf(guide, challenge, 0).startMs ?? 0 });
+  const hasBodies = take.messages.some(({ body }) => body !== '');
+  const tools = (
+    <span>
+      {hasBodies ? say('This is a recording. Click a message to read it.') : say('This is a recording.')}
+    </span>
+  );
   return (
-    <Board recording={recording} playback={playback} tools={tools}>
-      {playback.nowMs >= (solvedAt(challenge, recording) ?? Infinity) && (
-        <p class="ruling">{tasks()[challenge].lesson}</p>
+    <Board guide={guide} take={take} playback={playback} tools={tools}>
+      {playback.nowMs >= (solvedAt(challenge, take) ?? Infinity) && (
+        <p class="ruling">{say(challenge.lesson)}</p>
       )}
     </Board>
   );
 }
 
-function Failure({
-  verdict,
-}: {
-  readonly verdict: Extract<Recording['verdict'], { status: 'fail' }>;
-}): VNode {
+function Failure({ verdict }: { readonly verdict: Extract<Take['verdict'], { status: 'fail' }> }): VNode {
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
   return (

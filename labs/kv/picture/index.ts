@@ -1,0 +1,138 @@
+import type { NodeId } from '@lockstep/api';
+import { brief, endOf, few, label, leftOut, nthValue, onOval, wires } from '@lockstep/test-harness/explain';
+import type { Chip, Offer, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
+import { tokenOf } from '@lockstep/test-harness/judges';
+import { nameOf, Store, type Operation, type Seen, type Server } from './store.ts';
+import { say } from './words.ts';
+
+const WIDTH = 480;
+const SLOTS = 8;
+const MOST_SERVERS = 9;
+const MOST_CLIENTS = 3;
+/** The arc on which the servers stand. */
+const ARC = { x: WIDTH / 2, y: 232, across: 200, down: 128 };
+const CLIENTS_Y = 322;
+
+const SIGNS = { get: '', put: '=', append: '+', 'put-if': '?' } as const;
+
+/** Draws the servers above their clients. The table has each server's log and each client's operations. */
+export function picture(scene: Scene): Painter<Seen> {
+  const store = new Store(scene);
+  const servers = few(scene, scene.servers, MOST_SERVERS);
+  const machines = scene.nodes.filter((node) => !scene.servers.includes(node));
+  const clients = few(scene, machines, MOST_CLIENTS);
+  const isSmall = servers.length <= 3;
+  const blamed = scene.violation?.phrase?.values['key'];
+  return {
+    width: WIDTH,
+    height: 410,
+    see: (fact) => store.see(fact),
+    draw() {
+      const { operations } = store;
+      const isBlamed = operations.some(({ input }) => input.key === blamed);
+      const key = (isBlamed ? (blamed as string) : operations.at(-1)?.input.key) ?? 'x';
+      const states = [...store.servers].filter(([node]) => servers.includes(node));
+      const last = Math.max(SLOTS, ...states.flatMap(([, one]) => [one.applied, ...one.proposed.keys()]));
+      return [
+        ...(isSmall ? [...wires(servers), ...wires(clients, servers)] : []),
+        ...states.flatMap(([node, server], i) => {
+          const turn = ((i + 0.5) / servers.length - 0.5) / 2;
+          const value = `${brief(key, 6)} = "${endOf(store.valueAt(key, server.applied))}"`;
+          const slots = Array.from({ length: SLOTS }, (_, slot) =>
+            slotOf(store, server, last - SLOTS + 1 + slot),
+          );
+          return serverPieces(node, server, { ...onOval(ARC, turn), value, slots, count: servers.length });
+        }),
+        ...clients.flatMap((node, i) =>
+          clientPieces(scene, store, node, { x: (WIDTH * (i + 0.5)) / clients.length, y: CLIENTS_Y }),
+        ),
+        ...leftOut('more clients', machines.length - clients.length, { x: WIDTH / 2, y: 262 }),
+      ];
+    },
+  };
+}
+
+interface Placed extends Point {
+  readonly value: string;
+  readonly slots: readonly Chip[];
+  /** The number of servers in the picture. */
+  readonly count: number;
+}
+
+function serverPieces(
+  node: NodeId,
+  { term, isLeader }: Server,
+  { x, y, value, slots, count }: Placed,
+): Piece[] {
+  const tone = isLeader ? 'good' : 'active';
+  const radius = count <= 3 ? 33 : count <= 7 ? 25 : 19;
+  const role =
+    term === 0 ? {} : { detail: say('term', { term }), caption: say(isLeader ? 'leader' : 'follower', {}) };
+  const token: Piece = { kind: 'token', id: `value ${node}`, x, y: y - 80, width: 124, text: value };
+  return [
+    { kind: 'machine', id: node, x, y, radius, tone, isSolid: isLeader, isCaptionAbove: true, ...role },
+    ...(count <= 3 ? [token] : []),
+    { kind: 'row', id: `row ${node}`, title: node, note: value, tone, columns: SLOTS, chips: slots },
+  ];
+}
+
+function chipOf([write, ...more]: readonly (Operation | undefined)[]): string {
+  if (write === undefined || write.input.op === 'get') return '·';
+  return more.length > 0 ? `${more.length + 1}×` : SIGNS[write.input.op] + brief(write.input.value, 3);
+}
+
+function slotOf({ log }: Store, { applied, proposed }: Server, index: number): Chip {
+  if (index > applied)
+    return proposed.has(index)
+      ? { text: chipOf([proposed.get(index)]), look: 'dashed', title: say('pending', { index }) }
+      : { text: String(index), look: 'empty' };
+  const { writes = [], isRepeated = false } = log.get(index) ?? {};
+  if (writes[0] === undefined) return { text: '·', tone: 'good', title: say('other', { index }) };
+  const title = say(isRepeated ? 'repeated' : 'applied', { index, operation: nameOf(writes[0].input) });
+  return { text: chipOf(writes), look: 'solid', tone: isRepeated ? 'warn' : 'good', title };
+}
+
+function clientPieces(scene: Scene, store: Store, node: NodeId, { x, y }: Point): Piece[] {
+  const open = [...store.open.values()].filter(({ client }) => client === node);
+  const own = store.operations.filter(({ client }) => client === node);
+  const wrong = own.find(({ isWrong }) => isWrong);
+  const latest = wrong ?? open[0] ?? own.at(-1);
+  const resultOf = (operation: Operation): Chip => {
+    const { input, output } = operation;
+    const text =
+      typeof output === 'object' ? `${brief(input.key, 6)} → "${endOf(output.value)}"` : nameOf(input);
+    if (output === undefined) return { text, tone: 'warn', look: 'dashed' };
+    return operation === wrong ? { text, tone: 'bad', look: 'solid' } : { text, tone: 'good' };
+  };
+  const note =
+    open.length > 1
+      ? say('waits for several', { count: open.length })
+      : open[0] === undefined
+        ? say('idle', {})
+        : say('waits', { tries: Math.max(1, open[0].tries) });
+  const tone = wrong ? 'bad' : open.length > 0 ? 'warn' : 'plain';
+  const writes = store.operations.filter(({ input }) => input.op !== 'get').length;
+  const offers = scene.isPlayed ? offersOf(node, nthValue(writes), open.length > 0) : undefined;
+  return [
+    { kind: 'machine', id: node, x, y, radius: 22, tone, isClient: true },
+    ...(latest
+      ? [{ kind: 'token', id: `request ${node}`, x, y: y + 44, width: 152, ...resultOf(latest) } as const]
+      : []),
+    label(`note ${node}`, note, { x, y: y + 70 }, 152),
+    { kind: 'row', id: `row ${node}`, title: node, tone, chips: own.slice(-3).map(resultOf), offers },
+  ];
+}
+
+function offersOf(node: NodeId, value: string, isOff: boolean): Offer[] {
+  const via = ['clerk', node, { withinMs: 60_000 }] as const;
+  return [
+    {
+      label: say('append', { value }),
+      says: say('appends', { node, value }),
+      via,
+      call: ['append', 'x', tokenOf(value)],
+      isOff,
+    },
+    { label: say('read', {}), says: say('reads', { node }), via, call: ['get', 'x'], isOff },
+  ];
+}

@@ -1,0 +1,178 @@
+import type { NodeId } from '@lockstep/api';
+import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
+import { brief, contains, endOf, findPart, isWrongResult } from '@lockstep/test-harness/explain';
+import type { Fact, Observed, Scene, Sent } from '@lockstep/test-harness/explain';
+import { RAFT_SCOPE } from '@lockstep/test-harness/services';
+import type { KvSeen } from '../src/seen.ts';
+import { say } from './words.ts';
+
+/** What the painter observes. `RaftBelow` reports each accepted call of `start`. */
+export type Seen = KvSeen | { readonly kind: 'started'; readonly index: number };
+
+/** A client's operation. */
+export interface Operation {
+  readonly client: NodeId;
+  readonly input: StoreInput;
+  output?: StoreOutput;
+  /** The number of requests that the client has sent for it. */
+  tries: number;
+  isLogged: boolean;
+  /** True if the client sent it again after it was committed. */
+  isRetried?: boolean;
+  isWrong?: boolean;
+}
+
+/** A committed entry. */
+export interface Entry {
+  readonly writes: readonly Operation[];
+  readonly isRepeated: boolean;
+}
+
+/** A server's state. */
+export interface Server {
+  term: number;
+  isLeader: boolean;
+  applied: number;
+  /** The entries that it has proposed in this term, with the write that it had just received. */
+  readonly proposed: Map<number, Operation | undefined>;
+  received?: Operation | undefined;
+}
+
+/** A key's state from an index on. */
+interface Version {
+  readonly index: number;
+  /** Only the end, because values can be huge. */
+  readonly value: string;
+  readonly version: number;
+}
+
+/** How many finished writes we still look for in new entries. A late duplicate is never far behind. */
+const RECENT = 40;
+
+/** Describes an operation in a few characters. */
+export function nameOf(input: StoreInput): string {
+  return `${input.op}(${brief(input.key, 8)}${input.op === 'get' ? '' : `, ${brief(input.value)}`})`;
+}
+
+/** Follows the clients' operations through the log. It finds a write in a command by its key and its value. */
+export class Store {
+  readonly servers: ReadonlyMap<NodeId, Server>;
+  readonly operations: Operation[] = [];
+  readonly open = new Map<string, Operation>();
+  readonly log = new Map<number, Entry>();
+  readonly #versions = new Map<string, Version[]>();
+  readonly #scene: Scene;
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+    const start = { term: 0, isLeader: false, applied: 0 };
+    this.servers = new Map(scene.servers.map((node) => [node, { ...start, proposed: new Map() }]));
+  }
+
+  /** Returns a key's value after the entries up to an index, if each write takes effect once. */
+  valueAt(key: string, index: number): string {
+    return this.#versions.get(key)?.findLast((one) => one.index <= index)?.value ?? '';
+  }
+
+  /** Returns true if the state may have changed. */
+  see(fact: Fact<Seen>): boolean {
+    const server = this.servers.get(fact.node);
+    if (fact.kind === 'seen') this.#observe(fact, server);
+    else if (fact.kind === 'crash') this.#crash(fact.node, server);
+    else if (fact.kind === 'sent' && server === undefined) this.#send(fact);
+    else if (fact.kind === 'applied' && server !== undefined) this.#apply(server, fact.index, fact.command);
+    else if (fact.kind === 'received' && fact.call.scope !== RAFT_SCOPE && server !== undefined) {
+      [server.received] = this.#writesIn(fact.call.value);
+      // Without Raft, the order of arrival is the log.
+      if (this.#scene.settings['isAlone'] !== true) return false;
+      this.#apply(server, this.log.size + 1, fact.call.value);
+    } else return false;
+    return true;
+  }
+
+  #observe(fact: Observed<Seen>, server: Server | undefined): void {
+    const { node, seen } = fact;
+    if (seen.kind === 'called') {
+      const operation = { client: node, input: seen.input, tries: 0, isLogged: false };
+      this.operations.push(operation);
+      this.open.set(seen.id, operation);
+    } else if (seen.kind === 'returned' || seen.kind === 'abandoned') {
+      const operation = this.open.get(seen.id);
+      this.open.delete(seen.id);
+      if (operation === undefined || seen.kind === 'abandoned') return;
+      const { output } = seen;
+      operation.output = output;
+      operation.isWrong = isWrongResult(this.#scene, fact);
+      if (operation.isRetried === true) this.#scene.reach('lost-reply');
+      if (typeof output === 'object')
+        this.#scene.tell(say('returns a value', { node, value: endOf(output.value) }), 'good');
+      else this.#scene.tell(say('returns', { node, operation: nameOf(operation.input) }), 'good');
+    } else if (seen.kind === 'started') server?.proposed.set(seen.index, server.received);
+    else if (seen.kind === 'status' && server !== undefined) {
+      if (seen.isLeader && !server.isLeader)
+        this.#scene.tell(say('elected', { node, term: seen.term }), 'good');
+      if (seen.term !== server.term) server.proposed.clear();
+      server.term = seen.term;
+      server.isLeader = seen.isLeader;
+    }
+  }
+
+  #crash(node: NodeId, server: Server | undefined): void {
+    for (const [id, { client }] of this.open) if (client === node) this.open.delete(id);
+    if (server === undefined) return;
+    server.proposed.clear();
+    server.isLeader = false;
+    if (this.#scene.settings['isAlone'] !== true) server.applied = 0;
+  }
+
+  #send({ node, to, value }: Sent): void {
+    const own = [...this.open.values()].filter(({ client }) => client === node);
+    const [write] = this.#writesIn(value);
+    const operation = write ?? own.find(({ input }) => input.op === 'get' && contains(value, input.key));
+    if (write?.isLogged === true) write.isRetried = true;
+    if (operation !== undefined && ++operation.tries > 1)
+      this.#scene.tell(say('retries', { node, to, operation: nameOf(operation.input) }));
+  }
+
+  #apply(server: Server, index: number, command: unknown): void {
+    server.applied = index;
+    if (this.log.has(index) || command === undefined) return;
+    const writes = this.#writesIn(command);
+    const isRepeated = writes.some(({ isLogged }) => isLogged);
+    this.log.set(index, { writes, isRepeated });
+    for (const write of writes) {
+      const values = { operation: nameOf(write.input), index };
+      this.#scene.tell(
+        say(write.isLogged ? 'logged again' : 'logged', values),
+        write.isLogged ? 'warn' : 'plain',
+      );
+      if (!write.isLogged) this.#execute(write.input, index);
+      write.isLogged = true;
+    }
+  }
+
+  #execute(input: StoreInput, index: number): void {
+    const versions = this.#versions.get(input.key) ?? [];
+    const { value = '', version = 0 } = versions.at(-1) ?? {};
+    if (input.op === 'get' || (input.op === 'put-if' && input.version !== version)) return;
+    const next = input.op === 'append' ? value + input.value : input.value;
+    versions.push({ index, value: next.slice(-400), version: version + 1 });
+    this.#versions.set(input.key, versions);
+  }
+
+  /** Of several equal writes, a command stands for the first one that isn't in the log yet. */
+  #writesIn(data: unknown): Operation[] {
+    const texts = new Set<unknown>();
+    const bytes: Uint8Array[] = [];
+    findPart(data, (part) => (part instanceof Uint8Array ? bytes.push(part) : texts.add(part)) === 0);
+    const has = (text: string): boolean => texts.has(text) || bytes.some((one) => contains(one, text));
+    const found = new Map<string, Operation>();
+    for (const operation of new Set([...this.open.values(), ...this.operations.slice(-RECENT)])) {
+      const { input } = operation;
+      if (input.op === 'get' || !has(input.value) || !has(input.key)) continue;
+      const known = found.get(input.value);
+      if (known === undefined || (known.isLogged && !operation.isLogged)) found.set(input.value, operation);
+    }
+    return [...found.values()];
+  }
+}

@@ -1,0 +1,39 @@
+import type { BootContext } from '@lockstep/test-harness/suite';
+import type { Posting } from '../src/job-board.ts';
+import type { Seen } from '../src/seen.ts';
+
+/** What the picture needs and no judge does. */
+export type Peeked =
+  | ({ readonly kind: 'posting' } & Pick<Posting, 'job' | 'app'>)
+  | { readonly kind: 'appending' | 'renaming'; readonly path: string };
+
+type Port = Readonly<Record<string, (args: never) => Promise<unknown>>>;
+
+/** In a run that keeps a record, reports the job and the files that a machine writes. The run stays the same. */
+export function withPeeks(context: BootContext<Seen>): BootContext<Seen> {
+  const peek = context.peek as ((seen: Seen | Peeked) => void) | undefined;
+  if (peek === undefined) return context;
+  const { board, local, shared } = context.deps as Readonly<Record<string, Port>>;
+  const read = (args: never): Promise<unknown> | undefined => {
+    const reading = board?.['read']?.(args) as Promise<Posting> | undefined;
+    void reading?.then(({ job, app }) => peek({ kind: 'posting', job, app }));
+    return reading;
+  };
+  let lastPath: string | undefined;
+  const watched = (store: Port | undefined): object => ({
+    ...store,
+    append: (args: { readonly path: string }) => {
+      if (args.path !== lastPath) peek({ kind: 'appending', path: args.path });
+      lastPath = args.path;
+      return store?.['append']?.(args as never);
+    },
+    rename: (args: { readonly to: string }) => {
+      peek({ kind: 'renaming', path: args.to });
+      return store?.['rename']?.(args as never);
+    },
+  });
+  return {
+    ...context,
+    deps: { ...context.deps, board: { read }, local: watched(local), shared: watched(shared) },
+  };
+}

@@ -1,0 +1,238 @@
+import { NO_GROUP, shardOf, SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
+import type { TransactionsInput } from '@lockstep/linearizability';
+import { brief, endOf, findPart, hasString, isWrongResult, keysOf } from '@lockstep/test-harness/explain';
+import type { Applied, Fact, Scene } from '@lockstep/test-harness/explain';
+import { RAFT_SCOPE } from '@lockstep/test-harness/services';
+import { configurationsIn } from '../explain/configurations.ts';
+import type { Administration, ShardSeen } from '../src/seen.ts';
+import { topologyOf, type Group, type Topology } from '../src/settings.ts';
+import { say } from './words.ts';
+
+/** What the painter observes. `RaftBelow` reports each accepted call of `start`. */
+export type Seen = ShardSeen | { readonly kind: 'started'; readonly index: number };
+
+/** Where a shard's data is. */
+export interface Shard {
+  readonly shard: number;
+  /** The last group that received it, and the configuration that assigned it to that group. */
+  group: number;
+  number: number;
+  /** Set from the moment at which its group applies a configuration that assigns it to another. */
+  move?:
+    | { readonly to: number; readonly number: number; readonly sinceMs: number; isOffered: boolean }
+    | undefined;
+}
+
+/** An operation that hasn't returned. */
+export interface Operation {
+  readonly client: NodeId;
+  readonly input: TransactionsInput;
+  /** When a transaction reached the log of each of its shards. */
+  readonly locks: Map<number, number>;
+}
+
+/** How long a challenge's shard must stay stranded or locked. */
+const LONG_MS = 2_000;
+
+/** Describes an operation in a few characters. */
+export function nameOf(input: TransactionsInput): string {
+  const keys = keysOf(input).slice(0, 2);
+  return `${input.op}(${keys.map((key) => brief(key, 6)).join()})`;
+}
+
+/**
+ * Follows configurations, shards and transactions through the groups' logs. Commands have any shape, so we rely on the
+ * contract's configurations, on keys, and on fields that are named after shards.
+ */
+export class Shards {
+  readonly topology: Topology;
+  readonly all: readonly Shard[];
+  /** The number of the controller's latest configuration, and its groups. */
+  latest = 0;
+  readonly members = new Set<number>();
+  /** The highest configuration in each group's log. */
+  readonly numbers = new Map<number, number>();
+  readonly leaders = new Set<NodeId>();
+  readonly open = new Map<string, Operation>();
+  readonly changes = new Map<string, Administration>();
+  /** Each client's latest result. */
+  readonly results = new Map<NodeId, string>();
+  /** The client that has got a wrong result. */
+  wronged: NodeId | undefined;
+  writes = 0;
+  readonly #configurations = new Map<number, ShardConfiguration>();
+  readonly #applied = new Map<number, number>();
+  /** The node from which each node got its latest message. */
+  readonly #senders = new Map<NodeId, NodeId>();
+  /** The entries that a group proposed for a client, as `GROUP INDEX`. */
+  readonly #requests = new Set<string>();
+  readonly #told = new Set<string>();
+  readonly #scene: Scene;
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+    this.topology = topologyOf(scene.servers, scene.settings);
+    this.all = Array.from({ length: SHARDS }, (_, shard) => ({ shard, group: NO_GROUP, number: 0 }));
+  }
+
+  isLocked(shard: number): boolean {
+    return [...this.open.values()].some(({ locks }) => locks.has(shard));
+  }
+
+  /** Returns true if the state may have changed. */
+  see(fact: Fact<Seen>): boolean {
+    if (this.#scene.isPlayed) this.#judge(fact.atMs);
+    if (fact.kind === 'applied') return this.#apply(fact);
+    if (fact.kind === 'seen' && fact.seen.kind === 'returned' && isWrongResult(this.#scene, fact))
+      this.wronged = fact.node;
+    if (fact.kind === 'seen') return this.#observe(fact.node, fact.seen);
+    if (fact.kind === 'crash') {
+      this.leaders.delete(fact.node);
+      for (const [id, { client }] of this.open) if (client === fact.node) this.open.delete(id);
+    }
+    if ((fact.kind === 'received' || fact.kind === 'returned') && fact.call.scope !== RAFT_SCOPE)
+      this.#senders.set(fact.node, fact.kind === 'received' ? fact.call.node : fact.call.to);
+    return false;
+  }
+
+  #groupOf(node: NodeId | undefined): Group | undefined {
+    return this.topology.groups.find(({ servers }) => servers.includes(node ?? ''));
+  }
+
+  #observe(node: NodeId, seen: Seen): boolean {
+    if (seen.kind === 'status') this.leaders[seen.isLeader ? 'add' : 'delete'](node);
+    else if (seen.kind === 'called') {
+      this.open.set(seen.id, { client: node, input: seen.input, locks: new Map() });
+      if (seen.input.op !== 'get') this.writes++;
+    } else if (seen.kind === 'returned') this.#return(node, seen);
+    else if (seen.kind === 'asked') this.changes.set(seen.id, seen.input);
+    else if (seen.kind === 'told') this.#change(seen);
+    else {
+      if (seen.kind === 'started' && this.topology.clients.includes(this.#senders.get(node) ?? ''))
+        this.#requests.add(`${this.#groupOf(node)?.id} ${seen.index}`);
+      return false;
+    }
+    return true;
+  }
+
+  #change({ id, output, controller }: Seen & { kind: 'told' }): void {
+    const change = this.changes.get(id);
+    this.changes.delete(id);
+    if (typeof output !== 'number' || !this.topology.controllers.includes(controller)) return;
+    if (change?.op === 'join')
+      for (const group of Object.keys(change.groups)) this.members.add(Number(group));
+    if (change?.op === 'leave') for (const group of change.groups) this.members.delete(group);
+    this.#learn(output);
+  }
+
+  #learn(number: number): void {
+    if (number > this.latest) this.#scene.tell(say('created', { number }));
+    this.latest = Math.max(this.latest, number);
+  }
+
+  #return(node: NodeId, { id, output }: Seen & { kind: 'returned' }): void {
+    const { input } = this.open.get(id) ?? {};
+    this.open.delete(id);
+    if (input === undefined) return;
+    const value = typeof output === 'object' && 'value' in output ? endOf(output.value) : undefined;
+    this.results.set(node, value === undefined ? nameOf(input) : `${nameOf(input)} → "${value}"`);
+    const operation = nameOf(input);
+    this.#scene.tell(
+      value === undefined ? say('returns', { node, operation }) : say('returns a value', { node, value }),
+      'good',
+    );
+    // An answer proves that the shard has arrived, even if we missed the entry.
+    const shard = input.op === 'transact' ? undefined : this.all[shardOf(input.key)];
+    if (shard?.move !== undefined && this.#groupOf(this.#senders.get(node))?.id === shard.move.to)
+      this.#arrive(shard);
+  }
+
+  #apply({ node, index, command, atMs }: Applied): boolean {
+    const id = this.#groupOf(node)?.id;
+    if (id === undefined || index <= (this.#applied.get(id) ?? 0)) return false;
+    this.#applied.set(id, index);
+    const configurations = configurationsIn(command);
+    for (const configuration of configurations) this.#adopt(id, configuration);
+    const isTransaction = this.#lock(id, command, atMs);
+    if (configurations.length === 0 && !isTransaction && !this.#requests.has(`${id} ${index}`))
+      for (const shard of this.all) this.#follow(shard, id, command);
+    const resting = this.all.filter(({ move }) => move === undefined);
+    for (const shard of resting) this.#depart(shard, atMs);
+    const leaving = resting.filter(({ move }) => move !== undefined);
+    const shards = leaving.map(({ shard }) => shard);
+    if (leaving[0] !== undefined)
+      this.#scene.tell(say('departs', { from: leaving[0].group, shards }), 'warn');
+    return true;
+  }
+
+  #adopt(id: number, configuration: ShardConfiguration): void {
+    const { number } = configuration;
+    this.#configurations.set(number, configuration);
+    this.#learn(number);
+    if (number <= (this.numbers.get(id) ?? 0)) return;
+    this.numbers.set(id, number);
+    this.#scene.tell(say('adopts', { id, number }));
+  }
+
+  #depart(shard: Shard, sinceMs: number): void {
+    for (
+      let number = shard.number + 1;
+      shard.move === undefined && this.#configurations.has(number);
+      number++
+    ) {
+      const to = this.#configurations.get(number)?.shards[shard.shard] ?? NO_GROUP;
+      const from = shard.group;
+      if (to === NO_GROUP || to === from) continue;
+      if ((this.numbers.get(from === NO_GROUP ? to : from) ?? 0) < number) return;
+      if (from === NO_GROUP) Object.assign(shard, { group: to, number });
+      else shard.move = { to, number, sinceMs, isOffered: false };
+    }
+  }
+
+  /** A group may log a shard before it's ready for it. The old owner's next entry about it then settles the matter. */
+  #follow(shard: Shard, id: number, command: unknown): void {
+    const { move } = shard;
+    const isIt = (part: unknown, name: string): boolean =>
+      /shard/i.test(name) && (part === shard.shard || (Array.isArray(part) && part.includes(shard.shard)));
+    if (move === undefined || findPart(command, isIt) === undefined) return;
+    if (id === move.to) move.isOffered = true;
+    if (id === move.to ? (this.numbers.get(id) ?? 0) >= move.number : id === shard.group && move.isOffered)
+      this.#arrive(shard);
+  }
+
+  #arrive(shard: Shard): void {
+    const { to = shard.group, number = shard.number } = shard.move ?? {};
+    Object.assign(shard, { group: to, number, move: undefined });
+    this.#scene.tell(say('arrives', { shard: shard.shard, to }), 'good');
+  }
+
+  /** Returns true if the command belongs to an open transaction. */
+  #lock(id: number, command: unknown, atMs: number): boolean {
+    let isTransaction = false;
+    for (const { input, locks } of this.open.values()) {
+      if (input.op !== 'transact') continue;
+      const keys = keysOf(input).filter((key) => hasString(command, key));
+      for (const shard of keys
+        .map(shardOf)
+        .filter((one) => this.all[one]?.group === id && !this.all[one].move)) {
+        if (!locks.has(shard)) this.#scene.tell(say('locks', { id, shard }), 'warn');
+        locks.set(shard, locks.get(shard) ?? atMs);
+        isTransaction = true;
+      }
+    }
+    return isTransaction;
+  }
+
+  #judge(nowMs: number): void {
+    const reach = (goal: string, id: 'stranded' | 'still locked', shard: number, sinceMs: number): void => {
+      if (nowMs - sinceMs < LONG_MS || this.#told.has(goal)) return;
+      this.#told.add(goal);
+      this.#scene.tell(say(id, { shard }), 'bad');
+      this.#scene.reach(goal);
+    };
+    for (const { shard, move } of this.all)
+      reach('stranded-shard', 'stranded', shard, move?.sinceMs ?? nowMs);
+    for (const { locks } of this.open.values())
+      for (const [shard, sinceMs] of locks) reach('long-lock', 'still locked', shard, sinceMs);
+  }
+}

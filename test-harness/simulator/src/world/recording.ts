@@ -1,0 +1,40 @@
+import type { NodeId } from '@lockstep/api';
+import { Sentence } from '@lockstep/sentences';
+import type { RunResult } from '../suite/run.ts';
+import type { Lab } from '../suite/types.ts';
+import { isCodeFree } from './code-free.ts';
+import { previewOf } from './host.ts';
+import { reworded } from './reworded.ts';
+import type { World } from './world.ts';
+
+/** Records a state without running any code of the implementation. */
+export function showState(
+  { states, facts, isProxy, vocabulary }: World,
+  node: NodeId,
+  name: string,
+  value: unknown,
+  news?: string | Sentence,
+): void {
+  const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
+  const shown = isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy);
+  facts?.shown(node, name, shown);
+  states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
+}
+
+/** Returns the fields of a result that only a recorded run has. */
+export function recordingOf(
+  { recorder, states }: World,
+  lab: Lab,
+): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints' | 'lines'> {
+  if (recorder === undefined || states === undefined) return {};
+  const trace = recorder.events;
+  const { vocabulary: _, picture: __, ...hints } = { replicationScopes: lab.layers, ...lab.traceHints };
+  const lines = recorder.lines && { lines: recorder.lines.recorded };
+  return {
+    ...lines,
+    trace,
+    states: [...states.changesSince(trace)],
+    phrases: recorder.phrases.entries(),
+    hints,
+  };
+}

@@ -1,0 +1,98 @@
+import type { NodeId } from '@lockstep/api';
+import type { Film, Story } from '@lockstep/simulator/picture';
+import type { Verdict } from '@lockstep/simulator/suite';
+import type { PhraseOfText } from '@lockstep/simulator/trace';
+import type { Challenge, Guide, MessageKind, Move, Opening } from './guide.ts';
+
+/* What the playground asks of the simulator, and what it gets back. All times are virtual, in ms. */
+
+/** Everything besides the code that decides a run. */
+export interface Script
+  extends Pick<Guide, 'latencyMs' | 'ignores' | 'messages'>, Pick<Opening, 'servers' | 'settings'> {
+  /** In the order of their times. */
+  readonly moves: readonly Move[];
+  readonly untilMs: number;
+  /** True if every boot starts with an empty disk. */
+  readonly losesDisks?: boolean;
+}
+
+/** A request or a reply. It ends when it arrives or is lost. */
+export interface Message extends Pick<MessageKind, 'tone' | 'isMinor'> {
+  readonly id: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly atMs: number;
+  readonly endMs: number;
+  /** With its scope, such as `raft.requestVote`. */
+  readonly method: string;
+  readonly isReply: boolean;
+  readonly body: string;
+  readonly isLost: boolean;
+}
+
+/** A timer that is long enough to be an election timeout. It ends when it fires or is cancelled. */
+export interface Countdown {
+  readonly node: NodeId;
+  readonly atMs: number;
+  readonly dueMs: number;
+  endMs: number;
+}
+
+/** One run of the playground. Each list is in the order of time. */
+export interface Take extends Story {
+  readonly endMs: number;
+  readonly moves: readonly Move[];
+  readonly film: Film;
+  readonly messages: readonly Message[];
+  readonly timers: readonly Countdown[];
+  readonly verdict: Verdict;
+  /** The texts as data, for translation. */
+  readonly phrases: readonly PhraseOfText[];
+}
+
+/** Returns the script with which a challenge or free play begins. */
+export function scriptOf(guide: Guide, challenge: Challenge | undefined, untilMs: number): Script & Opening {
+  const { latencyMs, messages, ignores = [] } = guide;
+  return { moves: [], ...guide.opening, ...challenge?.opening, latencyMs, messages, ignores, untilMs };
+}
+
+/** Returns the time at which a run meets a challenge, if it does. */
+export function solvedAt(
+  { id, breaks = [] }: Challenge,
+  { goals, verdict, endMs }: Take,
+): number | undefined {
+  return goals[id] ?? (verdict.status === 'fail' && breaks.includes(verdict.property) ? endMs : undefined);
+}
+
+/** Returns the moves in the order in which their calls are made, each with the time of its call. */
+export function inOrderOfCalls(moves: readonly Move[]): Move[] {
+  return moves
+    .map((move) => ({ ...move, atMs: move.message?.sinceMs ?? move.atMs }))
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Returns a method without its scope. */
+export function shortMethod({ method }: Message): string {
+  return method.slice(method.indexOf('.') + 1);
+}
+
+/** Returns the move that drops a message. It names the message as a test does, so that it works on other code too. */
+export function dropOf(message: Message, { messages }: Take): Omit<Move, 'atMs'> {
+  const { id, from, to, atMs, method, isReply } = message;
+  const twins = messages.filter(
+    (one) =>
+      one.atMs === atMs &&
+      one.from === from &&
+      one.to === to &&
+      one.method === method &&
+      one.isReply === isReply,
+  );
+  const nth = twins.indexOf(message) + 1;
+  const awaited = {
+    [isReply ? 'reply' : 'request']: shortMethod(message),
+    from,
+    to,
+    ...(nth > 1 && { nth }),
+  };
+  return { call: ['drop', { ...awaited, withinMs: Infinity }], message: { id, sinceMs: atMs } };
+}

@@ -1,0 +1,62 @@
+import * as api from '@lockstep/api';
+import { OWN_PART, takeDeclaredParts, type Part, type RunOptions } from '@lockstep/simulator/suite';
+import type { Code } from '../formats.ts';
+import { HELPERS } from './helpers.ts';
+import { frameReader, urlOf } from './implementation.ts';
+import { evaluateAs, framesOf } from './scripts.ts';
+import type { Watchdog } from './watchdog.ts';
+
+const LABEL = 'tests';
+
+/** A test runs on no node, so its output has no place in a timeline. */
+const SILENT = { log: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+
+/** A student's own tests, and the option that lets a report show their lines. */
+export interface OwnTests extends Required<Pick<RunOptions, 'testFrames'>> {
+  readonly part: Part<unknown>;
+}
+
+/**
+ * Evaluates the files of a student's own tests. Throws an error with a message for the student.
+ *
+ * @param kit what the lab's `test` module exports.
+ */
+export function loadOwnTests(code: Code, kit: object, watchdog: Watchdog): OwnTests {
+  const frames = frameReader(code, LABEL);
+  const stackOf = (error: unknown): string =>
+    frames(error)
+      .map(({ place }) => `at ${place}`)
+      .join('\n');
+  const loaded = new Map<string, { exports: object }>();
+  const load = (path: string): object => {
+    const known = loaded.get(path);
+    if (known !== undefined) return known.exports;
+    const module = { exports: {} };
+    loaded.set(path, module);
+    const { js = '', counted, imports = {} } = code.modules[path] ?? {};
+    const require = (specifier: string): object => {
+      const target = imports[specifier];
+      return target === undefined ? (specifier === '@lockstep/api' ? api : kit) : load(target);
+    };
+    const text = `(function(exports,module,require,console,${counted?.stepName ?? '_'}){"use strict";${js}\n})`;
+    const evaluate = evaluateAs(urlOf(LABEL, path), text) as (...given: unknown[]) => void;
+    evaluate.call(HELPERS, module.exports, module, require, SILENT, watchdog.counter.hook(stackOf));
+    return module.exports;
+  };
+  try {
+    load(code.entry);
+  } catch (error) {
+    takeDeclaredParts();
+    throw new Error(`${frames(error)[0]?.place ?? code.name}: ${String(error)}`, { cause: error });
+  }
+  const parts = takeDeclaredParts();
+  const graded = parts.find(({ id }) => id !== OWN_PART)?.tests[0];
+  if (graded !== undefined)
+    throw new Error(`Your own tests aren't graded, so remove the points of "${graded.title}".`);
+  const testFrames: OwnTests['testFrames'] = (error) => {
+    const top =
+      error instanceof Error ? framesOf(error).find((frame) => /:\d+:\d+\)?$/.test(frame)) : undefined;
+    return { stack: stackOf(error), isThrower: top?.includes(`lockstep:${LABEL}/`) === true };
+  };
+  return { part: parts[0] ?? { id: OWN_PART, title: '', tests: [] }, testFrames };
+}

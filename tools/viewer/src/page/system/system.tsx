@@ -1,0 +1,58 @@
+import type { Film } from '@lockstep/simulator/picture';
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { Cursor } from '../cursor.ts';
+import { formatTime } from '../drawing.ts';
+import { firstStep } from '../first-step.ts';
+import type { Run } from '../run.ts';
+import { say } from '../words.ts';
+import { Diagram, type Flight } from './diagram.tsx';
+import { Reel } from './reel.ts';
+import { Table } from './table.tsx';
+
+/** The lab's picture at the cursor. It rings the nodes on which something has gone wrong by then. */
+export function System({
+  run,
+  film,
+  cursor,
+}: {
+  readonly run: Run;
+  readonly film: Film;
+  readonly cursor: Cursor;
+}): VNode {
+  const { atUs } = cursor;
+  const still = useMemo(() => new Reel(film), [film]).at(atUs);
+  const { failure } = run.view;
+  const { mistake, node } = failure ?? {};
+  // A page opens at the step that decided the failure, which may come just before the verdict.
+  const openingUs = useMemo(() => run.steps[firstStep(run)]?.opener.atUs ?? 0, [run]);
+  const failedUs = mistake === undefined ? openingUs : Math.round((failure?.atMs ?? 0) * 1000);
+  const blamed = [atUs >= openingUs ? mistake?.node : undefined, atUs >= failedUs ? node : undefined];
+  return (
+    <section class="system" aria-label={say('The system')}>
+      <h2>
+        {say('The system')}{' '}
+        <span class="soft">{say('at {1}', formatTime(film.isSampled ? still.atUs : atUs, 1_000))}</span>
+      </h2>
+      <div>
+        <Diagram film={film} still={still} flights={flightsAt(run, atUs)} blamed={blamed} />
+        <Table still={still} />
+      </div>
+    </section>
+  );
+}
+
+function flightsAt(run: Run, atUs: number): Flight[] {
+  return run.messages
+    .filter((message) => message.sentUs <= atUs && atUs <= message.endUs && !run.isOfLowerLayer(message))
+    .map(({ from, to, method = '', sentUs, endUs, fate, isReply }, i) => ({
+      id: String(i),
+      from: run.lanes[from] ?? '',
+      to: run.lanes[to] ?? '',
+      method,
+      share: fate === 'lost' ? 0.3 : 0.2 + (0.8 * (atUs - sentUs)) / Math.max(1, endUs - sentUs),
+      tone: fate === 'delivered' ? 'active' : 'warn',
+      isReply,
+      isLost: fate === 'lost',
+    }));
+}
