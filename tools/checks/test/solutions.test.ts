@@ -1,5 +1,7 @@
+import { account, findMutants, parseExplained } from '@lockstep/mutants';
 import { workedSteps } from '@lockstep/site';
 import { discoverLabs } from '@lockstep/test-harness/runner';
+import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readSolution } from '../../cli/src/solution/stored.ts';
@@ -15,6 +17,32 @@ test.each(await discoverLabs())(
     expect(readLessons(lab).problems).toEqual([]);
   },
 );
+
+test.for((await discoverLabs()).filter(({ folder }) => existsSync(join(folder, 'steps/mutants.json'))))(
+  'every explained survivor is still a mutant of the worked solution of $id',
+  { tags: 'ci' },
+  async ({ folder }) => {
+    const files = new Map(Object.entries(workedSteps(readSolution(folder)).at(-1)?.after ?? {}));
+    const all = await findMutants({ files, pathOf: (file) => join(folder, 'steps', file) });
+    const groups = parseExplained(readFileSync(join(folder, 'steps/mutants.json'), 'utf8'), 'mutants.json');
+    expect(account([], all, groups).stale).toEqual([]);
+  },
+);
+
+test('the table of parts must say whether a part adds only harder faults', async () => {
+  const [raft] = (await discoverLabs()).filter(({ id }) => id === 'raft');
+  if (raft === undefined) throw new Error('there is no Raft lab');
+  const folder = makeFolder();
+  for (const name of ['starter', 'steps'])
+    cpSync(join(raft.folder, name), join(folder, name), { recursive: true });
+  const handout = readFileSync(join(raft.folder, 'README.md'), 'utf8');
+  const swapped = handout.replace('| E | only', '| E |').replace('| D | ', '| D | only harder faults in ');
+  writeFiles(folder, { 'README.md': swapped });
+  expect(readLessons({ ...raft, folder }).problems).toEqual([
+    'The table of parts must not say "only harder faults" of part D.',
+    'The table of parts must say "only harder faults" of part E.',
+  ]);
+});
 
 /** A file with one letter on each line. */
 const lines = (letters: string): string => letters.replace(/./g, '$&\n');

@@ -8,6 +8,9 @@ const DEPTH = 4;
 /** Matches a field's name, or a constant such as `put-if`. Ids, keys and values contain digits or other signs. */
 const WORD = /^[a-z][a-z_-]{0,23}$/i;
 
+/** The duplicates that a script has made. It doesn't see them arrive. */
+const DUPLICATES = new WeakSet<NodeWork>();
+
 /** What a node must do about an event that a script has seen. */
 export interface Watched {
   readonly isHeld: boolean;
@@ -38,7 +41,7 @@ export class Arrivals {
 
   /** Called when an event reaches its node. */
   meet(work: NodeWork): Watched | undefined {
-    const kind = this.#kindOf(work);
+    const kind = DUPLICATES.has(work) ? undefined : this.#kindOf(work);
     if (kind === undefined) return undefined;
     let isHeld = false;
     let wake: (() => void) | undefined;
@@ -58,7 +61,11 @@ export class Arrivals {
       },
       copy: () => {
         const copy = work.duplicate();
-        return () => (this.#skipsFault() ? undefined : copy?.duplicate()?.deliver());
+        return () => {
+          const duplicate = this.#skipsFault() ? undefined : copy?.duplicate();
+          if (duplicate !== undefined) DUPLICATES.add(duplicate);
+          duplicate?.deliver();
+        };
       },
     });
     return { isHeld, notify: () => wake && this.#later(wake) };
