@@ -185,6 +185,8 @@ const ENGLISH = {
   'address of': "the service's address points to {server}",
   'address of one that is down': "the service's address points to {server}, which is down",
   'availability/packet': "the guest hasn't answered packet {number} after {waited} ms: {destination}",
+  'availability/held while busy':
+    "the guest's answer to its first request hasn't gone out after {waited} ms. The guest is busy with the second.",
   'availability/answered': 'the guest answered only {count} of {total} packets',
   'availability/not interrupted': [
     "a packet arrived {waited} ms ago, but the guest still hasn't received it. To interrupt a running guest, ",

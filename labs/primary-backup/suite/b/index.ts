@@ -1,6 +1,7 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { burst } from './burst.ts';
+import { busyAfterOutput } from './busy-after-output.ts';
 import { claim } from './claim.ts';
 import { delay, quiet } from './delay-and-quiet.ts';
 import { lag } from './lag.ts';
@@ -22,6 +23,7 @@ export const partB = definePart<Cluster>({
     slowAnswers,
     burst,
     heldWrites,
+    busyAfterOutput,
     claim,
   ],
 });

@@ -15,7 +15,7 @@ export const lag = defineTest<Cluster>({
     "The guest keeps computing, and the backup's machine is slower than the primary's. The primary must " +
     'slow down before the backup falls too far behind, and must leave excess packets on its network card ' +
     "(§2.2, §3.2). The guest must keep running at the backup's pace, without a failover.",
-  points: 3,
+  points: 2.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'gauge', maxLag: 200_000 },
