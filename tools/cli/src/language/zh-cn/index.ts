@@ -48,6 +48,13 @@ import { KV_EXPLAIN } from './kv-explain.ts';
 import { SHARDKV_EXPLAIN } from './shardkv-explain.ts';
 import { DYNAMO_EXPLAIN } from './dynamo-explain.ts';
 import { PRIMARY_BACKUP_EXPLAIN } from './primary-backup-explain.ts';
+import { PICTURE } from './picture.ts';
+import { DYNAMO_PICTURE } from './dynamo-picture.ts';
+import { KV_PICTURE } from './kv-picture.ts';
+import { MAPREDUCE_PICTURE } from './mapreduce-picture.ts';
+import { PRIMARY_BACKUP_PICTURE } from './primary-backup-picture.ts';
+import { RAFT_PICTURE } from './raft-picture.ts';
+import { SHARDKV_PICTURE } from './shardkv-picture.ts';
 import { TRACE } from './trace.ts';
 import { VOCABULARIES } from './vocabularies.ts';
 import { WORLD } from './world.ts';
@@ -74,6 +81,13 @@ const TABLES = {
   'shardkv-explain': SHARDKV_EXPLAIN,
   'dynamo-explain': DYNAMO_EXPLAIN,
   'primary-backup-explain': PRIMARY_BACKUP_EXPLAIN,
+  picture: PICTURE,
+  'dynamo-picture': DYNAMO_PICTURE,
+  'kv-picture': KV_PICTURE,
+  'mapreduce-picture': MAPREDUCE_PICTURE,
+  'primary-backup-picture': PRIMARY_BACKUP_PICTURE,
+  'raft-picture': RAFT_PICTURE,
+  'shardkv-picture': SHARDKV_PICTURE,
   trace: TRACE,
   world: WORLD,
 };

@@ -111,6 +111,9 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'whole records/foreign': '对 {path} 调用了 map，但它不是作业的输入',
   'whole records/cut': '传给 map 的 "{line}" 不是 {path} 中的一行{cause}',
   'cut to nothing': '。这个文件里没有空行。',
+  'lost a byte order mark':
+    '。原来的行以字节顺序标记（U+FEFF）开头，而 `new TextDecoder()` 会把它丢掉。请设置 `ignoreBOM` 选项。',
+  trimmed: '。它与原来的行只差首尾的空白。只有 "\\n" 才是行尾，不要去除任何空白。',
   'cut at the start': '。这只是某一行的后半段：如果分片从行中间开始，这一行属于前一个分片。',
   'cut at the end': '。这只是某一行的前半段：应当越过分片或数据块的末尾，一直读到行尾。',
   'cut in the middle': '。这段文本有 {given} 个字符，它是一行 {length} 个字符的文本，中间少了一段。',

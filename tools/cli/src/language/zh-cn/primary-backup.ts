@@ -142,6 +142,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'address of': '服务地址指向 {server}',
   'address of one that is down': '服务地址指向已停机的 {server}',
   'availability/packet': '过了 {waited} ms，客户程序仍未响应数据包 {number}：{destination}',
+  'availability/held while busy':
+    '过了 {waited} ms，客户程序对第一个请求的回复仍未发出。它正忙于处理第二个请求。',
   'availability/answered': '{total} 个数据包中，客户程序只响应了 {count} 个',
   'availability/not interrupted':
     '数据包 {waited} ms 前就已到达，客户程序却还没收到。要打断正在运行的客户程序，请调用 machine.stop()，等 run 返回后再注入。',

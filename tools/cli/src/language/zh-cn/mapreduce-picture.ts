@@ -1,0 +1,36 @@
+import type { Translation } from '@lockstep/sentences';
+import type { MAPREDUCE_PICTURE as ENGLISH } from '../../../../../labs/mapreduce/picture/words.ts';
+
+/** The texts of this lab's picture. */
+export const MAPREDUCE_PICTURE: Translation<typeof ENGLISH> = {
+  maps: 'map {done}/{total}',
+  reduces: 'reduce {done}/{total}',
+  coordinator: '协调者',
+  running: '运行中',
+  succeeded: '已成功',
+  failed: '已失败',
+  'no job': '没有作业',
+  shared: '共享文件系统',
+  idle: '空闲',
+  fetching: '正在取数据',
+  finished: '已结束',
+  'map task': '{task}：{path}，从字节 {offset} 开始。执行次数：{attempts}。',
+  'reduce task': '{task}：{path}。执行次数：{attempts}。',
+  'is running': '{task}：正在执行',
+  'has ended': '{task}：已执行完',
+  'was cut short': '{task}：没有执行完',
+  'mapped here': '{node} 已对 {task} 的全部输入执行了 map',
+  writes: '最近写入：{path}',
+  'new job': '新作业',
+  'starts a job': '所有机器重新启动，开始一个新作业。',
+  slow: '减速',
+  slows: '{node} 的速度降为原来的十分之一。',
+  starts: '{node} 开始执行 {task}。',
+  'starts again': '{node} 重新执行 {task}，这是该任务的第 {count} 次执行。',
+  ends: '{node} 完成了 {task}。',
+  'ends again': '{node} 完成了 {task}，但 {first} 此前已经完成过。',
+  fetches: '{node} 从 {from} 取数据。',
+  commits: '{node} 提交 {path}。',
+  'job has succeeded': '作业成功。',
+  'job has failed': '作业失败。',
+};

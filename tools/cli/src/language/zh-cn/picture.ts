@@ -1,0 +1,7 @@
+import type { Translation } from '@lockstep/sentences';
+import type { PICTURE as ENGLISH } from '../../../../../test-harness/simulator/src/picture/words.ts';
+
+/** The texts that the pictures of all labs share. */
+export const PICTURE: Translation<typeof ENGLISH> = {
+  more: '还有 {count} 个',
+};

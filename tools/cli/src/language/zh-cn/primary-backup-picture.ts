@@ -1,0 +1,38 @@
+import type { Translation } from '@lockstep/sentences';
+import type { PRIMARY_BACKUP_PICTURE as ENGLISH } from '../../../../../labs/primary-backup/picture/words.ts';
+
+/** The texts of this lab's picture. */
+export const PRIMARY_BACKUP_PICTURE: Translation<typeof ENGLISH> = {
+  primary: '主节点',
+  backup: '备节点',
+  spare: '候补节点',
+  epoch: '纪元 {epoch}',
+  clients: '客户端',
+  client: '客户端 {client}',
+  log: '日志及各虚拟机的执行进度',
+  storage: '共享存储：test-and-set 的获胜者',
+  winner: '纪元 {epoch}：{node}',
+  packet: '输入',
+  output: '输出',
+  timer: '定时',
+  clock: '时钟',
+  entropy: '随机',
+  disk: '磁盘',
+  entry: '条目 {index}，指令计数 {count}',
+  held: '客户程序已生成数据包 {number}，但尚未发出。',
+  position: '{role}，执行到条目 {position}',
+  diverged: '{role}，在条目 {position} 之后偏离了日志',
+  append: '追加“{value}”',
+  appends: '客户端 {client} 向 x 追加“{value}”。',
+  read: '读取',
+  reads: '客户端 {client} 读取 x。',
+  makes: '{node} 的客户程序生成数据包 {number}。',
+  sends: '{node} 发出数据包 {number}。',
+  'long hold': '{node} 已把数据包 {number} 推迟了 {ms} ms。',
+  wins: '{node} 通过 test-and-set 赢得纪元 {epoch}。',
+  announces: '{node} 接管服务地址。',
+  becomes: '{node} 成为{role}。',
+  loses: '{node} 缺少日志末尾的条目，却继续运行。这些条目产生的数据包 {number} 已被客户端收到。',
+  answered: '客户端 {client} 收到回复。',
+  'answered with': '客户端 {client} 读到“{value}”。',
+};

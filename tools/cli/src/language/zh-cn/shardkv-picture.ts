@@ -1,0 +1,37 @@
+import type { Translation } from '@lockstep/sentences';
+import type { SHARDKV_PICTURE as ENGLISH } from '../../../../../labs/shardkv/picture/words.ts';
+
+/** The texts of this lab's picture. */
+export const SHARDKV_PICTURE: Translation<typeof ENGLISH> = {
+  group: '组 {id}',
+  'group at': '组 {id} · 配置 {number}',
+  configuration: '配置 {number}',
+  controller: '控制器',
+  'on their way': '迁移中',
+  held: '分片 {shard}',
+  locked: '分片 {shard}：本组的日志中有未结束的事务',
+  moving: '分片 {shard} 正从组 {from} 迁往组 {to}',
+  idle: '空闲',
+  waits: '{count} 个未完成',
+  join: '加入',
+  joins: '组 {id} 请求加入。',
+  leave: '离开',
+  leaves: '组 {id} 请求离开。',
+  take: '接管 x',
+  takes: '管理员把 x 所在的分片 {shard} 移到组 {id}。',
+  append: '追加“{value}”',
+  appends: '{node} 向 x 追加“{value}”。',
+  read: '读取',
+  reads: '{node} 读取 x。',
+  transact: '写入 x、s',
+  transacts: '{node} 在一个事务中把 x 和 s 都设为“{value}”。',
+  created: '控制器创建配置 {number}。',
+  adopts: '组 {id} 应用配置 {number}。',
+  departs: '组 {from} 开始迁出分片 {shards、}。',
+  arrives: '分片 {shard} 迁入组 {to}。',
+  stranded: '分片 {shard} 迁移了两秒仍未完成，没有任何组为它提供服务。',
+  locks: '组 {id} 锁住分片 {shard}。',
+  'still locked': '分片 {shard} 已被锁住两秒。',
+  returns: '{node} 的 {operation} 返回。',
+  'returns a value': '{node} 读到“{value}”。',
+};
