@@ -4,6 +4,9 @@ import { expect, test } from 'vitest';
 import { removalsIn } from '../src/results/removals.ts';
 import { idleRaft, lockstep, makeFolder, ROOT } from './run-cli.ts';
 
+const SETTINGS =
+  'version: lockstep-grading/1\nseeds: 1\nlabs: { raft: { tests: [raft/A/initial-election] } }\n';
+
 test('a question is about whole lines that hold one statement, outside of loops that could hang', () => {
   const code = `async function f(a: number) {
   const b = a + 1;
@@ -22,11 +25,24 @@ test('a question is about whole lines that hold one statement, outside of loops 
   expect(found.sort()).toEqual(['4-4', '6-7', '9-9']);
 });
 
+test("a workflow on a student's push doesn't mention a match", { tags: 'ci' }, async () => {
+  const cwd = makeFolder({ 'grading.yaml': SETTINGS });
+  const work = join(ROOT, 'examples/submissions/raft/async-loops');
+  const mentionsMatch = async (isWorkflow: string): Promise<boolean[]> => {
+    const env = { GITHUB_ACTIONS: isWorkflow };
+    const { out } = await lockstep(['grade', work, '--config', 'grading.yaml', '--out', 'out'], { cwd, env });
+    return [out, readFileSync(join(cwd, 'out/report.html'), 'utf8')].map((text) => /similar/i.test(text));
+  };
+  expect([await mentionsMatch(''), await mentionsMatch('true')]).toEqual([
+    [true, true],
+    [false, false],
+  ]);
+});
+
 test("a sheet has three questions, and only the teacher's copy has the answers", { tags: 'ci' }, async () => {
   const cwd = makeFolder({
     'class/bob/raft.ts': idleRaft(),
-    'grading.yaml':
-      'version: lockstep-grading/1\nseeds: 1\nlabs: { raft: { tests: [raft/A/initial-election] } }\n',
+    'grading.yaml': SETTINGS,
   });
   cpSync(join(ROOT, 'examples/submissions/raft/async-loops'), join(cwd, 'class/ann'), { recursive: true });
   const graded = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });

@@ -138,8 +138,9 @@ async function update(
   const lost = lostRows(folder.results?.submissions ?? [], rows.filter(hasWork));
   if (signal?.aborted === true && folder.results !== undefined && lost.length > 0)
     return { results: folder.results, updated: new Set(), hasKeptEarlier: true, faults };
-  const similarity =
-    baselines && (await compare({ results, roster: grading.roster, code: folder.code, baselines }));
+  const similarity = baselines?.size
+    ? await compare({ results, roster: grading.roster, code: folder.code, baselines })
+    : undefined;
   lock.assertHeld();
   if (warning !== undefined || (lost.length > 0 && isClass(folder.results)))
     folder.setAside(regrade.isOfOthers);

@@ -61,8 +61,7 @@ export function showClass(
   if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
   showNotes(io, results.submissions);
   showReviews(io, results.submissions);
-  // An autograder or a push has one submission, and its student may see this output.
-  if (similarity !== undefined && all.submissions.length > 1) showSimilarity(io, similarity);
+  if (similarity !== undefined) showSimilarity(io, similarity);
   if (rows.length > SCREEN_LINES && warnings.length > 0)
     io.err(['', ...warnings.map((note) => visibleText(said(io, note)))].join('\n'));
   io.out('');

@@ -31,7 +31,7 @@ import {
 } from '@lockstep/grader';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { findLab } from '../shared/choose.ts';
@@ -187,8 +187,15 @@ async function prepare(
     ...(matched === undefined ? [] : notesOnTermDays(grading.termDays, matched)),
   ];
   const baselines = new Map<string, Baseline>();
-  for (const lab of graded.labs) baselines.set(lab.id, await baselineOf(lab, labs, read));
+  for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
+    baselines.set(lab.id, await baselineOf(lab, labs, read));
   return { list: graded, grading: { ...grading, notes }, baselines };
+}
+
+/** A student reads the output of a workflow on their push, and of their course's edition. It mustn't name a match. */
+function isSeenByStudent({ submissions }: ClassList, labs: readonly LabInfo[]): boolean {
+  const isEdition = labs.some(({ reference }) => !existsSync(reference));
+  return submissions.length === 1 && (isEdition || process.env['GITHUB_ACTIONS'] === 'true');
 }
 
 /** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
