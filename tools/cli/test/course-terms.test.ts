@@ -60,7 +60,7 @@ describe("a course with the teacher's settings", () => {
   test('has their parts, points and due date in the handout', () => {
     const text = handout(raft, terms);
     expect(text).toContain('| due | 2026-10-01 23:59 (Europe/Berlin) |');
-    expect(text.match(/(?<=^## Part .*\().*(?=\)$)/gm)).toEqual(['12.5 points', 'not graded', '25 points']);
+    expect(text.match(/(?<=^## Part .*\().*(?=\)$)/gm)).toEqual(['12.5 points', 'no points', '25 points']);
     expect(text.match(/(?<=^\| (?:[A-E] )?\| .*\| )[\d.]+(?= \|$)/gm)).toEqual(['12.5', '0', '25', '12.5']);
     expect(text).toMatch(/^\| time \| about \d+ hours: A \d+, B \d+, C \d+ \|$/m);
     expect(text).not.toMatch(/Tests:[^.]*raft\/(B|A\/re-election)/);
@@ -69,7 +69,7 @@ describe("a course with the teacher's settings", () => {
 
   test('has them in the translated handout too', () => {
     const text = handout(raft, terms, [], 'README.zh-CN.md');
-    expect(text.match(/(?<=^## [A-E] .*（).*(?=）$)/gm)).toEqual(['12.5 points', 'not graded', '25 points']);
+    expect(text.match(/(?<=^## [A-E] .*（).*(?=）$)/gm)).toEqual(['12.5 points', 'no points', '25 points']);
   });
 
   test('is refused if a private file is inside it', () => {

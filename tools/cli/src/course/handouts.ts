@@ -111,7 +111,7 @@ function withParts(
         return all.replace(PARTS_TABLE, (table) => table.replace(row, '')).replace(section, '');
       const tests = graded.find((part) => part.id === id)?.tests ?? [];
       const points = Number(formatPoints(tests.reduce((sum, test) => sum + test.points, 0)));
-      const worth = say(points === 0 ? 'not graded' : count(points, 'point'));
+      const worth = say(points === 0 ? 'no points' : count(points, 'point'));
       return all
         .replace(PARTS_TABLE, (table) => table.replace(row, (_, start: string) => `${start}${points} |\n`))
         .replace(
