@@ -49,7 +49,7 @@ export class Shards {
   readonly all: readonly Shard[];
   /** The number of the controller's latest configuration, and its groups. */
   latest = 0;
-  readonly members = new Set<number>();
+  members = new Set<number>();
   /** The highest configuration in each group's log. */
   readonly numbers = new Map<number, number>();
   readonly leaders = new Set<NodeId>();
@@ -88,6 +88,7 @@ export class Shards {
     if (fact.kind === 'seen') return this.#observe(fact.node, fact.seen);
     if (fact.kind === 'crash') {
       this.leaders.delete(fact.node);
+      if (this.#scene.isPlayed && this.topology.administrators.includes(fact.node)) this.changes.clear();
       for (const [id, { client }] of this.open) if (client === fact.node) this.open.delete(id);
     }
     if ((fact.kind === 'received' || fact.kind === 'returned') && fact.call.scope !== RAFT_SCOPE)
@@ -168,6 +169,8 @@ export class Shards {
   #adopt(id: number, configuration: ShardConfiguration): void {
     const { number } = configuration;
     this.#configurations.set(number, configuration);
+    // The administrator may have crashed before it got its reply.
+    if (number > this.latest) this.members = new Set(Object.keys(configuration.groups ?? {}).map(Number));
     this.#learn(number);
     if (number <= (this.numbers.get(id) ?? 0)) return;
     this.numbers.set(id, number);

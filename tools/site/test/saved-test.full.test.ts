@@ -33,7 +33,7 @@ async function make(tab: Tab, [atMs, name]: Click): Promise<void> {
     tab,
     label === undefined
       ? `it.ariaLabel?.startsWith('${name.replace(/^Drop /, '')}')`
-      : `${isButton(label)} && it.closest('.logs > div')?.textContent.startsWith('${title}')`,
+      : `${isButton(label)} && it.closest('[aria-label="${title}"]')`,
   );
   if (isDrop) await pressByKeys(tab, isButton('Drop this message'));
 }

@@ -51,7 +51,7 @@ test('a saved test reads like one written by hand', async () => {
       await cluster.sleepUntil(250);
       const c1 = cluster.clerk('c1', { withinMs: 60000 });
       void c1.append('x', '<a>');
-      await cluster.sleepUntil(531);
+      await cluster.sleepUntil(501);
       void cluster.drop({ reply: 'submit', from: 'n1', to: 'c1', withinMs: Infinity });
       await cluster.sleepUntil(1350);
       void c1.get('x');

@@ -78,7 +78,8 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .save-test { width: 54rem; max-width: calc(100% - 1rem); padding: .3rem 1.1rem .8rem; border: 1px solid var(--line);
   border-radius: .8rem; background: var(--page); color: inherit; font-size: 14px; }
 .save-test::backdrop { background: #0008; } .save-test h2 { font-size: 1.1rem; color: inherit; margin: .7rem 0; }
-.save-test input { width: min(24rem, 80%); padding: .25rem .4rem; border: 1px solid var(--line); border-radius: .4rem;
+.save-test input { margin-left: .4rem;
+  width: min(24rem, 80%); padding: .25rem .4rem; border: 1px solid var(--line); border-radius: .4rem;
   background: none; }
 .save-test pre { max-height: 52vh; overflow: auto; padding: .6rem .8rem; border-radius: .5rem;
   background: var(--panel); }

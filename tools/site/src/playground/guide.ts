@@ -5,7 +5,7 @@ import type { Action, Tone } from '@lockstep/simulator/picture';
 /** An action at a time. */
 export interface Move extends Action<string> {
   readonly atMs: number;
-  /** If the move drops a message: its id, and the time just before it's sent. The call is made at that time. */
+  /** If the move drops a message: its id, and a time shortly before it's sent. The call is made at that time. */
   readonly message?: { readonly id: string; readonly sinceMs: number };
 }
 

@@ -76,23 +76,24 @@ export function shortMethod({ method }: Message): string {
   return method.slice(method.indexOf('.') + 1);
 }
 
+/** A drop begins to watch for its message at most this long before the message is sent. */
+const LEEWAY_MS = 30;
+
 /** Returns the move that drops a message. It names the message as a test does, so that it works on other code too. */
 export function dropOf(message: Message, { messages }: Take): Omit<Move, 'atMs'> {
   const { id, from, to, atMs, method, isReply } = message;
-  const twins = messages.filter(
-    (one) =>
-      one.atMs === atMs &&
-      one.from === from &&
-      one.to === to &&
-      one.method === method &&
-      one.isReply === isReply,
+  const alike = messages.filter(
+    (one) => one.from === from && one.to === to && one.method === method && one.isReply === isReply,
   );
-  const nth = twins.indexOf(message) + 1;
+  // Watch from a little earlier, because another seed or a change to the code shifts the message in time.
+  const beforeMs = alike.findLast((one) => one.atMs < atMs)?.atMs ?? 0;
+  const sinceMs = Math.max(atMs - LEEWAY_MS, Math.ceil((beforeMs + 1 + atMs) / 2));
+  const nth = alike.filter((one) => one.atMs === atMs).indexOf(message) + 1;
   const awaited = {
     [isReply ? 'reply' : 'request']: shortMethod(message),
     from,
     to,
     ...(nth > 1 && { nth }),
   };
-  return { call: ['drop', { ...awaited, withinMs: Infinity }], message: { id, sinceMs: atMs } };
+  return { call: ['drop', { ...awaited, withinMs: Infinity }], message: { id, sinceMs } };
 }

@@ -32,7 +32,7 @@ export function Table({ still, buttonsOf }: Props): VNode {
             key={id}
             class={isDown ? 'tone-plain is-down' : `tone-${tone}`}
             role="group"
-            aria-label={machine?.id ?? say(title)}
+            aria-label={say(title)}
           >
             <h3 title={remark}>
               {say(title)} <span>{remark}</span>
