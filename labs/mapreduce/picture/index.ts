@@ -63,12 +63,13 @@ function chipOf(task: Task): Loose {
   const { name, path, split, attempts } = task;
   const facts = { task: name, path, attempts: attempts.length };
   const isRunning = attempts.some(({ state }) => state === 'running');
+  const isRetried = attempts.length > (isRunning ? 1 : 0);
   return {
     id: `task ${name}`,
     text: name,
     sub: attempts.length > 1 && name.length < 3 ? `×${attempts.length}` : undefined,
     title: split ? say('map task', { ...facts, offset: split.offset }) : say('reduce task', facts),
-    tone: isRunning ? (attempts.length > 1 ? 'warn' : 'active') : isDone(task) ? 'good' : 'plain',
+    tone: isDone(task) && !isRunning ? 'good' : isRetried ? 'warn' : isRunning ? 'active' : 'plain',
     look: isRunning ? undefined : isDone(task) ? 'solid' : 'dashed',
   };
 }

@@ -197,22 +197,23 @@ function groupOffers({ members, changes, all }: Shards, id: number): Offer[] {
 function movingPieces(scene: Scene, shards: Shards, middleY: number, hasWire: boolean): Piece[] {
   const moving = shards.all.filter(({ move }) => move !== undefined);
   const chips = moving.map((one) => chipOf(scene, shards, one));
-  const y = hasWire ? middleY - 12 - TOKEN_STEP * (chips.length > 3 ? 2 : 1) : middleY - 2 * TOKEN_STEP;
+  const gridOf = (some: readonly Loose[], y: number, rows: number): Piece[] =>
+    inGrid(some, {
+      id: 'moving',
+      x: MIDDLE - 19.5 * Math.min(3, some.length),
+      y,
+      step: 39,
+      columns: 3,
+      rows,
+    });
+  const tokens = hasWire
+    ? [...gridOf(chips.slice(0, 3), middleY - 14 - TOKEN_STEP, 1), ...gridOf(chips.slice(3), middleY + 18, 1)]
+    : gridOf(chips, middleY - 2 * TOKEN_STEP, 4);
   const named = moving.map((one) => ({
     ...inRow(chipOf(scene, shards, one)),
     text: `${one.shard}: g${one.group}→g${one.move?.to}`,
   }));
-  return [
-    ...inGrid(chips, {
-      id: 'moving',
-      x: MIDDLE - 19.5 * Math.min(3, chips.length),
-      y,
-      step: 39,
-      columns: 3,
-      rows: hasWire ? 2 : 4,
-    }),
-    { kind: 'row', id: 'on their way', title: say('on their way', {}), chips: named },
-  ];
+  return [...tokens, { kind: 'row', id: 'on their way', title: say('on their way', {}), chips: named }];
 }
 
 function clientPieces(scene: Scene, shards: Shards, node: NodeId, place: Point): Piece[] {

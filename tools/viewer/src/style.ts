@@ -51,7 +51,7 @@ input[type=search] { background: var(--page); border: 1px solid var(--line); bor
 .run-page :is(.tools, .what-if) button:is(:hover, [aria-pressed=true]):enabled { border-color: var(--link);
   color: var(--link); }
 .run-page .source .tools button.ran { background: var(--news); }
-.run-page .tools { column-gap: .35rem; font-size: 13px; } .run-page .tools [type=search] { width: 7.2rem; }
+.run-page .tools { column-gap: .35rem; font-size: 13px; }
 .run-page [role=search] { margin-left: auto; }
 .selected { padding: .4rem .8rem; border: 1px solid var(--line); border-top: 0;
   border-radius: 0 0 .6rem .6rem; background: var(--link-tint); overflow-wrap: anywhere; }
