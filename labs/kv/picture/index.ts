@@ -33,6 +33,8 @@ export function picture(scene: Scene): Painter<Seen> {
       const key = (isBlamed ? (blamed as string) : operations.at(-1)?.input.key) ?? 'x';
       const states = [...store.servers].filter(([node]) => servers.includes(node));
       const last = Math.max(SLOTS, ...states.flatMap(([, one]) => [one.applied, ...one.proposed.keys()]));
+      // A store in Go keeps its log to itself. Empty logs and values would mislead.
+      const hasLog = scene.isPlayed || states.some(([, one]) => one.proposed.size > 0) || store.log.size > 0;
       return [
         ...(isSmall ? [...wires(servers), ...wires(clients, servers)] : []),
         ...states.flatMap(([node, server], i) => {
@@ -41,7 +43,8 @@ export function picture(scene: Scene): Painter<Seen> {
           const slots = Array.from({ length: SLOTS }, (_, slot) =>
             slotOf(store, server, last - SLOTS + 1 + slot),
           );
-          return serverPieces(node, server, { ...onOval(ARC, turn), value, slots, count: servers.length });
+          const placed = { ...onOval(ARC, turn), value, slots, count: servers.length };
+          return serverPieces(node, server, placed).filter(({ kind }) => hasLog || kind === 'machine');
         }),
         ...clients.flatMap((node, i) =>
           clientPieces(scene, store, node, { x: (WIDTH * (i + 0.5)) / clients.length, y: CLIENTS_Y }),

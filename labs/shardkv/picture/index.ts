@@ -207,7 +207,7 @@ function movingPieces(scene: Scene, shards: Shards, middleY: number, hasWire: bo
       rows,
     });
   const tokens = hasWire
-    ? [...gridOf(chips.slice(0, 3), middleY - 14 - TOKEN_STEP, 1), ...gridOf(chips.slice(3), middleY + 18, 1)]
+    ? [...gridOf(chips.slice(0, 3), middleY - 10 - TOKEN_STEP, 1), ...gridOf(chips.slice(3), middleY + 22, 1)]
     : gridOf(chips, middleY - 2 * TOKEN_STEP, 4);
   const named = moving.map((one) => ({
     ...inRow(chipOf(scene, shards, one)),
