@@ -83,6 +83,7 @@ async function labTexts(root: string): Promise<Text[]> {
       ),
     ]),
     ...commentTexts(root, join(folder, 'starter')),
+    ...commentTexts(root, join(folder, 'src'), (name) => name === 'sample.lockstep.ts'),
     ...textsOfGuide(playgroundOf({ id, folder }).guide).map((text): Text => ({
       text,
       place: `${id}'s playground`,
@@ -91,8 +92,8 @@ async function labTexts(root: string): Promise<Text[]> {
   ]);
 }
 
-function commentTexts(root: string, folder: string): Text[] {
-  return (existsSync(folder) ? readdirSync(folder) : []).flatMap((name) => {
+function commentTexts(root: string, folder: string, isShown = (_name: string): boolean => true): Text[] {
+  return (existsSync(folder) ? readdirSync(folder) : []).filter(isShown).flatMap((name) => {
     const comments: string[] = [];
     withComments(readFileSync(join(folder, name), 'utf8'), (text) => {
       comments.push(text);

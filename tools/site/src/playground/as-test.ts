@@ -1,4 +1,5 @@
 import type { Action, Call } from '@lockstep/simulator/picture';
+import { say } from '@lockstep/viewer/page/words';
 import type { Guide } from './guide.ts';
 import { inOrderOfCalls, type Script } from './take.ts';
 
@@ -47,7 +48,7 @@ export function asTest(
     ...played,
     `await cluster.sleepUntil(${untilMs});`,
     '',
-    '// All faults end, and the system must work again.',
+    `// ${say('All faults end, and the system must work again.')}`,
     'cluster.heal();',
     ...[...last]
       .filter(([, method]) => method === 'crash')
@@ -60,7 +61,7 @@ export function asTest(
     '',
     `const options = { servers: ${servers},${given} network: uniformDelay(${latencyMs}, ${latencyMs}) };`,
     '',
-    "// The lab's judges check every event. `void` starts something without waiting for it.",
+    `// ${say("The lab's judges check every event. `void` starts something without waiting for it.")}`,
     `test(${literal(title)}, options, async (cluster) => {`,
     ...body.map((line) => (line === '' ? '' : `  ${line}`)),
     '});',

@@ -43,10 +43,11 @@ function SaveTest({
   const { language } = useSite();
   const dialog = useRef<HTMLDialogElement>(null);
   const saved = VERSIONS.list(lab)[0]?.files;
-  const [typed, setTyped] = useState(() => unusedTitle(challenge?.title ?? 'My run', saved));
+  const untitled = say('My run');
+  const [typed, setTyped] = useState(() => unusedTitle(challenge ? say(challenge.title) : untitled, saved));
   const [error, setError] = useState<string>();
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  const title = unusedTitle(/[\p{L}\p{N}]/u.test(typed) ? typed.trim() : 'My run', saved);
+  const title = unusedTitle(/[\p{L}\p{N}]/u.test(typed) ? typed.trim() : untitled, saved);
   const path = pathOf(title);
   const text = asTest(lab, title, script, guide);
   const add = async (): Promise<void> => {
