@@ -1,9 +1,9 @@
-import type { NodeId, ShardWrite } from '@lockstep/api';
+import { shardOf, type NodeId, type ShardWrite } from '@lockstep/api';
 import { disk } from '@lockstep/test-harness/faults';
 import { AIMED, aimFaults, drawEach, RAFT_SCOPE, SINGLE_FAULTS } from '@lockstep/test-harness/services';
 import type { Drawn, Performance } from '@lockstep/test-harness/services';
 import { defineGeneralTest, type Test } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { Begun, Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { AT_ONCE, ELECTION_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
@@ -11,6 +11,7 @@ import { Kept, readAll } from '../../src/tasks.ts';
 import { DELETION_MS, PER_CONFIGURATION_MS, SETTLE_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
+import { boundIdleCalls } from '../shared/steps.ts';
 
 const { crash, powerFailure, partition, loss, lossWith, delayDuring, oldRequests } = SINGLE_FAULTS;
 const FAULTS = [
@@ -75,7 +76,7 @@ async function handovers(cluster: Cluster): Promise<void> {
     await clerk.of(machine).put(large, cluster.token(VALUE_BYTES));
   });
   let owner = 1;
-  await aim(cluster, 26, PER_CONFIGURATION_MS, () => {
+  await aim(cluster, 24, PER_CONFIGURATION_MS, () => {
     const former = cluster.group(owner).servers;
     owner = 3 - owner;
     const tasks: Begun[] = [];
@@ -102,6 +103,7 @@ async function handovers(cluster: Cluster): Promise<void> {
       },
     };
   });
+  await checkRefusals(cluster, shard, owner);
 }
 
 /** The former owner must finish its half of the handover too. It may have to elect a leader first. */
@@ -112,6 +114,16 @@ async function checkDeleted(cluster: Cluster, servers: readonly NodeId[]): Promi
   while (bytes() >= VALUE_BYTES && world.now < deadline) await cluster.sleep(POLL_MS);
   if (bytes() >= VALUE_BYTES)
     world.bound('bytes on the disk of a former owner', bytes(), { atMost: VALUE_BYTES - 1, of: 'disk' });
+}
+
+/** A new owner that is up but not ready refuses a shard at once, so nothing but a pause slows the retries down. */
+async function checkRefusals(cluster: Cluster, shard: number, owner: number): Promise<void> {
+  const { servers } = cluster.group(3 - owner);
+  cluster.cut(servers, cluster.controllers);
+  await cluster.move(shard, 3 - owner);
+  await boundIdleCalls(cluster, 'calls of a server in a second at rest');
+  cluster.network.heal();
+  await cluster.run(cluster.client(0), 'a look', readAll([keyOf(shard)]));
 }
 
 /** Runs one transaction across two groups at a time. */
@@ -157,8 +169,52 @@ async function transactions(cluster: Cluster): Promise<void> {
     };
   };
   const stale = cluster.draw.integer(0, keys.length - 1);
-  await aim(cluster, 22, POLL_MS, () => episode(-1));
-  await aim(cluster, 6, POLL_MS, () => episode(stale));
+  await aim(cluster, 20, POLL_MS, () => episode(-1));
+  await aim(cluster, 4, POLL_MS, () => episode(stale));
+  await abandonAfterMoves(cluster, keys, look);
+}
+
+/** A clerk with an outdated configuration begins a transaction, and its machine crashes at one of its messages. */
+async function abandonAfterMoves(
+  cluster: Cluster,
+  keys: readonly string[],
+  look: () => Promise<void>,
+): Promise<void> {
+  const client = cluster.client(1);
+  let swaps = 0;
+  const prepare = async (): Promise<Performance> => {
+    const clerk = new Kept();
+    const write: Task = async (machine) => {
+      await clerk.of(machine).transact(
+        [],
+        keys.map((key) => ({ key, value: cluster.token() })),
+      );
+    };
+    await cluster.run(client, 'a transaction', write, TRANSACTIONS_MS);
+    swaps++;
+    for (const [i, key] of keys.entries()) await cluster.move(shardOf(key), 1 + ((i + swaps) % 2));
+    await look();
+    const tasks: Begun[] = [];
+    return {
+      roleOf: (node) => (node === client ? 'client' : node.charAt(0)),
+      begin: async () => void tasks.push(await cluster.begin(client, 'a transaction', write)),
+      isDone: () => tasks.every((task) => cluster.isOver(task)),
+      check: () =>
+        cluster
+          .ended(tasks, WHY, TRANSACTIONS_MS)
+          .then(() => cluster.sleep(ELECTION_MS / 2))
+          .then(look),
+    };
+  };
+  await aimFaults(cluster.world, {
+    prepare,
+    groupOf: (node) => (node === client ? [client] : []),
+    isOwn: ({ type }) => type === 'request',
+    faults: [crash('sender')],
+    trials: 3,
+    withinMs: SETTLE_MS,
+    lingerMs: 0,
+  });
 }
 
 function singleFaultsTest(
@@ -170,7 +226,7 @@ function singleFaultsTest(
     points: 1,
     servers: 3,
     network: reliable,
-    settings: { groups: 2 },
+    settings: { groups: 2, clients: 2 },
     situations: { [AIMED]: 'always' },
     timeLimitMs: PATIENT_MS,
     plan: (draw) => drawEach(draw, WORLD),
@@ -194,7 +250,7 @@ export const singleFaultWorlds = {
       about:
         'A shard moves back and forth. Each time, one fault hits one kind of your messages, and then nothing else ' +
         'happens. No later configuration repairs anything: the new owner must serve the shard, and the former ' +
-        'owner must delete it.',
+        'owner must delete it. Finally the new owner refuses the shard for a while, and the retries must stay cheap.',
     },
     handovers,
   ),
@@ -204,7 +260,8 @@ export const singleFaultWorlds = {
       title: 'One fault at one message of a transaction',
       about:
         'A clerk repeats a transaction across two groups. Each time, one fault hits one kind of your messages, ' +
-        'and then nothing else happens. The transaction must end, and the next one must find its keys unlocked.',
+        'and then nothing else happens. The transaction must end, and the next one must find its keys unlocked. ' +
+        'Finally a clerk with an outdated configuration crashes in the middle of a transaction.',
     },
     transactions,
   ),
