@@ -1,4 +1,5 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
+import { OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -73,8 +74,8 @@ async function faultOf(sample: Sample): Promise<string | undefined> {
       ...(command === 'view' ? { pattern: name } : {}),
       ...(typeof options['test'] === 'string' ? { pattern: options['test'] } : {}),
     };
-    // The reader's own suites don't exist here.
-    if (options['suite'] === undefined) chooseTests(labFor(lab, choice), choice);
+    // The reader's own suites and tests don't exist here.
+    if (options['suite'] === undefined && choice.part !== OWN_PART) chooseTests(labFor(lab, choice), choice);
     return undefined;
   } catch (error) {
     return `${sample.place}  ${sample.args.join(' ')}: ${(error as Error).message.split('\n')[0] ?? ''}`;
