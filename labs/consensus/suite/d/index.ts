@@ -15,7 +15,7 @@ export const partD: SharedPart = {
         'The service on each server takes a snapshot every ten commands. The server must discard the ' +
         'commands that the snapshot covers. The cluster commits about 300 commands, and each server must use ' +
         'less than 2000 bytes of disk space, not counting the snapshot.',
-      points: 2,
+      points: 3,
     },
     {
       from: 'raft/D/snapshot-install',
@@ -24,7 +24,7 @@ export const partD: SharedPart = {
         'In each round, a follower or the leader is disconnected while the others commit commands and ' +
         'compact their logs. When that server returns, it must receive a snapshot, because the others have ' +
         'discarded the commands that it missed. All three servers must then agree again.',
-      points: 3,
+      points: 4,
     },
     {
       from: 'raft/D/snapshot-install-unreliable',
@@ -43,7 +43,7 @@ export const partD: SharedPart = {
         'In each of five rounds, the cluster commits 5 to 14 commands, and then all three servers crash and ' +
         'restart. The snapshot and the log on disk must be consistent. The next command must come after ' +
         'every committed one.',
-      points: 1,
+      points: 0.5,
     },
     {
       from: 'raft/E/late-snapshots',
@@ -60,7 +60,7 @@ export const partD: SharedPart = {
         'A follower crashes while it takes a snapshot, and each round picks a different crash point. The ' +
         'test then does the same while the follower installs a snapshot. After every crash, its disk must ' +
         'hold either the old log or the new snapshot, not a mix of both.',
-      points: 1,
+      points: 0.5,
     },
     ownEntry,
     lostWrites,

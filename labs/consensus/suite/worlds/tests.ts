@@ -37,5 +37,5 @@ export const repairWorlds: Shared = {
     'duplicated. Soon afterward the server restarts, and forms a majority with a server that lacks ' +
     'the latest commands. Its disk must hold exactly the repaired log, without any of the old ' +
     'entries.',
-  points: 2,
+  points: 1,
 };

@@ -10,7 +10,7 @@ const forgotten = defineTest<Cluster>({
   about:
     'Clients write 200 keys and remove them. Once all servers know about the removals, the tombstones ' +
     'must disappear from their disks. This must also work if one server missed the removals.',
-  points: 5,
+  points: 8,
   servers: 3,
   async run(cluster) {
     const keys = keyNames(200);
@@ -33,7 +33,7 @@ const anew = defineTest<Cluster>({
     'A key is removed, the servers delete its tombstone, and a client writes the key again. Another ' +
     "client also writes the key, using a very old context. That client hasn't seen the new version, so " +
     'both versions must survive.',
-  points: 2,
+  points: 1,
   servers: 2,
   async run(cluster) {
     const [first, second] = [cluster.at(0), cluster.at(1)];
@@ -58,7 +58,7 @@ const reading = defineTest<Cluster>({
   about:
     'Clients remove some keys, and keep reading them on every server. The tombstones must still be ' +
     'deleted in time.',
-  points: 2,
+  points: 4,
   servers: 2,
   async run(cluster) {
     const { world, servers } = cluster;

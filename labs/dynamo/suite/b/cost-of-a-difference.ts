@@ -14,7 +14,7 @@ export const costOfADifference = defineTest<Cluster>({
     'Three servers hold 400 keys. One server is partitioned from the others while five keys change on ' +
     'each side. The replicas must converge with far less traffic than it would take to send every key. ' +
     'Replicas that are already identical must exchange almost no data (§4.7: Merkle trees).',
-  points: 1,
+  points: 0.5,
   servers: 3,
   settings: { valueBytes: FILLING.valueBytes },
   async run(cluster) {
@@ -34,7 +34,7 @@ export const costOfARestart = defineTest<Cluster>({
     'Three servers hold 400 keys. Ten keys change during a partition, and then all servers restart. They ' +
     'must find the keys that differ, with far less traffic than it would take to send every key (§4.7: ' +
     'Merkle trees).',
-  points: 6,
+  points: 7,
   servers: 3,
   settings: { valueBytes: FILLING.valueBytes },
   async run(cluster) {

@@ -11,7 +11,7 @@ const twice = defineTest<Cluster>({
     'All servers know that a key was removed. The key is then written again on two servers. One of them ' +
     'goes down, and the key is removed a second time. Acknowledgements of the first removal must not ' +
     'count toward the second removal.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   async run(cluster) {
     const [first, second, third] = [cluster.at(0), cluster.at(1), cluster.at(2)];
@@ -49,7 +49,7 @@ const late = defineTest<Cluster>({
     'The messages that replicate some new keys are delivered again four seconds later. By then, every ' +
     'server knows that those keys were removed. Servers must keep their tombstones until no old message ' +
     'can still be in flight.',
-  points: 1,
+  points: 0.5,
   servers: 2,
   network: () => compose(labrpc(), repetition(4000)),
   run: (cluster) => removeAfter(cluster, 1),
@@ -61,7 +61,7 @@ const lateSync = defineTest<Cluster>({
   about:
     'Like dynamo/B/late-copies, but the keys exist for a second, so the messages of a background loop ' +
     'are duplicated too. The duplicates arrive almost five seconds later, and must not bring the keys back.',
-  points: 1,
+  points: 0.5,
   servers: 2,
   network: () => compose(labrpc(), repetition(4900)),
   run: (cluster) => removeAfter(cluster, 1000),

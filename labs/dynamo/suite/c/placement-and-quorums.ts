@@ -13,7 +13,7 @@ const ring = defineTest<Cluster>({
   about:
     'Clients write 200 keys and replace them twice, each time through another server. The quorum is 1. ' +
     'Each key must end up on only three of the six servers, and their shares must be about even (§4.2).',
-  points: 1,
+  points: 2,
   servers: 6,
   settings: { ...THREE_COPIES, quorum: 1, valueBytes: REPLACED.valueBytes },
   async run(cluster) {
@@ -36,7 +36,7 @@ const placement = defineTest<Cluster>({
     'Clients write 200 keys through different servers. Each key must end up on three servers, and no ' +
     'server may hold much more than its share. Every server must be able to return every key (§4.2, ' +
     '§4.3).',
-  points: 1,
+  points: 2,
   servers: 6,
   settings: { ...THREE_COPIES, valueBytes: PLACED.valueBytes },
   async run(cluster) {
@@ -77,7 +77,7 @@ const passing = defineTest<Cluster>({
     'Clients write one key twice through every server, without reading it first. Most of these servers ' +
     "aren't replicas for the key. No write may replace another, even if both went through the same " +
     'server.',
-  points: 3,
+  points: 2,
   servers: 6,
   settings: THREE_COPIES,
   async run(cluster) {

@@ -11,7 +11,7 @@ export const removedMeanwhile = defineTest<Cluster>({
     "Two servers accept writes as stand-ins for the keys' owners. One stand-in hands the keys off, and " +
     'clients then remove them. The other stand-in stays partitioned for a long time. When it returns ' +
     'with its old copies, the keys must stay removed.',
-  points: 3,
+  points: 2,
   servers: 6,
   settings: THREE_COPIES,
   async run(cluster) {

@@ -87,7 +87,7 @@ const B: ScaleTest = {
     'The seed picks two to twelve servers, outages and idle times of up to seven minutes, and up to 1400 ' +
     'keys. Removed keys must stay removed, and repairs must stay cheap. Once clients have removed every ' +
     'key, no data may remain on disk.',
-  points: 3,
+  points: 1.5,
   servers: [2, 2, 2, 2, 3, 3, 3, 4],
   options: ['default'],
   steps: [{ ...SLOW, oneOf: ['linkMs', 'diskMs', 'restarts'] }, LONG, LARGE],
@@ -224,7 +224,7 @@ const REPAIRS: ScaleTest = {
     'It then reaches the server that has them, while all others stay down. The two must converge within ' +
     'five seconds. If this test fails, look for a limit on the keys per comparison, or a pause between ' +
     'batches. Keep sending until nothing differs.',
-  points: 1,
+  points: 0.5,
   servers: [2, 4, 5, 6, 6, 7],
   options: ['default'],
   steps: [BACKLOG],

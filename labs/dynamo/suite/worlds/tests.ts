@@ -61,7 +61,7 @@ const A = stormTest({
 const B = stormTest({
   id: 'dynamo/B/storm',
   title: 'Removals under random faults',
-  points: 2,
+  points: 1,
   clients: 4,
   steps: 10,
   keys: 3,
@@ -72,7 +72,7 @@ const B = stormTest({
 const C = stormTest({
   id: 'dynamo/C/storm',
   title: 'Quorums under random faults',
-  points: 3,
+  points: 2,
   clients: 4,
   steps: 10,
   keys: 3,

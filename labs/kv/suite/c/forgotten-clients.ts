@@ -21,7 +21,7 @@ const forgotten = defineTest<Cluster>({
     'lost, and many other clients write before it retries. The client may get OutcomeUnknown, but its ' +
     'appends must not be applied twice. Its next request must succeed, and clients that the servers ' +
     'still remember must not be affected.',
-  points: 2,
+  points: 1,
   servers: 3,
   network: reliable,
   settings: { clients: 3, maxLogBytes: LOG_BYTES, maxClerks: REMEMBERED },
@@ -97,7 +97,7 @@ const regulars = defineTest<Cluster>({
     'Servers have to remember only four clients. Three regular clients take turns with many one-time ' +
     'clients, so the regulars are always among the four most recent writers. No server may forget any of ' +
     'the regular clients, even after a leader change. Use only the log to decide which client to forget.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   settings: { clients: 2, maxLogBytes: LOG_BYTES, maxClerks: REMEMBERED },

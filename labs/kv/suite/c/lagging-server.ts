@@ -17,7 +17,7 @@ export const laggingServer = defineTest<Cluster>({
     'One server is disconnected while the others write fifty keys and compact their logs. Then that ' +
     'server rejoins and forms a majority with one other server, so it needs every key. It can get the ' +
     'keys only from a snapshot (Raft §7).',
-  points: 1,
+  points: 2,
   servers: 3,
   course: ['TestSnapshotRPC4C', 'TestSnapshotRPC3B', 'TestSnapshot4C'],
   network: reliable,

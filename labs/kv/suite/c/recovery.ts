@@ -3,7 +3,7 @@ import { stormTest } from '../shared/storm-test.ts';
 const recover = stormTest({
   id: 'kv/C/recover',
   title: 'One client, power failures, snapshots',
-  points: 1,
+  points: 0.5,
   course: ['TestSnapshotRecover4C', 'TestSnapshotRecover3B'],
   clients: 1,
   isCompacted: true,

@@ -15,7 +15,7 @@ export const sessions = defineTest<Cluster, number[]>({
     "A client's appends are applied, but the replies are lost. Before its retries get through, the " +
     'servers take snapshots, restart from them, or receive them from the leader. So the snapshot must ' +
     'include the state that detects duplicates.',
-  points: 1,
+  points: 2,
   servers: 3,
   network: reliable,
   settings: { clients: 2, maxLogBytes: LOG_BYTES },

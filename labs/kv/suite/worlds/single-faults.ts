@@ -80,7 +80,7 @@ export const singleFaultWorlds = defineGeneralTest<Cluster, number>({
     'A clerk repeats each kind of operation. Each time, one fault hits one kind of message or disk write, and ' +
     'then nothing else happens. The operation must end and take effect once, and one more must succeed. The ' +
     'servers take frequent snapshots, so check that a snapshot has everything that a retry needs (Raft §7, §8).',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   situations: { [AIMED]: 'always' },

@@ -75,7 +75,7 @@ export const storeWorlds = worldsTest('kv/B/worlds', 'Random faults', {
 /** Like {@link storeWorlds}, with snapshots. */
 export const compactedWorlds = worldsTest('kv/C/worlds', 'Random faults, with snapshots', {
   ...LENGTH,
-  points: 1,
+  points: 0.5,
   course: ['TestSnapshotRecoverManyClients4C', 'TestSnapshotRecoverManyClients3B'],
   isCompacted: true,
 });
@@ -120,7 +120,7 @@ export const transitionWorlds = defineGeneralTest<Cluster, TransitionPlan>({
     'afterward it restarts and becomes the leader. The seed picks the operations in between, and faults ' +
     'that hit single messages while roles change. If this test fails, check what happens to waiting ' +
     'requests, and to everything else in memory, when a snapshot arrives (Raft §7).',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   situations: { [LED]: { atLeast: 3, of: 5 } },

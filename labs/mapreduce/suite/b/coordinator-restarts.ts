@@ -16,7 +16,7 @@ export const coordinatorRestart = defineTest<Cluster, Cut>({
     'The coordinator crashes and restarts, once in the map phase and once in the reduce phase. Workers ' +
     'must wait for it, and the job must finish. Committed outputs must not be computed again (compare ' +
     '"master failure" in §3.3 of the paper, where the client restarts the job).',
-  points: 2,
+  points: 3,
   servers: 3,
   network: reliable,
   situations: { 'an output was committed before the coordinator crashed': 'always' },

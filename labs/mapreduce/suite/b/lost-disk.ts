@@ -13,7 +13,7 @@ export const lostDisk = defineTest<Cluster, Victim>({
     'During the reduce phase, a machine is lost for good or comes back with an empty disk. Only the map ' +
     'tasks whose output was on that disk should run again. Committed outputs must stay (paper §3.3, ' +
     'worker failure).',
-  points: 3,
+  points: 4,
   servers: 4,
   network: reliable,
   situations: { 'map output was lost when it was still needed': 'always' },

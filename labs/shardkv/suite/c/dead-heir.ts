@@ -14,7 +14,7 @@ export const deadHeir = defineTest<Cluster>({
     'Two groups join at once, and one of them is down. The shards assigned to that group may be ' +
     'unavailable, but the other new group must serve its shards. Meanwhile the old owner compacts its ' +
     'log and restarts. It must keep the shards that it still has to hand over.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   course: ['TestJoinLeave5B'],
   network: reliable,

@@ -13,7 +13,7 @@ export const idleCalls = defineTest<Cluster>({
     "Eight shards can't move because two groups are down: first their new owners, and later their old " +
     `owners. No clients are active. No server may make more than ${CALLS_AT_REST} calls a second, not ` +
     "counting Raft's. Limit the total rate of a leader's retries.",
-  points: 3,
+  points: 4.5,
   servers: 1,
   network: reliable,
   async run(cluster) {

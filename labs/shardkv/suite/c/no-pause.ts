@@ -14,7 +14,7 @@ export const noPause = defineTest<Cluster, number[]>({
   about:
     'The link between two groups is repeatedly cut and restored, which stalls their handovers. ' +
     `Operations on shards that don't move must never take more than ${PROMPT_MS} ms.`,
-  points: 0.5,
+  points: 0.25,
   servers: 3,
   course: ['TestProgressJoin5A'],
   network: reliable,

@@ -13,7 +13,7 @@ export const oldResults = defineTest<Cluster>({
   about:
     'One clerk keeps reading and overwriting one key, and some of its conditional puts are rejected. No ' +
     "shards move. The clerk receives every result, so the group's state must not grow.",
-  points: 1,
+  points: 0.5,
   servers: 1,
   network: reliable,
   settings: { groups: 1, maxLogBytes: AT_ONCE },

@@ -14,7 +14,7 @@ export const partial = defineTest<Cluster>({
     'Two groups leave at once, and one of them is down. The new owner must serve reads and writes for ' +
     "the live group's shards, even though the remaining shards can't be transferred. This must still " +
     'hold after a restart.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   course: ['TestChallenge2Partial'],
   network: unreliable,

@@ -15,7 +15,7 @@ export const unaffected = defineTest<Cluster>({
     "A group crashes and then leaves, so its shards can't be transferred. The group that is waiting for " +
     'them must keep serving its own shards, even after a restart. Once the first group is back, the ' +
     'transfers must complete.',
-  points: 0.5,
+  points: 0.25,
   servers: 3,
   course: ['TestChallenge2Unaffected', 'TestJoinLeave5B', 'TestProgressShutdown5A'],
   network: unreliable,

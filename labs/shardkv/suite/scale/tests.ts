@@ -194,7 +194,7 @@ const TRANSACTION_COSTS: ScaleTest = {
 export const scaleWorlds = {
   A: [scaleTest('shardkv/A/scale-worlds', 2, CONTROLLER)],
   B: [scaleTest('shardkv/B/scale-worlds', 4, SIZES)],
-  C: [scaleTest('shardkv/C/scale-worlds', 2, COSTS)],
+  C: [scaleTest('shardkv/C/scale-worlds', 1, COSTS)],
   D: [scaleTest('shardkv/D/scale-worlds', 1, DURATIONS)],
   E: [
     scaleTest('shardkv/E/scale-worlds', 4, TRANSACTIONS),
