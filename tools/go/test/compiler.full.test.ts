@@ -68,6 +68,22 @@ describe('the compiler', FIRST_BUILD, () => {
     expect([outcome.ok, existsSync(mark)]).toEqual([true, false]);
   });
 
+  it.each([
+    [
+      'clock.go',
+      { ok: false, message: expect.stringContaining("clock.go:3: Lockstep doesn't allow //go:linkname") },
+    ],
+    ['clock_linux.go', { ok: true }],
+  ])('refuses a directive in a vendored %s only if Go compiles that file', async (name, expected) => {
+    const outcome = await buildWith({
+      ...extra('import _ "example.org/clock"'),
+      'vendor/example.org/clock/doc.go': 'package clock\n',
+      [`vendor/example.org/clock/${name}`]:
+        'package clock\nimport _ "unsafe"\n//go:linkname now runtime.nanotime\nfunc now() int64\n',
+    });
+    expect(outcome).toMatchObject(expected);
+  });
+
   it.for([
     ['CPU time', { dataMb: 4096, cpuSeconds: 1 }],
     ['memory', { dataMb: 200, cpuSeconds: 20 }],

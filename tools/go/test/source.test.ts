@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { askGo } from '../src/build/toolchain.ts';
 import { LATEST } from '../src/editions.ts';
+import { solutionFor } from '../src/labs/index.ts';
 import { findRaft } from '../src/labs/raft/solution.ts';
 import { usualFolders, type Solution } from '../src/source/solution.ts';
 import { addedMethods, besidesPersister } from '../src/source/persister.ts';
@@ -59,6 +60,55 @@ describe('a Go submission', () => {
     [['store'], ['store']],
   ])('with a package in %j may mean %j', (folders, meant) => {
     expect(usualFolders(folders, /^kvsrv1$/)).toEqual(meant);
+  });
+
+  const OPTIONS = { edition: LATEST, minor: 24, isStandard: () => true };
+  const STORE = 'package kvraft\nfunc StartKVServer() { rf.StateSize() }\n';
+
+  it.each(['raft/_draft.go', '_old/raft/raft.go'])('builds without %s, as Go does', (draft) => {
+    const files = new Map([
+      ['raft/raft.go', MAKE],
+      [draft, 'package raft\nimport "example.org/gone"\nfunc Make() {}\n'],
+    ]);
+    const workspace = makeWorkspace(files, findRaft(files) as Solution, {
+      ...OPTIONS,
+      isStandard: () => false,
+    });
+    expect([...workspace.keys()].filter((path) => /^solution.*(?:draft|raft)\.go$/.test(path))).toEqual([
+      'solution/raft/raft.go',
+    ]);
+  });
+
+  it('keeps a method from persister.go that only the store calls', () => {
+    const files = new Map([
+      ['raft/raft.go', MAKE],
+      [
+        'raft/persister.go',
+        'package raft\ntype Persister struct{}\nfunc (rf *Raft) StateSize() int { return 1 }\n',
+      ],
+      ['kvraft/server.go', STORE],
+    ]);
+    const workspace = makeWorkspace(files, solutionFor('kv', files) as Solution, OPTIONS);
+    expect(workspace.get('solution/raft/persister.go')).toContain('StateSize');
+  });
+
+  describe('with a folder for each assignment', () => {
+    const repository = (...stores: string[]) =>
+      new Map([
+        ...['raft/raft.go', 'lab3/raft/raft.go', 'lab4/raft/raft.go'].map((path) => [path, MAKE] as const),
+        ...stores.map((folder) => [`${folder}/server.go`, STORE] as const),
+      ]);
+
+    it.each([
+      ['lab4/kvraft', 'lab4/raft'],
+      ['kvraft', 'raft'],
+    ])('runs the only store, %s, on the Raft beside it', (store, raft) => {
+      expect(solutionFor('kv', repository(store))).toMatchObject({ packages: [raft, store] });
+    });
+
+    it.each(['raft', 'kv'])("doesn't choose between two folders in which %s is begun", (lab) => {
+      expect(solutionFor(lab, repository('kvraft', 'lab4/kvraft'))).toContain('more than one Raft');
+    });
   });
 
   it('names the cause if Go is missing', () => {

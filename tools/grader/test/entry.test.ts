@@ -10,7 +10,7 @@ describe('a submission without the entry file', () => {
     [
       [],
       ['work/hand-in.zip'],
-      'There is no raft.ts, only another archive, "work/hand-in.zip". Hand in its contents instead.',
+      'There is no code, only another archive, "work/hand-in.zip". Hand in its contents instead.',
     ],
     [['log.ts'], ['old.zip'], 'There is no raft.ts; there is only "log.ts".'],
   ])('with the files %j and the archives %j gets an explanation', (files, archives, missing) => {

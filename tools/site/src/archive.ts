@@ -47,7 +47,7 @@ export async function readWork(picked: readonly Picked[], entry: string): Promis
   const collector = new SourceCollector(isArchive ? 'archive' : 'folder');
   const wants = (path: string, size: number): boolean => {
     if (path.split('/').some(isIgnored)) return false;
-    collector.countEntry();
+    collector.countEntry(path);
     return (collector.wants(path) || isOwnTestFile(path)) && collector.open(path, size);
   };
   if (isArchive) for (const [path, bytes] of await unzip(only, wants)) collector.take(path, bytes);

@@ -1,6 +1,15 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { chownSync, existsSync, mkdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  chownSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { keepNote, readNote } from '../cache.ts';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 import { RESERVED_MB } from './node-version.ts';
@@ -37,6 +46,8 @@ export interface Needs {
   readonly writes?: readonly string[];
   readonly fileMb?: number;
   readonly env?: Readonly<Record<string, string>>;
+  /** Detaches it from the user's terminal. A run child is already started that way. */
+  readonly hasOwnSession?: boolean;
 }
 
 /** A command that starts a child in the sandbox. */
@@ -92,7 +103,14 @@ export function sandboxedCompiler(command: readonly string[], needs: Needs): San
     mkdirSync(folder, { recursive: true });
     if (walls.includes('other-user')) chownSync(folder, Number(NOBODY), Number(NOBODY));
   }
-  return sandboxed(command, needs, walls);
+  return sandboxed(command, { ...needs, hasOwnSession: true }, walls);
+}
+
+/** If the compiler runs as another user, returns the outermost folder of a path that this user can't enter. */
+export function closedToCompiler(path: string, walls = osWalls()): string | undefined {
+  if (!walls.includes('other-user')) return undefined;
+  const above = dirname(path) === path ? undefined : closedToCompiler(dirname(path), walls);
+  return above ?? ((statSync(path).mode & constants.S_IXOTH) === 0 ? path : undefined);
 }
 
 function limits({ dataMb, stackMb, cpuSeconds, fileMb }: Needs): string[] {
@@ -103,7 +121,7 @@ function limits({ dataMb, stackMb, cpuSeconds, fileMb }: Needs): string[] {
   return [find('prlimit') ?? 'prlimit', ...bounds, '--'];
 }
 
-function bubblewrap({ script, reads, writes = [], env = {} }: Needs): string[] {
+function bubblewrap({ script, reads, writes = [], env = {}, hasOwnSession = false }: Needs): string[] {
   const system = ['/usr', '/lib', '/lib64', '/bin', '/etc/ld.so.cache'].filter((path) => existsSync(path));
   // A package may be a symbolic link, which Node follows.
   const wanted = [process.execPath, script, ...reads].filter((path) => existsSync(path));
@@ -112,6 +130,7 @@ function bubblewrap({ script, reads, writes = [], env = {} }: Needs): string[] {
     find('bwrap') ?? 'bwrap',
     '--unshare-all',
     '--die-with-parent',
+    ...(hasOwnSession ? ['--new-session'] : []),
     '--cap-drop',
     'ALL',
     '--clearenv',

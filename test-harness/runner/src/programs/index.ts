@@ -5,4 +5,4 @@ export { bundleOf, bundlerVersion, cachedBuild } from '../bundle/program-cache.t
 export type { Built, Program } from '../bundle/program-cache.ts';
 export { keepNote, readNote } from '../cache.ts';
 export { cacheFolderHere, REPO_ROOT } from '../repo.ts';
-export { sandboxedCompiler } from '../process/os-walls.ts';
+export { closedToCompiler, sandboxedCompiler } from '../process/os-walls.ts';

@@ -20,9 +20,9 @@ export function admitEntry(raw: string, kind: EntryKind, collector: SourceCollec
     );
   }
   if (parts.some(isIgnored)) return undefined;
-  collector.countEntry();
   const path = parts.join('/');
   collector.checkLength(path);
+  collector.countEntry(path);
   if (kind === 'link') {
     if (!collector.refusesLink(path)) {
       collector.leaveLink(path);

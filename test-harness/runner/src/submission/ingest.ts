@@ -88,8 +88,8 @@ export function ingestFiles(
 ): Sources {
   const collector = new SourceCollector('submission', wanted);
   for (const [path, absolute] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    collector.countEntry();
     collector.checkLength(path);
+    collector.countEntry(path);
     const stats = statOf(absolute);
     if (stats !== undefined) takeFile(collector, path, absolute, stats);
   }
@@ -116,13 +116,13 @@ class FolderReader {
     this.collector.checkDepth(folder, depth);
     for (const name of readdirSync(join(this.#root, folder)).sort()) {
       if (isIgnored(name)) continue;
-      this.collector.countEntry();
       this.#take(folder === '' ? name : `${folder}/${name}`, depth);
     }
   }
 
   #take(path: string, depth: number): void {
     this.collector.checkLength(path);
+    this.collector.countEntry(path);
     const stats = statOf(join(this.#root, path));
     if (stats === undefined) return;
     if (stats.isDirectory()) return this.walk(path, depth + 1);

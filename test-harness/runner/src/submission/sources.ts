@@ -104,6 +104,7 @@ export class SourceCollector {
   readonly #ignored: string[] = [];
   /** The paths before Unicode normalization. */
   readonly #spellings = new Set<string>();
+  readonly #entriesBelow = new Map<string, number>();
   readonly #what: string;
   readonly #wanted: RegExp;
   #entries = 0;
@@ -116,10 +117,20 @@ export class SourceCollector {
   }
 
   /** Counts one more entry of any kind. */
-  countEntry(): void {
-    if (++this.#entries > INGEST_LIMITS.entries) {
-      throw new Refusal('refused-file', `The ${this.#what} holds more than ${INGEST_LIMITS.entries} files.`);
+  countEntry(path: string): void {
+    const parts = path.split('/');
+    for (let depth = 1; depth < Math.min(parts.length, INGEST_LIMITS.depth); depth++) {
+      const folder = parts.slice(0, depth).join('/');
+      this.#entriesBelow.set(folder, (this.#entriesBelow.get(folder) ?? 0) + 1);
     }
+    if (++this.#entries <= INGEST_LIMITS.entries) return;
+    // A folder is counted before those inside it, so the last one is the deepest.
+    const [crowded] = [...this.#entriesBelow].findLast(([, count]) => count > this.#entries / 2) ?? [];
+    const message = `The ${this.#what} holds more than ${INGEST_LIMITS.entries} files.`;
+    throw new Refusal(
+      'refused-file',
+      crowded === undefined ? message : `${message} Most are in ${show(crowded)}.`,
+    );
   }
 
   /** Reports whether the path names a source file. A student's own tests aren't sources. */

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { linkSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { digestSources, INGEST_LIMITS, Refusal } from '../../src/submission/sources.ts';
+import { digestSources, INGEST_LIMITS, Refusal, SourceCollector } from '../../src/submission/sources.ts';
 import { ingestFiles, ingestFolder } from '../../src/submission/ingest.ts';
 import { folderOf } from '../run/echo.ts';
 
@@ -84,6 +84,17 @@ describe('reading a submission', () => {
     const many = folderOf({});
     for (let i = 0; i <= INGEST_LIMITS.files; i++) writeFileSync(join(many, `f${i}.ts`), '');
     expect(refusalOf(many).message).toBe('The folder holds more than 2000 source files.');
+  });
+
+  it.each([
+    [(i: number) => `src/raft/logs/${i % 50}/${i}.log`, ' Most are in "src/raft/logs".'],
+    [(i: number) => `${i % 3}/${i}.log`, ''],
+  ])('names the folder that has most of too many files, if there is one', (pathOf, cause) => {
+    const collector = new SourceCollector('folder');
+    for (let i = 0; i < INGEST_LIMITS.entries; i++) collector.countEntry(pathOf(i));
+    expect(() => collector.countEntry('raft.go')).toThrow(
+      new Refusal('refused-file', `The folder holds more than 20000 files.${cause}`),
+    );
   });
 
   it('refuses overlong paths', () => {

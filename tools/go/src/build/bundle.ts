@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Edition } from '../editions.ts';
 import { doubtAbout } from '../source/blame.ts';
-import { programsOf, type Files, type Solution } from '../source/solution.ts';
+import { isCompiled, programsOf, type Files, type Solution } from '../source/solution.ts';
 import { Incomplete, makeWorkspace, placeOf, Unbuildable } from '../source/workspace.ts';
 import { CompilerStopped } from './compile.ts';
 import { buildProgram } from './program.ts';
@@ -64,7 +64,7 @@ async function buildOne(
   const workspace = makeWorkspace(files, solution, { edition, minor: toolchain.minor, isStandard });
   const isUsed = inPackagesOf(workspace.keys());
   for (const [path, reason] of unread)
-    if (isUsed(path) && !path.endsWith('_test.go')) throw new Incomplete(`${path} ${reason}.`);
+    if (isUsed(path) && isCompiled(path)) throw new Incomplete(`${path} ${reason}.`);
   return { program: await buildProgram(workspace, toolchain, env), workspace };
 }
 

@@ -1,4 +1,4 @@
-import { cacheFolderHere, sandboxedCompiler } from '@lockstep/test-harness/programs';
+import { cacheFolderHere, closedToCompiler, sandboxedCompiler } from '@lockstep/test-harness/programs';
 import { MissingCompiler } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -117,6 +117,11 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
   // If Go got as far as the solution's own packages, it has already built everything that they import.
   const hasWorked = /^# solution/m.test(output) && !output.includes('could not import');
   const control = hasWorked ? undefined : await compileNow(CONTROL, go, LIMITS);
+  const closed = typeof control === 'string' ? closedToCompiler(go.root) : undefined;
+  if (closed !== undefined)
+    return new MissingCompiler(
+      `The compiler runs as the user "nobody", who has no permission to enter ${closed}. Install Go elsewhere, or install bubblewrap.`,
+    );
   if (typeof control === 'string')
     return new MissingCompiler(
       `The installation of ${go.version} doesn't work: ${errorsIn(control).split('\n')[0] ?? ''}`,

@@ -3,13 +3,33 @@ import { Unbuildable } from '../source/workspace.ts';
 /** These would let a solution reach the host, Go's runtime or other files. */
 const DIRECTIVE = /^[ \t]*(\/\/go:(?:wasmimport|wasmexport|linkname|embed|cgo_\w+))\b/m;
 
-/** Throws {@link Unbuildable} if a solution in a workspace has a compiler directive that the sandbox doesn't allow. */
-export function refuseDirectives(workspace: ReadonlyMap<string, string>): void {
+/**
+ * Runs `build`, unless a solution has a compiler directive that the sandbox doesn't allow.
+ *
+ * Libraries use such directives in files for other systems, and only Go knows which files it leaves out. So each of
+ * those files gets a type error, which matters only if Go compiles it.
+ *
+ * @throws {@link Unbuildable} with the directive and its line.
+ */
+export async function withoutDirectives<T>(
+  workspace: ReadonlyMap<string, string>,
+  build: (workspace: ReadonlyMap<string, string>) => Promise<T>,
+): Promise<T> {
+  const marked = new Map(workspace);
+  const refusals: Unbuildable[] = [];
   for (const [path, text] of workspace) {
     const found = path.startsWith('solution/') ? DIRECTIVE.exec(text) : null;
-    // Libraries use the other directives in files for other systems, which Go ignores.
-    if (found === null || (/\/vendored\//.test(path) && !/^[ \t]*\/\/go:wasm/m.test(text))) continue;
+    if (found === null) continue;
     const place = `${path.slice('solution/'.length)}:${text.slice(0, found.index).split('\n').length}`;
-    throw new Unbuildable(`${place}: Lockstep doesn't allow ${found[1] ?? ''} in a solution.`);
+    const refusal = new Unbuildable(`${place}: Lockstep doesn't allow ${found[1] ?? ''} in a solution.`);
+    if (!path.includes('/vendored/')) throw refusal;
+    marked.set(path, `${text}\nvar _ struct{} = "lockstepDirective${refusals.length}"\n`);
+    refusals.push(refusal);
+  }
+  try {
+    return await build(marked);
+  } catch (error) {
+    const index = error instanceof Error ? /"lockstepDirective(\d+)"/.exec(error.message)?.[1] : undefined;
+    throw refusals[Number(index)] ?? error;
   }
 }

@@ -2,7 +2,7 @@ import { packProgram } from '../run/program.ts';
 import { MEMORY_MIB } from '../run/protocol.ts';
 import { Unbuildable } from '../source/workspace.ts';
 import { compile, CompilerStopped } from './compile.ts';
-import { refuseDirectives } from './directives.ts';
+import { withoutDirectives } from './directives.ts';
 import { instrument } from './instrument.ts';
 import { withMemoryLimit } from './memory.ts';
 import { withOverlay } from './overlay.ts';
@@ -14,13 +14,15 @@ export async function buildProgram(
   go: Toolchain,
   env: readonly string[],
 ): Promise<string> {
-  refuseDirectives(sources);
-  const workspace = withOverlay(sources, go);
-  const module = await compile(await instrument(workspace, go), go).catch(async (error: unknown) => {
+  const module = await withoutDirectives(withOverlay(sources, go), (marked) => compileWithHooks(marked, go));
+  return packProgram({ wasm: withMemoryLimit(module, MEMORY_MIB), env });
+}
+
+async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
+  return compile(await instrument(workspace, go), go).catch(async (error: unknown) => {
     if (!(error instanceof Unbuildable)) throw error;
     // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.
     await compile(workspace, go);
     throw new CompilerStopped(`Lockstep couldn't add its hooks to the code: ${error.message}`);
   });
-  return packProgram({ wasm: withMemoryLimit(module, MEMORY_MIB), env });
 }

@@ -5,6 +5,7 @@
 import type { PartInfo } from '@lockstep/test-harness/runner';
 import type { Edition } from '../editions.ts';
 import type { Rules } from '../rules.ts';
+import { assignmentOf } from '../source/assignments.ts';
 import type { Files, Solution } from '../source/solution.ts';
 import { rules as kvRules } from './kv/rules.ts';
 import { findStores } from './kv/solution.ts';
@@ -36,8 +37,11 @@ export const LABS: ReadonlyMap<string, GoLab> = new Map([
 
 /** Finds one lab's code, or returns a sentence that says why there is none. */
 export function solutionFor(lab: string, files: Files): Solution | string {
-  return (
-    LABS.get(lab)?.find(files) ??
-    `The ${lab} lab doesn't accept Go yet. Only mapreduce, raft, kv and shardkv do.`
-  );
+  const find = LABS.get(lab)?.find;
+  if (find === undefined)
+    return `The ${lab} lab doesn't accept Go yet. Only mapreduce, raft, kv and shardkv do.`;
+  const whole = find(files);
+  const assignment = typeof whole === 'string' ? assignmentOf(lab, files) : undefined;
+  const found = assignment === undefined ? whole : find(assignment);
+  return typeof found === 'string' ? whole : found;
 }

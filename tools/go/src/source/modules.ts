@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { filesIn, type Files } from './solution.ts';
+import { filesIn, isCompiled, type Files } from './solution.ts';
 import { importsOf, tokensOf } from './tokens.ts';
 
 /** A line of go.mod that requires a module. No element of the path starts with a dot, so it stays inside the cache. */
@@ -21,7 +21,7 @@ export function withCachedModules(files: Files, cache: string): Files {
     const seen = new Set<string>();
     // The loop also visits the files that it adds.
     for (const [path, source] of all) {
-      if (!path.endsWith('.go') || path.endsWith('_test.go')) continue;
+      if (!isCompiled(path)) continue;
       for (const { text: quoted } of importsOf(tokensOf(source))) {
         const wanted = quoted.slice(1, -1);
         if (seen.has(wanted) || !PACKAGE.test(wanted)) continue;
@@ -67,6 +67,6 @@ function modulesOf(manifest: string, cache: string): [module: string, folder: st
 function readPackage(folder: string): [name: string, code: string][] {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith('.go') && !entry.name.endsWith('_test.go'))
+    .filter((entry) => entry.isFile() && isCompiled(entry.name))
     .map(({ name }) => [name, readFileSync(join(folder, name), 'utf8')]);
 }

@@ -29,7 +29,7 @@ export function addedMethods(theirs: string, ours: string): string[] {
  * Returns what a package needs from its persister.go besides the Persister, such as Raft's `persist`. Each declaration
  * stays on its line. Returns nothing if it needs none.
  *
- * @param others the package's other files.
+ * @param others the code that may use it.
  */
 export function besidesPersister(theirs: string, others: readonly string[]): string | undefined {
   const all = declarationsOf(tokensOf(theirs));

@@ -58,11 +58,14 @@ export interface Workbench {
   glue(name: string, imports?: Readonly<Record<string, string>>): string;
 }
 
+/** Reports whether `go build` reads a file. It leaves out tests, and names that start with an underscore. */
+export function isCompiled(path: string): boolean {
+  return path.endsWith('.go') && !path.endsWith('_test.go') && !posix.basename(path).startsWith('_');
+}
+
 /** Returns the files of the package in a folder, without its tests. */
 export function filesIn(files: Files, folder: string): [path: string, text: string][] {
-  return [...files].filter(
-    ([path]) => posix.dirname(path) === folder && path.endsWith('.go') && !path.endsWith('_test.go'),
-  );
+  return [...files].filter(([path]) => posix.dirname(path) === folder && isCompiled(path));
 }
 
 /** Reports whether a file has the name of the course's Persister. */
@@ -92,12 +95,14 @@ export function ownTexts(files: Files, folder: string): string[] {
   return filesIn(files, folder).flatMap(([path, text]) => (isTesters(path, text) ? [] : [text]));
 }
 
-/** Returns the folders that have a file which matches all patterns. */
+/** Returns the folders that have a file which matches all patterns. Like Go, it prefers those without an underscore. */
 export function packagesWith(files: Files, ...patterns: readonly RegExp[]): string[] {
   const matching = [...files].filter(
-    ([path, text]) => !path.endsWith('_test.go') && patterns.every((pattern) => pattern.test(text)),
+    ([path, text]) => isCompiled(path) && patterns.every((pattern) => pattern.test(text)),
   );
-  return [...new Set(matching.map(([path]) => posix.dirname(path)))];
+  const folders = [...new Set(matching.map(([path]) => posix.dirname(path)))];
+  const visible = folders.filter((folder) => !`/${folder}`.includes('/_'));
+  return visible.length > 0 ? visible : folders;
 }
 
 /** Keeps the folders with the usual name, if there are any. It leaves out copies inside another lab's folder. */
@@ -141,7 +146,9 @@ export function languageVersion(files: Files, folder: string, edition: Edition):
  * the student put there. Only declarations that need no import are kept.
  */
 export function borrowedDeclarations(files: Files, folder: string): string[] {
-  const all = [...files].filter(([path]) => posix.dirname(path) === folder && path.endsWith('.go'));
+  const all = [...files].filter(
+    ([path]) => posix.dirname(path) === folder && /(?:^|\/)[^_/][^/]*\.go$/.test(path),
+  );
   const isDropped = ([path, text]: readonly [string, string]): boolean =>
     path.endsWith('_test.go') || isTesters(path, text);
   const used = new Set(

@@ -76,7 +76,7 @@ export function makeWorkspace(
     const globals = declaredNames(ownTexts(files, folder));
     // A lab may import an earlier lab's store, but its tests don't start that.
     const isStarted = solution.packages.includes(folder) || !globals.has('StartKVServer');
-    for (const [path, text] of hasTester ? withoutTester(files, folder) : filesIn(files, folder)) {
+    for (const [path, text] of hasTester ? withoutTester(files, folder, solution) : filesIn(files, folder)) {
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
         at,
@@ -103,10 +103,17 @@ export function makeWorkspace(
   return workspace;
 }
 
-function withoutTester(files: Files, folder: string): [path: string, text: string][] {
+function withoutTester(files: Files, folder: string, solution: Solution): [path: string, text: string][] {
+  const users = (): string[] =>
+    [...new Set([...solution.packages, ...solution.withTester])].flatMap((one) =>
+      // Another package can use only exported names.
+      ownTexts(files, one).map((text) =>
+        one === folder ? text : (text.match(/(?<=\.)[A-Z]\w*/g) ?? []).join(' '),
+      ),
+    );
   return filesIn(files, folder).flatMap(([path, text]): [string, string][] => {
     if (!isTesters(path, text)) return [[path, text]];
-    const added = isPersister(path) ? besidesPersister(text, ownTexts(files, folder)) : undefined;
+    const added = isPersister(path) ? besidesPersister(text, users()) : undefined;
     return added === undefined ? [] : [[path, added]];
   });
 }

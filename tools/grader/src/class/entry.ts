@@ -61,7 +61,7 @@ function locate(lab: LabInfo, sources: Sources): Located {
   const [archive] = sources.archives ?? [];
   if (names.length === 0 && archive !== undefined)
     return {
-      missing: `There is no ${entry}, only another archive, ${show(archive)}. Hand in its contents instead.`,
+      missing: `There is no code, only another archive, ${show(archive)}. Hand in its contents instead.`,
     };
   return { missing: describeMissing(entry, names, folder === undefined ? [] : [folder, ...others]) };
 }
