@@ -10,6 +10,9 @@ test('nx lab passes its options to lockstep test', () => {
   expect(labArguments('kv', options).join(' ')).toBe(
     'test kv --impl work/kv --with raft=work/raft --part A --seeds 2',
   );
+  expect(labArguments('kv', { part: 0, jobs: 1, bail: true }).join(' ')).toBe(
+    'test kv --part 0 --jobs 1 --bail',
+  );
   expect(labArguments('raft', {})).toEqual(['test', 'raft']);
 });
 
@@ -24,6 +27,7 @@ describe('the cache key of nx lab', () => {
   test('covers the implementation and each layer', () => {
     expect(codePaths({ impl: 'a', with: ['raft=b', 'kv=c=d'] })).toEqual(['a', 'b', 'c=d']);
     expect(codePaths({ with: 'raft=b' })).toEqual(['b']);
+    expect(codePaths({ suite: 'a.ts,b.ts', patch: 'c.json' })).toEqual(['a.ts', 'b.ts', 'c.json']);
     expect(codePaths({})).toEqual([]);
   });
 

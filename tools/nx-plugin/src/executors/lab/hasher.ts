@@ -27,13 +27,14 @@ export async function hashLab(task: Task, context: HasherContext): Promise<Hash>
 }
 
 /**
- * Lists the paths in `--impl PATH` and `--with LAYER=PATH`. At this point, Nx hasn't applied the schema to the
- * options yet.
+ * Lists the paths in `--impl`, `--suite`, `--patch` and `--with LAYER=PATH`. At this point, Nx hasn't applied the
+ * schema to the options yet.
  */
-export function codePaths(options: { readonly impl?: unknown; readonly with?: unknown }): string[] {
+export function codePaths(options: Partial<Record<'impl' | 'suite' | 'patch' | 'with', unknown>>): string[] {
   const texts = (value: unknown): string[] => [value ?? []].flat().map(String);
-  const layers = texts(options.with).flatMap((list) => list.split(','));
-  return [...texts(options.impl), ...layers.map((layer) => layer.slice(layer.indexOf('=') + 1))];
+  const items = (value: unknown): string[] => texts(value).flatMap((list) => list.split(','));
+  const own = [...texts(options.impl), ...items(options.suite), ...texts(options.patch)];
+  return [...own, ...items(options.with).map((layer) => layer.slice(layer.indexOf('=') + 1))];
 }
 
 /**

@@ -5,18 +5,24 @@ import { runLockstep } from '../lockstep.ts';
 export interface LabOptions {
   readonly impl?: string;
   readonly with?: readonly string[];
-  readonly part?: string;
+  readonly suite?: readonly string[];
+  readonly patch?: string;
+  readonly part?: string | number;
   readonly test?: string;
   readonly seeds?: number;
   readonly seed?: string | number;
+  readonly jobs?: number;
+  readonly bail?: boolean;
 }
+
+const WITH_VALUES = ['impl', 'with', 'suite', 'patch', 'part', 'test', 'seeds', 'seed', 'jobs'] as const;
 
 /** Builds the arguments of `lockstep test` for one lab. */
 export function labArguments(lab: string, options: LabOptions): string[] {
-  const flags = (['impl', 'with', 'part', 'test', 'seeds', 'seed'] as const).flatMap((name) =>
+  const flags = WITH_VALUES.flatMap((name) =>
     [options[name] ?? []].flat().flatMap((value) => [`--${name}`, String(value)]),
   );
-  return ['test', lab, ...flags];
+  return ['test', lab, ...flags, ...(options.bail === true ? ['--bail'] : [])];
 }
 
 /** Runs a lab's suite on the reference, or on the folder in `impl`. */
