@@ -237,7 +237,7 @@ describe('a malformed line is reported with the reason', () => {
         'outcome is unknown',
     ],
     ['{"op":"get","out":"","call":0,"ret":1}', '`client` must be a number or a string'],
-    ['{"client":1,"op":"get","out":"","call":"0","ret":1}', '`call` must be a finite number'],
+    ['{"client":1,"op":"get","out":"","call":"noon","ret":1}', '`call` must be a finite number'],
     ['{"client":1,"op":"get","out":"","call":2,"ret":1}', '`ret` is earlier than `call`'],
     [
       '{"client":1,"op":"get","out":null,"call":0,"ret":1}',

@@ -94,6 +94,7 @@ test('a missing step, a false marker and a step without a test are reported', ()
   });
   expect(readLessons({ ...makeLab([]), folder }).problems).toEqual([
     'The handout has the steps 2 8a 9, but the solution has 2 8a 10.',
+    'The table of parts must say "only harder faults" of part A.',
     'Step 2 is marked <!-- harder faults -->, but changes the code.',
     "Step 2 has no test, but isn't marked <!-- optional -->.",
   ]);
