@@ -46,7 +46,10 @@ export function reclaimPoints(
     const points = new Map(part.tests.map((test) => [test.id, test.points]));
     // In Raft, the points of the replaced tests were spread over several general tests. If the direct replacement
     // doesn't have enough points, take the rest from the other general tests.
-    const others = part.tests.filter((test) => test.general === true && !tests.includes(test)).reverse();
+    const current = part.tests.filter((test) => !tests.includes(test));
+    const others = current.filter((test) => test.general === true).reverse();
+    // If those run out too, and the whole part is graded, its largest tests pay.
+    if (current.every(isPayer)) others.push(...current.toSorted((a, b) => b.points - a.points));
     for (const test of tests.filter((one) => isIn(lab, part, one))) {
       let owed = test.points;
       for (const { id } of [...successorsOf(lab, test), ...others].filter(isPayer)) {
