@@ -7,9 +7,13 @@ import { needGo } from './example.ts';
 
 beforeEach(needGo);
 
-it('a send under the lock and a goroutine that needs the lock lead the waits', async () => {
-  const stuck =
-    'go r.tick()\ntime.AfterFunc(100*time.Millisecond, func() {\nif me > 0 {\nr.mu.Lock()\nmake(chan int) <- 1\n}\n})';
+it.each([
+  ['make(chan int) <- 1', false],
+  ['<-make(chan int)', false],
+  ['(chan int)(nil) <- 1', true],
+  ['<-(chan int)(nil)', true],
+])('%s under the lock and a goroutine that needs the lock lead the waits', async (wait, isNil) => {
+  const stuck = `go r.tick()\ntime.AfterFunc(100*time.Millisecond, func() {\nif me > 0 {\nr.mu.Lock()\n${wait}\n}\n})`;
   const [lab] = await discoverLabs('raft');
   const built = await go.build(sourcesOf(exampleFiles({ 'go r.tick()': stuck })), { id: 'raft' });
   if (lab === undefined || !built.ok) throw new Error(JSON.stringify(built));
@@ -20,8 +24,8 @@ it('a send under the lock and a goroutine that needs the lock lead the waits', a
   const { verdict, lines, traceHash = '' } = rows[0] ?? {};
   if (verdict?.status !== 'fail') throw new Error("The run didn't fail.");
   expect(summaryOf(verdict)).toBe('stuck on a lock');
-  const quoted = reportOf({ verdict, traceHash }).waits?.rows.map(({ line }) =>
-    new LineIndex(lines).textOf(line).trim(),
-  );
-  expect(quoted?.slice(0, 2).sort()).toEqual(['make(chan int) <- 1', 'r.mu.Lock()']);
+  const { waits } = reportOf({ verdict, traceHash });
+  const quoted = waits?.rows.map(({ line }) => new LineIndex(lines).textOf(line).trim());
+  expect(quoted?.slice(0, 2).sort()).toEqual([wait, 'r.mu.Lock()']);
+  expect(JSON.stringify(waits).includes('That channel is nil')).toBe(isNil);
 });

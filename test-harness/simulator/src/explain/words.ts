@@ -40,6 +40,8 @@ export const EXPLAIN = sentences('explain', {
   'so many, elsewhere': 'There were {count} such waits, also on {nodes, }.',
   'wait/await': '{node} has been at this await since {at}.',
   'wait/blocked': 'A goroutine on {node} has been waiting {what} since {at}.',
+  'wait/nil':
+    'A goroutine on {node} has been waiting {what} since {at}. That channel is nil, so it will wait forever.',
   'wait/resumed': 'A goroutine on {node} waited {what} for {time}, from {at}{after}.',
   'on/lock': 'for a lock',
   'on/send': 'to send on a channel',

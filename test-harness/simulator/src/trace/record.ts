@@ -190,6 +190,8 @@ export interface Line {
 export interface Blocked {
   /** `group` is a wait for other goroutines, and `loop` is a busy loop. */
   readonly on: 'lock' | 'send' | 'receive' | 'select' | 'condition' | 'group' | 'sleep' | 'loop';
+  /** The channel is nil, so the wait can never end. */
+  readonly isNil?: boolean;
   /** The line and its callers, innermost first. */
   readonly stack: readonly SourcePlace[];
 }
@@ -213,6 +215,7 @@ export interface Wait extends Stamp {
     | 'await'
     | 'blocked';
   readonly on?: Blocked['on'];
+  readonly isNil?: boolean | undefined;
   /** The lines of other goroutines that a timer may have woken at the same instant. */
   rivals?: readonly Line[];
   /** The function or method. */

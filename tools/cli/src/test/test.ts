@@ -363,6 +363,7 @@ function writeReports(report: SuiteReport, { json, junit }: TestOptions): void {
 
 /** Warns students that there may be hidden tests. */
 export const GRADER_HAS_MORE = 'The grader uses more seeds and different ones, and may have extra tests.';
+const RACES_UNCHECKED = 'Data races weren\'t checked. Run "go test -race" too.';
 const MAX_TYPE_ERRORS = 10;
 
 function showTypeErrors(io: Io, { impl }: TestOptions, errors: readonly string[]): void {
@@ -397,6 +398,7 @@ function showEnd(io: Io, { lab, options, base }: SuiteRun, report: SuiteReport):
   const isPass = report.tests.every(({ status }) => status === 'pass');
   io.out(io.colors.bold(isPass ? io.colors.green(line) : line));
   for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
+  if (base.lab.dialect !== undefined) io.out(said(io, RACES_UNCHECKED));
   // Another suite follows.
   if (base.together !== undefined) return;
   const areUngraded = report.tests.every(({ part }) => part === FIRST_STEPS || part === OWN_PART);

@@ -11,7 +11,7 @@ interface Frame {
 }
 
 /** The address of the runtime's list of goroutines, and the offsets of a goroutine's fields. */
-type Offsets = Readonly<Record<'list' | 'id' | 'registers' | 'switches', number>>;
+type Offsets = Readonly<Record<'list' | 'id' | 'registers' | 'switches' | 'channels', number>>;
 
 /** We look after every step, so a flood of goroutines must not count in full. */
 const MOST_GOROUTINES = 500;
@@ -61,7 +61,7 @@ export class Goroutines {
   }
 
   #changes(memory: Buffer): [woken: Blocked[], blocked: Blocked[]] {
-    const { list, id, registers, switches } = (this.#offsets ??= offsetsOf(this.#program));
+    const { list, id, registers, switches, channels } = (this.#offsets ??= offsetsOf(this.#program));
     const [first, count] = [memory.readUInt32LE(list), memory.readUInt32LE(list + 8)];
     const [woken, stopped]: [Blocked[], Blocked[]] = [[], []];
     for (let i = 0; i < Math.min(count, MOST_GOROUTINES); i++) {
@@ -71,7 +71,7 @@ export class Goroutines {
         memory.readUInt32LE(at + id) * 256 + memory.readUInt8(at + switches),
       ];
       if (known?.stamp === stamp) continue;
-      const blocked = this.#unwind(memory, at + registers);
+      const blocked = this.#unwind(memory, at + registers, memory.readUInt32LE(at + channels) !== 0);
       this.#known[i] = { stamp, blocked };
       if (known?.blocked !== undefined) woken.push(known.blocked);
       if (blocked !== undefined) stopped.push(blocked);
@@ -79,7 +79,8 @@ export class Goroutines {
     return [woken, stopped];
   }
 
-  #unwind(memory: Buffer, registers: number): Blocked | undefined {
+  /** @param isQueued whether the goroutine is in a channel's queue. A nil channel has none. */
+  #unwind(memory: Buffer, registers: number, isQueued: boolean): Blocked | undefined {
     const frameAt = unwinderOf(this.#program) as (address: number) => Frame;
     let [pointer, frame] = [
       memory.readUInt32LE(registers),
@@ -99,7 +100,8 @@ export class Goroutines {
       frame = frameAt(memory.readUIntLE(pointer - 8, 6) || 1);
     }
     const on = REASONS.find(([pattern]) => pattern.test(called))?.[1];
-    return on === undefined || stack.length === 0 ? undefined : { on, stack };
+    if (on === undefined || stack.length === 0) return undefined;
+    return { on, stack, isNil: (on === 'send' || on === 'receive') && !isQueued };
   }
 }
 
@@ -108,5 +110,11 @@ function offsetsOf(program: string): Offsets {
   const layoutOf = layoutsOf(program);
   const { Fields } = layoutOf(layoutOf(type).Element);
   const offsetOf = (name: string): number => Fields.find(({ Name }) => Name === name)?.Offset ?? NaN;
-  return { list, id: offsetOf('goid'), registers: offsetOf('sched'), switches: offsetOf('trackingSeq') };
+  return {
+    list,
+    id: offsetOf('goid'),
+    registers: offsetOf('sched'),
+    switches: offsetOf('trackingSeq'),
+    channels: offsetOf('waiting'),
+  };
 }

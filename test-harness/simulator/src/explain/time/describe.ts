@@ -134,6 +134,7 @@ function describeWait(run: FailedRun<unknown>, wait: Wait, before: Wait | undefi
   if (call !== undefined) return describeCall(run, wait, call);
   if (wait.on !== undefined) {
     const blocked = { ...values, what: say(`on/${wait.on}`, {}), time: formatMs(lengthOf(run, wait)) };
+    if (wait.isNil === true) return say('wait/nil', blocked);
     return say(ended === undefined ? 'wait/blocked' : 'wait/resumed', {
       ...blocked,
       after: wait.on === 'sleep' ? describeCause(before) : '',

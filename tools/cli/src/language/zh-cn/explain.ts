@@ -34,6 +34,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'so many, elsewhere': '这样的等待共有 {count} 次，{nodes、} 上也有。',
   'wait/await': '{node} 从 {at} 起一直停在这个 await。',
   'wait/blocked': '{node} 上的一个 goroutine 从 {at} 起一直在{what}。',
+  'wait/nil': '{node} 上的一个 goroutine 从 {at} 起一直在{what}。这个 channel 是 nil，所以它会永远等下去。',
   'wait/resumed': '{node} 上的一个 goroutine 从 {at} 起{what}，持续了 {time}{after}。',
   'on/lock': '等待锁',
   'on/send': '等待向 channel 发送',
