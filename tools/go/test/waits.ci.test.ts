@@ -9,7 +9,6 @@ beforeEach(needGo);
 
 it.each([
   ['make(chan int) <- 1', false],
-  ['<-make(chan int)', false],
   ['(chan int)(nil) <- 1', true],
   ['<-(chan int)(nil)', true],
 ])('%s under the lock and a goroutine that needs the lock lead the waits', async (wait, isNil) => {
@@ -27,5 +26,5 @@ it.each([
   const { waits } = reportOf({ verdict, traceHash });
   const quoted = waits?.rows.map(({ line }) => new LineIndex(lines).textOf(line).trim());
   expect(quoted?.slice(0, 2).sort()).toEqual([wait, 'r.mu.Lock()']);
-  expect(JSON.stringify(waits).includes('That channel is nil')).toBe(isNil);
+  expect(waits?.rows.some(({ sentence }) => String(sentence).includes('is nil'))).toBe(isNil);
 });

@@ -203,10 +203,10 @@ function isLock({ waits }: Share): boolean {
 /** Correct code also has idle loops and calls to unreachable nodes, so those come last. */
 function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): number {
   const { waits } = share;
-  const [{ kind, call, on, ended }] = waits;
+  const [{ kind, call, on, isNil, ended }] = waits;
   const { waiting = [] } = leadOf<Stall>(run, 'stall') ?? {};
   const isAwaited = waits.some(({ node }) => waiting.includes(node));
-  if (on === 'lock') return -3;
+  if (on === 'lock' || isNil === true) return -3;
   // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
   if (mayHoldLock(share, locks)) return on === 'send' || on === 'group' || ended !== undefined ? -3 : -2;
   if (unusedSince(run, waits[0]) !== undefined) return -1;
