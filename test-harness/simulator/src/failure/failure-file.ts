@@ -373,7 +373,9 @@ export function headline(verdict: { readonly kind: string } & Labeled): string {
   const property = visibleText(labelOf(verdict));
   if (kind === 'hang') return 'hang';
   if (kind === 'not-reached') return `not reached: ${property}`;
-  if (kind === 'crash') return property === 'no crash' ? 'crash' : `crash (${faultName(property)})`;
+  // A program in Go that uses up its memory has also exceeded a budget.
+  if (property === 'no crash') return kind === 'budget' ? 'out of memory' : 'crash';
+  if (kind === 'crash') return `crash (${faultName(property)})`;
   return faultName(property);
 }
 

@@ -34,6 +34,14 @@ describe('text that is safe to show', () => {
     expect(headline(broken('exactly once/twice', values))).toBe('repeated or reordered write');
     expect(headline(broken('exactly once/lacking', values))).toBe('lost write or stale read');
   });
+
+  it.each([
+    ['crash', 'crash'],
+    ['safety', 'crash'],
+    ['budget', 'out of memory'],
+  ])('never calls a failure of kind %s "no crash"', (kind, name) => {
+    expect(headline({ kind, property: 'no crash' })).toBe(name);
+  });
 });
 
 describe('wrapped lines', () => {
