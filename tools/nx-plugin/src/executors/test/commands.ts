@@ -1,5 +1,4 @@
 import { exec } from 'node:child_process';
-import { constants, setPriority } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 /** A task's result, in the form that Nx expects. */
@@ -15,12 +14,10 @@ export async function runCommands(commands: readonly string[], root: string): Pr
   let terminalOutput = '';
   for (const command of commands) {
     const success = await new Promise<boolean>((resolve) => {
-      const { pid } = exec(command, options, (error, out, err) => {
+      exec(command, options, (error, out, err) => {
         terminalOutput += `${out}${err}`;
         resolve(error === null);
       });
-      // Low priority lets the checks use the time that tests spend waiting, without slowing the tests.
-      if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_LOW);
     });
     if (!success) return { success, terminalOutput };
   }
