@@ -120,7 +120,8 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
   const closed = typeof control === 'string' ? closedToCompiler(go.root) : undefined;
   if (closed !== undefined)
     return new MissingCompiler(
-      `The compiler runs as the user "nobody", who has no permission to enter ${closed}. Install Go elsewhere, or install bubblewrap.`,
+      `The compiler runs as the user "nobody", who has no permission to enter ${closed}. ` +
+        'Install Go elsewhere, or install bubblewrap.',
     );
   if (typeof control === 'string')
     return new MissingCompiler(
