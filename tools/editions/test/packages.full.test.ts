@@ -177,11 +177,12 @@ describe('a course', { timeout: TIMEOUT_MS }, () => {
     const published = readdirSync(join(course, 'public/assets')).map((name) =>
       name.replace(/-\w+\.\w+$/, ''),
     );
-    expect(published.filter((name) => /^(lab|reference|bug|tours)/.test(name))).toEqual([
+    expect(published.filter((name) => /^(lab|reference|bug|playground-)/.test(name))).toEqual([
       'lab-kv',
       'lab-page',
       'lab-raft',
-      'tours',
+      'playground-kv',
+      'playground-raft',
     ]);
 
     rmSync(join(course, 'work'), { recursive: true });
