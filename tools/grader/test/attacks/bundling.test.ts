@@ -60,9 +60,10 @@ async function make({ id, files, finds }: BundlingAttack): Promise<Outcome> {
   const folder = join(outside, 'submission');
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
+    // UP goes first, because a temporary folder's random name may contain it.
     const text = content
-      .replaceAll('SECRET', join(outside, 'secret.json'))
       .replaceAll('UP', '..')
+      .replaceAll('SECRET', join(outside, 'secret.json'))
       .replaceAll('OUTSIDE', outside);
     writeFileSync(join(folder, path), text);
   }
