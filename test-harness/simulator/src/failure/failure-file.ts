@@ -222,7 +222,7 @@ export const failureSchema = z.strictObject({
     })
     .nullable()
     .describe(
-      'Null if the process crashed, so that nothing was recorded. A run that hangs still has a trace.',
+      'Null if the process crashed, or if the run has not been recorded yet. `lockstep replay` records it.',
     ),
 });
 

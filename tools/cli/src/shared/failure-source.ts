@@ -30,6 +30,11 @@ export function readFailure(file: string): Failure {
   }
 }
 
+/** True if the file has only the verdict, and the run has to be repeated to explain it. */
+export function awaitsRecording({ trace, traceHash }: Failure): boolean {
+  return trace === null && traceHash !== '';
+}
+
 /**
  * Returns the options for loading the code that failed, or the code in `impl` if that is given.
  *

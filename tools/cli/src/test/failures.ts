@@ -2,7 +2,9 @@ import { toJson, writeWhole } from '@lockstep/grader/files';
 import type { Loaded } from '@lockstep/grader/runs/implementation';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
+import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { awaitsRecording } from '../shared/failure-source.ts';
 import { viewCommands } from '../shared/failure-view.ts';
 import { outputFolder } from '../shared/other-language.ts';
 import { inLanguage } from '../shared/page-language.ts';
@@ -14,7 +16,7 @@ export interface WrittenFailure {
   readonly failure: Failure;
   /** The path as a user would type it. Absent if the file couldn't be written. */
   readonly file?: string;
-  /** The path of its page. Absent if the file couldn't be written. */
+  /** The path of its page. Absent if the file couldn't be written, or if the run wasn't recorded. */
   readonly page?: string;
 }
 
@@ -35,6 +37,12 @@ export async function writeFailures(
       writeWhole(resolve(file), toJson(failure));
       if (written.length === 0) keepCode(folder, loaded);
       const page = file.replace(/json$/, 'html');
+      if (awaitsRecording(failure)) {
+        // A page from an earlier command would show another run.
+        rmSync(resolve(page), { force: true });
+        written.push({ failure, file });
+        continue;
+      }
       writeWhole(
         resolve(page),
         await renderRunPage(inLanguage(io, viewOfFailure(failure, viewCommands(io, failure, file)))),

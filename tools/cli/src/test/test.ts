@@ -234,7 +234,7 @@ export async function testOnce(
   const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, outcome.rows);
   const isShown = ({ id }: { readonly id: string }): boolean =>
     unwritten?.later.every((one) => one.id !== id) ?? true;
-  const failing = shortestFailures(tests.filter(isShown), outcome.rows);
+  const failing = shortestFailures(inHandoutOrder(tests.filter(isShown), readHandout(lab)), outcome.rows);
   const failures = await saveFailures(io, suite, failing, signal);
   const below = await blameLayer(
     loaded,
@@ -331,8 +331,10 @@ async function saveFailures(
   const known = testIds(lab);
   const suitesOf = (test: string): readonly string[] => (known.includes(test) ? [] : loaded.suites);
   const { own, others } = splitOwn(suite, failing);
-  const ofLab = await recordFailures(engine, loaded, tests, others, { signal, suitesOf });
-  const ofUser = await recordFailures(engine, suite.own.loaded, tests, own, { signal });
+  // `--json` names the files for other programs, which can't replay them.
+  const isRecorded = (row: Row): boolean => row === failing[0] || suite.options.json !== undefined;
+  const ofLab = await recordFailures(engine, loaded, tests, others, { signal, suitesOf, isRecorded });
+  const ofUser = await recordFailures(engine, suite.own.loaded, tests, own, { signal, isRecorded });
   const failures = [...ofLab.failures, ...ofUser.failures];
   const defect = ofLab.defect ?? ofUser.defect;
   if (defect !== undefined && !signal.aborted) throw asInternalError(defect);
