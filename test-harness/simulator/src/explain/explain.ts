@@ -1,11 +1,12 @@
 import { inVocabulary, worded, type Sentence } from '@lockstep/sentences';
-import type { Explainer, FailedRun, Finding } from '../suite/explainer.ts';
+import type { Evidence, Explainer, FailedRun, Finding } from '../suite/explainer.ts';
 import type { RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
 import type { Explanation, Told } from '../suite/verdict.ts';
 import { textOf } from '../suite/words.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
+import { LineIndex } from '../trace/source-lines.ts';
 import { formatMs } from '../text/index.ts';
 import { describeMessage } from './calls.ts';
 import { messageAt } from './facts.ts';
@@ -19,55 +20,108 @@ import { longestWaits } from './time/open-waits.ts';
 import { traffic } from './traffic.ts';
 import { say } from './words.ts';
 
-/** The maximum number of paragraphs after the first. */
-const MAX_DETAILS = 13;
+/** The maximum number of rows of evidence. */
+const MAX_ROWS = 12;
+
+/** A finding about a wrong step, or an advisory judge's violation. */
+interface Mistake {
+  readonly finding: Finding;
+  readonly summary: Sentence;
+  readonly head: Omit<Explanation, 'message'>;
+}
 
 /**
  * Adds an explanation to the result of a failed run. It opens with the first thing that went wrong, which is a finding
- * or an advisory judge's violation. The findings that are only background follow in order.
+ * or an advisory judge's violation. `describeFailure` reads it back.
  */
 export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult {
   const { verdict, trace = [] } = result;
   if (verdict.status === 'pass' || verdict.notImplemented === true) return result;
+  const { kind, property, atMs, explanation: advisory } = verdict;
+  const findings = findingsOf(run, lab, advisory !== undefined);
+  const [first, next, ...later] = mistakesIn(run, findings, advisory);
+  const lead = first?.finding ?? findings.find(({ summary }) => summary !== undefined);
+  // The first mistake may have been harmless. Any after the second are most likely consequences.
+  const shown = [...new Set([...(lead ? [lead] : []), ...findings])].filter((finding) =>
+    later.every((mistake) => mistake.finding !== finding),
+  );
+  const second = next !== undefined && next.head.atMs < atMs && { sentence: next.summary, at: next.head };
+  const evidence = [...shown.flatMap(evidenceOf), ...(second ? [second] : [])].filter(
+    (one, i, all) => all.findIndex((other) => isSame(one, other)) === i,
+  );
+  const lines = new LineIndex(result.lines, trace);
+  const summary = first?.summary ?? lead?.summary;
+  const isMistake = first !== undefined && (first.head.property !== property || first.head.atMs !== atMs);
   const { vocabulary } = lab.traceHints ?? {};
-  const tell = (sentence: Sentence): Told => {
+  const [opening, ...details] = [
+    ...(summary === undefined ? [] : [isMistake ? summary : say('summary', { what: summary })]),
+    ...evidence.slice(0, MAX_ROWS).map((one) => rowOf(one, lines)),
+    ...(lead?.rule === undefined ? [] : [say('rule', { what: lead.rule })]),
+  ].map((sentence): Told => {
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
     return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
-  };
-  const findings = findingsOf(run, lab, verdict.explanation !== undefined);
-  const { kind, property, atMs, explanation: advisory } = verdict;
-  const mistakes = findings.flatMap(({ sentence, wrong }): Explanation[] => {
-    if (wrong === undefined || sentence === undefined) return [];
-    const { node, atMs: thenMs, event } = wrong.at;
-    const place = node === '' ? {} : { node, event };
-    return [{ kind, property: wrong.title, ...tell(sentence), ...place, atMs: thenMs }];
   });
-  const [first, next] = [...mistakes, ...(advisory === undefined ? [] : [advisory])].sort(
-    (a, b) => a.atMs - b.atMs,
-  );
-  // An advisory judge sees only a node's state, and not the message that changed it.
-  const trigger =
-    first !== undefined && first === advisory && first.atMs < atMs
-      ? messageAt(run, first.node ?? '', first.atMs)
-      : undefined;
-  const details = [
-    ...(trigger === undefined
-      ? []
-      : [say('before', { at: formatMs(trigger.atMs), what: describeMessage(trigger) })]),
-    // The first mistake may have been harmless. Any after the second are most likely consequences.
-    ...(next === undefined ? [] : [describeNext(next, atMs)]),
-    ...findings.filter(({ wrong }) => wrong === undefined).flatMap(({ sentence }) => sentence ?? []),
-  ].map(tell);
-  const opening = first ?? details.shift();
   if (opening === undefined) return result;
-  const more = details.length === 0 ? {} : { details: details.slice(0, MAX_DETAILS) };
-  const explanation = { kind, property, atMs, ...opening, ...more };
+  const explanation = {
+    kind,
+    property,
+    atMs,
+    ...first?.head,
+    ...opening,
+    ...(details.length > 0 && { details }),
+  };
   return { ...result, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
 }
 
-function describeNext({ message, phrase, atMs }: Explanation, endMs: number): Sentence {
-  const what = textOf(worded(message, phrase));
-  return atMs < endMs ? say('before', { at: formatMs(atMs), what }) : what;
+function mistakesIn(
+  run: FailedRun,
+  findings: readonly Finding[],
+  advisory: Explanation | undefined,
+): Mistake[] {
+  const mistakes = findings.flatMap((finding): Mistake[] => {
+    const { wrong, sentence, summary = sentence } = finding;
+    if (wrong === undefined || summary === undefined) return [];
+    const { node, atMs, event } = wrong.at;
+    const head = {
+      kind: run.violation.kind,
+      property: wrong.title,
+      ...(node !== '' && { node, event }),
+      atMs,
+    };
+    return [{ finding, summary, head }];
+  });
+  if (advisory !== undefined) {
+    const { message, phrase, ...head } = advisory;
+    // An advisory judge sees only a node's state, and not the message that changed it.
+    const at = head.atMs < run.endMs ? messageAt(run, head.node ?? '', head.atMs) : undefined;
+    const finding = { evidence: [at && { at, sentence: describeMessage(at) }] };
+    mistakes.push({ finding, summary: textOf(worded(message, phrase)), head });
+  }
+  return mistakes.sort((a, b) => a.head.atMs - b.head.atMs);
+}
+
+function evidenceOf({ evidence = [], sentence, wrong }: Finding): Evidence[] {
+  return [wrong === undefined && sentence, ...evidence].flatMap((one) =>
+    !one ? [] : 'sentence' in one ? one : { sentence: one },
+  );
+}
+
+function isSame(one: Evidence, other: Evidence): boolean {
+  return one.at?.atMs === other.at?.atMs && String(one.sentence) === String(other.sentence);
+}
+
+/** Turns evidence into a sentence whose values have its time and its line. */
+function rowOf({ sentence, at, line }: Evidence, lines: LineIndex): Sentence {
+  // A boot runs all of the code's first lines, and none of them stands for it.
+  const isAct = at?.event !== undefined && at.node !== '' && !('kind' in at && at.kind === 'boot');
+  const id = line?.id ?? (isAct ? lines.lineOf(at.event ?? 0) : undefined);
+  const frame = line?.name ?? (id === undefined ? undefined : lines.nameOf(id));
+  const isPlaced = frame === undefined || /\.\w+:\d/.test(String(sentence));
+  const quoted = { what: sentence, place: isPlaced ? '' : say('place', { frame }), line: line?.id ?? 0 };
+  const what = isPlaced && line === undefined ? sentence : say('with a line', quoted);
+  if (at === undefined) return what;
+  const dated = { at: formatMs(at.atMs), atMs: at.atMs, what, line: line?.id ?? 0 };
+  return say('dated', dated);
 }
 
 function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisory: boolean): Finding[] {
@@ -102,9 +156,11 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
 function pointingAt(trace: readonly TraceEvent[], findings: readonly Finding[]): readonly TraceEvent[] {
   const end = trace.findLastIndex(({ kind }) => kind === 'violation');
   const violation = trace[end];
-  const events = findings.flatMap(({ wrong, events: others = [] }) =>
-    wrong === undefined ? others : [wrong.at, ...others],
-  );
+  const events = findings.flatMap((finding) => [
+    ...(finding.wrong === undefined ? [] : [finding.wrong.at]),
+    ...evidenceOf(finding).flatMap(({ at }) => (at?.node ? [at] : [])),
+    ...(finding.events ?? []),
+  ]);
   if (violation === undefined || events.length === 0) return trace;
   return trace.with(end, {
     ...violation,

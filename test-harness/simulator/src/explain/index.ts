@@ -1,5 +1,5 @@
 /** Explains a failed run from its record. See "Explanations" in docs/architecture.md. */
-export type { Explainer, FailedRun, Finding } from '../suite/explainer.ts';
+export type { Evidence, Explainer, FailedRun, Finding } from '../suite/explainer.ts';
 export type { Amount, Lead, LostValue, Stall } from '../suite/verdict.ts';
 export { detailOf } from '../trace/detail.ts';
 export { groupBy } from '../trace/group-by.ts';
@@ -33,6 +33,7 @@ export {
   movesOf,
   type Move,
 } from './copies.ts';
+export { differenceOf } from './difference.ts';
 export {
   factsOf,
   leaderAt,
@@ -65,4 +66,4 @@ export { describeAnswer, describeDivergence, describeRestore, restoresOf } from 
 export { slowOperation } from './store/slow-operation.ts';
 export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
 export { slowRequest, type Timed } from './time/critical-path.ts';
-export { contains, fieldsOf, membersOf, quote, shapeOf } from './values.ts';
+export { contains, fieldsOf, membersOf, quote, quoteFields, shapeOf } from './values.ts';

@@ -3,7 +3,11 @@ import type { Finding } from '../suite/explainer.ts';
 import type { Occurrence } from '../suite/verdict.ts';
 import { say } from './words.ts';
 
-/** Joins the sentences that exist into one finding. Without any, the result is empty. */
+/**
+ * Joins the sentences that exist into one finding. Without any, the result is empty.
+ *
+ * @deprecated Return a finding with a `summary` and `evidence`.
+ */
 export function paragraph(
   sentences: readonly (Sentence | undefined | false)[],
   events: readonly (Occurrence | undefined)[] = [],

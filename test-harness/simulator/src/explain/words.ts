@@ -3,7 +3,18 @@ import { sentences } from '@lockstep/sentences';
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN = sentences('explain', {
   sentences: '{parts }',
-  before: 'Before that, at {at}: {what}',
+  // The parts of a stored explanation.
+  summary: '{what}',
+  dated: '{at}: {what}',
+  'with a line': '{what}{place}',
+  rule: '{what}',
+  // The difference between two values.
+  'difference/lacks': 'lacks {expected}{place}',
+  'difference/extra': 'has an extra {actual}{place}',
+  'difference/other': 'has {actual} instead of {expected}{place}',
+  'difference/first': ' at the start',
+  'difference/after': ' after {before}',
+  'difference/in': ' in {path}',
   'no explanation': 'Part of this report is missing because of a bug in Lockstep or the suite: {error}',
   // Exceptions.
   'threw/uncaught': '{node} threw {error}, and nothing caught it{place}.',

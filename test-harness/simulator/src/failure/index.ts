@@ -17,13 +17,17 @@ export {
   failedAt,
   describeExplanation,
   firstBroken,
-  firstMistake,
+  reportOf,
   summaryOf,
   handlersThrew,
   threwSentence,
-} from './describe.ts';
+  type Report,
+  type WaitRow,
+} from '../released/failure-sentences.ts';
 export { expectationOf } from './faults.ts';
-export { reportOf, type Report, type WaitRow } from './report.ts';
+export { describeFailure, firstMistake, MAX_SUMMARY_WORDS } from './report.ts';
+export type { FailureReport, Reported, ReportRow } from './report.ts';
+export { allWithShortNames, withShortNames } from './short-names.ts';
 export { toldBy } from './told.ts';
 export type { Told } from './told.ts';
 export { labelOf } from '../suite/verdict.ts';

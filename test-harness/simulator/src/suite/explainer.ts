@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { RunRecord, Stamp } from '../trace/record.ts';
+import type { Line, RunRecord, Stamp } from '../trace/record.ts';
 import type { Observation } from './types.ts';
 import type { Occurrence, Stall, Violation } from './verdict.ts';
 
@@ -16,16 +16,34 @@ export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
   readonly settings: Readonly<Record<string, unknown>>;
 }
 
-/** One short paragraph of an explanation. It states only what the record proves. */
+/** One row of a report: a single fact, in about a dozen words. */
+export interface Evidence {
+  /** It doesn't mention the time, which has a column of its own. */
+  readonly sentence: Sentence;
+  /** When it happened. Pass the fact itself, so that the row names the student's line and the page shows the event. */
+  readonly at?: (Pick<Stamp, 'atMs'> & Partial<Stamp>) | undefined;
+  /** A line of the student's code to quote below the row. */
+  readonly line?: Line | undefined;
+}
+
+/** A part of an explanation. It states only what the record proves. */
 export interface Finding {
-  /** Without a sentence, a finding only adds its events to the timeline. */
+  /**
+   * One sentence of at most thirty words that a student could repeat to a friend. A report opens with the summary of
+   * the earliest finding that is `wrong`, or else with the first summary, or else with the violation.
+   */
+  readonly summary?: Sentence | undefined;
+  /** The report merges the evidence of all findings in the order of time. A plain sentence has no time. */
+  readonly evidence?: readonly (Evidence | Sentence | undefined | false)[];
+  /** The rule that the code broke. It's shown if this finding opens the report. */
+  readonly rule?: Sentence | undefined;
+  /** @deprecated Use `summary` and `evidence`. This is the summary of a `wrong` finding, and evidence otherwise. */
   readonly sentence?: Sentence;
   /**
-   * Set this if the paragraph is about something that went wrong, and isn't merely background. The earliest such
-   * finding opens the report, and its `title` goes into the one-line summary. `at` is the deciding step: pass the fact
-   * itself. A title is a few lower-case words, such as `no leader`, and is translated in `properties.json`.
+   * Set this if the summary is about a step that was wrong, and isn't merely a symptom. `at` is that step: pass the
+   * fact itself. `title` names the kind of mistake in stored results, in a few lower-case words.
    */
-  readonly wrong?: { readonly title: string; readonly at: Stamp };
+  readonly wrong?: { readonly title: string; readonly at: Stamp } | undefined;
   /** Set this if the finding is about something that never happened. The report then lists the waits of that period. */
   readonly stall?: Stall;
   /** Other events that the timeline should show. Facts will do. */

@@ -12,6 +12,8 @@ const ENGLISH = {
   'first broken': 'First, at {at}: {property}: {what}',
   'a handler threw': 'A handler threw at {at} ms on {node}: {error}',
   'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
+  'threw once': 'On {node}, {error}',
+  'threw often': 'On {node}, {error}. Handlers threw {times} times in all.',
   scales: 'This part of the run used these randomly chosen values: {values, }.',
   'usual scales': 'This part of the run used no extreme values.',
   'empty replies': [

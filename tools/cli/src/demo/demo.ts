@@ -7,7 +7,7 @@ import { runRecorded } from '../replay/run-again.ts';
 import { chooseTests } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { replayCommand } from '../shared/failure-view.ts';
-import { firstSentence } from '../shared/first-sentence.ts';
+import { firstSentence } from '@lockstep/test-harness/text';
 import { engine, ownCommand } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';

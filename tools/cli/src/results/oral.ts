@@ -15,7 +15,7 @@ import { describeExplanation, firstMistake, visibleText, type Failure } from '@l
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT } from '../shared/exit.ts';
-import { firstSentence } from '../shared/first-sentence.ts';
+import { firstSentence } from '@lockstep/test-harness/text';
 import { engine, shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';

@@ -1,17 +1,18 @@
 import type { RunResult } from '@lockstep/test-harness/suite';
+import { formatMs } from '@lockstep/test-harness/text';
 import {
+  describeFailure,
   displayWidth,
   emptyReplies,
-  expectationOf,
-  reportOf,
-  summaryOf,
+  firstMistake,
   LineIndex,
   nodesOf,
   Phrases,
   visibleText,
+  withShortNames,
   wrap,
   type Failure,
-  type Report,
+  type ReportRow,
   type Sentence,
 } from '@lockstep/test-harness/trace';
 import { codeRow, showAround, showCodeFrame } from './code-frame.ts';
@@ -53,56 +54,58 @@ const TEXT_COLUMNS = 110;
 /** The default number of timeline rows. */
 const ROWS = 40;
 
-/** Prints a failure: its cause, the violation, the events that led to it, and how to reproduce it. */
-export function showFailure(io: Io, failure: Failure, options: FailureViewOptions): void {
-  const { colors } = io;
-  const { verdict, test } = failure;
-  const title = `${said(io, `${test.id}, seed ${visibleText(failure.seed)}: `)}${said(io, summaryOf(verdict))}`;
+/** Prints a failure: one sentence, the evidence, the code, and how to reproduce it. */
+export function showFailure(given: Io, failure: Failure, options: FailureViewOptions): void {
+  const { verdict, test, seed } = failure;
+  const report = describeFailure(failure, (text) => said(given, text));
+  const io = { ...given, say: (text: string | Sentence) => withShortNames(said(given, text), seed) };
+  const title = `${said(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
   for (const [i, line] of wrap(title, io.columns - 2).entries())
-    io.out(colors.bold(colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
+    io.out(io.colors.bold(io.colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
   io.out('');
-  const { first, happened, stack, notes, waits } = reportOf(failure);
-  for (const sentence of first) labeled(io, 'First', sentence);
-  const expected = expectationOf(verdict.property);
-  // Handouts and result files know the property by its English name.
-  if (expected !== undefined) labeled(io, 'Expected', `${said(io, expected)} [${verdict.property}]`);
-  labeled(io, 'Happened', happened);
-  for (const line of stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
-  showCodeFrame(io, failure);
-  if (waits !== undefined) showWaits(io, waits, new LineIndex(failure.lines));
+  paragraph(io, report.summary, '', io.colors.bold);
   const empty = emptyReplies(
     verdict.kind,
     options.recorded?.trace ?? failure.trace?.events,
     failure.lines?.files,
   );
-  if (notes.length > 0 || empty !== undefined) io.out('');
-  for (const sentence of [...notes, ...(empty === undefined ? [] : [empty])]) labeled(io, 'Note', sentence);
-  showStateTable(io, failure);
-  showTimeline(io, failure, options);
-  showWhatNext(io, failure, options);
+  showRows(io, [...report.rows, ...(empty ? [{ text: said(io, empty) }] : [])], new LineIndex(failure.lines));
+  for (const line of report.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
+  showCodeFrame(io, failure);
+  const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
+  if (!report.isComplete || isAsked) {
+    showStateTable(io, failure);
+    showTimeline(io, failure, options);
+  }
+  io.out('');
+  if (report.rule !== undefined) paragraph(io, report.rule, padded(io, 'The rule'));
+  // The first mistake often has nothing to do with what the test is about.
+  if (firstMistake(verdict) === undefined) paragraph(io, said(io, test.about), padded(io, 'The test'));
+  showWhatNext(given, failure, options);
 }
 
-function showWaits(io: Io, { heading, rows }: NonNullable<Report['waits']>, index: LineIndex): void {
-  io.out('');
-  paragraph(io, heading);
+function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex): void {
+  if (rows.length > 0) io.out('');
+  const times = rows.map(({ atMs }) => (atMs === undefined ? '-' : formatMs(atMs)));
+  const width = Math.max(...times.map((time) => time.length));
   const quoted = new Set<number>();
-  for (const { sentence, line, caller, isCulprit } of rows) {
-    paragraph(io, sentence, '- ');
-    const fresh = [line, caller].filter((id) => index.textOf(id) !== '' && !quoted.has(id));
-    if (isCulprit && fresh.includes(line)) showAround(io, index, line);
-    else
-      for (const id of fresh)
-        io.out(
-          (id === line ? io.colors.cyan : io.colors.dim)(codeRow(io, index, id, { isCaller: id !== line })),
-        );
-    quoted.add(line).add(caller);
+  for (const [i, { text, atMs, lines = [], isCulprit, isViolation }] of rows.entries()) {
+    const label = atMs === undefined ? '- ' : `${times[i]?.padStart(width)}  `;
+    paragraph(io, text, label, isViolation === true ? io.colors.red : undefined);
+    for (const id of lines.filter((one) => index.textOf(one) !== '' && !quoted.has(one))) {
+      const isCaller = id !== lines[0];
+      if (isCulprit === true && !isCaller) showAround(io, index, id);
+      else io.out((isCaller ? io.colors.dim : io.colors.cyan)(codeRow(io, index, id, { isCaller })));
+      quoted.add(id);
+    }
   }
 }
 
 function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: FailureViewOptions): void {
   const events = recorded?.trace ?? failure.trace?.events ?? [];
   if (events.length === 0) {
-    if (window !== undefined) paragraph(io, 'This run has no recording, so there are no events to list.');
+    if (window !== undefined)
+      paragraph(io, said(io, 'This run has no recording, so there are no events to list.'));
     return;
   }
   io.out('');
@@ -119,8 +122,6 @@ function showWhatNext(io: Io, failure: Failure, { file, page, impl, next }: Fail
   // A path or a command stays on one line, so that it can be copied.
   const offer = (label: string, text: string): void =>
     io.out(`${INDENT}${io.colors.bold(padded(io, label))}${text}`);
-  io.out('');
-  labeled(io, 'The test', failure.test.about);
   if (page !== undefined) offer('Page', page);
   if (file === undefined) return;
   const again = replayCommand(io, file, impl);
@@ -170,21 +171,17 @@ function debugCommand(
 }
 
 /** Escapes control characters: the text may come from the code under test, or from an untrusted file. */
-function paragraph(io: Io, text: string | Sentence, label = ''): void {
+function paragraph(io: Io, text: string, label = '', paint = (line: string) => line): void {
   const margin = ' '.repeat(displayWidth(label));
   const lines = wrap(
     // A number stays on one line with its unit.
-    visibleText(said(io, text))
+    visibleText(text)
       .trimEnd()
       .replace(/(?<=\d) (?=m?s\b)/g, NO_BREAK),
     Math.min(io.columns, TEXT_COLUMNS) - INDENT.length - margin.length,
   );
   for (const [i, line] of lines.entries())
-    io.out(`${INDENT}${i === 0 ? io.colors.bold(label) : margin}${line.replaceAll(NO_BREAK, ' ')}`);
-}
-
-function labeled(io: Io, label: string, text: string | Sentence): void {
-  paragraph(io, text, padded(io, label));
+    io.out(`${INDENT}${i === 0 ? io.colors.bold(label) : margin}${paint(line.replaceAll(NO_BREAK, ' '))}`);
 }
 
 function padded(io: Io, label: string): string {

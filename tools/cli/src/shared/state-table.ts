@@ -1,4 +1,10 @@
-import { displayWidth, Phrases, visibleText, type Failure } from '@lockstep/test-harness/trace';
+import {
+  displayWidth,
+  Phrases,
+  visibleText,
+  withShortNames,
+  type Failure,
+} from '@lockstep/test-harness/trace';
 import { rowColumns, said, type Io } from './io.ts';
 import { renderTable } from './table.ts';
 
@@ -83,7 +89,11 @@ function finalStates(io: Io, failure: Failure): States {
     states.set(node, own);
     const text = value === null ? undefined : phrases.of(value);
     if (text === undefined) own.delete(name);
-    else own.set(name, visibleText(typeof text === 'string' ? text : said(io, text)));
+    else
+      own.set(
+        name,
+        visibleText(typeof text === 'string' ? withShortNames(text, failure.seed) : said(io, text)),
+      );
   }
   return states;
 }

@@ -1,6 +1,6 @@
 import { firstMistake, summaryOf, textShape, visibleText, wrap } from '@lockstep/test-harness/trace';
 import { replayCommand } from '../shared/failure-view.ts';
-import { firstSentence } from '../shared/first-sentence.ts';
+import { firstSentence } from '@lockstep/test-harness/text';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import type { WrittenFailure } from './failures.ts';
 

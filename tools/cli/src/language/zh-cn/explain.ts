@@ -4,7 +4,16 @@ import type { EXPLAIN as ENGLISH } from '../../../../../test-harness/simulator/s
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN: Translation<typeof ENGLISH> = {
   sentences: '{parts}',
-  before: '在此之前，{at}：{what}',
+  summary: '{what}',
+  dated: '{at}：{what}',
+  'with a line': '{what}{place}',
+  rule: '{what}',
+  'difference/lacks': '{place}缺少 {expected}',
+  'difference/extra': '{place}多出了 {actual}',
+  'difference/other': '{place}是 {actual}，而不是 {expected}',
+  'difference/first': '在开头',
+  'difference/after': '在 {before} 之后',
+  'difference/in': '在 {path} 中',
   'no explanation': 'Lockstep 或测试套件本身有 bug，因此这份报告不完整：{error}',
   'threw/uncaught': '{node} 抛出了 {error}，没有代码捕获它{place}。',
   'threw/handler': '{node} 上 {method} 的处理函数抛出了 {error}{place}，调用方因此收到错误。',

@@ -7,6 +7,8 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'failed at': '{at}：{what}',
   'failed on': '{at}，在 {node} 上：{what}',
   'first broken': '最早的问题出现在 {at}：{property}：{what}',
+  'threw once': '{node} 上：{error}',
+  'threw often': '{node} 上：{error}。处理函数共抛出了 {times} 次异常。',
   'a handler threw': '{node} 的处理函数在 {at} ms 抛出了异常：{error}',
   'handlers threw': '处理函数抛出了 {times} 次异常，第一次发生在 {at} ms，节点为 {node}：{error}',
   scales: '本阶段的随机参数：{values、}。',
