@@ -1,7 +1,7 @@
 import type { Judge } from '@lockstep/test-harness/suite';
 import { showData } from '../src/seen.ts';
 import type { DynamoSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 import type { History } from './history.ts';
 
 /** A test that compares reads this soon after a write relies on overlapping quorums, not on convergence. */
@@ -21,7 +21,7 @@ export function convergence(history: History): Judge<DynamoSeen> {
   const keys = new Map<string, string>();
   const confirmedMs = new Map<string | undefined, number>();
   return {
-    property: 'convergence',
+    property: 'convergence' satisfies Property,
     observe(seen, { node = '', atMs }) {
       if (seen.kind === 'writing') keys.set(seen.id, seen.key);
       if (seen.kind === 'written') confirmedMs.set(keys.get(seen.id), atMs);

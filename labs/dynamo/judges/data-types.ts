@@ -1,6 +1,6 @@
 import type { Judge, Moment, Sentence, Violation } from '@lockstep/test-harness/suite';
 import type { DynamoSeen, ReadData, Updating } from '../src/seen.ts';
-import { broken, say, withHints } from '../src/words.ts';
+import { broken, say, withHints, type Property } from '../src/words.ts';
 
 /** An update that a client has requested. `began` and `ended` count observations. */
 interface Change extends Pick<Updating, 'key' | 'update'>, Pick<Moment, 'node' | 'atMs'> {
@@ -154,7 +154,7 @@ function isKnownTo(earlier: Change, later: Change): boolean {
 }
 
 function onData(
-  property: string,
+  property: Property,
   check: (read: ReadData, changes: readonly Change[], place: Place) => Violation | undefined,
 ): Judge<DynamoSeen> {
   const changes = new Map<string, Change>();

@@ -1,7 +1,7 @@
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import type { DynamoSettings } from '../src/boot.ts';
 import type { DynamoSeen, Read } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 import { CONTEXT_BYTES } from '../suite/shared/limits.ts';
 import { convergence } from './convergence.ts';
 import { dataTypes } from './data-types.ts';
@@ -103,7 +103,7 @@ function durability(history: History): Judge<DynamoSeen> {
 
 /** Creates a judge that checks each read against the history. */
 function onReads(
-  property: string,
+  property: Property,
   history: History,
   check: (read: Read, node: string) => Violation | undefined,
 ): Judge<DynamoSeen> {

@@ -1,6 +1,6 @@
 import type { Judge, Mark, WorldView } from '@lockstep/test-harness/suite';
 import type { DynamoSeen } from '../src/seen.ts';
-import { broken, say, withHints } from '../src/words.ts';
+import { broken, say, withHints, type Property } from '../src/words.ts';
 
 /** A request that waited this long, in ms, probably ran into a limit on its retries. */
 const LONG_WAIT_MS = 1_000;
@@ -23,7 +23,7 @@ export function quorums(world: WorldView, usualQuorum: number): Judge<DynamoSeen
   const causality = world.causality();
   const pending = new Map<string, Request>();
   return {
-    property: 'quorum',
+    property: 'quorum' satisfies Property,
     observe(seen, { node = '', atMs }) {
       const name = 'id' in seen ? seen.id : seen.request;
       if (name === undefined) return undefined;

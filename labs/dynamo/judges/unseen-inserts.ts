@@ -1,6 +1,6 @@
 import type { Judge, Mark, Moment, WorldView } from '@lockstep/test-harness/suite';
 import type { DynamoSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /** An insert or an erase. */
 interface Change extends Pick<Moment, 'node' | 'atMs'> {
@@ -27,7 +27,7 @@ export function unseenInserts(world: WorldView): Judge<DynamoSeen> {
         inserts.delete(name);
   };
   return {
-    property: 'set',
+    property: 'set' satisfies Property,
     observe(seen, { node = '', atMs }) {
       if (seen.kind === 'updating' && 'member' in seen.update) {
         const { kind, member } = seen.update;

@@ -1,7 +1,35 @@
-import { violations } from '@lockstep/test-harness/suite';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './released/index.ts';
 import { shortKey } from './values.ts';
+
+const PROPERTIES = {
+  availability: { headline: 'service unavailable', expected: 'the service keeps answering its clients' },
+  boot: { headline: 'slow boot' },
+  causality: {
+    headline: 'wrong versions',
+    expected: 'a write replaces exactly the versions that its client had read',
+  },
+  convergence: {
+    headline: "replicas don't converge",
+    expected: 'connected replicas end up with the same data',
+  },
+  counter: { headline: 'wrong counter' },
+  durability: { headline: 'lost write', expected: 'a write survives once a client has seen it' },
+  integrity: { headline: 'wrong value', expected: 'a read returns the values that clients wrote' },
+  'no resurrection': { headline: 'old value returns', expected: 'a deleted or replaced value stays gone' },
+  quorum: {
+    headline: 'answer without a quorum',
+    expected: 'an operation returns only after enough replicas have replied',
+  },
+  register: { headline: 'wrong register value' },
+  replication: { headline: 'too few replicas' },
+  set: { headline: 'wrong set members' },
+  'size of metadata': { headline: 'too much metadata' },
+} as const;
+
+/** The name of one of this lab's properties. */
+export type Property = PropertyName<typeof PROPERTIES>;
 
 const ENGLISH = {
   'integrity/foreign': '{node} returned "{value}" for {key}, but no client wrote that value to that key.',
@@ -142,14 +170,14 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const DYNAMO = violations('dynamo', ENGLISH, HASHED_WORDS);
+export const DYNAMO = violations('dynamo', ENGLISH, HASHED_WORDS, PROPERTIES);
 
-export const { say } = DYNAMO;
+export const { isAbout, say } = DYNAMO;
 
 /** Creates a violation. Its key is abbreviated in the same way as in the timeline. */
-export const broken: typeof DYNAMO.broken = (id, values, facts) => {
+export const broken: typeof DYNAMO.broken = (id, values, ...facts) => {
   const { key }: Readonly<Record<string, unknown>> = values;
-  return DYNAMO.broken(id, typeof key === 'string' ? { ...values, key: shortKey(key) } : values, facts);
+  return DYNAMO.broken(id, typeof key === 'string' ? { ...values, key: shortKey(key) } : values, ...facts);
 };
 
 /** Adds further facts to a violation's message. */

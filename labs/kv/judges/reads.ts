@@ -1,6 +1,6 @@
 import type { Mark, Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { KvSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /**
  * A server may answer a read only after it has contacted a majority since the read began. Servers that it contacted
@@ -11,7 +11,7 @@ export function reads(world: Pick<WorldView, 'servers' | 'causality'>): Judge<Kv
   const causality = world.causality();
   const begun = new Map<string, Mark>();
   return {
-    property: 'answers need a majority',
+    property: 'answers need a majority' satisfies Property,
     observe(seen, { node }) {
       if (node === undefined) return undefined;
       if (seen.kind === 'called' && seen.input.op === 'get') begun.set(seen.id, causality.mark(node));

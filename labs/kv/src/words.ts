@@ -1,5 +1,16 @@
-import { violations } from '@lockstep/test-harness/suite';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './released/index.ts';
+
+const PROPERTIES = {
+  'answers need a majority': {
+    headline: 'answer without a majority',
+    expected: 'a server answers only with a majority behind it',
+  },
+  'leader election': { headline: 'no leader', expected: 'a connected majority elects a leader in time' },
+} as const;
+
+/** The name of one of this lab's properties. */
+export type Property = PropertyName<typeof PROPERTIES>;
 
 const ENGLISH = {
   'answers need a majority/cut off':
@@ -94,6 +105,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const KV = violations('kv', ENGLISH, HASHED_WORDS);
+export const KV = violations('kv', ENGLISH, HASHED_WORDS, PROPERTIES);
 
-export const { broken, say } = KV;
+export const { broken, isAbout, say } = KV;

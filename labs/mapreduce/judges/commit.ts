@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /**
  * Each output is committed once, by an atomic rename, and never changes afterwards (paper §3.3). A reader may use the
@@ -11,7 +11,7 @@ export function commit(): Judge<Seen> {
   const committed = new Map<string, Occurrence & { readonly by: NodeId }>();
   let folder = '';
   return {
-    property: 'atomic commit',
+    property: 'atomic commit' satisfies Property,
     observe(seen, { atMs }) {
       if (seen.kind === 'job-posted') {
         committed.clear();

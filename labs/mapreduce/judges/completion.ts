@@ -1,7 +1,7 @@
 import { outputPath } from '@lockstep/api';
 import type { Judge } from '@lockstep/test-harness/suite';
 import type { JobPosted, Seen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 
 /**
  * The coordinator must not report success until all outputs are committed. A worker must not finish before the
@@ -24,7 +24,7 @@ export function completion(isWhole: boolean): Judge<Seen> {
   }
 
   return {
-    property: 'completion',
+    property: 'completion' satisfies Property,
     observe(seen, { node = '' }) {
       if (seen.kind === 'job-posted') {
         job = seen;

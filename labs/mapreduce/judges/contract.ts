@@ -2,7 +2,7 @@ import type { JobProgress } from '@lockstep/api';
 import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, Sentence } from '@lockstep/test-harness/suite';
 import type { JobPosted, Seen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 
 /**
  * Checks the coordinator's `progress()` against the contract: counts are consistent, a finished job stays finished,
@@ -18,7 +18,7 @@ export function contract(isWhole: boolean): Judge<Seen> {
   let firstBoot: number | undefined;
 
   return {
-    property: 'contract',
+    property: 'contract' satisfies Property,
     observe(seen, moment) {
       const { node = '' } = moment;
       if (seen.kind === 'misused') return misused(seen.what, node);

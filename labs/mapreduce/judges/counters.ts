@@ -2,7 +2,7 @@ import type { Judge } from '@lockstep/test-harness/suite';
 import { whyCountedLess, whyCountedTwice, whyTruncated } from '../explain/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /**
  * Each task counts once, however often it ran (paper §4.9). Counters never exceed those of a sequential run, and
@@ -15,7 +15,7 @@ export function counters(watch: Watch, isWhole: boolean, isEveryJob = false): Ju
   let job: JobPosted | undefined;
   let firstBoot: number | undefined;
   return {
-    property: 'counters',
+    property: 'counters' satisfies Property,
     observe(seen, { node = '', boot }) {
       if (seen.kind === 'job-posted') {
         job = seen;

@@ -3,7 +3,7 @@ import type { Judge, Sentence, Value, Violation } from '@lockstep/test-harness/s
 import { quoted, wherePairsWent, whyMisplaced } from '../explain/causes.ts';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 import { keyOf, Lacks } from './lacks.ts';
 import { MappedRecords } from './mapped-records.ts';
 
@@ -19,7 +19,7 @@ export function output(watch: Watch): Judge<Seen> {
   const lacks = new Lacks();
   const mapped = new MappedRecords();
   return {
-    property: 'output',
+    property: 'output' satisfies Property,
     finish: () => lacks.violation(job, mapped, watch),
     observe(seen) {
       if (seen.kind === 'job-posted') {

@@ -1,7 +1,7 @@
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Judge } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /** Retries during an outage don't add up to this many attempts per reduce task. */
 const FUTILE_ATTEMPTS = 100;
@@ -14,7 +14,7 @@ export function reduceAttempts(): Judge<Seen> {
   let attempts = 0;
   let lastWork = { attempts, atMs: 0 };
   return {
-    property: 'reduce attempts',
+    property: 'reduce attempts' satisfies Property,
     advisory: true,
     observe(seen, { node = '', atMs }) {
       if (seen.kind === 'mapping' || seen.kind === 'reducing') lastWork = { attempts, atMs };

@@ -2,7 +2,7 @@ import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import { missingMapOutput, whyCountedTwice, whyValuesLost } from '../explain/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
 import type { Watch } from '../src/watch.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 import { MappedRecords } from './mapped-records.ts';
 
 /**
@@ -10,7 +10,7 @@ import { MappedRecords } from './mapped-records.ts';
  * advisory, because only committed outputs count.
  */
 export class ReduceInput implements Judge<Seen> {
-  readonly property = 'reduce input';
+  readonly property = 'reduce input' satisfies Property;
   readonly advisory = true;
   /** True if reduce got too few values in this job, although every record was mapped and no map output was gone. */
   hasLostValues = false;

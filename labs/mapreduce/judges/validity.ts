@@ -1,12 +1,12 @@
 import type { Judge, Value } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 
 /** Map must get whole records, not ones that were cut at the end of a split or a block. */
 export function validity(): Judge<Seen> {
   let records = new Map<string, ReadonlySet<string>>();
   return {
-    property: 'whole records',
+    property: 'whole records' satisfies Property,
     observe(seen, { node = '' }) {
       if (seen.kind === 'job-posted') {
         records = new Map(Object.entries(seen.records).map(([path, lines]) => [path, new Set(lines)]));

@@ -1,5 +1,32 @@
-import { violations } from '@lockstep/test-harness/suite';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './released/index.ts';
+
+const PROPERTIES = {
+  'atomic commit': {
+    headline: 'output not committed atomically',
+    expected: 'an output file appears complete, and never changes',
+    blame: true,
+  },
+  completion: {
+    headline: 'job ends too early',
+    expected: 'the job and its workers end only when all output is complete',
+  },
+  counters: { headline: 'wrong counter' },
+  'job completion': { headline: "job doesn't finish", expected: 'the job succeeds in time' },
+  'job failure': { headline: 'job failure not reported' },
+  output: { headline: 'wrong output', expected: 'the output equals that of a sequential run' },
+  'reduce attempts': { headline: 'futile reduce attempts' },
+  'reduce input': { headline: 'wrong input to reduce' },
+  'whole records': {
+    headline: 'wrong input to map',
+    expected: "map gets whole lines of the job's inputs",
+    blame: true,
+  },
+  'worker exit': { headline: "workers don't exit" },
+} as const;
+
+/** The name of one of this lab's properties. */
+export type Property = PropertyName<typeof PROPERTIES>;
 
 const ENGLISH = {
   'atomic commit/append': '{node} wrote to {path} after {first} had committed it',
@@ -325,6 +352,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const MAPREDUCE = violations('mapreduce', ENGLISH, HASHED_WORDS);
+export const MAPREDUCE = violations('mapreduce', ENGLISH, HASHED_WORDS, PROPERTIES);
 
-export const { broken, say } = MAPREDUCE;
+export const { broken, isAbout, say } = MAPREDUCE;

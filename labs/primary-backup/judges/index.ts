@@ -1,7 +1,7 @@
 import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 import { clients } from './clients.ts';
 import { rejectedInputs } from '../explain/missing-input.ts';
 import { outputRule } from './output-rule.ts';
@@ -9,14 +9,14 @@ import { Witness } from './witness.ts';
 
 /** Reports breaches of the contract that no other judge covers. */
 const contract: Judge<Seen> = {
-  property: 'contract',
+  property: 'contract' satisfies Property,
   observe: (seen) => (seen.kind === 'misused' ? misused(seen.what) : undefined),
 };
 
 /** Creates an advisory judge that explains why a live machine rejected a disk completion. */
 function repeatedCompletions(witness: Witness): Judge<Seen> {
   return {
-    property: 'genuine inputs',
+    property: 'genuine inputs' satisfies Property,
     advisory: true,
     observe: (seen, { node = '' }) =>
       seen.kind === 'rejected' && seen.input === 'disk'
@@ -32,7 +32,7 @@ const EMPTY_RUNS = 1_000;
 function spinning(): Judge<Seen> {
   let [lastMs, runs] = [-1, 0];
   return {
-    property: 'availability',
+    property: 'availability' satisfies Property,
     advisory: true,
     observe(seen, { node = '', atMs }) {
       if (seen.kind !== 'ran' && seen.kind !== 'input') return undefined;

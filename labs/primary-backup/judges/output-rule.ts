@@ -3,7 +3,7 @@ import type { Judge, Mark, Moment, Violation, WorldView } from '@lockstep/test-h
 import { toHex } from '../src/hex.ts';
 import type { Seen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /** The arrival of a client's packet at the primary. */
 interface Cause {
@@ -30,7 +30,7 @@ export function outputRule({
   settings,
   causality,
 }: Pick<WorldView, 'servers' | 'settings' | 'causality'>): Judge<Seen> {
-  const property = 'output rule';
+  const property = 'output rule' satisfies Property;
   const [first] = servers;
   const second = firstBackup({ servers, settings });
   if (settings['holdsOutputs'] !== true || first === undefined || servers.length === 1) {

@@ -4,7 +4,7 @@ import { shortHex } from '../src/hex.ts';
 import { IN_DOUBT_MS, SETTLED_MS, START_US } from '../src/numbers.ts';
 import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
 import { Departures, sentTwice, unacknowledged, whyNeverSent } from './departures.ts';
 import { replayLineage } from './lineage.ts';
@@ -40,7 +40,7 @@ interface Written {
  * Most violations are reported as they happen. To find the rest, the judge replays the lineage at the end of the run.
  */
 export class Witness implements Judge<Seen>, MachineCauses {
-  readonly property = 'single-machine equivalence';
+  readonly property = 'single-machine equivalence' satisfies Property;
   /** Set by the script, which owns the devices. */
   devices: DeviceCauses | undefined;
   readonly #world: Partial<WorldView>;

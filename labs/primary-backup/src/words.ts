@@ -1,5 +1,64 @@
-import { violations } from '@lockstep/test-harness/suite';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './released/index.ts';
+
+const PROPERTIES = {
+  availability: { headline: 'service unavailable', expected: 'the service keeps answering its clients' },
+  'bounded lag': { headline: 'primary too far ahead' },
+  'deterministic replay': {
+    headline: 'backup diverges',
+    expected: "the backup gets the primary's inputs at the same instructions",
+  },
+  'disk requests': {
+    headline: 'disk request stuck',
+    expected: "each of the guest's disk requests completes",
+  },
+  'genuine inputs': {
+    headline: 'wrong input to the guest',
+    expected: "the guest's inputs come from the devices",
+    blame: true,
+  },
+  'genuine outputs': {
+    headline: 'invented output',
+    expected: 'each output comes from the guest',
+    blame: true,
+  },
+  'genuine state': {
+    headline: 'wrong state restored',
+    expected: 'only a spare restores a machine, from a real snapshot',
+    blame: true,
+  },
+  'no packet lost': { headline: 'lost packet', expected: "each of the guest's packets goes out" },
+  'no packet twice': { headline: 'packet sent twice' },
+  'one disk': {
+    headline: 'wrong data on the disk',
+    expected: 'the disk holds what a single machine would have written',
+  },
+  'one machine': { headline: 'wrong answer' },
+  'one primary': {
+    headline: 'split brain',
+    expected: 'only the winner of the latest epoch acts as the primary',
+    blame: true,
+  },
+  'output rule': {
+    headline: 'output released too early',
+    expected: "an output waits for the backup's acknowledgement",
+    blame: true,
+  },
+  redundancy: { headline: 'no new backup', expected: 'a spare becomes the backup in time' },
+  replay: { headline: 'backup falls behind', expected: 'the backup catches up with the primary' },
+  'single-machine equivalence': {
+    headline: 'outputs contradict each other',
+    expected: 'the service behaves like a single machine',
+  },
+  stability: { headline: 'needless failover', expected: 'healthy servers keep their roles' },
+  timers: {
+    headline: "guest's timer is late",
+    expected: "the guest's timer fires on time, also after a failover",
+  },
+} as const;
+
+/** The name of one of this lab's properties. */
+export type Property = PropertyName<typeof PROPERTIES>;
 
 const ENGLISH = {
   'one primary/address': "{node} took the service's address for epoch {epoch} without winning that epoch",
@@ -367,6 +426,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const PRIMARY_BACKUP = violations('primary-backup', ENGLISH, HASHED_WORDS);
+export const PRIMARY_BACKUP = violations('primary-backup', ENGLISH, HASHED_WORDS, PROPERTIES);
 
-export const { broken, say } = PRIMARY_BACKUP;
+export const { broken, isAbout, say } = PRIMARY_BACKUP;

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 interface Progress extends Occurrence {
   readonly boot: number;
@@ -47,7 +47,7 @@ export function applyOrder(): Judge<RaftSeen> {
   }
 
   return {
-    property: 'apply order',
+    property: 'apply order' satisfies Property,
     observe(seen, { node, boot, atMs }) {
       if (node === undefined || (seen.kind !== 'applied' && seen.kind !== 'restored')) return undefined;
       const known = nodes.get(node);

@@ -3,7 +3,7 @@ import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /**
  * Checks the Raft contract's rules about a server's answers:
@@ -25,7 +25,7 @@ export function contract(): Judge<RaftSeen> {
   }
 
   return {
-    property: 'contract',
+    property: 'contract' satisfies Property,
     observe(seen, { node = '', boot }) {
       switch (seen.kind) {
         case 'misused':

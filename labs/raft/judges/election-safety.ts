@@ -3,7 +3,7 @@ import type { Value } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { Rivals } from '../explain/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 
 /**
  * Election safety (Raft, Figure 3): at most one leader can be elected in a given term.
@@ -58,7 +58,7 @@ export function electionSafety(): Judge<RaftSeen> {
   }
 
   return {
-    property: 'election safety',
+    property: 'election safety' satisfies Property,
     observe(seen, moment) {
       switch (seen.kind) {
         case 'status':

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
 import { Terms } from './terms.ts';
 
@@ -82,7 +82,7 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
   }
 
   return {
-    property: 'leader completeness',
+    property: 'leader completeness' satisfies Property,
     observe(seen, moment) {
       terms.observe(seen, moment);
       if (seen.kind === 'status') learn(seen, moment);

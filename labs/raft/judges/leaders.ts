@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 /** A server's report of a `leaderHint`. */
 interface Hint extends Occurrence {
@@ -29,7 +29,7 @@ export function leaderHints(): Judge<RaftSeen> {
   }
 
   return {
-    property: 'contract',
+    property: 'contract' satisfies Property,
     observe(seen, { node = '', atMs }) {
       if (seen.kind !== 'status') return undefined;
       const { term, isLeader, leaderHint: hint } = seen;
@@ -52,7 +52,7 @@ export function acceptsFromOnLeader(): Judge<RaftSeen> {
   const announced = new Map<NodeId, { readonly term: number; refusal?: Occurrence }>();
 
   return {
-    property: 'contract',
+    property: 'contract' satisfies Property,
     observe(seen, { node = '', atMs }) {
       if (seen.kind === 'became-leader') announced.set(node, { term: seen.term });
       const leadership = announced.get(node);
@@ -71,7 +71,7 @@ export function predecessors(): Judge<RaftSeen> {
   const appliedTerms: number[] = [];
 
   return {
-    property: 'apply order',
+    property: 'apply order' satisfies Property,
     observe(seen, { node = '' }) {
       if (seen.kind === 'proposed' && !firstIndexes.has(seen.term)) firstIndexes.set(seen.term, seen.index);
       if (seen.kind !== 'applied') return undefined;

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence } from '@lockstep/test-harness/suite';
 import type { StaleRead } from '../explain/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 
 /** The highest index that any server has applied. */
 interface Latest extends Occurrence {
@@ -24,7 +24,7 @@ export function linearizableReads(): Judge<RaftSeen> {
   const terms = new Map<NodeId, number>();
 
   return {
-    property: 'linearizable reads',
+    property: 'linearizable reads' satisfies Property,
     observe(seen, { node = '', boot, atMs }) {
       if (seen.kind === 'proposed') lastProposed = Math.max(lastProposed, seen.index);
       if (seen.kind === 'applied' && seen.index > (latest?.index ?? 0))

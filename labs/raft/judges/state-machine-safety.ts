@@ -5,7 +5,7 @@ import { CHANGED } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import { FALSY_SNAPSHOT } from '../src/payloads.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
 import { Terms, type FirstApplied } from './terms.ts';
 
@@ -72,7 +72,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
   }
 
   return {
-    property: 'state machine safety',
+    property: 'state machine safety' satisfies Property,
     observe(seen, moment) {
       if (moment.node !== undefined) boots.set(moment.node, moment.boot);
       terms.observe(seen, moment);

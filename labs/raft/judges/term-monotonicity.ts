@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 interface Known {
   readonly boot: number;
@@ -47,7 +47,7 @@ export function termMonotonicity(): Judge<RaftSeen> {
   }
 
   return {
-    property: 'term monotonicity',
+    property: 'term monotonicity' satisfies Property,
     observe(seen, moment) {
       const known = at(moment);
       if (known === undefined || moment.node === undefined) return undefined;

@@ -3,7 +3,7 @@ import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness
 import { show } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, type Property } from '../src/words.ts';
 
 interface Proposal {
   readonly node: NodeId;
@@ -49,7 +49,7 @@ export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
   }
 
   return {
-    property: 'validity',
+    property: 'validity' satisfies Property,
     observe(seen, moment) {
       const { node = '', atMs } = moment;
       switch (seen.kind) {

@@ -13,7 +13,7 @@ import type { ServerProgress } from '../explain/lag.ts';
 import * as N from './numbers.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
 import type { ServerChange, ServerReport } from './report.ts';
-import { broken, say } from './words.ts';
+import { broken, say, type Property } from './words.ts';
 
 /** A command that a server has accepted, with the index and term that it returned. */
 export interface Start extends StartResult {
@@ -391,7 +391,7 @@ export class Cluster extends ServerCluster<Driver> {
   }
 
   /** Fails the run, because the event that the test has been waiting for since `from` didn't happen. */
-  notLive(property: string, awaited: string | Sentence, from: number, needed?: readonly NodeId[]): never {
+  notLive(property: Property, awaited: string | Sentence, from: number, needed?: readonly NodeId[]): never {
     return this.world.fail(this.liveness(property, awaited, from, needed));
   }
 
@@ -402,7 +402,7 @@ export class Cluster extends ServerCluster<Driver> {
    * @param needed the servers that the test was waiting for, if it needed all of them to apply a command.
    */
   liveness(
-    property: string,
+    property: Property,
     awaited: string | Sentence,
     from: number,
     needed?: readonly NodeId[],

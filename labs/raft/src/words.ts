@@ -1,5 +1,52 @@
-import { violations } from '@lockstep/test-harness/suite';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './released/index.ts';
+
+const PROPERTIES = {
+  agreement: { headline: 'no agreement', expected: 'a majority commits and applies each command in time' },
+  'agreement on the term': {
+    headline: 'servers disagree on the term',
+    expected: 'connected servers settle on one term',
+  },
+  'apply order': {
+    headline: 'applied out of order',
+    expected: 'a server applies its log in order, without gaps or repeats',
+    blame: true,
+  },
+  // Terms that are out of order were already wrong in the log.
+  'apply order/terms': {
+    headline: 'applied out of order',
+    expected: 'a server applies its log in order, without gaps or repeats',
+  },
+  'changed vote': { headline: 'changed vote' },
+  'election safety': { headline: 'conflicting leaders', expected: 'each election has at most one winner' },
+  'leader append-only': { headline: "leader's log shrinks", expected: 'a leader only appends to its log' },
+  'leader completeness': {
+    headline: 'leader lacks a committed command',
+    expected: 'a committed command survives each change of leader',
+  },
+  'leader election': { headline: 'no leader', expected: 'a connected majority elects a leader in time' },
+  'leader stability': {
+    headline: 'needless election',
+    expected: 'a leader stays in office while it can reach a majority',
+  },
+  'linearizable reads': {
+    headline: 'wrong read index',
+    expected: 'a read sees all commands that were committed before it began',
+  },
+  'log indexes': { headline: 'wrong log index' },
+  'log matching': { headline: 'logs diverge' },
+  'snapshot kept': { headline: 'lost snapshot' },
+  'state machine safety': {
+    headline: 'state machines diverge',
+    expected: 'all servers apply the same command at each index',
+  },
+  'term monotonicity': { headline: 'wrong term' },
+  validity: { headline: 'wrong command applied', expected: 'a command is applied only where start() put it' },
+  'wrong commit index': { headline: 'wrong commit index' },
+} as const;
+
+/** The name of one of this lab's properties. */
+export type Property = PropertyName<typeof PROPERTIES>;
 
 const ENGLISH = {
   // Violations that the judges report.
@@ -357,6 +404,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. Translations use the same ids. */
-export const RAFT = violations('raft', ENGLISH, HASHED_WORDS);
+export const RAFT = violations('raft', ENGLISH, HASHED_WORDS, PROPERTIES);
 
-export const { broken, say } = RAFT;
+export const { broken, isAbout, say } = RAFT;

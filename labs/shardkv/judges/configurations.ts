@@ -3,7 +3,7 @@ import type { NodeId, ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { Administration, Asked, ShardSeen, Told } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 import { complaintAbout } from './assignment.ts';
 
 type Change = Exclude<Administration, { op: 'query' }>;
@@ -26,7 +26,7 @@ export function configurations(): Judge<ShardSeen> {
     return history;
   };
   return {
-    property: 'configurations',
+    property: 'configurations' satisfies Property,
     observe(seen, moment) {
       if (seen.kind === 'asked') historyOf(seen.controller).asked(seen);
       return seen.kind === 'told' ? historyOf(seen.controller).told(seen, moment) : undefined;

@@ -5,7 +5,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { ACCOUNTS, amountOf, OPENING, TOTAL } from '../src/accounts.ts';
 import type { ShardSeen } from '../src/seen.ts';
-import { broken, say } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 import { Writers } from './half-seen.ts';
 
 /** A transaction that reads all accounts. */
@@ -52,7 +52,7 @@ export function conservation(): Judge<ShardSeen> {
   }
 
   return {
-    property: 'atomicity',
+    property: 'atomicity' satisfies Property,
     observe(seen, moment) {
       const { node, atMs } = moment;
       if (seen.kind === 'called' && seen.input.op === 'transact') {

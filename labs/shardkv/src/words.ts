@@ -1,5 +1,28 @@
-import { violations } from '@lockstep/test-harness/suite';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './released/index.ts';
+
+const PROPERTIES = {
+  'answers need a majority': {
+    headline: 'answer without a majority',
+    expected: 'a server answers only with a majority behind it',
+  },
+  atomicity: {
+    headline: 'partial transaction',
+    expected: 'a transaction takes effect completely or not at all',
+  },
+  configurations: {
+    headline: 'wrong configuration',
+    expected: 'each change makes one configuration, the same on all servers',
+  },
+  'leader election': { headline: 'no leader', expected: 'a connected majority elects a leader in time' },
+  'only the owner serves': {
+    headline: 'wrong group serves a shard',
+    expected: "only a shard's owner answers for its keys",
+  },
+} as const;
+
+/** The name of one of this lab's properties. */
+export type Property = PropertyName<typeof PROPERTIES>;
 
 const ENGLISH = {
   'leader election/none': 'None of {servers, } became leader within {limit} s',
@@ -114,6 +137,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const SHARDKV = violations('shardkv', ENGLISH, HASHED_WORDS);
+export const SHARDKV = violations('shardkv', ENGLISH, HASHED_WORDS, PROPERTIES);
 
-export const { broken, say } = SHARDKV;
+export const { broken, isAbout, say } = SHARDKV;

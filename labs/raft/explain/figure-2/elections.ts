@@ -23,11 +23,11 @@ export function campaigns(model: Model, server: Server, { term, last }: Request,
       logs,
       crash: server.crashSince(server.acknowledged),
     });
-    model.report({ title: 'wrong last entry', at, sentence, events: [server.acknowledged] });
+    model.report({ title: 'wrong last entry', blame: true, at, sentence, events: [server.acknowledged] });
   } else if (!model.tree.has(last, server.atLeast)) {
     const { sentence: promise, events } = describePromise(model, server, last);
     const sentence = say('claims too little', { ...values, promise });
-    model.report({ title: 'wrong last entry', at, sentence, events });
+    model.report({ title: 'wrong last entry', blame: true, at, sentence, events });
   } else if (server.handling.size === 0) server.exactly = server.atLeast = last;
 }
 

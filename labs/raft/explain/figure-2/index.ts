@@ -30,8 +30,8 @@ export function figure2(run: FailedRun<RaftSeen>): Finding[] {
   const breaches = model.breachesAt(stop?.atMs ?? run.endMs);
   const first = breaches.find(({ onlyDelays }) => !onlyDelays) ?? (isDelay ? breaches[0] : undefined);
   if (first === undefined) return [];
-  const { title, at, sentence, events = [] } = first;
-  return [{ sentence, wrong: { title, at }, events: events.filter((event) => event !== undefined) }];
+  const { title, at, blame, sentence, events = [] } = first;
+  return [{ sentence, wrong: { title, at, blame }, events: events.filter((event) => event !== undefined) }];
 }
 
 class Check {

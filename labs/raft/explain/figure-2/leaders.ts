@@ -36,7 +36,13 @@ export function replicates(model: Model, server: Server, led: Leadership, reques
     });
     // A follower merely rejects a wrong prevLogTerm.
     const isOver = (): boolean => (model.servers.get(at.to)?.accepted?.call.atMs ?? 0) > at.atMs;
-    model.report({ title: 'request differs from the log', at, sentence, ...(wrong === prev && { isOver }) });
+    model.report({
+      title: 'request differs from the log',
+      blame: true,
+      at,
+      sentence,
+      ...(wrong === prev && { isOver }),
+    });
   }
   model.commitOrigin ??= commit;
   led.announced = Math.max(led.announced, commit - model.commitOrigin);

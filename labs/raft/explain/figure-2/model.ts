@@ -9,6 +9,8 @@ import { say } from './words.ts';
 /** A step that Figure 2 doesn't allow. */
 export interface Breach {
   readonly title: string;
+  /** True if the mistake lies in a request itself. */
+  readonly blame?: true;
   readonly at: Stamp;
   readonly sentence: Sentence;
   readonly events?: readonly (Stamp | undefined)[];

@@ -21,7 +21,15 @@ export function checkHaste(model: Model, server: Server, { term }: Request, at: 
   if (gap >= SHORTEST_TIMEOUT_MS || server.steadyMs(0, at.atMs) < SHORTEST_TIMEOUT_MS) return;
   const sentence = say('hasty', { node, term, gap: gap.toFixed(1), leader: accepted.call.node });
   const isOver = (): boolean => model.committed.term >= term || model.nowMs > at.atMs + SILENCE_MS;
-  model.report({ title: 'election too soon', at, sentence, events: [accepted], onlyDelays: true, isOver });
+  model.report({
+    title: 'election too soon',
+    blame: true,
+    at,
+    sentence,
+    events: [accepted],
+    onlyDelays: true,
+    isOver,
+  });
 }
 
 /** Checks that a server adopts the term of a message. */

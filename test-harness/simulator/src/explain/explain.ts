@@ -1,8 +1,9 @@
 import { inVocabulary, worded, type Sentence } from '@lockstep/sentences';
 import type { Evidence, Explainer, FailedRun, Finding } from '../suite/explainer.ts';
+import { propertyOf } from '../suite/properties.ts';
 import type { RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
-import type { Explanation, Told } from '../suite/verdict.ts';
+import { withDeclaration, type Explanation, type Property, type Told } from '../suite/verdict.ts';
 import { textOf } from '../suite/words.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
@@ -28,6 +29,7 @@ interface Mistake {
   readonly finding: Finding;
   readonly summary: Sentence;
   readonly head: Omit<Explanation, 'message'>;
+  readonly declared: Partial<Property>;
 }
 
 /**
@@ -68,6 +70,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     atMs,
     ...first?.head,
     ...opening,
+    ...(opening.phrase && { phrase: withDeclaration(opening.phrase, first?.declared ?? {}) }),
     ...(details.length > 0 && { details }),
   };
   return { ...result, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
@@ -88,14 +91,19 @@ function mistakesIn(
       ...(node !== '' && { node, event }),
       atMs,
     };
-    return [{ finding, summary, head }];
+    return [{ finding, summary, head, declared: { blame: wrong.blame } }];
   });
   if (advisory !== undefined) {
     const { message, phrase, ...head } = advisory;
     // An advisory judge sees only a node's state, and not the message that changed it.
     const at = head.atMs < run.endMs ? messageAt(run, head.node ?? '', head.atMs) : undefined;
     const finding = { evidence: [at && { at, sentence: describeMessage(at) }] };
-    mistakes.push({ finding, summary: textOf(worded(message, phrase)), head });
+    mistakes.push({
+      finding,
+      summary: textOf(worded(message, phrase)),
+      head,
+      declared: propertyOf(advisory),
+    });
   }
   return mistakes.sort((a, b) => a.head.atMs - b.head.atMs);
 }

@@ -1,7 +1,6 @@
 import * as z from 'zod';
 import { TRACE_KINDS } from '../trace/event.ts';
 import { circumstancesOf } from './circumstances.ts';
-import { faultName } from './faults.ts';
 import { filmSchema } from './film-schema.ts';
 import { filmAt, textsOfFilm } from '../picture/film.ts';
 import { linesSchema } from './lines-schema.ts';
@@ -10,7 +9,7 @@ import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema
 import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from '../released/upgrade-failure.ts';
 import type { TraceEvent, WhyStep } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
-import { labelOf, type Labeled } from '../suite/verdict.ts';
+import { propertyOf } from '../suite/properties.ts';
 import { nodesOf, selectNews } from '../trace/news.ts';
 import { condensedStates } from '../trace/condensed-states.ts';
 import { clearingEvents } from '../trace/empty-replies.ts';
@@ -18,7 +17,6 @@ import { packetOf } from '../trace/packets.ts';
 import { Phrases, violationText } from '../trace/phrases.ts';
 import { shownTexts } from '../trace/shown-texts.ts';
 import { whyPath } from '../explain/path/path.ts';
-import { visibleText } from '../trace/visible-text.ts';
 
 /** The format of failure files. Increase it when an old reader would misread a new file. */
 export const FAILURE_VERSION = 'lockstep-failure/1';
@@ -323,7 +321,9 @@ function recordingOf(
 
 /** Returns the explanation's text as it appears in the trace. */
 function noteOf(explanation: z.infer<typeof explanationSchema> | undefined): string | undefined {
-  return explanation === undefined ? undefined : violationText(explanation.property, explanation.message);
+  return explanation === undefined
+    ? undefined
+    : violationText(propertyOf(explanation).headline, explanation.message);
 }
 
 function thrownIn(trace: readonly TraceEvent[]): Pick<Failure, 'threw'> {
@@ -362,21 +362,6 @@ export function parseFailure(text: string): Failure {
   const issue = result.error.issues[0];
   const path = issue?.path.join('.') ?? '';
   throw new NotAFailureFile(`is damaged at "${path}": ${issue?.message ?? 'unknown'}`);
-}
-
-/**
- * Names a failure in a few words: the fault, or how the code crashed. The result is escaped, because code
- * under test could imitate our errors and put any text in the property.
- */
-export function headline(verdict: { readonly kind: string } & Labeled): string {
-  const { kind } = verdict;
-  const property = visibleText(labelOf(verdict));
-  if (kind === 'hang') return 'hang';
-  if (kind === 'not-reached') return `not reached: ${property}`;
-  // A program in Go that uses up its memory has also exceeded a budget.
-  if (property === 'no crash') return kind === 'budget' ? 'out of memory' : 'crash';
-  if (kind === 'crash') return `crash (${faultName(property)})`;
-  return faultName(property);
 }
 
 /** Returns the name of a failure's file: `raft-B-backup-3.json`. */

@@ -6,7 +6,6 @@ export {
   failureFileName,
   failureSchema,
   failureVerdictSchema,
-  headline,
   makeFailure,
   parseFailure,
 } from './failure-file.ts';
@@ -24,7 +23,7 @@ export {
   type Report,
   type WaitRow,
 } from '../released/failure-sentences.ts';
-export { expectationOf } from './faults.ts';
+export { expectationOf, headline, propertyOf } from '../suite/properties.ts';
 export { describeFailure, firstMistake, MAX_SUMMARY_WORDS } from './report.ts';
 export type { FailureReport, Reported, ReportRow } from './report.ts';
 export { allWithShortNames, withShortNames } from './short-names.ts';

@@ -3,8 +3,8 @@ import type { Explanation, Labeled, Told } from '../suite/verdict.ts';
 import { say as sayWorld } from '../suite/words.ts';
 import { firstSentence, visibleText } from '../text/index.ts';
 import { isPhrase } from '../trace/bounded.ts';
-import { headline, type Failure } from './failure-file.ts';
-import { expectationOf } from './faults.ts';
+import { expectationOf, headline } from '../suite/properties.ts';
+import type { Failure } from './failure-file.ts';
 import { withShortNames } from './short-names.ts';
 
 /** The most words that a report's first sentence may have. */
@@ -104,7 +104,7 @@ export function describeFailure(
   const dated = rows
     .filter(({ atMs }) => atMs !== undefined)
     .sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0) || Number(a.isViolation ?? 0) - Number(b.isViolation ?? 0));
-  const expected = verdict.kind === 'safety' && !mistake ? expectationOf(verdict.property) : undefined;
+  const expected = verdict.kind === 'safety' && !mistake ? expectationOf(verdict) : undefined;
   const demand = rule === undefined ? expected : worded(rule.message, rule.phrase);
   // After a timeout, the stack lists the blocked goroutines. A busy loop keeps waking up, so it's never a long wait.
   const isListed =

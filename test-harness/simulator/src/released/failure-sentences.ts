@@ -1,7 +1,8 @@
 /* The first releases' ways to put a failure into words. Lockstep itself uses `describeFailure`. */
 import { worded, type Sentence } from '@lockstep/sentences';
 import { EXPLAIN } from '../explain/words.ts';
-import { headline, type Failure } from '../failure/failure-file.ts';
+import type { Failure } from '../failure/failure-file.ts';
+import { headline } from '../suite/properties.ts';
 import { firstMistake, type ReportedVerdict } from '../failure/report.ts';
 import type { Explanation, Told } from '../suite/verdict.ts';
 import { say, textOf } from '../suite/words.ts';

@@ -41,9 +41,12 @@ export interface Finding {
   readonly sentence?: Sentence;
   /**
    * Set this if the summary is about a step that was wrong, and isn't merely a symptom. `at` is that step: pass the
-   * fact itself. `title` names the kind of mistake in stored results, in a few lower-case words.
+   * fact itself. `title` names the kind of mistake in stored results, in a few lower-case words. The report shows
+   * the step's line if the step replies or reports something, unless `blame` says otherwise.
    */
-  readonly wrong?: { readonly title: string; readonly at: Stamp } | undefined;
+  readonly wrong?:
+    | { readonly title: string; readonly at: Stamp; readonly blame?: boolean | undefined }
+    | undefined;
   /** Set this if the finding is about something that never happened. The report then lists the waits of that period. */
   readonly stall?: Stall;
   /** Other events that the timeline should show. Facts will do. */

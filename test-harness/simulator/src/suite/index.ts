@@ -18,7 +18,7 @@ export { withKeys } from '@lockstep/linearizability';
 export type { Sentence, Value, Vocabulary } from '@lockstep/sentences';
 export { misused, textOf } from './words.ts';
 export { formatMs } from '../text/index.ts';
-export type { Broken, Violations } from './violations.ts';
+export type { Broken, PropertyName, Violations } from './violations.ts';
 export type { Causality, Mark } from './causality.ts';
 export type { Counters } from './counters.ts';
 export type {
@@ -30,7 +30,7 @@ export type {
   RunResult,
   TestFrames,
 } from './run.ts';
-export type { FailureKind, Occurrence, Verdict, Violation } from './verdict.ts';
+export type { FailureKind, Occurrence, Property, Verdict, Violation } from './verdict.ts';
 export type {
   BootContext,
   Budget,

@@ -85,6 +85,22 @@ export interface Replicated {
   readonly copies: number;
 }
 
+/** What a lab declares about one of its properties. The property's name says what should hold. */
+export interface Property {
+  /** The fault, in a few lower-case words: `deadlock` for `no deadlock`. It names the failure everywhere. */
+  readonly headline: string;
+  /** What the property demands. Leave it out if the violations' sentences say so. */
+  readonly expected?: string | undefined;
+  /**
+   * True if a call violates the property by itself, so that the report shows the call's line. Most calls merely
+   * notice a violation, as when a read returns a value that an earlier write has damaged.
+   */
+  readonly blame?: boolean | undefined;
+}
+
+/** A lab's properties, by name. An entry under a sentence's id applies to that sentence instead. */
+export type Properties = Readonly<Record<string, Property>>;
+
 /** A broken property, as reported by a judge or a script. `violations` creates them from a table of sentences. */
 export interface Violation {
   readonly kind: FailureKind;
@@ -98,6 +114,8 @@ export interface Violation {
   /** Earlier events that contradict the current one. The failure's explanation also traces back from these events. */
   readonly events?: readonly Occurrence[];
   readonly lead?: Lead | undefined;
+  /** The lab's declaration of the property. */
+  readonly declared?: Property;
 }
 
 /** The parts of a violation that determine its label. */
@@ -107,9 +125,8 @@ export interface Labeled {
 }
 
 /**
- * Returns the name that reports show for a violation. This is usually the property's name, with two exceptions. Most
- * bounds have a simpler label. A missing write also has its own label, because "exactly once" would suggest a
- * duplicate. Stored results and bug files always use the property's name.
+ * Returns a violation's property, or a simpler label for a bound or a missing write. To name a failure, use
+ * `headline`.
  */
 export function labelOf({ property, phrase }: Labeled): string {
   if (phrase === undefined) return plainName(property);
@@ -118,14 +135,29 @@ export function labelOf({ property, phrase }: Labeled): string {
     : (labelOfBound(phrase) ?? plainName(property));
 }
 
+/** Adds a property's declaration to a phrase's values, so that a stored failure can be shown without its lab. */
+export function withDeclaration(
+  { id, values }: Phrase,
+  { headline, expected, blame }: Partial<Property>,
+): Phrase {
+  const stored = {
+    ...(headline !== undefined && { headline }),
+    ...(expected !== undefined && { expectation: expected }),
+    ...(blame !== undefined && { blame: Number(blame) }),
+  };
+  return { id, values: { ...values, ...stored } };
+}
+
 /**
  * Shortens a violation to fit in a result row. Its strings can be long, because they may quote the code under test.
  */
 export function boundedViolation<V extends Violation & { readonly stack?: string }>(
   seen: V,
-): Omit<V, 'events' | 'lead'> {
-  const { events: _, lead: __, ...violation } = seen;
-  const { property, message, phrase, node, stack } = violation;
+): Omit<V, 'events' | 'lead' | 'declared'> {
+  const { events: _, lead: __, declared, ...violation } = seen;
+  const { property, message, node, stack } = violation;
+  const given = violation.phrase ?? (declared && { id: 'world/text', values: { text: message } });
+  const phrase = given && declared ? withDeclaration(given, declared) : given;
   return {
     ...violation,
     property: cut(property),

@@ -1,43 +1,66 @@
 import type { NodeId } from '@lockstep/api';
 import { sentences } from '@lockstep/sentences';
 import type { HashedWords, Sentences, Value, ValuesFor, Words } from '@lockstep/sentences';
-import type { Violation } from './verdict.ts';
+import type { CommonProperty } from './properties.ts';
+import type { Properties, Violation } from './verdict.ts';
 
 /**
  * The fields of a violation other than its sentence. They default to `safety`, the first part of the id, and
  * `{node}`.
  */
-type Facts = Partial<Pick<Violation, 'kind' | 'property' | 'node' | 'events' | 'lead'>>;
+type Facts<Name> = Partial<Pick<Violation, 'kind' | 'node' | 'events' | 'lead'>> & {
+  readonly property?: Name;
+};
 
-/** Creates a violation from a sentence in a table. */
-export type Broken<English extends Readonly<Record<string, Words>>> = <Id extends keyof English & string>(
+/** Creates a violation from a sentence in a table. If the id doesn't start with a property, `facts` must name one. */
+export type Broken<English extends Readonly<Record<string, Words>>, Name extends string = string> = <
+  Id extends keyof English & string,
+>(
   id: Id,
   values: ValuesFor<English[Id]> & { readonly node?: NodeId },
-  facts?: Facts,
+  ...facts: [Id] extends [Name | `${Name}/${string}`]
+    ? [facts?: Facts<Name>]
+    : [facts: Facts<Name> & { readonly property: Name }]
 ) => Violation;
 
 /** A lab's sentences, by ids such as `apply order/twice`. The first part of an id is the broken property. */
-export interface Violations<English extends Readonly<Record<string, Words>>> extends Sentences<English> {
-  readonly broken: Broken<English>;
+export interface Violations<
+  English extends Readonly<Record<string, Words>>,
+  Name extends string = string,
+> extends Sentences<English> {
+  readonly broken: Broken<English, Name>;
+  /** Reports whether a violation or a judge is about one of these properties. Unlike `===`, it checks their names. */
+  readonly isAbout: (subject: Pick<Violation, 'property'>, ...properties: readonly Name[]) => boolean;
 }
+
+/** The names that a table of properties declares, and the common ones. */
+export type PropertyName<Declared> = Exclude<keyof Declared & string, `${string}/${string}`> | CommonProperty;
 
 /**
  * Creates violations from a table of English sentences. Other languages have their own tables with the same ids.
  *
- * @example const { broken } = violations('counter', { 'durability/lost': '{node} lost {count} of its counts' });
+ * @param properties the lab's properties. `broken` and `isAbout` then accept only these and the common ones.
+ * @example const { broken } = violations('counter', ENGLISH, {}, { durability: { headline: 'lost count' } });
  */
-export function violations<const English extends Readonly<Record<string, Words>>>(
+export function violations<
+  const English extends Readonly<Record<string, Words>>,
+  Declared extends Properties = Properties,
+>(
   table: string,
   english: English,
   hashed: NoInfer<HashedWords<English>> = {},
-): Violations<English> {
+  properties?: Declared,
+): Violations<English, PropertyName<Declared>> {
   const { say } = sentences(table, english, hashed);
+  const declarations = new Map(Object.entries<Properties[string]>(properties ?? {}));
   return {
     english,
     say,
-    broken: (id, values, facts = {}) => {
+    isAbout: ({ property }, ...names) => names.some((name) => name === property),
+    broken: (id, values, ...[facts]) => {
       const phrase = say(id, rounded(values));
-      const [property = ''] = id.split('/');
+      const property = facts?.property ?? id.split('/')[0] ?? '';
+      const declared = declarations.get(id) ?? declarations.get(property);
       const { node } = values;
       return {
         kind: 'safety',
@@ -45,6 +68,7 @@ export function violations<const English extends Readonly<Record<string, Words>>
         message: String(phrase),
         phrase,
         ...(node === undefined ? {} : { node }),
+        ...(declared === undefined ? {} : { declared }),
         ...facts,
       };
     },

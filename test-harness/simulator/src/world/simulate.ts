@@ -4,6 +4,7 @@ import { worded, type Sentence } from '@lockstep/sentences';
 import type { BootContext, Judge, Lab, Moment, NodeSpec, Observation, Test } from '../suite/types.ts';
 import { OWN_PART } from '../suite/declared.ts';
 import { firstStepsOf } from '../suite/define.ts';
+import { propertyOf } from '../suite/properties.ts';
 import type { FailedRun } from '../suite/explainer.ts';
 import { boundedViolation, Interrupted, ViolationError } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
@@ -429,8 +430,8 @@ class Simulation {
     if (this.#explanation !== undefined) return;
     const violation = boundedViolation(rewordedViolation(broken, world.vocabulary));
     this.#explanation = { ...violation, atMs: world.nowUs / 1000 };
-    const { property, message, phrase } = violation;
-    const text = say('broken', { property: textOf(property), what: worded(message, phrase) });
+    const what = worded(violation.message, violation.phrase);
+    const text = say('broken', { property: textOf(propertyOf(violation).headline), what });
     world.trace('note', violation.node, text);
   }
 }

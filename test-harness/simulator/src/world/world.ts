@@ -7,7 +7,8 @@ import { contradictedBy, type TraceEvent, type TraceKind } from '../trace/event.
 import { violationText } from '../trace/phrases.ts';
 import type { WhatIf } from './what-if.ts';
 import { TraceHash } from '../trace/hash.ts';
-import { boundedViolation, labelOf } from '../suite/verdict.ts';
+import { headline } from '../suite/properties.ts';
+import { boundedViolation } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { broken } from '../suite/words.ts';
 import { allCopies, copyValue } from './copy.ts';
@@ -67,8 +68,7 @@ export type Failure = Violation & { readonly stack?: string; readonly notImpleme
 /** Returns the text, phrase and property of a violation's trace event. */
 export function describeViolation(violation: Violation): Pick<TraceEvent, 'text' | 'phrase' | 'property'> {
   const { message, phrase } = violation;
-  // Label the event "crash". The property's name, "no crash", would be misleading in a timeline.
-  const property = violation.property === 'no crash' ? 'crash' : labelOf(violation);
+  const property = headline(violation);
   return {
     text: cut(violationText(property, message)),
     property,

@@ -5,6 +5,7 @@ import {
   fit,
   isDeviceCall,
   LineIndex,
+  propertyOf,
   visibleText,
   type Action,
   type Failure,
@@ -18,38 +19,6 @@ const MAX_CALLERS = 3;
 
 /** The lines of a frame, relative to the marked one. A wrong condition usually comes before its effect. */
 const OFFSETS = [-3, -2, -1, 0, 1];
-
-/**
- * The properties that a call violates by itself. Any other violation is merely noticed by a call, as when a read
- * returns a value that an earlier write has damaged.
- */
-const BROKEN_BY_A_CALL: ReadonlySet<string> = new Set([
-  'apply order',
-  'atomic commit',
-  'bounded timers',
-  'bounded traffic',
-  'contract',
-  'genuine inputs',
-  'genuine outputs',
-  'genuine state',
-  'one primary',
-  'output rule',
-  'whole records',
-]);
-
-/** The mistakes that lie in a request itself. Any other mistake was made earlier, and a request merely reveals it. */
-const MADE_BY_A_REQUEST: ReadonlySet<string> = new Set([
-  'election too soon',
-  'request differs from the log',
-  'wrong last entry',
-]);
-
-/** A worker's step only reveals these mistakes. The wrong line may be anywhere, even in the coordinator. */
-const MADE_ELSEWHERE: ReadonlySet<string> = new Set([
-  'task never redone',
-  'wrong input to Map',
-  'wrong input to Reduce',
-]);
 
 /** The line that did the wrong thing. */
 interface Culprit {
@@ -112,22 +81,12 @@ export function codeRow(
   return fit(`  ${mark}${number} ${io.ascii ? '|' : '│'} ${code}`, rowColumns(io));
 }
 
-function isBrokenByACall({ property, phrase }: Failure['verdict']): boolean {
-  // Terms that are out of order were already wrong in the log.
-  return BROKEN_BY_A_CALL.has(property) && phrase?.id !== 'raft/apply order/terms';
-}
-
-function isMadeBy(mistake: string, { kind }: Action): boolean {
-  if (MADE_ELSEWHERE.has(mistake)) return false;
-  return kind === 'reply' || kind === 'report' || MADE_BY_A_REQUEST.has(mistake);
-}
-
 function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | undefined {
   const events = trace?.events ?? [];
   const mistake = firstMistake(verdict);
+  const { blame } = propertyOf(mistake ?? verdict);
   // An exception's sentence has its line, and what else that step did is beside the point.
-  if (mistake === undefined ? !isBrokenByACall(verdict) : mistake.property.includes('exception'))
-    return undefined;
+  if (mistake === undefined ? blame !== true : mistake.property.includes('exception')) return undefined;
   const violation = events.findLast(({ kind }) => kind === 'violation');
   // A device detects a violation in a step of its own, when the call reaches it.
   const call = events.find((one) => one.sequence === violation?.parent && isDeviceCall(one));
@@ -139,7 +98,8 @@ function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | und
     mistake === undefined || kind === 'send' ? index.actionOf(sequence) : index.mainActionOf(sequence);
   const line = index.lineOf(sequence);
   if (action === undefined || line === undefined) return undefined;
-  if (mistake !== undefined && !isMadeBy(mistake.property, action)) return undefined;
+  // A request usually just reveals an earlier mistake.
+  if (!(blame ?? (action.kind === 'reply' || action.kind === 'report'))) return undefined;
   const heading = headingOf(action, visibleText(node), formatMs(atUs / 1000));
   return { heading, line, callers: action.stack.slice(action.stack.indexOf(line) + 1) };
 }

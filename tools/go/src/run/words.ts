@@ -1,7 +1,14 @@
 import { violations } from '@lockstep/test-harness/suite';
 
-/** The sentences for failures that only Go solutions have. */
-export const GO = violations('go', {
+const PROPERTIES = {
+  'log size': { headline: 'too much stored data' },
+  'no deadlock': { headline: 'deadlock' },
+  'snapshot kept': { headline: 'lost snapshot' },
+  'snapshot size': { headline: 'too much stored data' },
+  speed: { headline: 'too slow' },
+} as const;
+
+const ENGLISH = {
   'no crash/exit': '{node} crashed: {error}',
   'bounded work/runaway': 'the servers did far more work than this test needs, so the test ended early',
   'not implemented/silent':
@@ -54,6 +61,9 @@ export const GO = violations('go', {
   'snapshot size/large':
     "{node}'s snapshot takes at least {bytes} bytes in gob, for one key and one clerk. The limit is {limit}.",
   'snapshot size/unwanted': '{node} saved a snapshot, although maxraftstate is -1',
-});
+} as const;
+
+/** The sentences for failures that only Go solutions have. */
+export const GO = violations('go', ENGLISH, {}, PROPERTIES);
 
 export const { broken, say } = GO;

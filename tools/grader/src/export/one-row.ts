@@ -1,4 +1,5 @@
-import { formatMs, plainName } from '@lockstep/test-harness/text';
+import { formatMs } from '@lockstep/test-harness/text';
+import { headline, propertyOf } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../config/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
@@ -112,13 +113,13 @@ function explainShown(result: TestResult): string {
   const { failure, note, override, passed, runs, skipped } = result;
   const lines = [
     ...(override === undefined ? [] : [`Your teacher set these points: ${override.reason}`]),
-    ...(failure === undefined ? [] : [`${plainName(failure.property)}: ${failure.message}`]),
+    ...(failure === undefined ? [] : [`${headline(failure)}: ${failure.message}`]),
     ...(failure?.explanation === undefined
       ? []
       : [
           failure.explanation.property === failure.property
             ? failure.explanation.message
-            : `First: ${failure.explanation.property}: ${failure.explanation.message}`,
+            : `First: ${propertyOf(failure.explanation).headline}: ${failure.explanation.message}`,
           ...(failure.explanation.details ?? []).map(({ message }) => message),
         ]),
     ...(failure === undefined || isSearch(result.id) ? [] : [`${passed} of ${runs + skipped} seeds passed.`]),
@@ -132,9 +133,7 @@ function explainHidden({ failure, override, passed, runs, skipped }: TestResult)
   const byHand = override === undefined ? [] : [`Your teacher set these points: ${override.reason}`];
   if (failure === undefined) return byHand.join('\n');
   const when = failure.atMs === undefined ? '' : `, at ${formatMs(failure.atMs)}`;
-  return [
-    ...byHand,
-    `${plainName(failure.property)}${when}`,
-    `${passed} of ${runs + skipped} seeds passed.`,
-  ].join('\n');
+  return [...byHand, `${headline(failure)}${when}`, `${passed} of ${runs + skipped} seeds passed.`].join(
+    '\n',
+  );
 }

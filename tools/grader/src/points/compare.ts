@@ -1,4 +1,4 @@
-import { plainName } from '@lockstep/test-harness/text';
+import { headline } from '@lockstep/test-harness/trace';
 import { byName } from '../files.ts';
 import { shortPoints } from './credit.ts';
 import { isSameRow } from '../output/merge-rows.ts';
@@ -170,8 +170,6 @@ function testCause(
   if (seeds(after) === seeds(before)) return `${change}. ${after.note ?? 'The runs are scored differently.'}`;
   const failure = after.failure ?? before.failure;
   const why =
-    failure === undefined
-      ? ''
-      : ` (${after.failure === undefined ? 'before: ' : ''}${plainName(failure.property)})`;
+    failure === undefined ? '' : ` (${after.failure === undefined ? 'before: ' : ''}${headline(failure)})`;
   return `${change}, ${seeds(after)} seeds pass instead of ${seeds(before)}${why}`;
 }

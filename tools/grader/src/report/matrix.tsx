@@ -1,4 +1,4 @@
-import { labelOf, visibleText, worded } from '@lockstep/test-harness/trace';
+import { headline, visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { isRoutineNote } from '../class/routine-notes.ts';
@@ -220,7 +220,7 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
   const title =
     failure === undefined
       ? share
-      : visibleText(`${share}. ${say(labelOf(failure))}: ${say(worded(failure.message, failure.phrase))}`);
+      : visibleText(`${share}. ${say(headline(failure))}: ${say(worded(failure.message, failure.phrase))}`);
   const text = cellText(score);
   return (
     <td class={`${place} ${score.passed > 0 ? 'part-way' : 'fail'}`} title={title}>

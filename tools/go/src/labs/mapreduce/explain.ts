@@ -187,7 +187,11 @@ class Story {
 
   #first(entry: Entry, title: string, more: readonly (Sentence | undefined)[]): Finding[] {
     const at = this.#stamps.get(entry);
-    return paragraph([sentenceOf(entry, at === undefined), ...more], [], at && { title, at });
+    return paragraph(
+      [sentenceOf(entry, at === undefined), ...more],
+      [],
+      at && { title, at, blame: /never redone|wrong input/.test(title) ? false : undefined },
+    );
   }
 
   #callBefore({ node, atMs }: Entry): Sent | undefined {

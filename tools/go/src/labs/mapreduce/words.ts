@@ -1,7 +1,20 @@
 import { violations } from '@lockstep/test-harness/suite';
 
-/** The sentences about a MapReduce job in Go. */
-export const GO_MAPREDUCE = violations('go-mapreduce', {
+const PROPERTIES = {
+  completion: {
+    headline: 'job ends too early',
+    expected: 'the job and its workers end only when all output is complete',
+  },
+  'full disk': { headline: 'full disk' },
+  'job completion': { headline: "job doesn't finish", expected: 'the job succeeds in time' },
+  'leftover file': { headline: 'leftover file' },
+  'no parallelism': { headline: 'no parallelism' },
+  output: { headline: 'wrong output', expected: 'the output equals that of a sequential run' },
+  'repeated work': { headline: 'repeated work' },
+  'worker exit': { headline: "workers don't exit" },
+} as const;
+
+const ENGLISH = {
   'not implemented/Worker': 'Worker returned without sending an RPC, as the skeleton does',
   'no crash/process': '{node} {what}',
   'job completion/late': "Done() still hadn't returned true {when}. {what}",
@@ -92,6 +105,9 @@ export const GO_MAPREDUCE = violations('go-mapreduce', {
   'trail/values': 'It should get the values that Map returned for that key ({count} in all).',
   'trail/value missing': 'It should get {count}. The value from {name} is missing.',
   'trail/value repeated': 'It should get {count}. The value from {name} is there {times} times.',
-});
+} as const;
+
+/** The sentences about a MapReduce job in Go. */
+export const GO_MAPREDUCE = violations('go-mapreduce', ENGLISH, {}, PROPERTIES);
 
 export const { broken, say } = GO_MAPREDUCE;

@@ -1,7 +1,22 @@
 import { violations } from '@lockstep/test-harness/suite';
 
-/** The sentences for failures of the sharded stores in Go. */
-export const GO_SHARDS = violations('go-shards', {
+const PROPERTIES = {
+  'Put gives up': { headline: 'Put gives up' },
+  configurations: {
+    headline: 'wrong configuration',
+    expected: 'each change makes one configuration, the same on all servers',
+  },
+  'leader election': { headline: 'no leader', expected: 'a connected majority elects a leader in time' },
+  'only the owner serves': {
+    headline: 'wrong group serves a shard',
+    expected: "only a shard's owner answers for its keys",
+  },
+  'snapshot kept': { headline: 'lost snapshot' },
+  'snapshot size': { headline: 'too much stored data' },
+  speed: { headline: 'too slow' },
+} as const;
+
+const ENGLISH = {
   'not implemented/handlers': 'The handlers on {servers, } leave their replies empty, as the skeleton does',
   'not implemented/groups': "The groups' handlers leave their replies empty, as the skeleton does",
   'not implemented/package': 'There is a controller, but no package shardkv that compiles',
@@ -72,6 +87,9 @@ export const GO_SHARDS = violations('go-shards', {
   'map order':
     'The owners differ. Check whether rebalancing depends on the order of a map, which Go randomizes.',
   'shared map': 'Only the groups differ. Check whether two configurations share one map.',
-});
+} as const;
+
+/** The sentences for failures of the sharded stores in Go. */
+export const GO_SHARDS = violations('go-shards', ENGLISH, {}, PROPERTIES);
 
 export const { broken, say } = GO_SHARDS;

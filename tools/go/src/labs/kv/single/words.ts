@@ -1,7 +1,11 @@
 import { violations } from '@lockstep/test-harness/suite';
 
-/** The sentences for failures of `kvsrv` and its lock. */
-export const KVSRV = violations('kvsrv', {
+const PROPERTIES = {
+  'too much memory': { headline: 'too much memory' },
+  'wrong result': { headline: 'wrong result' },
+} as const;
+
+const ENGLISH = {
   'not implemented/package': 'There is no package {name} with a function StartKVServer',
   'not implemented/lock': '{method}() returned without calling its clerk, as the skeleton does',
   'wrong result/unexpected': '{operation} returned {answer} instead of {expected}. {why}',
@@ -50,6 +54,9 @@ export const KVSRV = violations('kvsrv', {
   'not answered': "{request} arrived, but its handler hasn't returned",
   answered: '{request} got {reply}',
   'answer lost': "{request} was answered with {reply}, which didn't arrive",
-});
+} as const;
+
+/** The sentences for failures of `kvsrv` and its lock. */
+export const KVSRV = violations('kvsrv', ENGLISH, {}, PROPERTIES);
 
 export const { broken, say } = KVSRV;
