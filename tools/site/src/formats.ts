@@ -1,8 +1,8 @@
 import type { CountedCode } from '@lockstep/runner/instrument';
-import type { Told } from '@lockstep/simulator/failure';
+import type { FailureReport, Told } from '@lockstep/simulator/failure';
 import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
 import type { LineTable, PhraseOfText } from '@lockstep/simulator/trace';
-import type { RunView } from '@lockstep/viewer/run-view';
+import type { RunView, WordedFailure } from '@lockstep/viewer/run-view';
 import type { Script, Take } from './playground/take.ts';
 
 export { LOOP_CHECK } from './released/loop-check.ts';
@@ -65,6 +65,8 @@ export interface Outcome {
   readonly verdict: Verdict;
   /** The failure in a few words. */
   readonly headline?: string;
+  /** The failure in words. Without a recording, it has no evidence. */
+  readonly failure?: WordedFailure;
   readonly traceHash: string;
   /** The situations that this run should have reached but didn't. */
   readonly unreached: readonly string[];
@@ -244,6 +246,7 @@ export function referenceAsset(lab: string, bug?: string): string {
 export interface RunTranslator {
   view(view: RunView): RunView;
   verdict(verdict: Told): string;
+  report(failure: WordedFailure): FailureReport;
   text(text: string): string;
   /** Returns the translations of these texts, keyed by the English. */
   words(phrases: readonly PhraseOfText[]): Record<string, string>;

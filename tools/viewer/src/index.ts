@@ -3,4 +3,4 @@ export { PAGE_PROGRAM, renderRunPage } from './render.ts';
 export { serveRun } from './serve.ts';
 export type { RunServer, Serving } from './serve.ts';
 export { viewOf, viewOfFailure } from './view-of.ts';
-export type { FailureView, PageLanguage, RunView } from './run-view.ts';
+export type { FailureView, PageLanguage, RunView, WordedFailure } from './run-view.ts';

@@ -1,4 +1,4 @@
-import type { Told } from '@lockstep/simulator/failure';
+import type { FailureReport, Reported, Told } from '@lockstep/simulator/failure';
 import type { Film } from '@lockstep/simulator/picture';
 import type {
   PhraseOfText,
@@ -52,31 +52,22 @@ export interface PageLanguage {
   readonly words: Readonly<Record<string, string>>;
 }
 
+/** A failure in English or in the page's language, and the data from which to word it in another language. */
+export interface WordedFailure {
+  readonly report: FailureReport;
+  readonly reported: Reported;
+}
+
 /** The violated property, and where the violation was detected. */
-export interface FailureView extends Told {
+export interface FailureView extends Told, WordedFailure {
   readonly headline: string;
-  /** The first thing that went wrong, followed by the headline. */
-  readonly summary?: string;
   /** Absent if the process died, because then the time is unknown. */
   readonly atMs?: number;
   readonly node?: string;
   /** The sequence number of the event that decided the failure, if that isn't the violation. */
   readonly event?: number;
   /** The first thing that went wrong, unless that is the violation itself. */
-  readonly mistake?: Told & {
-    /** Its place in `earlier`, where its sentence also has the headline and the time. */
-    readonly index?: number;
-    readonly headline: string;
-    readonly atMs: number;
-    readonly node?: string | undefined;
-  };
+  readonly mistake?: { readonly atMs: number; readonly node?: string | undefined };
   /** If the code was slow or stuck: the id of the line of its longest wait. */
   readonly waitLine?: number;
-  /** The number of waits. They follow their heading at the start of `hints`. */
-  readonly waits?: number;
-  /** Problems that came before the violation. The page shows them first. */
-  readonly earlier?: readonly Told[];
-  /** More sentences that help to explain the failure. */
-  readonly hints: readonly Told[];
-  readonly stack?: string;
 }

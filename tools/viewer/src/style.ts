@@ -41,10 +41,14 @@ input[type=search] { background: var(--page); border: 1px solid var(--line); bor
 .verdict h1 { color: var(--bad); font-size: 1.3rem; font-weight: 700; line-height: 1.25; letter-spacing: -.02em; }
 .verdict h1::first-letter { text-transform: uppercase; }
 .verdict h1 .soft { margin-left: .4rem; font-size: 13px; letter-spacing: 0; white-space: nowrap; }
-.verdict .waits { margin-top: .5rem; font-size: 13px; font-weight: 600; }
-.verdict .wait { display: list-item; margin-left: 1.1rem; font-size: 13px; }
+.opening { font-size: 15px; font-weight: 600; line-height: 1.4; overflow-wrap: anywhere; }
+.evidence { display: grid; grid-template-columns: max-content 1fr; gap: .1rem .7rem; margin: .3rem 0; padding: 0;
+  font-size: 13.5px; line-height: 1.35; }
+.evidence li { display: contents; } .evidence span { overflow-wrap: anywhere; }
+.evidence time { color: var(--soft); font-variant-numeric: tabular-nums; text-align: right; }
+.evidence .violation span { color: var(--bad); } .rule { color: var(--soft); font-size: 13px; }
 .verdict pre { max-height: 6em; margin: .3rem 0; overflow: auto; }
-.verdict summary { color: var(--link); font-size: 13px; } .about-run { margin-top: 1rem; }
+.more-evidence summary { color: var(--link); font-size: 13px; } .about-run { margin-top: 1rem; }
 .run-page h2 { font-size: .95rem; }
 .run-page :is(.tools, .what-if) :is(button, input:not([type=checkbox])) { padding: .15rem .6rem; font-size: 13px;
   border: 1px solid var(--line); border-radius: .35rem; background: var(--page); }

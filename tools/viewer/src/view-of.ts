@@ -1,23 +1,22 @@
 import {
-  causesOf,
+  allWithShortNames,
+  describeFailure,
   emptyReplies,
-  firstBroken,
   firstMistake,
-  headline,
-  summaryOf,
   nodesOf,
   Phrases,
-  reportOf,
   roleOf,
   toldBy,
   type Failure,
   type PhraseOfText,
+  type Reported,
+  type Sentence,
   type SourceLines,
   type StateChange,
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
 import { isRoleState } from './page/roles.ts';
-import type { FailureView, RunView } from './run-view.ts';
+import type { FailureView, RunView, WordedFailure } from './run-view.ts';
 
 /** A recorded run. */
 export interface RecordedRun {
@@ -59,17 +58,25 @@ type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' 
   Partial<Pick<Failure, 'traceHash'>>;
 
 /** Makes the page of a run. */
-export function viewOf(
-  { trace = [], states = [], phrases = [], lines, film }: RecordedRun,
-  facts: ViewFacts,
-  failure?: ShownFailure,
-): RunView {
+export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownFailure): RunView {
+  const { lines } = recorded;
+  const { trace, states, phrases, film, why } = allWithShortNames(
+    {
+      trace: recorded.trace ?? [],
+      states: recorded.states ?? [],
+      phrases: [...(recorded.phrases ?? []), ...(failure?.phrases ?? [])],
+      film: recorded.film,
+      why: failure?.why ?? [],
+    },
+    facts.seed,
+  );
   const first = trace[0]?.sequence ?? 1;
-  const known = new Phrases([...phrases, ...(failure?.phrases ?? [])]).addEvents(trace);
+  const known = new Phrases(phrases).addEvents(trace);
+  const empty = failure && emptyReplies(failure.verdict.kind, trace, lines?.files);
   const roles = new Set(states.flatMap(([, , , name, value]) => (isRoleState(name) ? (value ?? []) : [])));
   return {
     ...facts,
-    ...(failure === undefined ? {} : { failure: failureView(failure, trace, lines) }),
+    ...(failure === undefined ? {} : { failure: failureView(failure, facts.seed, empty) }),
     nodes: nodesOf(trace),
     trace,
     states,
@@ -77,7 +84,7 @@ export function viewOf(
     roles: Object.fromEntries([...roles].map((text) => [text, roleOf(known.of(text))])),
     ...(lines === undefined ? {} : { lines }),
     ...(film === undefined || film.frames.length === 0 ? {} : { film }),
-    why: failure?.why ?? [],
+    why,
     notes: [
       ...(trace.length === 0 ? ['The run crashed its process, so there is no recording.'] : []),
       ...(trace.at(-1)?.phrase?.id === 'trace/test cut short'
@@ -88,36 +95,37 @@ export function viewOf(
   };
 }
 
-function failureView(failure: ShownFailure, trace: readonly TraceEvent[], lines?: SourceLines): FailureView {
-  const { verdict, traceHash } = failure;
-  const { message, phrase, atMs, node } = verdict;
-  const { before } = causesOf(failure);
-  const first = firstMistake(verdict);
-  const mistake = first && {
-    message: first.message,
-    ...(first.phrase && { phrase: first.phrase }),
-    index: before.findIndex(({ id }) => id === firstBroken(first).id),
-    headline: summaryOf(verdict),
-    atMs: first.atMs,
-    node: first.node,
+/** Puts a verdict into English. */
+export function wordedFailure(verdict: Reported['verdict'], seed: string): WordedFailure {
+  return { report: describeFailure({ verdict, seed }), reported: { verdict, seed } };
+}
+
+function failureView(
+  { verdict, threw, circumstances = [], traceHash }: ShownFailure,
+  seed: string,
+  empty: Sentence | undefined,
+): FailureView {
+  const { message, phrase, atMs, node, explanation } = verdict;
+  const reported = {
+    verdict,
+    seed,
+    circumstances: empty === undefined ? circumstances : [...circumstances, toldBy(empty)],
+    ...(threw && { threw }),
+    ...(traceHash !== undefined && { traceHash }),
   };
-  const { waits, notes, stack } = reportOf({ traceHash: '', ...failure });
-  const waitLine = waits?.rows[0]?.line ?? 0;
-  const listed = waits === undefined ? [] : [waits.heading, ...waits.rows.map(({ sentence }) => sentence)];
-  const hints = [...listed, ...notes, emptyReplies(verdict.kind, trace, lines?.files)];
+  const report = describeFailure(reported);
+  const mistake = firstMistake(verdict);
+  const [waitLine] = report.rows.flatMap(({ lines = [] }) => lines);
   return {
-    headline: headline(verdict),
-    summary: summaryOf(verdict),
+    report,
+    reported,
+    headline: report.name,
     message,
     ...(phrase === undefined ? {} : { phrase }),
     ...(traceHash === '' && node === undefined ? {} : { atMs }),
     ...(node === undefined ? {} : { node }),
-    ...(verdict.explanation?.event === undefined ? {} : { event: verdict.explanation.event }),
-    ...(mistake && { mistake }),
-    ...(waitLine > 0 && { waitLine }),
-    ...(waits && { waits: waits.rows.length }),
-    earlier: before.map(toldBy),
-    hints: hints.flatMap((hint) => (hint === undefined ? [] : [toldBy(hint)])),
-    ...(stack === undefined ? {} : { stack }),
+    ...(explanation?.event === undefined ? {} : { event: explanation.event }),
+    ...(mistake && { mistake: { atMs: mistake.atMs, node: mistake.node } }),
+    ...(waitLine !== undefined && { waitLine }),
   };
 }

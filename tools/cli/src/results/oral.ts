@@ -11,14 +11,13 @@ import {
   type SubmissionResult,
 } from '@lockstep/grader';
 import { pageOf, REPORT, writeFailure } from '@lockstep/grader/output/failure-pages';
-import { describeExplanation, firstMistake, visibleText, type Failure } from '@lockstep/test-harness/trace';
+import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT } from '../shared/exit.ts';
-import { firstSentence } from '@lockstep/test-harness/text';
 import { engine, shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
-import { said, saidVerdict, type Io } from '../shared/io.ts';
+import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { speechOf } from '../shared/page-language.ts';
 import { count } from '../shared/table.ts';
@@ -132,7 +131,6 @@ async function workOf({ folder, shelf }: Task, name: string, result: LabResult):
 }
 
 /** The first sentence of the failure's report. */
-function answerOf(io: Io, { verdict }: Failure): string {
-  const mistake = firstMistake(verdict);
-  return firstSentence(mistake ? said(io, describeExplanation(verdict, mistake)) : saidVerdict(io, verdict));
+function answerOf(io: Io, failure: Failure): string {
+  return describeFailure(failure, (text) => said(io, text)).summary;
 }

@@ -1,7 +1,8 @@
 import type { PageSpeech } from '@lockstep/grader';
-import { Phrases, shownTexts, textsOfFilm, worded, type PhraseOfText } from '@lockstep/test-harness/trace';
-import type { RunView } from '@lockstep/viewer';
-import { said, saidVerdict, type Io, type Speech } from './io.ts';
+import { describeFailure, Phrases, shownTexts, textsOfFilm, worded } from '@lockstep/test-harness/trace';
+import type { FailureReport, PhraseOfText } from '@lockstep/test-harness/trace';
+import type { RunView, WordedFailure } from '@lockstep/viewer';
+import { said, type Io, type Speech } from './io.ts';
 
 /** Returns the language options for the grader's pages. Empty for English. */
 export function speechOf(io: Io): { readonly speech?: PageSpeech } {
@@ -15,6 +16,11 @@ export function wordsOf(io: Speech, phrases: readonly PhraseOfText[]): Record<st
   return Object.fromEntries(phrases.map(([text, phrase]) => [text, said(io, worded(text, phrase))]));
 }
 
+/** Returns a failure's report in the user's language. */
+export function reportIn(io: Speech, { reported }: Pick<WordedFailure, 'reported'>): FailureReport {
+  return describeFailure(reported, (text) => said(io, text));
+}
+
 /** Translates the page of a run. Text that comes from the code under test isn't translated. */
 export function inLanguage(io: Speech, view: RunView): RunView {
   const { page } = io;
@@ -26,24 +32,7 @@ export function inLanguage(io: Speech, view: RunView): RunView {
     ...view,
     language: { ...page, words: { ...wordsOf(io, known), ...page.words } },
     test: { ...test, title: say(test.title), about: say(test.about) },
-    ...(failure === undefined
-      ? {}
-      : {
-          failure: {
-            ...failure,
-            headline: say(failure.headline),
-            ...(failure.mistake && {
-              mistake: {
-                ...failure.mistake,
-                headline: say(failure.mistake.headline),
-                message: saidVerdict(io, failure.mistake),
-              },
-            }),
-            message: saidVerdict(io, failure),
-            earlier: (failure.earlier ?? []).map((cause) => ({ message: saidVerdict(io, cause) })),
-            hints: failure.hints.map((hint) => ({ message: saidVerdict(io, hint) })),
-          },
-        }),
+    ...(failure && { failure: { ...failure, report: reportIn(io, failure) } }),
     notes: notes.map(say),
     commands: commands.map(({ name, command }) => ({ name: say(name), command })),
     links: links.map(({ text, href }) => ({ text: say(text), href })),

@@ -3,7 +3,7 @@ import type { RunTranslator } from '@lockstep/site/formats';
 import { languageNamed } from '../language/language.ts';
 import { speech } from '../language/translate.ts';
 import { said, saidVerdict } from '../shared/io.ts';
-import { inLanguage, wordsOf } from '../shared/page-language.ts';
+import { inLanguage, reportIn, wordsOf } from '../shared/page-language.ts';
 
 /** Translates runs just as the command line does. */
 export function translatorFor(tag: string): RunTranslator {
@@ -11,6 +11,7 @@ export function translatorFor(tag: string): RunTranslator {
   return {
     view: (view) => inLanguage(io, view),
     verdict: (verdict) => saidVerdict(io, verdict),
+    report: (failure) => reportIn(io, failure),
     text: (text) => said(io, text),
     words: (phrases) => wordsOf(io, phrases),
   };

@@ -1,5 +1,5 @@
 import { formatMs } from '@lockstep/test-harness/text';
-import { headline, propertyOf } from '@lockstep/test-harness/trace';
+import { describeFailure, headline } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../config/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
@@ -113,20 +113,20 @@ function explainShown(result: TestResult): string {
   const { failure, note, override, passed, runs, skipped } = result;
   const lines = [
     ...(override === undefined ? [] : [`Your teacher set these points: ${override.reason}`]),
-    ...(failure === undefined ? [] : [`${headline(failure)}: ${failure.message}`]),
-    ...(failure?.explanation === undefined
-      ? []
-      : [
-          failure.explanation.property === failure.property
-            ? failure.explanation.message
-            : `First: ${propertyOf(failure.explanation).headline}: ${failure.explanation.message}`,
-          ...(failure.explanation.details ?? []).map(({ message }) => message),
-        ]),
+    ...(failure === undefined ? [] : reportLines(failure)),
     ...(failure === undefined || isSearch(result.id) ? [] : [`${passed} of ${runs + skipped} seeds passed.`]),
     ...(failure?.stack === undefined ? [] : [failure.stack]),
     ...(note === undefined ? [] : [note]),
   ];
   return lines.join('\n');
+}
+
+function reportLines(verdict: NonNullable<TestResult['failure']>): string[] {
+  const { name, summary, rows, rule } = describeFailure({ verdict, seed: verdict.seed }, say);
+  const evidence = rows.map(
+    ({ atMs, text }) => `- ${atMs === undefined ? '' : `${formatMs(atMs)}: `}${text}`,
+  );
+  return [`${name}: ${summary}`, ...evidence, ...(rule === undefined ? [] : [rule])];
 }
 
 function explainHidden({ failure, override, passed, runs, skipped }: TestResult): string {

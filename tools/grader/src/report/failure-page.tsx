@@ -1,6 +1,5 @@
 import { formatMs } from '@lockstep/test-harness/text';
 import {
-  describeExplanation,
   headline,
   renderTimeline,
   timelineLegend,
@@ -9,6 +8,7 @@ import {
   type Failure,
 } from '@lockstep/test-harness/trace';
 import { renderDocument } from './document.tsx';
+import { FailureText } from './failure-text.tsx';
 
 /**
  * Renders a failing run as a static page with a text timeline. `lockstep grade` writes the interactive page of
@@ -34,10 +34,7 @@ export function renderFailurePage(
       </p>
       <div class="failure">
         <h4>{headline(verdict)}</h4>
-        <p>{visibleText(verdict.message)}</p>
-        {verdict.explanation !== undefined && (
-          <p>{visibleText(String(describeExplanation(verdict, verdict.explanation)))}</p>
-        )}
+        <FailureText failure={failure} />
       </div>
       {verdict.stack !== undefined && <pre>{visibleLines(verdict.stack)}</pre>}
       <p>

@@ -1,4 +1,4 @@
-import { headline, visibleText, worded } from '@lockstep/test-harness/trace';
+import { describeFailure, visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { isRoutineNote } from '../class/routine-notes.ts';
@@ -217,10 +217,8 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
   }
   const { failure } = score;
   const share = `${say(`${score.passed} of ${score.runs + score.skipped} seeds`)}, ${formatInterval(score.interval)}`;
-  const title =
-    failure === undefined
-      ? share
-      : visibleText(`${share}. ${say(headline(failure))}: ${say(worded(failure.message, failure.phrase))}`);
+  const report = failure && describeFailure({ verdict: failure, seed: failure.seed }, say);
+  const title = report === undefined ? share : `${share}. ${report.name}: ${report.summary}`;
   const text = cellText(score);
   return (
     <td class={`${place} ${score.passed > 0 ? 'part-way' : 'fail'}`} title={title}>

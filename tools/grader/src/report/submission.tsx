@@ -1,10 +1,11 @@
 import { formatMs } from '@lockstep/test-harness/text';
-import { describeExplanation, headline, visibleText, worded } from '@lockstep/test-harness/trace';
+import { headline, visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
 import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
+import { FailureText } from './failure-text.tsx';
 import { LabRemarks } from './lab-remarks.tsx';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { later } from './later.tsx';
@@ -171,10 +172,7 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
         {say(failure.notImplemented === true ? 'not implemented' : headline(failure))}{' '}
         <Kind kind={failure.kind} />
       </h4>
-      <p>{visibleText(say(worded(failure.message, failure.phrase)))}</p>
-      {failure.explanation !== undefined && (
-        <p class="soft">{visibleText(say(describeExplanation(failure, failure.explanation)))}</p>
-      )}
+      <FailureText failure={{ verdict: failure, seed: failure.seed }} />
       <p class="soft">{say(`Seen in ${first.id}${where}${when}${seed}.`)}</p>
       {failure.artefact !== undefined && (
         <p class="soft">

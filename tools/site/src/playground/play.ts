@@ -4,6 +4,7 @@ import type { Call } from '@lockstep/simulator/picture';
 import { defineLab, OWN_PART } from '@lockstep/simulator/suite';
 import type { Lab, RunOptions, RunResult } from '@lockstep/simulator/suite';
 import { readMessage, type StateChange, type TraceEvent } from '@lockstep/simulator/trace';
+import { wordedFailure } from '@lockstep/viewer/view-of';
 import { inOrderOfCalls, type Countdown, type Message, type Script, type Take } from './take.ts';
 
 /** Several times what correct code needs in the longest run. The page couldn't draw a message storm. */
@@ -85,6 +86,7 @@ export function takeOf(result: RunResult, script: Script): Take {
     messages: messagesIn(trace, script),
     timers: hasTimers ? countdownsIn(states) : [],
     verdict,
+    ...(verdict.status === 'fail' && { failure: wordedFailure(verdict, result.seed) }),
     phrases: (result.phrases ?? []).filter(([text]) => texts.has(text)),
   };
 }

@@ -3,6 +3,7 @@ import type { Film, Story } from '@lockstep/simulator/picture';
 import type { Verdict } from '@lockstep/simulator/suite';
 import type { PhraseOfText } from '@lockstep/simulator/trace';
 import type { Challenge, Guide, MessageKind, Move, Opening } from './guide.ts';
+import type { WordedFailure } from '@lockstep/viewer/run-view';
 
 /* What the playground asks of the simulator, and what it gets back. All times are virtual, in ms. */
 
@@ -46,6 +47,7 @@ export interface Take extends Story {
   readonly messages: readonly Message[];
   readonly timers: readonly Countdown[];
   readonly verdict: Verdict;
+  readonly failure?: WordedFailure;
   /** The texts as data, for translation. */
   readonly phrases: readonly PhraseOfText[];
 }

@@ -3,7 +3,7 @@ import { runSimulation } from '@lockstep/simulator/browser';
 import { headline, makeFailure } from '@lockstep/simulator/failure';
 import { defineLab, OWN_PART, type Lab, type Part, type RunResult } from '@lockstep/simulator/suite';
 import type { RunView } from '@lockstep/viewer/run-view';
-import { viewOf } from '@lockstep/viewer/view-of';
+import { viewOf, wordedFailure } from '@lockstep/viewer/view-of';
 import { serve } from '../channel.ts';
 import type { AskedRun, Code, Outcome, Stack, TestSummary } from '../formats.ts';
 import { optionsFor, takeOf } from '../playground/play.ts';
@@ -114,7 +114,10 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
   const about = { id: row.test, title: test?.title ?? row.test, about: test?.about ?? '' };
   return {
     verdict,
-    ...(verdict.status === 'fail' ? { headline: headline(verdict) } : {}),
+    ...(verdict.status === 'fail' && {
+      headline: headline(verdict),
+      failure: wordedFailure(verdict, row.seed),
+    }),
     traceHash,
     unreached,
     bounds: row.bounds,

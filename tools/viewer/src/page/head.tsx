@@ -1,7 +1,8 @@
-import { visibleLines, visibleText } from '@lockstep/simulator/trace';
+import { formatMs, visibleText } from '@lockstep/simulator/text';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { FailureView } from '../run-view.ts';
+import { Report } from './report.tsx';
 import type { Run } from './run.ts';
 import { say } from './words.ts';
 
@@ -30,42 +31,15 @@ export function Head({ run: { view } }: { readonly run: Run }): VNode {
   );
 }
 
-/** Paragraphs beyond this many characters are folded, so that a laptop shows the picture too. */
-const UNFOLDED = 700;
-
 function Verdict({ failure }: { readonly failure: FailureView }): VNode {
-  const { mistake, earlier = [], hints, waits = 0, stack } = failure;
-  const { headline, node, atMs } = mistake ?? failure;
-  const violation =
-    mistake === undefined
-      ? failure.message
-      : say('Then the test failed ({1}): {2}', failure.headline, failure.message);
-  const texts = [
-    ...earlier.map(({ message }, i) => (i === mistake?.index ? mistake.message : message)),
-    violation,
-    ...hints.map(({ message }) => message),
-  ];
-  const heading = waits === 0 ? NaN : texts.length - hints.length;
-  const fitting = texts.filter((_, i) => i === 0 || texts.slice(0, i + 1).join('').length <= UNFOLDED).length;
-  // A heading stays with its first row.
-  const shown = fitting === heading + 1 ? heading : fitting;
-  const classOf = (i: number): string | undefined =>
-    i === heading ? 'waits' : i > heading && i <= heading + waits ? 'wait' : undefined;
-  const paragraphs = texts.map((text, i) => <p class={classOf(i)}>{visibleText(text)}</p>);
-  const place = [node, atMs === undefined ? undefined : `${atMs.toFixed(1)} ms`].filter(Boolean);
+  const { node, atMs } = failure.mistake ?? failure;
+  const place = [node, atMs === undefined ? undefined : formatMs(atMs)].filter(Boolean);
   return (
     <div class="verdict">
       <h1>
-        {visibleText(headline)} <span class="soft">{visibleText(place.join(' · '))}</span>
+        {failure.report.name} <span class="soft">{visibleText(place.join(' · '))}</span>
       </h1>
-      {paragraphs.slice(0, shown)}
-      {shown < texts.length && (
-        <details>
-          <summary>{say('More about this failure')}</summary>
-          {paragraphs.slice(shown)}
-        </details>
-      )}
-      {stack !== undefined && <pre>{visibleLines(stack)}</pre>}
+      <Report report={failure.report} />
     </div>
   );
 }

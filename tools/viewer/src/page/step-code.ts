@@ -27,7 +27,7 @@ export function codeOf({ steps, lines, view }: Run, step: number): StepCode {
     steps[step]?.opener ??
     {};
   const hasFailed = steps[step]?.events.some(({ kind }) => kind === 'violation') === true;
-  const thrownAt = hasFailed ? topFrame(lines, view.failure?.stack) : undefined;
+  const thrownAt = hasFailed ? topFrame(lines, view.failure?.reported.verdict.stack) : undefined;
   const code = lines.stepOf(sequence) ?? { ran: [], partly: [], actions: [] };
   const waitedAt = [...code.actions.flatMap(({ stack }) => stack), ...code.ran].find(
     (id) => id === view.failure?.waitLine,

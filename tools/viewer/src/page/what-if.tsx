@@ -42,7 +42,7 @@ export function WhatIf({ rerunner, original, run, cursor, onRun }: Props): VNode
       const next = openRun(answer.run);
       const { failure } = next.view;
       // If the rerun killed its process, there is no recording, so keep showing the previous run.
-      if (next.steps.length === 0) return setSaid(`${failure?.headline ?? ''}: ${failure?.message ?? ''}`);
+      if (next.steps.length === 0) return setSaid(failure?.report.summary ?? '');
       const partsAt = partingOf(original, next);
       setChanges(wanted);
       setSaid(

@@ -1,4 +1,5 @@
 import type { BoundResult } from '@lockstep/simulator/suite';
+import { Report } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
@@ -19,24 +20,18 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
   const { failure, unreached, seed = '1' } = result ?? {};
   const step = stepOfTest(content, test.id)?.step;
   const limits = result?.breaksLimit === true ? limitsPage(content) : undefined;
-  const told = (cause: Parameters<RunTranslator['verdict']>[0]): VNode => (
-    <WithPlaces text={translator.verdict(cause)} />
-  );
+  const { report, reported } = failure ?? {};
   return (
     <div class={`details ${failure === undefined ? '' : 'failure'}`}>
       <p>{failure === undefined ? test.about : <b>{translator.text(failure.headline)}</b>}</p>
-      {failure?.earlier?.map((cause) => (
-        <p class="cause">{told(cause)}</p>
-      ))}
-      {failure !== undefined && <p>{told(failure)}</p>}
-      {failure?.stack !== undefined && failure.stack !== '' && (
-        <pre>
-          <WithPlaces text={failure.stack} />
-        </pre>
+      {report !== undefined && reported !== undefined ? (
+        <Report
+          report={translator.report({ report, reported })}
+          render={(text) => <WithPlaces text={text} />}
+        />
+      ) : (
+        failure !== undefined && <p>{translator.verdict(failure)}</p>
       )}
-      {failure?.hints.map((hint) => (
-        <p class="cause">{told(hint)}</p>
-      ))}
       {failure === undefined && unreached !== undefined && (
         <p class="some">
           {say(

@@ -138,7 +138,7 @@ function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
         <Mark state={state} />
         <span class="name">{test.title}</span>
         {!isOpen && result?.failure !== undefined && (
-          <span class="bad">{translator?.text(result.failure.summary ?? result.failure.headline)}</span>
+          <span class="bad">{translator?.text(result.failure.headline)}</span>
         )}
         <code class="soft">{test.id}</code>
         {result !== undefined && (

@@ -1,6 +1,6 @@
 /* Turns runs of tests into results, ticks and points. */
 import type { BoundResult } from '@lockstep/simulator/suite';
-import type { FailureView } from '@lockstep/viewer/run-view';
+import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
 import type { Files, LabContent, Outcome, TestSummary } from '../../formats.ts';
 import type { Achieved } from '../progress.ts';
 import type { TestRun } from '../testing.ts';
@@ -20,10 +20,8 @@ export interface Result {
   /** The first seed that failed, or else the first seed. */
   readonly seed: string;
   readonly hashes: readonly string[];
-  readonly failure?: Pick<
-    FailureView,
-    'headline' | 'summary' | 'message' | 'phrase' | 'earlier' | 'hints' | 'stack'
-  >;
+  /** The results of earlier releases have no report. */
+  readonly failure?: Pick<FailureView, 'headline' | 'message' | 'phrase'> & Partial<WordedFailure>;
   /** True if the failure is about one of the lab's limits. */
   readonly breaksLimit?: boolean;
   /** A situation that a run didn't reach. */
@@ -73,7 +71,7 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
     bounds: shown?.bounds ?? [],
   };
   if (failed?.verdict.status !== 'fail') return result;
-  const plain = { ...failed.verdict, headline: failed.headline ?? '', hints: [] };
+  const plain = { headline: failed.headline ?? '', message: failed.verdict.message, ...failed.failure };
   return {
     ...result,
     failure: run.explanations.get(id) ?? plain,

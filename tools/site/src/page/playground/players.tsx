@@ -1,3 +1,5 @@
+import { Report } from '@lockstep/viewer/page/system';
+import type { WordedFailure } from '@lockstep/viewer/run-view';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -68,7 +70,9 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
           {onward}
         </div>
       )}
-      {hasFailed && <Failure verdict={verdict} />}
+      {hasFailed && take.failure && (
+        <Failure failure={take.failure} isUnwritten={verdict.notImplemented === true} />
+      )}
       {isTooLong && (
         <p class="ruling">
           {say('A run ends after {1} seconds. Rewind or start again.', LONGEST_RUN_MS / 1000)}
@@ -101,18 +105,22 @@ export function Recorded(props: {
   );
 }
 
-function Failure({ verdict }: { readonly verdict: Extract<Take['verdict'], { status: 'fail' }> }): VNode {
+function Failure({
+  failure,
+  isUnwritten,
+}: {
+  readonly failure: WordedFailure;
+  readonly isUnwritten: boolean;
+}): VNode {
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
+  const report = translator?.report(failure) ?? failure.report;
   return (
     <div class="ruling failed">
       <h3>
-        {verdict.notImplemented
-          ? say("You haven't written this yet")
-          : say('The run ends here: {1}', translator?.text(verdict.property) ?? verdict.property)}
+        {isUnwritten ? say("You haven't written this yet") : say('The run ends here: {1}', report.name)}
       </h3>
-      <p>{translator?.verdict(verdict) ?? verdict.message}</p>
-      {verdict.stack && <pre>{verdict.stack}</pre>}
+      <Report report={report} />
       <p class="soft">{say('Undo or rewind to play on.')}</p>
     </div>
   );

@@ -1,4 +1,5 @@
-/** Draws a lab's picture. A run's page and the site's playground both use it. */
+/** Draws a lab's picture and a failure's report. A run's page and the site both use them. */
 export { classOfFlight, Diagram, Packet, type Controls, type Flight } from './diagram.tsx';
+export { Report } from '../report.tsx';
 export { Reel, type Still } from './reel.ts';
 export { Table } from './table.tsx';

@@ -1,0 +1,21 @@
+import { formatMs } from '@lockstep/test-harness/text';
+import { describeFailure, type Reported } from '@lockstep/test-harness/trace';
+import type { VNode } from 'preact';
+import { say } from './language.ts';
+
+/** Shows a failure's first sentence and its evidence. */
+export function FailureText({ failure }: { readonly failure: Reported }): VNode {
+  const { summary, rows } = describeFailure(failure, say);
+  return (
+    <>
+      <p>{summary}</p>
+      {rows.length > 0 && (
+        <ul class="soft">
+          {rows.map(({ atMs, text }) => (
+            <li>{atMs === undefined ? text : `${formatMs(atMs)}: ${text}`}</li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
