@@ -9,11 +9,9 @@ import {
   listNodes,
   methodOf,
   movesOf,
-  paragraph,
   quote,
 } from '@lockstep/test-harness/explain';
 import type { Amount, Explainer, FailedRun, Finding } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { Request, Scarce } from './leads.ts';
 import { largeEntry, lostVersion, staleVersion } from './versions.ts';
 import { say } from './words.ts';
@@ -25,27 +23,19 @@ function requestCalls(run: FailedRun): Finding[] {
   const calls = factsOf(run, 'sent').filter(
     (call) => call.node === node && call.atMs >= lead.sinceMs && hasString(call.value, lead.key),
   );
-  const rounds = groupBy(calls, (call) => `${call.atMs} ${call.method}`).map((round) =>
-    say('round', {
-      at: formatMs(round[0].atMs),
-      method: methodOf(round[0]),
-      outcomes: describeOutcomes(round),
-    }),
-  );
+  if (calls.length === 0) return [];
+  const rounds = groupBy(calls, (call) => `${call.atMs} ${call.method}`).map((round) => ({
+    at: round[0],
+    sentence: say('asked', { node, method: methodOf(round[0]), outcomes: describeOutcomes(round) }),
+  }));
   const nodes = run.servers.filter((other) => other !== node && calls.every(({ to }) => to !== other));
-  const events = [
-    calls[0],
-    calls.find(({ returned }) => returned)?.returned,
-    calls.at(-1),
-    { atMs: run.endMs },
+  const evidence = [
+    ...rounds.slice(0, 3),
+    ...rounds.slice(3).slice(-1),
+    nodes.length > 0 && say('not asked', { node, nodes }),
   ];
-  const parts = rounds.length > 4 ? [...rounds.slice(0, 3), '…', ...rounds.slice(-1)] : rounds;
-  return calls.length === 0
-    ? []
-    : paragraph(
-        [say('calls for a key', { node, parts }), nodes.length > 0 && say('never asked', { nodes })],
-        events,
-      );
+  const { returned } = calls.find((call) => call.returned) ?? {};
+  return [{ evidence, events: [...(returned ? [returned] : []), { atMs: run.endMs }] }];
 }
 
 /** Gives an example of a value that is on too many disks, or on too few. */
@@ -59,13 +49,8 @@ function wrongCopies(run: FailedRun): Finding[] {
     if (nodes.length === 0 || (scarce === undefined ? nodes.length <= copies : nodes.length >= copies))
       continue;
     const drop = scarce && movesOf(run, text).findLast(({ isDrop }) => isDrop);
-    return paragraph(
-      [
-        say('copies', { value: quote(text), key: quote(key), copies, nodes }),
-        drop && describeMove(drop, text),
-      ],
-      [drop],
-    );
+    const example = say('copies', { value: text, key: quote(key), copies, nodes });
+    return [{ evidence: [example, drop && { at: drop.write, sentence: describeMove(drop, text) }] }];
   }
   return [];
 }

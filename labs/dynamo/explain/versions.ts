@@ -14,11 +14,10 @@ import {
   leadOf,
   methodOf,
   movesOf,
-  paragraph,
   quote,
   restartOf,
 } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Move, Wrote } from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, Finding, Move, Stamp, Wrote } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Entry, Lost, Stale } from './leads.ts';
 import { say } from './words.ts';
@@ -40,14 +39,10 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
       .map((one) => one.node),
   );
   if (confirmed !== undefined && durable.size < confirmed.quorum)
-    yield* paragraph([
-      say('confirmed early', {
-        value,
-        at: formatMs(confirmed.atMs),
-        count: durable.size,
-        quorum: confirmed.quorum,
-      }),
-    ]);
+    yield {
+      summary: say('lost/confirmed early', { value, count: durable.size, quorum: confirmed.quorum }),
+      evidence: [{ at: { atMs: confirmed.atMs }, sentence: say('confirmed', { value }) }],
+    };
   const nodes = holdersAt(moves);
   // A stand-in rightly deletes its copy after a handoff, so an overwrite says more.
   const drops = moves.filter(({ isDrop }) => isDrop);
@@ -57,27 +52,24 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
       (write) =>
         write.atMs < first.atMs && (write.lostMs !== undefined || contentOf(write, first.key) === undefined),
     );
-    yield* paragraph(
-      [
+    yield {
+      summary: say('lost/dropped', { node: drop.node, value }),
+      evidence: [
         earlier && describeChange(earlier, first.key),
         describeChange(first.write, first.key),
-        describeMove(drop, value),
+        { at: drop.write, sentence: describeMove(drop, value) },
       ],
-      [first, drop],
-    );
+    };
   }
-  const restarted = nodes.filter((one) =>
-    restartOf(run, one, moves.findLast((move) => move.node === one)?.atMs),
+  const restarts = nodes.flatMap(
+    (one) => restartOf(run, one, moves.findLast((move) => move.node === one)?.atMs) ?? [],
   );
-  yield* paragraph([
-    describeHolders(moves, value),
-    restarted.length > 0 &&
-      (restarted.includes(node) || deliveriesOf(run, value, node).length === 0) &&
-      say('restarted since', { nodes: restarted }),
-    ...(nodes.length === 0 || moves.some((move) => move.node === node)
-      ? []
-      : describeDelivery(run, node, value, first, nodes)),
-  ]);
+  const matters = restarts.some((boot) => boot.node === node) || deliveriesOf(run, value, node).length === 0;
+  yield { evidence: matters ? restarts.map(describeBoot) : [] };
+  const isUnstored = nodes.length > 0 && moves.every((move) => move.node !== node);
+  yield isUnstored
+    ? describeDelivery(run, node, value, first, nodes)
+    : { evidence: [describeHolders(moves, value)] };
 }
 
 function describeDelivery(
@@ -85,29 +77,30 @@ function describeDelivery(
   node: NodeId,
   value: string,
   first: Move,
-  holders: readonly NodeId[],
-): Sentence[] {
-  const delivery = deliveriesOf(run, value, node).at(-1);
-  if (delivery !== undefined) {
-    const { call, atMs, kind } = delivery;
-    const got = say(`${kind}, not stored`, {
-      node,
-      at: formatMs(atMs),
-      method: methodOf(call),
-      from: kind === 'received' ? call.node : call.to,
-    });
-    return [got, ...[node, ...holders.slice(0, 1)].flatMap((one) => describeEntry(run, one, first.key))];
+  nodes: readonly NodeId[],
+): Finding {
+  const at = deliveriesOf(run, value, node).at(-1);
+  if (at !== undefined) {
+    const { call, kind } = at;
+    const values = { node, value, method: methodOf(call), from: kind === 'received' ? call.node : call.to };
+    const entries = [node, ...nodes.slice(0, 1)].map((one) => describeEntry(run, one, first.key));
+    return {
+      summary: say(`lost/${kind}`, values),
+      evidence: [{ at, sentence: say('got', values) }, ...entries],
+    };
   }
-  if (factsOf(run, 'gap').length > 0) return [];
+  if (factsOf(run, 'gap').length > 0) return { evidence: [describeChange(first.write, first.key)] };
   const calls = factsOf(run, 'sent').filter(
-    (call) => call.to === node && holders.includes(call.node) && call.atMs >= first.atMs,
+    (call) => call.to === node && nodes.includes(call.node) && call.atMs >= first.atMs,
   );
-  const last = calls.at(-1);
-  return [
-    say('never received', { node }),
-    ...kindsOfCalls(calls).slice(0, 2).map(describeCalls),
-    say('no calls since', { nodes: holders, node, at: formatMs((last ?? first).atMs) }),
-  ];
+  return {
+    summary: say('lost/never sent', { value, nodes, node }),
+    evidence: [
+      describeChange(first.write, first.key),
+      ...kindsOfCalls(calls).slice(0, 2).map(describeCalls),
+      say('no calls since', { nodes, node, at: formatMs((calls.at(-1) ?? first).atMs) }),
+    ],
+  };
 }
 
 /** Says who kept a replaced version, and what a server had on disk before it stored that version again. */
@@ -127,58 +120,64 @@ export function staleVersion(run: FailedRun): Finding[] {
   const kept = holdersAt(moves, back?.atMs).filter(
     (node) => !hasDropped(node, Infinity) && node !== back?.node,
   );
-  const opening = [
-    replaced?.node !== undefined &&
-      say('replaced', { value, node: replaced.node, at: formatMs(replaced.atMs) }),
-    kept.length > 0 && say('never dropped', { value, nodes: kept }),
-  ];
   const subject = back ?? moves.findLast(({ node }) => node === replaced?.node) ?? moves.at(-1);
   if (subject === undefined) return [];
+  const { node, key } = subject;
   const before = writesTo(run, subject)
     .filter(({ atMs }) => atMs < (back?.atMs ?? Infinity))
     .slice(-2);
   const last = before.at(-1);
-  const isDeleted = last !== undefined && contentOf(last, subject.key) === undefined;
+  const isDeleted = last !== undefined && contentOf(last, key) === undefined;
   const nodes = isDeleted ? holdersAt(moves, last.atMs) : [];
-  const restart = last && restartOf(run, subject.node, last.atMs, back?.atMs);
-  return paragraph(
-    [
-      ...opening,
-      ...before.slice(isDeleted ? 0 : -1).map((write) => describeChange(write, subject.key)),
-      isDeleted && say(nodes.length > 0 ? 'still held' : 'not held', { nodes }),
-      restart && say('restarted', { node: restart.node, at: formatMs(restart.atMs) }),
-      ...(back === undefined
-        ? kept
-            .filter((node) => node !== subject.node)
-            .slice(0, 1)
-            .flatMap((node) => describeEntry(run, node, subject.key))
-        : [describeMove(back, value)]),
-    ],
-    [last, back],
-  );
+  const restart = last && restartOf(run, node, last.atMs, back?.atMs);
+  const keeper = kept.find((one) => one !== node);
+  const evidence = [
+    replaced?.node !== undefined && {
+      at: { node: replaced.node, atMs: replaced.atMs },
+      sentence: say('was replaced', { value, node: replaced.node }),
+    },
+    ...before
+      .slice(isDeleted ? 0 : -1)
+      .map((at) =>
+        at === last && nodes.length > 0
+          ? { at, sentence: say('erased early', { node, key: quote(key), value, nodes }) }
+          : describeChange(at, key),
+      ),
+    restart && describeBoot(restart),
+  ];
+  if (back !== undefined) {
+    const again = { at: back.write, sentence: describeMove(back, value) };
+    const others = kept.length > 0 && say('never dropped', { value, nodes: kept });
+    return [{ summary: say('stale/back', { node, value }), evidence: [...evidence, again, others] }];
+  }
+  const summary = kept.length > 0 ? say('stale/kept', { value, nodes: kept }) : undefined;
+  return [{ summary, evidence: [...evidence, keeper !== undefined && describeEntry(run, keeper, key)] }];
 }
 
 /** Shows the disk entry whose metadata is too large. */
 export function largeEntry(run: FailedRun): Finding[] {
   const [lead, { node = '' }] = [leadOf<Entry>(run, 'entry'), run.violation];
   const found = lead && [...(run.disks.get(node) ?? [])].find((entry) => contains(entry, lead.text));
-  return found === undefined ? [] : paragraph(describeEntry(run, node, found[0]));
+  return found === undefined ? [] : [{ evidence: [describeEntry(run, node, found[0])] }];
 }
 
-function describeEntry({ disks }: FailedRun, node: NodeId, key: string): Sentence[] {
+function describeEntry({ disks }: FailedRun, node: NodeId, key: string): Sentence | false {
   const content = disks.get(node)?.get(key);
-  return content === undefined
-    ? []
-    : [say('entry', { node, key: quote(key), content: detailOf(content, ENTRY_CHARACTERS) })];
+  return (
+    content !== undefined &&
+    say('entry', { node, key: quote(key), content: detailOf(content, ENTRY_CHARACTERS) })
+  );
 }
 
-function describeChange(write: Wrote, key: string): Sentence {
-  const content = contentOf(write, key);
-  if (write.lostMs !== undefined) return describeWrite(write);
-  const values = { node: write.node, at: formatMs(write.atMs), key: quote(key) };
-  return content === undefined
-    ? say('deleted', values)
-    : say('set', { ...values, content: detailOf(content, ENTRY_CHARACTERS) });
+function describeBoot(at: Stamp): Evidence {
+  return { at, sentence: say('booted', { node: at.node }) };
+}
+
+function describeChange(at: Wrote, key: string): Evidence {
+  if (at.lostMs !== undefined) return { at, sentence: describeWrite(at) };
+  const content = contentOf(at, key);
+  const values = { node: at.node, key: quote(key), content: detailOf(content, ENTRY_CHARACTERS) };
+  return { at, sentence: say(content === undefined ? 'erased' : 'wrote', values) };
 }
 
 function writesTo(run: FailedRun, { node, key }: Move): Wrote[] {

@@ -2,27 +2,31 @@ import { sentences } from '@lockstep/sentences';
 
 /** The sentences of this lab's explainers. */
 export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
-  'confirmed early':
-    'When the write of {value} was confirmed at {at}, it was on {count} of the disks, but the quorum is {quorum}.',
-  'restarted since': '{nodes, } restarted after storing it.',
-  restarted: '{node} restarted at {at}.',
-  'received, not stored':
-    '{node} received it at {at} in a {method} request from {from}, but never stored it.',
-  'returned, not stored':
-    "{node} received it at {at} in {from}'s reply to {method}, but neither stored nor returned it.",
-  'never received': 'No recorded message brought it to {node}.',
+  // A version that is missing.
+  'lost/confirmed early':
+    'The write of {value} was confirmed when it was on {count} of the disks, but the quorum is {quorum}.',
+  'lost/dropped': '{node} had stored {value}, but later dropped it from its disk.',
+  'lost/received': '{node} received {value} from {from}, but never stored it.',
+  'lost/returned': '{node} received {value} in a reply from {from}, but neither stored nor returned it.',
+  'lost/never sent': '{value} is on disk on {nodes, }, but no message brought it to {node}.',
+  confirmed: 'A client was told that the write of {value} had succeeded.',
+  got: '{node} got {value} in a {method} message from {from}.',
+  booted: '{node} restarted.',
   'no calls since': '{nodes, } sent {node} no request after {at}.',
-  replaced: 'At {at}, a client replaced or removed {value} on {node}.',
+  // A version that should be gone.
+  'stale/back': '{node} stored {value} again, after a client had replaced or removed it.',
+  'stale/kept': 'A client replaced or removed {value}, but {nodes, } never dropped it from disk.',
+  'was replaced': 'A client replaced or removed {value} on {node}.',
   'never dropped': "{nodes, } didn't drop {value} from disk.",
-  'still held': 'At that time, the old value was still on disk on {nodes, }.',
-  'not held': 'At that time, no disk had the old value.',
+  // Disks.
   entry: 'On {node}, the disk entry {key} contains {content}.',
-  set: 'At {at}, {node} set {key} to {content}.',
-  deleted: 'At {at}, {node} deleted {key}.',
-  'calls for a key': 'Since the request began, {node} has sent these calls about the key: {parts; }.',
-  round: '{method} at {at}, {outcomes, }',
-  'never asked': 'It sent none to {nodes, }.',
+  wrote: '{node} set {key} to {content}.',
+  erased: '{node} deleted {key}.',
+  'erased early': '{node} deleted {key} while {value} was still on disk on {nodes, }.',
   copies: 'For example, the value {value} of {key} belongs on {copies} of the servers, but is on {nodes, }.',
+  // A request.
+  asked: '{node} sent {method} for that key: {outcomes, }.',
+  'not asked': '{node} sent nothing about that key to {nodes, }.',
 });
 
 export const { say } = DYNAMO_EXPLAIN;

@@ -1,5 +1,4 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/sentences';
 import {
   describeCall,
   factsOf,
@@ -10,8 +9,7 @@ import {
   roleAt,
   rolesOf,
 } from '@lockstep/test-harness/explain';
-import type { Sent } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
+import type { Evidence, Sent } from '@lockstep/test-harness/explain';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
 
@@ -31,20 +29,15 @@ export function campaignOf(run: LogRun, node: NodeId, atMs: number): Sent[] {
 }
 
 /** Describes a request that a server sent to its peers, with the last reply that it had from each by `untilMs`. */
-export function describeRound(calls: readonly [Sent, ...Sent[]], untilMs: number): Sentence {
+export function describeRound(calls: readonly [Sent, ...Sent[]], untilMs: number): Evidence {
   const [first] = calls;
   const answered = calls.filter(({ returned }) => returned?.isInTime === true && returned.atMs <= untilMs);
   const latest = [...new Map(answered.map(({ to, reply }) => [to, quote(reply?.value)]))];
   const replies = groupBy(latest, ([, reply]) => reply).map((same) =>
     say('replied', { nodes: listNodes(same.map(([node]) => node)), reply: same[0][1] }),
   );
-  const values = {
-    node: first.node,
-    at: formatMs(first.atMs),
-    method: methodOf(first),
-    request: quote(first.value),
-  };
-  if (replies.length > 0) return say('round', { ...values, replies });
+  const values = { node: first.node, method: methodOf(first), request: quote(first.value) };
+  if (replies.length > 0) return { at: first, sentence: say('asked', { ...values, replies }) };
   const late = calls.find(({ returned }) => returned?.isInTime === false);
-  return late === undefined ? say('round without replies', values) : describeCall(late);
+  return { at: first, sentence: late === undefined ? say('asked in vain', values) : describeCall(late) };
 }

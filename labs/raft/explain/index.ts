@@ -1,4 +1,4 @@
-import { describeMessage, factsOf, messageAt, paragraph, stalledCalls } from '@lockstep/test-harness/explain';
+import { factsOf, stalledCalls } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding } from '@lockstep/test-harness/explain';
 import type { RaftSeen } from '../src/seen.ts';
 import { figure2 } from './figure-2/index.ts';
@@ -13,7 +13,7 @@ import { rivals } from './rivals.ts';
 import { serialCalls } from './serial-calls.ts';
 import { slowCommand } from './slow-command.ts';
 import { staleRead } from './stale-read.ts';
-import { lastSnapshot, trigger } from './trigger.ts';
+import { handling, lastSnapshot, trigger } from './trigger.ts';
 
 export { readRequest } from './figure-2/messages.ts';
 
@@ -59,15 +59,14 @@ function fromFigure2(run: LogRun): Finding[] {
   const [breach] = figure2(run);
   if (breach?.wrong === undefined) return fromContract(run);
   const { node, atMs } = breach.wrong.at;
-  const sinceMs = Math.min(atMs, ...(breach.events ?? []).map((event) => event.atMs));
-  const message = atMs === run.endMs ? messageAt(run, node, atMs) : undefined;
-  const leaders = leaderless(run).slice(0, 1);
+  const times = (breach.evidence ?? []).flatMap((one) => (one && 'at' in one && one.at ? one.at.atMs : []));
+  const leaders = leaderless(run);
   // If no server has sent anything, no single step is to blame.
   if (leaders.length > 0 && factsOf(run, 'sent').length === 0) return leaders;
-  return [
-    breach,
-    ...paragraph([message && describeMessage(message)]),
-    ...describeRestart(run, node, sinceMs, atMs),
-    ...(leaders.length > 0 ? leaders : laggard(run).slice(-1)),
+  const isAlone = times.length < 2 && 'seen' in breach.wrong.at;
+  const evidence = [
+    isAlone && handling(run, node, atMs),
+    ...describeRestart(run, node, Math.min(atMs, ...times), atMs),
   ];
+  return [breach, { evidence }];
 }

@@ -3,27 +3,24 @@ import type { Sentence } from '@lockstep/sentences';
 import {
   deliveriesOf,
   describeCall,
-  describeCalls,
-  describeMessage,
   factsOf,
   fieldsOf,
   holdersAt,
   kindsOfCalls,
   leaderAt,
   leadOf,
-  messageAt,
   movesOf,
   observationsOf,
   outagesOf,
-  paragraph,
   restartOf,
   settledCalls,
   withMajority,
 } from '@lockstep/test-harness/explain';
-import type { Finding, Observed, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Inspected } from '../src/seen.ts';
 import type { LogRun, LogStall } from './leads.ts';
+import { handling } from './trigger.ts';
 import { say } from './words.ts';
 
 /** A number must take this many values before we call it a trend. */
@@ -47,24 +44,28 @@ export function laggard(run: LogRun): Finding[] {
   const involved = [...new Set([node, leader?.node ?? node])];
   const states = involved.flatMap((server) => statesOf(run, server).slice(-1)).map(describeState);
   const [stuck] = involved.flatMap((server) => unapplied(run, server));
-  if (stuck !== undefined) return [stuck, ...paragraph(states)];
-  const snapshot = observationsOf(run, 'compacted').findLast((one) => one.node === leader?.node);
-  const { lastIndex = Infinity } = statesOf(run, node).at(-1)?.seen ?? {};
-  const values = { node, leader: leader?.node ?? '', index: snapshot?.seen.index ?? 0 };
+  if (stuck !== undefined) return [stuck, { evidence: states }];
+  const [own, leaders] = [node, leader?.node ?? ''].map((server) => statesOf(run, server).at(-1)?.seen);
+  const snapshot =
+    observationsOf(run, 'compacted').findLast((one) => one.node === leader?.node)?.seen.index ?? 0;
+  const values = { node, leader: leader?.node ?? '', index };
+  const last = own?.lastIndex ?? Infinity;
   // The leader may have ignored the service's snapshot, and kept its log.
-  const { lastIncludedIndex = Infinity } = statesOf(run, values.leader).at(-1)?.seen ?? {};
-  const isCompacted = Math.min(values.index, lastIncludedIndex) > lastIndex && leader?.node !== node;
-  if (isCompacted) states.push(say('needs the snapshot', values));
-  const findings = [
-    ...paragraph([...states, describeAbsence(run, involved, sinceMs)]),
-    ...(command === undefined || isCompacted ? [] : followEntry(run, node, index, command)),
-  ];
-  if (leader === undefined) return findings;
+  const isCompacted =
+    Math.min(snapshot, leaders?.lastIncludedIndex ?? Infinity) > last && leader?.node !== node;
+  const isUncommitted = (own?.commitIndex ?? Infinity) < index && (leaders?.commitIndex ?? 0) >= index;
+  const entry = isCompacted
+    ? { summary: say('behind/snapshot', { ...values, last, index: snapshot }) }
+    : followEntry(run, values, command, isUncommitted);
   const sent = factsOf(run, 'sent').filter(
     (call) =>
-      call.node === leader.node && call.atMs >= leader.atMs && (call.to === node || call.node === node),
+      call.node === leader?.node && call.atMs >= leader.atMs && (call.to === node || call.node === node),
   );
-  return [...findings, ...describeLink(run, sent, sinceMs)];
+  return [
+    describeLink(run, node, sent, sinceMs),
+    entry,
+    { evidence: [describeAbsence(run, involved, sinceMs), ...states] },
+  ];
 }
 
 /** Returns what `inspect()` has shown since a server booted. */
@@ -90,16 +91,18 @@ function unapplied(run: LogRun, node: NodeId): Finding[] {
   const at = statesOf(run, node).find(({ seen }) => seen.commitIndex > applied);
   const isMoving = statuses.some(({ atMs, seen }) => seen.applied !== applied && atMs > run.endMs - STUCK_MS);
   if (at === undefined || at.atMs > run.endMs - STUCK_MS || isMoving) return [];
-  const message = messageAt(run, node, at.atMs);
-  const what = say('not applied', { node, commitIndex: at.seen.commitIndex, index: applied + 1 });
-  return paragraph([what, message && describeMessage(message)], [], {
-    title: 'committed entry not applied',
-    at,
-  });
+  const summary = say('not applied', { node, commitIndex: at.seen.commitIndex, index: applied + 1 });
+  return [
+    {
+      summary,
+      evidence: [handling(run, node, at.atMs)],
+      wrong: { title: 'committed entry not applied', at },
+    },
+  ];
 }
 
 /** Describes a long outage between a server and its leader that ended when the wait began. */
-function describeAbsence(run: LogRun, nodes: readonly NodeId[], sinceMs: number): Sentence | undefined {
+function describeAbsence(run: LogRun, nodes: readonly NodeId[], sinceMs: number): Evidence | undefined {
   const outage = outagesOf(run).find(
     ({ node, peer = node, fromMs, toMs }) =>
       nodes.includes(node) &&
@@ -107,35 +110,44 @@ function describeAbsence(run: LogRun, nodes: readonly NodeId[], sinceMs: number)
       Math.abs(toMs - sinceMs) < STUCK_MS &&
       toMs - fromMs > LONG_OUTAGE_MS,
   );
-  return (
-    outage &&
-    say('out of touch', { nodes, time: formatMs(outage.toMs - outage.fromMs), at: formatMs(outage.toMs) })
-  );
+  if (outage === undefined) return undefined;
+  const time = formatMs(outage.toMs - outage.fromMs);
+  return { at: { atMs: outage.toMs }, sentence: say('back in touch', { nodes, time }) };
 }
 
-function followEntry(run: LogRun, node: NodeId, index: number, command: string): Finding[] {
+function followEntry(
+  run: LogRun,
+  values: { readonly node: NodeId; readonly leader: NodeId; readonly index: number },
+  command: string | undefined,
+  isUncommitted: boolean,
+): Finding {
+  if (command === undefined) return {};
   const nodes = holdersAt(movesOf(run, command));
-  if (nodes.includes(node)) return paragraph([say('on disks', { index, nodes })]);
-  const delivery = deliveriesOf(run, command, node).at(-1);
+  const disks = nodes.length > 0 && say('on disks', { index: values.index, nodes });
+  if (nodes.includes(values.node))
+    return isUncommitted ? { summary: say('behind/uncommitted', values) } : { evidence: [disks] };
+  const { call } = deliveriesOf(run, command, values.node).at(-1) ?? {};
+  if (call !== undefined) {
+    const summary = nodes.length > 0 ? say('behind/unstored', values) : undefined;
+    return {
+      summary,
+      evidence: [call.atMs < run.endMs - STUCK_MS && { at: call, sentence: describeCall(call) }, disks],
+    };
+  }
   // If no message shows the command, the code may use an encoding of its own.
   const isVisible =
     factsOf(run, 'gap').length === 0 &&
     run.servers.some((server) => deliveriesOf(run, command, server).length > 0);
-  return paragraph([
-    nodes.length > 0 && say('not on its disk', { index, nodes, node }),
-    delivery === undefined
-      ? isVisible && say('never received', { node, index })
-      : say('last received', { node, index, call: describeCall(delivery.call) }),
-  ]);
+  return { summary: isVisible ? say('behind/unsent', values) : undefined, evidence: [disks] };
 }
 
 /** Describes what the leader kept sending during the wait, or else the last thing that it sent. */
-function describeLink(run: LogRun, sent: readonly Sent[], sinceMs: number): Finding[] {
+function describeLink(run: LogRun, node: NodeId, sent: readonly Sent[], sinceMs: number): Finding {
   const last = sent.at(-1);
-  if (last === undefined) return [];
+  if (last === undefined) return {};
   const isLate = ({ atMs }: Sent): boolean => 2 * atMs >= sinceMs + run.endMs;
   if (!isLate(last))
-    return paragraph([describeCall(last), say('nothing since', { node: last.node, to: last.to })]);
+    return { evidence: [describeRepeats([last]), say('nothing since', { node: last.node, to: last.to })] };
   const settled = settledCalls(sent, sinceMs, run.endMs);
   const arrived = settled.filter(({ received }) => received !== undefined);
   const kinds = kindsOfCalls(arrived.some(isLate) ? arrived : settled)
@@ -143,17 +155,21 @@ function describeLink(run: LogRun, sent: readonly Sent[], sinceMs: number): Find
     .slice(0, MAX_KINDS);
   // A transfer that has stopped, such as a snapshot's, matters more than the heartbeats after it.
   const other = sent.findLast(({ method }) => kinds.every(([first]) => first.method !== method));
-  return paragraph(
-    [
-      other && (other.atMs >= sinceMs || other.returned === undefined) && describeCall(other),
-      ...kinds.flatMap((calls) => [describeCalls(calls), describeTrend(calls)]),
-    ],
-    [arrived.findLast(isLate)?.received],
-  );
+  const isStopped = other !== undefined && (other.atMs >= sinceMs || other.returned === undefined);
+  return {
+    summary: kinds.map((calls) => describeTrend(node, calls)).find((trend) => trend !== undefined),
+    evidence: [isStopped && describeRepeats([other]), ...kinds.map(describeRepeats)],
+  };
+}
+
+function describeRepeats(calls: readonly [Sent, ...Sent[]]): Evidence {
+  const at = calls.at(-1) ?? calls[0];
+  const values = { call: describeCall(at), count: calls.length, since: formatMs(calls[0].atMs) };
+  return { at, sentence: calls.length === 1 ? values.call : say('repeated', values) };
 }
 
 /** Reports a number in the requests that keeps falling, or that rises and keeps starting over. */
-function describeTrend(calls: readonly [Sent, ...Sent[]]): Sentence | undefined {
+function describeTrend(node: NodeId, calls: readonly [Sent, ...Sent[]]): Sentence | undefined {
   const requests = calls.filter(({ to }) => to === calls[0].to).map(({ value }) => new Map(fieldsOf(value)));
   for (const field of requests[0]?.keys() ?? []) {
     const series = requests.map((request) => request.get(field)).filter((value) => typeof value === 'number');
@@ -161,9 +177,10 @@ function describeTrend(calls: readonly [Sent, ...Sent[]]): Sentence | undefined 
     const falls = series.filter((value, i) => value < (series[i - 1] ?? value));
     const rises = series.filter((value, i) => value > (series[i - 1] ?? value));
     if (falls.length >= MIN_STEPS && rises.length === 0)
-      return say('counting down', { field, start, end, count: falls.length });
+      return say('behind/counting down', { node, field, start, end, count: falls.length });
     if (falls.length > 2 && falls.every((value) => value === 0))
-      return say('starting over', {
+      return say('behind/starting over', {
+        node,
         field,
         end: rises.reduce((a, b) => Math.max(a, b)),
         count: falls.length,

@@ -2,16 +2,13 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import {
   describeCall,
-  describeMessage,
   factsOf,
   groupBy,
   IN_FLIGHT_MS,
   leadOf,
-  messageAt,
   methodOf,
   observationsOf,
   outagesOf,
-  paragraph,
   roleAt,
   rolesOf,
   withMajority,
@@ -20,6 +17,7 @@ import type { Finding, Role, Sent, Stall } from '@lockstep/test-harness/explain'
 import { formatMs } from '@lockstep/test-harness/suite';
 import { describeRound } from './campaigns.ts';
 import type { LogRun, Unprovoked } from './leads.ts';
+import { handling } from './trigger.ts';
 import { say } from './words.ts';
 
 /** Correct servers can be without a leader for this long, after a split vote or two. */
@@ -59,47 +57,50 @@ export function leaderless(run: LogRun): Finding[] {
   const { won, end } = ended.at(-1) ?? {};
   if (ended.length < MIN_REPEATS || won === undefined || end === undefined) return [];
   const values = { count: ended.length, node: end.node, term: won.term, time: formatMs(end.atMs - won.atMs) };
-  const message = messageAt(run, end.node, end.atMs);
   const [rival] = nodes
     .flatMap((node) => rolesOf(run).get(node) ?? [])
     .filter(({ term }) => term > won.term)
     .sort((a, b) => a.atMs - b.atMs);
-  const why = message === undefined ? say('no message', values) : describeMessage(message);
-  return [
-    ...paragraph([say('short leaders', values), why], [], { title: 'no lasting leader', at: end }),
-    ...(rival === undefined || rival.atMs >= end.atMs ? [] : describeNewTerm(run, rival)),
+  const evidence = [
+    handling(run, end.node, end.atMs) ?? say('no message', values),
+    { at: end, sentence: say('stepped down', values) },
   ];
+  const mistake = {
+    summary: say('no lasting leader', values),
+    evidence,
+    wrong: { title: 'no lasting leader', at: end },
+  };
+  if (rival === undefined || rival.atMs >= end.atMs) return [mistake];
+  const { summary, evidence: cause = [] } = describeNewTerm(run, rival);
+  return [mistake, { evidence: [...cause, summary && { at: rival, sentence: summary }] }];
 }
 
 /** Shows what a server had last received when it ended a term for no reason. */
 export function needlessElection(run: LogRun): Finding[] {
   const lead = leadOf<Unprovoked>(run, 'unprovoked');
-  return lead === undefined ? [] : describeNewTerm(run, lead);
+  return lead === undefined ? [] : [describeNewTerm(run, lead)];
 }
 
-function describeNewTerm(run: LogRun, { node, atMs }: Pick<Role, 'node' | 'atMs'>): Finding[] {
+function describeNewTerm(run: LogRun, { node, atMs }: Pick<Role, 'node' | 'atMs'>): Finding {
   const before = rolesOf(run)
     .get(node)
     ?.findLast((role) => role.atMs < atMs);
-  const message = messageAt(run, node, atMs);
+  const message = handling(run, node, atMs);
   const events = [{ node, atMs }];
-  if (message !== undefined) return paragraph([describeMessage(message)], events);
-  if (before?.isLeader === true) return paragraph([say('no message', { node })], events);
+  if (message !== undefined) return { evidence: [message] };
+  if (before?.isLeader === true) return { evidence: [say('no message', { node })], events };
   const last = factsOf(run, 'received').findLast((one) => one.node === node && one.atMs < atMs);
-  if (last === undefined) return paragraph([say('no request ever', { node })], events);
+  if (last === undefined) return { evidence: [say('no request ever', { node })], events };
   const { node: from, atMs: sentMs } = last.call;
   const { length: count } = factsOf(run, 'sent').filter(
     (call) => call.node === from && call.to === node && call.atMs > sentMs && call.atMs < atMs,
   );
-  const values = { node, from, count, at: formatMs(atMs), time: formatMs(atMs - last.atMs) };
-  return paragraph(
-    [
-      say('last request', values),
-      describeCall(last.call),
-      say(count > 0 ? 'requests missed' : 'no requests missed', values),
-    ],
-    [last, ...events],
-  );
+  const missed = say(count > 0 ? 'requests missed' : 'no requests missed', { from, count });
+  return {
+    summary: say('new term', { node, time: formatMs(atMs - last.atMs) }),
+    evidence: [{ at: last, sentence: describeCall(last.call) }, missed],
+    events,
+  };
 }
 
 function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: number): Finding[] {
@@ -114,13 +115,10 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
   const calls = factsOf(run, 'sent').filter(({ node, atMs }) => atMs >= sinceMs && nodes.includes(node));
   const silent = nodes.filter((node) => run.servers.length > 1 && !calls.some((call) => call.node === node));
   const lastMs = calls.at(-1)?.atMs ?? Infinity;
-  const summary = [
-    say('no leader', values),
-    say(values.first === values.last ? 'same term' : 'terms rose', values),
-    silent.length > 0 && say('never ran', { nodes: silent }),
-    lastMs < run.endMs - ELECTIONS_MS && say('gave up', { at: formatMs(lastMs) }),
-    describeSplitVotes(run, calls),
-  ];
+  const why =
+    (silent.length > 0 && say('why/silent', { nodes: silent })) ||
+    (lastMs < run.endMs - ELECTIONS_MS && say('why/gave up', { at: formatMs(lastMs) })) ||
+    describeSplitVotes(run, calls);
   // The candidates that have committed most come first, because the others may be rightly rejected.
   const logs = new Map(observationsOf(run, 'inspected').map(({ node, seen }) => [node, seen.commitIndex]));
   const candidates = groupBy(
@@ -136,13 +134,14 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
       return (answered.length > 0 ? answered : all).slice(-1);
     });
   return [
-    ...paragraph(summary, [], { title: 'no leader', at: { node: '', atMs: run.endMs, event: 0 } }),
-    ...rounds.flatMap((round) =>
-      paragraph(
-        [describeRound(round, run.endMs)],
-        round.map(({ received }) => received),
-      ),
-    ),
+    {
+      summary: say('leaderless', { ...values, why: why || '' }),
+      evidence: [
+        ...rounds.map((round) => describeRound(round, run.endMs)),
+        say(values.first === values.last ? 'term stayed' : 'term rose', values),
+      ],
+      wrong: { title: 'no leader', at: { node: '', atMs: run.endMs, event: 0 } },
+    },
   ];
 }
 
@@ -153,5 +152,5 @@ function describeSplitVotes(run: LogRun, calls: readonly Sent[]): Sentence | fal
     others.some(({ node, atMs }) => node !== first.node && atMs - first.atMs < SAME_TIME_MS),
   );
   const all = terms.length;
-  return all >= MIN_REPEATS && 2 * count > all && say('split votes', { count, all, ms: SAME_TIME_MS });
+  return all >= MIN_REPEATS && 2 * count > all && say('why/split votes', { count, all, ms: SAME_TIME_MS });
 }

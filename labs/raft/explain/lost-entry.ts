@@ -3,27 +3,25 @@ import {
   contains,
   deliveriesOf,
   describeCall,
+  describeHolders,
   describeMove,
   fieldsOf,
   groupBy,
   holdersAt,
   leadOf,
   listNodes,
-  lostValue,
   messageAt,
   methodOf,
   movesOf,
   observationsOf,
-  paragraph,
   restartOf,
   roleAt,
 } from '@lockstep/test-harness/explain';
 import type { Finding, Move } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
 import { campaignOf, describeRound } from './campaigns.ts';
 import type { LogRun, LostEntry } from './leads.ts';
 import { describeRestart, seemsIntact } from './restarts.ts';
-import { trigger } from './trigger.ts';
+import { handling, trigger } from './trigger.ts';
 import { say } from './words.ts';
 
 /** How many phases of an election a report shows, such as `prepare` and `accept`. */
@@ -48,53 +46,50 @@ export function lostEntry(run: LogRun): Finding[] {
     const carriers = campaign.filter(
       ({ returned }) => (returned?.atMs ?? Infinity) <= wonMs && contains(returned?.reply.value, text),
     );
-    const sentences = [
-      nodes.length > 0 && say('elected without', { node: leader, value, nodes, at: formatMs(wonMs) }),
-      carriers.length > 0 &&
-        say('in the replies', { node: leader, value, nodes: listNodes(carriers.map(({ to }) => to)) }),
+    const values = { node: leader, value, nodes };
+    const summary =
+      carriers.length > 0
+        ? say('lost/in the replies', { ...values, nodes: listNodes(carriers.map(({ to }) => to)) })
+        : nodes.length > 0
+          ? say('lost/elected', values)
+          : undefined;
+    const evidence = [
       ...groupBy(campaign, methodOf)
         .slice(0, MAX_PHASES)
         .map((calls) => describeRound(calls, wonMs)),
+      { at: { node: leader, atMs: wonMs }, sentence: say('elected', values) },
     ];
-    const answered = campaign.filter(
-      ({ method, returned }) => method === campaign[0]?.method && (returned?.atMs ?? Infinity) <= wonMs,
-    );
     const isOnMajority = 2 * nodes.length > run.servers.length;
     return [
       ...(isOnMajority || isInDoubt ? [] : unstored(run, lead, moves, run.servers)),
-      ...paragraph(
-        sentences,
-        answered.map(({ received }) => received),
-      ),
+      { summary, evidence },
     ];
   }
-  if (drop !== undefined) return describeDrop(run, drop, moves, value);
+  if (drop !== undefined) return [describeDrop(run, drop, moves, value)];
   const ignored = unstored(run, lead, moves, [run.violation.node ?? '']);
   const isTrigger = ignored[0]?.events?.[0]?.atMs === run.endMs;
-  return [...ignored, ...unreceived(run, lead), ...(isTrigger ? [] : trigger(run)), ...lostValue(run)];
+  const holders = { evidence: [moves.length > 0 && describeHolders(moves, value)] };
+  return [...ignored, ...unreceived(run, lead), ...(isTrigger ? [] : trigger(run)), holders];
 }
 
-function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: string): Finding[] {
+function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: string): Finding {
   const { node, atMs } = drop;
   const { during } = drop.write;
-  const storedMs = moves.findLast((move) => move.node === node && !move.isDrop)?.atMs ?? 0;
-  const stored = {
-    node,
-    value,
-    time: formatMs(atMs - storedMs),
-    term: roleAt(run, node, storedMs)?.term ?? 0,
-  };
-  const sentences = [describeMove(drop, value), say('stored earlier', stored)];
+  const { write } = moves.findLast((move) => move.node === node && !move.isDrop) ?? drop;
+  const term = roleAt(run, node, write.atMs)?.term ?? 0;
   // A server that drops an entry on a reply is recovering as a new leader, and the earlier phases show why.
   const phases =
     during?.kind === 'returned' ? groupBy(campaignOf(run, node, atMs), methodOf).slice(-MAX_PHASES, -1) : [];
-  return [
-    ...paragraph(sentences, [drop]),
-    ...paragraph(phases.map((calls) => describeRound(calls, atMs))),
+  const evidence = [
+    { at: write, sentence: say('stored', { node, value, term }) },
+    ...phases.map((calls) => describeRound(calls, atMs)),
+    during && handling(run, node, during.atMs),
+    { at: drop.write, sentence: describeMove(drop, value) },
     ...(during === undefined && !seemsIntact(run, node, atMs)
-      ? describeRestart(run, node, storedMs, atMs)
+      ? describeRestart(run, node, write.atMs, atMs)
       : []),
   ];
+  return { summary: say('lost/dropped', { node, value }), evidence };
 }
 
 /** Reports a follower that applied another entry, although its leader has the right one and has yet to send it. */
@@ -110,7 +105,9 @@ function unreceived(run: LogRun, { text, name: value = text }: LostEntry): Findi
     receivers.length > 0 &&
     !knowers.includes(node) &&
     applied.some((one) => one.node === message.call.node && restartOf(run, one.node, one.atMs) === undefined);
-  return paragraph([isProven && say('never got', { node, value })]);
+  return isProven
+    ? [{ summary: say('lost/never got', { node, value }), rule: say('rule of commits', {}) }]
+    : [];
 }
 
 /** Shows a request with the entry that one of these servers neither rejected nor stored. */
@@ -133,8 +130,6 @@ function unstored(
   const { node, atMs, call } = last;
   // Without a restart, the disk can't be the reason why the failing server lacks the entry.
   const isIgnored = node === run.violation.node && restartOf(run, node, atMs) === undefined;
-  return paragraph(
-    [say(isIgnored ? 'not taken' : 'never stored', { node, value }), describeCall(call)],
-    [last],
-  );
+  const summary = say(isIgnored ? 'not taken' : 'never stored', { node, value });
+  return [{ summary, evidence: [{ at: last, sentence: describeCall(call) }], events: [last] }];
 }

@@ -1,6 +1,5 @@
-import { describeDeposed, describeMessage, paragraph, roleAt, rolesOf } from '@lockstep/test-harness/explain';
+import { describeDeposed, describeMessage, roleAt, rolesOf } from '@lockstep/test-harness/explain';
 import type { Finding, Received, Returned } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
 
@@ -24,12 +23,10 @@ export function oldLeader(run: LogRun): Finding[] {
       fact.atMs > won.atMs &&
       (fact.kind === 'received' || (fact.kind === 'returned' && fact.isInTime)),
   );
-  const heard =
-    last === undefined
-      ? say('heard nothing', { node })
-      : say('heard last', { at: formatMs(last.atMs), what: describeMessage(last) });
+  const [summary] = describeDeposed(run, servers, { node, atMs: endMs });
   const wrong = { title: "old leader doesn't step down", at: { node: '', atMs: endMs, event: 0 } };
+  if (last !== undefined)
+    return [{ summary, wrong, evidence: [{ at: last, sentence: describeMessage(last) }] }];
   const stall = { kind: 'stall', sinceMs: won.atMs, waiting: [node, won.node] } as const;
-  const found = paragraph([...describeDeposed(run, servers, { node, atMs: endMs }), heard], [last], wrong);
-  return last === undefined ? found.map((finding) => ({ ...finding, stall })) : found;
+  return [{ summary, wrong, evidence: [say('heard nothing', { node })], stall }];
 }

@@ -1,7 +1,6 @@
 /* Compares what a crash left on a server's disk with what the server made of it. */
-import { factsOf, observationsOf, paragraph, quote } from '@lockstep/test-harness/explain';
+import { describeWrite, factsOf, observationsOf, quote } from '@lockstep/test-harness/explain';
 import type { Finding, Stamp, Wrote } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun } from './leads.ts';
 import { changesAt } from './restarts.ts';
 import { say } from './words.ts';
@@ -55,13 +54,12 @@ function gapInLog(run: LogRun, { crash, boot, disk, lost }: Restart): Finding[] 
       const kept = value === undefined || disk.has(key) ? undefined : [...disk].find(isLater);
       // A server may drop whatever follows a gap.
       if (kept === undefined || (after !== undefined && after.seen.lastIndex <= index)) continue;
-      const times = { first: formatMs(write.atMs), second: formatMs(kept[1].atMs) };
-      const sentence = say('gap', { node, lost: quote(key), kept: quote(kept[0]), ...times });
-      return paragraph(
-        [sentence],
-        [write, kept[1]],
-        after && { title: 'overlapping writes leave a gap', at: crash },
-      );
+      const summary = say('left a gap', { node, lost: quote(key), kept: quote(kept[0]) });
+      const evidence = [write, kept[1]].map((at) => ({ at, sentence: describeWrite(at) }));
+      const wrong = after && { title: 'overlapping writes leave a gap', at: crash };
+      return [
+        wrong ? { summary, evidence, rule: say('rule of writes', {}), wrong } : { evidence: [summary] },
+      ];
     }
   return [];
 }
@@ -88,11 +86,16 @@ function unreadKeys(run: LogRun, { crash, boot, disk, lost }: Restart): Finding[
     ...unread.slice(0, MAX_KEYS).map((key) => quote(key)),
     ...(unread.length > MAX_KEYS ? ['…'] : []),
   ];
+  const summary = say('unread', { node, keys });
+  const restart = changes && { at: boot, sentence: say('booted with changes', { node, changes }) };
   // A lost write could explain the changes too.
-  const isProven = changes !== undefined && lost.length === 0;
-  return paragraph(
-    [say('unread', { node, keys }), changes && say('came back', { changes })],
-    [crash],
-    isProven ? { title: 'saved state not read back', at: boot } : undefined,
-  );
+  if (changes === undefined || lost.length > 0) return [{ evidence: [restart, summary], events: [crash] }];
+  return [
+    {
+      summary,
+      evidence: [restart],
+      events: [crash],
+      wrong: { title: 'saved state not read back', at: boot },
+    },
+  ];
 }

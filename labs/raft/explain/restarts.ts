@@ -5,12 +5,11 @@ import {
   factsOf,
   groupBy,
   observationsOf,
-  paragraph,
   restartOf,
+  type Evidence,
   type Finding,
   type Stamp,
 } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
 
@@ -24,7 +23,7 @@ const MAX_WRITES = 2;
  * Describes a server's last restart in a period: how its state differed afterwards, and its last writes before. That
  * shows whether the state was never written or never read back.
  */
-export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = Infinity): Finding[] {
+export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = Infinity): Evidence[] {
   const boot = restartOf(run, node, fromMs, toMs);
   if (boot === undefined) return [];
   const changes = changesAt(run, boot) ?? [];
@@ -35,16 +34,12 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
   const latest = groupBy(writes.toReversed(), ({ entries }) =>
     [...new Set(entries.map(([key]) => key.replace(/\d+/g, '')))].join(),
   );
-  const shown = latest
-    .slice(0, MAX_WRITES)
-    .map(([write]) => describeWrite(write))
-    .reverse();
-  const values = { node, at: formatMs(boot.atMs), changes };
-  return paragraph([
-    say(changes.length === 0 ? 'restarted' : 'restarted with changes', values),
-    !isReady && toMs < Infinity && say('still booting', { at: formatMs(toMs) }),
-    shown.length === 0 ? say('no writes', {}) : say('last writes', { writes: shown }),
-  ]);
+  return [
+    ...latest.slice(0, MAX_WRITES).map(([at]) => ({ at, sentence: describeWrite(at) })),
+    { at: boot, sentence: say(changes.length === 0 ? 'booted' : 'booted with changes', { node, changes }) },
+    ...(isReady || toMs === Infinity ? [] : [{ at: { atMs: toMs }, sentence: say('booting', { node }) }]),
+    ...(writes.length === 0 ? [{ sentence: say('wrote nothing', { node }) }] : []),
+  ];
 }
 
 /**
@@ -60,7 +55,7 @@ export function failedRecovery(run: LogRun, isOnlyClue: boolean): Finding[] {
   const hasRecovered = statuses.some(
     ({ atMs, seen }) => atMs >= boot.atMs && atMs < run.endMs && seen.applied >= before,
   );
-  return hasRecovered ? [] : describeRestart(run, node);
+  return hasRecovered ? [] : [{ evidence: describeRestart(run, node) }];
 }
 
 /** True if `inspect()` showed the same state before and after a server's last restart up to `toMs`. */

@@ -1,12 +1,4 @@
-import {
-  groupBy,
-  leadOf,
-  listNodes,
-  methodOf,
-  paragraph,
-  shapeOf,
-  type Finding,
-} from '@lockstep/test-harness/explain';
+import { groupBy, leadOf, listNodes, methodOf, shapeOf, type Finding } from '@lockstep/test-harness/explain';
 import { campaignOf, describeRound } from './campaigns.ts';
 import type { LogRun, Rivals } from './leads.ts';
 import { describeRestart } from './restarts.ts';
@@ -20,7 +12,7 @@ export function rivals(run: LogRun): Finding[] {
     const replies = phases
       .flat()
       .flatMap(({ returned }) => (returned !== undefined && returned.atMs <= atMs ? returned.reply : []));
-    return { replies, sentences: phases.map((calls) => describeRound(calls, atMs)) };
+    return { replies, rounds: phases.map((calls) => describeRound(calls, atMs)) };
   });
   const [early = [], late = []] = campaigns.map(({ replies }) => replies);
   const both = early.flatMap((one) =>
@@ -29,14 +21,15 @@ export function rivals(run: LogRun): Finding[] {
       .map((two) => ({ one, two })),
   );
   const nodes = listNodes(both.map(({ one }) => one.node));
-  const restarts = both.flatMap(({ one, two }) =>
-    describeRestart(run, one.node, Math.min(one.atMs, two.atMs), Math.max(one.atMs, two.atMs)),
-  );
-  return [
-    ...campaigns.flatMap(({ sentences }) => paragraph(sentences)),
-    ...paragraph([
-      nodes.length > 0 && say(restarts.length > 0 ? 'answered both' : 'answered both in one boot', { nodes }),
-    ]),
-    ...restarts.slice(0, 1),
-  ];
+  const [restart = []] = both
+    .map(({ one, two }) =>
+      describeRestart(run, one.node, Math.min(one.atMs, two.atMs), Math.max(one.atMs, two.atMs)),
+    )
+    .filter((rows) => rows.length > 0);
+  const node = restart[0]?.at?.node;
+  const between = node === undefined ? say('without a restart', {}) : say('with a restart', { node });
+  const summary = nodes.length > 0 ? say('backed both', { nodes, restart: between }) : undefined;
+  return winners.length === 0
+    ? []
+    : [{ summary, evidence: [...campaigns.flatMap(({ rounds }) => rounds), ...restart] }];
 }

@@ -1,4 +1,4 @@
-import { factsOf, methodOf, paragraph, type Finding } from '@lockstep/test-harness/explain';
+import { factsOf, methodOf, type Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
@@ -20,16 +20,10 @@ export function serialCalls(run: LogRun): Finding[] {
     if (call?.node !== node || call.method !== method || call.to === to) return [];
     return atMs - Math.max(call.atMs, beforeMs) > LONG_MS ? [{ sent, call }] : [];
   });
-  return waits.slice(-1).flatMap(({ sent, call }) => {
-    const times = { at: formatMs(sent.atMs), time: formatMs(sent.atMs - call.atMs) };
-    return paragraph([
-      say('waited for another', {
-        node: sent.node,
-        to: sent.to,
-        other: call.to,
-        method: methodOf(sent),
-        ...times,
-      }),
-    ]);
+  return waits.slice(-1).map(({ sent: at, call }) => {
+    const values = { node: at.node, to: at.to, other: call.to, method: methodOf(at) };
+    return {
+      evidence: [{ at, sentence: say('sent in turn', { ...values, time: formatMs(at.atMs - call.atMs) }) }],
+    };
   });
 }

@@ -1,4 +1,4 @@
-import { describeDeposed, lastConfirmation, leadOf, paragraph } from '@lockstep/test-harness/explain';
+import { describeDeposed, lastConfirmation, leadOf } from '@lockstep/test-harness/explain';
 import type { Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun, StaleRead } from './leads.ts';
@@ -10,9 +10,8 @@ export function staleRead(run: LogRun): Finding[] {
   if (lead === undefined) return [];
   const { node, sinceMs, rule } = lead;
   const confirmedMs = lastConfirmation(run, run.servers, { node, atMs: run.endMs })?.call.atMs ?? Infinity;
-  return paragraph([
-    ...describeDeposed(run, run.servers, { node, atMs: sinceMs }),
-    confirmedMs < sinceMs && say('unconfirmed', { node, time: formatMs(sinceMs - confirmedMs) }),
-    rule,
-  ]);
+  const deposed = describeDeposed(run, run.servers, { node, atMs: sinceMs });
+  const unconfirmed =
+    confirmedMs < sinceMs && say('unconfirmed', { node, time: formatMs(sinceMs - confirmedMs) });
+  return [{ evidence: [...deposed, unconfirmed, rule] }];
 }

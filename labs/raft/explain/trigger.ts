@@ -4,15 +4,15 @@ import {
   describeCall,
   describeMessage,
   factsOf,
+  fieldsOf,
   messageAt,
   observationsOf,
-  paragraph,
   quote,
   restartOf,
 } from '@lockstep/test-harness/explain';
-import type { Finding, Received, Returned } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
+import type { Evidence, Finding, Received, Returned } from '@lockstep/test-harness/explain';
 import { show } from '../src/commands.ts';
+import { isAbout } from '../src/words.ts';
 import type { LogRun } from './leads.ts';
 import { say } from './words.ts';
 
@@ -21,17 +21,40 @@ export function trigger(run: LogRun): Finding[] {
   const { kind, property, node = '' } = run.violation;
   if (kind !== 'safety' || property === 'contract') return [];
   const message = messageAt(run, node, run.endMs);
-  const reply = factsOf(run, 'replied').findLast(({ received }) => received === message);
-  const isMiscount = message?.kind === 'returned' && property.endsWith('needs a majority');
-  const handling = [
-    message && describeMessage(message),
-    reply && say('its reply', { reply: quote(reply.value) }),
-  ];
-  return [...paragraph(handling), ...(isMiscount ? [] : describeOrigin(run, node, message))];
+  const evidence = [handling(run, node, run.endMs)];
+  if (
+    message?.kind !== 'returned' ||
+    !isAbout(run.violation, 'commitment needs a majority', 'election needs a majority')
+  )
+    return [{ evidence: [...evidence, ...describeOrigin(run, node, message)] }].filter((one) =>
+      one.evidence.some(Boolean),
+    );
+  const { value } = message.reply;
+  const isRejection = fieldsOf(value).some(([, field]) => field === false);
+  const summary = isRejection
+    ? say('miscounted', { node, from: message.call.to, reply: quote(value, 40) })
+    : undefined;
+  return [{ summary, evidence }];
+}
+
+/** Describes the message that a server was handling at this instant, and its reply. */
+export function handling(run: LogRun, node: NodeId, atMs: number): Evidence | undefined {
+  const at = messageAt(run, node, atMs);
+  if (at === undefined) return undefined;
+  const reply = factsOf(run, 'replied').findLast(({ received }) => received === at);
+  const sentence = describeMessage(at);
+  return {
+    at,
+    sentence: reply ? say('with its reply', { handling: sentence, reply: quote(reply.value) }) : sentence,
+  };
 }
 
 /** Shows the snapshot just before a wrongly applied entry, and the last message that brought the entry. */
-function describeOrigin(run: LogRun, node: NodeId, message: Received | Returned | undefined): Finding[] {
+function describeOrigin(
+  run: LogRun,
+  node: NodeId,
+  message: Received | Returned | undefined,
+): (Evidence | undefined)[] {
   const index = run.violation.phrase?.values['index'];
   const applied = observationsOf(run, 'applied').findLast(
     (one) => one.node === node && one.atMs === run.endMs && one.seen.index === index,
@@ -42,15 +65,14 @@ function describeOrigin(run: LogRun, node: NodeId, message: Received | Returned 
   const { command = '' } = applied?.seen ?? {};
   const sources = applied === undefined ? [] : deliveriesOf(run, command, node);
   const source = sources.at(-1) === message ? undefined : sources.at(-1);
-  const id = snapshot?.seen.kind === 'restored' ? 'restored a snapshot' : 'took a snapshot';
-  const values = { node, value: show(command), count: sources.length };
-  return paragraph(
-    [
-      snapshot && say(id, { node, index: snapshot.seen.index, at: formatMs(snapshot.atMs) }),
-      source && say('source', { ...values, at: formatMs(source.atMs), call: describeCall(source.call) }),
-    ],
-    [snapshot, source],
-  );
+  const values = { value: show(command), count: sources.length };
+  return [
+    snapshot && {
+      at: snapshot,
+      sentence: say(`snapshot/${snapshot.seen.kind}`, { node, index: snapshot.seen.index }),
+    },
+    source && { at: source, sentence: say('brought', { ...values, call: describeCall(source.call) }) },
+  ];
 }
 
 /** Puts the last snapshot that the failing server restored into the timeline. */

@@ -3,73 +3,78 @@ import { sentences } from '@lockstep/sentences';
 /** The sentences that explain the failures of a replicated log. */
 export const RAFT_EXPLAIN = sentences('raft-explain', {
   // Elections.
-  'no leader': 'A majority ({nodes, }) has been up and connected for {time} without a leader.',
-  'same term': 'The highest term stayed at {last}.',
-  'terms rose': 'The term rose from {first} to {last}.',
-  'never ran': '{nodes, } sent no request in that time.',
-  'gave up': 'None of them has sent a request since {at}.',
-  'split votes':
-    'In {count} of {all} terms, several servers started their elections within {ms} ms of each other.',
-  round: 'At {at}, {node} sent {method} {request}: {replies; }.',
-  'round without replies': 'At {at}, {node} sent {method} {request}, and got no reply in time.',
+  leaderless: 'A connected majority elected no leader for {time}{why}.',
+  'why/silent': ', and {nodes, } sent no request at all',
+  'why/gave up': ', and has sent no request since {at}',
+  'why/split votes': ', and in {count} of {all} terms its elections started within {ms} ms of each other',
+  'term stayed': 'The highest term on {nodes, } stayed at {last}.',
+  'term rose': 'The highest term on {nodes, } rose from {first} to {last}.',
+  asked: '{node} sent {method} {request}: {replies; }.',
+  'asked in vain': '{node} sent {method} {request}, and got no reply in time.',
   replied: '{nodes, } replied {reply}',
-  'short leaders':
-    '{count} leaders stepped down while the test waited. The last one, {node}, led term {term} for {time}.',
+  'no lasting leader': '{count} leaders in a row stepped down, the last one after only {time}.',
+  'stepped down': '{node} stopped leading term {term}.',
   'no message': "{node} wasn't handling a message when it stepped down.",
-  'last request': '{node} started a new term at {at}, {time} after it had received its last request.',
+  'new term': '{node} started a new term {time} after it had received its last request.',
   'requests missed': "Later requests from {from} that hadn't arrived by then: {count}.",
   'no requests missed': '{from} sent it nothing else in that time.',
-  'waited for another':
-    'At {at}, {node} sent {method} to {to} only once its call to {other} had failed, after {time}.',
+  'sent in turn': '{node} sent {method} to {to} only once its call to {other} had failed, after {time}.',
   'no request ever': '{node} had received no request by then.',
-  'answered both': '{nodes, } gave both winners the same kind of reply.',
-  'answered both in one boot':
-    '{nodes, } gave both winners the same kind of reply, with no restart in between.',
+  'backed both': '{nodes, } gave both winners of the same term the same kind of reply{restart}.',
+  'with a restart': ', and {node} restarted in between',
+  'without a restart': ', with no restart in between',
+  miscounted: '{node} acted as if it had a majority as soon as it got {reply} from {from}.',
   // A server that is behind.
   state: "{node}'s log ends at index {lastIndex}{snapshot}, and its commit index is {commitIndex}.",
   snapshot: ' (with a snapshot up to {index})',
-  'needs the snapshot': 'So {node} needs the snapshot that {leader} took at index {index}.',
-  'out of touch': '{nodes, } had been out of contact for {time}, until {at}.',
+  'behind/snapshot': [
+    '{node} never caught up: its log ends at index {last}, so it needs the snapshot that {leader} took at index ',
+    '{index}.',
+  ],
+  'behind/uncommitted':
+    '{node} has index {index} on its disk, and the leader {leader} has committed it, but {node} never did.',
+  'behind/unsent': '{node} never applied index {index}, and no message with that entry has reached it.',
+  'behind/unstored': "{node} received the entry for index {index}, but doesn't have it on its disk.",
+  'behind/counting down': [
+    "{node} didn't catch up in time, because {field} in the leader's requests took {count} steps to get from ",
+    '{start} down to {end}.',
+  ],
+  'behind/starting over': [
+    "{node} didn't catch up: {field} in the leader's requests went back to zero {count} times, and never got ",
+    'past {end}.',
+  ],
+  'back in touch': '{nodes, } were back in contact after {time}.',
   'not applied': "{node}'s commit index reached {commitIndex}, but its service never got index {index}.",
   'on disks': 'The entry for index {index} is on disk on {nodes, }.',
-  'not on its disk': 'The entry for index {index} is on disk on {nodes, }, but not on {node}.',
-  'never received': 'No message with the entry for index {index} has reached {node}.',
-  'last received': '{node} last received the entry for index {index} in this call: {call}',
   'nothing since': '{node} has sent {to} nothing since.',
-  'counting down': 'In those requests, {field} took {count} steps to go down from {start} to {end}.',
-  'starting over': 'In those requests, {field} went back to zero {count} times, and never got past {end}.',
+  repeated: '{call} There were {count} such calls since {since}.',
   // A lost entry.
-  'elected without':
-    '{node} became leader at {at} without {value} on its disk. When that election began, {nodes, } had it on disk.',
-  'in the replies': "{node} had received {value} in the replies from {nodes, }, but didn't keep it.",
+  'lost/elected': '{node} became leader without {value}, although {nodes, } had it on disk.',
+  'lost/in the replies':
+    '{node} received {value} in the replies from {nodes, }, but became leader without it.',
+  'lost/dropped': '{node} had stored {value}, but later dropped it from its disk.',
+  'lost/never got': '{node} never received {value}, and applied the entry that it had at that index instead.',
+  'rule of commits': "A follower may commit only entries that it knows to match the leader's.",
   'never stored': '{node} received {value}, but it never reached its disk.',
   'not taken': '{node} received {value}, but has another entry in its place.',
-  'stored earlier': '{node} had stored {value} {time} earlier, in term {term}.',
-  'took a snapshot': '{node} had taken a snapshot up to index {index} at {at}.',
-  'restored a snapshot': '{node} had restored a snapshot up to index {index} at {at}.',
-  'its reply': 'It replied {reply}.',
-  source:
-    'Messages that brought {value} to {node}: {count}. The last one arrived at {at}, in this call: {call}',
-  'never got': [
-    '{node} never received {value}, and applied the entry that it had at that index instead. A follower may commit ',
-    "only entries that it knows to match the leader's.",
-  ],
+  elected: '{node} became the leader.',
+  stored: '{node} stored {value} in term {term}.',
+  'snapshot/compacted': '{node} took a snapshot up to index {index}.',
+  'snapshot/restored': '{node} restored a snapshot up to index {index}.',
+  'with its reply': '{handling} It replied {reply}.',
+  brought: '{call} That was the last of {count} messages that brought {value}.',
   // Restarts.
-  restarted: '{node} restarted at {at}.',
-  'restarted with changes': '{node} restarted at {at}, and came back with {changes, }.',
+  booted: '{node} restarted.',
+  'booted with changes': '{node} restarted with {changes, }.',
   changed: '{field} {now} instead of {old}',
-  gap: [
-    '{node} crashed with several writes in flight. It lost {lost} (begun at {first}) but kept {kept} (begun at ',
-    '{second}), so its log has a gap. Writes that overlap can survive in any combination.',
-  ],
+  'left a gap':
+    '{node} crashed with several writes in flight, and kept {kept} but lost {lost}, so its log has a gap.',
+  'rule of writes': 'Writes that overlap can survive a crash in any combination.',
   unread: '{node} restarted with {keys, } on its disk, but never read that back.',
-  'came back': 'It came back with {changes, }.',
   'heard nothing': 'No request or reply has reached {node} since then.',
-  'heard last': 'Its last message arrived at {at}: {what}',
-  'still booting': "At {at}, it hadn't finished booting yet.",
-  'no writes': 'It had written nothing to disk.',
-  'last writes': 'Its last writes before that: {writes }',
-  // Reads and costs.
+  booting: "{node} hadn't finished booting yet.",
+  'wrote nothing': '{node} had written nothing to its disk before that restart.',
+  // Reads.
   unconfirmed:
     'The last calls from {node} that a majority had answered were sent {time} before the read began.',
 });

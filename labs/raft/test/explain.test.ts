@@ -2,6 +2,7 @@ import type { Fact, Lead, Received, Replied, Returned, Sent, Stamp } from '@lock
 import { describe, expect, it } from 'vitest';
 import { logExplainers } from '../explain/index.ts';
 import type { Inspected, RaftSeen } from '../src/seen.ts';
+import { textOfFinding } from './findings.ts';
 
 type Facts = Fact<RaftSeen>[];
 
@@ -58,7 +59,7 @@ function ask(from: string, to: string, atMs: number, value: unknown, answer: unk
   return [Object.assign(call, { received, reply, returned }), received, reply, returned];
 }
 
-/** Explains a run that failed on n2 after six seconds. A mistake starts with its title in brackets. */
+/** Explains a run that failed on n2 after six seconds. */
 function explain(lead: Lead, ...steps: Facts[]): string {
   const facts = [...SERVERS.flatMap((node) => boot(node, 0)), ...steps.flat()].sort(
     (a, b) => a.atMs - b.atMs,
@@ -81,7 +82,7 @@ function explain(lead: Lead, ...steps: Facts[]): string {
   };
   return logExplainers
     .flatMap((explainer) => [...explainer(run)])
-    .map(({ wrong, sentence }) => `[${wrong?.title ?? ''}] ${String(sentence)}`)
+    .map(textOfFinding)
     .join('\n');
 }
 
@@ -98,7 +99,7 @@ describe('a cluster without a leader', () => {
       status('n2', 5_000, 9),
       refused,
     );
-    expect(said).toMatch(/^\[no leader\] A majority \(n2, n3\) has been up and connected for 5000.0 ms/);
+    expect(said).toMatch(/^\[no leader\] A connected majority elected no leader for 5000.0 ms/);
     expect(said).toContain('n2 sent ask {Term: 9}: n3 replied {VoteGranted: false}');
     expect(said).not.toContain('index 1');
   });
@@ -116,7 +117,9 @@ describe('a cluster without a leader', () => {
       status('n1', term * 1_000, term, true),
       status('n1', term * 1_000 + 20, term),
     ]);
-    expect(explain(STALL, ...reigns)).toMatch(/^\[no lasting leader\] 3 leaders .* led term 5 for 20.0 ms/);
+    expect(explain(STALL, ...reigns)).toMatch(
+      /^\[no lasting leader\] 3 leaders .* after only 20.0 ms.* n1 stopped leading term 5/,
+    );
     const others = [status('n3', 900, 9), crash('n3', 950), status('n2', 5_010, 6)];
     expect(explain(STALL, ...reigns, ...others)).toContain('n2 had received no request');
   });
@@ -135,7 +138,9 @@ describe('a server that is behind', () => {
     const calls = Array.from({ length: 10 }, (_, i) =>
       ask('n1', 'n2', 4_000 + 100 * i, { Term: 1, Prev: 50 - i }, { Ok: false }),
     );
-    expect(explain(BEHIND, LEADER, ...calls)).toContain('Prev took 9 steps to go down from 50 to 41');
+    expect(explain(BEHIND, LEADER, ...calls)).toContain(
+      "Prev in the leader's requests took 9 steps to get from 50 down to 41",
+    );
   });
 
   it('is shown with what a restart changed, and what it had written', () => {
@@ -145,7 +150,7 @@ describe('a server that is behind', () => {
       status('n2', 300, 1, false, 1),
     ];
     const said = explain(BEHIND, LEADER, ...before, crash('n2', 500), boot('n2', 600), state('n2', 601, {}));
-    expect(said).toMatch(/came back with lastIndex 0 instead of 1\. .* n2 wrote "log" = "a#1"/);
+    expect(said).toMatch(/n2 wrote "log" = "a#1".* n2 restarted with lastIndex 0 instead of 1/);
   });
 });
 
@@ -160,13 +165,13 @@ describe('a lost entry', () => {
 
   it('is traced to the election of a leader without it, and not to the writes that followed', () => {
     const said = explain(lead, ...stored, ...election, write('n3', 4_000, 'b#2'));
-    expect(said).toContain("n2 had received a#1 in the replies from n3, but didn't keep it.");
+    expect(said).toContain('n2 received a#1 in the replies from n3, but became leader without it.');
     expect(said).not.toContain('dropped');
   });
 
   it('is traced to a write that dropped it before the election', () => {
     expect(explain(lead, ...stored, ...election, write('n3', 2_000, 'b#2'))).toMatch(
-      /^\[\] At 2000.0 ms, n3 dropped a#1/,
+      /^\[\] n3 had stored a#1, but later dropped it from its disk/,
     );
   });
 });
@@ -183,7 +188,7 @@ it.each([
 ])('a server whose second reply is %s is said to have backed two winners: %s', (ok, isNamed) => {
   const lead = { kind: 'rivals', winners: [at('n1', 110), at('n2', 6_000)] };
   const said = explain(lead, ask('n1', 'n3', 100, {}, { ok: true }), ask('n2', 'n3', 5_990, {}, { ok }));
-  expect(said.includes('n3 gave both winners the same kind of reply')).toBe(isNamed);
+  expect(said.includes('n3 gave both winners of the same term the same kind of reply')).toBe(isNamed);
 });
 
 it.each([

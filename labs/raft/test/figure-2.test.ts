@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { figure2 } from '../explain/figure-2/index.ts';
 import { LogTree, START } from '../explain/figure-2/log-tree.ts';
 import { readRequest } from '../explain/figure-2/messages.ts';
+import { textOfFinding } from './findings.ts';
 
 /** Writes the record of a run on three servers. Each fact takes a millisecond. */
 class Run {
@@ -67,7 +68,7 @@ class Run {
       endMs: this.#atMs,
       violation: { kind },
     };
-    return figure2(run as never).map(({ wrong, sentence }) => `${wrong?.title}: ${String(sentence)}`)[0];
+    return figure2(run as never).map(textOfFinding)[0];
   }
 }
 
@@ -78,22 +79,22 @@ const no = { success: false };
 
 describe('the check against Figure 2', () => {
   test.each([
-    ['two votes in one term: b voted for c', elected().vote('cb', 1)],
+    ['b voted for both a and c in term 1', elected().vote('cb', 1)],
     ['leader without a majority', new Run().vote('ab', 1, [0, 0], false).status('a', 1, true)],
     ['vote for an outdated log', replicated().vote('cb', 2)],
-    ["It can't have that entry", replicated().vote('bc', 2, [3, 1])],
-    ['But b had acknowledged the entries up to (index 2, term 1)', replicated().vote('bc', 2, [1, 1])],
+    ['but its log goes no further than index 2', replicated().vote('bc', 2, [3, 1])],
+    ['although its log had already reached index 2 (term 1)', replicated().vote('bc', 2, [1, 1])],
     ['stale request accepted', elected().vote('cb', 2).append('ab', 1, [0, 0], [])],
     ['consistency check skipped', replicated().append('ac', 1, [2, 1], [])],
     [
-      'only the entries up to index 1',
+      'b acknowledged index 2, then accepted a request that ended at index 1',
       replicated().append('ab', 1, [0, 0], [1]).append('ab', 1, [2, 1], [], no),
     ],
     ['request differs from the log', replicated().append('ac', 1, [2, 0], [], no)],
     ['b up to index 2, c up to index 0', replicated().append('ac', 1, [2, 1], [1], { ...no, commit: 3 })],
     ['vote wrongly denied', new Run().wait(2000).vote('ab', 1, [0, 0], false).wait(600)],
     ['election too soon', replicated().vote('bc', 2, [2, 1])],
-    ['no votes requested: c', new Run().vote('ab', 1).wait(3900)],
+    ['c started no election', new Run().vote('ab', 1).wait(3900)],
     [
       'no heartbeats',
       elected()
@@ -110,10 +111,10 @@ describe('the check against Figure 2', () => {
     ],
     ['entry not committed', replicated().repeat((run) => run.append('ab', 1, [2, 1], []))],
     [
-      'c had rejected them',
+      'c kept rejecting them',
       replicated().repeat((run) => run.append('ac', 1, [2, 1], [], { ...no, commit: 2 })),
     ],
-    ['have ended at index 0', replicated().repeat((run) => run.append('ac', 1, [0, 0], [], { commit: 2 }))],
+    ['nothing beyond index 0', replicated().repeat((run) => run.append('ac', 1, [0, 0], [], { commit: 2 }))],
   ])('reports "%s"', (text, run) => {
     expect(run.report()).toContain(text);
   });
@@ -128,7 +129,7 @@ describe('the check against Figure 2', () => {
   test('mentions a crash between two votes', () => {
     const run = elected();
     for (const kind of ['crash', 'boot']) run.add('b', kind);
-    expect(run.vote('cb', 1).report()).toContain('b crashed in between');
+    expect(run.vote('cb', 1).report()).toContain('and crashed in between');
   });
 
   test.each([

@@ -1,10 +1,10 @@
 /* Figure 2's rules for RequestVote and for candidates. */
-import type { Replied, Sent, Stamp } from '@lockstep/test-harness/explain';
+import type { Replied, Sent } from '@lockstep/test-harness/explain';
 import { MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS } from '../../suite/shared/limits.ts';
 import { isAhead, START } from './log-tree.ts';
 import type { Reply, Request } from './messages.ts';
-import { msOf, type Handling, type Leadership, type Model, type Server } from './model.ts';
-import { describePromise, describeReplies } from './promises.ts';
+import type { Handling, Leadership, Model, Server, Step } from './model.ts';
+import { brokenPromise, countedReplies } from './promises.ts';
 import { say } from './words.ts';
 
 /** Checks a RequestVote as it's sent. */
@@ -15,35 +15,33 @@ export function campaigns(model: Model, server: Server, { term, last }: Request,
   if (last === undefined || !model.knowsLogs || Math.max(server.offeredTerm + 1, server.term) > term) return;
   if (model.leaderships.get(last.term)?.leader === server.id && model.tree.has(last, last))
     model.allow(server, last);
-  const values = { node: server.id, term, last: model.show(last) };
+  const values = { node: server.id, last: model.show(last) };
+  const wrong = { title: 'wrong last entry', blame: true, at, rule: say('rule/last entry', {}) } as const;
   if (!model.mayHave(server, last)) {
-    const logs = server.atMost.map((log) => model.show(log));
-    const sentence = say('claims too much', {
-      ...values,
-      logs,
-      crash: server.crashSince(server.acknowledged),
-    });
-    model.report({ title: 'wrong last entry', blame: true, at, sentence, events: [server.acknowledged] });
+    const own = server.atMost.map((log) => model.showInstead(log, last));
+    const steps = [server.acknowledged, server.crashSince(server.acknowledged)];
+    model.report({ ...wrong, summary: say('wrong/claims too much', { ...values, own }), steps });
   } else if (!model.tree.has(last, server.atLeast)) {
-    const { sentence: promise, events } = describePromise(model, server, last);
-    const sentence = say('claims too little', { ...values, promise });
-    model.report({ title: 'wrong last entry', blame: true, at, sentence, events });
+    const promise = brokenPromise(model, server, last, wrong.rule, (had) =>
+      say('wrong/claims too little', { ...values, ...had }),
+    );
+    model.report({ ...wrong, ...promise });
   } else if (server.handling.size === 0) server.exactly = server.atLeast = last;
 }
 
 /** Checks that a server which acts as the leader of `term` has won it. */
-export function leads(model: Model, server: Server, term: number, at: Stamp): Leadership | undefined {
+export function leads(model: Model, server: Server, term: number, at: Step): Leadership | undefined {
   const { id: node } = server;
   const known = model.leaderships.get(term);
   if (known?.leader === node) return known;
   const { voters, last = START } = server.candidacies.get(term) ?? {};
   if (voters === undefined || !model.isMajority(voters.size)) {
-    const { sentence: reply, events } = describeReplies(model, server, true);
-    const sentence =
+    const summary =
       voters === undefined
-        ? say('never campaigned', { node, term, reply })
-        : say('too few votes', { node, term, voters: [...voters], count: model.servers.size, reply });
-    model.report({ title: 'leader without a majority', at, sentence, events });
+        ? say('wrong/never campaigned', { node, term })
+        : say('wrong/too few votes', { node, term, voters: [...voters], count: model.servers.size });
+    const steps = countedReplies(server, true);
+    model.report({ title: 'leader without a majority', at, summary, rule: say('rule/majority', {}), steps });
     return undefined;
   }
   castVote(model, server, term, node, at);
@@ -64,17 +62,10 @@ export function grants(model: Model, server: Server, handling: Handling, at: Rep
   const own = model.tree.common(handling.atLeast, server.atLeast);
   // A duplicate request may get the same vote again, even if the log has grown since.
   if (model.knowsLogs && last !== undefined && !server.votes.has(term) && isAhead(own, last)) {
-    const { sentence: promise, events } = describePromise(model, server, last);
-    const doubt = events.slice(1).some(Boolean) ? say('lost or miscompared', {}) : '';
-    const sentence = say('outdated', {
-      node: server.id,
-      candidate,
-      term,
-      last: model.show(last),
-      promise,
-      doubt,
-    });
-    model.report({ title: 'vote for an outdated log', at, sentence, events });
+    const promise = brokenPromise(model, server, last, say('rule/outdated', {}), (had) =>
+      say('wrong/outdated', { node: server.id, candidate, last: model.show(last), ...had }),
+    );
+    model.report({ title: 'vote for an outdated log', at, ...promise });
   }
   castVote(model, server, term, candidate, at);
   server.restartTimer(at);
@@ -92,16 +83,8 @@ export function denies(model: Model, server: Server, handling: Handling, reply: 
   if (exactly === undefined && led !== undefined && led.term >= last.term) return;
   if ([...logs, ...(exactly ? [] : handling.atMost)].some((log) => isAhead(log, last))) return;
   const { size } = model.leaderships;
-  const [earlierTerm = 0, earlier] = [...server.votes].at(-1) ?? [];
-  const sentence = say('denied', {
-    node: server.id,
-    candidate: at.call.node,
-    term,
-    own: handling.term,
-    last: model.show(last),
-    logs: logs.map((log) => model.show(log)),
-    earlier: earlier === undefined ? '' : say('earlier vote', { candidate: earlier.to, term: earlierTerm }),
-  });
+  const values = { node: server.id, candidate: at.call.node, term, own: handling.term };
+  const ends = logs.map((log) => say('ends', { last: model.show(log) }));
   // A vote for itself or for a rival shows only once it's on disk.
   const hasVoted = (): boolean =>
     server.votes.has(term) || server.candidacies.has(term) || server.crash !== crash;
@@ -109,25 +92,34 @@ export function denies(model: Model, server: Server, handling: Handling, reply: 
   model.report({
     title: 'vote wrongly denied',
     at,
-    sentence,
+    summary: say('wrong/denied', values),
+    rule: say('rule/denied', {}),
+    steps: [[...server.votes.values()].at(-1)?.at],
+    remark: say('own log', { ...values, logs: ends }),
     onlyDelays: true,
     isOver,
     graceMs: MAX_HEARTBEAT_MS,
   });
 }
 
-function castVote(model: Model, server: Server, term: number, to: string, at: Stamp): void {
+function castVote(model: Model, server: Server, term: number, to: string, at: Step): void {
   const first = server.votes.get(term) ?? { to, at };
   server.votes.set(term, first);
   if (first.to === to) return;
   const crash = server.crashSince(first.at);
-  const sentence = say('two votes', {
+  const values = {
     node: server.id,
     term,
     to,
     first: first.to,
-    ms: msOf(first.at),
-    crash,
+    crash: crash ? say('crashed between', {}) : '',
+  };
+  const summary = say('wrong/two votes', values);
+  model.report({
+    title: 'two votes in one term',
+    at,
+    summary,
+    rule: say('rule/two votes', {}),
+    steps: [first.at, crash],
   });
-  model.report({ title: 'two votes in one term', at, sentence, events: [first.at] });
 }

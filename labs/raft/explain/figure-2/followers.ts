@@ -2,7 +2,7 @@
 import type { Replied } from '@lockstep/test-harness/explain';
 import type { Request } from './messages.ts';
 import type { Handling, Model, Server } from './model.ts';
-import { describePromise } from './promises.ts';
+import { brokenPromise } from './promises.ts';
 import { say } from './words.ts';
 
 /** Widens a server's bounds when a current leader's request arrives. */
@@ -28,18 +28,16 @@ export function accepts(model: Model, server: Server, handling: Handling, at: Re
   const { term, prev, last, isPiece } = handling.request;
   if (prev === undefined || last === undefined || isPiece === true) return;
   if (!model.mayHave(handling, prev) && !model.mayHave(server, prev)) {
-    const sentence = say('accepted', {
-      ...describeRequest(model, handling.request, at),
-      own: server.atMost.map((log) =>
-        log.index < prev.index
-          ? say('ends', { last: model.show(log) })
-          : say('has another term', { term: tree.at(log, prev.index).term }),
-      ),
-    });
+    const own = server.atMost.map((log) => model.showInstead(log, prev));
+    const summary = say('wrong/accepted', { node: server.id, prev: model.show(prev), own });
     // Some solutions don't check heartbeats, and don't act on them either.
     const isOver = (): boolean => model.mayHave(server, prev);
-    const title = 'consistency check skipped';
-    return model.report({ title, at, sentence, ...(last.index === prev.index && { isOver }) });
+    const wrong = { title: 'consistency check skipped', at, summary, rule: say('rule/accepted', {}) };
+    return model.report({
+      ...wrong,
+      steps: [server.acknowledged],
+      ...(last.index === prev.index && { isOver }),
+    });
   }
   // A later leader may have replaced these entries before the reply left.
   if (server.offeredTerm > term) return;
@@ -61,19 +59,13 @@ export function rejects(model: Model, server: Server, handling: Handling, at: Re
   // Some solutions reject a request that a newer one has overtaken.
   if (prev.index < server.settled || (server.accepted?.call.event ?? 0) >= at.call.event) return;
   if (!tree.has(handling.atLeast, prev) || !tree.has(server.atLeast, prev)) return;
-  const { sentence: promise, events } = describePromise(model, server, tree.at(prev, prev.index - 1));
-  const values = describeRequest(model, handling.request, at);
-  const sentence =
-    prev.index === 0 ? say('rejected the start', values) : say('rejected', { ...values, promise });
+  const values = { node: server.id, prev: model.show(prev) };
+  const promise =
+    prev.index === 0
+      ? { summary: say('wrong/rejected the start', values) }
+      : brokenPromise(model, server, tree.at(prev, prev.index - 1), say('rule/rejected', {}), (had) =>
+          say('wrong/rejected', { ...values, ...had }),
+        );
   const isOver = (): boolean => server.shorter === undefined && (server.accepted?.atMs ?? 0) > at.atMs;
-  model.report({ title: 'matching request rejected', at, sentence, events, isOver });
-}
-
-function describeRequest(
-  { origin }: Model,
-  { prev, last }: Request,
-  { node, call }: Replied,
-): Record<'node' | 'leader' | 'index' | 'term' | 'count', string | number> {
-  const { index = 0, term = 0 } = prev ?? {};
-  return { node, leader: call.node, index: index + origin, term, count: (last?.index ?? 0) - index };
+  model.report({ title: 'matching request rejected', at, ...promise, isOver });
 }

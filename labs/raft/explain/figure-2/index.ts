@@ -8,6 +8,7 @@ import { appends, commits, counts, replicates } from './leaders.ts';
 import { readReply, readRequest, type Request } from './messages.ts';
 import { Model, type Server } from './model.ts';
 import { checkHaste, checkReply, checkSilence, checkTerm, noteRequest } from './progress.ts';
+import { describeStep } from './steps.ts';
 import { say } from './words.ts';
 
 /** A write that takes longer excuses a server's delays. */
@@ -30,8 +31,9 @@ export function figure2(run: FailedRun<RaftSeen>): Finding[] {
   const breaches = model.breachesAt(stop?.atMs ?? run.endMs);
   const first = breaches.find(({ onlyDelays }) => !onlyDelays) ?? (isDelay ? breaches[0] : undefined);
   if (first === undefined) return [];
-  const { title, at, blame, sentence, events = [] } = first;
-  return [{ sentence, wrong: { title, at, blame }, events: events.filter((event) => event !== undefined) }];
+  const { title, at, blame, summary, rule, steps = [], remark } = first;
+  const evidence = [...new Set([...steps, at])].map((step) => step && describeStep(model, step));
+  return [{ summary, rule, wrong: { title, at, blame }, evidence: [...evidence, remark] }];
 }
 
 class Check {
@@ -106,8 +108,8 @@ class Check {
       // A reply to InstallSnapshot doesn't show whether the server took the snapshot.
       if (!reply.isYes || kind === 'snapshot') return true;
       const { method, node: from } = at.call;
-      const sentence = say('stale term', { node: server.id, from, method, term, own: handling.term });
-      model.report({ title: 'stale request accepted', at, sentence });
+      const summary = say('wrong/stale term', { node: server.id, from, method, term, own: handling.term });
+      model.report({ title: 'stale request accepted', at, summary, rule: say('rule/stale term', {}) });
     } else if (kind === 'vote') {
       if (reply.isYes) grants(model, server, handling, at);
       else denies(model, server, handling, reply, at);

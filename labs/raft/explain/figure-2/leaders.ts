@@ -1,8 +1,8 @@
 /* Figure 2's rules for leaders. */
-import type { Returned, Sent, Stamp } from '@lockstep/test-harness/explain';
+import type { Returned, Sent } from '@lockstep/test-harness/explain';
 import type { Reply, Request } from './messages.ts';
-import type { Leadership, Model, Server } from './model.ts';
-import { describeReplies } from './promises.ts';
+import type { Leadership, Model, Server, Step } from './model.ts';
+import { countedReplies } from './promises.ts';
 import { say } from './words.ts';
 
 /** Notes that a leader's log reaches `index`. */
@@ -22,17 +22,12 @@ export function replicates(model: Model, server: Server, led: Leadership, reques
   const wrong = [prev, last].find((entry) => !model.tree.has(led.last, entry));
   // A former leader's log may have changed, and followers ignore its requests.
   if (wrong !== undefined && server.term <= term) {
-    const found = model.tree.at(led.last, wrong.index);
-    const sentence = say('not in the log', {
+    const summary = say('wrong/not in the log', {
       node: server.id,
       to: at.to,
-      term,
-      what: say(kind === 'snapshot' ? 'a snapshot' : wrong === prev ? 'a previous entry' : 'entries', {}),
+      what: say(kind === 'snapshot' ? 'a snapshot' : wrong === prev ? 'a request' : 'entries', {}),
       entry: model.show(wrong),
-      own:
-        found.index < wrong.index
-          ? say('ends', { last: model.show(found) })
-          : say('has another term', { term: found.term }),
+      own: model.showInstead(led.last, wrong),
     });
     // A follower merely rejects a wrong prevLogTerm.
     const isOver = (): boolean => (model.servers.get(at.to)?.accepted?.call.atMs ?? 0) > at.atMs;
@@ -40,7 +35,8 @@ export function replicates(model: Model, server: Server, led: Leadership, reques
       title: 'request differs from the log',
       blame: true,
       at,
-      sentence,
+      summary,
+      rule: say('rule/not in the log', {}),
       ...(wrong === prev && { isOver }),
     });
   }
@@ -67,15 +63,21 @@ export function counts(model: Model, led: Leadership, { last }: Request, reply: 
 }
 
 /** Checks a leader's commit index. */
-export function commits(model: Model, server: Server, led: Leadership, index: number, at: Stamp): void {
+export function commits(model: Model, server: Server, led: Leadership, index: number, at: Step): void {
   if (index <= model.committed.index || index > led.last.index) return;
   const entry = model.tree.at(led.last, index);
   const followers = [...led.followers];
   const isOnMajority = model.isMajority(1 + followers.filter(([, { match }]) => match >= index).length);
-  const { sentence: reply, events } = describeReplies(model, server, false);
-  const values = { node: server.id, term: led.term, entry: model.show(entry) };
+  const id = isOnMajority ? 'old term' : 'no majority';
+  const values = { node: server.id, term: led.term, entry: model.show(entry), index: index + model.origin };
   const matches = followers.map(([node, { match }]) => say('match', { node, index: match + model.origin }));
-  const sentence = isOnMajority ? say('old term', values) : say('no majority', { ...values, matches, reply });
-  const isOver = (): boolean => model.tree.has(model.committed, entry);
-  model.report({ title: 'committed too early', at, sentence, events, isOver });
+  model.report({
+    title: 'committed too early',
+    at,
+    summary: say(`wrong/${id}`, values),
+    rule: say(`rule/${id}`, {}),
+    steps: countedReplies(server, false),
+    remark: say('matches', { ...values, matches }),
+    isOver: () => model.tree.has(model.committed, entry),
+  });
 }

@@ -1,19 +1,26 @@
 /* What the messages of a run prove about its servers. */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Received, Stamp } from '@lockstep/test-harness/explain';
+import type { Fact, Received } from '@lockstep/test-harness/explain';
+import type { RaftSeen } from '../../src/seen.ts';
 import { LogTree, START, type EntryId } from './log-tree.ts';
 import type { Request } from './messages.ts';
 import { say } from './words.ts';
+
+/** Something that a server did, or that happened to it. */
+export type Step = Fact<RaftSeen>;
 
 /** A step that Figure 2 doesn't allow. */
 export interface Breach {
   readonly title: string;
   /** True if the mistake lies in a request itself. */
   readonly blame?: true;
-  readonly at: Stamp;
-  readonly sentence: Sentence;
-  readonly events?: readonly (Stamp | undefined)[];
+  readonly at: Step;
+  readonly summary: Sentence;
+  readonly rule?: Sentence;
+  /** The other steps that show why it was wrong. */
+  readonly steps?: readonly (Step | undefined)[];
+  readonly remark?: Sentence | false;
   /** The step can delay the cluster, but can't explain a safety violation. */
   readonly onlyDelays?: true;
   /** Whether the cluster has recovered from the step. A step without this ends the check. */
@@ -30,14 +37,14 @@ export interface Handling extends Pick<Server, 'term' | 'atLeast' | 'atMost'> {
 /** What a leader has sent to one follower, and what it got back. */
 export interface Progress {
   match: number;
-  sent: Stamp;
+  sent: Step;
   /** The kind and position of the latest request, and when they last changed. */
   shape?: string;
   variedMs?: number;
   /** When a request last went beyond `match`. */
   offeredMs?: number;
   /** The first of the latest replies that all had the same outcome for the same request. */
-  repeated?: { readonly key: string; readonly at: Stamp; count: number };
+  repeated?: { readonly key: string; readonly at: Step; count: number };
 }
 
 /** A term that a server has won. */
@@ -50,12 +57,12 @@ export interface Leadership {
   /** The highest `leaderCommit` that it has sent. */
   announced: number;
   /** The oldest commit that it hasn't announced. */
-  due?: { readonly index: number; readonly at: Stamp } | undefined;
+  due?: { readonly index: number; readonly at: Step } | undefined;
 }
 
 /** A reply, as its caller got it. */
 export interface Answer {
-  readonly at: Stamp;
+  readonly at: Step;
   readonly from: NodeId;
   readonly request: Request;
 }
@@ -78,24 +85,24 @@ export class Server {
   /** It may ignore requests about entries before this index, which are committed or compacted. */
   settled = 0;
   readonly handling = new Map<Received, Handling>();
-  readonly votes = new Map<number, { readonly to: NodeId; readonly at: Stamp }>();
+  readonly votes = new Map<number, { readonly to: NodeId; readonly at: Step }>();
   readonly candidacies = new Map<number, { last: EntryId | undefined; readonly voters: Set<NodeId> }>();
   led: Leadership | undefined;
   /** The reply that last raised `durable`, and a later accepted request that ended before it. */
-  acknowledged: Stamp | undefined;
-  shorter: { readonly at: Stamp; readonly index: number } | undefined;
+  acknowledged: Step | undefined;
+  shorter: { readonly at: Step; readonly index: number } | undefined;
   /** The latest reply that it got, if that was positive. */
   latestYes: Answer | undefined;
   /** The latest positive reply to a request of an earlier term, and the term in which it arrived. */
   staleYes: (Answer & { readonly term: number }) | undefined;
   /** The latest request that it has accepted from a leader. */
   accepted: Received | undefined;
-  crash: Stamp | undefined;
+  crash: Step | undefined;
   /** Since when it has run with no pause, slow disk or wrong clock. Rules about time apply only then. */
   steadySinceMs = Infinity;
   hasWrongClock = false;
   /** The latest reason to restart its election timer, and the requests that it has rejected since. */
-  timer: { readonly since: Stamp; readonly rejected: Stamp[] } | undefined;
+  timer: { readonly since: Step; readonly rejected: Step[] } | undefined;
 
   readonly id: NodeId;
 
@@ -103,7 +110,7 @@ export class Server {
     this.id = id;
   }
 
-  restartTimer(since: Stamp): void {
+  restartTimer(since: Step): void {
     this.timer = { since, rejected: [] };
   }
 
@@ -112,10 +119,9 @@ export class Server {
     return this.hasWrongClock ? -1 : toMs - Math.max(fromMs, this.steadySinceMs);
   }
 
-  /** Mentions a crash after `earlier`, if there was one. */
-  crashSince(earlier: Stamp | undefined): Sentence | '' {
-    const { crash, id: node } = this;
-    return crash && earlier && crash.atMs >= earlier.atMs ? say('crashed', { node, ms: msOf(crash) }) : '';
+  /** Returns its crash after `earlier`, if there was one. */
+  crashSince(earlier: Step | undefined): Step | undefined {
+    return earlier && this.crash && this.crash.atMs >= earlier.atMs ? this.crash : undefined;
   }
 }
 
@@ -174,11 +180,13 @@ export class Model {
 
   /** Names an entry with the index that the messages use. */
   show({ index, term }: EntryId): Sentence {
-    return say('entry', { index: index + this.origin, term });
+    return say('position', { index: index + this.origin, term });
   }
-}
 
-/** Formats the time of a step. */
-export function msOf({ atMs }: Pick<Stamp, 'atMs'>): string {
-  return atMs.toFixed(1);
+  /** Says what a log has instead of this entry. */
+  showInstead(log: EntryId, { index }: EntryId): Sentence {
+    return log.index < index
+      ? say('ends', { last: this.show(log) })
+      : say('has another term', { term: this.tree.at(log, index).term });
+  }
 }

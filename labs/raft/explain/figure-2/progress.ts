@@ -1,8 +1,9 @@
 /* Figure 2's rules about what must happen. Each leaves the server far more time than a legal timer needs. */
-import type { Returned, Sent, Stamp } from '@lockstep/test-harness/explain';
+import { quote, type Returned, type Sent } from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
 import { MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS } from '../../suite/shared/limits.ts';
 import type { Reply, Request } from './messages.ts';
-import { msOf, type Leadership, type Model, type Server } from './model.ts';
+import type { Leadership, Model, Server, Step } from './model.ts';
 import { say } from './words.ts';
 
 /** The shortest election timeout that the paper considers (§9.3 recommends 150 to 300 ms). */
@@ -19,29 +20,29 @@ export function checkHaste(model: Model, server: Server, { term }: Request, at: 
   if (accepted === undefined || server.candidacies.has(term) || server.offeredTerm >= term) return;
   const gap = at.atMs - accepted.atMs;
   if (gap >= SHORTEST_TIMEOUT_MS || server.steadyMs(0, at.atMs) < SHORTEST_TIMEOUT_MS) return;
-  const sentence = say('hasty', { node, term, gap: gap.toFixed(1), leader: accepted.call.node });
   const isOver = (): boolean => model.committed.term >= term || model.nowMs > at.atMs + SILENCE_MS;
   model.report({
     title: 'election too soon',
     blame: true,
     at,
-    sentence,
-    events: [accepted],
+    summary: say('wrong/hasty', { node, gap: formatMs(gap), leader: accepted.call.node }),
+    rule: say('rule/timer', {}),
+    steps: [accepted],
     onlyDelays: true,
     isOver,
   });
 }
 
 /** Checks that a server adopts the term of a message. */
-export function checkTerm(model: Model, server: Server, term: number, from: string, at: Stamp): void {
+export function checkTerm(model: Model, server: Server, term: number, from: string, at: Step): void {
   if (term <= server.term) return;
   const { crash, id: node } = server;
-  const sentence = say('kept its term', { node, from, term, own: server.term });
   const isOver = (): boolean => server.term >= term || server.crash !== crash;
   model.report({
     title: 'later term ignored',
     at,
-    sentence,
+    summary: say('wrong/kept term', { node, from, term, own: server.term }),
+    rule: say('rule/kept term', {}),
     onlyDelays: true,
     isOver,
     graceMs: MAX_HEARTBEAT_MS,
@@ -71,16 +72,17 @@ export function checkReply(
   const { prev, last, commit, isPiece } = request;
   if (!progress || server?.term !== led.term || !server.isLeader || !prev || !last || isPiece === true)
     return;
-  const isLate = (since: Stamp): boolean => server.steadyMs(since.atMs, at.call.atMs) > SEVERAL_HEARTBEATS_MS;
+  const isLate = (since: Step): boolean => server.steadyMs(since.atMs, at.call.atMs) > SEVERAL_HEARTBEATS_MS;
   const { due } = led;
   if (due && commit !== undefined && due.index > led.announced && isLate(due.at)) {
-    const values = { node, term: led.term, index: due.index + model.origin, commit, ms: msOf(at.call) };
     const isOver = (): boolean =>
       [...model.leaderships.values()].some(({ announced }) => announced >= due.index);
     model.report({
       title: 'entry not committed',
       at: due.at,
-      sentence: say('not committed', values),
+      summary: say('wrong/not committed', { node, index: due.index + model.origin, commit }),
+      rule: say('rule/not committed', {}),
+      steps: [at.call],
       onlyDelays: true,
       isOver,
     });
@@ -95,8 +97,7 @@ export function checkReply(
   if (at.call.atMs > repeated.at.atMs) repeated.count++;
   if (!isBehind || repeated.count < (isLate(repeated.at) ? 3 : LOOP_REPLIES)) return;
   const index = (reply.isYes ? last : prev).index + model.origin;
-  const values = { node, to, index, ms: msOf(repeated.at), last: model.show(led.last) };
-  const sentence = say(reply.isYes ? 'sends nothing new' : 'same rejection', values);
+  const id = reply.isYes ? 'sends nothing new' : 'same rejection';
   const wanted = progress.match;
   const isOver = (): boolean =>
     progress.repeated !== repeated ||
@@ -104,8 +105,10 @@ export function checkReply(
   model.report({
     title: 'replication is stuck',
     at: at.call,
-    sentence,
-    events: [repeated.at],
+    summary: say(`wrong/${id}`, { node, to, index, last: model.show(led.last) }),
+    rule: say(`rule/${id}`, {}),
+    steps: [repeated.at],
+    remark: !reply.isYes && say('the reply', { to, reply: quote(at.reply.value) }),
     onlyDelays: true,
     isOver,
   });
@@ -113,18 +116,34 @@ export function checkReply(
 
 /** Checks the timers at the end of the run. */
 export function checkSilence(model: Model, server: Server, endMs: number): void {
-  const end = msOf({ atMs: endMs });
   const { id: node, led, timer } = server;
   if (server.isLeader && led?.term === server.term) {
     for (const [to, { sent }] of led.followers) {
       if (server.steadyMs(sent.atMs, endMs) <= SILENCE_MS) continue;
-      const sentence = say('no heartbeats', { node, to, term: led.term, ms: msOf(sent), end });
-      model.report({ title: 'no heartbeats', at: sent, sentence, onlyDelays: true });
+      const summary = say('wrong/no heartbeats', {
+        node,
+        to,
+        term: led.term,
+        time: formatMs(endMs - sent.atMs),
+      });
+      model.report({
+        title: 'no heartbeats',
+        at: sent,
+        summary,
+        rule: say('rule/no heartbeats', {}),
+        onlyDelays: true,
+      });
     }
   } else if (timer && server.handling.size === 0 && server.steadyMs(timer.since.atMs, endMs) > SILENCE_MS) {
-    const { since, rejected: replies } = timer;
-    const rejected = replies.length === 0 ? '' : say('rejected meanwhile', { count: replies.length });
-    const sentence = say('no election', { node, ms: msOf(since), end, rejected });
-    model.report({ title: 'no votes requested', at: replies[0] ?? since, sentence, onlyDelays: true });
+    const { since, rejected } = timer;
+    model.report({
+      title: 'no votes requested',
+      at: rejected[0] ?? since,
+      summary: say('wrong/no election', { node, time: formatMs(endMs - since.atMs) }),
+      rule: say('rule/timer', {}),
+      steps: [since, rejected.at(-1)],
+      remark: rejected.length > 0 && say('rejections', { node, count: rejected.length }),
+      onlyDelays: true,
+    });
   }
 }

@@ -1,126 +1,135 @@
 import { sentences } from '@lockstep/sentences';
 
-/** The sentences for steps that Figure 2 doesn't allow. Each states the step, and then the paper's rule. */
+/** The sentences for steps that Figure 2 doesn't allow. */
 export const FIGURE_2 = sentences('figure-2', {
-  entry: '(index {index}, term {term})',
+  position: 'index {index} (term {term})',
   ends: 'goes no further than {last}',
   'has another term': 'has term {term} at that index',
-  crashed: ' {node} crashed in between, at {ms} ms.',
-  'has had': "{node}'s own log has reached {entry}, and no leader has replaced that entry.",
-  acknowledged:
-    '{node} had acknowledged the entries up to {entry} at {ms} ms, and no leader has replaced them.{shorter}{crash}',
-  shorter: [
-    ' At {ms} ms it accepted a request that covered only the entries up to index {index}. That must not ',
-    'remove the later entries (AppendEntries rule 3).',
+  // The steps of a run.
+  'step/sent': '{node} sent {to} {request}{commit}.',
+  'step/received': "{node} received {from}'s {request}{age}.",
+  'step/accepted': "{node} accepted {from}'s {request}{age}.",
+  'step/rejected': "{node} rejected {from}'s {request}{age}.",
+  'step/voted': '{node} voted for {from} in term {term}.',
+  'step/got a vote': "{node} got {to}'s vote for term {term}{age}.",
+  'step/got a yes': '{node} learned that {to} had accepted its {request}{age}.',
+  'step/got a no': '{node} learned that {to} had rejected its {request}{age}.',
+  'step/leads': '{node} reported that it leads term {term}.',
+  'step/applied': '{node} applied index {index}.',
+  'step/crashed': '{node} crashed.',
+  'request/plain': '{method} of term {term}',
+  'request/vote': 'RequestVote of term {term}, with a log that ends at {last}',
+  'request/empty': 'empty AppendEntries of term {term} at index {last}',
+  'request/one': 'AppendEntries of term {term} for index {last}',
+  'request/several': 'AppendEntries of term {term} for indexes {first} to {last}',
+  'request/snapshot': 'InstallSnapshot of term {term} up to index {last}',
+  'with commit': ', with leaderCommit {commit}',
+  late: ', sent {age} earlier',
+  // Terms.
+  'wrong/stale term':
+    "{node} accepted {from}'s {method} of term {term}, although it was already in term {own}.",
+  'rule/stale term': 'Reply false if term < currentTerm (Figure 2, rule 1 of both RPCs).',
+  'wrong/kept term': '{node} got a message of term {term} from {from}, but stayed in term {own}.',
+  'rule/kept term':
+    'If a request or a reply has a later term, adopt it and become a follower (Figure 2, all servers).',
+  // Elections.
+  'wrong/claims too much': '{node} asked for votes with {last} as its last entry, but its log {own, or }.',
+  'wrong/claims too little':
+    '{node} asked for votes with {last} as its last entry, although its log had already reached {entry}{crash}.',
+  'before a crash': ' before it crashed',
+  'rule/last entry':
+    'The log is persistent, and lastLogIndex and lastLogTerm describe its last entry (Figure 2).',
+  'wrong/never campaigned':
+    "{node} acted as the leader of term {term}, but hadn't asked for votes in that term.",
+  'wrong/too few votes':
+    '{node} acted as the leader of term {term} with only the votes of {voters, }, out of {count} servers.',
+  'rule/majority':
+    'A server leads a term only after a majority has voted for it in that term (Figure 2, candidates).',
+  'wrong/two votes': '{node} voted for both {first} and {to} in term {term}{crash}.',
+  'crashed between': ', and crashed in between',
+  'rule/two votes':
+    'votedFor allows one vote per term, and is on disk before the reply (Figure 2, RequestVote rule 2).',
+  'wrong/outdated':
+    '{node} voted for {candidate}, whose log ends at {last}, although its own log had reached {entry}{crash}.',
+  'rule/outdated': [
+    'A vote needs a later last term, or the same last term and an index that is at least as high (Figure 2, ',
+    'RequestVote rule 2).',
   ],
-  'got a vote': " At {ms} ms it got {from}'s vote for term {term}.",
-  'got an acknowledgement':
-    " At {ms} ms it got {from}'s reply to a request of term {term} that ended at index {index}.",
-  'lost or miscompared': ' So it has either compared the logs wrongly or lost those entries.',
-
-  'stale term': [
-    "{node} accepted {from}'s {method} of term {term}, although it was already in term {own}. Figure 2, rule 1 ",
-    'of both RPCs: reply false if term < currentTerm.',
+  'wrong/denied': [
+    "{node} denied {candidate} its vote in term {term}, although it hadn't voted in that term and the ",
+    "candidate's log was up to date.",
   ],
-  'kept its term': [
-    '{node} got a message with term {term} from {from} while it was in term {own}, and never moved to that ',
-    'term. Figure 2, all servers: if a request or reply has a later term, adopt it and become a follower.',
+  'own log': '{node} was still in term {own}, and its log {logs, or }.',
+  'rule/denied': [
+    'Each term starts with a free vote, for the first candidate whose log is at least as up to date (Figure 2, ',
+    'RequestVote rule 2).',
   ],
-
-  'claims too much': [
-    "{node} asked for votes in term {term}, and gave {last} as its last entry. It can't have that entry: after ",
-    'the requests that it has accepted, its log goes no further than {logs, or }.{crash} Figure 2, RequestVote: ',
-    "lastLogIndex and lastLogTerm describe the candidate's last entry.",
+  'wrong/hasty':
+    '{node} started an election only {gap} after it had accepted a request from its leader {leader}.',
+  'wrong/no election':
+    '{node} started no election for {time}, although no current leader reached it and it granted no vote.',
+  rejections: 'Requests that {node} rejected in that time: {count}.',
+  'rule/timer': [
+    "Start an election whenever a whole timeout passes without the current leader's request or a granted vote ",
+    '(Figure 2, followers).',
   ],
-  'claims too little': [
-    '{node} asked for votes in term {term}, and gave {last} as its last entry. But {promise} Figure 2: the log ',
-    'is persistent, and lastLogIndex and lastLogTerm describe its last entry.',
+  // Followers.
+  'wrong/accepted': '{node} accepted an AppendEntries that follows {prev}, but its own log {own, or }.',
+  'rule/accepted':
+    'Reply false unless the log has the entry at prevLogIndex, even to a heartbeat (Figure 2, AppendEntries rule 2).',
+  'wrong/rejected':
+    '{node} rejected an AppendEntries that follows {prev}, although its log had reached {entry}{crash}.',
+  'rule/rejected': [
+    "Entries are on disk before the reply, stay in the log unless they conflict, and match the leader's request ",
+    '(Figure 2).',
   ],
-  'never campaigned': [
-    "{node} acted as the leader of term {term}, but hadn't asked for votes in that term.{reply} Figure 2: only ",
-    'a candidate that wins a term leads it and sends AppendEntries with it.',
+  'wrong/rejected the start':
+    "{node} rejected its leader's AppendEntries for the start of the log, where every log matches.",
+  'wrong/cut': [
+    '{node} acknowledged index {index}, then accepted a request that ended at index {end}, and then acted as if ',
+    'the entries in between were gone.',
   ],
-  'too few votes': [
-    '{node} acted as the leader of term {term}, but in that term it had only the votes of {voters, }, out of ',
-    '{count} servers.{reply} Figure 2, candidates: a leader needs the votes of a majority in its own term.',
+  'rule/cut': [
+    'A late or repeated request must not shorten the log. Delete entries only from a conflict on (Figure 2, ',
+    'AppendEntries rule 3).',
   ],
-  'two votes': [
-    '{node} voted for {to} in term {term}, although it had voted for {first} in that term at {ms} ms.{crash} ',
-    'Figure 2, RequestVote rule 2: votedFor allows one vote per term, and is on disk before the reply.',
-  ],
-  outdated: [
-    "{node} voted for {candidate} in term {term}, although that candidate's log ends at {last}. {promise}{doubt} ",
-    "Figure 2, RequestVote rule 2: the candidate's last term must be later, or the same with an index that is ",
-    'at least as high.',
-  ],
-  denied: [
-    "{node} denied {candidate} its vote in term {term}. It was still in term {own}, so it hadn't voted in term ",
-    "{term}.{earlier} The candidate's log ends at {last}, and its own goes no further than {logs, or }. Figure 2, ",
-    'RequestVote rule 2: each term starts with a free vote, which goes to a candidate with a later last term, ',
-    'or with the same last term and an index that is at least as high.',
-  ],
-  'earlier vote': ' It last granted a vote to {candidate}, in term {term}.',
-  hasty: [
-    '{node} started an election for term {term} only {gap} ms after a request from its leader {leader}, which it ',
-    'accepted. Figure 2, followers: start an election only after a whole election timeout without such a request.',
-  ],
-  'no election': [
-    '{node} sent no RequestVote from {ms} to {end} ms, although no current leader reached it and it granted no ',
-    'vote.{rejected} Figure 2, followers and candidates: start an election each time the timeout passes. ',
-    "Only the current leader's request or a granted vote postpones it.",
-  ],
-  'rejected meanwhile': ' Requests that it rejected in that time: {count}.',
-
-  accepted: [
-    "{node} accepted {leader}'s AppendEntries (prevLogIndex {index}, prevLogTerm {term}, entries: {count}), but ",
-    'its own log {own, or }. Figure 2, AppendEntries rule 2: reply false unless the log has that entry, even if the ',
-    'request is only a heartbeat.',
-  ],
-  rejected: [
-    "{node} rejected {leader}'s AppendEntries (prevLogIndex {index}, prevLogTerm {term}, entries: {count}), ",
-    'although it must have that entry. {promise} Figure 2: entries are on disk before the reply, stay in the ',
-    "log unless they conflict, and match the current leader's request.",
-  ],
-  'rejected the start': [
-    "{node} rejected its leader {leader}'s AppendEntries (prevLogIndex {index}, prevLogTerm {term}, entries: ",
-    '{count}). Figure 2, AppendEntries rules 1 and 2: neither applies, because the term is current and the start ',
-    'of every log matches.',
-  ],
-
-  'not in the log': [
-    '{node}, the leader of term {term}, sent {to} {what} {entry}, but its own log {own}. Figure 2, leaders: a ',
-    "request's indexes and terms come from the leader's log, and its entries start right after prevLogIndex.",
-  ],
+  // Leaders.
+  'wrong/not in the log': 'The leader {node} sent {to} {what} {entry}, but its own log {own}.',
   'a snapshot': 'a snapshot that ends at',
-  'a previous entry': 'a request whose prevLogIndex and prevLogTerm are',
+  'a request': 'a request that follows',
   entries: 'entries that end at',
-  'no majority': [
-    '{node}, the leader of term {term}, treated the entry {entry} as committed, but no majority had acknowledged ',
-    'it in that term: {matches, }.{reply} Figure 2, leaders: commit an index only once a majority has it. A reply ',
-    'confirms only the entries of its own request, in its own term.',
+  'rule/not in the log': [
+    "A request's indexes and terms come from the leader's log, and its entries start right after prevLogIndex ",
+    '(Figure 2, leaders).',
   ],
+  'wrong/no majority':
+    '{node}, the leader of term {term}, committed index {index} before a majority had acknowledged it in that term.',
+  matches: 'Acknowledged in term {term}: {matches, }.',
   match: '{node} up to index {index}',
-  'old term': [
-    '{node}, the leader of term {term}, treated the entry {entry} as committed before any entry of term {term} ',
-    'was on a majority. Figure 2, leaders: count replicas only for an entry of the current term (Figure 8).',
+  'rule/no majority':
+    'A reply confirms only the entries of its own request, once, and in its own term (Figure 2, leaders).',
+  'wrong/old term':
+    '{node}, the leader of term {term}, committed {entry} before any entry of its own term was on a majority.',
+  'rule/old term': 'Count replicas only for an entry of the current term (Figure 2, leaders, and Figure 8).',
+  'wrong/not committed': [
+    '{node} learned that index {index} of its own term was on a majority, counting itself, but kept sending ',
+    'leaderCommit {commit}.',
   ],
-  'not committed': [
-    '{node} got the reply that put index {index} of its own term {term} on a majority, counting itself. At {ms} ms ',
-    'it still sent leaderCommit {commit}. Figure 2, leaders: set commitIndex to such an index, and send it.',
+  'rule/not committed':
+    'Set commitIndex to the last such index, and send it to the followers (Figure 2, leaders).',
+  'wrong/same rejection':
+    '{node} kept sending {to} requests with prevLogIndex {index}, although {to} kept rejecting them.',
+  'the reply': '{to} replied {reply}.',
+  'rule/same rejection': [
+    'After a rejection, lower nextIndex and retry. If those entries are compacted, send the snapshot (Figure 2, ',
+    'leaders, and §7).',
   ],
-  'same rejection': [
-    '{node} kept sending {to} requests with prevLogIndex {index}, although {to} had rejected them since {ms} ms. ',
-    "The leader's log ends at {last}. Figure 2, leaders: after a rejection, lower nextIndex and retry. If those ",
-    'entries are compacted, send the snapshot (§7).',
-  ],
-  'sends nothing new': [
-    "{node}'s log ends at {last}, but since {ms} ms its requests to {to} have ended at index {index}, and {to} ",
-    'has accepted them. Figure 2, leaders: after a success, raise nextIndex, and send the entries from there on.',
-  ],
-  'no heartbeats': [
-    '{node} leads term {term}, but sent {to} nothing from {ms} to {end} ms. Figure 2, leaders: repeat heartbeats ',
-    'to each server.',
-  ],
+  'wrong/sends nothing new':
+    "{node}'s log ends at {last}, but it kept sending {to} nothing beyond index {index}.",
+  'rule/sends nothing new':
+    'After a success, raise nextIndex, and send the entries from there on (Figure 2, leaders).',
+  'wrong/no heartbeats': '{node} leads term {term}, but sent {to} nothing for {time}.',
+  'rule/no heartbeats': 'Repeat heartbeats to each server (Figure 2, leaders).',
 });
 
 export const { say } = FIGURE_2;

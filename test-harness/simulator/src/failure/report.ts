@@ -76,7 +76,7 @@ export function describeFailure(
 ): FailureReport {
   const show = (text: string | Sentence): string => withShortNames(visibleText(say(text)), seed);
   const split = ({ message, phrase }: Pick<ReportedVerdict, 'message' | 'phrase'>): string[] =>
-    sentencesIn(show(worded(message, phrase)));
+    sentencesIn(withLimit(show(worded(message, phrase)), phrase));
   const { explanation } = verdict;
   const stored = explanation === undefined ? [] : [explanation, ...(explanation.details ?? [])];
   const mistake = firstMistake(verdict);
@@ -97,7 +97,10 @@ export function describeFailure(
     ...(violation === '' || violation === summary
       ? []
       : [{ text: violation, atMs: traceHash === '' ? undefined : verdict.atMs, isViolation: true }]),
-    ...remarks.map((text) => ({ text })),
+    // These are about the symptom, and would lead away from a known cause.
+    ...(rule === undefined && (!mistake || verdict.kind === 'safety') ? remarks : []).map((text) => ({
+      text,
+    })),
     ...evidence,
     ...circumstances.map(({ message, phrase }) => ({ text: show(worded(message, phrase)) })),
   ];
@@ -142,6 +145,12 @@ function rowOf(
 
 function describeThrow({ node, times, message }: NonNullable<Failure['threw']>): Sentence {
   return sayWorld(times === 1 ? 'threw once' : 'threw often', { node, times, error: message });
+}
+
+/** A measured value means little without its limit, which is the next sentence. */
+function withLimit(text: string, phrase: ReportedVerdict['phrase']): string {
+  if (phrase?.id !== 'world/bound/missed') return text;
+  return text.replace(/\. (\w)|。(?=.)/, (_, next?: string) => (next ? `; ${next.toLowerCase()}` : '；'));
 }
 
 function sentencesIn(text: string): string[] {

@@ -7,7 +7,10 @@ const MAX_NONCES = 20_000;
 const MAX_UNMARKED = 1_000;
 
 /** A token that has a name of its own, such as `<v7-1a2b3c4d>`. */
-const LABELED = /<([a-z]+\d+)-[0-9a-f]{8}>/g;
+const LABELED = /<([a-z]+\d+)-[0-9a-f]{8}(?:\+\d+)?>/g;
+
+/** Suites pad their large values with dots. */
+const PADDING = /\.{8,}(?![.>])/g;
 
 /** Hex digits, with the marks of a token if they have any. A text may have been cut in the middle of a token. */
 const DIGITS = /([<#]|(?<![\w.]))([0-9a-f]{4,})(?!\w)(\.*>)?/g;
@@ -18,16 +21,19 @@ const DIGITS = /([<#]|(?<![\w.]))([0-9a-f]{4,})(?!\w)(\.*>)?/g;
  */
 export function withShortNames(text: string, seed?: string): string {
   const shortened = new Map<string, string>();
-  return text.replace(LABELED, '$1').replace(DIGITS, (all, mark: string, digits: string, end = '') => {
-    const isToken = mark === '#' ? /[a-f]|.{7}/.test(digits) : digits.length >= (mark === '<' ? 7 : 16);
-    const number = isToken && seed !== undefined ? numberOf(digits, seed, mark !== '') : undefined;
-    if (number !== undefined) return `#${number}${digits.length > 16 ? '…' : ''}${mark === '<' ? '' : end}`;
-    const short = `${digits.slice(0, 4)}…${digits.slice(-4)}`;
-    // Two different values must not look equal.
-    if (digits.length < 16 || (shortened.get(short) ?? digits) !== digits) return all;
-    shortened.set(short, digits);
-    return `${mark}${short}${end}`;
-  });
+  return text
+    .replace(LABELED, '$1')
+    .replace(PADDING, '…')
+    .replace(DIGITS, (all, mark: string, digits: string, end = '') => {
+      const isToken = mark === '#' ? /[a-f]|.{7}/.test(digits) : digits.length >= (mark === '<' ? 7 : 16);
+      const number = isToken && seed !== undefined ? numberOf(digits, seed, mark !== '') : undefined;
+      if (number !== undefined) return `#${number}${digits.length > 16 ? '…' : ''}${mark === '<' ? '' : end}`;
+      const short = `${digits.slice(0, 4)}…${digits.slice(-4)}`;
+      // Two different values must not look equal.
+      if (digits.length < 16 || (shortened.get(short) ?? digits) !== digits) return all;
+      shortened.set(short, digits);
+      return `${mark}${short}${end}`;
+    });
 }
 
 /** Copies plain data, and applies {@link withShortNames} to each string in it. */

@@ -199,10 +199,10 @@ describe('a committed value', () => {
       .asks('n1', 'n2')
       .writes('n1')
       .shows('n1', { ...committed, isDurable: true });
-    expect(scene.message).toContain('n2 had replied without storing it');
+    expect(scene.message).toContain("n2 hadn't stored it");
     scene.writing.add('n2');
     scene.shows('n1', { ...committed, isDurable: true });
-    expect(scene.message).toContain('n2 acknowledged it before its own write had finished');
+    expect(scene.message).toContain("n2 had replied, but its write hadn't finished");
   });
 
   test('survives a crash of the server that accepted it', () => {

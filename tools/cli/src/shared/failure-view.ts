@@ -74,7 +74,7 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   showCodeFrame(io, failure);
   const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
   if (!report.isComplete || isAsked) {
-    showStateTable(io, failure);
+    if (isAsked || firstMistake(verdict) === undefined) showStateTable(io, failure);
     showTimeline(io, failure, options);
   }
   io.out('');

@@ -75,9 +75,9 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'commitment needs a majority/few':
     '{node} {what}，但{few}可能保存了该条目。其余服务器对该条目的确认都还不可能到达 {node}',
   'commitment needs a majority/too early': '{node} {what}，但{few}可能已把该条目写入磁盘：{culprit}',
-  'acknowledged early': '{node} 还没写完磁盘就发出了确认',
-  'all acknowledged early': '{servers、} 还没写完磁盘就发出了确认',
-  'not written': '{servers、} 作了回复，却没有存储它',
+  'acknowledged early': '{node} 已经回复，但它的写入尚未完成',
+  'all acknowledged early': '{servers、} 已经回复，但它们的写入尚未完成',
+  'not written': '{servers、} 没有存储它',
   'counted itself unwritten': '{node} 把自己的副本算了进去，却还没有开始写入',
   'counted itself early': '{node} 还没写完磁盘就把自己计入了多数派',
   none: ' {count} 台服务器中没有一台',

@@ -1,0 +1,147 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { differenceOf, quoteFields, type Finding } from '../../src/explain/index.ts';
+import {
+  allWithShortNames,
+  describeFailure,
+  withShortNames,
+  type FailureReport,
+} from '../../src/failure/index.ts';
+import { textOf } from '../../src/suite/words.ts';
+import { deriveNonce } from '../../src/world/streams.ts';
+import { explain } from '../../src/explain/explain.ts';
+import type { RunResult } from '../../src/suite/run.ts';
+import type { Lab } from '../../src/suite/types.ts';
+
+const VIOLATION = {
+  kind: 'safety',
+  property: 'lost count',
+  message: 'the count went down. Counts only grow.',
+} as const;
+
+/** The report on a run that fails at 9 ms. */
+function reportWith(...findings: Finding[]): FailureReport {
+  const result = { verdict: { status: 'fail', ...VIOLATION, atMs: 9 } } as RunResult;
+  const run = {
+    facts: [],
+    timers: [],
+    disks: new Map(),
+    violation: VIOLATION,
+    endMs: 9,
+    servers: [],
+    settings: {},
+  };
+  const lab: Pick<Lab, 'explainers' | 'layers'> = { explainers: [() => findings], layers: [] };
+  const { verdict } = explain(result, run, lab as Lab);
+  if (verdict.status === 'pass') throw new Error('The run passed.');
+  return describeFailure({ verdict });
+}
+
+const row = (atMs: number, text: string) => ({ at: { atMs }, sentence: textOf(text) });
+const wrongAt = (atMs: number) => ({ title: 'mistake', at: { node: 'n1', atMs, event: 1 } });
+const rowsOf = ({ rows }: FailureReport): string[] => rows.map(({ atMs, text }) => `${atMs ?? '-'} ${text}`);
+
+describe('a report', () => {
+  test("opens with the violation's first sentence if nothing else is known", () => {
+    const report = reportWith();
+    expect(report).toMatchObject({ name: 'lost count', summary: 'The count went down.', isComplete: false });
+    expect(rowsOf(report)).toEqual(['- Counts only grow.']);
+  });
+
+  test('opens with the earliest mistake, and keeps the name of the violation', () => {
+    const report = reportWith(
+      { summary: textOf('A symptom.') },
+      { summary: textOf('The second.'), wrong: wrongAt(5), rule: textOf('Another rule.') },
+      { summary: textOf('The first.'), wrong: wrongAt(2), rule: textOf('The rule.') },
+      { summary: textOf('The third.'), wrong: wrongAt(7), evidence: [row(7, 'A consequence.')] },
+    );
+    expect(report).toMatchObject({ name: 'lost count', summary: 'The first.', rule: 'The rule.' });
+    expect(rowsOf(report)).toEqual(['5 The second.', '9 The count went down.']);
+  });
+
+  test('merges the evidence of all findings by time, and says each fact once', () => {
+    const report = reportWith(
+      {
+        summary: textOf('A symptom.'),
+        evidence: [textOf('Undated.'), row(9, 'Last.'), false, row(3, 'Both.')],
+      },
+      { evidence: [row(3, 'Both.'), row(1, 'First.')] },
+    );
+    expect(report).toMatchObject({ summary: 'A symptom.', isComplete: true });
+    expect(rowsOf(report)).toEqual([
+      '1 First.',
+      '3 Both.',
+      '9 Last.',
+      '9 The count went down.',
+      '- Counts only grow.',
+      '- Undated.',
+    ]);
+  });
+
+  test('cuts a longer first sentence to thirty words, and shows all of it below', () => {
+    const message = `n1 crashed: ${'word '.repeat(40)}end.`;
+    const { summary, rows } = describeFailure({ verdict: { ...VIOLATION, message } });
+    expect(summary.split(' ')).toHaveLength(30);
+    expect(rows).toEqual([{ text: message }]);
+  });
+});
+
+describe('a short name', () => {
+  const token = (index: number): string => `<${deriveNonce('7', index)}>`;
+
+  test.each([
+    [`append(${token(21)})`, 'append(#22)'],
+    [`"${token(0)}${token(1)}"`, '"#1#2"'],
+    [`"first#${deriveNonce('7', 4)}"`, '"first#5"'],
+    [`${token(2).slice(0, 10)}…`, '#3…'],
+    [`${token(2).slice(0, -1)}.......>`, '#3'],
+    ['<v7-1a2b3c4d>............ and <v8-1a2b3c4d+300>', 'v7… and v8'],
+    ['clerk 4611686018427387904', 'clerk 4611…7904'],
+    ['#1234 at 0.30000000000000004 ms, <16384 bytes>', '#1234 at 0.30000000000000004 ms, <16384 bytes>'],
+  ])('turns %s into %s', (text, short) => {
+    expect(withShortNames(text, '7')).toBe(short);
+  });
+
+  test('never makes two values of a sentence look equal', () => {
+    const middle = fc.stringMatching(/^[0-9a-f]{8}$/);
+    const property = fc.property(middle, middle, (one, other) => {
+      const [a, b] = withShortNames(`abcd${one}ef01 abcd${other}ef01`, '7').split(' ');
+      expect(a === b).toBe(one === other);
+    });
+    fc.assert(property, { seed: 1 });
+  });
+
+  test("is the same in all of a page's data", () => {
+    expect(allWithShortNames({ text: token(3), rows: [[1, token(3), null]] }, '7')).toEqual({
+      text: '#4',
+      rows: [[1, '#4', null]],
+    });
+  });
+});
+
+describe('the difference of two values', () => {
+  test.each<[unknown, unknown, string]>([
+    ['<a1><c3>', '<a1><b2><c3>', 'lacks <b2> after <a1>'],
+    ['<a1><a1>', '<a1>', 'has an extra <a1> after <a1>'],
+    ['the cat', '\uFEFFthe cat', 'lacks "\\u{feff}" at the start'],
+    ['one two three', 'one 2 three', 'has "two" instead of "2" after "one "'],
+    [{ counts: { x: 3 }, y: 1 }, { y: 1, counts: { x: 4 } }, 'has 3 instead of 4 in .counts.x'],
+    [[1, 2], [1, 2, 3], 'lacks 3 in [2]'],
+  ])('%j and %j: %s', (actual, expected, text) => {
+    expect(String(differenceOf(actual, expected))).toBe(text);
+  });
+
+  test('is short, however long the values are', () => {
+    const text = fc.string({ maxLength: 500, size: 'max' });
+    const property = fc.property(text, text, (actual, expected) => {
+      expect(String(differenceOf(actual, expected)).length).toBeLessThan(200);
+    });
+    fc.assert(property, { seed: 1 });
+  });
+});
+
+test('a message can be quoted by some of its fields, in any letter case', () => {
+  expect(quoteFields({ Term: 2, Entries: [1], Success: false }, ['term', 'success'])).toBe(
+    '{Term: 2, Success: false}',
+  );
+});
