@@ -34,6 +34,11 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   readonly libraries?: Readonly<Record<string, string>>;
   /** Ids of the labs whose implementation is injected below this one, bottom first. */
   readonly layers: readonly string[];
+  /**
+   * Makes calls behave like labrpc's. A call doesn't time out while its handler is running. But it fails within 100 ms
+   * if the callee then crashes or is cut off.
+   */
+  readonly waitsForHandlers?: true;
   /** Helps the simulator pick the events that explain a failure. */
   readonly traceHints?: TraceHints;
   /** What this lab adds to the explanation of a failure. */

@@ -8,6 +8,9 @@ import { CODE, type World } from './world.ts';
 
 function ignore(): void {}
 
+/** How often labrpc checks whether a handler can still reply. */
+const HANDLER_CHECK_MS = 100;
+
 /** A call in flight. It is `done` once it has succeeded or failed. */
 export class Call {
   readonly caller: Incarnation;
@@ -17,7 +20,7 @@ export class Call {
   /** The counters of the caller's scope. */
   readonly account: Account;
   /** When the call times out, in µs. */
-  readonly deadlineUs: number;
+  deadlineUs: number;
   /** The promise that the caller awaits. */
   readonly promise: Promise<unknown>;
   /** The request's number on its link. */
@@ -75,7 +78,23 @@ export class Call {
     const { world, node } = this.caller;
     if (!this.isWaiting) return;
     const draw = world.network.drawFor(node.index, this.callee.index, this.number, 0);
-    this.failAfter(world.network.model.unreachable(draw));
+    if (this.caller.lab.waitsForHandlers) this.failAfter(draw.below('dead-call', HANDLER_CHECK_MS) * 1000);
+    else this.failAfter(world.network.model.unreachable(draw));
+  }
+
+  /** Called when the network changes while the handler is running. */
+  checkLink(): void {
+    if (this.caller.lab.waitsForHandlers && !this.#canReply) this.loseReply();
+  }
+
+  /** True if the call must not time out yet. See `Lab.waitsForHandlers`. */
+  get isAwaitingHandler(): boolean {
+    const isHandled = this.callee.incarnation?.handling.has(this) === true;
+    return this.caller.lab.waitsForHandlers === true && isHandled && this.#canReply;
+  }
+
+  get #canReply(): boolean {
+    return this.caller.world.network.isOpen(this.callee.index, this.caller.node.index);
   }
 
   /** The name to display. It's shortened, because code can call a method with a name of any length. */

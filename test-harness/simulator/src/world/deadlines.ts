@@ -18,7 +18,7 @@ export class Deadlines {
   add(call: Call, durationUs: number): void {
     let queue = this.#byDuration.get(durationUs);
     if (queue === undefined) {
-      queue = new DurationQueue(this.#world);
+      queue = new DurationQueue(this.#world, durationUs);
       this.#byDuration.set(durationUs, queue);
     }
     queue.add(call);
@@ -27,15 +27,17 @@ export class Deadlines {
 
 class DurationQueue extends Scheduled {
   readonly #world: World;
+  readonly #durationUs: number;
   #calls: Call[] = [];
   #head = 0;
   #isArmed = false;
   /** The queue length that triggers a sweep: twice the number of live calls at the last sweep. */
   #sweepAt = MIN_SWEEP;
 
-  constructor(world: World) {
+  constructor(world: World, durationUs: number) {
     super();
     this.#world = world;
+    this.#durationUs = durationUs;
   }
 
   add(call: Call): void {
@@ -70,7 +72,11 @@ class DurationQueue extends Scheduled {
       const call = this.#calls[this.#head];
       if (call === undefined || call.deadlineUs > world.nowUs) break;
       this.#head++;
-      if (call.isWaiting) world.schedule(world.nowUs, call.caller.node.index, new CallFailure(call));
+      if (!call.isWaiting) continue;
+      if (call.isAwaitingHandler) {
+        call.deadlineUs = world.nowUs + this.#durationUs;
+        this.#calls.push(call);
+      } else world.schedule(world.nowUs, call.caller.node.index, new CallFailure(call));
     }
     this.#arm();
   }

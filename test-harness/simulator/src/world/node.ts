@@ -120,6 +120,7 @@ export interface ScopeState {
 export interface HandledCall {
   /** Called if the node crashes before it replies. */
   loseReply(): void;
+  checkLink(): void;
 }
 
 /** A script that waits for a node. A crash interrupts it. */

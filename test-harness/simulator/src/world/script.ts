@@ -435,7 +435,12 @@ function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
       network.heal();
     },
   } satisfies Omit<NetworkControl, 'isConnected'>;
-  return { isConnected, ...cuts.faults(eachThen(faults, () => showNetwork(world))) };
+  const changed = (): void => {
+    showNetwork(world);
+    for (const { incarnation } of world.nodes)
+      for (const call of incarnation?.handling ?? []) call.checkLink();
+  };
+  return { isConnected, ...cuts.faults(eachThen(faults, changed)) };
 }
 
 function oneWay(from: NodeId, to: NodeId): { links: string; from: NodeId; to: NodeId } {
