@@ -20,7 +20,7 @@ export async function instrument(workspace: Workspace, go: Toolchain): Promise<W
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([path, text], i) => ({ path, text, copy: `${START}/${isLibrary(path) ? 'v' : ''}${i}` }));
   const files = standardFiles();
-  const owner = { files, output: () => undefined, wantsLook: () => false, random: () => 1 << 24 };
+  const owner = { files, output: () => undefined, random: () => 1 << 24 };
   const machine = Machine.alone({ wasm: await sourcePass(workspace, go), env: [] }, owner);
   try {
     for (const { copy, text } of own) files.write(files.create(copy, 'file'), 0, Buffer.from(text));

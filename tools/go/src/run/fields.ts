@@ -1,4 +1,5 @@
-import { layoutsOf, type Layout, type LayoutOf } from './layouts.ts';
+import type { OutputOf } from './protocol.ts';
+import { symbolsOf, type Layout, type LayoutOf } from './symbols.ts';
 import { Values } from './values.ts';
 
 /** Puts a named value on the page of a run. `undefined` removes it. */
@@ -26,13 +27,9 @@ export class Fields {
     [this.#program, this.#show] = [program, show];
   }
 
-  /**
-   * Sets the struct to show. Go never moves it.
-   *
-   * @param services a line with the address and the type of each service on top of it.
-   */
-  watch(address: number, type: number, services: string): void {
-    this.#services = (services.match(/.+/g) ?? []).map((line) => line.split(' ').map(Number));
+  /** Sets the struct to show, and the services on top of it. Go never moves them. */
+  watch({ address, type, services }: OutputOf<'booted'>): void {
+    this.#services = services;
     this.#struct = [address, type];
   }
 
@@ -41,7 +38,7 @@ export class Fields {
     if (this.#struct[0] === 0) return;
     let fields = new Map<string, string>();
     try {
-      fields = this.#read(memory, layoutsOf(this.#program));
+      fields = this.#read(memory, symbolsOf(this.#program).layoutOf);
     } catch {
       // A solution that uses `unsafe` can mislead us. That must not hide the failure that the page is about.
       this.#struct = [0, 0];

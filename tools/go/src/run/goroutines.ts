@@ -1,7 +1,6 @@
 import type { BootContext } from '@lockstep/test-harness/suite';
 import type { Blocked, SourcePlace } from '@lockstep/test-harness/trace';
-import { ownPlace } from './callers.ts';
-import { layoutsOf, unwinderOf } from './layouts.ts';
+import { ownPlace, symbolsOf } from './symbols.ts';
 
 /** See `frameLayout` in guest/bridge/goroutines.go. */
 interface Frame {
@@ -81,7 +80,7 @@ export class Goroutines {
 
   /** @param isQueued whether the goroutine is in a channel's queue. A nil channel has none. */
   #unwind(memory: Buffer, registers: number, isQueued: boolean): Blocked | undefined {
-    const frameAt = unwinderOf(this.#program) as (address: number) => Frame;
+    const frameAt = symbolsOf(this.#program).unwind as (address: number) => Frame;
     let [pointer, frame] = [
       memory.readUInt32LE(registers),
       frameAt(memory.readUIntLE(registers + 8, 6) || 1),
@@ -106,8 +105,8 @@ export class Goroutines {
 }
 
 function offsetsOf(program: string): Offsets {
-  const [list, type] = unwinderOf(program)(0) as [number, number];
-  const layoutOf = layoutsOf(program);
+  const { layoutOf, unwind } = symbolsOf(program);
+  const [list, type] = unwind(0) as [number, number];
   const { Fields } = layoutOf(layoutOf(type).Element);
   const offsetOf = (name: string): number => Fields.find(({ Name }) => Name === name)?.Offset ?? NaN;
   return {

@@ -1,4 +1,8 @@
-import { toAscii } from './protocol.ts';
+/** The RPC handlers of a node, or a peer's methods. */
+export type Service = Record<
+  string,
+  (args: unknown, options?: { readonly timeoutMs: number }) => Promise<unknown>
+>;
 
 /** The types of an RPC handler. Shapes are explained in guest/codec. */
 export interface Signature {
@@ -32,4 +36,12 @@ export function fromPayload(payload: unknown, expected: string): { shape: string
     return { shape: expected, data: toAscii(payload) };
   const { [SHAPE]: shape, ...rest } = payload as Record<string, unknown>;
   return { shape: shape as string, data: toAscii(VALUE in rest ? rest[VALUE] : rest) };
+}
+
+/** Encodes plain data as JSON in ASCII, as guest/codec does. */
+export function toAscii(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[\u0080-\uffff]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }

@@ -2,8 +2,8 @@
 import type { NodeId } from '@lockstep/api';
 import { ViolationError } from '@lockstep/test-harness/suite';
 import type { BootContext, Judge, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
-import type { Edition } from '../editions.ts';
-import type { GoServer, Shared } from './server.ts';
+import { LATEST, type Edition } from '../editions.ts';
+import { Shared, type GoServer } from './server.ts';
 
 /** What the machines of one run share with the test. The solution can't reach it. */
 export interface GoRun {
@@ -21,6 +21,11 @@ export interface GoRun {
   hasCompacted?: true;
 }
 
+/** Returns the state at the start of a run. */
+export function freshGoRun(): GoRun {
+  return { edition: LATEST, servers: new Map(), shared: new Shared(), blocked: new Set() };
+}
+
 /** The observation with which a Go program ends the run. An adapted lab adds it to its own observations. */
 export interface GoFailed {
   readonly kind: 'go failed';
@@ -31,32 +36,21 @@ const FAILED: GoFailed['kind'] = 'go failed';
 /** The facts of a violation that means "this is still the skeleton". */
 export const NOT_IMPLEMENTED = { kind: 'crash', notImplemented: true } as const;
 
-/** Returns the judge that reports what {@link failing} is given. */
+/** Returns the judge that reports what {@link endRun} is given. */
 export function noCrash(run: GoRun): Judge {
   return { property: 'no crash', observe: ({ kind }) => (kind === FAILED ? run.failure : undefined) };
 }
 
-/** Returns a function that ends the run from one of its machines. */
-export function failing(
+/** Ends the run from one of its machines. The result never resolves, so a caller can wait for it to stop. */
+export function endRun(
   run: GoRun,
   context: Pick<BootContext<GoFailed>, 'observe'>,
-): (violation: Violation) => void {
-  return (violation) => {
-    run.failure = violation;
-    // MIT sets no limit on memory. The server stops, and `underRule` finds the failure.
-    if (violation.kind !== 'budget' || run.isLenient?.() !== true) context.observe({ kind: FAILED });
-  };
-}
-
-/** Returns a function that updates the run after each step of one boot of a server. */
-export function stepRecorder(run: GoRun, node: NodeId): (server: GoServer, isBlocked: boolean) => void {
-  let [lastSize, lastSnapshot] = [0, ''];
-  return ({ saved: { state, snapshot } }, isBlocked) => {
-    if (isBlocked) run.blocked.add(node);
-    else run.blocked.delete(node);
-    if (state.length < lastSize && snapshot !== '' && snapshot !== lastSnapshot) run.hasCompacted = true;
-    [lastSize, lastSnapshot] = [state.length, snapshot];
-  };
+  violation: Violation & { readonly stack?: string },
+): Promise<never> {
+  run.failure = violation;
+  // MIT sets no limit on memory. The server stops, and `underRule` finds the failure.
+  if (violation.kind !== 'budget' || run.isLenient?.() !== true) context.observe({ kind: FAILED });
+  return new Promise(() => undefined);
 }
 
 /** Records a missed deadline or cost limit as advice. Throws any other error again. */

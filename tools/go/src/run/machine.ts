@@ -3,15 +3,15 @@ import { ERRNO, type FileSystem } from '../files/file-system.ts';
 import type { Gate } from '../files/gate.ts';
 import { fileCalls } from '../files/wasi.ts';
 import { unpackProgram, type Program } from './program.ts';
-import type { Message } from './protocol.ts';
+import { decodeOutput, type Output, type Packet } from './protocol.ts';
 
-interface Exports {
+/** These make the program emit the layout of a type, the line of a return address, and the layout of its frame. */
+export type Lookup = 'describe' | 'locate' | 'unwind';
+
+interface Exports extends Record<Lookup, (address: number) => void> {
   readonly memory: { readonly buffer: ArrayBuffer };
   _initialize(): void;
   step(): void;
-  describe(type: number): void;
-  locate(address: number): void;
-  unwind(address: number): void;
 }
 
 declare const WebAssembly: {
@@ -24,9 +24,9 @@ const { Instance, Module } = WebAssembly;
 
 /** The world as a Go program sees it. */
 export interface Owner {
-  output(message: Required<Message>): void;
+  output(output: Output): void;
   /** Returns true if the program should call `GetState` before the step ends. */
-  wantsLook(): boolean;
+  wantsLook?(): boolean;
   /** Returns 32 random bits. */
   random(): number;
   /** Files that the program shares with others. By default, it has its own until it ends. */
@@ -75,7 +75,7 @@ export class Machine {
   printed = '';
   /** Stays true if the program ends inside a step. The instance is then unusable. */
   isInside = false;
-  readonly inputs: Message[] = [];
+  readonly inputs: Packet[] = [];
   readonly #go: Exports;
   #owner: Owner;
   #descriptors: Descriptors | undefined;
@@ -88,12 +88,9 @@ export class Machine {
   /** Returns a machine in its initial state. It reuses the instance of this server's previous boot, which is faster. */
   static for(program: string, server: string, owner: Owner): Machine {
     if (loaded?.program !== program)
-      loaded = {
-        program,
-        ...compiled(unpackProgram(program)),
-        machines: new Map(),
-      };
-    const [old, { image }] = [loaded.machines.get(server), loaded];
+      loaded = { program, ...compiled(unpackProgram(program)), machines: new Map() };
+    const old = loaded.machines.get(server);
+    const { image } = loaded;
     if (old === undefined || image === undefined || old.isInside || old.size > MOST_REUSED_BYTES) {
       const made = new Machine(loaded, owner);
       loaded.image ??= Buffer.from(made.#memory);
@@ -101,8 +98,10 @@ export class Machine {
       return made;
     }
     image.copy(old.#memory.fill(0, image.length));
-    [old.#owner, old.printed, old.inputs.length] = [owner, '', 0];
-    [old.#descriptors, old.#meter] = [undefined, 0];
+    old.#owner = owner;
+    old.#descriptors = undefined;
+    old.#meter = old.inputs.length = 0;
+    old.printed = '';
     return old;
   }
 
@@ -128,19 +127,8 @@ export class Machine {
     return this.#memory;
   }
 
-  /** Makes the program emit the layout of the type at this address. */
-  describe(type: number): void {
-    this.#go.describe(type);
-  }
-
-  /** Makes the program emit the file and the line of a return address. */
-  locate(address: number): void {
-    this.#go.locate(address);
-  }
-
-  /** Makes the program emit the layout of a return address's frame. */
-  unwind(address: number): void {
-    this.#go.unwind(address);
+  lookUp(lookup: Lookup, address: number): void {
+    this.#go[lookup](address);
   }
 
   /** Starts Go's runtime and runs the `init` functions. */
@@ -198,7 +186,8 @@ export class Machine {
         c: number,
         ...[name = 0, length = 0, at = 0, size = 0]: number[]
       ) => {
-        this.#owner.output({ kind, a, b, c, name: this.#read(name, length), data: this.#read(at, size) });
+        const packet = { kind, a, b, c, name: this.#read(name, length), data: this.#read(at, size) };
+        this.#owner.output(decodeOutput(packet));
         this.#charge(COST.call + (length + size) * COST.outputByte);
       },
       peek: (header: number) => {
@@ -212,7 +201,7 @@ export class Machine {
         const { name = '', data = '' } = this.inputs.shift() ?? {};
         this.#memory.write(name + data, at, 'latin1');
       },
-      wantsLook: () => (this.#owner.wantsLook() ? 1 : 0),
+      wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
     };
   }
 

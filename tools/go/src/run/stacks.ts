@@ -8,14 +8,23 @@ export function ownFrames(trace: string): string[] {
     .map(([, call = '', place]) => `at ${call.replace(/\([^()]*\)$/, '').replace(/^\S*\//, '')} (${place})`);
 }
 
-/** Lists the goroutines that are blocked on a lock or on a send, or are in a busy loop. Equal ones are listed once. */
-export function blockedGoroutines(server: string, dump: string): string[] {
+/**
+ * Lists the goroutines that are blocked on a lock or on a send, or are in a busy loop. Equal ones are listed once.
+ *
+ * @param hasStuckHandler whether to list the oldest handler of an RPC too.
+ */
+export function blockedGoroutines(server: string, dump: string, hasStuckHandler = false): string[] {
   const counts = new Map<string, number>();
-  for (const trace of dump.split('\n\n')) {
+  const traces = dump.split('\n\n');
+  const idOf = (trace: string): number => Number.parseInt(trace.slice('goroutine '.length));
+  const handlers = traces.filter((trace) => hasStuckHandler && trace.includes('\nlockstep/bridge.handle('));
+  const [stuck] = handlers.sort((a, b) => idOf(a) - idOf(b));
+  for (const trace of traces) {
     const reason = /^goroutine \d+ \[([^\],]+)/.exec(trace)?.[1] ?? '';
     const state = trace.includes('(*Loop).spin') ? 'busy loop' : reason;
     const frames = ownFrames(trace);
-    if (frames.length === 0 || !/Lock|chan send|WaitGroup|busy loop/.test(state)) continue;
+    if (frames.length === 0 || !(trace === stuck || /Lock|chan send|WaitGroup|busy loop/.test(state)))
+      continue;
     const text = [`[${state}]`, ...frames].join('\n  ');
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }

@@ -1,4 +1,4 @@
-import { toAscii } from './protocol.ts';
+import { toAscii } from './handlers.ts';
 
 /*
  * A solution saves its whole state each time, as one line `name shape=value` for each call of Encode. We store each

@@ -1,5 +1,5 @@
-import { Machine } from './machine.ts';
-import { OUTPUT } from './protocol.ts';
+import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { Machine, type Lookup } from './machine.ts';
 
 /** How a Go type is stored in memory; see guest/bridge/layout.go. Other types are given by their addresses. */
 export interface Layout {
@@ -18,52 +18,62 @@ export interface Layout {
 /** Returns the layout of the type at an address. */
 export type LayoutOf = (type: number) => Layout;
 
+/** What a program can tell about its own addresses. */
 interface Symbols {
   readonly program: string;
   readonly layoutOf: LayoutOf;
+  /** Returns the `file:line` of a return address. */
   readonly locate: (address: number) => string;
+  /** See guest/bridge/goroutines.go. */
   readonly unwind: (address: number) => unknown;
 }
 
 let latest: Symbols | undefined;
 
-/** Returns the layouts of a program's types. */
-export function layoutsOf(program: string): LayoutOf {
-  return symbolsOf(program).layoutOf;
-}
-
-/** Returns a function that finds the `file:line` of a return address in a program. */
-export function locatorOf(program: string): Symbols['locate'] {
-  return symbolsOf(program).locate;
-}
-
-/** Returns a function that calls a program's `unwind`; see guest/bridge/goroutines.go. */
-export function unwinderOf(program: string): Symbols['unwind'] {
-  return symbolsOf(program).unwind;
-}
-
 /** The answers come from an instance that takes no part in any run. */
-function symbolsOf(program: string): Symbols {
+export function symbolsOf(program: string): Symbols {
   if (latest?.program === program) return latest;
-  let [text, draws] = ['', 0];
+  let text = '';
+  let draws = 0;
   const machine = Machine.for(program, '(types)', {
-    output: ({ kind, data }) => void (kind === OUTPUT.text && (text = data)),
-    wantsLook: () => false,
+    output: (output) => void (output.kind === 'text' && (text = output.text)),
     random: () => Math.imul(++draws, 0x9e3779b9),
   });
   machine.nowNs = 1e6;
   machine.initialize();
-  const layoutOf = cached((type) => (machine.describe(type), JSON.parse(text) as Layout));
-  const locate = cached((address) => (machine.locate(address), Buffer.from(text, 'latin1').toString()));
-  const unwind = cached((address): unknown => (machine.unwind(address), JSON.parse(text)));
-  return (latest = { program, layoutOf, locate, unwind });
+  const cached = <T>(lookup: Lookup, parse: (text: string) => T): ((address: number) => T) => {
+    const known = new Map<number, T>();
+    return (address) => {
+      if (!known.has(address)) {
+        machine.lookUp(lookup, address);
+        known.set(address, parse(text));
+      }
+      return known.get(address) as T;
+    };
+  };
+  const layoutOf = cached<Layout>('describe', JSON.parse);
+  return (latest = {
+    program,
+    layoutOf,
+    locate: cached('locate', String),
+    unwind: cached('unwind', JSON.parse),
+  });
 }
 
-function cached<T>(ask: (address: number) => T): (address: number) => T {
-  const known = new Map<number, T>();
-  return (address) => {
-    let answer = known.get(address);
-    if (answer === undefined) known.set(address, (answer = ask(address)));
-    return answer;
-  };
+/** Returns the solution's lines in a list of return addresses, innermost first. It only reads the instance's memory. */
+export function callersAt(program: string, memory: Buffer, address: number, length: number): SourcePlace[] {
+  try {
+    return Array.from({ length }, (_, i) => memory.readUIntLE(address + 8 * i, 6))
+      .map(symbolsOf(program).locate)
+      .flatMap(ownPlace);
+  } catch {
+    // A solution that uses `unsafe` can mislead us. That must not change its run.
+    return [];
+  }
+}
+
+/** Reads a `file:line` of the compiled program. The result is empty unless it's in the solution. */
+export function ownPlace(text: string): SourcePlace[] {
+  const [, file, line] = /^solution(?:@v0\.0\.0)?\/(.+):(\d+)$/.exec(text) ?? [];
+  return file === undefined ? [] : [{ file, line: Number(line) }];
 }

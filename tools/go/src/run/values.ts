@@ -1,4 +1,4 @@
-import type { Layout, LayoutOf } from './layouts.ts';
+import type { Layout, LayoutOf } from './symbols.ts';
 
 const [WORD, MOST_ITEMS, MOST_CHARACTERS, MOST_DEPTH] = [8, 16, 60, 4];
 /** A type's own description is followed by those of a map's key, element and group of slots. */

@@ -1,46 +1,56 @@
-import type { Host, Timer } from '@lockstep/api';
-import type { Violation } from '@lockstep/test-harness/suite';
+import type { Timer } from '@lockstep/api';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import { endRun, type GoFailed, type GoRun } from './judging.ts';
 import { broken } from './words.ts';
 
-/** Ends the run. */
-export type Fail = (violation: Violation & { readonly stack?: string }) => void;
+type Context = Pick<BootContext<GoFailed>, 'host' | 'observe'>;
 
-/** This is longer than two calls of `Call` can take. */
+/** This is longer than two calls to unreachable servers can take. */
 const DEADLOCK_MS = 15_000;
 
-/** Ends the run if one boot of a Go program crashes or deadlocks. */
+/** Watches one boot of the node's program in `run.servers`. It ends the run if that crashes or deadlocks. */
 export class Watchdog {
-  readonly #host: Host;
-  readonly #fail: Fail;
-  readonly #blocked: () => readonly string[];
+  readonly #context: Context;
+  readonly #run: GoRun;
   #deadlock: Timer | undefined;
+  #lastSize = 0;
+  #lastSnapshot = '';
 
-  constructor(host: Host, fail: Fail, blocked: () => readonly string[]) {
-    [this.#host, this.#fail, this.#blocked] = [host, fail, blocked];
+  constructor(context: Context, run: GoRun) {
+    this.#context = context;
+    this.#run = run;
   }
 
   crashed(error: string, frames: readonly string[]): void {
     const kind = /^fatal error: .*out of memory/.test(error) ? 'budget' : 'crash';
-    const violation = broken('no crash/exit', { node: this.#host.id, error }, { kind });
-    this.#fail({ ...violation, ...(frames.length === 0 ? {} : { stack: frames.join('\n') }) });
+    const violation = broken('no crash/exit', { node: this.#context.host.id, error }, { kind });
+    void endRun(this.#run, this.#context, {
+      ...violation,
+      ...(frames.length === 0 ? {} : { stack: frames.join('\n') }),
+    });
   }
 
   /** @param isLooking true if a call of `GetState` is blocked. */
   stepped(isLooking: boolean): void {
-    if (isLooking) {
-      this.#deadlock ??= this.expect('no deadlock/GetState');
-      return;
-    }
-    this.#deadlock?.cancel();
-    this.#deadlock = undefined;
+    const { id } = this.#context.host;
+    const { state = '', snapshot = '' } = this.#run.servers.get(id)?.saved ?? {};
+    if (state.length < this.#lastSize && snapshot !== '' && snapshot !== this.#lastSnapshot)
+      this.#run.hasCompacted = true;
+    this.#lastSize = state.length;
+    this.#lastSnapshot = snapshot;
+    this.#run.blocked[isLooking ? 'add' : 'delete'](id);
+    if (!isLooking) this.#deadlock?.cancel();
+    this.#deadlock = isLooking ? (this.#deadlock ?? this.expect('no deadlock/GetState')) : undefined;
   }
 
   /** Reports a deadlock unless the timer is cancelled in time. */
   expect(id: 'no deadlock/GetState' | 'no deadlock/Start'): Timer {
-    const lead = { kind: 'stall', sinceMs: this.#host.clock.now(), waiting: [this.#host.id] };
-    return this.#host.clock.after(DEADLOCK_MS, () => {
-      const values = { node: this.#host.id, seconds: DEADLOCK_MS / 1000 };
-      this.#fail({ ...broken(id, values, { kind: 'liveness', lead }), stack: this.#blocked().join('\n') });
+    const { id: node, clock } = this.#context.host;
+    const lead = { kind: 'stall', sinceMs: clock.now(), waiting: [node] };
+    return clock.after(DEADLOCK_MS, () => {
+      const violation = broken(id, { node, seconds: DEADLOCK_MS / 1000 }, { kind: 'liveness', lead });
+      const stack = this.#run.servers.get(node)?.blocked().join('\n') ?? '';
+      void endRun(this.#run, this.#context, { ...violation, stack });
     });
   }
 }

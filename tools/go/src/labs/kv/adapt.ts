@@ -61,6 +61,7 @@ export function adapt(lab: KvLab): KvLab {
 function replicatedLab(lab: KvLab): KvLab {
   return {
     ...lab,
+    waitsForHandlers: true,
     traceHints: { ...lab.traceHints, vocabulary },
     explainers: [
       (failed: FailedRun) => twoLeaders(failed),

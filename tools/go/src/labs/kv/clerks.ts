@@ -3,8 +3,8 @@ import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import { Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { failing, NOT_IMPLEMENTED } from '../../run/judging.ts';
-import { INPUT, OUTPUT, type Message } from '../../run/protocol.ts';
+import { endRun, NOT_IMPLEMENTED } from '../../run/judging.ts';
+import { INPUT } from '../../run/protocol.ts';
 import type { GoServer } from '../../run/server.ts';
 import { broken } from '../../run/words.ts';
 import { programOn } from './machines.ts';
@@ -13,13 +13,20 @@ import type { StoreRun } from './run.ts';
 /** The result of a Put that may or may not have taken effect. */
 export const MAYBE = 'ErrMaybe';
 
-/** What a Go clerk returned. Up to 2024, its versions mean nothing. */
+/** What a clerk's method returned. Up to 2024, the error is always `OK`. */
+export interface Result {
+  readonly Value: string;
+  readonly Version: number;
+  readonly Err: string;
+}
+
+/** A result as the judges see it. Up to 2024, its versions mean nothing. */
 export type Outcome = StoreOutput | typeof MAYBE;
 
 /** No key reaches this version. */
 const NEVER = 1_000_000;
 /** Solutions take a clerk's id from the time of day, so no two clerks are made at the same moment. */
-const APART_MS = 0.01;
+export const APART_MS = 0.01;
 /** The clerk's method for each operation. */
 export const METHODS = { get: 'Get', put: 'Put', 'put-if': 'Put', append: 'Append' };
 
@@ -32,7 +39,7 @@ export class Clerks {
   readonly #run: StoreRun;
   readonly #go: GoServer;
   readonly #recorder: Recorder<StoreInput, Outcome>;
-  readonly #waiting = new Map<number, (result: Required<Message>) => void>();
+  readonly #waiting = new Map<number, (result: Result) => void>();
   readonly #since = new Map<number, number>();
   #hasCalled = false;
 
@@ -43,14 +50,10 @@ export class Clerks {
     const shown = (input: StoreInput, outcome?: Outcome): string | Sentence =>
       describe(input, outcome, run.edition.hasVersions);
     this.#recorder = new Recorder(name, (seen) => context.observe(seen), shown, context.show);
-    this.#go = programOn(
-      context,
-      run,
-      (message) => {
-        if (message.kind === OUTPUT.result) this.#waiting.get(message.a)?.(message);
-      },
-      () => (this.#hasCalled = true),
-    );
+    this.#go = programOn(context, run, {
+      output: (output) => void (output.kind === 'result' && this.#waiting.get(output.clerk)?.(output.result)),
+      onRpc: () => (this.#hasCalled = true),
+    });
     this.#go.boot(false);
   }
 
@@ -123,60 +126,44 @@ export class Clerks {
     // ErrMaybe stands for ErrVersion in the reply to a retry, so the key must have moved on.
     const { version: found } = await this.#get(clerk, key);
     const values = { node: this.#context.host.id, operation: describeCall(input), found };
-    if (found <= version) failing(this.#run, this.#context)(broken('contract/ErrMaybe', values));
+    if (found <= version) void endRun(this.#run, this.#context, broken('contract/ErrMaybe', values));
     return outcome;
   }
 
   #call(clerk: number, input: StoreInput): Promise<Outcome> {
     const { host, boot } = this.#context;
     return this.#recorder.record(`${host.id}.${boot}.${clerk + 1}`, input, async () => {
-      const result = await new Promise<Required<Message>>((resolve) => {
+      const result = await new Promise<Result>((resolve) => {
         this.#waiting.set(clerk, resolve);
         this.#since.set(clerk, host.clock.now());
-        this.#go.send({
-          kind: INPUT.operation,
-          a: clerk,
-          b: input.op === 'put-if' ? input.version : 0,
-          name: toBytes(`${METHODS[input.op]} ${input.key}`),
-          data: input.op === 'get' ? '' : toBytes(input.value),
-        });
+        const value = input.op === 'get' ? '' : input.value;
+        const version = input.op === 'put-if' ? input.version : 0;
+        this.#go.send(INPUT.operation(clerk, METHODS[input.op], input.key, value, version));
       });
       this.#since.delete(clerk);
       this.#run.answers++;
       const outcome = outcomeOf(input, result);
       if (input.op === 'put-if' && input.version !== NEVER)
-        this.#run.puts.push({ ...input, error: result.name });
+        this.#run.puts.push({ ...input, error: result.Err });
       if (outcome !== undefined && this.#hasCalled) return outcome;
-      const values = { node: host.id, operation: describeCall(input), error: quoted(result.name) };
-      failing(
-        this.#run,
-        this.#context,
-      )(
-        this.#hasCalled
-          ? broken('contract/error', values)
-          : broken('not implemented/clerk', { node: host.id, operation: values.operation }, NOT_IMPLEMENTED),
-      );
-      return new Promise<never>(() => undefined);
+      const values = { node: host.id, operation: describeCall(input) };
+      const violation = this.#hasCalled
+        ? broken('contract/error', { ...values, error: quoted(result.Err) })
+        : broken('not implemented/clerk', values, NOT_IMPLEMENTED);
+      return endRun(this.#run, this.#context, violation);
     });
   }
 }
 
 /** Returns `undefined` for an error that the method must not return. */
-export function outcomeOf(
-  input: StoreInput,
-  { name: error, b, data }: Required<Pick<Message, 'name' | 'b' | 'data'>>,
-): Outcome | undefined {
+export function outcomeOf(input: StoreInput, { Value, Version, Err }: Result): Outcome | undefined {
   if (input.op === 'get') {
-    if (error === 'ErrNoKey') return { value: '', version: 0 };
-    return error === 'OK' ? { value: Buffer.from(data, 'latin1').toString(), version: b } : undefined;
+    if (Err === 'ErrNoKey') return { value: '', version: 0 };
+    return Err === 'OK' ? { value: Value, version: Version } : undefined;
   }
-  if (error === 'OK') return input.op === 'put-if' ? input.version + 1 : 1;
-  if (error === 'ErrVersion' || error === 'ErrNoKey') return false;
-  return error === MAYBE ? MAYBE : undefined;
-}
-
-function toBytes(text: string): string {
-  return Buffer.from(text).toString('latin1');
+  if (Err === 'OK') return input.op === 'put-if' ? input.version + 1 : 1;
+  if (Err === 'ErrVersion' || Err === 'ErrNoKey') return false;
+  return Err === MAYBE ? MAYBE : undefined;
 }
 
 /** Shows the end of a long value, where the latest append is. */

@@ -1,7 +1,5 @@
 import type { StoreInput } from '@lockstep/linearizability';
-import { LATEST } from '../../editions.ts';
-import type { GoRun } from '../../run/judging.ts';
-import { Shared } from '../../run/server.ts';
+import { freshGoRun, type GoRun } from '../../run/judging.ts';
 
 /** A versioned Put. */
 export type Put = Extract<StoreInput, { op: 'put-if' }>;
@@ -24,14 +22,5 @@ export interface StoreRun extends GoRun {
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
   const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
-  return {
-    shared: new Shared(),
-    servers: new Map(),
-    blocked: new Set(),
-    edition: LATEST,
-    versions: new Map(),
-    puts: [],
-    pendingSince: new Map(),
-    ...counts,
-  };
+  return { ...freshGoRun(), versions: new Map(), puts: [], pendingSince: new Map(), ...counts };
 }

@@ -1,11 +1,10 @@
 import { posix } from 'node:path';
 import { ERRNO, unlessFailing } from '../../files/file-system.ts';
-import { fromPayload, signatureOf, toPayload, type Handlers } from '../../run/handlers.ts';
+import { fromPayload, signatureOf, toPayload, type Handlers, type Service } from '../../run/handlers.ts';
+import { INPUT } from '../../run/protocol.ts';
 import { quoted } from './journal.ts';
 import type { Process, Question } from './process.ts';
 import { say } from './words.ts';
-
-type Service = Record<string, (args: unknown, options?: { readonly timeoutMs: number }) => Promise<unknown>>;
 
 /** net/rpc has no timeout. */
 const FOREVER = { timeoutMs: 36_000_000 };
@@ -80,9 +79,9 @@ export class Calls {
     const isUnix = question.subject === 'unix';
     const address = this.#addressOf(question).replace(/^:0?$/, `:${40_000 + listeners.size}`);
     if (isUnix ? folder.find(address) !== undefined : listeners.get(address)?.isRunning === true)
-      return question.answer({ b: ERRNO.EADDRINUSE });
+      return question.answer({ error: ERRNO.EADDRINUSE });
     if (isUnix && unlessFailing(() => folder.files.create(address, 'file')) === undefined)
-      return question.answer({ b: ERRNO.ENOENT });
+      return question.answer({ error: ERRNO.ENOENT });
     listeners.set(address, this.#process);
     this.#process.context.host.serve(this.#service);
     question.answer({ data: isUnix ? question.data : address });
@@ -96,7 +95,7 @@ export class Calls {
       return question.answer({ data: String(listener.command.pid) });
     const step = { kind: 'call', subject: address } as const;
     this.#process.schedule(step, undefined, question.lines, this.#pace(address), () =>
-      question.answer({ b: isMissing ? ERRNO.ENOENT : ERRNO.ECONNREFUSED }),
+      question.answer({ error: isMissing ? ERRNO.ENOENT : ERRNO.ECONNREFUSED }),
     );
   }
 
@@ -106,10 +105,10 @@ export class Calls {
     this.#service[name] = (payload) =>
       new Promise((reply) => {
         if (!this.#process.isRunning) return reply({ [ERROR]: CLOSED });
-        const [a, args] = [++this.#requests, fromPayload(payload, signature.argsShape)];
-        const start = (): void =>
-          this.#process.request({ a, name: `${name}\t${args.shape}`, data: args.data });
-        this.#open.set(a, { shape: signature.replyShape, reply });
+        const id = ++this.#requests;
+        const request = INPUT.processRequest(id, name, fromPayload(payload, signature.argsShape));
+        const start = (): void => this.#process.go.send(request);
+        this.#open.set(id, { shape: signature.replyShape, reply });
         if (this.#backlog === undefined) start();
         else this.#backlog.push(start);
       });
@@ -119,24 +118,24 @@ export class Calls {
     const [process, { lines, data }] = [this.#process, question];
     const [method = '', shape = '', pid] = question.subject.split('\t');
     const step = { kind: 'call', subject: method } as const;
-    const ended = (): void => question.answer({ b: PEER_ENDED });
+    const ended = (): void => question.answer({ error: PEER_ENDED });
     const ms = this.#pace(`${method} ${data} ${this.#latest.reply}`.slice(0, 1000));
     process.schedule(step, process.job.faultAt(process, step), lines, ms, () => {
       const peer = process.job.processes.find(({ command }) => String(command.pid) === pid);
       if (peer?.isRunning !== true) return ended();
       const signature = peer.calls.#handlers.get(method);
       if (signature === undefined)
-        return question.answer({ b: REFUSED, data: `rpc: can't find method ${method}` });
+        return question.answer({ error: REFUSED, data: `rpc: can't find method ${method}` });
       const replied = (payload: unknown): void => {
         const error = (payload as Partial<Record<string, string>> | null)?.[ERROR];
         if (error !== undefined)
-          return error === CLOSED ? ended() : question.answer({ b: REFUSED, data: error });
+          return error === CLOSED ? ended() : question.answer({ error: REFUSED, data: error });
         const reply = fromPayload(payload, signature.replyShape);
         this.#latest.reply = reply.data;
-        question.answer({ name: reply.shape, data: reply.data });
+        question.answer(reply);
       };
       const call = process.context.host.peer<Service>(peer.node)[method];
-      process.from(
+      process.go.from(
         lines,
         () => void call?.(toPayload(data, shape, signature.argsShape), FOREVER).then(replied, ended),
       );

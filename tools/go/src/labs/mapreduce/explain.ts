@@ -167,7 +167,7 @@ class Story {
     return [...latest.values()].flatMap((process) => {
       const { node, end } = process;
       const call = this.#calls.findLast((one) => one.node === node);
-      const main = process
+      const main = process.go
         .stacks()
         .split('\n\n')
         .find((trace) => /^main\.(?:worker|coordinator)/m.test(trace));

@@ -95,7 +95,7 @@ function unfinished(job: Job, limitMs: number, isAfterFault = false): Violation 
   const difference = job.folder.isComplete ? undefined : job.folder.difference();
   const what = difference === undefined ? say('difference/complete', {}) : describe(job, difference);
   const stack = job.running
-    .flatMap((process) => blockedGoroutines(process.node, process.stacks()))
+    .flatMap((process) => blockedGoroutines(process.node, process.go.stacks()))
     .join('\n');
   const facts = { kind: 'liveness', node: COORDINATOR } as const;
   return { ...broken('job completion/late', { when, what }, facts), ...(stack === '' ? {} : { stack }) };

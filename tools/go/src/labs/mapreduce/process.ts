@@ -1,23 +1,17 @@
-import type { NodeId, Timer } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
 import { asWork, type BootContext, type Sentence } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
-import { callersAt } from '../../run/callers.ts';
-import { crashOf } from '../../run/crash.ts';
-import { Fields } from '../../run/fields.ts';
-import { Goroutines } from '../../run/goroutines.ts';
-import { ENDLESS, Exit, Machine } from '../../run/machine.ts';
-import { INPUT, OUTPUT, type Message } from '../../run/protocol.ts';
+import { Instance } from '../../run/instance.ts';
+import { ENDLESS } from '../../run/machine.ts';
+import { INPUT, type Answer, type Output } from '../../run/protocol.ts';
 import { Calls } from './calls.ts';
 import { FileAccess } from './file-access.ts';
 import type { Fault, Job } from './job.ts';
 import { quoted, type Deed, type Entry, type Noted, type Step } from './journal.ts';
 import { broken, say } from './words.ts';
 
-/** These match guest/process. */
-const KIND = { question: 100, answer: 100, main: 101, request: 102 };
+/** The length of `callers` in guest/process. */
 const CALLERS = 20;
-/** On Linux, an idle Go program also sleeps for at least a millisecond. */
-const IDLE_NS = 1.05e6;
 
 /** A message from guest/process. Its goroutine may be waiting for the answer. */
 export interface Question {
@@ -25,7 +19,7 @@ export interface Question {
   readonly subject: string;
   readonly data: string;
   readonly lines: readonly SourcePlace[];
-  answer(answer?: Pick<Message, 'b' | 'name' | 'data'>): void;
+  answer(answer?: Answer): void;
 }
 
 /** How to start a process. */
@@ -51,41 +45,31 @@ export class Process {
   end: Entry | undefined;
   /** Set if Go's runtime has ended the process. */
   panic: { readonly error: string; readonly stack: string } | undefined;
+  readonly go: Instance;
   readonly #files = new FileAccess(this);
-  readonly #program: string;
-  readonly #go: Machine;
-  readonly #fields: Fields | undefined;
-  readonly #goroutines: Goroutines | undefined;
   readonly #repeats = new Map<string, number>();
-  #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
-  #hasStarted = false;
-  #isIdle = false;
-  #lastLine = '';
-  #trace = '';
-  #dump: string | undefined;
 
   constructor(job: Job, context: BootContext<Noted>, command: Command) {
-    [this.job, this.context, this.command, this.node] = [job, context, command, context.host.id];
-    this.#program = String(context.exports['program']);
-    this.#fields = context.show && new Fields(this.#program, context.show);
-    this.#goroutines = context.switched && new Goroutines(this.#program, context.switched);
+    this.job = job;
+    this.context = context;
+    this.command = command;
+    this.node = context.host.id;
     // Shrinking may set every draw to zero, and even then all processes must differ.
-    let random = context.host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(command.pid, 0x9e3779b9);
-    this.#go = Machine.for(this.#program, this.node, {
+    const seed = context.host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(command.pid, 0x9e3779b9);
+    this.go = new Instance(String(context.exports['program']), context.host, context, seed, {
       args: command.args,
       env: [`PWD=${command.folder}`, `LOCKSTEP_PID=${command.pid}`],
       files: job.folder.files,
       // An init function can't wait.
-      gate: (operation, perform) => (this.#hasStarted ? this.#files.gate(operation, perform) : perform()),
-      output: (message) => this.#output(message),
-      wantsLook: () => false,
-      random: () => (random = (Math.imul(random, 747796405) + 2891336453) | 0),
+      gate: (operation, perform) => (this.go.hasStarted ? this.#files.gate(operation, perform) : perform()),
+      output: (output) => this.#output(output),
+      crashed: (error, frames) => this.#crashed(error, frames.join('\n')),
     });
   }
 
   /** False once the process can have no more effects. */
   get isRunning(): boolean {
-    return this.end === undefined && this.#dump === undefined;
+    return !this.go.isStopped;
   }
 
   /** True if a failure will be explained. Only then does the journal keep data. */
@@ -94,15 +78,8 @@ export class Process {
   }
 
   start(): void {
-    this.#go.nowNs = this.#worldNs + this.command.pid;
-    this.#guarded(() => this.#go.initialize());
-    this.#hasStarted = true;
-    this.#send({ kind: KIND.main, name: this.command.role, a: 2 * this.context.host.random.integer(0, 2) });
-  }
-
-  /** Starts the handler of an RPC. */
-  request(request: Omit<Message, 'kind'>): void {
-    this.#send({ ...request, kind: KIND.request });
+    this.go.start(this.command.pid);
+    this.go.send(INPUT.main(this.command.role, 2 * this.context.host.random.integer(0, 2)));
   }
 
   /** Adds an entry to the journal and the timeline. */
@@ -110,14 +87,8 @@ export class Process {
     const { journal, world } = this.job;
     const entry = { ...deed, node: this.node, pid: this.command.pid, atMs: world.now, task: this.task };
     const index = journal.push(entry) - 1;
-    this.from(deed.lines ?? [], () => this.context.observe({ kind: 'noted', index, text: deed.text }));
+    this.go.from(deed.lines ?? [], () => this.context.observe({ kind: 'noted', index, text: deed.text }));
     return entry;
-  }
-
-  /** Attributes the events of an action to the solution's lines. */
-  from(lines: readonly SourcePlace[], act: () => void): void {
-    if (this.context.fromLines === undefined) act();
-    else this.context.fromLines(lines, act);
   }
 
   /** Counts how often the process has done the same thing since its latest Map or Reduce. */
@@ -137,7 +108,7 @@ export class Process {
   ): void {
     const after = (delayMs: number, body: () => void): void => {
       const fire = (): void => void (this.isRunning && body());
-      this.from(
+      this.go.from(
         lines,
         () => void asWork(this.context, step.kind, () => this.context.host.clock.after(delayMs, fire)),
       );
@@ -159,23 +130,8 @@ export class Process {
   finish(deed: Deed): void {
     if (!this.isRunning) return;
     this.end = this.note(deed);
-    this.#timer?.timer.cancel();
-    this.#goroutines?.stop();
+    this.go.stop();
     this.calls.disconnect();
-  }
-
-  /** Returns the stack traces of all goroutines. The process has no effects after that. */
-  stacks(): string {
-    if (this.isRunning && this.#hasStarted) {
-      this.#dump = '';
-      this.#go.inputs.push({ kind: INPUT.stacks });
-      this.#guarded(() => this.#go.step());
-    }
-    return this.#dump ?? '';
-  }
-
-  get #worldNs(): number {
-    return Math.round(this.context.host.clock.now() * 1e6) + 1e6;
   }
 
   #describe({ kind, subject }: Step): Sentence {
@@ -183,88 +139,25 @@ export class Process {
     return say(`before/${kind}`, { name: this.job.folder.nameOf(subject) });
   }
 
-  #send(input: Message): void {
-    if (!this.isRunning) return;
-    this.#go.inputs.push(input);
-    this.#isIdle = false;
-    this.#step();
+  #crashed(error: string, stack: string): void {
+    this.panic = { error, stack };
+    const lines = [...stack.matchAll(/\((\S+):(\d+)\)$/gm)].map(([, file = '', line]) => ({
+      file,
+      line: Number(line),
+    }));
+    const what = say('dies', { error });
+    this.finish({ kind: 'exit', text: what, lines, isSuspect: true });
+    // MIT's tests survive a worker's panic. But these two are too expensive to repeat.
+    if (error.startsWith(ENDLESS) || /^fatal error: .*out of memory/.test(error))
+      this.job.abort(broken('no crash/process', { node: this.node, what }, { kind: 'crash' }), stack);
   }
 
-  #step(): void {
-    const go = this.#go;
-    if (!this.isRunning || go.isInside) return;
-    go.nowNs = Math.max(go.nowNs, this.#worldNs);
-    this.#guarded(() => go.step());
-    this.#fields?.show(go.bytes);
-    this.#goroutines?.look(go.bytes);
-    if (!this.isRunning) return;
-    this.#print();
-    const dueNs = Math.ceil(Math.max(go.dueNs, this.#isIdle ? go.nowNs + IDLE_NS : 0) / 1000) * 1000;
-    if (dueNs === this.#timer?.dueNs) return;
-    this.#timer?.timer.cancel();
-    this.#timer = undefined;
-    if (dueNs === Infinity) return;
-    const timer = this.context.host.clock.after((dueNs - this.#worldNs) / 1e6, () => {
-      if (!this.isRunning) return;
-      [this.#timer, this.#isIdle, go.nowNs] = [undefined, true, Math.max(go.nowNs, dueNs)];
-      this.#step();
-    });
-    this.#timer = { dueNs, timer };
-  }
-
-  #guarded(run: () => void): void {
-    try {
-      run();
-    } catch (thrown) {
-      const remains = { printed: this.#printed, memoryBytes: this.#go.size, trace: this.#trace };
-      const [error, frames] = crashOf(thrown, remains);
-      if (!this.isRunning) return;
-      this.panic = { error, stack: frames.join('\n') };
-      const lines = [...this.panic.stack.matchAll(/\((\S+):(\d+)\)$/gm)].map(([, file = '', line]) => ({
-        file,
-        line: Number(line),
-      }));
-      this.finish({ kind: 'exit', text: say('dies', { error }), lines, isSuspect: true });
-      // MIT's tests survive a worker's panic. But these two are too expensive to repeat.
-      if (error.startsWith(ENDLESS) || /^fatal error: .*out of memory/.test(error))
-        this.job.abort(
-          broken('no crash/process', { node: this.node, what: say('dies', { error }) }, { kind: 'crash' }),
-          this.panic.stack,
-        );
-    }
-  }
-
-  get #printed(): string {
-    return Buffer.from(this.#go.printed, 'latin1').toString();
-  }
-
-  #print(): void {
-    if (this.#go.printed === '') return;
-    for (const line of this.#printed.trimEnd().split('\n'))
-      this.context.host.log.info((this.#lastLine = line));
-    this.#go.printed = '';
-  }
-
-  #output({ kind, a, b, c, name, data }: Required<Message>): void {
-    if (kind === OUTPUT.endless || kind === OUTPUT.flood) {
-      this.#trace = data;
-      throw new Exit(kind === OUTPUT.endless ? ENDLESS : `fatal error: out of memory, with ${a} goroutines`);
-    }
-    if (kind === OUTPUT.text && this.#dump !== undefined) this.#dump = data;
-    if (!this.isRunning) return;
-    this.#isIdle = false;
-    this.#print();
-    if (kind === OUTPUT.booted) this.#fields?.watch(a, b, '');
-    if (kind === OUTPUT.warning && a === 0) this.job.warn(say('gob/lower case', { field: name }));
-    if (kind !== KIND.question) return;
-    const topic = name.slice(0, name.indexOf('\t'));
-    this.#ask(topic, {
-      id: a,
-      subject: name.slice(topic.length + 1),
-      data,
-      lines: this.context.fromLines === undefined ? [] : callersAt(this.#program, this.#go.bytes, c, CALLERS),
-      answer: (answer) => this.#send({ ...answer, kind: KIND.answer, a }),
-    });
+  #output(output: Output): void {
+    if (output.kind === 'warning' && output.warning === 0)
+      this.job.warn(say('gob/lower case', { field: output.subject }));
+    if (output.kind !== 'question') return;
+    const answer = (given: Answer = {}): void => this.go.send(INPUT.answer(output.id, given));
+    this.#ask(output.topic, { ...output, lines: this.go.linesOf(output, CALLERS), answer });
   }
 
   #ask(topic: string, question: Question): void {
@@ -283,8 +176,8 @@ export class Process {
       case 'return':
         return this.finish({ kind: 'exit', text: say(`returns/${this.command.role}`, {}) });
       case 'exit': {
-        const id = subject === '0' || this.#lastLine === '' ? 'exits' : 'exits after';
-        const text = say(id, { status: subject, line: quoted(this.#lastLine) });
+        const id = subject === '0' || this.go.lastLine === '' ? 'exits' : 'exits after';
+        const text = say(id, { status: subject, line: quoted(this.go.lastLine) });
         return this.finish({ kind: 'exit', text, lines, isSuspect: subject !== '0' });
       }
       default:

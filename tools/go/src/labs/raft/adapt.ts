@@ -14,7 +14,7 @@ import {
 } from '@lockstep/test-harness/suite';
 import { paragraph, type FailedRun, type Finding } from '@lockstep/test-harness/explain';
 import { editionNamed } from '../../editions.ts';
-import { advise, failing, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
+import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
 import { eventually, underRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { say } from '../../run/words.ts';
@@ -50,6 +50,7 @@ const NEEDS_STATUS = /^(?:term monotonicity|leader completeness|election needs a
 export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, Seen> {
   return {
     ...lab,
+    waitsForHandlers: true,
     traceHints: { ...lab.traceHints, vocabulary },
     explainers: [() => run.shared.warnings.explain(), blameGetState, ...(lab.explainers ?? [])],
     serverName: (index) => `s${index}`,
@@ -61,24 +62,10 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
       return [noCrash(run), ...lab.judges(world).map(lenient)];
     },
     boot(context) {
-      const { program, edition } = context.exports as { program: string; edition: string };
-      run.edition = editionNamed(edition);
+      run.edition = editionNamed(context.exports['edition']);
       const hasSnapshots = run.edition.hasSnapshots && context.settings['snapshots'] === true;
-      const fail = failing(run, context);
       const factory: RaftFactory = (host, _peers, apply, options) =>
-        new RaftPeer({
-          ...options,
-          program,
-          host,
-          servers: context.servers,
-          run,
-          apply,
-          hasSnapshots,
-          fail,
-          show: context.show,
-          fromLines: context.fromLines,
-          switched: context.switched,
-        }).boot();
+        new RaftPeer({ ...options, context, host, run, apply, hasSnapshots }).boot();
       const settings = { ...context.settings, snapshots: hasSnapshots };
       const observe = (seen: RaftSeen): void => {
         if (seen.kind !== 'refused' || run.slowStart === undefined) context.observe(seen);

@@ -1,26 +1,23 @@
-import type { Apply, ApplyMessage, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
+import type { Apply, ApplyMessage, Host, Raft, RaftOptions } from '@lockstep/api';
 import type { RaftStatus, StartResult, Timer } from '@lockstep/api';
-import { NOT_IMPLEMENTED, stepRecorder } from '../../run/judging.ts';
-import type { Show } from '../../run/fields.ts';
-import { INPUT, OUTPUT, toAscii, type Message } from '../../run/protocol.ts';
-import { GoServer, type Listener } from '../../run/server.ts';
-import { Watchdog, type Fail } from '../../run/watchdog.ts';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import { toAscii } from '../../run/handlers.ts';
+import { endRun, NOT_IMPLEMENTED, type GoFailed } from '../../run/judging.ts';
+import { INPUT, type Output, type OutputOf } from '../../run/protocol.ts';
+import { GoServer } from '../../run/server.ts';
+import { Watchdog } from '../../run/watchdog.ts';
 import { broken } from '../../run/words.ts';
 import type { RaftRun, SlowStart } from './run.ts';
 
 /** What one boot of a Go Raft needs. */
 export interface PeerSetup extends RaftOptions {
-  readonly program: string;
+  readonly context: BootContext<GoFailed>;
+  /** The scope of the node that belongs to Raft. */
   readonly host: Host;
-  readonly servers: readonly NodeId[];
   readonly run: RaftRun;
   readonly apply: Apply;
   /** True if the service takes snapshots in this test. */
   readonly hasSnapshots: boolean;
-  readonly fail: Fail;
-  readonly show: Show | undefined;
-  readonly fromLines: Listener['fromLines'];
-  readonly switched: Listener['switched'];
 }
 
 /** What `Snapshot` gets. The service needs the index and the term at boot, and a Go Raft doesn't deliver them then. */
@@ -38,11 +35,10 @@ export class RaftPeer implements Raft {
   readonly #appliedTerms = new Map<number, number>();
   /** The calls of `Start` that haven't returned, by command. */
   readonly #starts = new Map<string, { readonly call: SlowStart; deadline?: Timer }>();
-  readonly #recordStep: ReturnType<typeof stepRecorder>;
   /** See `Edition.readsStoredSnapshot`. */
   readonly #ignoresOld: boolean;
   /** Set during a call of the lab's `apply`: the snapshot that the service takes in that call. */
-  #applying: { snapshot?: Message } | undefined;
+  #applying: { snapshot?: { readonly index: number; readonly text: string } } | undefined;
   /** The Persister had a snapshot at boot, in a form that only the Raft can read. */
   #hasOpaqueSnapshot = false;
   #status: RaftStatus = { term: 0, isLeader: false };
@@ -55,18 +51,18 @@ export class RaftPeer implements Raft {
   #booted: (() => void) | undefined;
 
   constructor(setup: PeerSetup) {
-    const { program, host, servers } = setup;
+    const { context, host, run } = setup;
     this.#setup = setup;
-    this.#ignoresOld = setup.hasSnapshots && !setup.run.edition.readsStoredSnapshot;
-    this.#recordStep = stepRecorder(setup.run, host.id);
-    this.#watchdog = new Watchdog(host, setup.fail, () => this.#go.blocked());
-    this.#go = new GoServer(program, host, servers, {
-      shared: setup.run.shared,
-      show: setup.show,
-      fromLines: setup.fromLines,
-      switched: setup.switched,
-      output: (message) => this.#output(message),
-      stepped: (isLooking) => this.#stepped(isLooking),
+    this.#ignoresOld = setup.hasSnapshots && !run.edition.readsStoredSnapshot;
+    this.#watchdog = new Watchdog(context, run);
+    this.#go = new GoServer(String(context.exports['program']), host, context.servers, {
+      shared: run.shared,
+      recording: context,
+      output: (output) => this.#output(output),
+      stepped: (isLooking) => {
+        run.hasMissedStatus ||= isLooking;
+        this.#watchdog.stepped(isLooking);
+      },
       crashed: (error, frames) => this.#watchdog.crashed(error, frames),
     });
   }
@@ -93,10 +89,11 @@ export class RaftPeer implements Raft {
     if (this.#isAlmostLeader) return undefined;
     const isPlain = typeof command === 'string' && /^[ -~]*$/.test(command) && !command.startsWith(JSON_MARK);
     const data = isPlain ? command : JSON_MARK + toAscii(command);
-    const [call, before]: [SlowStart, number] = [{ isOver: false }, this.#status.term];
+    const call: SlowStart = { isOver: false };
+    const before = this.#status.term;
     run.terms.set(data, before);
     this.#starts.set(data, { call });
-    this.#go.send({ kind: INPUT.start, data });
+    this.#go.send(INPUT.start(data));
     const { isOver, result } = call;
     if (isOver && result === undefined) return undefined;
     if (result !== undefined && (result.term >= this.#status.term || before === this.#status.term)) {
@@ -113,10 +110,10 @@ export class RaftPeer implements Raft {
     if (index <= this.#lastSnapshot) return;
     this.#lastSnapshot = index;
     const envelope: Envelope = [index, this.#appliedTerms.get(index) ?? 0, data];
-    const input = { kind: INPUT.snapshot, a: index, data: toAscii(envelope) };
-    this.#setup.run.snapshots.set(index, input.data);
-    if (this.#applying === undefined) this.#go.send(input);
-    else this.#applying.snapshot = input;
+    const text = toAscii(envelope);
+    this.#setup.run.snapshots.set(index, text);
+    if (this.#applying === undefined) this.#go.send(INPUT.snapshot(index, text));
+    else this.#applying.snapshot = { index, text };
   }
 
   /** If the course's service doesn't read the stored snapshot, a Raft may store it in any form. */
@@ -151,15 +148,16 @@ export class RaftPeer implements Raft {
     return Math.max(0, own + run.termOffset);
   }
 
-  #output(message: Required<Message>): void {
-    const { kind, a, b, name, data } = message;
-    if (kind === OUTPUT.snapshot || kind === OUTPUT.command) this.#restoreBefore(a);
-    if (kind === OUTPUT.status) this.#report(this.#termFor(a), b === 1);
-    else if (kind === OUTPUT.started) this.#started(message);
-    else if (kind === OUTPUT.snapshot && this.#setup.hasSnapshots) this.#restore(a, data);
-    else if (kind === OUTPUT.command && !this.#isIgnored(a)) {
-      const command: unknown = name.startsWith(JSON_MARK) ? parsed(name.slice(JSON_MARK.length)) : name;
-      this.#applyCommand({ kind: 'command', index: a, term: this.#setup.run.terms.get(name) ?? 0, command });
+  #output(output: Output): void {
+    const { run, hasSnapshots } = this.#setup;
+    if (output.kind === 'snapshot' || output.kind === 'command') this.#restoreBefore(output.index);
+    if (output.kind === 'status') this.#report(this.#termFor(output.term), output.isLeader);
+    else if (output.kind === 'started') this.#started(output);
+    else if (output.kind === 'snapshot' && hasSnapshots) this.#restore(output.index, output.data);
+    else if (output.kind === 'command' && !this.#isIgnored(output.index)) {
+      const { index, command: text } = output;
+      const command: unknown = text.startsWith(JSON_MARK) ? parsed(text.slice(JSON_MARK.length)) : text;
+      this.#applyCommand({ kind: 'command', index, term: run.terms.get(text) ?? 0, command });
     }
   }
 
@@ -181,19 +179,18 @@ export class RaftPeer implements Raft {
     this.#queue(message);
   }
 
-  #started({ a: index, b, c: isLeader, name }: Required<Message>): void {
-    const start = this.#starts.get(name);
+  #started({ command, index, term, isLeader }: OutputOf<'started'>): void {
+    const start = this.#starts.get(command);
     if (start === undefined) return;
-    this.#starts.delete(name);
+    this.#starts.delete(command);
     start.deadline?.cancel();
     start.call.isOver = true;
-    const { run, host, fail } = this.#setup;
-    if (isLeader === 1 && index === -1) {
-      fail(broken('not implemented/Start', { node: host.id }, NOT_IMPLEMENTED));
-    } else if (isLeader === 1) {
-      const term = b + run.termOffset;
-      start.call.result = { index, term };
-      run.terms.set(name, term);
+    const { run, host, context } = this.#setup;
+    if (isLeader && index === -1) {
+      void endRun(run, context, broken('not implemented/Start', { node: host.id }, NOT_IMPLEMENTED));
+    } else if (isLeader) {
+      start.call.result = { index, term: term + run.termOffset };
+      run.terms.set(command, start.call.result.term);
     }
     start.call.onOver?.();
   }
@@ -225,13 +222,14 @@ export class RaftPeer implements Raft {
       const message = this.#inbox.shift();
       if (message === undefined) return;
       this.#isServiceBusy = true;
-      const call: { snapshot?: Message } = (this.#applying = {});
+      this.#applying = {};
       const result = this.#setup.apply(message);
+      const { snapshot } = this.#applying;
       this.#applying = undefined;
-      if (call.snapshot !== undefined) this.#go.send({ ...call.snapshot, b: Number(result !== undefined) });
+      if (snapshot) this.#go.send(INPUT.snapshot(snapshot.index, snapshot.text, result !== undefined));
       this.#isServiceBusy = result !== undefined;
       void result?.then(() => {
-        if (call.snapshot !== undefined) this.#go.send(call.snapshot);
+        if (snapshot) this.#go.send(INPUT.snapshot(snapshot.index, snapshot.text));
         this.#isServiceBusy = false;
         this.#deliver();
       });
@@ -258,12 +256,6 @@ export class RaftPeer implements Raft {
     const isNew = term !== this.#ledTerm;
     [this.#status, this.#ledTerm, this.#isAlmostLeader] = [{ term, isLeader: true }, term, false];
     if (isNew) this.#setup.onLeader?.(term);
-  }
-
-  #stepped(isLooking: boolean): void {
-    if (isLooking) this.#setup.run.hasMissedStatus = true;
-    this.#recordStep(this.#go, isLooking);
-    this.#watchdog.stepped(isLooking);
   }
 }
 

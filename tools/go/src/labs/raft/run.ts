@@ -1,7 +1,5 @@
 import type { ApplyMessage, NodeId, StartResult } from '@lockstep/api';
-import { LATEST } from '../../editions.ts';
-import type { GoRun } from '../../run/judging.ts';
-import { Shared } from '../../run/server.ts';
+import { freshGoRun, type GoRun } from '../../run/judging.ts';
 
 /** What the servers of one run share with the test. The solution can't reach it. */
 export interface RaftRun extends GoRun {
@@ -37,10 +35,7 @@ export interface SlowStart {
 /** Returns the state at the start of a run. */
 export function freshRun(): RaftRun {
   return {
-    edition: LATEST,
-    shared: new Shared(),
-    servers: new Map(),
-    blocked: new Set(),
+    ...freshGoRun(),
     snapshots: new Map(),
     applied: new Map(),
     terms: new Map(),

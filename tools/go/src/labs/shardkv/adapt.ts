@@ -35,6 +35,7 @@ export function adapt({ id, title, entry, contract, reference, layers }: Lab): L
     contract,
     reference,
     layers,
+    waitsForHandlers: true,
     traceHints: { vocabulary },
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map((test) => adaptTest(test, part.servers)) })),
     explainers: [

@@ -1,10 +1,10 @@
 import type { StoreInput } from '@lockstep/linearizability';
 import { Recorder, TRACE } from '@lockstep/test-harness/services';
-import type { BootContext, Violation } from '@lockstep/test-harness/suite';
-import { failing, NOT_IMPLEMENTED } from '../../run/judging.ts';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import { endRun, NOT_IMPLEMENTED } from '../../run/judging.ts';
 import type { GoServer } from '../../run/server.ts';
 import { GO } from '../../run/words.ts';
-import { describe, describeCall, METHODS, outcomeOf, type Outcome } from '../kv/clerks.ts';
+import { describe, describeCall, METHODS, outcomeOf, type Outcome, type Result } from '../kv/clerks.ts';
 import { programOn } from '../kv/machines.ts';
 import { showConfig, type Config } from './config.ts';
 import { Gate } from './gate.ts';
@@ -56,19 +56,14 @@ export class Client {
   operate(caller: Caller, input: StoreInput): Promise<Outcome> {
     return this.#recorder.record(`${caller.node}.${caller.number}`, input, async () => {
       const before = this.#calls;
-      const { Err, Value, Version } = await this.#invoke<{ Err: string; Value: string; Version: number }>(
-        'clerk',
-        caller,
-        { ...input, Method: METHODS[input.op] },
-      );
-      const outcome = outcomeOf(input, { name: Err, b: Version, data: Value });
-      if (input.op === 'put-if') this.#run.puts.push({ ...input, error: Err });
+      const result = await this.#invoke<Result>('clerk', caller, { ...input, Method: METHODS[input.op] });
+      const outcome = outcomeOf(input, result);
+      if (input.op === 'put-if') this.#run.puts.push({ ...input, error: result.Err });
       if (outcome !== undefined) return outcome;
       const operation = describeCall(input);
       if (this.#calls === before) return this.#failAsSkeleton(operation);
-      return this.#fail(
-        GO.broken('contract/error', { node: caller.node, operation, error: JSON.stringify(Err) }),
-      );
+      const values = { node: caller.node, operation, error: JSON.stringify(result.Err) };
+      return endRun(this.#run, this.#context, GO.broken('contract/error', values));
     });
   }
 
@@ -90,13 +85,13 @@ export class Client {
     return config;
   }
 
-  #invoke<Result>(kind: string, { number, source }: Caller, request: object): Promise<Result> {
+  #invoke<T>(kind: string, { number, source }: Caller, request: object): Promise<T> {
     this.#go ??= this.#boot();
     return this.#go.invoke(kind, { ...request, Client: number, Controllers: namesOf(source) });
   }
 
   #boot(): GoServer {
-    const go = programOn(this.#context, this.#run, () => undefined, undefined, {
+    const go = programOn(this.#context, this.#run, {
       nodeNamed: (name) => this.#run.nodes.get(name),
       intercept: async (to, method, args, send) => {
         this.#calls++;
@@ -114,14 +109,8 @@ export class Client {
   }
 
   #failAsSkeleton(operation: string): Promise<never> {
-    return this.#fail(
-      GO.broken('not implemented/clerk', { node: this.#context.host.id, operation }, NOT_IMPLEMENTED),
-    );
-  }
-
-  #fail(violation: Violation): Promise<never> {
-    failing(this.#run, this.#context)(violation);
-    return new Promise(() => undefined);
+    const values = { node: this.#context.host.id, operation };
+    return endRun(this.#run, this.#context, GO.broken('not implemented/clerk', values, NOT_IMPLEMENTED));
   }
 }
 

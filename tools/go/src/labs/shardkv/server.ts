@@ -1,6 +1,5 @@
 import { TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { OUTPUT } from '../../run/protocol.ts';
 import { MAX_RAFT_STATE } from '../kv/limits.ts';
 import { programOn } from '../kv/machines.ts';
 import { CONFIGURATIONS, groupOf, namesOf, serversOf } from './names.ts';
@@ -26,16 +25,13 @@ export class Server {
     run.started.add(id);
     if (run.destroyed.delete(id))
       await disk.write(Object.fromEntries((await disk.entries()).map(([key]) => [key, undefined])));
-    const go = programOn(
-      this.#context,
-      run,
-      ({ kind, a, b }) => {
-        if (kind === OUTPUT.booted) this.isReady = true;
-        if (kind === OUTPUT.status) this.#saw(a, b === 1);
+    const go = programOn(this.#context, run, {
+      nodeNamed: (name) => run.nodes.get(name),
+      output: (output) => {
+        if (output.kind === 'booted') this.isReady = true;
+        if (output.kind === 'status') this.#saw(output.term, output.isLeader);
       },
-      undefined,
-      { nodeNamed: (name) => run.nodes.get(name) },
-    );
+    });
     await go.load();
     go.boot(!isTimed);
     await go.invoke('number', run.boots++);

@@ -84,7 +84,7 @@ export function singleLab(
         throw new Error("only Lockstep's own tests can use a kvsrv in Go");
       };
       const server = async (): Promise<object> => {
-        const go = programOn(own, run, () => undefined);
+        const go = programOn(own, run);
         go.boot();
         await go.invoke('start');
         return { save: lacking };

@@ -2,26 +2,16 @@ import type { StoreInput } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import { Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { BootContext, Violation } from '@lockstep/test-harness/suite';
-import { failing, NOT_IMPLEMENTED } from '../../../run/judging.ts';
+import { endRun, NOT_IMPLEMENTED } from '../../../run/judging.ts';
 import type { GoServer } from '../../../run/server.ts';
 import { broken as brokenInGo } from '../../../run/words.ts';
-import { describeCall, MAYBE, METHODS, quoted, type Outcome } from '../clerks.ts';
+import { APART_MS, describeCall, MAYBE, METHODS, outcomeOf, quoted, type Result } from '../clerks.ts';
 import { programOn } from '../machines.ts';
 import type { Loss, SingleRun } from './run.ts';
 import { broken } from './words.ts';
 
-/** What a clerk's method returned. Up to 2024, the error is always `OK`. */
-export interface Result {
-  readonly Value: string;
-  readonly Version: number;
-  readonly Err: string;
-}
-
 /** An operation with the number of its clerk. */
 export type Call = StoreInput & { readonly clerk: number };
-
-/** Solutions take ids from the time of day, so no two clerks are made at the same moment. */
-const APART_MS = 0.01;
 
 /** The name of a clerk in reports. */
 export function clerkName(clerk: number): string {
@@ -63,12 +53,7 @@ export class Clients {
           : describe(call),
       context.show,
     );
-    this.go = programOn(
-      context,
-      run,
-      () => undefined,
-      () => this.#rpcs++,
-    );
+    this.go = programOn(context, run, { onRpc: () => this.#rpcs++ });
     this.go.boot(false);
   }
 
@@ -78,8 +63,7 @@ export class Clients {
 
   /** Ends the run. */
   fail(violation: Violation): Promise<never> {
-    failing(this.run, this.context)(violation);
-    return new Promise(() => undefined);
+    return endRun(this.run, this.context, violation);
   }
 
   /** Waits for one of the solution's functions. A test has stalled if none of them returns for long. */
@@ -154,10 +138,4 @@ export class Clients {
     if (Err !== 'OK' || op === 'put' || op === 'put-if') return Err;
     return quoted(Value) + (this.run.edition.hasVersions ? `, ${Version}` : '');
   }
-}
-
-function outcomeOf(call: Call, { Value, Version, Err }: Result): Outcome {
-  if (call.op === 'get') return Err === 'OK' ? { value: Value, version: Version } : { value: '', version: 0 };
-  if (Err === 'OK') return call.op === 'put-if' ? call.version + 1 : 1;
-  return Err === MAYBE && MAYBE;
 }

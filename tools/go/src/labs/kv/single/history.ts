@@ -2,8 +2,8 @@ import type { KvSeen } from '@lockstep/lab-kv/seen';
 import { kv, type KvInput, type KvOutput, type Model } from '@lockstep/linearizability';
 import { linearizable, type HistoryEvent } from '@lockstep/test-harness/judges';
 import type { Judge } from '@lockstep/test-harness/suite';
-import { quoted } from '../clerks.ts';
-import type { Call, Result } from './clients.ts';
+import { quoted, type Result } from '../clerks.ts';
+import type { Call } from './clients.ts';
 import type { SingleRun } from './run.ts';
 
 /** What `Clients` adds to the observation of a result. */

@@ -1,5 +1,6 @@
 import { NOT_IMPLEMENTED } from '../../../run/judging.ts';
-import { clerkName, type Call, type Clients, type Result } from './clients.ts';
+import type { Result } from '../clerks.ts';
+import { clerkName, type Call, type Clients } from './clients.ts';
 import { broken, say } from './words.ts';
 
 /** One of the solution's locks. */

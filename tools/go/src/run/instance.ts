@@ -1,0 +1,175 @@
+import type { Host, Timer } from '@lockstep/api';
+import type { BootContext } from '@lockstep/test-harness/suite';
+import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { crashOf } from './crash.ts';
+import { Fields } from './fields.ts';
+import { Goroutines } from './goroutines.ts';
+import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
+import { fromBytes, INPUT, type Output, type Packet } from './protocol.ts';
+import { callersAt } from './symbols.ts';
+
+/** What a recorded run wants to know about a program. */
+export type Recording = Pick<BootContext, 'show' | 'fromLines' | 'switched'>;
+
+/** The server or process that an {@link Instance} belongs to. */
+export interface InstanceOwner extends Omit<Owner, 'random'> {
+  /** Called after each step that the program survives. */
+  stepped?(): void;
+  crashed(error: string, frames: readonly string[]): void;
+}
+
+/**
+ * After a step that only fires a timer and has no output, timers are due no sooner than this. Goroutines that poll then
+ * wake up together. On Linux, an idle Go program also sleeps for at least a millisecond.
+ */
+const IDLE_NS = 1.05e6;
+
+/** Runs one boot of a Go program on a `Host`'s clock, and logs what it prints. */
+export class Instance {
+  readonly machine: Machine;
+  /** True once the program can have no more effects. */
+  isStopped = false;
+  hasStarted = false;
+  lastLine = '';
+  readonly #program: string;
+  readonly #host: Host;
+  readonly #recording: Recording;
+  readonly #owner: InstanceOwner;
+  readonly #fields: Fields | undefined;
+  readonly #goroutines: Goroutines | undefined;
+  #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
+  #isIdle = false;
+  #exitTrace = '';
+  #stacks = '';
+
+  constructor(program: string, host: Host, recording: Recording, seed: number, owner: InstanceOwner) {
+    this.#program = program;
+    this.#host = host;
+    this.#recording = recording;
+    this.#owner = owner;
+    this.#fields = recording.show && new Fields(program, recording.show);
+    this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
+    this.machine = Machine.for(program, host.id, {
+      ...owner,
+      output: (output) => this.#output(output),
+      random: () => (seed = (Math.imul(seed, 747796405) + 2891336453) | 0),
+    });
+  }
+
+  /** Starts Go's runtime. Solutions take seeds from the time of day, so each boot needs its own `aheadNs`. */
+  start(aheadNs: number): void {
+    this.machine.nowNs = this.#worldNs + aheadNs;
+    this.#guarded(() => this.machine.initialize());
+    this.hasStarted = true;
+  }
+
+  /** Gives the program an input. If it's running, it takes the input by itself. */
+  send(input: Packet): void {
+    if (this.isStopped) return;
+    this.machine.inputs.push(input);
+    this.#isIdle = false;
+    this.#step();
+  }
+
+  /** Ends the program. Its goroutines run to the end of the step, without any effect. */
+  stop(): void {
+    this.isStopped = true;
+    this.#timer?.timer.cancel();
+    this.#goroutines?.stop();
+  }
+
+  /** Returns the stack traces of all goroutines. The program has no effects after that, but its waits stay open. */
+  stacks(): string {
+    if (this.isStopped || !this.hasStarted || this.machine.isInside) return this.#stacks;
+    this.isStopped = true;
+    this.machine.inputs.push(INPUT.stacks());
+    this.#guarded(() => this.machine.step());
+    return this.#stacks;
+  }
+
+  /** Returns the solution's lines in the call stack of an output, if the run records lines. */
+  linesOf({ callers }: { readonly callers: number }, depth: number): SourcePlace[] {
+    return this.#recording.fromLines ? callersAt(this.#program, this.machine.bytes, callers, depth) : [];
+  }
+
+  /** Attributes the events of an action to the solution's lines. */
+  from<T>(lines: readonly SourcePlace[], act: () => T): T {
+    if (this.#recording.fromLines === undefined) return act();
+    let result;
+    this.#recording.fromLines(lines, () => void (result = act()));
+    return result as T;
+  }
+
+  get #worldNs(): number {
+    return Math.round(this.#host.clock.now() * 1e6) + 1e6;
+  }
+
+  #step(): void {
+    const { machine } = this;
+    if (machine.isInside || this.isStopped) return;
+    const worldNs = this.#worldNs;
+    machine.nowNs = Math.max(machine.nowNs, worldNs);
+    this.#guarded(() => {
+      try {
+        machine.step();
+        this.#goroutines?.look(machine.bytes);
+      } finally {
+        // The fields matter most after a panic.
+        this.#fields?.show(machine.bytes);
+      }
+    });
+    if (this.isStopped) return;
+    this.#print();
+    this.#owner.stepped?.();
+    // One timer of the Host stands for all of Go's.
+    const dueNs =
+      Math.ceil(Math.max(machine.dueNs, this.#isIdle ? machine.nowNs + IDLE_NS : 0) / 1000) * 1000;
+    if (dueNs === this.#timer?.dueNs) return;
+    this.#timer?.timer.cancel();
+    this.#timer = undefined;
+    if (dueNs === Infinity) return;
+    const timer = this.#host.clock.after((dueNs - worldNs) / 1e6, () => {
+      if (this.isStopped) return;
+      this.#timer = undefined;
+      this.#isIdle = true;
+      machine.nowNs = Math.max(machine.nowNs, dueNs);
+      this.#step();
+    });
+    this.#timer = { dueNs, timer };
+  }
+
+  #guarded(run: () => void): void {
+    try {
+      run();
+    } catch (error) {
+      const { printed, size } = this.machine;
+      const crash = crashOf(error, {
+        printed: fromBytes(printed),
+        memoryBytes: size,
+        trace: this.#exitTrace,
+      });
+      if (!this.isStopped) this.#owner.crashed(...crash);
+      this.isStopped = true;
+    }
+  }
+
+  #print(): void {
+    if (this.machine.printed === '') return;
+    for (const line of fromBytes(this.machine.printed).trimEnd().split('\n'))
+      this.#host.log.info((this.lastLine = line));
+    this.machine.printed = '';
+  }
+
+  #output(output: Output): void {
+    if (output.kind === 'text') this.#stacks = output.text;
+    if (!this.isStopped) this.#print();
+    if ('trace' in output) this.#exitTrace = output.trace;
+    if (output.kind === 'endless') throw new Exit(ENDLESS);
+    if (output.kind === 'flood')
+      throw new Exit(`fatal error: out of memory, with ${output.goroutines} goroutines that haven't ended`);
+    if (this.isStopped) return;
+    if (output.kind !== 'status') this.#isIdle = false;
+    if (output.kind === 'booted') this.#fields?.watch(output);
+    this.#owner.output(output);
+  }
+}
