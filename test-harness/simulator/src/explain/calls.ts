@@ -2,10 +2,12 @@ import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import type { Received, Returned, Sent } from '../trace/record.ts';
-import { listNodes } from './facts.ts';
-import { quote, shapeOf } from './values.ts';
-import { say } from './words.ts';
+import { listNodes, type Facts } from './facts.ts';
+import { say } from './follow/words.ts';
+import { outagesOf, type Outage } from './outages.ts';
 import { largestFirst } from './shares.ts';
+import { quote, shapeOf } from './values.ts';
+import { EXPLAIN } from './words.ts';
 
 /** A call that was sent less than this long ago may simply be in flight. */
 export const IN_FLIGHT_MS = 500;
@@ -13,25 +15,74 @@ export const IN_FLIGHT_MS = 500;
 /** A message that took longer than this counts as delayed. */
 const DELAYED_MS = 100;
 
+/** How many characters of a message a row quotes. */
+export const MAX_QUOTED = 70;
+
+/** What became of a call's messages. */
+type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missing' | 'request late';
+
 /** Returns a call's method with its scope, as the timeline shows it. */
 export function methodOf({ scope, method }: Sent): string {
   return cut(scope === '' ? method : `${scope}.${method}`, MAX_NAME);
 }
 
+/** Returns a call's method and argument. */
+export function requestOf(call: Sent): string {
+  return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quote(call.value, MAX_QUOTED)}`;
+}
+
+/** Returns what became of a call's messages. */
+export function fateOf({ received, reply, returned, deadlineMs }: Sent): Fate {
+  if (returned !== undefined) return returned.isInTime ? 'answered' : 'late';
+  if (received === undefined) return 'request missing';
+  if (received.atMs > deadlineMs) return 'request late';
+  return reply === undefined ? 'no reply' : 'reply missing';
+}
+
+/** Returns the outage that stopped a call's request or reply, if there was one. */
+export function outageOf(run: Facts, call: Sent): Outage | undefined {
+  const { reply, received } = call;
+  if (fateOf(call) === 'answered') return undefined;
+  const [from, to] = reply === undefined ? [call.node, call.to] : [call.to, call.node];
+  const { atMs } = reply ?? received ?? call;
+  const isHandling = received !== undefined && reply === undefined;
+  return outagesOf(run).find(({ kind, node, peer, fromMs, toMs }) => {
+    if (toMs <= atMs || fromMs > (isHandling ? call.deadlineMs : atMs)) return false;
+    return kind === 'cut' ? !isHandling && node === from && peer === to : node === to;
+  });
+}
+
+/** Says how a call ended, with the line that replied. Given the run, it also names the fault in the call's way. */
+export function outcomeOf(call: Sent, run?: Facts): Sentence {
+  const outage = run && outageOf(run, call);
+  const [line] = call.reply?.lines ?? [];
+  return say(call.reply?.error === undefined ? fateOf(call) : 'failed', {
+    reply: quote(call.reply?.value, MAX_QUOTED),
+    place: line === undefined ? '' : say('from a line', { line: line.name }),
+    fault: outage === undefined ? '' : EXPLAIN.say(`fault/${outage.kind}`, { node: outage.node }),
+  });
+}
+
 /** Describes a call and how it ended, as a sentence. */
 export function describeCall(call: Sent): Sentence {
-  const { node: from, to, atMs } = call;
-  return say('call', { at: formatMs(atMs), from, to, request: requestOf(call), outcome: outcomeOf(call) });
+  return describeKind(undefined, [call]);
+}
+
+/** Says how long ago a message's request was sent, if it was delayed. */
+export function ageOf({ call, atMs }: Received | Returned): Sentence | '' {
+  return atMs - call.atMs > DELAYED_MS ? say('age', { age: formatMs(atMs - call.atMs) }) : '';
 }
 
 /** Describes the message that a node was handling when it did something, and how old the message was. */
 export function describeMessage(message: Received | Returned): Sentence {
-  const { call, node, atMs } = message;
-  const ageMs = atMs - call.atMs;
-  const age = ageMs > DELAYED_MS ? say('sent earlier', { age: formatMs(ageMs) }) : '';
-  const values = { node, request: requestOf(call), age };
+  const { call, node } = message;
+  const values = { node, request: requestOf(call), age: ageOf(message) };
   if (message.kind === 'returned')
-    return say('handling a reply', { ...values, from: call.to, reply: quote(message.reply.value) });
+    return say('handling a reply', {
+      ...values,
+      from: call.to,
+      reply: quote(message.reply.value, MAX_QUOTED),
+    });
   return say(call.received === message ? 'handling a request' : 'handling a duplicate', {
     ...values,
     from: call.node,
@@ -45,41 +96,54 @@ export function settledCalls(calls: readonly Sent[], fromMs: number, toMs: numbe
   );
 }
 
-/** Groups calls by method and by the kind of their outcome, most frequent first. */
+/** Returns a key that is equal for calls with the same method, line and kind of outcome. */
+export function kindOfCall(call: Sent): string {
+  const { lines, reply } = call;
+  const answer =
+    fateOf(call) === 'answered' ? [reply?.error ?? shapeOf(reply?.value), reply?.lines?.[0]?.id] : [];
+  return [methodOf(call), lines?.[0]?.id, fateOf(call), ...answer].join();
+}
+
+/** Groups calls by method, line and the kind of their outcome, most frequent first. */
 export function kindsOfCalls(calls: readonly Sent[]): [Sent, ...Sent[]][] {
-  const endOf = ({ received, reply }: Sent): string | boolean =>
-    reply === undefined ? received === undefined : (reply.error ?? shapeOf(reply.value));
-  return largestFirst(calls, (call) => `${methodOf(call)} ${endOf(call)}`);
+  return largestFirst(calls, kindOfCall);
 }
 
-/** Describes one of the groups of {@link kindsOfCalls}, and quotes its last call. */
+/** Describes one of the groups of {@link kindsOfCalls}, and quotes its last reply. */
 export function describeCalls(calls: readonly [Sent, ...Sent[]]): Sentence {
-  const [first] = calls;
-  if (calls.length === 1) return describeCall(first);
-  const last = calls.findLast(({ returned }) => returned !== undefined) ?? calls.at(-1) ?? first;
-  const [from, to] = [listNodes(calls.map(({ node }) => node)), listNodes(calls.map((call) => call.to))];
-  const values = { from, to, count: calls.length, since: formatMs(first.atMs), method: methodOf(first) };
-  return last.received === undefined
-    ? say('calls lost', values)
-    : say('calls alike', {
-        ...values,
-        at: formatMs(last.atMs),
-        request: quote(last.value),
-        outcome: outcomeOf(last),
-      });
+  return describeKind(undefined, calls);
 }
 
-/** Returns a call's method and argument. */
-export function requestOf(call: Sent, characters?: number): string {
-  return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quote(call.value, characters)}`;
+/** Like {@link describeCalls}, with the fault in the calls' way, and further notes. */
+export function describeKind(
+  run: Facts | undefined,
+  calls: readonly [Sent, ...Sent[]],
+  notes: readonly Sentence[] = [],
+): Sentence {
+  const last = calls.at(-1) ?? calls[0];
+  const outcome = outcomeOf(last, run);
+  if (calls.length === 1)
+    return say('call', { from: last.node, to: last.to, request: requestOf(last), outcome, notes });
+  const [line] = last.lines ?? [];
+  const to = listNodes(calls.map((call) => call.to));
+  return say('calls', {
+    from: sendersOf(calls),
+    to: to.length > 5 ? [...to.slice(0, 4), '…'] : to,
+    count: calls.length,
+    method: methodOf(last),
+    place: line === undefined ? '' : EXPLAIN.say('place', { frame: line.name }),
+    outcome,
+    notes,
+  });
 }
 
-function outcomeOf({ received, reply, returned, to }: Sent): Sentence {
-  if (reply === undefined) return say(received === undefined ? 'not arrived' : 'not answered', { to });
-  const values = { to, reply: quote(reply.value) };
-  if (reply.error !== undefined) return say('failed', values);
-  return say(
-    returned === undefined ? 'reply not arrived' : returned.isInTime ? 'answered' : 'answered late',
-    values,
-  );
+/** Names the nodes behind most of these facts, each with its share if there are several. */
+export function sendersOf(facts: readonly { readonly node: string }[]): (string | Sentence)[] {
+  const groups = largestFirst(facts, ({ node }) => node);
+  const named = groups
+    .slice(0, 3)
+    .map(([{ node }, ...rest]) =>
+      groups.length > 1 ? say('of a node', { node, amount: rest.length + 1 }) : node,
+    );
+  return groups.length > 3 ? [...named, '…'] : named;
 }

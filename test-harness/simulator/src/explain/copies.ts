@@ -1,13 +1,10 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { FailedRun, Finding } from '../suite/explainer.ts';
-import type { LostValue } from '../suite/verdict.ts';
-import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { OMITTED, type Received, type Returned, type Stamp, type Wrote } from '../trace/record.ts';
-import { describeMessage } from './calls.ts';
-import { factsOf, leadOf, listNodes, type Facts } from './facts.ts';
-import { paragraph } from './paragraph.ts';
+import { factsOf, listNodes, type Facts } from './facts.ts';
+import { asSentence, describeBatch, stepOf } from './follow/step.ts';
+import { FOLLOW } from './follow/words.ts';
 import { contains, quote } from './values.ts';
 import { say } from './words.ts';
 
@@ -66,14 +63,16 @@ export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Rec
   });
 }
 
-/** Describes a move, with the message that the node was handling. `value` is the value's name. */
-export function describeMove({ node, atMs, write, key, isDrop }: Move, value: string | Sentence): Sentence {
+/** Describes a move as a clause. `value` is the value's name. */
+export function describeKeyChange({ node, write, key, isDrop }: Move, value: string | Sentence): Sentence {
   const [, content] = write.entries.find(([name]) => name === key) ?? [];
-  const values = { node, at: formatMs(atMs), value, key: cut(key, MAX_NAME), content: quote(content) };
-  const what = say(isDrop ? (content === undefined ? 'deleted' : 'overwrote') : 'stored', values);
-  return write.during === undefined
-    ? what
-    : say('sentences', { parts: [what, describeMessage(write.during)] });
+  const values = { node, value, key: cut(key, MAX_NAME), content: quote(content, 70) };
+  return FOLLOW.say(isDrop ? (content === undefined ? 'deleted' : 'overwrote') : 'stored', values);
+}
+
+/** Describes a move, with the request that the node was working on. */
+export function describeMove(move: Move, value: string | Sentence): Sentence {
+  return stepOf({ facts: [] }, move.write, describeKeyChange(move, value)).sentence;
 }
 
 /** Says which disks have a value in the end. */
@@ -83,29 +82,6 @@ export function describeHolders(moves: readonly Move[], value: string): Sentence
 }
 
 /** Describes a write by its keys, and says whether a crash discarded it. */
-export function describeWrite({ node, atMs, entries, lostMs }: Wrote): Sentence {
-  const [first = '', ...others] = entries.map(([key]) => cut(key, MAX_NAME));
-  const what =
-    entries.length > 3
-      ? say('many keys', { count: entries.length, first, last: others.at(-1) ?? '' })
-      : entries.map(([key, value]) => `"${cut(key, MAX_NAME)}" = ${quote(value)}`);
-  const values = { node, at: formatMs(atMs), what };
-  return lostMs === undefined
-    ? say('wrote', values)
-    : say('write lost', { ...values, lost: formatMs(lostMs) });
-}
-
-/** Follows the value of a {@link LostValue} lead: the first write that dropped it, and the disks that still have it. */
-export function lostValue(run: FailedRun<unknown>): Finding[] {
-  const lead = leadOf<LostValue>(run, 'lost');
-  if (lead === undefined) return [];
-  const { text, name: value = text } = lead;
-  const moves = movesOf(run, text);
-  const drop = moves.find(({ isDrop }) => isDrop);
-  const lost = factsOf(run, 'wrote').findLast(
-    (one) => one.lostMs !== undefined && contains(one.entries, text),
-  );
-  const crash = lost?.lostMs === undefined ? undefined : { node: lost.node, atMs: lost.lostMs };
-  if (moves.length === 0) return paragraph([lost && describeWrite(lost)], [lost, crash]);
-  return paragraph([drop && describeMove(drop, value), describeHolders(moves, value)], [drop]);
+export function describeWrite(write: Wrote): Sentence {
+  return asSentence(describeBatch(write));
 }

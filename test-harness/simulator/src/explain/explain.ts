@@ -11,14 +11,14 @@ import { LineIndex } from '../trace/source-lines.ts';
 import { formatMs } from '../text/index.ts';
 import { describeMessage } from './calls.ts';
 import { messageAt } from './facts.ts';
-import { lostValue } from './copies.ts';
 import { diskSpace } from './disk-space.ts';
-import { firstException } from './exceptions.ts';
+import { splitCount } from './follow/count.ts';
+import { firstException } from './follow/crash.ts';
+import { stalledCalls } from './follow/handover.ts';
+import { lostValue } from './follow/history.ts';
 import { stateOfTheWorld } from './outages.ts';
-import { stalledCalls } from './stalls.ts';
 import { lockedUp } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
-import { traffic } from './traffic.ts';
 import { say } from './words.ts';
 
 /** The maximum number of rows of evidence. */
@@ -151,7 +151,7 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
   const isExplained = hasAdvisory || own.some(({ wrong }) => wrong !== undefined);
   return [
     ...thrown,
-    ...[traffic, diskSpace].flatMap(ask),
+    ...[() => splitCount(run, layers), diskSpace].flatMap(ask),
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : [stalledCalls, lostValue].flatMap(ask)),
     ...ask(stateOfTheWorld),

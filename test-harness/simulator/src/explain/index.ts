@@ -12,6 +12,7 @@ export type {
   Returned,
   Sent,
   Stamp,
+  Used,
   Wrote,
 } from '../trace/record.ts';
 export {
@@ -29,7 +30,6 @@ export {
   describeMove,
   describeWrite,
   holdersAt,
-  lostValue,
   movesOf,
   type Move,
 } from './copies.ts';
@@ -46,11 +46,13 @@ export {
   rolesOf,
   type Role,
 } from './facts.ts';
+export { lastHandover, lostReplies, outcomesOf, stalledCalls } from './follow/handover.ts';
+export { historyOf, historyOfInput, lostValue, type FileUse } from './follow/history.ts';
+export { noteAt, requestBehind, stepOf } from './follow/step.ts';
 export { describeDeposed, lastConfirmation } from './leaders.ts';
 export { outagesOf, withMajority } from './outages.ts';
 export { paragraph } from './paragraph.ts';
 export { largestFirst } from './shares.ts';
-export { stalledCalls } from './stalls.ts';
 export { findAnomaly, valueOf, versionMade, type Anomaly } from './store/anomaly.ts';
 export { findPart, findText, fingerprint, hasString } from './store/data.ts';
 export {

@@ -4,7 +4,6 @@ import type { FailedRun, Finding } from '../suite/explainer.ts';
 import { formatMs } from '../text/index.ts';
 import { groupBy } from '../trace/group-by.ts';
 import { factsOf, groupsOf, listNodes, perRun, type Facts } from './facts.ts';
-import { paragraph } from './paragraph.ts';
 import { say } from './words.ts';
 
 /** A period in which a node was down or paused, or couldn't send to `peer`. */
@@ -56,7 +55,7 @@ export const outagesOf: (run: Facts) => readonly Outage[] = perRun(({ facts }) =
  * Returns the time since which these nodes have all been running, with working links between them. It's Infinity if
  * that isn't so at the end.
  */
-export function connectedSince(run: Facts, nodes: readonly NodeId[]): number {
+function connectedSince(run: Facts, nodes: readonly NodeId[]): number {
   return outagesOf(run)
     .filter(({ node, peer = node }) => nodes.includes(node) && nodes.includes(peer))
     .reduce((since, { toMs }) => Math.max(since, toMs), 0);
@@ -74,12 +73,7 @@ export function stateOfTheWorld(run: FailedRun<unknown>): Finding[] {
   if (run.violation.kind !== 'liveness') return [];
   const nodes = listNodes(factsOf(run, 'boot').map(({ node }) => node));
   const open = outagesOf(run).filter(({ toMs }) => toMs === Infinity);
-  if (open.length === 0) {
-    const sinceMs = connectedSince(run, nodes);
-    return paragraph([
-      say(sinceMs === 0 ? 'no outages' : 'all connected', { time: formatMs(run.endMs - sinceMs) }),
-    ]);
-  }
+  if (open.length === 0) return [];
   const stopped = open.filter(({ kind }) => kind !== 'cut');
   const running = nodes.filter((node) => !stopped.some((outage) => outage.node === node));
   const groups = groupsOf(run, run.replicationScopes ?? []);
@@ -90,10 +84,8 @@ export function stateOfTheWorld(run: FailedRun<unknown>): Finding[] {
     ...describeCuts(open, running, run.endMs),
   ];
   const lost = groups.filter((group) => groups.length > 1 && withMajority(run, group).length === 0);
-  return paragraph([
-    parts.length > 0 && say('at the end', { parts }),
-    ...lost.map((group) => say('no majority', { group })),
-  ]);
+  const faults = parts.length > 0 && say('at the end', { parts });
+  return [{ evidence: [faults, ...lost.map((group) => say('no majority', { group }))] }];
 }
 
 function describeCuts(open: readonly Outage[], running: readonly NodeId[], endMs: number): Sentence[] {

@@ -1,6 +1,9 @@
+import { sizeOf } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
 import { groupBy } from '../trace/group-by.ts';
+import { showPath } from './store/data.ts';
+import { membersOf } from './values.ts';
 import { say } from './words.ts';
 
 /** How many of the largest shares a sentence lists. */
@@ -48,4 +51,14 @@ export function kindsOfKeys(keys: readonly string[]): (key: string) => string {
 /** Adds up the weights of some items. */
 export function sumOf<T>(items: readonly T[], weigh: (item: T) => number): number {
   return items.reduce((sum, item) => sum + weigh(item), 0);
+}
+
+/** Descends into a value as long as one member accounts for more than half of its size. */
+export function largestPart(value: unknown, path = ''): Sentence | '' {
+  const members = membersOf(value);
+  const bytes = sizeOf(value);
+  const [name, member] = members.find(([, one]) => 2 * sizeOf(one) > bytes) ?? [];
+  if (name !== undefined) return largestPart(member, path + showPath([name]));
+  if (path === '') return '';
+  return say(members.length > 0 ? 'in a collection' : 'in a field', { bytes, path, count: members.length });
 }

@@ -1,3 +1,4 @@
+import type { Received, Returned } from './record.ts';
 import type { SourceFile } from './source-lines.ts';
 
 /*
@@ -36,6 +37,9 @@ export const MAX_DEPTH = 6;
 /** The most suspended functions that we follow on one node. Code may abandon any number of them. */
 const MAX_SUSPENDED = 2_000;
 
+/** The most messages that a frame remembers. */
+const MAX_WITHIN = 3;
+
 /** Follows the calls of one implementation. All nodes share it, since only one of them runs at a time. */
 export class CallStack {
   readonly table: LineTable;
@@ -47,6 +51,8 @@ export class CallStack {
   /** Collects the suspended functions of the node that is running, each with the time at which it stopped. */
   suspended: Map<Frame, number> | undefined = undefined;
   nowMs = 0;
+  /** The message that the current step handles. */
+  message: Received | Returned | undefined = undefined;
 
   constructor(table: LineTable) {
     this.table = table;
@@ -58,6 +64,8 @@ export class CallStack {
 
 /** One call of a function. Instrumented code calls `at`, `pause` and `exit`. */
 export class Frame {
+  /** See `Origin.within`. */
+  readonly within: readonly (Received | Returned)[];
   readonly #stack: CallStack;
   readonly #handling: Handling | undefined;
   #caller: Frame | undefined;
@@ -72,7 +80,10 @@ export class Frame {
   #delegate: Frame | undefined = undefined;
 
   constructor(stack: CallStack, statement: number) {
-    const { top: caller, expected, table } = stack;
+    const { top: caller, expected, table, message } = stack;
+    const outer = caller?.within ?? [];
+    const isNew = message !== undefined && outer.length < MAX_WITHIN && outer.at(-1) !== message;
+    this.within = isNew ? [...outer, message] : outer;
     this.#stack = stack;
     this.#caller = this.#origin = caller;
     this.#originStatement = caller === undefined ? -1 : caller.#statement;

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-stack.ts';
 import type { TraceKind } from './event.ts';
-import type { Line, Wait } from './record.ts';
+import type { Line, Origin, Received, Returned, Wait } from './record.ts';
 import {
   LineIndex,
   LINES_PER_FILE,
@@ -80,7 +80,7 @@ export class LineRecorder {
     this.#node = node;
     this.#hasEvents = false;
     this.#slot = { step: { ran: new Set(), actions: [] } };
-    this.#stack.top = undefined;
+    this.#stack.top = this.#stack.message = undefined;
     this.#stack.ran = this.#slot.step.ran;
   }
 
@@ -136,6 +136,21 @@ export class LineRecorder {
   /** Returns the current line, followed by the lines that call or await it. */
   waiting(): readonly Line[] {
     return this.#name(this.#given ?? this.#stack.top?.asyncLines() ?? []);
+  }
+
+  /** The current step handles this message. */
+  handles(message: Received | Returned): void {
+    this.#stack.message = message;
+  }
+
+  /** Where the running code is. */
+  get origin(): Origin {
+    return { lines: this.waiting(), within: this.#stack.top?.within ?? [] };
+  }
+
+  /** Where the handler returned. Read this after {@link handlerEnded}. */
+  get returnLines(): readonly Line[] {
+    return this.#name(this.#next?.kind === 'reply' ? this.#next.stack : []);
   }
 
   /** The functions that are suspended now. */

@@ -16,8 +16,18 @@ export interface Stamp {
   readonly event: number;
 }
 
+/** Where in the student's code a fact came from, and for which message. */
+export interface Origin {
+  /** The line and its callers, innermost first. It's empty if the code has no lines. */
+  readonly lines?: readonly Line[] | undefined;
+  /** The message that the node was handling. */
+  readonly during?: Received | Returned | undefined;
+  /** The messages during which the enclosing functions were called, outermost first. */
+  readonly within?: readonly (Received | Returned)[];
+}
+
 /** A node sends a request. The optional fields say what became of it by the end of the run. */
-export interface Sent extends Stamp {
+export interface Sent extends Stamp, Origin {
   readonly kind: 'sent';
   readonly to: NodeId;
   /** The Host scope, such as `raft`, or an empty string. */
@@ -44,7 +54,7 @@ export interface Received extends Stamp {
 }
 
 /** A node sends the reply to one delivery of a request. */
-export interface Replied extends Stamp {
+export interface Replied extends Stamp, Origin {
   readonly kind: 'replied';
   readonly call: Sent;
   readonly received: Received;
@@ -71,7 +81,7 @@ export interface Failed extends Stamp {
 }
 
 /** A node submits a batch to its disk. */
-export interface Wrote extends Stamp {
+export interface Wrote extends Stamp, Origin {
   readonly kind: 'wrote';
   readonly scope: string;
   /** Keys with their scope, such as `raft/term`. The value `undefined` deletes a key. See {@link OMITTED}. */
@@ -85,6 +95,19 @@ export interface Wrote extends Stamp {
   lostMs?: number;
 }
 
+/** A node calls a device, such as a file system. */
+export interface Used extends Stamp, Origin {
+  readonly kind: 'used';
+  /** The device and its method, such as `shared.append`. */
+  readonly name: string;
+  /** See {@link OMITTED}. */
+  readonly args: unknown;
+  /** A copy of the answer. */
+  result?: unknown;
+  /** Why the device refused the call. */
+  error?: string;
+}
+
 /** A node reads a key of its disk, or all keys that begin with it. */
 export interface Read extends Stamp {
   readonly kind: 'read';
@@ -94,7 +117,7 @@ export interface Read extends Stamp {
 }
 
 /** A lab reports something with `observe` or `peek`. */
-export interface Observed<Seen> extends Stamp {
+export interface Observed<Seen> extends Stamp, Origin {
   readonly kind: 'seen';
   readonly seen: Seen;
 }
@@ -158,6 +181,7 @@ export type Fact<Seen = Observation> =
   | Failed
   | Wrote
   | Read
+  | Used
   | Observed<Seen>
   | Applied
   | Threw

@@ -42,6 +42,7 @@ export function recordDeviceCall(
     event: world.trace('device', node, called),
     passedOn: () => world.recorder?.reword(call.event, say('passed on', { call: called, ...packet })),
     answered: (value) => {
+      if (fact !== undefined) fact.result = world.facts?.keep(value);
       if (value === undefined) return end(say('call done', { name }));
       end(
         say('answered', {
@@ -55,11 +56,13 @@ export function recordDeviceCall(
       // A device may reuse an error, and the code under test may have given it a getter since.
       const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
       const text = JSON.stringify(typeof message === 'string' ? cut(message, MAX_VALUE) : '');
+      if (fact !== undefined) fact.error = text;
       end(say('call failed', { name, error: text }), text);
     },
   };
   const { cause } = world;
   world.cause = call.event;
+  const fact = world.facts?.used(node, name, args);
   world.facts?.waits.begin(call, node, { kind: isInput ? 'input' : 'device', name });
   world.cause = cause;
   return call;

@@ -3,6 +3,7 @@ import { Sentence } from '@lockstep/sentences';
 import { OMITTED } from '../trace/record.ts';
 import type {
   Fact,
+  Origin,
   PendingTimer,
   Received,
   Replied,
@@ -10,6 +11,7 @@ import type {
   RunRecord,
   Sent,
   Stamp,
+  Used,
   Wrote,
 } from '../trace/record.ts';
 import type { Call } from './call.ts';
@@ -24,6 +26,9 @@ const MAX_MESSAGE_FACTS = 450_000;
 
 /** How many objects and items the record may keep of messages, and of disk writes. */
 const MAX_ITEMS = 3_000_000;
+
+/** How many device calls the record keeps. */
+const MAX_USES = 50_000;
 
 /** A value of at most this many bytes is always kept. */
 const SMALL_BYTES = 400;
@@ -51,6 +56,7 @@ export class FactLog {
   readonly #reads = new Map<NodeId, Set<string>>();
   readonly #cuts = new Map<NodeId, string>();
   readonly #items = { messages: 0, writes: 0 };
+  #uses = 0;
   #handling: { readonly sequence: number; readonly fact: Received | Returned } | undefined;
 
   constructor(world: World) {
@@ -70,7 +76,7 @@ export class FactLog {
 
   /** Adds a fact that needs no preparation. */
   add(node: NodeId, fact: Unstamped<Fact>): void {
-    this.#facts.push({ ...this.#stamp(node), ...fact });
+    this.#facts.push({ ...this.#stamp(node), ...(fact.kind === 'seen' && this.#origin), ...fact });
     if (fact.kind !== 'crash') return;
     this.waits.crashed(node);
     this.#reads.delete(node);
@@ -90,21 +96,22 @@ export class FactLog {
       value: this.#valueOf(message),
       bytes: message.size,
       deadlineMs: call.deadlineUs / 1000,
+      ...this.#origin,
     });
     this.waits.sent(call.fact);
   }
 
   received({ fact: call }: Call): Received | undefined {
     if (call === undefined) return undefined;
-    const { nowUs, cause: event, sequence } = this.#world;
+    const { nowUs, cause: event } = this.#world;
     const fact = this.#addMessage({ kind: 'received', node: call.to, atMs: nowUs / 1000, event, call });
     call.received ??= fact;
     this.waits.received(fact);
-    this.#handling = { sequence, fact };
+    this.#handle(fact);
     return fact;
   }
 
-  replied(received: Received, message: Content, error: string | undefined): Replied {
+  replied(received: Received, message: Content & Origin, error: string | undefined): Replied {
     const { nowUs, cause: event } = this.#world;
     const { call, node } = received;
     const [atMs, value, bytes] = [nowUs / 1000, this.#valueOf(message), message.size];
@@ -118,6 +125,7 @@ export class FactLog {
       value,
       bytes,
       error,
+      lines: message.lines ?? [],
     });
     call.reply ??= fact;
     this.waits.replied(fact);
@@ -125,13 +133,13 @@ export class FactLog {
   }
 
   returned(reply: Replied, isInTime: boolean): void {
-    const { nowUs, cause: event, sequence } = this.#world;
+    const { nowUs, cause: event } = this.#world;
     const { call } = reply;
     const atMs = nowUs / 1000;
     const fact = this.#addMessage({ kind: 'returned', node: call.node, atMs, event, call, reply, isInTime });
     if (call.returned === undefined) [call.returned, call.reply] = [fact, reply];
     this.waits.returned(fact);
-    this.#handling = { sequence, fact };
+    this.#handle(fact);
   }
 
   failed({ fact: call }: Call): void {
@@ -152,10 +160,21 @@ export class FactLog {
     const entries = batch.map(
       ([name, value]) => [keyOf(scope, name), isKept || value === undefined ? value : OMITTED] as const,
     );
-    const during = this.#handling?.sequence === this.#world.sequence ? this.#handling.fact : undefined;
-    const fact: Wrote = { kind: 'wrote', ...this.#stamp(node), scope, entries, bytes, during };
+    const fact: Wrote = { kind: 'wrote', ...this.#stamp(node), scope, entries, bytes, ...this.#origin };
     this.#facts.push(fact);
     return fact;
+  }
+
+  used(node: NodeId, name: string, args: unknown): Used | undefined {
+    if (++this.#uses > MAX_USES) return undefined;
+    const fact: Used = { kind: 'used', ...this.#stamp(node), name, args: this.keep(args), ...this.#origin };
+    this.#facts.push(fact);
+    return fact;
+  }
+
+  /** Copies a value, as long as there is room. */
+  keep(value: unknown): unknown {
+    return this.#items.messages < MAX_ITEMS ? this.#copy(value) : OMITTED;
   }
 
   /** Only a boot's first read of a key is kept. */
@@ -178,7 +197,7 @@ export class FactLog {
   shown(node: NodeId, name: string, value: unknown): void {
     if (value === undefined || !name.startsWith('applied/')) return;
     const isSnapshot = typeof value === 'object' && value !== null && Sentence.isOne(value);
-    const command = isSnapshot ? undefined : this.#items.messages < MAX_ITEMS ? this.#copy(value) : OMITTED;
+    const command = isSnapshot ? undefined : this.keep(value);
     this.add(node, { kind: 'applied', index: Number(name.slice('applied/'.length)), isSnapshot, command });
   }
 
@@ -199,6 +218,16 @@ export class FactLog {
   timerEnded(id: object): void {
     this.#timers.delete(id);
     this.waits.cancel(id);
+  }
+
+  #handle(fact: Received | Returned): void {
+    this.#handling = { sequence: this.#world.sequence, fact };
+    this.#world.recorder?.lines?.handles(fact);
+  }
+
+  get #origin(): Origin & Pick<Wrote, 'during'> {
+    const during = this.#handling?.sequence === this.#world.sequence ? this.#handling.fact : undefined;
+    return { during, ...this.#world.recorder?.lines?.origin };
   }
 
   #stamp(node: NodeId): Stamp {

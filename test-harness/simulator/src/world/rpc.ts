@@ -383,6 +383,7 @@ function reply(
   const message = new Reply(call, content, lastCopy.bytes, lastCopy.hash, error);
   message.received = fact;
   if (handled !== undefined) world.recorder?.lines?.handlerEnded(handled, outcome.ok);
+  message.lines = world.recorder?.lines?.returnLines;
   transmit(world, node, call.caller.node, call, message, node.scopeAccount(call.scope));
   incarnation.afterEffect();
 }
@@ -395,6 +396,7 @@ class Reply extends Message {
   readonly #error: Refusal | undefined;
   /** The delivery that this reply answers, and the reply itself, in a run that keeps a record. */
   received: Received | undefined = undefined;
+  lines: Replied['lines'] = undefined;
   #fact: Replied | undefined = undefined;
 
   constructor(call: Call, content: unknown, size: number, hash: number, error: Refusal | undefined) {

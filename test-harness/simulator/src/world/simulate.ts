@@ -190,7 +190,7 @@ class Simulation {
   }
 
   /** Returns what explainers need, if the run has failed and has kept a record. */
-  failedRun({ verdict }: RunResult): FailedRun | undefined {
+  failedRun({ verdict, trace, lines, states }: RunResult): FailedRun | undefined {
     const record = this.#record;
     if (record === undefined || verdict.status === 'pass') return undefined;
     const reported = this.#world?.ending?.reported;
@@ -203,6 +203,9 @@ class Simulation {
     return {
       ...record,
       facts,
+      events: trace,
+      lines,
+      states,
       replicationScopes: this.#lab.traceHints?.replicationScopes ?? this.#lab.layers,
       violation: reported?.property === verdict.property ? reported : verdict,
       endMs: verdict.atMs,

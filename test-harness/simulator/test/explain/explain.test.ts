@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quote, shapeOf, type Finding } from '../../src/explain/index.ts';
 import { textOf } from '../../src/suite/words.ts';
-import { causesOf, describeExplanation, summaryOf } from '../../src/failure/index.ts';
+import { causesOf, describeExplanation, describeFailure, summaryOf } from '../../src/failure/index.ts';
 import { compose, disk, labrpc, silentLoss, slowDirection, uniformDelay } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
@@ -48,12 +48,12 @@ function run(
   return runSimulation(toyRun(program, script, { options, disk: () => disk({ survival: 0 }) }));
 }
 
-/** The sentences before and after the violation. Times are replaced by `T`. */
+/** The summary and the rows of a failure's report. Times are replaced by `T`. */
 async function explain(script: (world: World) => Promise<void>, program = store): Promise<string[]> {
   const { verdict } = await run(script, program);
   if (verdict.status === 'pass') throw new Error('The run passed.');
-  const { before, after } = causesOf({ verdict });
-  return [...before, 'VIOLATION', ...after].map((one) => String(one).replace(/\d+\.\d ms/g, 'T'));
+  const { summary, rows } = describeFailure({ verdict });
+  return [summary, ...rows.map(({ text }) => text)].map((text) => text.replace(/\d+\.\d ms/g, 'T'));
 }
 
 const LOST = { kind: 'lost', text: '<v7>' } as const;
@@ -109,9 +109,11 @@ describe('a lost value', () => {
       fail(world, LOST);
     });
     expect(said).toEqual([
-      'VIOLATION',
-      'At T, n2 dropped <v7> from its disk by overwriting "k" with {versions: ["<v8>"]}. n2 was handling store ' +
-        '{k: {versions: ["<v8>"]}} from n3. <v7> is no longer on any disk.',
+      'gone.',
+      'n1 wrote <v7> to "k".',
+      'n2 dropped <v7> from its disk by overwriting "k" with {versions: ["<v8>"]}, for n3\'s store request.',
+      'n1 dropped <v7> from its disk by deleting "k".',
+      '<v7> is no longer on any disk.',
     ]);
   });
 
@@ -121,7 +123,7 @@ describe('a lost value', () => {
       await write(world, 'n1', { 'log/1': undefined, snapshot: Uint8Array.of(0, 60, 118, 55, 62) });
       fail(world, LOST);
     });
-    expect(said[1]).toBe('<v7> is now on disk on n1.');
+    expect(said.slice(1)).toEqual(['n1 wrote <v7> to "log/1".', '<v7> is now on disk on n1.']);
   });
 
   it('is traced to the crash that discarded its only write', async () => {
@@ -135,11 +137,11 @@ describe('a lost value', () => {
         .catch(() => undefined);
       fail(world, LOST);
     });
-    expect(said[1]).toBe('At T, n1 began to write "k" = "<v7>", but a crash at T discarded that write.');
+    expect(said[1]).toBe('n1 began to write "k" = "<v7>", but a crash at T discarded that write.');
   });
 
   it('is not blamed on disks that the run never uses', async () => {
-    expect(await explain(async (world) => fail(world, LOST))).toEqual(['VIOLATION']);
+    expect(await explain(async (world) => fail(world, LOST))).toEqual(['gone.']);
   });
 });
 
@@ -168,7 +170,6 @@ describe('a timeout', () => {
     };
 
   it.each<readonly [string, (world: World) => unknown]>([
-    ['No node was down, paused or cut off in this run.', () => undefined],
     ['Faults at the end: n1, n2 down for T.', (world) => [world.crash('n1'), world.crash('n2')]],
     ['Faults at the end: n3 paused for T.', (world) => world.pause('n3')],
     ['Faults at the end: n2 cut off for T.', (world) => world.network.disconnect('n2')],
@@ -176,17 +177,19 @@ describe('a timeout', () => {
       'Faults at the end: n3 down for T; n1 cut off from n2 for T.',
       (world) => [world.crash('n3'), world.network.disconnect('n2')],
     ],
-    [
-      'All nodes have been up and connected for the last T.',
-      (world) => [world.network.disconnect('n2'), world.network.connect('n2')],
-    ],
   ])('ends with "%s"', async (state, act) => {
-    expect(await after(act)).toBe(`VIOLATION\n${state}`);
+    expect(await after(act)).toBe(`stuck.\n${state}`);
+  });
+
+  it('says nothing about faults that are over', async () => {
+    expect(await after((world) => [world.network.disconnect('n2'), world.network.connect('n2')])).toBe(
+      'stuck.',
+    );
   });
 
   it('shows the calls that kept repeating', async () => {
     expect(await after((world) => on(world, 'n1', poll(100)))).toContain(
-      '20 ping calls from n1 to n2 have had the same',
+      'n1 sent 10 ping calls to n2, and got undefined',
     );
   });
 
@@ -198,12 +201,12 @@ describe('a timeout', () => {
       world.network.use(uniformDelay(150, 150));
       return on(world, 'n1', poll(timeoutMs));
     });
-    expect(said.includes('The reply took T, and the call timed out after T')).toBe(isBlamed);
+    expect(said.includes('after the call had ended; the call timed out after T')).toBe(isBlamed);
   });
 
   it('names the long timer of a silent node, unless it was cancelled', async () => {
     const sleeping = await after((world) => on(world, 'n1', ({ clock }) => clock.sleep(60_000)));
-    expect(sleeping).toContain('n1 still has a 60000 ms timer pending');
+    expect(sleeping).toContain('n1 set a 60000 ms timer, and is still waiting');
     const cancelled = await after((world) =>
       on(world, 'n1', ({ clock }) => clock.after(60_000, () => undefined).cancel()),
     );
@@ -214,7 +217,7 @@ describe('a timeout', () => {
     const said = await after((world) =>
       on(world, 'n1', (host) => host.peer<Peer>('n2').store({ k: () => 1 })),
     );
-    expect(said).toMatch(/^First, at T: invalid call: n1 couldn't send a store message/);
+    expect(said).toMatch(/^n1 couldn't send a store message/);
   });
 
   it.each([
@@ -293,8 +296,34 @@ describe('an exceeded bound', () => {
       await on(world, 'n3', (host) => host.peer<Peer>('n2').store({}));
       world.bound('calls', world.counters().calls - before, { atMost: 5, of: 'calls' });
     });
-    expect(said[1]).toBe('Calls between T and T: 7 × ping; 1 × store. By node: 7 on n1, 1 on n3.');
+    expect(said.filter((row) => /^n\d sent/.test(row))).toEqual([
+      'n1 sent 7 ping calls to n2, and got undefined; 6 repeated an earlier request.',
+      'n3 sent store {} to n2, and got undefined.',
+    ]);
   });
+
+  it.each([
+    ['refused', 'n3', /^4 of the 8 ask calls from n1 were retries/],
+    ['polled', 'nobody', /^Measured|^The /],
+  ])(
+    'opens with the retries of requests that were %s only if their answer changed',
+    async (_, leader, opening) => {
+      const said = await explain(
+        async (world) => {
+          await on(world, 'n1', async (host) => {
+            for (let id = 0; id < 4; id++)
+              for (const node of ['n2', 'n3']) await host.peer<{ ask(id: number): boolean }>(node).ask(id);
+          });
+          world.bound('calls', world.counters().calls, { atMost: 5, of: 'calls' });
+        },
+        (host) => {
+          host.serve({ ask: () => host.id === leader });
+          return { host };
+        },
+      );
+      expect(said[0]).toMatch(opening);
+    },
+  );
 
   it.each([
     [7 / 3, '2.333'],
@@ -315,7 +344,7 @@ describe('an exceeded bound', () => {
           of: 'writes',
         });
     });
-    expect(said[1]).toBe('Disk writes between T and T: 7 × "cart/*". By node: 7 on n2.');
+    expect(said[1]).toBe('n2 wrote "cart/*" 7 times.');
   });
 
   it("lists each server's share of a total", async () => {
@@ -325,8 +354,10 @@ describe('an exceeded bound', () => {
         const bytes = world.diskBytes('n1') + world.diskBytes('n2');
         world.bound('total', of === 'disk' ? bytes : world.counters().diskWrites, { atMost: 1, of });
       });
-    expect((await totalOf('writes'))[1]).toMatch(/: 3 × "log\/#"\. By node: 2 on n2, 1 on n1\.$/);
-    expect((await totalOf('disk'))[1]).toMatch(/^On the disk of n2.* By node: \d+ on n2, \d+ on n1\./);
+    expect(await totalOf('writes')).toContain('n2 (2), n1 (1) wrote "log/#" 3 times.');
+    expect((await totalOf('disk')).join()).toMatch(
+      /^The largest part of n2's disk.* n2 \(\d+\), n1 \(\d+\)\./,
+    );
   });
 
   it('lists the keys of the disk that was measured, and the field that fills a key', async () => {
@@ -339,8 +370,8 @@ describe('an exceeded bound', () => {
       });
       world.bound('bytes', world.diskBytes('n2'), { atMost: 5, of: 'disk' });
     });
-    expect(said[1]).toMatch(
-      /of n2 now: \d{4} bytes in "state", of which \d{4} are in \.results \(300 items\); \d\d bytes in 2 keys such as/,
+    expect(said.join()).toMatch(
+      /n2's disk is \d{4} bytes in "state", of which \d{4} are in \.results \(300 items\).* \d\d bytes in 2 keys such as/,
     );
   });
 });
@@ -358,11 +389,10 @@ describe('an exception in a background loop', () => {
     await world.sleep(100);
     fail(world);
   };
-  const FIRST =
-    /^First, at T: uncaught exception: n2 threw TypeError: oops, and nothing caught it \(at .*explain\.test\.ts:\d+/;
+  const FIRST = /^n2 threw TypeError: oops, and nothing caught it \(at .*explain\.test\.ts:\d+/;
 
   it('comes before the violation that it caused, with its file and line', async () => {
-    expect(await explain(failSoon, throwing)).toEqual([expect.stringMatching(FIRST), 'VIOLATION']);
+    expect(await explain(failSoon, throwing)).toEqual([expect.stringMatching(FIRST), 'gone.']);
   });
 
   it('is reported even if the test crashes its node first', async () => {
@@ -386,7 +416,7 @@ describe('an exception in a background loop', () => {
       host.clock.after(1_000, () => void late.catch(() => undefined));
       return {};
     };
-    expect(await explain(failSoon, handling)).toEqual(['VIOLATION']);
+    expect(await explain(failSoon, handling)).toEqual(['gone.']);
   });
 });
 

@@ -2,7 +2,7 @@ import type { Host } from '@lockstep/api';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { factsOf, slowRequest } from '../../src/explain/index.ts';
-import { reportOf } from '../../src/failure/index.ts';
+import { describeFailure } from '../../src/failure/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { asWork, type BootContext, type RunResult, type ScriptWorld } from '../../src/suite/index.ts';
 import { CallStack, type Blocked } from '../../src/trace/index.ts';
@@ -60,17 +60,22 @@ function run({ act, fault }: Scene, isRecorded = true): Promise<RunResult> {
   );
 }
 
-async function rowsOf(scene: Scene): Promise<string[]> {
-  const { verdict, traceHash } = await run(scene);
+async function reportOn(scene: Scene): Promise<ReturnType<typeof describeFailure>> {
+  const { verdict } = await run(scene);
   if (verdict.status === 'pass') throw new Error('The run passed.');
-  return reportOf({ verdict, traceHash }).waits?.rows.map(({ sentence }) => String(sentence)) ?? [];
+  return describeFailure({ verdict });
+}
+
+async function rowsOf(scene: Scene): Promise<string[]> {
+  const { rows } = await reportOn(scene);
+  return rows.map(({ text }) => text).filter((text) => /^(?:n\d|A goroutine)/.test(text));
 }
 
 const forever = (): Promise<never> => new Promise(() => undefined);
 
 describe('a slow request', () => {
   it("doesn't blame a loop that polls, and lists the sleep beside it", async () => {
-    const { verdict, traceHash } = await run({
+    const { summary, rows } = await reportOn({
       async act({ clock }, _, calls) {
         let isReady = false;
         const frame = calls.enter(0);
@@ -82,19 +87,17 @@ describe('a slow request', () => {
         }
       },
     });
-    const rows = verdict.status === 'pass' ? [] : reportOf({ verdict, traceHash }).waits?.rows;
-    expect(
-      rows?.map(({ sentence, isCulprit }) => [/\d+ ms timer/.exec(String(sentence))?.[0], isCulprit]),
-    ).toEqual([
-      ['7 ms timer', false],
-      ['300 ms timer', false],
+    expect(summary).not.toContain('timer');
+    expect(rows.flatMap(({ text }) => /\d+ ms timer/.exec(text) ?? []).sort()).toEqual([
+      '300 ms timer',
+      '7 ms timer',
     ]);
   });
 
-  it('lists the waits on its path, longest first, and none beside the path', async () => {
+  it('lists the waits on its path, names the longest, and lists none beside the path', async () => {
     const ms = fc.integer({ min: 100, max: 900 });
     const property = fc.asyncProperty(ms, ms, async (timeoutMs, napMs) => {
-      const rows = await rowsOf({
+      const { summary, rows } = await reportOn({
         act: async (host) => {
           void host.peer<Peer>('n3').nap(90);
           await host
@@ -104,16 +107,18 @@ describe('a slow request', () => {
           await host.peer<Peer>('n2').nap(napMs);
         },
       });
-      expect(rows.map((row) => Number.parseFloat(row))).toEqual([timeoutMs, napMs].sort((a, b) => b - a));
-      expect(rows.join()).toContain(`never replied, and the call timed out after ${timeoutMs}.0 ms`);
-      expect(rows.join()).toContain(`n2 waited for a ${napMs} ms timer`);
+      expect(summary).toContain(`${Math.max(timeoutMs, napMs)}.0 ms went to`);
+      expect(rows.slice(1).map(({ text }) => text)).toEqual([
+        expect.stringContaining(`never replied; the call timed out after ${timeoutMs}.0 ms`),
+        expect.stringContaining(`n2 waited for a ${napMs} ms timer`),
+      ]);
     });
     await fc.assert(property, { seed: 1, numRuns: 10 });
   });
 
   it("shows the lab's work by its name, with no timer and the same hash", async () => {
     const scene: Scene = { act: ({ clock }, context) => asWork(context, 'app.map', () => clock.sleep(30)) };
-    expect(await rowsOf(scene)).toEqual(['30.0 ms: n1 waited for app.map from 1.0 ms.']);
+    expect(await rowsOf(scene)).toEqual(['n1 waited 30.0 ms for app.map.']);
     const { trace = [], traceHash } = await run(scene);
     expect(trace.map(({ kind }) => kind)).not.toContain('timer');
     expect(traceHash).toBe((await run(scene, false)).traceHash);
@@ -133,12 +138,10 @@ describe('code with its own scheduler', () => {
         switched?.([receive, sleep], []);
       },
     });
-    expect(rows).toEqual([
-      '30.0 ms: A goroutine on n1 waited in time.Sleep for 30.0 ms, from 1.0 ms. (a.ts:10)',
-    ]);
+    expect(rows).toEqual(['A goroutine on n1 waited in time.Sleep for 30.0 ms (a.ts:10).']);
   });
 
-  it('lists a stuck lock and the sender that may hold it before an idle goroutine', async () => {
+  it('lists a stuck lock, and the sender that may hold it before an idle goroutine', async () => {
     const rows = await rowsOf({
       act: async ({ clock }, { switched }) => {
         switched?.([], [at('condition', 1), at('send', 2)]);
@@ -147,11 +150,21 @@ describe('code with its own scheduler', () => {
         await clock.sleep(60_000);
       },
     });
-    expect(rows.map((row) => /waiting (.*) since/.exec(row)?.[1])).toEqual([
+    expect(rows.map((row) => /waiting (.*) ever since/.exec(row)?.[1])).toEqual([
       'to send on a channel',
-      'for a lock',
       'on a condition variable',
+      'for a lock',
     ]);
+  });
+
+  it('opens with a goroutine that waits on a nil channel', async () => {
+    const { summary } = await reportOn({
+      act: (_, { switched }) => {
+        switched?.([], [{ ...at('send', 2), isNil: true }]);
+        return forever();
+      },
+    });
+    expect(summary).toContain('that channel is nil');
   });
 });
 
@@ -162,7 +175,7 @@ describe('a missed deadline', () => {
       act: (host) => host.peer<Peer>('n2').ping('x', { timeoutMs: 9_000 }),
     });
     expect(rows).toEqual([
-      expect.stringContaining('never arrived (n2 was paused), and the call is still waiting'),
+      expect.stringContaining('nothing arrived (n2 was paused); the call is still waiting'),
     ]);
   });
 
@@ -170,9 +183,7 @@ describe('a missed deadline', () => {
     const rows = await rowsOf({
       act: (_host, _context, { enter }) => enter(0).pause(enter(1).pause(forever())),
     });
-    expect(rows).toEqual([
-      '5000.0 ms: n1 has been at this await since 1.0 ms. (a.ts:20, called from a.ts:10)',
-    ]);
+    expect(rows).toEqual(['n1 has been at this await ever since (a.ts:20 ← a.ts:10).']);
   });
 
   it('follows a promise through a function that only returns it', async () => {
@@ -184,7 +195,7 @@ describe('a missed deadline', () => {
         return outer.pause(promise);
       },
     });
-    expect(rows).toEqual([expect.stringContaining('(a.ts:20, called from a.ts:10)')]);
+    expect(rows).toEqual([expect.stringContaining('(a.ts:20 ← a.ts:10)')]);
   });
 
   it('leads from a long pause to the device call that failed before it', async () => {
@@ -195,7 +206,7 @@ describe('a missed deadline', () => {
       },
     });
     expect(rows).toEqual([
-      expect.stringMatching(/60000 ms timer pending.* when printer\.print failed\. \(a\.ts:10\)$/),
+      expect.stringMatching(/60000 ms timer when printer\.print failed, .* \(a\.ts:10\)\.$/),
     ]);
   });
 

@@ -1,11 +1,12 @@
-import type { Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
+import type { Sentence } from '@lockstep/sentences';
+import type { Evidence, Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Slow } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Sent, Stamp, Wait } from '../../trace/record.ts';
-import { describeCall } from '../calls.ts';
+import { describeCall, methodOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
-import { paragraph } from '../paragraph.ts';
+import { placeOf } from '../follow/step.ts';
 import { say } from '../words.ts';
 import { byEnd, describeShare, kindOfWait, type Share } from './describe.ts';
 
@@ -55,8 +56,9 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
     .filter(({ ms }) => ms >= MIN_SHARE * totalMs)
     .sort((a, b) => b.ms - a.ms)
     .slice(0, MAX_ROWS);
-  if (shares.length === 0) return [];
-  const poll = pollIn(shares[0]?.waits ?? [], endedBy);
+  const [slowest] = shares;
+  if (slowest === undefined) return [];
+  const poll = pollIn(slowest.waits, endedBy);
   if (poll !== undefined) {
     const others = waits.filter(
       (one) =>
@@ -67,19 +69,32 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
       .map((same): Share => ({ waits: same, ms: same.reduce((most, one) => Math.max(most, msOf(one)), 0) }));
     shares.push(...longest.sort((a, b) => b.ms - a.ms).slice(0, MAX_ROWS));
   }
-  const sentence = say(poll === undefined ? 'waits/path' : 'waits/poll', {
-    time: formatMs(totalMs),
-    from: formatMs(fromMs),
-    to: formatMs(end.atMs),
-  });
-  return [
-    { sentence, events: [{ atMs: fromMs }, { atMs: end.atMs }, end] },
-    ...shares.map((share) => ({
-      ...describeShare(run, share, endedBy),
-      events: [share.waits[0].ended ?? end],
-    })),
+  const time = formatMs(totalMs);
+  const evidence = [
+    { at: { atMs: fromMs }, sentence: say('slow example', { time }) },
+    ...shares.map((share) => describeShare(run, share, endedBy)),
     ...earlierAttempt(run, path, fromMs),
+    poll && say('poll', { node: poll.node }),
   ];
+  const events = [{ atMs: fromMs }, { atMs: end.atMs }, end];
+  return [{ summary: poll === undefined ? describeSlowest(slowest, time) : undefined, evidence, events }];
+}
+
+function describeSlowest({ waits: [wait], ms }: Share, time: string): Sentence {
+  const { kind, node, call, lines } = wait;
+  const name = call === undefined ? wait.name : methodOf(call);
+  const isInFlight = kind === 'request' || kind === 'reply';
+  const id = isSleep(wait)
+    ? 'timer'
+    : isInFlight
+      ? 'network'
+      : kind === 'disk'
+        ? kind
+        : name
+          ? 'call'
+          : 'other';
+  const what = say(`slowest/${id}`, { node, name: name ?? '' });
+  return say('slowest', { time, share: formatMs(ms), what, place: placeOf(lines.slice(0, 1)) });
 }
 
 function isSleep({ kind, on }: Wait): boolean {
@@ -94,7 +109,7 @@ function pollIn(waits: readonly Wait[], endedBy: ReadonlyMap<number, Wait>): Wai
 }
 
 /** If a request on the path waited for a timer, describes an earlier one on its link that the network disturbed. */
-function earlierAttempt(run: FailedRun<unknown>, path: readonly Wait[], fromMs: number): Finding[] {
+function earlierAttempt(run: FailedRun<unknown>, path: readonly Wait[], fromMs: number): Evidence[] {
   const { call } =
     path.find(
       ({ kind }, i) => kind === 'request' && ['timer', 'blocked'].includes(path[i + 1]?.kind ?? ''),
@@ -105,8 +120,13 @@ function earlierAttempt(run: FailedRun<unknown>, path: readonly Wait[], fromMs: 
       node === call.node && to === call.to && method === call.method && atMs >= fromMs && atMs < call.atMs,
   );
   const lost = earlier.find(({ returned }) => returned === undefined);
-  if (lost !== undefined) return paragraph([describeCall(lost)], [lost]);
+  if (lost !== undefined) return [{ at: lost, sentence: describeCall(lost) }];
   const arrivalOf = (one: Sent | undefined): number => one?.received?.event ?? 0;
   const early = earlier.find((one, i) => arrivalOf(one) < arrivalOf(earlier[i - 1]));
-  return early === undefined ? [] : paragraph([describeCall(early), say('overtook', {})], [early.received]);
+  return early === undefined
+    ? []
+    : [
+        { at: early, sentence: describeCall(early) },
+        { at: early.received, sentence: say('overtook', {}) },
+      ];
 }

@@ -1,12 +1,12 @@
 import type { Sentence } from '@lockstep/sentences';
-import type { FailedRun, Finding } from '../../suite/explainer.ts';
+import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
-import { methodOf, requestOf } from '../calls.ts';
+import { fateOf, MAX_QUOTED, methodOf, outageOf, outcomeOf, requestOf } from '../calls.ts';
 import { factsOf, leadOf, listNodes, perRun, roleAt } from '../facts.ts';
-import { outagesOf, type Outage } from '../outages.ts';
+import { placeOf } from '../follow/step.ts';
 import { quote } from '../values.ts';
 import { say } from '../words.ts';
 
@@ -16,25 +16,11 @@ export interface Share {
   readonly ms: number;
 }
 
-/** What became of a call's messages. */
-type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missing' | 'request late';
-
-/** How many characters of a message a row quotes. */
-const MAX_QUOTED = 70;
-
 /** A timeout this long stands for none, in ms. */
 const NO_TIMEOUT_MS = 1e7;
 
 /** A working link is rarely silent for this long, in ms. */
 const UNUSED_MS = 500;
-
-/** Returns what became of a call's messages. */
-export function fateOf({ received, reply, returned, deadlineMs }: Sent): Fate {
-  if (returned !== undefined) return returned.isInTime ? 'answered' : 'late';
-  if (received === undefined) return 'request missing';
-  if (received.atMs > deadlineMs) return 'request late';
-  return reply === undefined ? 'no reply' : 'reply missing';
-}
 
 /** Returns a key that is equal for waits that one row can describe. */
 export function kindOfWait({ kind, name, call, lines, error }: Wait): string {
@@ -42,12 +28,6 @@ export function kindOfWait({ kind, name, call, lines, error }: Wait): string {
   // Unrelated code often waits in the same helper.
   const place = lines.slice(0, kind === 'await' || kind === 'blocked' ? 2 : 1).map((line) => line.name);
   return [kind, call === undefined ? name : methodOf(call), fate, place, error !== undefined].join();
-}
-
-/** Names the outage that stopped a call's request or reply, if there was one. */
-export function faultOf(run: FailedRun<unknown>, call: Sent): Sentence | undefined {
-  const outage = outageOf(run, call);
-  return outage && say(`fault/${outage.kind}`, { node: call.reply === undefined ? call.to : call.node });
 }
 
 /** Maps each call to the time of the next one on its link. */
@@ -67,18 +47,6 @@ export function unusedSince(run: FailedRun<unknown>, wait: Wait): number | undef
   return endMs - toMs >= UNUSED_MS ? toMs : undefined;
 }
 
-function outageOf(run: FailedRun<unknown>, call: Sent): Outage | undefined {
-  const { reply, received } = call;
-  if (fateOf(call) === 'answered') return undefined;
-  const [from, to] = reply === undefined ? [call.node, call.to] : [call.to, call.node];
-  const { atMs } = reply ?? received ?? call;
-  const isHandling = received !== undefined && reply === undefined;
-  return outagesOf(run).find(({ kind, node, peer, fromMs, toMs }) => {
-    if (toMs <= atMs || fromMs > (isHandling ? call.deadlineMs : atMs)) return false;
-    return kind === 'cut' ? !isHandling && node === from && peer === to : node === to;
-  });
-}
-
 /**
  * Describes a share as one row, by its longest wait on a node that the test was waiting for.
  *
@@ -88,39 +56,24 @@ export function describeShare(
   run: FailedRun<unknown>,
   { waits, ms }: Share,
   endedBy: ReadonlyMap<number, Wait>,
-): Finding {
+): Evidence {
   const awaited = waits.filter(({ node }) => leadOf<Stall>(run, 'stall')?.waiting?.includes(node));
   const wait = (awaited.length > 0 ? awaited : waits).reduce((most, one) =>
     lengthOf(run, one) >= lengthOf(run, most) ? one : most,
   );
-  const others = listNodes(waits.map(({ node }) => node)).filter((node) => node !== wait.node);
-  const [line, ...callers] = wait.lines;
-  // One of a goroutine's callers may hold the lock.
-  const caller = callers
-    .slice(0, wait.kind === 'blocked' ? undefined : 1)
-    .map(({ name }) => name)
-    .join(', ');
-  const [unusedMs, rivals] = [unusedSince(run, wait), [...new Set(wait.rivals?.map(({ name }) => name))]];
-  const similar = { count: waits.length, nodes: others };
-  const parts = [
-    describeWait(run, wait, endedBy.get(wait.cause)),
-    ...(unusedMs === undefined
+  const rivals = [...new Set(wait.rivals?.map(({ name }) => name))];
+  const nodes = listNodes(waits.map(({ node }) => node));
+  const notes = [
+    ...(waits.length === 1
       ? []
-      : [say('link unused', { node: wait.node, to: wait.call?.to ?? '', at: formatMs(unusedMs) })]),
-    ...(rivals.length === 0 ? [] : [say('woke together', { lines: rivals })]),
-    ...(waits.length === 1 ? [] : [say(others.length === 0 ? 'so many' : 'so many, elsewhere', similar)]),
+      : [say('waiting/similar', { count: waits.length, nodes, time: formatMs(ms) })]),
+    ...(rivals.length === 0 ? [] : [say('waiting/rivals', { lines: rivals })]),
   ];
-  const frame = line && (caller === '' ? line.name : say('called from', { line: line.name, caller }));
-  // The terminal quotes the lines with these ids.
-  const values = {
-    time: formatMs(ms),
-    parts,
-    place: frame === undefined ? '' : say('place', { frame }),
-    line: line?.id ?? 0,
-    caller: callers[0]?.id ?? 0,
-    kind: wait.kind,
-  };
-  return { sentence: say('wait', values) };
+  const what = describeWait(run, wait, endedBy.get(wait.cause));
+  // One of a goroutine's callers may hold the lock.
+  const place = placeOf(wait.lines.slice(0, wait.kind === 'blocked' ? undefined : 2));
+  const at = wait.call ?? { atMs: wait.atMs };
+  return { at, line: wait.lines[0], sentence: say('waiting', { what, notes, place }) };
 }
 
 /** Returns how long a wait took, or has taken so far. */
@@ -130,39 +83,29 @@ export function lengthOf({ endMs }: FailedRun<unknown>, { atMs, ended }: Wait): 
 
 function describeWait(run: FailedRun<unknown>, wait: Wait, before: Wait | undefined): Sentence {
   const { kind, node, name = '', call, ended, error, ms = 0 } = wait;
-  const values = { node, name, at: formatMs(wait.atMs) };
+  const values = { node, name, time: formatMs(lengthOf(run, wait)) };
   if (call !== undefined) return describeCall(run, wait, call);
   if (wait.on !== undefined) {
-    const blocked = { ...values, what: say(`on/${wait.on}`, {}), time: formatMs(lengthOf(run, wait)) };
-    if (wait.isNil === true) return say('wait/nil', blocked);
-    return say(ended === undefined ? 'wait/blocked' : 'wait/resumed', {
-      ...blocked,
-      after: wait.on === 'sleep' ? describeCause(before) : '',
-    });
+    const what = say(`on/${wait.on}`, {});
+    const after = wait.on === 'sleep' ? describeCause(before) : '';
+    return say(ended === undefined ? 'waiting/blocked' : 'waiting/resumed', { ...values, what, after });
   }
-  if (kind === 'await') return say('wait/await', values);
-  if (kind === 'disk') return say('wait/disk', values);
-  if (error !== undefined) return say('wait/refused', { ...values, error });
-  if (kind !== 'timer') return say(ended === undefined ? 'wait/open' : 'wait/device', values);
+  if (kind === 'await') return say('waiting/await', values);
+  if (kind === 'disk') return say('waiting/disk', values);
+  if (error !== undefined) return say('waiting/refused', { ...values, error });
+  if (kind !== 'timer') return say(ended === undefined ? 'waiting/open' : 'waiting/device', values);
   const timer = { ...values, ms: Math.round(ms * 10) / 10, after: describeCause(before) };
-  return say(ended === undefined ? 'wait/pending' : 'wait/timer', timer);
+  return say(ended === undefined ? 'waiting/pending' : 'waiting/timer', timer);
 }
 
 function describeCall(run: FailedRun<unknown>, wait: Wait, call: Sent): Sentence {
-  const { node, to, atMs, deadlineMs, returned } = call;
-  const values = { node, to, method: methodOf(call), at: formatMs(atMs) };
-  if (wait.kind === 'request' || wait.kind === 'reply') return say(`wait/${wait.kind}`, values);
-  const [fate, timeout] = [fateOf(call), formatMs(deadlineMs - atMs)];
-  const open = deadlineMs - atMs < NO_TIMEOUT_MS ? 'open' : 'never';
-  const end = wait.ended === undefined ? open : wait.ended.atMs < deadlineMs ? 'failed' : 'timeout';
-  const reply = quote(call.reply?.value, MAX_QUOTED);
-  return say('wait/call', {
-    ...values,
-    request: requestOf(call, MAX_QUOTED),
-    fate: say(`fate/${fate}`, { to, reply, time: formatMs((returned?.atMs ?? atMs) - atMs) }),
-    fault: faultOf(run, call) ?? '',
-    end: fate === 'answered' ? '' : say(`end/${end}`, { timeout, time: formatMs(lengthOf(run, wait)) }),
-  });
+  const { node, to, atMs, deadlineMs } = call;
+  const values = { node, to, method: methodOf(call), time: formatMs(lengthOf(run, wait)) };
+  if (wait.kind === 'request' || wait.kind === 'reply') return say(`waiting/${wait.kind}`, values);
+  const open = deadlineMs - atMs < NO_TIMEOUT_MS ? 'open' : 'endless';
+  const id = wait.ended === undefined ? open : wait.ended.atMs < deadlineMs ? 'ended' : 'timeout';
+  const end = say(`call/${id}`, { ...values, timeout: formatMs(deadlineMs - atMs) });
+  return say('waiting/call', { ...values, request: requestOf(call), outcome: outcomeOf(call, run), end });
 }
 
 /** A timer is often a pause before a retry, so the result before it says why the node waits. */

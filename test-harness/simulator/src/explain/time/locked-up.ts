@@ -27,7 +27,8 @@ export function lockedUp(run: FailedRun<unknown>): Finding[] {
     if (count === 0) continue;
     const title = violation.property === 'no deadlock' ? violation.property : 'stuck on a lock';
     const stall = { kind: 'stall', sinceMs: atMs, waiting: [node] } as const;
-    return [{ sentence: say('locked up', { node, count }), wrong: { title, at }, stall }];
+    const evidence = [say('unanswered', { node, count })];
+    return [{ summary: say('stuck', { node }), evidence, wrong: { title, at }, stall }];
   }
   return [];
 }

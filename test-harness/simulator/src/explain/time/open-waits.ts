@@ -1,21 +1,12 @@
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
-import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Wait } from '../../trace/record.ts';
+import { fateOf, methodOf, outageOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { outagesOf } from '../outages.ts';
 import { say } from '../words.ts';
-import {
-  byEnd,
-  describeShare,
-  fateOf,
-  faultOf,
-  kindOfWait,
-  lengthOf,
-  unusedSince,
-  type Share,
-} from './describe.ts';
+import { byEnd, describeShare, kindOfWait, lengthOf, unusedSince, type Share } from './describe.ts';
 
 const MAX_ROWS = 4;
 
@@ -41,7 +32,7 @@ const MIN_SHARE = 0.2;
  * After a missed deadline, lists what the nodes were waiting for: single long waits, and slow or failed calls.
  *
  * @param layers the scopes of the layers below the student's code.
- * @param isExplained whether a mistake is known. If so, we leave out routine calls to unreachable nodes.
+ * @param isExplained whether a mistake is known. If so, we leave out idle loops and calls to unreachable nodes.
  */
 export function longestWaits(
   run: FailedRun<unknown>,
@@ -61,25 +52,38 @@ export function longestWaits(
     if (call === undefined) return error !== undefined || lengthOf(run, wait) >= longMs;
     // An earlier fault leaves calls behind. If they ended early in the period, they didn't hold anything up.
     const isLeftOver = wait.atMs < fromMs && (wait.ended?.atMs ?? endMs) < (fromMs + endMs) / 2;
-    if (isLeftOver && faultOf(run, call) !== undefined) return false;
+    if (isLeftOver && outageOf(run, call) !== undefined) return false;
     return fateOf(call) === 'answered'
       ? lengthOf(run, wait) >= Math.min(longMs, SLOW_CALL_MS)
       : !isReplaced(wait);
   };
   const keyOf = (wait: Wait): string =>
-    `${kindOfWait(wait)} ${(wait.call && faultOf(run, wait.call))?.id} ${unusedSince(run, wait) === undefined}`;
+    `${kindOfWait(wait)} ${(wait.call && outageOf(run, wait.call))?.kind} ${unusedSince(run, wait) === undefined}`;
   const endedBy = byEnd(run.waits ?? []);
   const all = groupBy(ofRequest(run, recent.filter(matters), endedBy), keyOf)
     .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
     .filter(({ ms }) => ms > 0 && ms >= longMs);
   const shares = mostTelling(run, all, isExplained);
-  const [first] = shares;
-  if (first === undefined) return [];
-  const sentence = say('waits/open', { from: formatMs(fromMs), to: formatMs(endMs) });
-  // The timeline already shows what keeps repeating, but not the one call that everything waits for.
-  const isSingleCall = first.waits.length === 1 && first.waits[0].kind === 'call';
-  const events = isSingleCall || first.rank < 0 ? [first.waits[0], { atMs: endMs }] : [];
-  return [{ sentence, events }, ...shares.map((share) => describeShare(run, share, endedBy))];
+  if (shares.length === 0) return [];
+  const evidence = shares.map((share) => describeShare(run, share, endedBy));
+  return [{ evidence }, ...provenCause(run, shares)];
+}
+
+/** Most waits are only suspects. But a nil channel never recovers, and a call that blocks its link is to blame. */
+function provenCause(run: FailedRun<unknown>, shares: readonly Share[]): Finding[] {
+  const waits = shares.map(({ waits: [first] }) => first);
+  const nil = waits.find(({ isNil }) => isNil === true);
+  if (nil?.on !== undefined) {
+    const summary = say('nil channel', { node: nil.node, what: say(`on/${nil.on}`, {}) });
+    return [{ summary, wrong: { title: 'nil channel', at: nil, blame: false } }];
+  }
+  const [first] = waits;
+  const atMs = first && unusedSince(run, first);
+  if (first?.call === undefined || atMs === undefined) return [];
+  const values = { node: first.node, to: first.call.to, method: methodOf(first.call) };
+  return [
+    { summary: say('unused link', values), evidence: [{ at: { atMs }, sentence: say('reachable', values) }] },
+  ];
 }
 
 function mostTelling(
@@ -97,7 +101,7 @@ function mostTelling(
     a.atMs - b.atMs || b.lines.length - a.lines.length;
   return shares
     .map((share) => ({ ...share, rank: rankOf(run, share, locks) }))
-    .filter(({ rank }) => !isExplained || rank < ROUTINE)
+    .filter(({ rank }) => !isExplained || rank < IDLE)
     .filter((share) => share.rank !== IDLE || !isUsual(run, share))
     .sort((a, b) => a.rank - b.rank || b.ms - a.ms || byStart(a.waits, b.waits))
     .filter((share, i, all) => fitsAfter(all.slice(0, i), share))
@@ -210,7 +214,7 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
   if (mayHoldLock(share, locks)) return on === 'send' || on === 'group' || ended !== undefined ? -3 : -2;
   if (unusedSince(run, waits[0]) !== undefined) return -1;
-  if (call !== undefined && faultOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
+  if (call !== undefined && outageOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
   if (on === 'sleep' || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
   const isInHandler = factsOf(run, 'received').some(
     (one) =>

@@ -1,0 +1,167 @@
+/* Goes back from an exception or a panic to the last changes of the state that the failing line reads. */
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
+import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
+import { formatMs } from '../../text/index.ts';
+import { cut } from '../../trace/bounded.ts';
+import { groupBy } from '../../trace/group-by.ts';
+import type { Stamp, Threw } from '../../trace/record.ts';
+import { LineIndex } from '../../trace/source-lines.ts';
+import { describeMessage, MAX_QUOTED, methodOf } from '../calls.ts';
+import { factsOf, messageAt, restartOf } from '../facts.ts';
+import { findPart } from '../store/data.ts';
+import { isNested, quote } from '../values.ts';
+import { say } from '../words.ts';
+import { changeMadeBy, fieldsReadAt } from './fields.ts';
+import { historyOfInput } from './history.ts';
+import { noteAt, stepOf } from './step.ts';
+import { FOLLOW } from './words.ts';
+
+/** A handler may throw on purpose to reject a request, but not one of the language's own errors. */
+const MISTAKE = /^(Type|Range|Reference|Syntax)Error\b/;
+
+const TITLES = {
+  handler: { title: 'exception in a handler' },
+  call: { title: 'invalid call' },
+  uncaught: { title: 'uncaught exception' },
+};
+
+/** How many changes of fields a report lists. */
+const MAX_CHANGES = 4;
+
+const NEARBY_LINES = 4;
+
+type Moment = Pick<Stamp, 'node' | 'atMs'>;
+
+/** Reports the first exception that the code didn't intend, or the one that ended the run, and what led to it. */
+export function firstException(run: FailedRun<unknown>): Finding[] {
+  const isMistake = ({ where, error }: Threw): boolean => where !== 'handler' || MISTAKE.test(error);
+  const first = factsOf(run, 'threw').find(isMistake);
+  if (first === undefined) {
+    const { violation, endMs: atMs } = run;
+    // A clerk's invalid result names no node, but it follows the last reply.
+    const { kind, node = factsOf(run, 'returned').at(-1)?.node ?? '' } = violation;
+    if (kind !== 'crash') return [];
+    const stack = 'stack' in violation && typeof violation.stack === 'string' ? violation.stack : '';
+    const rejection = stack === '' ? describeRejection(run, node) : undefined;
+    return rejection === undefined ? leadUpTo(run, { node, atMs }, stack) : [{ evidence: [rejection] }];
+  }
+  const { node, where, method, error } = first;
+  const stack = first.stack();
+  // The innermost frame is often a helper that got a bad argument.
+  const frame = stack
+    .split('\n', 2)
+    .map((line) => line.trim())
+    .join(', ');
+  const place = frame === '' ? '' : say('place', { frame });
+  const summary = say(`threw/${where}`, { node, method, error, place });
+  return [{ summary, wrong: { ...TITLES[where], at: first } }, ...leadUpTo(run, first, stack)];
+}
+
+function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[] {
+  const index = new LineIndex(run.lines);
+  const frames = [...stack.matchAll(/([^\s():]{1,200}):(\d+)/g)].map(([, file = '', line]) =>
+    index.idOf({ file, line: Number(line) }),
+  );
+  const names = [...new Set(frames.slice(0, 2).flatMap((line) => fieldsReadAt(index, line)))];
+  const changes = names.flatMap((name) => {
+    const shown = shownChanges(run, at, name);
+    return shown.length > 0 ? shown : executedChanges(run, index, { ...at, line: frames[0] ?? 0 }, name);
+  });
+  const evidence = [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)];
+  return [{ evidence }, ...(evidence.length === 1 || hasJustRead(run, at) ? historyOfInput(run, at) : [])];
+}
+
+function hasJustRead({ waits = [] }: FailedRun<unknown>, { node, atMs }: Moment): boolean {
+  const { kind, call } = waits.findLast((wait) => wait.node === node && wait.ended?.atMs === atMs) ?? {};
+  return (
+    kind === 'device' || findPart(call?.reply?.value, (part) => part instanceof Uint8Array) !== undefined
+  );
+}
+
+/** Reads a field's last change from the node's visible state. For a list, that is the last time it got shorter. */
+function shownChanges(
+  run: FailedRun<unknown>,
+  { node, atMs }: Moment,
+  name: string,
+): (Evidence | Sentence)[] {
+  const bootMs = restartOf(run, node, 0, atMs)?.atMs ?? 0;
+  const pattern = new RegExp(`^(?:fields|inspect)/(?:len\\()?(?:[\\w.]+\\.)?${name}\\)?$`);
+  const own = (run.states ?? []).filter(
+    ([, atUs, where, state, value]) =>
+      where === node && value !== null && atUs / 1000 >= bootMs && atUs / 1000 <= atMs && pattern.test(state),
+  );
+  return groupBy(own, ([, , , state]) => state).flatMap((all): (Evidence | Sentence)[] => {
+    const steps = all.map(([event, atUs, , , value], i) => ({
+      at: { node, event, atMs: atUs / 1000, during: messageAt(run, node, atUs / 1000) },
+      before: cut(all[i - 1]?.[4] ?? '', MAX_QUOTED),
+      after: cut(value ?? '', MAX_QUOTED),
+    }));
+    const field = all[0][3].slice(all[0][3].indexOf('/') + 1);
+    const step = steps.findLast(({ before, after }) => Number(after) < Number(before)) ?? steps.at(-1);
+    if (step === undefined) return [];
+    const { at, before, after } = step;
+    if (steps.length === 1) return [FOLLOW.say('unchanged', { node, name: field, value: after })];
+    const last = field.startsWith('len(') || step === steps.at(-1) ? [] : steps.slice(-1);
+    return [{ at, before, after }, ...last].map(({ at: when, ...values }) =>
+      stepOf(run, when, FOLLOW.say('changed to', { node, name: field, ...values })),
+    );
+  });
+}
+
+/** Finds the last step that ran a line which changes a field, and the last that removed something from it. */
+function executedChanges(
+  run: FailedRun<unknown>,
+  index: LineIndex,
+  { node, atMs, line }: Moment & { readonly line: number },
+  name: string,
+): Evidence[] {
+  const bootMs = restartOf(run, node, 0, atMs)?.atMs ?? 0;
+  const kinds = new Map<number, ReturnType<typeof changeMadeBy>>();
+  const rows = new Map<string, Evidence>();
+  for (const { sequence: event, node: where, atUs } of (run.events ?? []).toReversed()) {
+    const at = { node, event, atMs: atUs / 1000 };
+    if (where !== node || at.atMs > atMs || at.atMs < bootMs) continue;
+    const { ran = [], partly = [] } = index.stepOf(event) ?? {};
+    for (const id of ran.toReversed()) {
+      if (!kinds.has(id)) kinds.set(id, changeMadeBy(index.textOf(id), name));
+      const kind = kinds.get(id);
+      if (kind === undefined || rows.has(kind) || partly.includes(id)) continue;
+      // The report shows the lines around the failing one anyway, and every constructor sets its fields.
+      if (Math.abs(id - line) <= NEARBY_LINES || (kind === 'changed' && at.atMs === bootMs)) continue;
+      const during = messageAt(run, node, at.atMs);
+      const row = stepOf(run, { ...at, during }, FOLLOW.say(kind, { node, name }));
+      rows.set(kind, { ...row, line: { id, name: index.nameOf(id) } });
+      if (kind === 'shrank') return [...rows.values()];
+    }
+  }
+  return [...rows.values()];
+}
+
+/** The Host's errors have none of the student's frames, so this finds the call that has just failed. */
+function describeRejection({ endMs, waits = [] }: FailedRun<unknown>, node: NodeId): Evidence | undefined {
+  const wait = waits.findLast((one) => one.node === node && one.ended?.atMs === endMs);
+  const { call, error, lines: [line] = [] } = wait ?? {};
+  const hasFailed =
+    call === undefined
+      ? error !== undefined
+      : wait?.kind === 'call' || (wait?.kind === 'reply' && call.reply?.error !== undefined);
+  if (wait === undefined || line === undefined || !hasFailed) return undefined;
+  const values = {
+    node,
+    name: call === undefined ? (wait.name ?? '') : methodOf(call),
+    at: formatMs((call ?? wait).atMs),
+  };
+  return { at: { node, atMs: endMs }, line, sentence: say('just failed', { ...values, place: '' }) };
+}
+
+/** A service's command says more than the Raft message that happened to commit it. */
+function describeTrigger(run: FailedRun<unknown>, { node, atMs }: Moment): Evidence | undefined {
+  const entry = factsOf(run, 'applied').findLast((one) => one.node === node && one.atMs === atMs);
+  if (entry !== undefined && isNested(entry.command)) {
+    const { index, command } = entry;
+    return noteAt(entry, say('just applied', { node, index, command: quote(command, 2 * MAX_QUOTED) }));
+  }
+  const message = messageAt(run, node, atMs);
+  return message && { at: message, sentence: describeMessage(message) };
+}

@@ -1,0 +1,40 @@
+/* Reads from a line of TypeScript or Go which fields it uses. A wrong guess costs only a row in a report. */
+import type { LineIndex } from '../../trace/source-lines.ts';
+
+/** How far above a line we look for the declarations of its variables. */
+const MAX_LINES_BACK = 25;
+
+/** Returns the fields that a line reads, itself or through the variables that the lines above it have declared. */
+export function fieldsReadAt(index: Pick<LineIndex, 'textOf'>, line: number): string[] {
+  const codeOf = (id: number): string => index.textOf(id).replace(/(["'`]).*?\1|\/\/.*/g, '');
+  let code = codeOf(line);
+  const variablesIn = (text: string): string[] => text.match(/(?<![.\w#])[A-Za-z_]\w*/g) ?? [];
+  const unknown = new Set(variablesIn(code));
+  for (
+    let id = line - 1;
+    id >= line - MAX_LINES_BACK && !/^(?:func|function|class)\b/.test(codeOf(id + 1));
+    id--
+  ) {
+    const [, left, right = ''] =
+      /^\s*((?:(?:for|if) )?\(?(?:const|let)\b.*?|[\w, ]+(?=:=))(?::?=|\bof\b)(.*)/.exec(codeOf(id)) ?? [];
+    const declared = variablesIn(left ?? '').filter(
+      (name) => !KEYWORDS.includes(name) && unknown.delete(name),
+    );
+    if (declared.length === 0) continue;
+    code += ` ${right}`;
+    for (const name of variablesIn(right)) unknown.add(name);
+  }
+  return [...code.matchAll(/\.#?([A-Za-z_]\w*)\b(?!\()/g)].flatMap(([, name = '']) =>
+    name === 'length' ? [] : name,
+  );
+}
+
+const KEYWORDS = ['for', 'if', 'const', 'let', '_'];
+
+/** Says whether a line of TypeScript removes something from a field of `this`, or changes it in another way. */
+export function changeMadeBy(code: string, name: string): 'shrank' | 'changed' | undefined {
+  const field = `this(?:\\.#?\\w+)*\\.#?${name}\\b`;
+  const removal = `delete ${field}|${field}(?:\\.(?:delete|clear|splice|pop|shift)\\(|\\.length (?:-?=) | = .*\\.(?:slice|filter)\\(| = (?:undefined|new |\\[\\]|\\{\\}))`;
+  const change = `${field}(?:\\[[^\\]]*\\]+|\\.\\w+)*(?:\\.(?:push|unshift|set|add)\\(|\\+\\+|--| (?:[-+]|\\?\\?|\\|\\|)?= )|(?:\\+\\+|--)${field}`;
+  return new RegExp(removal).test(code) ? 'shrank' : new RegExp(change).test(code) ? 'changed' : undefined;
+}
