@@ -142,7 +142,7 @@ describe('a crash', () => {
       }
       await crash(stage);
     });
-    expect(rows).toEqual(["n1 reset log here, or removed something from it, on n2's next reply (a.ts:1)."]);
+    expect(rows).toEqual(["n1 reset log here, or removed something from it, on n2's next reply. (a.ts:1)"]);
   });
 
   it('leads to the step in which a visible list got shorter', async () => {

@@ -210,7 +210,7 @@ describe('a missed deadline', () => {
     ]);
   });
 
-  it("doesn't list short timers and answered calls", async () => {
+  it('counts answered calls, and lists neither them nor short timers as waits', async () => {
     const rows = await rowsOf({
       act: async (host, _context, { enter }) => {
         for (const frame = enter(0); ; frame.at(0)) {
@@ -219,6 +219,6 @@ describe('a missed deadline', () => {
         }
       },
     });
-    expect(rows).toEqual([]);
+    expect(rows).toEqual(['n1 sent 8 ping calls (a.ts:10) to n2, and got undefined.']);
   });
 });

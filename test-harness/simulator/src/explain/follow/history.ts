@@ -4,12 +4,12 @@ import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Fact, Origin, Sent, Stamp, Used } from '../../trace/record.ts';
-import { methodOf } from '../calls.ts';
+import { MAX_QUOTED, methodOf } from '../calls.ts';
 import { describeHolders, describeKeyChange, movesOf } from '../copies.ts';
 import { factsOf, leadOf, type Facts } from '../facts.ts';
 import { leavesOf } from '../store/data.ts';
 import { contains, fieldsOf, quote } from '../values.ts';
-import { asSentence, describeBatch, describeUse, requestBehind, stepOf } from './step.ts';
+import { asSentence, describeBatch, describeUse, noteAt, requestBehind, stepOf } from './step.ts';
 import { say } from './words.ts';
 
 /** Selects the steps of a history. */
@@ -90,8 +90,11 @@ function assignmentsOf(run: Facts, writes: readonly Origin[]): Evidence[] {
     (message) => message?.kind === 'returned',
   );
   return replies.slice(0, 2).map((at) => {
-    const values = { node: at.node, from: at.call.to, method: methodOf(at.call) };
-    return { at, sentence: asSentence(say('got reply', { ...values, value: quote(at.reply.value, 70) })) };
+    const value = quote(at.reply.value, MAX_QUOTED);
+    return noteAt(
+      at,
+      asSentence(say('got reply', { node: at.node, from: at.call.to, method: methodOf(at.call), value })),
+    );
   });
 }
 
