@@ -47,12 +47,14 @@ describe('errors', () => {
 test('progress lines are escaped', () => {
   const said: string[] = [];
   const io: Io = { ...quietIo().io, err: (text) => void said.push(text) };
+  vi.useFakeTimers();
   const progress = new Progress(io, HOSTILE);
   progress.line(HOSTILE);
-  vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000);
+  progress.planned(2);
   progress.tick(HOSTILE);
-  vi.restoreAllMocks();
-  expect(said).toEqual([SHOWN, `${SHOWN}: 1 of 0 runs`]);
+  vi.advanceTimersByTime(5000);
+  vi.useRealTimers();
+  expect(said).toEqual([SHOWN, `${SHOWN}: 1 of 2 runs, 5 s  ${SHOWN}`]);
 });
 
 test('a class is graded whatever its folders are called', async () => {

@@ -14,14 +14,17 @@ test.each([
   [{ a: 'pass', c: 'fail', d: 'fail' }, '2'],
   [{ a: 'void', b: 'pass' }, '1'],
   [{ a: 'not-run', b: 'void', d: 'fail' }, '3'],
-  [{ a: 'pass', b: 'not-run', d: 'not-run' }, '2'],
+  [{ a: 'pass', b: 'not-run', d: 'not-run' }, undefined],
   [{ a: 'not-run', hidden: 'fail' }, undefined],
-  [{ a: 'pass' }, '2'],
-  [{ b: 'pass' }, '2'],
-  [{ b: 'pass', c: 'pass' }, '3'],
+  [{ b: 'pass' }, undefined],
   [{ d: 'pass' }, undefined],
   [{ hidden: 'fail' }, undefined],
 ] as const)('after the results %j, the next step is %s', (results, step) => {
   const list = Object.entries(results).map(([id, status]) => ({ id, status }));
   expect(nextStep(STEPS, list)?.id).toBe(step);
+});
+
+test('the next step is that of the failure which is shown', () => {
+  const results = ['a', 'd'].map((id) => ({ id, status: 'fail' as const }));
+  expect(nextStep(STEPS, results, 'd')?.id).toBe('3');
 });

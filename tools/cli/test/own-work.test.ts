@@ -1,7 +1,7 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { afterEach, expect, test } from 'vitest';
 import { UsageError } from '../src/shared/exit.ts';
-import { withOwnWork, type TestOptions } from '../src/test/test.ts';
+import { withOwnWork, type TestOptions } from '../src/test/prepare.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
 
 const TYPED: TestOptions = { seeds: 1, firstSeed: 1, watch: true };

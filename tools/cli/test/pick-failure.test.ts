@@ -2,12 +2,12 @@ import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
 import type { WrittenFailure } from '../src/test/failures.ts';
-import { inOrderOf, shortestFailures } from '../src/test/pick-failure.ts';
+import { scriptedFirst, shortestFailures } from '../src/test/pick-failure.ts';
 import { inHandoutOrder } from '../src/test/handout-order.ts';
 import { earlyReport, LastFailures } from '../src/test/last-failures.ts';
 import { firstUnwritten } from '../src/test/unwritten.ts';
 import { showCauses } from '../src/test/causes.ts';
-import type { SuiteReport } from '../src/test/suite-report.ts';
+import type { TestReport } from '../src/test/suite-report.ts';
 import { showSuite } from '../src/test/suite-table.ts';
 import { quietIo } from './run-cli.ts';
 
@@ -59,6 +59,11 @@ function failing(id: string, seed: string, events?: number, verdict: object = {}
   };
 }
 
+function resultOf(id: string, status: TestReport['status'], more: Partial<TestReport> = {}): TestReport {
+  const part = id.split('/').at(-2) ?? '';
+  return { id, part, title: '', points: 1, status, passed: 0, missing: [], rare: [], runs: [], ...more };
+}
+
 /** The failure file of a run. It has a recording unless the run crashed its process. */
 function written({ test: id, seed, verdict, traceHash, counters }: Row): WrittenFailure {
   if (verdict.status === 'pass') throw new Error('That run passes.');
@@ -108,19 +113,23 @@ describe('the failure that is recorded for a test', () => {
 });
 
 describe('the failure that is shown in full', () => {
-  const tests = Object.values(PARTS).flat();
+  const IDS = ['A/worlds', 'A/planned', 'A/script', 'B/script', 'B/second', 'B/third'];
+  const tests = IDS.map((id): TestInfo => ({ ...testOf(id), ...(id === 'A/worlds' && { general: true }) }));
 
-  test('is the first in the handout, even if a later one is shorter', () => {
-    const rows = [
-      failing('raft/B/three', '1', 2),
-      failing('raft/A/two', '1', 30),
-      failing('raft/A/one', '4', 500),
-    ];
-    const [first] = inOrderOf(
-      tests,
-      rows.map((row) => written(row)),
-    );
-    expect(first?.failure.test.id).toBe('raft/A/one');
+  test.each([
+    ['A/script B/script', 'A/script'],
+    ['A/worlds A/planned A/script', 'A/script'],
+    ['A/worlds A/planned', 'A/worlds'],
+    ['A/worlds B/script', 'B/script'],
+    ['A/worlds B/script B/second', 'A/worlds'],
+  ])('among %s is %s: the first scripted one, unless its part may be unwritten', (failed, shown) => {
+    const rows = failed
+      .split(' ')
+      .map((id) => ({ ...failing(id, '1', 5), ...(id === 'A/planned' && { plan: {} }) }));
+    const results = IDS.map((id) => resultOf(id, failed.includes(id) ? 'fail' : 'pass'));
+    const ordered = scriptedFirst(rows, tests, results);
+    expect(ordered[0]?.test).toBe(shown);
+    expect(new Set(ordered)).toEqual(new Set(rows));
   });
 });
 
@@ -169,7 +178,7 @@ describe('the first part that is not written', () => {
   });
 });
 
-describe('the last screen', () => {
+describe('the list of causes', () => {
   function listed(...verdicts: object[]): string[] {
     const { io, said } = quietIo(80);
     showCauses(
@@ -179,7 +188,7 @@ describe('the last screen', () => {
     return said.slice(1);
   }
 
-  test('names each cause once, and says where to start', () => {
+  test('names each cause once', () => {
     const other = { property: 'lost entry', message: 'n1 lost "a. b" at 1.5 ms. n2 has it.' };
     expect(listed({ property: 'gap' }, other, { property: 'gap' })).toEqual([
       'What went wrong:',
@@ -187,46 +196,88 @@ describe('the last screen', () => {
       '  • lost entry  (raft/A/t1)',
       '    n1 lost "a. b" at 1.5 ms.',
       '    npx lockstep replay .lockstep/failures/raft-A-t1-1.json',
-      'Start with raft/A/t0. Its report is above.',
     ]);
   });
 
-  test('groups by the earlier exception instead of the violation, and keeps different exceptions apart', () => {
-    const threw = (property: string, message: string): object => ({
-      property,
-      explanation: { kind: 'crash', property: 'uncaught exception', message, atMs: 0 },
-    });
+  test('keeps different exceptions apart', () => {
+    const threw = (message: string): object => ({ kind: 'crash', property: 'uncaught exception', message });
     const lines = listed(
-      threw('a', 'n1 threw TypeError'),
-      threw('b', 'n2 threw TypeError'),
-      threw('a', 'n1 threw RangeError'),
+      threw('n1 threw TypeError'),
+      threw('n2 threw TypeError'),
+      threw('n1 threw RangeError'),
     );
-    expect(lines.slice(1, 3)).toEqual([
-      '  • uncaught exception  (raft/A/t0 and 1 more)',
-      '  • uncaught exception  (raft/A/t2)',
+    expect(lines.slice(1, 3).map((line) => line.slice(line.lastIndexOf('(')))).toEqual([
+      '(raft/A/t0 and 1 more)',
+      '(raft/A/t2)',
     ]);
   });
 
-  test.each([4, 60])('fits ten causes with %i clauses each, and cuts off no sentence', (clauses) => {
-    const message = `It began, ${'it waited for a leader, '.repeat(clauses)}and ended.`;
-    const lines = listed(...Array.from({ length: 10 }, (_, i) => ({ property: `rule ${i}`, message })));
-    const having = (text: string): number => lines.filter((line) => line.includes(text)).length;
-    expect(lines.length).toBeLessThanOrEqual(17);
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
-    expect(having('•')).toBe(10);
-    expect(having('ended.')).toBe(having('It began'));
-  });
+  test.each([4, 60])(
+    'fits ten causes with %i clauses each, and gives each sentence its command',
+    (clauses) => {
+      const message = `It began, ${'it waited for a leader, '.repeat(clauses)}and ended.`;
+      const lines = listed(...Array.from({ length: 10 }, (_, i) => ({ property: `rule ${i}`, message })));
+      const having = (text: string): number => lines.filter((line) => line.includes(text)).length;
+      expect(lines.length).toBeLessThanOrEqual(17);
+      expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
+      expect(having('•')).toBe(10);
+      expect(having('replay')).toBe(having('It began'));
+    },
+  );
 });
 
-test('the table has no rows for tests that were not run', () => {
-  const { io, said } = quietIo(80);
-  const tests = [
-    { id: 'raft/A/one', part: 'A', status: 'pass', points: 1, passed: 0, runs: [] },
-    { id: 'raft/B/three', part: 'B', status: 'not-run', points: 1, passed: 0, runs: [] },
-  ];
-  showSuite(io, LAB, { tests } as never, []);
-  expect(said.join()).toContain('raft/A/one');
-  expect(said.join()).not.toMatch(/Part B|three/);
+describe('the table', () => {
+  function rowsOf(results: readonly TestReport[], isFolded: boolean): string[] {
+    const { io, said } = quietIo(80);
+    showSuite(io, LAB, results, [], { isFolded });
+    return said.slice(1).map((row) => row.replace(/ +/g, ' ').trim());
+  }
+
+  test('has no rows for tests that were not run', () => {
+    const rows = rowsOf([resultOf('raft/A/one', 'pass'), resultOf('raft/B/three', 'not-run')], false);
+    expect(rows).toEqual(['Part A:', '✓ raft/A/one 0 of 0 1 of 1']);
+  });
+
+  test('folds a part that passes into one line, and the passes of another part too', () => {
+    const results = [...PARTS.A, ...PARTS.B].map(({ id }) =>
+      resultOf(id, id.endsWith('four') ? 'fail' : 'pass'),
+    );
+    expect(rowsOf(results, true)).toEqual([
+      'Part A: 2 of 2 2 tests passed',
+      'Part B:',
+      '✗ raft/B/four 0 of 0 0 of 1',
+      '✓ 1 of 1 1 test passed',
+    ]);
+  });
+
+  test('folds the tests of code that is not written yet', () => {
+    const { verdict } = written(failing('', '1', 5, { notImplemented: true })).failure;
+    const run = {
+      seed: '1',
+      verdict,
+      void: false,
+      traceHash: '',
+      simulatedMs: 0,
+      reached: [],
+      counters: {},
+      faults: {},
+      bounds: [],
+    };
+    const results = PARTS.B.map(({ id }) => resultOf(id, 'fail', { runs: [run] }));
+    expect(rowsOf(results, true)).toEqual([
+      'Part B: 0 of 2 2 tests not implemented',
+      '',
+      'not implemented: no',
+    ]);
+  });
+
+  test('has each note once, and none about a test that passes', () => {
+    const results = [
+      resultOf('raft/A/one', 'pass', { note: 'Never reached.' }),
+      ...PARTS.B.map(({ id }) => resultOf(id, 'fail', { note: 'Safe.' })),
+    ];
+    expect(rowsOf(results, false).slice(-2)).toEqual(['', 'raft/B/three, raft/B/four: Safe.']);
+  });
 });
 
 test('the table names the property of the run that is described below it', () => {
@@ -246,19 +297,8 @@ test('the table names the property of the run that is described below it', () =>
       bounds: [],
     };
   });
-  const report: SuiteReport = {
-    version: 'lockstep-test/1',
-    lab: 'raft',
-    contract: 'raft/1',
-    nodeMajor: 20,
-    implementation: { name: 'x', hash: '' },
-    layers: {},
-    seeds: ['1', '2'],
-    points: { earned: 0, possible: 1 },
-    tests: [{ id, part: 'A', title: '', points: 1, status: 'fail', passed: 0, missing: [], rare: [], runs }],
-  };
   const { io, said } = quietIo();
-  showSuite(io, LAB, report, [written(shortest).failure]);
+  showSuite(io, LAB, [resultOf(id, 'fail', { runs })], [shortest]);
   expect(said.at(-1)).toMatch(/raft\/A\/one .* wrong command applied$/);
 });
 
@@ -291,9 +331,10 @@ describe('after a save with --watch', () => {
 
   test("a failure is reported early, unless the code isn't written yet", () => {
     const { io } = quietIo();
-    expect(earlyReport(io, failing('raft/A/one', '2', 5))).toEqual([
+    expect(earlyReport(io, failing('raft/A/one', '2', 5), 'the command')).toEqual([
       '✗ raft/A/one, seed 2: no agreement',
-      '  no',
+      '  no.',
+      '  the command',
     ]);
     expect(earlyReport(io, failing('raft/A/one', '2', 5, { notImplemented: true }))).toEqual([]);
   });

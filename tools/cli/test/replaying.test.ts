@@ -63,7 +63,7 @@ describe('a window of a replay', () => {
     );
   });
 
-  test('shows at most 500 rows, and says what it leaves out', () => {
+  test('lists the first 500 events without a gap, and says how to go on', () => {
     const letters = (i: number): string =>
       String(i).replace(/\d/g, (digit) => 'abcdefghij'.charAt(Number(digit)));
     const trace = Array.from({ length: 2000 }, (_, sequence) => {
@@ -71,9 +71,10 @@ describe('a window of a replay', () => {
     });
     const { io, said } = quietIo();
     showWindow(io, trace, { fromMs: 100, toMs: 1500 }, { nodes: ['n1'], phrases: new Phrases() });
-    expect(timesIn(said.join('\n')).length).toBeLessThanOrEqual(500);
-    expect(said.join('\n')).toContain('lines not shown');
-    expect(timesIn(said.join('\n')).at(-1)).toBe(1500);
+    expect(timesIn(said.join('\n'))).toEqual(Array.from({ length: 500 }, (_, i) => 100 + i));
+    expect(said.at(-1)).toBe('  The list stops after 500 events. To go on: --from 599.01ms');
+    showWindow(io, trace.slice(300), { fromMs: 0, toMs: 400 }, { nodes: ['n1'], phrases: new Phrases() });
+    expect(said.join()).toContain('its recording begins at 300.0 ms');
   });
 
   test.each([

@@ -44,7 +44,7 @@ async function run(
   const running = runTogether(queues, keepers);
   const told: Row[] = [];
   const outcomes: LabOutcome[] = [];
-  for (const queue of queues) outcomes.push(await queue.outcome((row) => told.push(row)));
+  for (const queue of queues) outcomes.push(await queue.outcome({ onRow: (row) => told.push(row) }));
   await running;
   const byChild = keepers.map((own) => batches.flatMap(({ keeper, tests }) => (keeper === own ? tests : [])));
   return { batches, byChild, told, outcomes };

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import { said, type Io } from '../shared/io.ts';
-import { envOption, parseCount, parseTime, WINDOW_ROWS } from '../shared/options.ts';
+import { collect, envOption, parseCount, parseTime, WINDOW_ROWS } from '../shared/options.ts';
 import type { ReplayOptions } from './replay.ts';
 
 /** Adds `lockstep replay`. */
@@ -12,9 +12,15 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
   );
   program
     .command('replay')
-    .description('Replay a recorded failure on the current code, and show its timeline.')
-    .argument('<failure.json>', 'a failure file from test or grade, or a file or link shared from the site')
+    .description('Replay a failure on the current code, or run a test with one seed, and show its timeline.')
+    .argument(
+      '<failure.json>',
+      'a failure file from test or grade, a test id, or a file or link shared from the site',
+    )
     .option('--impl <folder>', 'the implementation to run (default: the one that failed)')
+    .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
+    .option('--with <layer=folder>', 'with a test id: use this for a lower layer', collect)
+    .option('--suite <file>', 'with a test id: the file that defines the test', collect)
     .addOption(
       new Option('--recorded', 'run the version of the code that failed').conflicts([
         'impl',
@@ -28,6 +34,9 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
       parseCount,
     )
     .addOption(
+      new Option('--logs', 'list only what your code prints, and all of it').conflicts(['last', 'shrink']),
+    )
+    .addOption(
       new Option('--shrink', 'look for a smaller run that violates the same property').conflicts(
         'inspectBrk',
       ),
@@ -36,7 +45,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     .option('--node <id>', 'with --inspect-brk: stop on this node')
     .option(
       '--from <time>',
-      `list up to ${WINDOW_ROWS} rows from this virtual time, e.g. 1.25s; with --inspect-brk, stop there`,
+      `list up to ${WINDOW_ROWS} events from this virtual time, e.g. 1.25s; with --inspect-brk, stop there`,
       parseTime,
     )
     .option('--to <time>', 'list events up to this virtual time (from 0, unless --from is given)', parseTime)

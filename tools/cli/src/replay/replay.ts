@@ -1,29 +1,27 @@
-import { failureContext } from '@lockstep/grader';
 import type { Row } from '@lockstep/test-harness/runner';
-import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
-import { chooseTests, findLab, labFor, testIds } from '../shared/choose.ts';
+import { headline, makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { readFailure, whatChanged, whatToLoad } from '../shared/failure-source.ts';
-import { showFailure } from '../shared/failure-view.ts';
-import { engine } from '../shared/harness.ts';
+import { readFailure, whatChanged } from '../shared/failure-source.ts';
+import { replayCommand, showFailure } from '../shared/failure-view.ts';
 import { asInternalError } from '../shared/internal-error.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import type { Window } from '../shared/listing.ts';
-import { loadImplementation } from '../shared/load.ts';
-import { loadRecorded } from '../shared/recorded-code.ts';
-import { contextOf, runAgain, type Context, type DebuggerStop } from './run-again.ts';
+import { whileSaying } from '../shared/progress.ts';
+import { hasKeptCode } from '../shared/recorded-code.ts';
+import { writeFailures } from '../test/failures.ts';
+import { showEvents, showLogs } from './events.ts';
+import { runAgain, runDebugged, runRecorded, type DebuggerStop } from './run-again.ts';
 import { failureOfShared, readSharedRun } from './shared-run.ts';
 import { shrinkAndShow } from './shrink.ts';
+import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from './wanted-run.ts';
 
 /** The options of `lockstep replay`. */
-export interface ReplayOptions {
-  readonly impl?: string;
-  readonly env?: readonly string[];
+export interface ReplayOptions extends RunChoice {
   /** How many of the run's last rows to print. By default, only the events that led to the failure are printed. */
   readonly last?: number;
-  /** Run the code as it was when it failed. */
-  readonly recorded?: true;
+  /** Prints only what the code has logged. */
+  readonly logs?: true;
   readonly shrink?: true;
   readonly inspectBrk?: true;
   readonly node?: string;
@@ -38,38 +36,61 @@ const LAST_ROWS = 80;
 
 const NOT_COMPARED = 'Not compared with the recording: a run that kills its process has no hash.';
 
-/** Replays a recorded failure. */
+/** Replays a failure's file, or runs a test with one seed. */
 export async function replay(io: Io, source: string, options: ReplayOptions): Promise<number> {
   const window = windowOf(options);
+  const choice = { ...options, debug: options.inspectBrk === true };
+  if (isTestId(source, options)) return replayTest(io, await runOfTest(io, source, choice), options, window);
   const shared = readSharedRun(source);
   const file = shared === undefined ? source : await failureOfShared(io, shared, options.impl);
   if (typeof file === 'number') return file;
   const failure = readFailure(file);
-  const labs = await engine.discoverLabs();
-  const lab = labFor(findLab(labs, failure.lab), { pattern: failure.test.id });
-  const loaded =
-    options.recorded === true
-      ? await loadRecorded(labs, lab, failure, file)
-      : await loadImplementation(
-          labs,
-          lab,
-          whatToLoad(failure, file, testIds(lab), { ...options, debug: options.inspectBrk === true }),
-        );
-  chooseTests(loaded.lab, { pattern: failure.test.id });
-  const now = await failureContext(engine, loaded);
-  for (const line of whatChanged(failure, now, loaded.bundle))
-    io.err(io.errColors.yellow(visibleText(said(io, line))));
-  if (options.inspectBrk === true) {
-    io.err(
-      said(io, 'Waiting for a debugger: attach an editor to the address below, or open chrome://inspect.'),
-    );
+  const wanted = await runOfFile(io, failure, file, choice);
+  if (options.shrink === true)
+    return interruptible((signal) => shrinkAndShow(io, failure, wanted.loaded, file, signal));
+  const row = await execute(io, wanted, options, (signal) => runAgain(failure, wanted.loaded, { signal }));
+  if (row === undefined) return EXIT.interrupted;
+  const again = makeFailure(row, wanted.context);
+  if (again === undefined) showPass(io, row, 'passes now.', options, window);
+  else show(io, again, row, file, options, window);
+  compare(io, failure, wanted, row);
+  return again === undefined ? EXIT.ok : EXIT.failed;
+}
+
+async function replayTest(
+  io: Io,
+  wanted: WantedRun,
+  options: ReplayOptions,
+  window: Window | undefined,
+): Promise<number> {
+  const { loaded, asked, context } = wanted;
+  const row = await execute(io, wanted, options, (signal) => runRecorded(loaded, asked, signal));
+  if (row === undefined) return EXIT.interrupted;
+  const failure = makeFailure(row, context);
+  if (failure === undefined) {
+    showPass(io, row, 'passes.', { last: LAST_ROWS, ...options }, window);
+    return EXIT.ok;
   }
+  const [{ file = wanted.file } = {}] = await writeFailures(io, [failure], loaded);
   if (options.shrink === true)
     return interruptible((signal) => shrinkAndShow(io, failure, loaded, file, signal));
-  const debug = options.inspectBrk === true ? { debug: stopOf(options) } : {};
-  const row = await interruptible((signal) => runAgain(failure, loaded, { signal, ...debug }));
-  if (row === undefined) return EXIT.interrupted;
-  return show(io, failure, now, row, file, options, window);
+  show(io, failure, row, file, options, window);
+  return EXIT.failed;
+}
+
+/** Executes the run with `record`, unless the user asked for a debugger. */
+function execute(
+  io: Io,
+  { loaded, asked }: WantedRun,
+  options: ReplayOptions,
+  record: (signal: AbortSignal) => Promise<Row | undefined>,
+): Promise<Row | undefined> {
+  if (options.inspectBrk !== true)
+    return interruptible((signal) => whileSaying(io, `recording ${asked.test}`, record(signal)));
+  io.err(
+    said(io, 'Waiting for a debugger: attach an editor to the address below, or open chrome://inspect.'),
+  );
+  return interruptible((signal) => runDebugged(loaded, asked, stopOf(options), signal));
 }
 
 /** Returns the time range to list, or `undefined` for the end of the run. Rejects options that conflict. */
@@ -95,36 +116,53 @@ function stopOf({ node, from }: ReplayOptions): DebuggerStop {
   return { ...(node === undefined ? {} : { node }), ...(from === undefined ? {} : { fromMs: from }) };
 }
 
+function showPass(
+  io: Io,
+  row: Row,
+  result: 'passes.' | 'passes now.',
+  { logs, last }: ReplayOptions,
+  window: Window | undefined,
+): void {
+  const part = window ?? last;
+  if (logs === true) showLogs(io, row, window);
+  else if (part !== undefined) showEvents(io, row, part);
+  io.out(io.colors.green(`✓ ${said(io, `${row.test}, seed ${visibleText(row.seed)}: ${result}`)}`));
+}
+
 function show(
   io: Io,
   failure: Failure,
-  now: Context,
   row: Row,
   file: string,
   options: ReplayOptions,
   window: Window | undefined,
-): number {
-  const again = makeFailure(row, contextOf(failure, now));
-  const isSame = row.traceHash === failure.traceHash;
-  if (again === undefined) {
+): void {
+  if (options.logs === true) {
+    showLogs(io, row, window);
     io.out(
-      io.colors.green(`✓ ${said(io, `${failure.test.id}, seed ${visibleText(failure.seed)}: passes now.`)}`),
+      io.colors.red(
+        `✗ ${said(io, `${row.test}, seed ${visibleText(row.seed)}: `)}${said(io, headline(failure.verdict))}`,
+      ),
     );
-  } else {
-    const impl = options.impl === undefined ? {} : { impl: options.impl };
-    const listed = window === undefined ? {} : { window };
-    const rows = options.last ?? ((again.why?.length ?? 0) > 1 ? undefined : LAST_ROWS);
-    const end = rows === undefined ? {} : { rows };
-    showFailure(io, again, { file, next: 'shrink', ...end, ...listed, recorded: row, ...impl });
+    return;
   }
-  if (failure.traceHash === '') io.out(io.colors.dim(`  ${said(io, NOT_COMPARED)}`));
-  else if (isSame)
-    io.out(io.colors.dim(`  ${said(io, `Trace hash: ${row.traceHash}, the same as when it was recorded.`)}`));
-  else if (whatChanged(failure, now).length === 0) {
-    const { traceHash } = failure;
+  const impl = options.impl === undefined ? {} : { impl: options.impl };
+  const listed = window === undefined ? {} : { window };
+  const rows = options.last ?? ((failure.why?.length ?? 0) > 1 ? undefined : LAST_ROWS);
+  const end = rows === undefined ? {} : { rows };
+  showFailure(io, failure, { file, next: 'shrink', ...end, ...listed, recorded: row, ...impl });
+}
+
+/** Says whether the run is the one in the file. */
+function compare(io: Io, failure: Failure, { context, file }: WantedRun, { traceHash }: Row): void {
+  const remark = (text: string): void => io.out(io.colors.dim(`  ${said(io, text)}`));
+  if (failure.traceHash === '') remark(NOT_COMPARED);
+  else if (traceHash === failure.traceHash)
+    remark(`Trace hash: ${traceHash}, the same as when it was recorded.`);
+  else if (whatChanged(failure, context).length === 0)
     throw asInternalError(
-      `${failure.test.id} with seed ${failure.seed} gave ${row.traceHash}, and ${traceHash} when recorded`,
+      `${failure.test.id} with seed ${failure.seed} gave ${traceHash}, and ${failure.traceHash} when recorded`,
     );
-  }
-  return again === undefined ? EXIT.ok : EXIT.failed;
+  else if (context.implementation.hash !== failure.implementation.hash && hasKeptCode(failure, file))
+    remark(`To see the run that failed: ${replayCommand(io, file)} --recorded`);
 }

@@ -15,8 +15,6 @@ export interface DebuggerStop {
 /** Options for {@link runAgain}. */
 export interface RunAgainOptions {
   readonly signal?: AbortSignal;
-  /** Waits for a debugger first. */
-  readonly debug?: DebuggerStop;
 }
 
 /** Repeats the run of a failure file, with full recording. Returns `undefined` if interrupted. */
@@ -26,7 +24,6 @@ export async function runAgain(
   options: RunAgainOptions = {},
 ): Promise<Row | undefined> {
   const asked = askedRun(failure);
-  if (options.debug !== undefined) return runOnce(asked, loaded, options, { inspect: true });
   const isSameCode = loaded.bundle.hash === failure.implementation.hash;
   const isHang = failure.verdict.kind === 'hang';
   const row = isHang
@@ -40,6 +37,16 @@ export async function runAgain(
 /** Executes one run with full recording. Returns `undefined` if interrupted. */
 export function runRecorded(loaded: Loaded, asked: AskedRun, signal?: AbortSignal): Promise<Row | undefined> {
   return runWithLines(asked, loaded, signal === undefined ? {} : { signal });
+}
+
+/** Executes one run once a debugger has attached. Returns `undefined` if interrupted. */
+export function runDebugged(
+  loaded: Loaded,
+  asked: AskedRun,
+  debug: DebuggerStop,
+  signal: AbortSignal,
+): Promise<Row | undefined> {
+  return runOnce(asked, loaded, { signal }, { inspect: true, debug });
 }
 
 /** Records a run with its source lines, unless the inserted calls change the run. */
@@ -60,21 +67,15 @@ async function runWithLines(
   return plain?.traceHash === traced?.traceHash ? traced : plain;
 }
 
-type Settings = Pick<Job, 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;
+type Settings = Pick<Job, 'debug' | 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;
 
 async function runOnce(
   asked: AskedRun,
   loaded: Loaded,
-  { signal, debug }: RunAgainOptions,
+  { signal }: RunAgainOptions,
   settings: Settings,
 ): Promise<Row | undefined> {
-  const job = {
-    ...jobBase(loaded),
-    runs: [asked],
-    record: true,
-    ...settings,
-    ...(debug === undefined ? {} : { debug }),
-  };
+  const job = { ...jobBase(loaded), runs: [asked], record: true, ...settings };
   const { rows, internalError } = await runJob(job, () => undefined, signal === undefined ? {} : { signal });
   if (signal?.aborted === true) return undefined;
   if (internalError !== undefined) throw asInternalError(internalError);

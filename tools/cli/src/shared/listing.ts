@@ -4,6 +4,7 @@ import {
   headline,
   renderTimeline,
   renderWhy,
+  selectNews,
   timelineLegend,
   worded,
   type Phrases,
@@ -88,21 +89,25 @@ function legendLines(legend: string, columns: number): string[] {
   return lines;
 }
 
-/** Prints the events in a window of time. */
+/** Prints the events in a window of time. If they are too many, it stops early and says how to go on. */
 export function showWindow(
   io: Io,
   trace: readonly TraceEvent[],
-  window: Window,
+  asked: Window,
   options: Pick<ListingOptions, 'nodes' | 'phrases'>,
 ): void {
+  const news = selectNews(eventsIn(trace, asked), Infinity, true).filter(({ kind }) => kind !== 'send');
+  const lastUs = news.length > WINDOW_ROWS ? news[WINDOW_ROWS - 1]?.atUs : undefined;
+  const window = lastUs === undefined ? asked : { ...asked, toMs: hundredths(lastUs / 1000) / 100 };
   const events = eventsIn(trace, window);
+  showMissingStart(io, trace, window);
   const stretch = said(
     io,
     Number.isFinite(window.toMs)
       ? (`From ${milliseconds(window.fromMs)} to ${milliseconds(window.toMs)}` as const)
       : (`From ${milliseconds(window.fromMs)} to the end` as const),
   );
-  const lines = linesOf(io, events, { ...options, rows: WINDOW_ROWS, toEnd: true });
+  const lines = linesOf(io, events, { ...options, rows: Infinity, toEnd: true });
   // The first line is the header.
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
@@ -115,6 +120,18 @@ export function showWindow(
   const isDown = down.length === 0 ? '' : said(io, ` (down at first: ${down.join(', ')})`);
   io.out(`  ${said(io, `${stretch}${isDown}: `).trimEnd()}`);
   showLines(io, lines);
+  io.out(`  ${said(io, "Timers, disk operations and repeated messages aren't listed.")}`);
+  if (lastUs === undefined) return;
+  const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
+  io.out(io.colors.bold(`  ${said(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`));
+}
+
+/** The recording of a very long run lacks its first events. This says so if the window has some of them. */
+export function showMissingStart(io: Io, [first]: readonly TraceEvent[], { fromMs }: Window): void {
+  if (first === undefined || first.sequence <= 1 || first.atUs / 1000 < fromMs) return;
+  io.out(
+    `  ${said(io, `The run is too long to keep whole, so its recording begins at ${formatMs(first.atUs / 1000)}.`)}`,
+  );
 }
 
 /** Formats a time in ms, the unit of the timeline's first column. */
@@ -127,7 +144,7 @@ function milliseconds(ms: number): string {
  * sends, but need them to compute the delays. Times are rounded as in the timeline, so users can copy them from its
  * rows.
  */
-function eventsIn(trace: readonly TraceEvent[], { fromMs, toMs }: Window): TraceEvent[] {
+export function eventsIn(trace: readonly TraceEvent[], { fromMs, toMs }: Window): TraceEvent[] {
   const [from, to] = [hundredths(fromMs), hundredths(toMs)];
   const isWithin = ({ atUs }: TraceEvent): boolean => {
     const at = hundredths(atUs / 1000);

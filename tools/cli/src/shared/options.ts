@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 /** The default number of seeds per test when grading. */
 export const GRADER_SEEDS = 10;
 
-/** The maximum number of rows that `replay --from` prints. */
+/** The maximum number of events that `replay --from` prints. */
 export const WINDOW_ROWS = 500;
 
 /** Parses a count: an integer of at least 1. */

@@ -18,6 +18,8 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { testIds } from './choose.ts';
 import { BrokenWork, UsageError } from './exit.ts';
 import { isInside } from './harness.ts';
+import type { Io } from './io.ts';
+import { whileSaying } from './progress.ts';
 
 /** A submission in another language, ready to run. */
 export interface OtherLanguage extends Pick<Loaded, 'lab' | 'bundle'> {
@@ -30,6 +32,8 @@ export interface OtherLanguage extends Pick<Loaded, 'lab' | 'bundle'> {
 export interface LanguageOptions {
   /** Prints what was recognized before the compiler starts, which can take a while. */
   readonly announce?: (sentence: string) => void;
+  /** Shows the compiler's progress. */
+  readonly io?: Io;
   /** Builds only from the submission's files, as the grader does. */
   readonly isForGrader?: boolean;
   /** The program's environment variables, as `NAME=value`. */
@@ -73,7 +77,7 @@ export async function loadOtherLanguage(
   lab: LabInfo,
   whole: LabInfo,
   impl: string,
-  { announce, refusal, edition, testsIn, isForGrader = false, env = [] }: LanguageOptions = {},
+  { announce, io, refusal, edition, testsIn, isForGrader = false, env = [] }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
   if (existsSync(join(impl, lab.entry))) return undefined;
   const path = withModule(impl);
@@ -97,7 +101,8 @@ export async function loadOtherLanguage(
       (parts) => inCourse(lab, parts),
     );
     const options = { isOwn: !isForGrader, env, tests: testsIn?.(adapted) };
-    const built = await language.build(read.sources, { ...lab, dialect }, options);
+    const building = language.build(read.sources, { ...lab, dialect }, options);
+    const built = await (io === undefined ? building : whileSaying(io, 'compiling', building));
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     return {
       lab: adapted,

@@ -1,17 +1,22 @@
 import { visibleText } from '@lockstep/test-harness/text';
-import { Presets, SingleBar } from 'cli-progress';
+import { SingleBar } from 'cli-progress';
 import { said, type Io } from './io.ts';
 import { outOf } from './table.ts';
 
-/** The interval between progress lines when there is no terminal for a bar. */
-const LINE_EVERY_MS = 10_000;
+/** The longest silence when there is no terminal for a bar. */
+const LINE_EVERY_MS = 5000;
+const TICK_MS = 500;
 
+/** Work that takes longer than this is worth an early report. */
+const LONG_MS = 10_000;
 const WARM_UP_RUNS = 10;
 
+/** With a label, the counts and a test's id, the line fits 80 columns. */
+const BAR_COLUMNS = 10;
 const ERASE_LINE = '\r\u001b[2K';
 
 /**
- * Shows a command's progress: a bar on a terminal, and an occasional line otherwise. Control characters are made
+ * Shows a command's progress: a bar on a terminal, and a line every few seconds otherwise. Control characters are made
  * visible, because names and notes may come from submissions.
  */
 export class Progress {
@@ -19,70 +24,95 @@ export class Progress {
   readonly #what: string;
   readonly #unit: string;
   readonly #bar: SingleBar | undefined;
+  readonly #timer: NodeJS.Timeout;
   #planned = 0;
   #done = 0;
+  #note = '';
   readonly #startedAt = Date.now();
   #saidAt = this.#startedAt;
 
   /**
-   * @param what a label, such as `raft`.
+   * @param what a translated label, such as `raft`.
    * @param unit the things being counted.
    */
   constructor(io: Io, what: string, unit = 'runs') {
     this.#io = io;
     this.#what = visibleText(what);
     this.#unit = unit;
+    this.#timer = setInterval(() => this.#show(), TICK_MS).unref();
     if (!io.isLive) return;
-    this.#bar = new SingleBar(
-      {
-        stream: process.stderr,
-        format: `${this.#what} {bar} {value}/{total} ${unit} {note}`,
-        barsize: 30,
-        hideCursor: true,
-        clearOnComplete: true,
-        // The process handles Ctrl-C itself.
-        gracefulExit: false,
-      },
-      Presets.shades_classic,
-    );
+    this.#bar = new SingleBar({
+      stream: process.stderr,
+      format: () => this.#text(),
+      hideCursor: true,
+      clearOnComplete: true,
+      // The process handles Ctrl-C itself.
+      gracefulExit: false,
+    });
   }
 
-  /** True if the work is slow enough for another line of progress. The first runs are too slow to tell. */
+  /** True if the work will take a while yet. The first runs are too slow to tell. */
   get hasLongToGo(): boolean {
     const msPerRun = (Date.now() - this.#startedAt) / this.#done;
-    return this.#done >= WARM_UP_RUNS && msPerRun * (this.#planned - this.#done) > LINE_EVERY_MS;
+    return this.#done >= WARM_UP_RUNS && msPerRun * (this.#planned - this.#done) > LONG_MS;
   }
 
   /** Adds runs to the total. */
   planned(runs: number): void {
     this.#planned += runs;
-    if (this.#bar === undefined) return;
-    if (this.#bar.isActive) this.#bar.setTotal(this.#planned);
-    else this.#bar.start(this.#planned, 0, { note: '' });
+    this.#show();
+  }
+
+  /** Names what is being done. */
+  doing(note: string): void {
+    this.#note = visibleText(note);
   }
 
   /** Counts one finished run. */
   tick(note = ''): void {
     this.#done++;
-    this.#bar?.update(this.#done, { note: visibleText(note) });
-    if (this.#bar !== undefined || Date.now() - this.#saidAt < LINE_EVERY_MS) return;
-    this.#saidAt = Date.now();
-    const unit = this.#io.say === undefined ? ` ${this.#unit}` : '';
-    const done = outOf(this.#io, this.#done, this.#planned);
-    this.#io.err(`${said(this.#io, `${this.#what}: `)}${done}${unit}`);
+    this.doing(note);
   }
 
   /** Prints a line, unless a progress bar is showing. */
   line(text: string): void {
-    if (this.#bar === undefined) this.#io.err(visibleText(text));
+    if (this.#bar === undefined) this.above(visibleText(text));
   }
 
   /** Prints a line that is already escaped. The bar continues below it. */
   above(text: string): void {
-    this.#io.err(this.#bar === undefined ? text : `${ERASE_LINE}${text}`);
+    this.#saidAt = Date.now();
+    this.#io.err(this.#bar?.isActive === true ? `${ERASE_LINE}${text}` : text);
   }
 
   end(): void {
+    clearInterval(this.#timer);
     this.#bar?.stop();
+  }
+
+  #show(): void {
+    if (this.#bar === undefined) {
+      if (Date.now() - this.#saidAt >= LINE_EVERY_MS) this.above(this.#text());
+    } else if (!this.#bar.isActive) this.#bar.start(1, 0);
+  }
+
+  #text(): string {
+    const time = `${Math.floor((Date.now() - this.#startedAt) / 1000)} s`;
+    if (this.#planned === 0) return `${this.#what} (${time})`;
+    const unit = this.#io.say === undefined ? ` ${this.#unit}` : '';
+    const done = `${outOf(this.#io, this.#done, this.#planned)}${unit}, ${time}  ${this.#note}`.trimEnd();
+    if (this.#bar === undefined) return `${said(this.#io, `${this.#what}: `)}${done}`;
+    const full = '█'.repeat(Math.round((BAR_COLUMNS * this.#done) / this.#planned));
+    return `${this.#what} ${full.padEnd(BAR_COLUMNS, '░')} ${done}`;
+  }
+}
+
+/** Waits for work that has nothing to count, and says what it is if it takes a while. */
+export async function whileSaying<T>(io: Io, what: string, work: Promise<T>): Promise<T> {
+  const progress = new Progress(io, said(io, what));
+  try {
+    return await work;
+  } finally {
+    progress.end();
   }
 }

@@ -3,7 +3,7 @@ import { ReferenceShelf, type Loaded } from '@lockstep/grader/runs/implementatio
 import { otherLanguage } from '@lockstep/grader/runs/languages';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
 import { UsageError } from './exit.ts';
@@ -66,10 +66,18 @@ export async function loadRecorded(
   };
 }
 
+/** True if the code that failed is saved next to the failure's file. */
+export function hasKeptCode({ implementation }: Failure, file: string): boolean {
+  return existsSync(codePath(file, implementation.hash));
+}
+
+function codePath(file: string, hash: string): string {
+  return join(dirname(resolve(file)), FOLDER, `${hash}.json`);
+}
+
 function readCode(file: string, hash: string): Bundle {
-  const path = join(dirname(resolve(file)), FOLDER, `${hash}.json`);
   try {
-    return bundleSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
+    return bundleSchema.parse(JSON.parse(readFileSync(codePath(file, hash), 'utf8')));
   } catch {
     throw new UsageError(
       `The code that failed isn't saved next to ${file}. "lockstep test" saves it only on the machine ` +

@@ -11,9 +11,12 @@ export interface ProbablyBelow {
   readonly layers: readonly (readonly [id: string, path: string])[];
 }
 
+/** How many failing runs to repeat. */
+const MAX_RUNS = 5;
+
 /**
- * Repeats failing runs on the reference implementations of the layers below. If a test then passes, the fault is in a
- * lower layer or in how the two interact.
+ * Repeats the first failing runs on the reference implementations of the layers below. If a test then passes, the
+ * fault is in a lower layer or in how the two interact.
  */
 export async function blameLayer(
   loaded: Loaded,
@@ -28,7 +31,7 @@ export async function blameLayer(
   const references = Object.fromEntries(
     Object.entries(loaded.layers).map(([id, { bundle, reference }]) => [id, { bundle: reference ?? bundle }]),
   );
-  const runs = failing.map(({ test, seed }) => ({ test, seed }));
+  const runs = failing.slice(0, MAX_RUNS).map(({ test, seed }) => ({ test, seed }));
   const { rows } = await runMany(engine, jobBase({ ...loaded, layers: references }), runs, {
     parallel,
     signal,
@@ -39,19 +42,15 @@ export async function blameLayer(
     : { tests: runs.map(({ test }) => test).filter((id) => tests.includes(id)), layers };
 }
 
-const SHOWN = 5;
-
 /** Prints which layer to suspect, and the command that tests it. */
 export function showBlamedLayer(io: Io, { tests, layers }: ProbablyBelow): void {
-  const more = tests.length > SHOWN ? `, and ${tests.length - SHOWN} more` : '';
   const names = layers.map(([id]) => id).join(' and ');
   io.out('');
-  const passing = `${tests.slice(0, SHOWN).join(', ')}${more}`;
   io.out(
     said(
       io,
       `The bug is probably in a lower layer. With the reference ${names} and the same seeds, these tests ` +
-        `pass: ${passing}.`,
+        `pass: ${tests.join(', ')}.`,
     ),
   );
   for (const [id, path] of layers)

@@ -2,8 +2,8 @@ import { Option, type Command } from 'commander';
 import { UsageError } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
 import { collect, defaultJobs, envOption, join, parseCount } from '../shared/options.ts';
+import type { TestOptions } from './prepare.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom } from './seed-option.ts';
-import type { TestOptions } from './test.ts';
 
 /** Adds `lockstep test`. */
 export function addTest(program: Command, io: Io, settle: (status: number) => void): void {
@@ -67,7 +67,7 @@ async function runBegun(io: Io, options: TestOptions): Promise<number> {
     throw new UsageError('Name a lab, such as raft, or pass --impl to test all labs in a folder.');
   const { engine } = await import('../shared/harness.ts');
   const { findBegun } = await import('./begun.ts');
-  const { choiceOf } = await import('./test.ts');
+  const { choiceOf } = await import('./prepare.ts');
   const folders = await findBegun(await engine.discoverLabs(), options.impl, choiceOf(options));
   const labs = [...folders.keys()];
   io.err(said(io, `Found work on these labs: ${labs.join(', ')}`));

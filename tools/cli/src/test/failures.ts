@@ -1,15 +1,28 @@
 import { toJson, writeWhole } from '@lockstep/grader/files';
+import { recordFailures } from '@lockstep/grader/runs/artefacts';
 import type { Loaded } from '@lockstep/grader/runs/implementation';
+import type { Row } from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { awaitsRecording } from '../shared/failure-source.ts';
-import { viewCommands } from '../shared/failure-view.ts';
+import { testIds } from '../shared/choose.ts';
+import { showFailure, viewCommands } from '../shared/failure-view.ts';
+import { engine } from '../shared/harness.ts';
+import { asInternalError } from '../shared/internal-error.ts';
+import { CODE_CHANGED } from '../shared/interrupt.ts';
+import { said, type Io } from '../shared/io.ts';
+import { defaultJobs } from '../shared/options.ts';
 import { outputFolder } from '../shared/other-language.ts';
 import { inLanguage } from '../shared/page-language.ts';
+import { whileSaying } from '../shared/progress.ts';
 import { keepCode } from '../shared/recorded-code.ts';
-import { said, type Io } from '../shared/io.ts';
+import { blameLayer, showBlamedLayer } from './blame-layer.ts';
+import type { SuiteRun } from './prepare.ts';
+import type { Tested } from './results.ts';
+
+/** After Ctrl-C, the user waits at most this long for a report. */
+const AFTER_INTERRUPT_MS = 10_000;
 
 /** A failure and the file that it was written to. */
 export interface WrittenFailure {
@@ -20,6 +33,54 @@ export interface WrittenFailure {
   readonly page?: string;
 }
 
+/** Records the failure to start with, and prints its report. */
+export async function explainFirst(io: Io, tested: Tested, signal: AbortSignal): Promise<void> {
+  const { suite, failing, failures } = tested;
+  const ofLab = failing.filter((row) => !isOwn(suite, row));
+  const limit = signal.aborted ? AbortSignal.timeout(AFTER_INTERRUPT_MS) : signal;
+  const [first] =
+    failures[0]?.page === undefined
+      ? await saveFailures(io, suite, failing.slice(0, 1), { isRecorded: true, signal: limit })
+      : failures;
+  if (first === undefined || signal.reason === CODE_CHANGED) return;
+  const { failure, ...places } = first;
+  io.out('');
+  showFailure(io, failure, places);
+  const blaming = blameLayer(suite.loaded, ofLab, suite.options.jobs ?? defaultJobs(), signal);
+  const below = await whileSaying(io, 'trying the reference layers', blaming);
+  if (below !== undefined) showBlamedLayer(io, below);
+}
+
+/** Writes a file for each failing run. Recording takes several times as long as the run did. */
+export async function saveFailures(
+  io: Io,
+  suite: SuiteRun,
+  failing: readonly Row[],
+  { isRecorded, signal }: { readonly isRecorded: boolean; readonly signal: AbortSignal },
+): Promise<WrittenFailure[]> {
+  const { lab, loaded, tests } = suite;
+  // Every installation has the lab's own tests, so their failures replay without the extra suite files.
+  const known = testIds(lab);
+  const suitesOf = (test: string): readonly string[] => (known.includes(test) ? [] : loaded.suites);
+  const record = async (): Promise<Failure[]> => {
+    const own = failing.filter((row) => isOwn(suite, row));
+    const others = failing.filter((row) => !own.includes(row));
+    const ofLab = await recordFailures(engine, loaded, tests, others, { signal, isRecorded, suitesOf });
+    const ofUser = await recordFailures(engine, suite.own.loaded, tests, own, { signal, isRecorded });
+    const defect = ofLab.defect ?? ofUser.defect;
+    if (defect !== undefined && !signal.aborted) throw asInternalError(defect);
+    return [...ofLab.failures, ...ofUser.failures];
+  };
+  const what = failing.length === 1 ? `recording ${failing[0]?.test}` : 'recording the failures';
+  const failures = await whileSaying(io, what, record());
+  const ordered = failing.flatMap((row) => failures.filter(({ test }) => test.id === row.test));
+  return writeFailures(io, ordered, loaded, { hasPages: isRecorded });
+}
+
+function isOwn({ own }: SuiteRun, { test }: Row): boolean {
+  return own.requests.some((request) => request.test === test);
+}
+
 /**
  * Writes each failure's file and page, and a copy of the failing code, to `failures` in the {@link outputFolder}.
  */
@@ -27,6 +88,7 @@ export async function writeFailures(
   io: Io,
   failures: readonly Failure[],
   loaded: Loaded,
+  { hasPages = true } = {},
 ): Promise<WrittenFailure[]> {
   const folder = join(outputFolder(loaded), 'failures');
   let hasWarned = false;
@@ -37,7 +99,7 @@ export async function writeFailures(
       writeWhole(resolve(file), toJson(failure));
       if (written.length === 0) keepCode(folder, loaded);
       const page = file.replace(/json$/, 'html');
-      if (awaitsRecording(failure)) {
+      if (!hasPages) {
         // A page from an earlier command would show another run.
         rmSync(resolve(page), { force: true });
         written.push({ failure, file });

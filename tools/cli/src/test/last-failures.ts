@@ -1,8 +1,8 @@
 import { keyOf, type RunRequest } from '@lockstep/grader/runs/run-many';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { headline, wrap } from '@lockstep/test-harness/trace';
-import { said, saidVerdict, type Io } from '../shared/io.ts';
+import { describeFailure, wrap } from '@lockstep/test-harness/trace';
+import { said, type Io } from '../shared/io.ts';
 import { isNotImplemented, shortestFailures } from './pick-failure.ts';
 
 /** Remembers failed runs from one save to the next. A run that wasn't repeated keeps its old result. */
@@ -29,14 +29,20 @@ export class LastFailures {
   }
 }
 
-/** Describes a failed run before it has been recorded. The result is empty for a pass, and for unwritten code. */
-export function earlyReport(io: Io, row: Row): string[] {
+/**
+ * Describes a failed run before it has been recorded. The result is empty for a pass, and for unwritten code.
+ *
+ * @param command prints the run's full report.
+ */
+export function earlyReport(io: Io, row: Row, command?: string): string[] {
   const { test, seed, verdict } = row;
   if (verdict.status === 'pass' || isNotImplemented(row)) return [];
-  const title = `✗ ${said(io, `${test}, seed ${visibleText(seed)}: `)}${said(io, headline(verdict))}`;
-  const text = `${saidVerdict(io, verdict)} ${verdict.stack?.split('\n')[0] ?? ''}`;
+  const { name, summary } = describeFailure({ verdict, seed }, (text) => said(io, text));
+  const title = `✗ ${said(io, `${test}, seed ${visibleText(seed)}: `)}${name}`;
+  const text = `${summary} ${verdict.stack?.split('\n')[0] ?? ''}`;
   return [
     io.errColors.red(title),
     ...wrap(visibleText(text.trim()), io.columns - 2).map((line) => `  ${line}`),
+    ...(command === undefined ? [] : [`  ${command}`]),
   ];
 }

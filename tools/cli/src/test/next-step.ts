@@ -12,27 +12,24 @@ import type { TestReport } from './suite-report.ts';
 type Result = Pick<TestReport, 'id' | 'status'>;
 
 /**
- * Returns the first step with a failed test, or else with a void or unfinished one. If all tests passed, it returns
- * the step that follows them.
+ * Returns the step of the failure that is shown. Without one, it returns the first step with a failed test, or else
+ * with a void one.
  */
-export function nextStep(steps: readonly Step[], results: readonly Result[]): Step | undefined {
-  const statusOf = (test: string): Result['status'] | undefined =>
-    results.find(({ id }) => id === test)?.status;
-  const firstWith = (status: Result['status']): Step | undefined =>
-    steps.find(({ tests }) => tests.some((test) => statusOf(test) === status));
-  if (results.some(({ status }) => status === 'fail')) return firstWith('fail');
-  const open = firstWith('void') ?? firstWith('not-run');
-  const last = steps.findLastIndex(({ tests }) => tests.some((test) => statusOf(test) !== undefined));
-  if (open !== undefined || last < 0) return open;
-  // A course may leave out all tests of its last steps.
-  return steps
-    .slice(last, steps.findLastIndex(({ tests }) => tests.length > 0) + 1)
-    .find(({ tests }) => tests.length === 0 || tests.some((test) => statusOf(test) === undefined));
+export function nextStep(
+  steps: readonly Step[],
+  results: readonly Result[],
+  shown?: string,
+): Step | undefined {
+  const wanted = results.some(({ status }) => status === 'fail') ? 'fail' : 'void';
+  const open = results.filter(({ status }) => status === wanted).map(({ id }) => id);
+  return steps.find(({ tests }) =>
+    tests.some((test) => (shown === undefined ? open.includes(test) : test === shown)),
+  );
 }
 
 /** Names the handout's step that the student should work on, and the help for its failures. */
-export function showNextStep(io: Io, lab: LabInfo, results: readonly TestReport[]): void {
-  const step = nextStep(readSteps(lab, io.page?.tag), results);
+export function showNextStep(io: Io, lab: LabInfo, results: readonly TestReport[], shown?: string): void {
+  const step = nextStep(readSteps(lab, io.page?.tag), results, shown);
   if (step === undefined) return;
   const failures = results
     .filter(({ id }) => step.tests.includes(id))

@@ -1,5 +1,5 @@
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
-import type { Failure } from '@lockstep/test-harness/trace';
+import type { TestReport } from './suite-report.ts';
 
 /**
  * Returns each test's failing run with the fewest events, which is the quickest to read. The earlier seed wins a tie.
@@ -16,12 +16,27 @@ export function shortestFailures(tests: readonly TestInfo[], rows: readonly Row[
   });
 }
 
-/** Sorts failures into the order of their tests. */
-export function inOrderOf<T extends { readonly failure: Failure }>(
+/**
+ * Moves the failure of a scripted test to the front, because its story is shorter than that of a random one. A later
+ * part qualifies only if most of its tests pass. Otherwise the student may not have written it yet.
+ */
+export function scriptedFirst(
+  failing: readonly Row[],
   tests: readonly TestInfo[],
-  failures: readonly T[],
-): T[] {
-  return tests.flatMap(({ id }) => failures.filter(({ failure }) => failure.test.id === id));
+  results: readonly Pick<TestReport, 'id' | 'part' | 'status'>[],
+): Row[] {
+  const partOf = (row: Row | undefined): string | undefined =>
+    results.find(({ id }) => id === row?.test)?.part;
+  const isWritten = (part: string | undefined): boolean => {
+    const own = results.filter((result) => result.part === part);
+    return (
+      part === partOf(failing[0]) || 2 * own.filter(({ status }) => status === 'pass').length > own.length
+    );
+  };
+  const isScripted = ({ test, plan = null }: Row): boolean =>
+    plan === null && tests.find(({ id }) => id === test)?.general !== true;
+  const first = failing.find((row) => isScripted(row) && isWritten(partOf(row)));
+  return first === undefined ? [...failing] : [first, ...failing.filter((row) => row !== first)];
 }
 
 /** True if the run failed because the code threw `NotImplemented`. */

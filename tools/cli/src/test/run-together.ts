@@ -11,6 +11,12 @@ export interface LabRuns {
 /** The outcome of a lab's runs. */
 export type LabOutcome = Pick<RunsOutcome, 'rows' | 'defects' | 'internalError'>;
 
+/** Callbacks for the start and the result of each run. */
+export interface RunListeners {
+  readonly onStart?: (run: RunRequest) => void;
+  readonly onRow: (row: Row) => void;
+}
+
 /**
  * Executes the runs of several labs, with one child process for each keeper. Half of the children start with the
  * first lab and half with the last, and they work toward each other. That way V8 optimizes each lab's code in fewer
@@ -43,7 +49,8 @@ export class LabQueue {
   readonly #signal: AbortSignal;
   readonly #batches: Promise<RunsOutcome>[] = [];
   readonly #rows: Row[] = [];
-  #onRow: ((row: Row) => void) | undefined;
+  readonly #started: RunRequest[] = [];
+  #listeners: RunListeners | undefined;
   /** Resolves when no more runs need a child. */
   readonly #handedOut: Promise<void>;
   #noteHandedOut: () => void = () => undefined;
@@ -70,11 +77,14 @@ export class LabQueue {
     // batch.
     const killsChildren = this.#rows.some(({ traceHash }) => traceHash === '');
     const requests = this.#waiting.splice(0, killsChildren ? Infinity : size);
-    const onRow = (row: Row): void => this.#take(row);
     const batch = runMany(this.#engine, this.#base, requests, {
       signal: this.#signal,
       keepers: [keeper],
-      onRow,
+      onStart: (run) => {
+        this.#started.push(run);
+        this.#listeners?.onStart?.(run);
+      },
+      onRow: (row) => this.#take(row),
     });
     this.#batches.push(batch);
     if (this.left === 0) this.#noteHandedOut();
@@ -86,10 +96,11 @@ export class LabQueue {
     this.#stopped.abort();
   }
 
-  /** Resolves when the runs are done. It calls `onRow` with every row, including those that came before the call. */
-  async outcome(onRow: (row: Row) => void): Promise<LabOutcome> {
-    for (const row of this.#rows) onRow(row);
-    this.#onRow = onRow;
+  /** Resolves when the runs are done. The listeners also get the runs that came before the call. */
+  async outcome(listeners: RunListeners): Promise<LabOutcome> {
+    for (const run of this.#started) listeners.onStart?.(run);
+    for (const row of this.#rows) listeners.onRow(row);
+    this.#listeners = listeners;
     if (this.left > 0) await this.#handedOut;
     const batches = await Promise.all(this.#batches);
     const { internalError } = batches.find((batch) => batch.internalError !== undefined) ?? {};
@@ -102,7 +113,7 @@ export class LabQueue {
 
   #take(row: Row): void {
     this.#rows.push(row);
-    this.#onRow?.(row);
+    this.#listeners?.onRow(row);
     if (this.#bail && row.verdict.status === 'fail') this.stop();
   }
 }

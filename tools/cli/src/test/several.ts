@@ -10,20 +10,14 @@ import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { withModule } from '../shared/other-language.ts';
 import { formatPoints, outOf, renderTable } from '../shared/table.ts';
+import { showEnd, showStart, showTotals } from './ending.ts';
+import { explainFirst } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
+import { prepareSuite, withOwnWork, type SuiteRun, type TestOptions } from './prepare.ts';
+import { testOnce, type Tested } from './results.ts';
+import { runsOf, type AwaitRuns } from './run-suite.ts';
 import { LabQueue, runTogether } from './run-together.ts';
-import { chooseSeeds, sameSeedsAgain } from './seeds.ts';
-import type { SuiteReport } from './suite-report.ts';
-import {
-  GRADER_HAS_MORE,
-  prepareSuite,
-  runsOf,
-  testOnce,
-  withOwnWork,
-  type AwaitRuns,
-  type SuiteRun,
-  type TestOptions,
-} from './test.ts';
+import { chooseSeeds } from './seeds.ts';
 
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch'] as const;
@@ -63,7 +57,7 @@ export async function testSeveral(
         const suite = await prepareSuite(
           labs,
           lab,
-          { ...options, ...own.get(lab), announce },
+          { ...options, ...own.get(lab), announce, io },
           range,
           together,
         );
@@ -77,43 +71,40 @@ export async function testSeveral(
     const enqueue = (suite: SuiteRun): AwaitRuns => {
       const queue = new LabQueue(engine, suite, signal, options.bail === true);
       queues.push(queue);
-      return (onRow) => queue.outcome(onRow);
+      return (listeners) => queue.outcome(listeners);
     };
     const queued = new Map<LabInfo, Step>();
     if (!isLabByLab) for (const lab of together) queued.set(lab, await prepare(lab, enqueue));
     const running = runTogether(queues, keepers);
-    const reports = new Map<LabInfo, SuiteReport>();
+    const results: Tested[] = [];
     let worst: number = EXIT.ok;
     try {
       for (const lab of together) {
         if (lab !== together[0]) io.out('');
         const step = queued.get(lab) ?? (await prepare(lab, (suite) => runsOf(suite, keepers, signal)));
-        const { status, report } = await showStep(io, lab, step, signal);
-        if (report !== undefined) reports.set(lab, report);
-        worst = Math.max(worst, status);
+        const tested = await showStep(io, lab, step, signal);
+        if (tested !== undefined) results.push(tested);
+        worst = Math.max(worst, tested?.status ?? EXIT.usage);
         if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
       }
     } finally {
       for (const queue of queues) queue.stop();
       await running;
     }
-    io.out('');
-    showAll(io, together, reports);
-    if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
-    if (options.seed === undefined) io.out(said(io, GRADER_HAS_MORE));
-    return worst;
+    const start = results.find(({ failures }) => failures.length > 0);
+    if (start !== undefined) await explainFirst(io, start, signal);
+    showAll(io, together, results);
+    showEnd(io, results, range, signal);
+    if (start !== undefined) showStart(io, start);
+    return signal.aborted ? EXIT.interrupted : worst;
   });
 }
 
-async function showStep(
-  io: Io,
-  lab: LabInfo,
-  step: Step,
-  signal: AbortSignal,
-): Promise<{ status: number; report?: SuiteReport }> {
-  if ('suite' in step) return testOnce(io, step.suite, step.awaitRuns, signal);
-  io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
-  return { status: EXIT.usage };
+async function showStep(io: Io, lab: LabInfo, step: Step, signal: AbortSignal): Promise<Tested | undefined> {
+  if ('error' in step) return void io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
+  const tested = await testOnce(io, step.suite, step.awaitRuns, signal);
+  if (tested !== undefined) showTotals(io, tested);
+  return tested;
 }
 
 function isInGo(lab: LabInfo, impl: string): boolean {
@@ -160,7 +151,7 @@ function fileOf({ id }: LabInfo, file: string): string {
   return join(dir, `${name}-${id}${ext}`);
 }
 
-function showAll(io: Io, labs: readonly LabInfo[], reports: ReadonlyMap<LabInfo, SuiteReport>): void {
+function showAll(io: Io, labs: readonly LabInfo[], results: readonly Tested[]): void {
   const columns = [
     { title: said(io, 'lab') },
     { title: said(io, 'tests'), align: 'right' as const },
@@ -168,9 +159,9 @@ function showAll(io: Io, labs: readonly LabInfo[], reports: ReadonlyMap<LabInfo,
     { title: said(io, 'first failure') },
   ];
   const rows = labs.map((lab) => {
-    const report = reports.get(lab);
-    if (report === undefined) return [lab.id, said(io, 'not run'), '', ''];
-    const { tests, points } = report;
+    const tested = results.find(({ suite }) => suite.lab === lab);
+    if (tested === undefined) return [lab.id, said(io, 'not run'), '', ''];
+    const { tests, points } = tested.report;
     const passed = tests.filter(({ status }) => status === 'pass').length;
     const [first] = inHandoutOrder(
       tests.filter(({ status }) => status === 'fail'),
@@ -180,8 +171,9 @@ function showAll(io: Io, labs: readonly LabInfo[], reports: ReadonlyMap<LabInfo,
       lab.id,
       outOf(io, passed, tests.length),
       points.possible === 0 ? '' : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),
-      first?.id ?? '',
+      tested.failing[0]?.test ?? first?.id ?? '',
     ];
   });
+  io.out('');
   io.out(renderTable(io, columns, rows));
 }

@@ -1,9 +1,9 @@
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { plainName } from '@lockstep/test-harness/text';
-import { displayWidth, summaryOf, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
+import { displayWidth, headline, visibleText, wrap } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../shared/io.ts';
-import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
+import { count, formatPoints, outOf, renderTable, type Column } from '../shared/table.ts';
 import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
@@ -18,92 +18,133 @@ const VOID =
   "it doesn't count as a pass. Find out what prevents that situation.";
 
 /**
- * Prints a suite's results, one line per test, grouped by part.
+ * Prints a suite's results, grouped by part.
  *
- * @param failures the runs that are described below the table. A test's other seeds may violate other properties, so
- *   its row must describe the same run.
+ * @param failing the runs that have failure files. A test's other seeds may violate other properties, so its row must
+ *   describe the same run.
+ * @param isFolded counts the tests that pass or aren't implemented, instead of listing them.
  */
-export function showSuite(io: Io, lab: LabInfo, report: SuiteReport, failures: readonly Failure[]): void {
-  const heads = ['test', 'seeds', 'points'].map((title) => said(io, title));
-  // The summary line counts the other tests.
-  const finished = report.tests.filter(({ status }) => status !== 'not-run');
-  const parts = lab.parts.flatMap((part) => {
-    const tests = finished.filter(({ part: id }) => id === part.id);
-    const head = io.colors.bold(said(io, `Part ${part.id}: ${part.title}`));
-    return tests.length === 0 ? [] : [{ head, tests }];
-  });
-  const firstCells = [heads, ...parts.map(({ head }) => [head]), ...finished.map((one) => cellsOf(io, one))];
-  const taken = heads.map(
-    (_, i) => Math.max(...firstCells.map((cells) => widthOf(cells[i] ?? ''))) + COLUMN_GAP,
+export function showSuite(
+  io: Io,
+  lab: LabInfo,
+  results: readonly TestReport[],
+  failing: readonly Row[],
+  { isFolded = false } = {},
+): void {
+  const heads = ['test', 'seeds', 'points', 'result'].map((title) => said(io, title));
+  const lines = lab.parts.flatMap((part) =>
+    linesOf(
+      io,
+      part,
+      results.filter((one) => one.part === part.id),
+      isFolded,
+    ),
+  );
+  const taken = [0, 1, 2].map(
+    (i) =>
+      Math.max(...[heads, ...lines.map(({ cells }) => cells)].map((cells) => widthOf(cells[i] ?? ''))) +
+      COLUMN_GAP,
   );
   const room = Math.max(MIN_RESULT_WIDTH, io.columns - taken.reduce((sum, width) => sum + width, 0));
-  const unwritten = [...new Set(report.tests.flatMap((one) => unwrittenIn(io, one) ?? []))];
-  const hasRoom = unwritten.every((text) => displayWidth(text) <= room);
-  const rows = parts.flatMap(({ head, tests }) => [
-    [head, '', '', ''],
-    ...tests.map((one) =>
-      testRow(
-        io,
-        one,
-        room,
-        hasRoom,
-        failures.find(({ test }) => test.id === one.id),
-      ),
-    ),
-  ]);
-  const [test = '', seeds = '', points = ''] = heads;
-  const columns = [
-    { title: test },
-    { title: seeds, align: 'right' as const },
-    { title: points, align: 'right' as const },
-    { title: said(io, 'result') },
-  ];
+  const unwritten = [...new Set(results.flatMap((one) => unwrittenIn(io, one) ?? []))];
+  const hasRoom = !isFolded && unwritten.every((text) => displayWidth(text) <= room);
+  const rows = lines.map(({ cells: [name = '', ...cells], test, result = '' }) => {
+    const isUnwritten = test !== undefined && unwrittenIn(io, test) !== undefined;
+    const own = test === undefined ? result : resultOf(io, test, failing);
+    const text = wrap(isUnwritten && !hasRoom ? said(io, 'not implemented') : own, room).join('\n');
+    const isPass = test === undefined || test.status === 'pass';
+    return [name, ...[...cells, text].map((cell) => (isPass && cell !== '' ? io.colors.dim(cell) : cell))];
+  });
+  const columns = heads.map((title, i): Column => ({ title, align: i === 1 || i === 2 ? 'right' : 'left' }));
   io.out(renderTable(io, columns, rows));
   const remarks = [
     ...(hasRoom ? [] : unwritten),
-    ...(report.tests.some(({ status }) => status === 'void') ? [said(io, VOID)] : []),
-    ...report.tests.flatMap(({ id, note }) => (note === undefined ? [] : [`${id}: ${said(io, note)}`])),
+    ...(results.some(({ status }) => status === 'void') ? [said(io, VOID)] : []),
+    ...notesOnPoints(io, results),
   ];
   if (remarks.length > 0) io.out('');
   for (const line of remarks.flatMap((text) => wrap(text, io.columns))) io.out(line);
+}
+
+/** A row of the table. A test's result comes later, because it depends on the room that the other cells leave. */
+interface Line {
+  readonly cells: readonly [name: string, seeds: string, points: string];
+  readonly test?: TestReport;
+  readonly result?: string;
+}
+
+function linesOf(
+  io: Io,
+  part: LabInfo['parts'][number],
+  tests: readonly TestReport[],
+  isFolded: boolean,
+): Line[] {
+  const head = io.colors.bold(said(io, `Part ${part.id}: ${part.title}`));
+  const passed = isFolded ? tests.filter(({ status }) => status === 'pass') : [];
+  const unwritten = isFolded ? tests.filter((test) => unwrittenIn(io, test) !== undefined) : [];
+  // The summary line counts the tests that weren't run.
+  const listed = tests.filter(
+    (test) => test.status !== 'not-run' && ![...passed, ...unwritten].includes(test),
+  );
+  const folds = [
+    {
+      folded: unwritten,
+      name: mark(io, 'fail'),
+      result: `${count(unwritten.length, 'test')} not implemented`,
+    },
+    { folded: passed, name: mark(io, 'pass'), result: `${count(passed.length, 'test')} passed` },
+  ].filter(({ folded }) => folded.length > 0);
+  const isWhole = folds[0]?.folded.length === tests.length;
+  const sums = folds.map(({ folded, name, result }): Line => ({
+    cells: [isWhole ? head : `  ${name}`, '', pointsOf(io, folded)],
+    result: said(io, result),
+  }));
+  if (isWhole || listed.length + sums.length === 0) return sums;
+  return [
+    { cells: [head, '', ''] },
+    ...listed.map((test): Line => ({
+      cells: [
+        `  ${mark(io, test.status)} ${test.id}`,
+        outOf(io, test.passed, test.runs.length),
+        pointsOf(io, [test]),
+      ],
+      test,
+    })),
+    ...sums,
+  ];
+}
+
+function pointsOf(io: Io, tests: readonly TestReport[]): string {
+  const earned = tests.reduce((sum, test) => sum + earnedBy(test), 0);
+  const possible = tests.reduce((sum, { points }) => sum + points, 0);
+  return possible === 0 ? '' : outOf(io, formatPoints(earned), formatPoints(possible));
+}
+
+/** Explains why failed tests keep points. A student can't act on a note about a test that passes. */
+function notesOnPoints(io: Io, tests: readonly TestReport[]): string[] {
+  const failed = tests.filter(({ status }) => status !== 'pass');
+  return [...new Set(failed.flatMap(({ note }) => note ?? []))].map((note) => {
+    const ids = failed.flatMap((test) => (test.note === note ? test.id : []));
+    return `${ids.join(', ')}: ${said(io, note)}`;
+  });
 }
 
 function widthOf(cell: string): number {
   return displayWidth(stripVTControlCharacters(cell));
 }
 
-function testRow(
-  io: Io,
-  test: TestReport,
-  room: number,
-  hasRoom: boolean,
-  failure: Failure | undefined,
-): string[] {
-  const isUnwritten = unwrittenIn(io, test) !== undefined;
-  const result = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, failure);
-  return [...cellsOf(io, test), wrap(result, room).join('\n')].map((cell, i) =>
-    i > 0 && test.status === 'pass' ? io.colors.dim(cell) : cell,
-  );
-}
-
-/** Returns the cells of a row, except for the result. */
-function cellsOf(io: Io, test: TestReport): string[] {
-  const earned = earnedBy(test);
-  const points = test.points === 0 ? '' : outOf(io, formatPoints(earned), formatPoints(test.points));
-  return [`  ${mark(io, test)} ${test.id}`, outOf(io, test.passed, test.runs.length), points];
-}
-
-function mark({ colors, ascii }: Io, { status }: TestReport): string {
+function mark({ colors, ascii }: Io, status: TestReport['status']): string {
   if (status === 'pass') return colors.green(ascii ? '+' : '✓');
   if (status === 'fail') return colors.red(ascii ? 'x' : '✗');
   return colors.yellow('?');
 }
 
-function resultOf(io: Io, test: TestReport, failure: Failure | undefined): string {
+function resultOf(io: Io, test: TestReport, failing: readonly Row[]): string {
   if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
   const verdict = verdictOf(test);
   if (verdict === undefined) return boundsOf(io, test);
-  return unwrittenIn(io, test) ?? said(io, summaryOf(failure?.verdict ?? verdict));
+  const saved = failing.find((row) => row.test === test.id)?.verdict;
+  return unwrittenIn(io, test) ?? said(io, headline(saved?.status === 'fail' ? saved : verdict));
 }
 
 /** Returns a test's first failing verdict. */

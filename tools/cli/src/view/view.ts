@@ -1,62 +1,45 @@
-import { failureContext, toJson, writeWhole, type Loaded } from '@lockstep/grader';
-import type { AskedRun, Row } from '@lockstep/test-harness/runner';
-import {
-  failureFileName,
-  makeFailure,
-  visibleText,
-  type Failure,
-  type FailureContext,
-} from '@lockstep/test-harness/trace';
+import { toJson, writeWhole } from '@lockstep/grader';
+import type { Row } from '@lockstep/test-harness/runner';
+import { makeFailure, type FailureContext } from '@lockstep/test-harness/trace';
 import { renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/viewer';
-import { existsSync, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import { askedRun, contextOf, runRecorded } from '../replay/run-again.ts';
-import { chooseTests, findLab, labFor, testIds } from '../shared/choose.ts';
+import { runRecorded } from '../replay/run-again.ts';
+import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '../replay/wanted-run.ts';
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
-import { readFailure, whatChanged, whatToLoad } from '../shared/failure-source.ts';
+import { awaitsRecording, readFailure } from '../shared/failure-source.ts';
 import { replayCommand, viewCommands } from '../shared/failure-view.ts';
-import { engine, shortPath } from '../shared/harness.ts';
+import { shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
-import { loadImplementation } from '../shared/load.ts';
-import { loadRecorded } from '../shared/recorded-code.ts';
-import { outputFolder } from '../shared/other-language.ts';
 import { inLanguage } from '../shared/page-language.ts';
+import { whileSaying } from '../shared/progress.ts';
+import { hasKeptCode } from '../shared/recorded-code.ts';
 import { openInBrowser } from './open.ts';
 import { viewFor } from './view-for.ts';
 
 /** The options of `lockstep view`. */
-export interface ViewOptions {
-  readonly impl?: string;
-  readonly seed?: string;
+export interface ViewOptions extends RunChoice {
   /** Writes the page to this path instead of opening it. */
   readonly out?: string;
   readonly serve?: true;
-  /** Runs the code as it was when it failed. */
-  readonly recorded?: true;
-}
-
-/** A run to show. */
-interface Wanted {
-  readonly loaded: Loaded;
-  readonly asked: AskedRun;
-  readonly context: FailureContext;
-  /** The path of the run's failure file, whether or not that file exists. */
-  readonly file: string;
 }
 
 /** Writes the page of a run, and opens it. */
 export async function view(io: Io, what: string, options: ViewOptions): Promise<number> {
   if (options.serve === true && options.out !== undefined)
     throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
-  const isTest = !existsSync(resolve(what)) && /^[\w-]+\/[\w-]+\/[\w-]+$/.test(what);
-  if (!isTest && options.seed !== undefined)
-    throw new UsageError('--seed works only with a test id. A failure file already has a seed.');
-  const wanted = isTest ? await fromTest(what, options) : await fromFile(io, what, options);
+  const wanted = isTestId(what, options)
+    ? await runOfTest(io, what, options)
+    : await fromFile(io, what, options);
   if ('failure' in wanted) return write(io, what, inLanguage(io, wanted.failure), options);
   return interruptible(async (signal) => {
-    const row = await runRecorded(wanted.loaded, wanted.asked, signal);
+    const row = await whileSaying(
+      io,
+      `recording ${wanted.asked.test}`,
+      runRecorded(wanted.loaded, wanted.asked, signal),
+    );
     if (row === undefined) return EXIT.interrupted;
     const shown = viewOfRow(io, wanted, row, options);
     return options.serve === true
@@ -70,53 +53,26 @@ async function fromFile(
   io: Io,
   file: string,
   options: ViewOptions,
-): Promise<Wanted | { readonly failure: RunView }> {
+): Promise<WantedRun | { readonly failure: RunView }> {
   const failure = readFailure(file);
   try {
-    return await load(io, failure, file, options);
+    return await runOfFile(io, failure, file, options);
   } catch (error) {
     const isUnavailable = error instanceof UsageError && !(error instanceof BrokenWork);
     // TypeScript needs no compiler, so the error is about the code that the user asked for.
     const isAskedFor = failure.dialect === undefined && (options.impl ?? options.recorded) !== undefined;
     if (!isUnavailable || isAskedFor || options.serve === true) throw error;
     io.err(said(io, error.message));
+    if (awaitsRecording(failure) && options.recorded !== true && hasKeptCode(failure, file)) {
+      io.err(said(io, 'The page shows the code as it was when it failed.'));
+      return runOfFile(io, failure, file, { recorded: true });
+    }
     io.err(said(io, "The run isn't replayed, so the page shows only the events that the file has."));
     return { failure: viewOfFailure(failure, viewCommands(io, failure, file).slice(1)) };
   }
 }
 
-async function load(
-  io: Io,
-  failure: Failure,
-  file: string,
-  { impl, recorded }: ViewOptions,
-): Promise<Wanted> {
-  const labs = await engine.discoverLabs();
-  const lab = labFor(findLab(labs, failure.lab), { pattern: failure.test.id });
-  const own = impl === undefined ? {} : { impl };
-  const loaded =
-    recorded === true
-      ? await loadRecorded(labs, lab, failure, file)
-      : await loadImplementation(labs, lab, whatToLoad(failure, file, testIds(lab), own));
-  const now = await failureContext(engine, loaded);
-  for (const line of whatChanged(failure, now, loaded.bundle))
-    io.err(io.errColors.yellow(visibleText(said(io, line))));
-  return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file };
-}
-
-async function fromTest(id: string, { impl, seed = '1' }: ViewOptions): Promise<Wanted> {
-  const labs = await engine.discoverLabs();
-  const own = impl === undefined ? {} : { impl };
-  const lab = labFor(findLab(labs, id.split('/')[0] ?? ''), { pattern: id });
-  const loaded = await loadImplementation(labs, lab, own);
-  const [test = { id, title: id, about: '' }] = chooseTests(loaded.lab, { pattern: id });
-  const context = { ...(await failureContext(engine, loaded)), overrides: {} };
-  const { title, about } = test;
-  const file = join(outputFolder(loaded), 'failures', failureFileName(id, seed));
-  return { loaded, asked: { test: id, seed }, context: { ...context, test: { id, title, about } }, file };
-}
-
-function viewOfRow(io: Io, { context, file }: Wanted, row: Row, { impl }: ViewOptions): RunView {
+function viewOfRow(io: Io, { context, file }: WantedRun, row: Row, { impl }: ViewOptions): RunView {
   return inLanguage(io, viewFor(io, row, context, makeFailure(row, context), file, impl));
 }
 
@@ -148,7 +104,7 @@ function writePage(out: string | undefined, file: string, page: string): string 
 /** Serves the page until it is interrupted. */
 async function serve(
   io: Io,
-  wanted: Wanted,
+  wanted: WantedRun,
   shown: RunView,
   options: ViewOptions,
   signal: AbortSignal,

@@ -48,8 +48,8 @@ export interface RecordOptions {
   readonly known?: (row: Row) => Failure | undefined;
   /** The additional suite files that define a test. Its failure file depends only on those. Default: all. */
   readonly suitesOf?: (test: string) => readonly string[];
-  /** Selects the runs to repeat. The others get a file without a trace, which still replays. Default: all. */
-  readonly isRecorded?: (row: Row) => boolean;
+  /** If false, no run is repeated. The files then have no trace, but they still replay. Default: true. */
+  readonly isRecorded?: boolean;
 }
 
 /**
@@ -64,12 +64,7 @@ export async function recordFailures(
   failing: readonly FailingRow[],
   options: RecordOptions = {},
 ): Promise<Recordings> {
-  const {
-    signal,
-    known = () => undefined,
-    suitesOf = () => loaded.suites,
-    isRecorded = () => true,
-  } = options;
+  const { signal, known = () => undefined, suitesOf = () => loaded.suites, isRecorded = true } = options;
   const failures: Failure[] = [];
   if (failing.length === 0) return { failures };
   const whole = await failureContext(engine, loaded);
@@ -94,7 +89,7 @@ export async function recordFailures(
   for (const row of failing) {
     const before = row.traceHash === '' ? undefined : known(row);
     if (before !== undefined) failures.push(isOfRelease(row) ? before : { ...before, ...about(row) });
-    else if (!isRecorded(row)) add(row, row);
+    else if (!isRecorded) add(row, row);
     else if (canBeRetraced(row)) lost.push(row);
     else if (row.traceHash === '') add(row, row);
     else repeatable.push(row);

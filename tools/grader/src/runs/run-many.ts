@@ -30,6 +30,8 @@ export interface RunManyOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called with each row, including those of skipped runs. */
   readonly onRow?: ((row: Row) => void) | undefined;
+  /** Called with each run when its turn comes. */
+  readonly onStart?: ((run: RunRequest) => void) | undefined;
   /** Stop as soon as a run fails. */
   readonly bail?: boolean;
   /** Reusable child processes, one for each parallel job. Never share one between submissions. */
@@ -95,7 +97,17 @@ class Runs {
   /** Executes the runs in sequence, as one job. */
   async work(requests: readonly RunRequest[], keeper?: ChildKeeper): Promise<void> {
     const done = new Set<string>();
-    const { signal } = this.#options;
+    const { signal, onStart } = this.#options;
+    const waiting = requests.values();
+    let current: RunRequest | undefined;
+    // A job executes its runs in order.
+    const startNext = (): void => {
+      if (current !== undefined && !done.has(keyOf(current))) return;
+      do current = waiting.next().value;
+      while (current !== undefined && done.has(keyOf(current)));
+      if (current !== undefined) onStart?.(current);
+    };
+    startNext();
     const {
       internalError,
       isOfRun,
@@ -107,6 +119,7 @@ class Runs {
       (row) => {
         done.add(keyOf(row));
         this.#take(row);
+        startNext();
       },
       {
         signal: AbortSignal.any([this.#bailed.signal, ...(signal === undefined ? [] : [signal])]),

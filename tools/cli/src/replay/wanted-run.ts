@@ -1,0 +1,89 @@
+import { failureContext, type Loaded } from '@lockstep/grader';
+import type { AskedRun } from '@lockstep/test-harness/runner';
+import {
+  failureFileName,
+  visibleText,
+  type Failure,
+  type FailureContext,
+} from '@lockstep/test-harness/trace';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { chooseTests, findLab, labFor, testIds } from '../shared/choose.ts';
+import { UsageError } from '../shared/exit.ts';
+import { whatChanged, whatToLoad } from '../shared/failure-source.ts';
+import { engine } from '../shared/harness.ts';
+import { said, type Io } from '../shared/io.ts';
+import { loadImplementation, ownInCourse, type ImplementationOptions } from '../shared/load.ts';
+import { outputFolder } from '../shared/other-language.ts';
+import { loadRecorded } from '../shared/recorded-code.ts';
+import { loadOwnTests } from '../test/own-tests.ts';
+import { askedRun, contextOf } from './run-again.ts';
+
+/** The options that choose a run and its code. */
+export interface RunChoice extends Pick<ImplementationOptions, 'impl' | 'env' | 'with' | 'suite' | 'debug'> {
+  readonly seed?: string;
+  /** Runs the code as it was when it failed. */
+  readonly recorded?: true;
+}
+
+/** A run that `replay` or `view` executes. */
+export interface WantedRun {
+  readonly loaded: Loaded;
+  readonly asked: AskedRun;
+  readonly context: FailureContext;
+  /** The path of the run's failure file, whether or not that file exists. */
+  readonly file: string;
+}
+
+/** Reports whether an argument is a test's id rather than a file. Rejects the options that need the other kind. */
+export function isTestId(argument: string, options: RunChoice): boolean {
+  const isTest = !existsSync(resolve(argument)) && /^[\w-]+\/[\w-]+\/[\w-]+$/.test(argument);
+  if (isTest && options.recorded === true) throw new UsageError('--recorded works only with a failure file.');
+  for (const name of ['seed', 'with', 'suite'] as const)
+    if (!isTest && options[name] !== undefined)
+      throw new UsageError(`--${name} works only with a test id. A failure file already has its own.`);
+  return isTest;
+}
+
+/** Loads the code for a failure file, and warns about what has changed since. */
+export async function runOfFile(
+  io: Io,
+  failure: Failure,
+  file: string,
+  options: RunChoice,
+): Promise<WantedRun> {
+  const labs = await engine.discoverLabs();
+  const lab = labFor(findLab(labs, failure.lab), { pattern: failure.test.id });
+  const loaded =
+    options.recorded === true
+      ? await loadRecorded(labs, lab, failure, file)
+      : await loadImplementation(labs, lab, { ...whatToLoad(failure, file, testIds(lab), options), io });
+  chooseTests(loaded.lab, { pattern: failure.test.id });
+  const now = await failureContext(engine, loaded);
+  for (const line of whatChanged(failure, now, loaded.bundle))
+    io.err(io.errColors.yellow(visibleText(said(io, line))));
+  return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file };
+}
+
+/** Loads the code for a test of a lab, or for a test in the work folder. */
+export async function runOfTest(io: Io, pattern: string, options: RunChoice): Promise<WantedRun> {
+  const labs = await engine.discoverLabs();
+  const lab = labFor(findLab(labs, pattern.split('/')[0] ?? ''), { pattern });
+  const { seed = '1', impl = ownInCourse(lab).impl } = options;
+  const own =
+    impl === undefined || options.suite !== undefined
+      ? undefined
+      : await loadOwnTests(lab, impl, { pattern });
+  const loaded = await loadImplementation(labs, lab, {
+    ...options,
+    ...(own && { suite: own.files }),
+    testsIn: (adapted) => chooseTests(adapted, { pattern }).map(({ id }) => id),
+    io,
+  });
+  const [{ id, title, about } = { id: pattern, title: pattern, about: '' }] = chooseTests(loaded.lab, {
+    pattern,
+  });
+  const context = { ...(await failureContext(engine, loaded)), overrides: {}, test: { id, title, about } };
+  const file = join(outputFolder(loaded), 'failures', failureFileName(id, seed));
+  return { loaded, asked: { test: id, seed }, context, file };
+}

@@ -1,0 +1,112 @@
+import { workFolder } from '@lockstep/grader/class/entry';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { OWN_PART } from '@lockstep/test-harness/suite';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { FIRST_STEPS } from '../shared/choose.ts';
+import { EXIT } from '../shared/exit.ts';
+import { replayCommand } from '../shared/failure-view.ts';
+import { nextCommand, ownCommand, shellWord, shortPath } from '../shared/harness.ts';
+import { said, type Io } from '../shared/io.ts';
+import { count } from '../shared/table.ts';
+import { showNextStep } from './next-step.ts';
+import { replayOfRun, type SuiteRun, type TestOptions } from './prepare.ts';
+import type { Tested } from './results.ts';
+import { sameSeedsAgain, type SeedRange } from './seeds.ts';
+import type { SuiteReport } from './suite-report.ts';
+import { summaryLine } from './suite-table.ts';
+
+const GRADER_HAS_MORE = 'The grader uses more seeds and different ones, and may have extra tests.';
+const RACES_UNCHECKED = 'Data races weren\'t checked. Run "go test -race" too.';
+
+/** Prints a lab's score. */
+export function showTotals(io: Io, { suite, status, report }: Tested): void {
+  io.out('');
+  for (const note of notesOf(report)) io.out(said(io, note));
+  const line = said(io, summaryLine(report));
+  io.out(io.colors.bold(status === EXIT.ok ? io.colors.green(line) : line));
+  for (const sentence of suite.lab.course?.summary ?? []) io.out(said(io, sentence));
+}
+
+/** Prints what the scores of these labs leave open, and what to do next. */
+export function showEnd(io: Io, labs: readonly Tested[], range: SeedRange, signal: AbortSignal): void {
+  if (labs.some(({ suite }) => suite.loaded.lab.dialect !== undefined)) io.out(said(io, RACES_UNCHECKED));
+  if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
+  if (signal.aborted) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
+  const failed =
+    labs.find(({ failures }) => failures.length > 0) ?? labs.find(({ status }) => status !== EXIT.ok);
+  if (failed === undefined && labs.some(looksFinal)) io.out(said(io, GRADER_HAS_MORE));
+  if (failed !== undefined && failed.suite.options.impl !== undefined && !failed.suite.loaded.lab.dialect)
+    showNextStep(io, failed.suite.lab, failed.report.tests, failed.failing[0]?.test);
+  const [only] = labs;
+  if (only === undefined || only.suite.base.together !== undefined) return;
+  const { lab, loaded, options } = only.suite;
+  if (failed === undefined) {
+    showLogHint(io, only.suite);
+    showNext(io, loaded.lab.dialect === undefined ? lab : loaded.lab, only.report, options);
+  }
+  if (options.impl === undefined && options.patch === undefined) showOwnWork(io, lab);
+}
+
+/** Names the failure whose report was printed, and repeats its command. */
+export function showStart(io: Io, { failures: [first] }: Tested): void {
+  if (first === undefined) return;
+  io.out(io.colors.bold(said(io, `Start with ${first.failure.test.id}. Its report is above.`)));
+  if (first.file !== undefined) io.out(`  ${replayCommand(io, first.file)}`);
+}
+
+/** True if a student could take this pass for the grade. */
+function looksFinal({ suite, report }: Tested): boolean {
+  return (
+    suite.options.seed === undefined &&
+    report.tests.some(({ part }) => part !== FIRST_STEPS && part !== OWN_PART)
+  );
+}
+
+/** A student who picks a test, or whose code logs, may be looking for that output. */
+function showLogHint(io: Io, { options, loaded, requests, own }: SuiteRun): void {
+  const [run] = [...requests, ...own.requests];
+  const isWanted = options.test !== undefined || loaded.bundle.js.includes('console.');
+  const command = run === undefined ? undefined : replayOfRun(io, options, run);
+  if (isWanted && options.impl !== undefined && command !== undefined)
+    io.out(said(io, `To see what your code prints: ${command} --logs`));
+}
+
+/** If a whole part passed, suggests the next part, or `submit` after the last one. */
+function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOptions): void {
+  const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
+  const at = parts.findIndex(({ id }) => id === tests[0]?.part);
+  const isWhole =
+    tests.length === parts[at]?.tests.length && tests.every(({ part }) => part === parts[at]?.id);
+  if (impl === undefined || !isWhole) return;
+  const folder = shellWord(shortPath(resolve(impl)));
+  const next = parts[at + 1];
+  const command =
+    next === undefined
+      ? `submit ${lab.id} ${folder}`
+      : `test ${lab.id} --impl ${folder} --part ${next.id} --watch`;
+  io.out(said(io, `Next: ${nextCommand(io, command)}`));
+}
+
+/** Without --impl, the reference is tested. A student who has started the lab probably meant their own folder. */
+function showOwnWork(io: Io, lab: LabInfo): void {
+  const folder = workFolder(lab);
+  if (!existsSync(join(folder, lab.entry))) return;
+  io.out(
+    said(
+      io,
+      `That tested the reference. To test your own code: ${ownCommand()} test ${lab.id} --impl ${folder}`,
+    ),
+  );
+}
+
+function notesOf(report: SuiteReport): string[] {
+  return report.tests.flatMap(({ id, status, rare }) =>
+    status !== 'pass'
+      ? []
+      : rare.map(
+          ({ name, reached, atLeast, of }) =>
+            `${id}: ${count(reached, 'run')} reached "${name}" here; the grader needs ${atLeast} of ${of}.`,
+        ),
+  );
+}

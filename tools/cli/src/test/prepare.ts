@@ -1,0 +1,95 @@
+import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
+import type { RunRequest } from '@lockstep/grader/runs/run-many';
+import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { OWN_PART } from '@lockstep/test-harness/suite';
+import { chooseTests, labFor, withNamedTests, type TestChoice } from '../shared/choose.ts';
+import { nextCommand, shellWord } from '../shared/harness.ts';
+import type { Io } from '../shared/io.ts';
+import { loadImplementation, ownInCourse, type ImplementationOptions } from '../shared/load.ts';
+import { inHandoutOrder, readHandout } from './handout-order.ts';
+import { loadOwnTests } from './own-tests.ts';
+import type { LabRuns } from './run-together.ts';
+import { seedsOf, type SeedOptions, type SeedRange } from './seeds.ts';
+
+/** The options of `lockstep test`. */
+export interface TestOptions extends ImplementationOptions, SeedOptions {
+  readonly part?: string;
+  readonly test?: string;
+  readonly seed?: string;
+  readonly jobs?: number;
+  readonly json?: string;
+  readonly junit?: string;
+  readonly bail?: true;
+  readonly watch?: true;
+}
+
+/** One run of a lab's suite, ready to start. */
+export interface SuiteRun extends LabRuns {
+  readonly lab: LabInfo;
+  readonly options: TestOptions;
+  readonly loaded: Loaded;
+  readonly tests: readonly TestInfo[];
+  readonly range: SeedRange;
+  readonly seeds: readonly string[];
+  /** The tests in the work folder, which aren't among `requests`. */
+  readonly own: { readonly loaded: Loaded; readonly requests: readonly RunRequest[] };
+}
+
+/** Fills in the default implementation. In a course package, that's the student's own folder. */
+export function withOwnWork(lab: LabInfo, options: TestOptions): TestOptions {
+  return options.impl === undefined && options.patch === undefined
+    ? { ...options, ...ownInCourse(lab) }
+    : options;
+}
+
+/** Returns the tests that the options select. */
+export function choiceOf({ part, test: pattern }: TestOptions): TestChoice {
+  return { ...(part === undefined ? {} : { part }), ...(pattern === undefined ? {} : { pattern }) };
+}
+
+/**
+ * Builds the code and chooses the runs.
+ *
+ * @param together all labs of this command, including this one, if there are several.
+ */
+export async function prepareSuite(
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  options: TestOptions,
+  range: SeedRange,
+  together?: readonly LabInfo[],
+): Promise<SuiteRun> {
+  const choice = choiceOf(options);
+  const testsIn = (adapted: LabInfo): string[] => chooseTests(adapted, choice).map(({ id }) => id);
+  const implementation = await loadImplementation(labs, labFor(lab, choice), { ...options, testsIn });
+  const named = withNamedTests(implementation.lab, choice);
+  // The user may have passed the same files with --suite.
+  const hasOwnPart = named.parts.some(({ id }) => id === OWN_PART);
+  const own =
+    options.impl === undefined || hasOwnPart ? undefined : await loadOwnTests(lab, options.impl, choice);
+  const loaded = {
+    ...implementation,
+    lab: own === undefined ? named : { ...named, parts: [...named.parts, own.part] },
+  };
+  const tests = chooseTests(loaded.lab, choice);
+  const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
+  // Stopping at a later step's test would hide the step that the student is working on.
+  const ordered = options.bail === true ? inHandoutOrder(tests, readHandout(lab)) : tests;
+  const all = seeds.flatMap((seed) => ordered.map(({ id }) => ({ test: id, seed })));
+  const isOwn = ({ test: id }: RunRequest): boolean => own?.part.tests.some((one) => one.id === id) === true;
+  const ownRuns = { loaded: { ...loaded, suites: own?.files ?? [] }, requests: all.filter(isOwn) };
+  const requests = all.filter((request) => !isOwn(request));
+  const tellPlaces = options.reached === true;
+  const base = { ...jobBase(loaded), tellPlaces, ...(together === undefined ? {} : { together }) };
+  return { lab, options, loaded, tests, range, seeds, base, requests, own: ownRuns };
+}
+
+/** Returns the command that replays one run of this code without a failure file. There is none for `--patch`. */
+export function replayOfRun(io: Io, options: TestOptions, { test, seed }: RunRequest): string | undefined {
+  if (options.patch !== undefined) return undefined;
+  const given = { seed, impl: options.impl, with: options.with, suite: options.suite, env: options.env };
+  const words = Object.entries(given).flatMap(([name, values = []]) =>
+    [values].flat().map((value) => `--${name} ${shellWord(value)}`),
+  );
+  return nextCommand(io, `replay ${shellWord(test)} ${words.join(' ')}`);
+}

@@ -1,0 +1,133 @@
+import { toJson, writeWhole } from '@lockstep/grader/files';
+import type { Row } from '@lockstep/test-harness/runner';
+import { visibleText } from '@lockstep/test-harness/text';
+import { resolve } from 'node:path';
+import { EXIT, UsageError } from '../shared/exit.ts';
+import { shortPath } from '../shared/harness.ts';
+import { faultOf } from '../shared/internal-error.ts';
+import { CODE_CHANGED } from '../shared/interrupt.ts';
+import { said, type Io } from '../shared/io.ts';
+import { whileSaying } from '../shared/progress.ts';
+import { count } from '../shared/table.ts';
+import { showAdvice, showSkipped } from './advice.ts';
+import { showCauses } from './causes.ts';
+import { saveFailures, type WrittenFailure } from './failures.ts';
+import { inHandoutOrder, readHandout } from './handout-order.ts';
+import { toJUnit } from './junit.ts';
+import { scriptedFirst, shortestFailures } from './pick-failure.ts';
+import { choiceOf, type SuiteRun, type TestOptions } from './prepare.ts';
+import { runSuite, type AwaitRuns } from './run-suite.ts';
+import { makeReport, type SuiteReport } from './suite-report.ts';
+import { showSuite } from './suite-table.ts';
+import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
+import { showUnexecuted } from './unexecuted.ts';
+import { firstUnwritten, type Unwritten } from './unwritten.ts';
+
+/** The outcome of one run of a suite. */
+export interface Tested {
+  readonly suite: SuiteRun;
+  /** The exit status. */
+  readonly status: number;
+  readonly report: SuiteReport;
+  /** One failing run of each test, beginning with the one to start with. */
+  readonly failing: readonly Row[];
+  /** The files of those runs, in the same order. */
+  readonly failures: readonly WrittenFailure[];
+}
+
+const MAX_TYPE_ERRORS = 10;
+
+/** Waits for a suite's runs, and prints their table. Returns `undefined` if the code has changed in the meantime. */
+export async function testOnce(
+  io: Io,
+  suite: SuiteRun,
+  awaitRuns: AwaitRuns,
+  signal: AbortSignal,
+): Promise<Tested | undefined> {
+  const { lab, options, loaded, tests, seeds } = suite;
+  const checking =
+    options.impl === undefined || loaded.lab.dialect !== undefined
+      ? Promise.resolve([])
+      : typeErrors(options.impl, lab, signal);
+  const { rows, internalError, defects } = await runSuite(io, suite, awaitRuns, signal);
+  const errors = await whileSaying(io, 'checking types', checking);
+  if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
+  if (signal.reason === CODE_CHANGED) {
+    io.err(said(io, 'The code changed; running again.'));
+    return undefined;
+  }
+  const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, rows);
+  const isShown = ({ id }: { readonly id: string }): boolean =>
+    unwritten?.later.every((one) => one.id !== id) ?? true;
+  const scored = makeReport(loaded, tests, seeds, rows);
+  const ordered = inHandoutOrder(tests.filter(isShown), readHandout(lab));
+  const failing = scriptedFirst(shortestFailures(ordered, rows), tests, scored.tests);
+  // `--json` names the files for other programs, which can't replay them.
+  const isRecorded = options.json !== undefined && !signal.aborted;
+  const failures = await saveFailures(io, suite, failing, { isRecorded, signal });
+  const report = withFailures(scored, failures);
+  writeReports(report, options);
+  const isFolded = options.test === undefined && new Set(report.tests.map(({ part }) => part)).size > 1;
+  showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded });
+  showAdvice(io, suite, rows);
+  showSkipped(io, loaded.lab, choiceOf(options));
+  if (unwritten !== undefined) showUnwritten(io, unwritten);
+  if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);
+  showTypeErrors(io, options, errors);
+  if (failures.length > 1) showCauses(io, failures);
+  const isPass = report.tests.every(({ status }) => status === 'pass');
+  return { suite, status: isPass ? EXIT.ok : EXIT.failed, report, failing, failures };
+}
+
+/** Machine-readable reports always cover every test, and so does an explicit choice of tests. */
+function showsEveryPart({ json, junit, part, test: pattern }: TestOptions): boolean {
+  return [json, junit, part, pattern].some((given) => given !== undefined);
+}
+
+function showUnwritten(io: Io, { part, later }: Unwritten): void {
+  io.out('');
+  const hidden = count(later.length, 'later test');
+  io.out(
+    said(
+      io,
+      `Part ${part} isn't written yet, so the table leaves out ${hidden}. Use --part to see a later part.`,
+    ),
+  );
+}
+
+function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]): SuiteReport {
+  const tests = report.tests.map((one) => {
+    const file = failures.find(({ failure }) => failure.test.id === one.id)?.file;
+    return file === undefined ? one : { ...one, failure: file };
+  });
+  return { ...report, tests };
+}
+
+function writeReports(report: SuiteReport, { json, junit }: TestOptions): void {
+  const write = (path: string, contents: string): void => {
+    try {
+      writeWhole(resolve(path), contents);
+    } catch (error) {
+      throw new UsageError(`Can't write ${path}: ${(error as Error).message}`);
+    }
+  };
+  if (json !== undefined) write(json, toJson(report));
+  if (junit !== undefined) write(junit, toJUnit(report));
+}
+
+function showTypeErrors(io: Io, { impl }: TestOptions, errors: readonly string[]): void {
+  if (impl === undefined) return;
+  const folder = shortPath(resolve(impl));
+  const missing = errors.filter(namesWhatIsMissing);
+  listTypeErrors(io, `${folder} uses names that don't exist, which will fail at run time:`, missing);
+  const others = errors.filter((error) => !namesWhatIsMissing(error));
+  const found = `${count(others.length, 'type error')} in ${folder}`;
+  listTypeErrors(io, `${found} (the tests run anyway):`, others);
+}
+
+function listTypeErrors(io: Io, title: string, errors: readonly string[]): void {
+  if (errors.length === 0) return;
+  io.err(io.errColors.yellow(said(io, title)));
+  for (const error of errors.slice(0, MAX_TYPE_ERRORS)) io.err(`  ${visibleText(error)}`);
+  if (errors.length > MAX_TYPE_ERRORS) io.err(said(io, `  … and ${errors.length - MAX_TYPE_ERRORS} more`));
+}

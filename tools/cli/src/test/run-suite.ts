@@ -1,0 +1,88 @@
+import { jobBase } from '@lockstep/grader/runs/implementation';
+import { keyOf, runMany, type RunRequest } from '@lockstep/grader/runs/run-many';
+import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
+import { engine } from '../shared/harness.ts';
+import { said, type Io } from '../shared/io.ts';
+import { defaultJobs } from '../shared/options.ts';
+import { Progress } from '../shared/progress.ts';
+import { count } from '../shared/table.ts';
+import { keepCosts, readCosts } from './costs.ts';
+import { earlyReport } from './last-failures.ts';
+import { replayOfRun, type SuiteRun } from './prepare.ts';
+import type { LabOutcome, RunListeners } from './run-together.ts';
+import { seedsText } from './suite-table.ts';
+
+/** Resolves when a suite's runs are done. */
+export type AwaitRuns = (listeners: RunListeners) => Promise<LabOutcome>;
+
+/** Gives all children to one suite. */
+export function runsOf(
+  { lab, options, base, requests }: SuiteRun,
+  keepers: readonly ChildKeeper[],
+  signal: AbortSignal,
+): AwaitRuns {
+  const settings = { parallel: options.jobs ?? defaultJobs(), bail: options.bail === true, keepers, signal };
+  return (listeners) =>
+    runMany(engine, base, requests, { ...settings, costs: readCosts(lab.id), ...listeners });
+}
+
+/** Waits for a suite's runs and the student's own. Meanwhile, it names the running test and the first failure. */
+export async function runSuite(
+  io: Io,
+  suite: SuiteRun,
+  awaitRuns: AwaitRuns,
+  signal: AbortSignal,
+): Promise<LabOutcome> {
+  const { loaded, options, tests, seeds } = suite;
+  const label = `${loaded.lab.id} on ${loaded.bundle.name}`;
+  const progress = new Progress(io, loaded.lab.id);
+  progress.line(said(io, `${label}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
+  const runs = tests.length * seeds.length;
+  progress.planned(runs);
+  const isUrgent = options.watch === true || (loaded.lab.dialect !== undefined && tests.length > 1);
+  let isFailureDue = runs > 1 && options.bail !== true;
+  let report: string[] = [];
+  const running = new Map<string, RunRequest>();
+  // With several children, the oldest run is the one that the user is waiting for.
+  const oldest = (): string => running.values().next().value?.test ?? '';
+  const onStart = (run: RunRequest): void => {
+    running.set(keyOf(run), run);
+    progress.doing(oldest());
+  };
+  const onRow = (row: Row): void => {
+    running.delete(keyOf(row));
+    if (report.length === 0) report = earlyReport(io, row, replayOfRun(io, options, row));
+    // In a short run, the full report follows at once.
+    if (isFailureDue && report.length > 0 && (isUrgent || progress.hasLongToGo)) {
+      isFailureDue = false;
+      for (const line of report) progress.above(line);
+    }
+    progress.tick(oldest());
+  };
+  try {
+    const outcome = await thenOwnTests(suite, awaitRuns, signal)({ onStart, onRow });
+    keepCosts(loaded.lab.id, outcome.rows);
+    return outcome;
+  } finally {
+    progress.end();
+  }
+}
+
+/** Runs the tests in the work folder after the others. They get their own children, so they can't affect the points. */
+function thenOwnTests(
+  { options, base, own }: SuiteRun,
+  awaitRuns: AwaitRuns,
+  signal: AbortSignal,
+): AwaitRuns {
+  return async (listeners) => {
+    const first = await awaitRuns(listeners);
+    const bail = options.bail === true;
+    const hasBailed = bail && first.rows.some(({ verdict }) => verdict.status === 'fail');
+    if (own.requests.length === 0 || first.internalError !== undefined || hasBailed || signal.aborted)
+      return first;
+    const job = { ...jobBase(own.loaded), tellPlaces: base.tellPlaces === true };
+    const parallel = options.jobs ?? defaultJobs();
+    const second = await runMany(engine, job, own.requests, { parallel, bail, signal, ...listeners });
+    return { ...second, rows: [...first.rows, ...second.rows] };
+  };
+}
