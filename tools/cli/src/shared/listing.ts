@@ -52,7 +52,8 @@ export function showWhy(
       ? { ...step, text: said(io, headline(verdict)) }
       : step,
   );
-  showLines(io, renderWhy(steps, { ...options, events: trace?.events, ...styleFor(io) }));
+  // Each step says in words what its mark means, so there is no legend.
+  for (const line of renderWhy(steps, { ...options, events: trace?.events, ...styleFor(io) })) io.out(line);
 }
 
 function linesOf(io: Io, events: readonly TraceEvent[], options: ListingOptions): string[] {

@@ -47,7 +47,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
 ];
 
 /** The maximum number of steps in a path. */
-export const MAX_STEPS = 15;
+export const MAX_STEPS = 11;
 
 /** A path with fewer steps has room for minor ones. */
 const FEW_STEPS = 6;
@@ -77,10 +77,10 @@ export function whyPath(
   const found = search(story);
   const best = choose(story, found);
   const chosen = [...best, ...hiddenRestarts(story, best)].slice(0, MAX_STEPS - 1);
-  const renderer = new Renderer(story, chosen.length);
+  const renderer = new Renderer(story);
   const steps = chosen
     .filter((work, i) => !chosen.slice(0, i).some((other) => areJoinedFaults(work, other)))
-    .map((work) => renderer.stepOf(work, found.get(work)?.said ?? []));
+    .map((work) => renderer.stepOf(work, found.get(work)));
   return [...steps.sort((a, b) => a.sequence - b.sequence), lastStep(story)];
 }
 

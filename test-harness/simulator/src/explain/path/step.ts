@@ -6,30 +6,26 @@ import { readMessage, sayBriefly, sayShape } from '../../trace/message-event.ts'
 import { listOf } from '../../trace/phrases.ts';
 import { sayLoss, sayRpc, type Rpc } from '../../trace/rpc.ts';
 import { say } from '../../trace/words.ts';
-import { idOf, isJudgedCall, newsOf, type Story } from './story.ts';
+import { idOf, isJudgedCall, newsOf, type Evidence, type Story } from './story.ts';
 import { insideOf, messageOf, textsOf, type Work } from '../../trace/works.ts';
 
 /** The maximum length of each part of a step, and the maximum number of parts. */
 const MAX_TEXT = 110;
 const MAX_TEXTS = 3;
 
-/** In a longer path, each step gets half the space. */
-const LONG_PATH = 10;
+/** Only the steps that a violation or a finding names have this weight. Their messages' fields are the point. */
+const KEY_WEIGHT = 9;
 
 /** Describes each work item on a path in one line. */
 export class Renderer {
   readonly #story: Story;
-  /** How many characters a step may have. */
-  readonly #room: number;
 
-  /** @param length the number of steps in the path. */
-  constructor(story: Story, length: number) {
+  constructor(story: Story) {
     this.#story = story;
-    this.#room = (length > LONG_PATH ? 1 : 2) * MAX_TEXT;
   }
 
-  /** @param clues what the rules found out about the work item. */
-  stepOf(work: Work, clues: readonly (string | Sentence)[]): WhyStep {
+  /** The second argument is what the rules found out about the work item. */
+  stepOf(work: Work, { said: clues, weight }: Evidence = { said: [], weight: 0 }): WhyStep {
     const { phrases, works } = this.#story;
     const { opener } = work;
     const lost = opener.kind === 'lost' ? readMessage(opener) : undefined;
@@ -47,7 +43,7 @@ export class Renderer {
     const message = messageOf(work);
     if (message !== undefined) {
       const parts = texts.map((text) => phrases.of(text));
-      const text = phrases.add(describeDelivery(message, parts, this.#room));
+      const text = phrases.add(describeDelivery(message, parts, weight >= KEY_WEIGHT));
       return { ...stepAt(opener, text), from: message.from };
     }
     if (opener.kind === 'boot' && texts.length === 0) return stepAt(opener, this.#describeBoot(work));
@@ -108,7 +104,7 @@ export class Renderer {
       ? [...ranked.slice(0, 1), more(), ...ranked.slice(-1)]
       : // A client starts its next operation only after the previous one has returned.
         ranked.slice(0, MAX_TEXTS).sort((a, b) => Number(isCall(a)) - Number(isCall(b)));
-    return texts.map((text) => this.#shorten(text, texts.length === 1 ? this.#room : MAX_TEXT));
+    return texts.map((text) => this.#shorten(text, (texts.length === 1 ? 2 : 1) * MAX_TEXT));
   }
 
   /**
@@ -163,13 +159,13 @@ export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string)
   return { sequence, atUs, kind, ...(node === undefined ? {} : { node }), text };
 }
 
-/** Describes a delivered message by its effects, and adds the message's body if there is room. */
-function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], room: number): Sentence {
-  if (effects.length === 0) return sayBriefly(message, room);
+/** Describes a delivered message by its effects. A key step also has the request's fields. */
+function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], isKey: boolean): Sentence {
+  if (effects.length === 0) return sayBriefly(message, MAX_TEXT);
   const { isReply, body } = message;
   const what = say('led to', { parts: [sayShape(message), listOf('one by one', effects)] });
-  const left = room - String(what).length;
   // The body of a reply rarely adds anything to its effects.
-  const isWorthIt = !isReply && body !== '' && (body.length <= left || left > MAX_TEXT / 2);
-  return isWorthIt ? say('with its content', { what, content: cut(body, left) }) : what;
+  return isKey && !isReply && body !== ''
+    ? say('with its content', { what, content: cut(body, MAX_TEXT) })
+    : what;
 }
