@@ -35,7 +35,9 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
     [...new Set(entries.map(([key]) => key.replace(/\d+/g, '')))].join(),
   );
   return [
-    ...latest.slice(0, MAX_WRITES).map(([at]) => ({ at, sentence: describeWrite(at) })),
+    ...latest
+      .slice(0, seemsIntact(run, node, toMs) ? 0 : MAX_WRITES)
+      .map(([at]) => ({ at, sentence: describeWrite(at) })),
     { at: boot, sentence: say(changes.length === 0 ? 'booted' : 'booted with changes', { node, changes }) },
     ...(isReady || toMs === Infinity ? [] : [{ at: { atMs: toMs }, sentence: say('booting', { node }) }]),
     ...(writes.length === 0 ? [{ sentence: say('wrote nothing', { node }) }] : []),

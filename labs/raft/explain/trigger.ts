@@ -1,11 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 import {
   deliveriesOf,
-  describeCall,
   describeMessage,
   factsOf,
   fieldsOf,
   messageAt,
+  methodOf,
   observationsOf,
   quote,
   restartOf,
@@ -65,13 +65,15 @@ function describeOrigin(
   const { command = '' } = applied?.seen ?? {};
   const sources = applied === undefined ? [] : deliveriesOf(run, command, node);
   const source = sources.at(-1) === message ? undefined : sources.at(-1);
-  const values = { value: show(command), count: sources.length };
+  const times = sources.length > 1 ? say('several times', { count: sources.length - 1 }) : '';
+  const from = (source?.kind === 'returned' ? source.call.to : source?.call.node) ?? '';
+  const values = { node, from, value: show(command), times };
   return [
     snapshot && {
       at: snapshot,
       sentence: say(`snapshot/${snapshot.seen.kind}`, { node, index: snapshot.seen.index }),
     },
-    source && { at: source, sentence: say('brought', { ...values, call: describeCall(source.call) }) },
+    source && { at: source, sentence: say('brought', { ...values, method: methodOf(source.call) }) },
   ];
 }
 

@@ -62,7 +62,8 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'snapshot/compacted': '{node} took a snapshot up to index {index}.',
   'snapshot/restored': '{node} restored a snapshot up to index {index}.',
   'with its reply': '{handling} It replied {reply}.',
-  brought: '{call} That was the last of {count} messages that brought {value}.',
+  brought: '{node} last received {value} in {method} from {from}{times}.',
+  'several times': ', after {count} earlier copies',
   // Restarts.
   booted: '{node} restarted.',
   'booted with changes': '{node} restarted with {changes, }.',

@@ -346,6 +346,8 @@ const ENGLISH = {
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',
   // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much stored data/bytes of Raft state on disk':
+    "A server's log and state take {value} bytes on disk. The limit is {limit}.",
   'bound/too much traffic/bytes in all messages': 'The servers sent {value} bytes. The limit is {limit}.',
   'bound/too many disk writes/disk writes in an idle second':
     'The idle cluster made {value} disk writes per second. The limit is {limit}.',

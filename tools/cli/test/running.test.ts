@@ -224,14 +224,13 @@ describe('a test that fails', () => {
     expect(out).toMatch(/ms +n1 +n2 +n3/);
     expect(out).toContain('n1: is it on?');
     expect(out).toContain(`replay ${FILE}`);
-    expect(out).toMatch(/^ {2}Expected {2}.* \[leader election\]\n {2}Happened {2}at /m);
+    expect(out).toMatch(/seed 1: no leader\n\n {2}A connected majority elected no leader/);
     expect(out).not.toContain('Start with');
-    expect(out).toContain('  The test  ');
     expect(out + err).not.toContain(ESCAPE);
     expect(junit).toContain('<failure type="liveness');
   });
 
-  test('keeps its rows, and the legend below them, within 80 columns', () => {
+  test('keeps its rows within 80 columns', () => {
     const rows = outcome.out
       // Outside the checkout, commands and handouts have its path.
       .replace(/node \S+lockstep\.mjs/g, 'npx lockstep')
@@ -240,7 +239,6 @@ describe('a test that fails', () => {
       .filter((line) => !line.includes('.lockstep/failures') && !line.includes('FILE'));
     expect(rows.filter((line) => line.length > 80)).toEqual([]);
     expect(outcome.out).toMatch(/✗ raft\/A\/initial-election .* no leader$/m);
-    expect(outcome.out).toMatch(/^ {11}╳ crash {3}▲ boot$/m);
   });
 
   test('warns about type errors, but still runs the tests', () => {

@@ -22,8 +22,8 @@ export function campaigns(model: Model, server: Server, { term, last }: Request,
     const steps = [server.acknowledged, server.crashSince(server.acknowledged)];
     model.report({ ...wrong, summary: say('wrong/claims too much', { ...values, own }), steps });
   } else if (!model.tree.has(last, server.atLeast)) {
-    const promise = brokenPromise(model, server, last, wrong.rule, (had) =>
-      say('wrong/claims too little', { ...values, ...had }),
+    const promise = brokenPromise(model, server, last, wrong.rule, (entry) =>
+      say('wrong/claims too little', { ...values, entry }),
     );
     model.report({ ...wrong, ...promise });
   } else if (server.handling.size === 0) server.exactly = server.atLeast = last;
@@ -62,8 +62,8 @@ export function grants(model: Model, server: Server, handling: Handling, at: Rep
   const own = model.tree.common(handling.atLeast, server.atLeast);
   // A duplicate request may get the same vote again, even if the log has grown since.
   if (model.knowsLogs && last !== undefined && !server.votes.has(term) && isAhead(own, last)) {
-    const promise = brokenPromise(model, server, last, say('rule/outdated', {}), (had) =>
-      say('wrong/outdated', { node: server.id, candidate, last: model.show(last), ...had }),
+    const promise = brokenPromise(model, server, last, say('rule/outdated', {}), (entry) =>
+      say('wrong/outdated', { node: server.id, candidate, last: model.show(last), entry }),
     );
     model.report({ title: 'vote for an outdated log', at, ...promise });
   }
@@ -107,14 +107,7 @@ function castVote(model: Model, server: Server, term: number, to: string, at: St
   server.votes.set(term, first);
   if (first.to === to) return;
   const crash = server.crashSince(first.at);
-  const values = {
-    node: server.id,
-    term,
-    to,
-    first: first.to,
-    crash: crash ? say('crashed between', {}) : '',
-  };
-  const summary = say('wrong/two votes', values);
+  const summary = say('wrong/two votes', { node: server.id, term, to, first: first.to });
   model.report({
     title: 'two votes in one term',
     at,

@@ -63,8 +63,8 @@ export function rejects(model: Model, server: Server, handling: Handling, at: Re
   const promise =
     prev.index === 0
       ? { summary: say('wrong/rejected the start', values) }
-      : brokenPromise(model, server, tree.at(prev, prev.index - 1), say('rule/rejected', {}), (had) =>
-          say('wrong/rejected', { ...values, ...had }),
+      : brokenPromise(model, server, tree.at(prev, prev.index - 1), say('rule/rejected', {}), (entry) =>
+          say('wrong/rejected', { ...values, entry }),
         );
   const isOver = (): boolean => server.shorter === undefined && (server.accepted?.atMs ?? 0) > at.atMs;
   model.report({ title: 'matching request rejected', at, ...promise, isOver });

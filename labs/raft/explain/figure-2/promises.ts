@@ -1,5 +1,5 @@
 /* Finds the earlier messages that a forbidden step contradicts or follows from. */
-import type { Sentence, Value } from '@lockstep/sentences';
+import type { Sentence } from '@lockstep/sentences';
 import type { EntryId } from './log-tree.ts';
 import type { Breach, Model, Server, Step } from './model.ts';
 import { say } from './words.ts';
@@ -14,7 +14,7 @@ export function brokenPromise(
   server: Server,
   shown: EntryId,
   rule: Sentence,
-  summarize: (values: Record<'entry' | 'crash', Value>) => Sentence,
+  summarize: (entry: Sentence) => Sentence,
 ): Pick<Breach, 'summary' | 'rule' | 'steps'> {
   const { id: node, acknowledged, shorter, durable, atLeast } = server;
   const crash = server.crashSince(acknowledged);
@@ -25,16 +25,10 @@ export function brokenPromise(
     model.tree.has(shown, durable) ||
     atLeast.term > durable.term
   )
-    return { summary: summarize({ entry: model.show(atLeast), crash: '' }), rule };
+    return { summary: summarize(model.show(atLeast)), rule };
   const cut = shorter !== undefined && shorter.index <= shown.index ? shorter : undefined;
   const steps = [acknowledged, cut?.at, crash];
-  if (cut === undefined) {
-    const values = {
-      entry: model.show(durable),
-      crash: crash === undefined ? '' : say('before a crash', {}),
-    };
-    return { summary: summarize(values), rule, steps };
-  }
+  if (cut === undefined) return { summary: summarize(model.show(durable)), rule, steps };
   const indexes = { index: durable.index + model.origin, end: cut.index + model.origin };
   return { summary: say('wrong/cut', { node, ...indexes }), rule: say('rule/cut', {}), steps };
 }

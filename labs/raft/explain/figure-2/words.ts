@@ -35,8 +35,7 @@ export const FIGURE_2 = sentences('figure-2', {
   // Elections.
   'wrong/claims too much': '{node} asked for votes with {last} as its last entry, but its log {own, or }.',
   'wrong/claims too little':
-    '{node} asked for votes with {last} as its last entry, although its log had already reached {entry}{crash}.',
-  'before a crash': ' before it crashed',
+    '{node} asked for votes with {last} as its last entry, although its log had already reached {entry}.',
   'rule/last entry':
     'The log is persistent, and lastLogIndex and lastLogTerm describe its last entry (Figure 2).',
   'wrong/never campaigned':
@@ -45,12 +44,11 @@ export const FIGURE_2 = sentences('figure-2', {
     '{node} acted as the leader of term {term} with only the votes of {voters, }, out of {count} servers.',
   'rule/majority':
     'A server leads a term only after a majority has voted for it in that term (Figure 2, candidates).',
-  'wrong/two votes': '{node} voted for both {first} and {to} in term {term}{crash}.',
-  'crashed between': ', and crashed in between',
+  'wrong/two votes': '{node} voted for both {first} and {to} in term {term}.',
   'rule/two votes':
     'votedFor allows one vote per term, and is on disk before the reply (Figure 2, RequestVote rule 2).',
   'wrong/outdated':
-    '{node} voted for {candidate}, whose log ends at {last}, although its own log had reached {entry}{crash}.',
+    '{node} voted for {candidate}, whose log ends at {last}, although its own log had reached {entry}.',
   'rule/outdated': [
     'A vote needs a later last term, or the same last term and an index that is at least as high (Figure 2, ',
     'RequestVote rule 2).',
@@ -78,7 +76,7 @@ export const FIGURE_2 = sentences('figure-2', {
   'rule/accepted':
     'Reply false unless the log has the entry at prevLogIndex, even to a heartbeat (Figure 2, AppendEntries rule 2).',
   'wrong/rejected':
-    '{node} rejected an AppendEntries that follows {prev}, although its log had reached {entry}{crash}.',
+    '{node} rejected an AppendEntries that follows {prev}, although its log had reached {entry}.',
   'rule/rejected': [
     "Entries are on disk before the reply, stay in the log unless they conflict, and match the leader's request ",
     '(Figure 2).',

@@ -24,6 +24,9 @@ import { say } from './words.ts';
 /** The maximum number of rows of evidence. */
 const MAX_ROWS = 12;
 
+/** The facts for which no single line stands. */
+const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied'];
+
 /** A finding about a wrong step, or an advisory judge's violation. */
 interface Mistake {
   readonly finding: Finding;
@@ -41,23 +44,17 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   if (verdict.status === 'pass' || verdict.notImplemented === true) return result;
   const { kind, property, atMs, explanation: advisory } = verdict;
   const findings = findingsOf(run, lab, advisory !== undefined);
-  const [first, next, ...later] = mistakesIn(run, findings, advisory);
+  const mistakes = mistakesIn(run, findings, advisory);
+  const [first] = mistakes;
   const lead = first?.finding ?? findings.find(({ summary }) => summary !== undefined);
-  // The first mistake may have been harmless. Any after the second are most likely consequences.
-  const shown = [...new Set([...(lead ? [lead] : []), ...findings])].filter((finding) =>
-    later.every((mistake) => mistake.finding !== finding),
-  );
-  const second = next !== undefined && next.head.atMs < atMs && { sentence: next.summary, at: next.head };
-  const evidence = [...shown.flatMap(evidenceOf), ...(second ? [second] : [])].filter(
-    (one, i, all) => all.findIndex((other) => isSame(one, other)) === i,
-  );
+  const evidence = chooseEvidence(run, [...new Set([...(lead ? [lead] : []), ...findings])], mistakes);
   const lines = new LineIndex(result.lines, trace);
   const summary = first?.summary ?? lead?.summary;
   const isMistake = first !== undefined && (first.head.property !== property || first.head.atMs !== atMs);
   const { vocabulary } = lab.traceHints ?? {};
   const [opening, ...details] = [
     ...(summary === undefined ? [] : [isMistake ? summary : say('summary', { what: summary })]),
-    ...evidence.slice(0, MAX_ROWS).map((one) => rowOf(one, lines)),
+    ...evidence.map((one) => rowOf(one, lines)),
     ...(lead?.rule === undefined ? [] : [say('rule', { what: lead.rule })]),
   ].map((sentence): Told => {
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
@@ -108,6 +105,31 @@ function mistakesIn(
   return mistakes.sort((a, b) => a.head.atMs - b.head.atMs);
 }
 
+/** Picks the rows of a report, in the order of time. Earlier findings get their places first. */
+function chooseEvidence(
+  { violation, endMs }: FailedRun,
+  findings: readonly Finding[],
+  [first, next, ...later]: readonly Mistake[],
+): Evidence[] {
+  // The first mistake may have been harmless. Any after the second are most likely consequences.
+  const second = next !== undefined && next.head.atMs < endMs ? next : undefined;
+  const damagedMs = violation.kind === 'safety' ? ((next ?? first)?.head.atMs ?? Infinity) : Infinity;
+  const rows = findings.flatMap((finding) => {
+    if (later.some((mistake) => mistake.finding === finding)) return [];
+    const all = evidenceOf(finding);
+    if (finding === first?.finding) return all;
+    const isSummed = ({ at }: Evidence): boolean => at !== undefined && at === second?.finding.wrong?.at;
+    return all.filter((one) => !isSummed(one) && (one.at?.atMs ?? 0) <= damagedMs);
+  });
+  const last = Number.MAX_SAFE_INTEGER;
+  return [...(second ? [{ sentence: second.summary, at: second.head }] : []), ...rows]
+    .filter((one, i, all) => all.findIndex((other) => isSame(one, other)) === i)
+    .slice(0, MAX_ROWS)
+    .sort(
+      (a, b) => (a.at?.atMs ?? last) - (b.at?.atMs ?? last) || (a.at?.event ?? last) - (b.at?.event ?? last),
+    );
+}
+
 function evidenceOf({ evidence = [], sentence, wrong }: Finding): Evidence[] {
   return [wrong === undefined && sentence, ...evidence].flatMap((one) =>
     !one ? [] : 'sentence' in one ? one : { sentence: one },
@@ -120,8 +142,7 @@ function isSame(one: Evidence, other: Evidence): boolean {
 
 /** Turns evidence into a sentence whose values have its time and its line. */
 function rowOf({ sentence, at, line }: Evidence, lines: LineIndex): Sentence {
-  // A boot runs all of the code's first lines, and none of them stands for it.
-  const isAct = at?.event !== undefined && at.node !== '' && !('kind' in at && at.kind === 'boot');
+  const isAct = at?.event !== undefined && at.node !== '' && !('kind' in at && LINELESS.includes(at.kind));
   const id = line?.id ?? (isAct ? lines.lineOf(at.event ?? 0) : undefined);
   const frame = line?.name ?? (id === undefined ? undefined : lines.nameOf(id));
   const isPlaced = frame === undefined || /\.\w+:\d/.test(String(sentence));
@@ -138,7 +159,7 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
       return [...explainer(run as FailedRun<never>)];
     } catch (error) {
       // A bug in an explainer must not cost the user the report.
-      return [{ sentence: say('no explanation', { error: String(error) }) }];
+      return [{ evidence: [say('no explanation', { error: String(error) })] }];
     }
   };
   const stuck = ask(lockedUp);

@@ -120,7 +120,11 @@ export function describeFailure(
     rows: [...dated, ...rows.filter(({ atMs }) => atMs === undefined)],
     rule: demand === undefined ? undefined : asSentence(show(demand)),
     stack: isListed ? undefined : verdict.stack,
-    isComplete: opening !== undefined && dated.length >= STORY_ROWS,
+    isComplete:
+      dated.length >= STORY_ROWS ||
+      (mistake !== undefined && rule !== undefined) ||
+      (verdict.kind === 'budget' && evidence.length > 0) ||
+      (verdict.kind === 'liveness' && evidence.filter(({ atMs }) => atMs !== undefined).length > 1),
   };
 }
 
@@ -165,7 +169,7 @@ function sentencesIn(text: string): string[] {
 
 /** Many messages are clauses. Only common words get a capital, because a name such as `n1` or `map` keeps its case. */
 function asSentence(text: string): string {
-  const begun = text.replace(/^(?=(?:the|an?|all|each|no|none|only|it|its|one|two) )./, (one) =>
+  const begun = text.replace(/^(?=(?:the|an?|at|after|all|each|no|none|only|it|its|one|two) )./, (one) =>
     one.toUpperCase(),
   );
   if (/[.?!…:。：]$|\. \([^()]*\)$|。（[^（）]*）$/.test(begun)) return begun;

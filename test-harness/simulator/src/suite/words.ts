@@ -14,7 +14,7 @@ const ENGLISH = {
   'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
   'threw once': 'On {node}, {error}',
   'threw often': 'On {node}, {error}. Handlers threw {times} times in all.',
-  scales: 'This part of the run used these randomly chosen values: {values, }.',
+  scales: 'This round used {values, }.',
   'usual scales': 'This part of the run used no extreme values.',
   'empty replies': [
     'Calls to {methods, } always returned undefined. If they should return a value, the handler may be ',

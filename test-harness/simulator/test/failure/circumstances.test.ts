@@ -35,9 +35,7 @@ describe('the numbers that a test drew', () => {
         { keys: 4_096, bytes: 20 },
         { keys: 3, bytes: 20 },
       ];
-      expect(hints([second, first, second], isKept)).toEqual([
-        'This part of the run used these randomly chosen values: keys = 4096.',
-      ]);
+      expect(hints([second, first, second], isKept)).toEqual(['This round used keys = 4096.']);
       expect(hints([first, usual], isKept)).toEqual([]);
     },
   );

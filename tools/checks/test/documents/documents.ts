@@ -70,7 +70,7 @@ export function printedIn(path: string): Printed[] {
 
 /** The part of a command's output that documents show. It ends before the file names and suggested commands. */
 export function shownPart(output: string): string {
-  return `${output.split(/\n {2}(?:The test  |The whole run|本测试  |完整)/)[0]?.trimEnd() ?? ''}\n`;
+  return `${output.split(/\n {2}(?:The test  |Page  |The whole run|本测试  |页面  |完整)/)[0]?.trimEnd() ?? ''}\n`;
 }
 
 /** The points of each part, from the table at the beginning of a handout. */

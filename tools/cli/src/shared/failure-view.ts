@@ -79,8 +79,9 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   }
   io.out('');
   if (report.rule !== undefined) paragraph(io, report.rule, padded(io, 'The rule'));
-  // The first mistake often has nothing to do with what the test is about.
-  if (firstMistake(verdict) === undefined) paragraph(io, said(io, test.about), padded(io, 'The test'));
+  // A known mistake often has nothing to do with what the test is about, and neither does a random plan's story.
+  if (firstMistake(verdict) === undefined && !(report.isComplete && failure.plan !== null))
+    paragraph(io, said(io, test.about), padded(io, 'The test'));
   showWhatNext(given, failure, options);
 }
 

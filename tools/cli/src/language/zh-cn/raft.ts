@@ -219,6 +219,8 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'applies an entry': '在索引 {index} 应用 {command}（任期 {term}）',
   'hands over a snapshot': '生成截至索引 {index} 的快照',
   restores: '恢复截至索引 {index} 的快照（任期 {term}）',
+  'bound/too much stored data/bytes of Raft state on disk':
+    '一台服务器的日志和状态在磁盘上占用 {value} 字节。上限是 {limit}。',
   'bound/too much traffic/bytes in all messages': '服务器共发送了 {value} 字节。上限是 {limit}。',
   'bound/too many disk writes/disk writes in an idle second':
     '空闲的集群每秒写了 {value} 次磁盘。上限是 {limit}。',
