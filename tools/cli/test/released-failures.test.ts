@@ -10,16 +10,16 @@ import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 const RELEASED = join(ROOT, 'tools/cli/test/fixtures/released-failures');
 
 describe.each([
-  ['de04aba-primary-backup.json', 'f7a14141923bd624', 'one primary'],
-  ['cd46579-raft.json', 'f1afb6f82df03fb0', 'election safety'],
-  ['eecf59b6-primary-backup.json', 'f7a14141923bd624', 'one primary'],
-])('the stored failure %s', (file, hash, property) => {
+  ['de04aba-primary-backup.json', 'f7a14141923bd624', 'split brain'],
+  ['cd46579-raft.json', 'f1afb6f82df03fb0', 'conflicting leaders'],
+  ['eecf59b6-primary-backup.json', 'f7a14141923bd624', 'split brain'],
+])('the stored failure %s', (file, hash, name) => {
   test('opens, and replays with its hash', async () => {
     const cwd = makeFolder();
     cpSync(RELEASED, cwd, { recursive: true });
     expect(readFileSync(join(cwd, file), 'utf8')).toContain(hash);
     const { status, out } = await lockstep(['replay', file], { cwd });
-    expect(out).toContain(property);
+    expect(out).toContain(`seed 1: ${name}`);
     expect(out).toContain(`Trace hash: ${hash}, the same`);
     expect(status).toBe(1);
   });

@@ -53,7 +53,7 @@ describe('a window of a replay', () => {
     const end = await replayFile(['--from', '1.19s']);
     expect(end.out).toMatch(/From 1190 ms to the end \(down at first: n2\):/);
     expect(Math.min(...timesIn(end.out))).toBeGreaterThanOrEqual(1190);
-    expect(end.out).toMatch(/╳ +n3 leader completeness: n3, leader of term 2/);
+    expect(end.out).toMatch(/╳ +n3 leader lacks a committed command: n3, leader of term 2/);
   });
 
   test('says so when nothing happens in it', async () => {

@@ -190,7 +190,7 @@ test('the failure of a hang shows the events before it, and how to stop at that 
   const { io, said } = quietIo();
   showFailure(io, failure, { file: 'failure.json' });
   const out = said.join('\n');
-  expect(out).toMatch(/at 0\.0 ms on (n\d): the code on \1 didn't return/);
+  expect(out).toMatch(/The code on n\d didn't return/);
   expect(out).toMatch(/> +3 . .*for \(;;\);[^]*\] here it comes\n.* hang/);
   expect(out).toMatch(/replay failure\.json --inspect-brk --node n\d --from 0ms/);
   expect(out).not.toContain('--shrink');
