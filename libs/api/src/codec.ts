@@ -154,8 +154,10 @@ const PIECE_UNITS = 4_096;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 /** The encoder that a submission gets may lack `encodeInto`. */
-const platformEncoder: TextEncoder | (TextEncoder & PlatformEncoder) = new TextEncoder();
+const platformEncoder: TextToBytes | (TextToBytes & PlatformEncoder) = new TextEncoder();
 const platformDecoder = new TextDecoder();
+
+type TextToBytes = InstanceType<typeof TextEncoder>;
 
 interface PlatformEncoder {
   encodeInto(text: string, into: Uint8Array): { readonly read: number };

@@ -1,35 +1,15 @@
-import { countsFile, type Counts } from '../../nx-plugin/src/executors/test/counts.ts';
-
-/** Nx's report on its last run. */
-interface Run {
-  readonly tasks: readonly {
-    readonly projectName: string;
-    readonly target: string;
-    /** 0 if the task passed, in this run or in a cached one. */
-    readonly status: number;
-  }[];
-}
+import { existsSync, readFileSync } from 'node:fs';
+import type { Counts } from '../../nx-plugin/src/executors/test/counts.ts';
+import { filesIn } from './files.ts';
 
 /**
- * Adds up the tests of an Nx run. A failed task without tests counts as one failure, and a failed run always has at
- * least one.
- *
- * @param run Nx's report, or `undefined` if Nx stopped before writing it.
- * @param read reads a file of the workspace, or returns `undefined` if it doesn't exist.
+ * Adds up the packages' counts in a folder. A failed check counts as one failure, and so does a test run that failed
+ * without a failing test.
  */
-export function addUp(
-  run: string | undefined,
-  status: number,
-  read: (path: string) => string | undefined,
-): Counts {
-  const { tasks } = JSON.parse(run ?? '{"tasks":[]}') as Run;
-  let passed = 0;
-  let failed = 0;
-  for (const task of tasks) {
-    const text = task.target === 'test' ? read(countsFile(task.projectName)) : undefined;
-    const counts = JSON.parse(text ?? '{"passed":0,"failed":0}') as Counts;
-    passed += counts.passed;
-    failed += task.status === 0 ? counts.failed : Math.max(counts.failed, 1);
-  }
-  return { passed, failed: status === 0 ? failed : Math.max(failed, 1) };
+export function addUp(folder: string, areTestsOk: boolean, checks: readonly boolean[]): Counts {
+  const files = existsSync(folder) ? filesIn(folder) : [];
+  const counts = files.map((file) => JSON.parse(readFileSync(file, 'utf8')) as Counts);
+  const sum = (key: keyof Counts): number => counts.reduce((total, one) => total + one[key], 0);
+  const failedTests = Math.max(sum('failed'), areTestsOk ? 0 : 1);
+  return { passed: sum('passed'), failed: failedTests + checks.filter((isOk) => !isOk).length };
 }

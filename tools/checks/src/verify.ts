@@ -1,86 +1,113 @@
 /**
- * `npm test` has Nx run every check and every package's tests, or reuse cached results. The last line, `N passed, N
- * failed`, counts all tests including cached ones. A failed check counts as one failure.
+ * `npm test` has Nx run every check and every package's tests, or reuse cached results. It prints a line for each
+ * step, and the output of a step that fails. The last line, `N passed, N failed`, counts all tests including cached
+ * ones. A failed check counts as one failure.
  *
  *   npm test                      the checks and the quick tests; LOCKSTEP_CI=1 adds the tests of CI
  *   npm test -- boundaries types  only these steps
  *   npm run check                 everything but the tests
  *   npm run test:full             many seeds, the translations and each package's `test:full`, with verbose output
  */
-import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
+import { COUNTS_FOLDER, JOURNAL } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
 import { missingPrograms } from './programs.ts';
 
-/** The Nx targets for each step. */
-const STEPS: Readonly<Record<string, readonly string[]>> = {
-  boundaries: ['boundaries'],
-  documents: ['documents'],
-  format: ['format'],
-  lint: ['lint'],
-  types: ['typecheck'],
-  tests: ['test'],
-  tidy: ['documents', 'lint'],
+/** The root project's target for each static check. */
+const CHECKS = {
+  format: 'format',
+  documents: 'documents',
+  types: 'typecheck',
+  lint: 'lint',
+  boundaries: 'boundaries',
 };
+const STEPS = [...Object.keys(CHECKS), 'tests', 'tidy'];
 
-function main(): number {
-  const { values, positionals } = parseArgs({
-    options: { full: { type: 'boolean', default: false }, static: { type: 'boolean', default: false } },
-    allowPositionals: true,
-  });
-  const unknown = positionals.find((name) => !Object.hasOwn(STEPS, name));
+const { values, positionals } = parseArgs({
+  options: { full: { type: 'boolean', default: false }, static: { type: 'boolean', default: false } },
+  allowPositionals: true,
+});
+
+async function main(): Promise<number> {
+  const unknown = positionals.find((name) => !STEPS.includes(name));
   if (unknown !== undefined) {
-    process.stdout.write(`There is no step "${unknown}": choose from ${Object.keys(STEPS).join(', ')}.\n`);
+    print(`There is no step "${unknown}": choose from ${STEPS.join(', ')}.`);
     return 2;
   }
-  const all = Object.keys(STEPS).filter((name) => !values.static || name !== 'tests');
-  const targets = new Set(
-    (positionals.length === 0 ? all : positionals).flatMap((name) => STEPS[name] ?? []),
-  );
-  if (values.full) targets.add('translations').add('test:full');
-  const missing = targets.has('test') ? missingPrograms().join(', ') : '';
+  const named = positionals.flatMap((name) => (name === 'tidy' ? ['documents', 'lint'] : name));
+  const hasTests = named.length === 0 ? !values.static : named.includes('tests');
+  const checks = Object.entries(CHECKS).filter(([name]) => named.length === 0 || named.includes(name));
+  if (values.full) checks.push(['translations', 'translations']);
+  const missing = hasTests ? missingPrograms().join(', ') : '';
   if (missing !== '' && process.env['LOCKSTEP_CI'] === '1') {
-    process.stdout.write(`CI skips no tests, so install these programs: ${missing}.\n0 passed, 1 failed\n`);
+    print(`CI skips no tests, so install these programs: ${missing}.\n0 passed, 1 failed`);
     return 1;
   }
-  const status = runNx([...targets], values.full);
-  const { passed, failed } = addUp(read('.nx/cache/run.json'), status, (path) => read(path));
-  if (missing !== '')
-    process.stdout.write(`\nSkipped the tests that need these missing programs: ${missing}.\n`);
-  process.stdout.write(`\n${passed} passed, ${failed} failed\n`);
-  return failed > 0 || (passed === 0 && targets.has('test')) ? 1 : 0;
+  // Delete old counts, in case this run stops before it writes new ones.
+  rmSync(join(ROOT, COUNTS_FOLDER), { recursive: true, force: true });
+  // Tests often wait, so the checks run alongside them.
+  const [others, areTestsOk] = await Promise.all([runChecks(checks), hasTests ? runTests() : true]);
+  if (values.full)
+    others.push(await step('long checks', 'run-many', '-t', 'test:full', '--outputStyle', 'stream'));
+  const { passed, failed } = addUp(join(ROOT, COUNTS_FOLDER), areTestsOk, others);
+  if (values.full && failed === 0) rmSync(join(ROOT, JOURNAL), { force: true });
+  if (missing !== '') print(`Skipped the tests that need these missing programs: ${missing}.`);
+  print(`${passed} passed, ${failed} failed`);
+  return failed > 0 || (passed === 0 && hasTests) ? 1 : 0;
 }
 
-/** Runs the targets in all packages. Nx prints one line for each, and the full output of those that fail. */
-function runNx(targets: readonly string[], isFull: boolean): number {
-  // Delete old results, in case this run stops before it writes new ones.
-  for (const path of ['.nx/cache/run.json', COUNTS_FOLDER])
-    rmSync(join(ROOT, path), { recursive: true, force: true });
+/** Runs the checks one at a time, since two at once would slow the tests down. */
+async function runChecks(checks: readonly (readonly [name: string, target: string])[]): Promise<boolean[]> {
+  const results: boolean[] = [];
+  for (const [name, target] of checks) results.push(await step(name, 'run', `lockstep:${target}`));
+  return results;
+}
+
+function runTests(): Promise<boolean> {
+  return step(
+    'tests',
+    'run-many',
+    '-t',
+    'test',
+    ...(values.full ? ['--outputStyle', 'stream', '--skipNxCache'] : []),
+  );
+}
+
+/** Runs Nx, prints the step's line, and returns whether it passed. */
+async function step(name: string, ...args: readonly string[]): Promise<boolean> {
   const env = {
     // esbuild, tsc and the linter are written in Go. They run faster if they collect garbage less often.
     GOGC: '400',
     ...process.env,
-    ...(isFull ? { LOCKSTEP_FULL: '1' } : {}),
+    ...(values.full ? { LOCKSTEP_FULL: '1', LOCKSTEP_RESUME: '1' } : {}),
   };
-  const line = [
-    'run-many',
-    '--targets',
-    targets.join(),
-    ...(isFull ? ['--outputStyle', 'stream', '--skipNxCache'] : []),
-  ];
   // Not node_modules/.bin/nx, which is a shell script on Windows.
   const nx = createRequire(import.meta.url).resolve('nx/bin/nx');
-  return spawnSync(process.execPath, [nx, ...line], { cwd: ROOT, env, stdio: 'inherit' }).status ?? 1;
+  const start = performance.now();
+  const streams = args.includes('stream') ? 'inherit' : 'pipe';
+  const child = spawn(process.execPath, [nx, ...args], {
+    cwd: ROOT,
+    env,
+    stdio: ['ignore', streams, streams],
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', (text: string) => (output += text));
+  const [status] = await once(child, 'close');
+  const seconds = Math.round((performance.now() - start) / 1000);
+  if (status !== 0) print(output);
+  print(`${status === 0 ? '✓' : '✗'} ${name.padEnd(12)} ${String(seconds).padStart(4)} s`);
+  return status === 0;
 }
 
-function read(path: string): string | undefined {
-  const file = join(ROOT, path);
-  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
 }
 
-process.exitCode = main();
+process.exitCode = await main();

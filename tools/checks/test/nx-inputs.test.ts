@@ -8,6 +8,7 @@ import { Sources } from './sources.ts';
 interface Project {
   readonly data: {
     readonly root: string;
+    readonly tags: readonly string[];
     readonly targets: Readonly<Record<string, { readonly cache?: boolean }>>;
   };
 }
@@ -18,10 +19,9 @@ interface Graph {
 }
 
 /** The tests of these packages read, pack or copy the whole repository, or start the command line. */
-const TAKE_ALL = ['bench', 'checks', 'editions', 'nx-plugin', 'site', 'viewer'].map(
-  (name) => `tools/${name}`,
-);
+const TAKE_ALL = ['bench', 'checks', 'editions', 'nx-plugin', 'site'].map((name) => `tools/${name}`);
 
+const load = createRequire(import.meta.url);
 let graph: Graph;
 let sources: Sources;
 /** The files that Nx hashes before it replays a result, by the package's folder and the target. */
@@ -29,7 +29,6 @@ const inputs = new Map<string, ReadonlySet<string>>();
 
 beforeAll(async () => {
   process.env['NX_DAEMON'] = 'false';
-  const load = createRequire(import.meta.url);
   const { createProjectGraphAsync } = load('nx/src/project-graph/project-graph');
   const { HashPlanInspector } = load('nx/src/hasher/hash-plan-inspector');
   graph = await createProjectGraphAsync({ exitOnError: false });
@@ -79,15 +78,39 @@ test("every file that a package's tests run is one of their inputs", () => {
   expect(missing).toEqual([]);
 });
 
-test('the input `labs`, which older generated labs use alone, covers the harness and the tools that run tests', () => {
+test('a cached run of a lab depends on the harness, the layers below it and the command line', () => {
   const files = ['simulator/src/world/world.ts', 'runner/src/run/run-job.ts', 'src/suite.ts'];
-  // The `lab` target also uses this input, and has no dependencies that would add these files.
   for (const path of [
     ...files.map((file) => `test-harness/${file}`),
     'vitest.config.ts',
-    'labs/raft/test/suite.test.ts',
+    'libs/raft/src/rules.ts',
+    'labs/kv/lab.ts',
+    'tools/cli/bin/lockstep.mjs',
+    'tools/go/guest/go.mod',
   ])
-    expect(changed(path), path).toContain('labs/raft:lab');
+    expect(changed(path), path).toContain('labs/kv:lab');
+});
+
+test('a change affects no lab that is independent of it', async () => {
+  const { filterAffected } = load('nx/src/project-graph/affected/affected-project-graph');
+  const labsAffectedBy = async (file: string): Promise<string[]> => {
+    const { nodes }: Graph = await filterAffected(graph, [{ file, getChanges: () => [] }]);
+    return Object.keys(nodes).filter((name) => nodes[name]?.data.tags.includes('floor:labs'));
+  };
+  expect(await labsAffectedBy('tools/go/src/editions.ts')).toEqual([]);
+  expect(await labsAffectedBy('libs/dynamo/src/index.ts')).toEqual(['dynamo']);
+  expect(new Set(await labsAffectedBy('libs/raft/src/rules.ts'))).toEqual(
+    new Set(['raft', 'consensus', 'paxos', 'zab', 'kv', 'shardkv']),
+  );
+});
+
+test("every package can be linted and type-checked alone, and a lab's tag covers its libraries", () => {
+  for (const folder of packages())
+    expect(changed(sources.oneOf(folder) ?? '')).toEqual(
+      expect.arrayContaining([`${folder}:lint`, `${folder}:typecheck`]),
+    );
+  const tagged = Object.values(graph.nodes).filter(({ data }) => data.tags.includes('lab:kv'));
+  expect(tagged.map(({ data }) => data.root).toSorted()).toEqual(['labs/kv', 'libs/kv', 'libs/rsm']);
 });
 
 test('a changed document reruns only the document checks and the tests that read it', () => {

@@ -44,7 +44,9 @@ export class Sources {
     const seen = new Set<string>();
     const tests = this.#files(`${folder}/test`).filter((path) => !path.endsWith('.full.test.ts'));
     this.#visit(seen, tests);
-    if (!seen.has(FINDS_LABS)) return seen;
+    // The harness's own tests use that module too, but on labs of their own.
+    const asksForLabs = (path: string): boolean => /\b(?:discoverLabs|sweepTests)\(/.test(textOf(path));
+    if (folder.startsWith('test-harness') ? !tests.some(asksForLabs) : !seen.has(FINDS_LABS)) return seen;
     const all = this.#packages.filter((one) => existsSync(join(REPO_ROOT, one, 'lab.ts')));
     const isLab = folder.startsWith('labs/');
     for (const lab of isLab ? (LABS_OF[folder] ?? [folder]) : all) this.#visitLab(seen, lab);
@@ -69,7 +71,7 @@ export class Sources {
   /** A lab, its reference, and the labs below it. */
   #visitLab(seen: Set<string>, folder: string): void {
     const file = join(folder, 'lab.ts');
-    const text = readFileSync(join(REPO_ROOT, file), 'utf8');
+    const text = textOf(file);
     const [, reference = ''] = /reference: '(.*)'/.exec(text) ?? [];
     const [, layers = ''] = /layers: \[(.*)\]/.exec(text) ?? [];
     this.#visit(seen, [file, join(folder, reference)]);
@@ -79,7 +81,7 @@ export class Sources {
   #importsOf(path: string): readonly string[] {
     const known = this.#imports.get(path);
     if (known !== undefined) return known;
-    const text = readFileSync(join(REPO_ROOT, path), 'utf8');
+    const text = textOf(path);
     const { importedFiles } = typescript.preProcessFile(text, true, true);
     const imports = importedFiles
       .map(({ fileName }) => (fileName.startsWith('.') ? join(dirname(path), fileName) : own(fileName)))
@@ -114,4 +116,8 @@ export class Sources {
 function own(specifier: string): string {
   const path = ownModule(specifier);
   return path === undefined ? '' : relative(REPO_ROOT, path);
+}
+
+function textOf(path: string): string {
+  return readFileSync(join(REPO_ROOT, path), 'utf8');
 }

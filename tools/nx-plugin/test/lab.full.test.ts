@@ -54,15 +54,11 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     expectSuccess(await workspace.run('oxfmt', '--check', ...FOLDERS, 'libs/api/src/index.ts'));
   });
 
-  test('compiles', async () => {
-    const project = {
-      extends: './tsconfig.base.json',
-      include: FOLDERS.map((folder) => `${folder}/**/*.ts`),
-    };
-    writeFileSync(join(workspace.root, 'tsconfig.new.json'), JSON.stringify(project));
-    const { stdout } = await workspace.run('tsc', '--noEmit', '--pretty', 'false', '-p', 'tsconfig.new.json');
-    // Other packages may be in the middle of a change. An error without a location belongs to this project.
-    expect(stdout.split('\n').filter((line) => line.includes(LAB) || line.startsWith('error'))).toEqual([]);
+  test('compiles, as a project with its tag', async () => {
+    const { stdout } = expectSuccess(
+      await workspace.run('nx', 'run-many', '-t', 'typecheck', '-p', `tag:lab:${LAB}`),
+    );
+    expect(stdout).toContain('2 projects');
   });
 
   test('is refused under a name that is taken', async () => {

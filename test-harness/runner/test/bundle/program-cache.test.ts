@@ -13,7 +13,7 @@ import {
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { bundleOf } from '../../src/bundle/program-cache.ts';
-import { cacheFolderHere, discoverLabs } from '../../src/index.ts';
+import { cacheFolderHere } from '../../src/index.ts';
 import { labIn } from '../../src/run/labs.ts';
 import { folderOf } from '../run/echo.ts';
 
@@ -96,17 +96,6 @@ describe('bundles of our own programs', () => {
 });
 
 describe('labs', () => {
-  it('are found by their folders', async () => {
-    const labs = await discoverLabs();
-    expect(labs.map(({ id }) => id)).toContain('raft');
-    for (const lab of labs) {
-      expect(statSync(lab.reference).isFile()).toBe(true);
-      expect(lab.parts.flatMap(({ tests }) => tests).every(({ id }) => id.startsWith(`${lab.id}/`))).toBe(
-        true,
-      );
-    }
-  });
-
   it('are rejected with a message if they are invalid', async () => {
     const folder = folderOf({ 'lab.ts': `export default { id: 'other' };` });
     await expect(labIn(folder)).rejects.toThrow(/isn't a valid lab/);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sweepTests, tune } from '../../src/vitest/sweep-tests.ts';
+import { tune } from '../../src/vitest/sweep-tests.ts';
 
 const FILES = new Map([
   ['a.ts', 'export const BEAT_MS = 100;\nconst QUICK_BEAT_MS: number = 2 *\n  BEAT_MS;\nconst TWICE = 1;'],
@@ -22,15 +22,3 @@ test.each(['MISSING', 'TWICE'])(
     expect(() => tune(FILES, { constants: { [name]: 1 } })).toThrow(`${name} must be declared exactly once`);
   },
 );
-
-test('a sweep passes legal timings, and names the tests that fail others', async ({ onTestFinished }) => {
-  process.env['LOCKSTEP_SWEEP_TESTS'] = 'A/initial-election';
-  onTestFinished(() => void delete process.env['LOCKSTEP_SWEEP_TESTS']);
-  const bodies: (() => Promise<void>)[] = [];
-  await sweepTests('raft', { describe: (_, body) => body(), test: (_, body) => bodies.push(body) }, [
-    { name: 'slower heartbeats', constants: { HEARTBEAT_MS: 120 } },
-    { name: 'heartbeats after the election timeout', constants: { HEARTBEAT_MS: 3000 } },
-  ]);
-  await expect(bodies[0]?.()).resolves.toBeUndefined();
-  await expect(bodies[1]?.()).rejects.toThrow('raft/A/initial-election: ');
-});

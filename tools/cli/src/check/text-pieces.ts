@@ -10,7 +10,7 @@ const utf8 = new TextDecoder('utf-8', { fatal: true });
  * valid UTF-8 is read as Latin-1, so names in a code page stay distinct and the rest of the line stays intact.
  */
 export async function* textPieces(source: AsyncIterable<Uint8Array>): AsyncGenerator<string, void> {
-  let utf16: TextDecoder | undefined;
+  let utf16: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
   let rest: Uint8Array = new Uint8Array();
   for await (const piece of source) {
@@ -28,7 +28,7 @@ export async function* textPieces(source: AsyncIterable<Uint8Array>): AsyncGener
 }
 
 /** Detects UTF-16 by its byte order mark, or by the zero byte in an ASCII character. */
-function utf16Decoder([first, second]: Uint8Array): TextDecoder | undefined {
+function utf16Decoder([first, second]: Uint8Array): InstanceType<typeof TextDecoder> | undefined {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0))
     return new TextDecoder('utf-16le');
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0))

@@ -12,3 +12,6 @@ export const COUNTS_FOLDER = 'dist/tests';
 export function countsFile(name: string): string {
   return `${COUNTS_FOLDER}/${name}.json`;
 }
+
+/** The journal of a full run, relative to the workspace root. */
+export const JOURNAL = 'dist/full-run.jsonl';

@@ -1,110 +1,141 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { ExecutorContext, Task, TaskGraph } from 'nx/src/devkit-exports';
-import { parseCLI, startVitest, type TestModule } from 'vitest/node';
-import { runCommands, type CommandsResult } from './commands.ts';
-import { countsFile, type Counts } from './counts.ts';
+import type { ExecutorContext, TaskGraph } from 'nx/src/devkit-exports';
+import { hashWithWorkspaceContext } from 'nx/src/utils/workspace-context';
+import { parseCLI, startVitest, type Reporter, type TestModule } from 'vitest/node';
+import { countsFile, JOURNAL, type Counts } from './counts.ts';
+import { Journal } from './journal.ts';
 
 /** Options of the executor. */
 export interface TestOptions {
   /** Arguments for vitest. */
   readonly args?: readonly string[];
-  /** Commands to run instead of tests, in order, until one fails. */
-  readonly commands?: readonly string[];
 }
 
-interface Tested {
-  readonly counts: Counts;
-  readonly success: boolean;
+interface Package {
+  readonly name: string;
+  /** Nx's hash of the inputs of its tests. */
+  readonly hash?: string | undefined;
 }
 
 interface TaskResult {
-  readonly task: string;
-  readonly result: CommandsResult;
+  readonly success: boolean;
+  readonly terminalOutput: string;
 }
 
 /**
  * Tests all packages without a cached result in a single vitest run, since separate runs would reload the same
- * modules. The static checks run alongside, because tests often wait. Nx still caches each package's result
- * separately.
+ * modules. Nx still caches each package's result separately.
  */
 export async function* testPackages(
   { tasks }: TaskGraph,
   options: Readonly<Record<string, TestOptions>>,
   _overrides: object,
   context: ExecutorContext,
-): AsyncGenerator<TaskResult> {
+): AsyncGenerator<{ readonly task: string; readonly result: TaskResult }> {
   const all = Object.values(tasks);
-  const isTest = ({ id }: Task): boolean => options[id]?.commands === undefined;
-  const tests = all.filter(isTest);
-  const checks = runChecks(
-    all.filter((task) => !isTest(task)),
-    options,
-    context.root,
-  );
-  const [first] = tests;
-  if (first !== undefined) {
-    const names = tests.map(({ target }) => target.project);
-    const tested = await runVitest(context, names, options[first.id]);
-    for (const { id, target } of tests) {
-      const { success, counts } = tested(target.project);
-      const terminalOutput = `${counts.passed} passed, ${counts.failed} failed\n`;
-      yield { task: id, result: { success, terminalOutput } };
-    }
-  }
-  yield* await checks;
-}
-
-/** Runs the checks one at a time, since two at once would slow the tests down. */
-async function runChecks(
-  tasks: readonly Task[],
-  options: Readonly<Record<string, TestOptions>>,
-  root: string,
-): Promise<TaskResult[]> {
-  const results: TaskResult[] = [];
-  for (const { id } of tasks)
-    results.push({ task: id, result: await runCommands(options[id]?.commands ?? [], root) });
-  return results;
+  const packages = all.map(({ target, hash }) => ({ name: target.project, hash }));
+  const resultOf = await runVitest(context, packages, options[all[0]?.id ?? '']);
+  for (const { id, target } of all) yield { task: id, result: resultOf(target.project) };
 }
 
 /** Tests one package. Nx uses this with `--batch=false`. */
-export async function testPackage(
-  options: TestOptions,
-  context: ExecutorContext,
-): Promise<{ readonly success: boolean }> {
-  const { projectName = '', root } = context;
-  if (options.commands !== undefined) return runCommands(options.commands, root);
-  return (await runVitest(context, [projectName], options))(projectName);
+export async function testPackage(options: TestOptions, context: ExecutorContext): Promise<TaskResult> {
+  const { projectName: name = '' } = context;
+  return (await runVitest(context, [{ name }], options))(name);
 }
 
 /** Runs vitest. The returned function gives a package's result, and writes its counts for Nx to cache. */
 async function runVitest(
   { root, projectsConfigurations }: ExecutorContext,
-  names: readonly string[],
+  packages: readonly Package[],
   { args = [] }: TestOptions = {},
-): Promise<(name: string) => Tested> {
-  const folderOf = (name: string): string => `${projectsConfigurations.projects[name]?.root ?? name}/test/`;
+): Promise<(name: string) => TaskResult> {
+  const folderOf = (name: string): string =>
+    join(root, projectsConfigurations.projects[name]?.root ?? '', 'test/');
+  const names = packages.map(({ name }) => name);
   const { filter, options } = parseCLI(['vitest', 'run', ...args]);
-  const reporters = process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal';
+  const resumed =
+    process.env['LOCKSTEP_RESUME'] === '1' && args.length === 0
+      ? await resume(root, packages, folderOf)
+      : undefined;
   // File filters are relative to their package, which must then be its own vitest project.
-  const [files, which] =
-    filter.length === 0 ? [names.map(folderOf), { mode: 'together' }] : [filter, { project: [...names] }];
-  const vitest = await startVitest('test', files, { reporters, ...options, root, ...which });
-  const modules = vitest.state.getTestModules();
-  const stray = vitest.state.getUnhandledErrors().map(fileOf);
-  await vitest.close();
+  const files = resumed?.remaining ?? (filter.length === 0 ? names.map(folderOf) : filter);
+  const which = filter.length === 0 ? { mode: 'together' } : { project: names };
+  const style = process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal';
+  const reporters = resumed === undefined ? style : [style, resumed.reporter];
+  // Without a filter, vitest would run everything.
+  const vitest =
+    files.length === 0
+      ? undefined
+      : await startVitest('test', files, { reporters, ...options, root, ...which });
+  const modules = vitest?.state.getTestModules() ?? [];
+  const stray = vitest?.state.getUnhandledErrors().map(fileOf) ?? [];
+  await vitest?.close();
   return (name) => {
     // vitest writes paths with `/` on Windows too.
-    const own = modules.filter(({ moduleId }) => resolve(moduleId).startsWith(join(root, folderOf(name))));
-    const counts = count(own);
+    const own = modules.filter(({ moduleId }) => resolve(moduleId).startsWith(folderOf(name)));
     // An unhandled error without a file could come from any package, so it fails them all.
-    const isSound = stray.every(
-      (file) => file !== undefined && !own.some(({ moduleId }) => moduleId === file),
+    const unsound = own.filter(({ moduleId }) =>
+      stray.some((file) => file === undefined || file === moduleId),
     );
+    for (const module of unsound) resumed?.forget(module);
+    const now = count(own);
+    const counts = { ...now, passed: now.passed + (resumed?.passedBefore(name) ?? 0) };
     const file = join(root, countsFile(name));
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, JSON.stringify(counts));
-    return { counts, success: isSound && counts.failed === 0 };
+    const terminalOutput = `${counts.passed} passed, ${counts.failed} failed\n`;
+    return { success: unsound.length === 0 && counts.failed === 0, terminalOutput };
+  };
+}
+
+interface Resumed {
+  readonly remaining: string[];
+  readonly reporter: Reporter;
+  passedBefore(name: string): number;
+  forget(module: TestModule): void;
+}
+
+/** Leaves out the files that have passed with the same inputs, and records the files that pass now. */
+async function resume(
+  root: string,
+  packages: readonly Package[],
+  folderOf: (name: string) => string,
+): Promise<Resumed> {
+  const journal = new Journal(join(root, JOURNAL));
+  const everything = await hashWithWorkspaceContext(root, ['**/*']);
+  const files = packages.flatMap(({ name, hash = everything }) =>
+    readdirSync(folderOf(name), { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith('.test.ts'))
+      .map((path) => {
+        const file = join(folderOf(name), path);
+        // A package's inputs don't cover the tests that only a full run has.
+        const key = path.endsWith('.full.test.ts') ? `${hash} ${everything}` : hash;
+        return { name, file, key, passed: journal.passedIn(file, key) };
+      }),
+  );
+  const record = ({ moduleId }: TestModule, result: { readonly passed?: number }): void => {
+    for (const { file, key } of files)
+      if (file === resolve(moduleId)) journal.record({ file, key, ...result });
+  };
+  const remaining = files.filter(({ passed }) => passed === undefined).map(({ file }) => file);
+  if (remaining.length < files.length)
+    process.stdout.write(
+      `Resuming: ${files.length - remaining.length} of ${files.length} test files have passed.\n`,
+    );
+  return {
+    remaining,
+    reporter: {
+      onTestModuleEnd(module) {
+        const states = [...module.children.allTests()].map((test) => test.result().state);
+        // A skipped test may run next time, once a missing program is installed.
+        if (module.ok() && states.every((state) => state === 'passed'))
+          record(module, { passed: states.length });
+      },
+    },
+    passedBefore: (name) => files.reduce((sum, one) => sum + (one.name === name ? (one.passed ?? 0) : 0), 0),
+    forget: (module) => record(module, {}),
   };
 }
 
@@ -115,7 +146,7 @@ function fileOf(error: unknown): string | undefined {
 }
 
 /** Counts passed and failed tests. A file that failed to load counts as one failure. */
-export function count(modules: readonly Pick<TestModule, 'children' | 'state'>[]): Counts {
+function count(modules: readonly TestModule[]): Counts {
   let passed = 0;
   let failed = 0;
   for (const module of modules) {

@@ -1,11 +1,11 @@
-import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { click, startBrowser, textOf, whyNot } from './browser.ts';
+import { click, startBrowser, textOf, whyNot } from '../../viewer/test/browser.ts';
 
 const IMPLEMENTATION = join(REPO_ROOT, 'examples/submissions/raft/figure-8');
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-what-if-'));

@@ -1,0 +1,43 @@
+// @ts-check
+// Nx loads this file for every command, so it's plain JavaScript and needs no compiler.
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+/** A project's checks read its own files, and the types of everything that it imports. */
+const TYPES = ['default', '^default', '{workspaceRoot}/{package-lock,tsconfig*}.json'];
+
+/**
+ * Gives every package its tags, and the targets `lint` and `typecheck`.
+ *
+ * @type {import('nx/src/devkit-exports').CreateNodesV2}
+ */
+export const createNodesV2 = [
+  '{{libs,labs,tools,test-harness}/*,test-harness}/package.json',
+  (files, _options, { workspaceRoot }) =>
+    files.map((file) => [file, { projects: { [dirname(file)]: projectIn(dirname(file), workspaceRoot) } }]),
+];
+
+/**
+ * @param {string} folder
+ * @param {string} workspaceRoot
+ */
+function projectIn(folder, workspaceRoot) {
+  const [floor = '', name = ''] = folder.split('/');
+  const isOfLab = ['labs', 'libs'].includes(floor) && existsSync(join(workspaceRoot, 'labs', name, 'lab.ts'));
+  const check = (/** @type {string} */ command, /** @type {string[]} */ ...inputs) => ({
+    command: `${command} ${folder}`,
+    cache: true,
+    inputs: [...TYPES, ...inputs.map((path) => `{workspaceRoot}/${path}`)],
+  });
+  return {
+    tags: [`floor:${floor}`, ...(isOfLab ? [`lab:${name}`] : [])],
+    targets: {
+      lint: check(
+        'oxlint --type-aware --deny-warnings --report-unused-disable-directives',
+        '.oxlintrc.json',
+        'tools/checks/src/lint-rules.mjs',
+      ),
+      typecheck: check('tsx tools/checks/src/typecheck.ts', 'tools/checks/src/typecheck.ts'),
+    },
+  };
+}
