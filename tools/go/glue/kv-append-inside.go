@@ -3,11 +3,7 @@ package kvraft
 import (
 	lockstepDisk "course/disk"
 	lockstepRPC "lockstep/labrpc"
-	lockstepTester "lockstep/tester1"
 )
-
-// Some solutions make their ids with this function of the tester's.
-var randstring = lockstepTester.Randstring
 
 // LockstepStart returns a server and its Raft. Like the tester, it's in the store's package and reads a private field.
 func LockstepStart(ends []*lockstepRPC.ClientEnd, me int, disk *lockstepDisk.Persister, limit int) []interface{} {

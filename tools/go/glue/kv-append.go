@@ -15,16 +15,16 @@ func init() {
 		return kv.LockstepStart(boot.Ends, boot.Me, disk.LockstepDisk(boot.State, boot.Snapshot), maxRaftState)
 	}, func(ends []*labrpc.ClientEnd) service.Clerk {
 		clerk := kv.MakeClerk(service.Shuffled(ends))
-		return func(method, key, value string, _ int) (string, int, string) {
-			switch method {
+		return func(op service.Operation) service.Result {
+			switch op.Method {
+			case "Get":
+				return service.Result{Value: clerk.Get(op.Key), Err: "OK"}
 			case "Put":
-				clerk.Put(key, value)
+				clerk.Put(op.Key, op.Value)
 			case "Append":
-				clerk.Append(key, value)
-			default:
-				return clerk.Get(key), 0, "OK"
+				clerk.Append(op.Key, op.Value)
 			}
-			return "", 0, "OK"
+			return service.Result{Err: "OK"}
 		}
 	})
 }

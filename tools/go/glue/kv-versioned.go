@@ -11,13 +11,10 @@ import (
 func main() {}
 
 func init() {
-	service.Store(func(boot service.Boot, maxRaftState int) (services []any) {
+	service.Store(func(boot service.Boot, maxRaftState int) []any {
 		tester.MaxRaftState = maxRaftState
 		persister := tester.LockstepDisk(boot.State, boot.Snapshot)
-		for _, one := range kv.StartKVServer(boot.Ends, tester.GRP0, boot.Me, persister, maxRaftState) {
-			services = append(services, one)
-		}
-		return services
+		return service.Services(kv.StartKVServer(boot.Ends, tester.GRP0, boot.Me, persister, maxRaftState))
 	}, func(ends []*labrpc.ClientEnd) service.Clerk {
 		clerk := kv.MakeClerk(tester.LockstepClient(ends))
 		return service.Versioned(clerk.Get, clerk.Put)

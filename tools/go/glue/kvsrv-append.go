@@ -13,15 +13,16 @@ func main() {}
 func init() {
 	single.Serve(func() []any { return []any{kv.StartKVServer()} }, func(end *labrpc.ClientEnd) service.Clerk {
 		clerk := kv.MakeClerk(end)
-		return func(method, key, value string, _ int) (string, int, string) {
-			switch method {
+		return func(op service.Operation) service.Result {
+			switch op.Method {
 			case "Get":
-				return clerk.Get(key), 0, "OK"
+				return service.Result{Value: clerk.Get(op.Key), Err: "OK"}
+			case "Put":
+				clerk.Put(op.Key, op.Value)
 			case "Append":
-				return clerk.Append(key, value), 0, "OK"
+				return service.Result{Value: clerk.Append(op.Key, op.Value), Err: "OK"}
 			}
-			clerk.Put(key, value)
-			return "", 0, "OK"
+			return service.Result{Err: "OK"}
 		}
 	})
 }

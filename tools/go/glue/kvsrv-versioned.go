@@ -14,11 +14,8 @@ import (
 func main() {}
 
 func init() {
-	single.Serve(func() (services []any) {
-		for _, one := range kv.StartKVServer(&tester.TesterClnt{}, labrpc.Ends(1), tester.GRP0, 0, tester.LockstepDisk(nil, nil)) {
-			services = append(services, one)
-		}
-		return services
+	single.Serve(func() []any {
+		return service.Services(kv.StartKVServer(&tester.TesterClnt{}, labrpc.Ends(1), tester.GRP0, 0, tester.LockstepDisk(nil, nil)))
 	}, func(end *labrpc.ClientEnd) service.Clerk {
 		client, servers := tester.LockstepClient([]*labrpc.ClientEnd{end})
 		clerk := kv.MakeClerk(client, servers[0])

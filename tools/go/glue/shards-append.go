@@ -3,6 +3,7 @@ package main
 import (
 	disk "course/disk"
 	kv "course/kv"
+	"lockstep/service"
 	"lockstep/shards"
 )
 
@@ -12,18 +13,18 @@ func init() {
 		server := kv.StartServer(place.Ends, place.Me, persister, place.MaxRaftState, place.Gid, controllers, links.End)
 		return []any{server, kv.LockstepRaft(server)}
 	})
-	shards.Client("clerk", func(first shards.Request, links *shards.Links) func(shards.Request) shards.Entry {
+	shards.Clerk(func(first shards.Request, links *shards.Links) service.Clerk {
 		clerk := kv.MakeClerk(links.Ends(first.Controllers), links.End)
-		return func(request shards.Request) shards.Entry {
-			switch request.Method {
-			case "Put":
-				clerk.Put(request.Key, request.Value)
-			case "Append":
-				clerk.Append(request.Key, request.Value)
+		return func(op service.Operation) service.Result {
+			switch op.Method {
 			case "Get":
-				return shards.Entry{Value: clerk.Get(request.Key), Err: "OK"}
+				return service.Result{Value: clerk.Get(op.Key), Err: "OK"}
+			case "Put":
+				clerk.Put(op.Key, op.Value)
+			case "Append":
+				clerk.Append(op.Key, op.Value)
 			}
-			return shards.Entry{Err: "OK"}
+			return service.Result{Err: "OK"}
 		}
 	})
 }

@@ -21,27 +21,23 @@ func init() {
 		case func(*tester.TesterClnt, []*labrpc.ClientEnd, tester.Tgid, int, *tester.Persister) []any:
 			return start(new(tester.TesterClnt), labrpc.Ends(1), tester.GRP0, 0, tester.MakePersister())
 		case func([]*labrpc.ClientEnd, tester.Tgid, int, *tester.Persister) []tester.IService:
-			return shards.Services(start(labrpc.Ends(1), tester.GRP0, 0, tester.MakePersister()))
+			return service.Services(start(labrpc.Ends(1), tester.GRP0, 0, tester.MakePersister()))
 		}
 		panic("kvsrv.StartKVServer doesn't have the skeleton's signature")
 	})
 	shards.Replica("group", func(place shards.Place, _ *shards.Links) []any {
 		tester.MaxRaftState = place.MaxRaftState
 		gid, persister := tester.Tgid(place.Gid), tester.LockstepDisk(place.State, place.Snapshot)
-		return shards.Services(group.StartServerShardGrp(place.Ends, gid, place.Me, persister, place.MaxRaftState))
+		return service.Services(group.StartServerShardGrp(place.Ends, gid, place.Me, persister, place.MaxRaftState))
 	})
 	shards.Client("controller", makeController)
-	shards.Client("clerk", makeClerk)
+	shards.Clerk(makeClerk)
 }
 
-func makeClerk(_ shards.Request, links *shards.Links) func(shards.Request) shards.Entry {
+func makeClerk(_ shards.Request, links *shards.Links) service.Clerk {
 	own := controller.MakeShardCtrler(tester.LockstepNamedClient(links.End))
 	clerk := kv.MakeClerk(tester.LockstepNamedClient(links.End), own)
-	call := service.Versioned(clerk.Get, clerk.Put)
-	return func(request shards.Request) (entry shards.Entry) {
-		entry.Value, entry.Version, entry.Err = call(request.Method, request.Key, request.Value, request.Version)
-		return entry
-	}
+	return service.Versioned(clerk.Get, clerk.Put)
 }
 
 func makeController(_ shards.Request, links *shards.Links) func(shards.Request) *shards.Config {

@@ -1,4 +1,4 @@
-/* One record for each edition of MIT's course. No other file compares years. */
+/* One record for each edition of MIT's course. Other files read its fields, and only rules.ts compares years. */
 
 /** The identifiers in some Go files. A method that they declare is also there as `Name()`. */
 export type Words = ReadonlySet<string>;
@@ -62,7 +62,9 @@ export interface Edition {
   readonly alwaysRetries: boolean;
   /** The first leader's term must be at least 1. */
   readonly checksFirstTerm: boolean;
-  /** A test of Raft fails after 120 s. */
+  /** Messages are lost in the test of a store's minority, and in the last two tests of Raft's snapshots. */
+  readonly losesMoreMessages: boolean;
+  /** A test fails after 120 s. */
   readonly hasTimeLimit: boolean;
   /** The Raft lab has a part D. */
   readonly hasSnapshots: boolean;
@@ -77,7 +79,7 @@ export interface Edition {
   readonly hasVersions: boolean;
   /** A store's Raft state may be this many times `maxraftstate`. */
   readonly logFactor: number;
-  /** A store must not take snapshots if `maxraftstate` is -1. */
+  /** `kvraft` must not take snapshots if `maxraftstate` is -1. A sharded store never may. */
   readonly forbidsUnwantedSnapshots: boolean;
   /** The shard controller's tests let the last group leave. Before, they repeat a Join and a Leave instead. */
   readonly removesLastGroup: boolean;
@@ -106,6 +108,7 @@ const E2016: Edition = {
   savesSnapshotAlone: true,
   alwaysRetries: true,
   checksFirstTerm: false,
+  losesMoreMessages: false,
   hasTimeLimit: false,
   hasSnapshots: false,
   asksToInstall: false,
@@ -197,6 +200,7 @@ const E2025: Edition = {
   goMinor: 22,
   hasRaftApi: true,
   hasVersions: true,
+  losesMoreMessages: true,
 };
 
 /** The current edition. */

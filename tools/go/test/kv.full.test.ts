@@ -35,6 +35,28 @@ describe('a kvraft of 2025', () => {
     expect(outcomes(await rowsIn('kv', ['C/snapshot-size'], [late]))).toEqual(['pass']);
   });
 
+  it.each([
+    ['2025', 'pass'],
+    ['2026', 'no crash'],
+  ])(
+    'that numbers its commands with a global counter gets, by the rules of %s: %s',
+    async (edition, outcome) => {
+      const counter: Edit[] = [
+        ['"math/rand"', '"sync/atomic"', RSM],
+        ['rand.Int63()', 'serial.Add(1)', RSM],
+        ['type RSM struct', 'var serial atomic.Int64\ntype RSM struct', RSM],
+        [
+          'op := message.Command.(Op)',
+          'op := message.Command.(Op)\nif op.ID == r.first { panic("same id") }',
+          RSM,
+        ],
+        ['result := machine', 'if r.first == 0 { r.first = op.ID }\nresult := machine', RSM],
+        ['waiting sync.Map', 'waiting sync.Map\nfirst int64', RSM],
+      ];
+      expect(outcomes(await rowsIn('kv', ['B/power-failure'], counter, edition))).toEqual([outcome]);
+    },
+  );
+
   it.each<Bug>([
     ['never returns ErrMaybe', 'B/unreliable', 'linearizability', ['rpc.ErrMaybe', 'reply.Err', CLERK]],
     [
@@ -57,6 +79,18 @@ describe('a kvraft of 2025', () => {
     ],
     ['never takes a snapshot', 'C/snapshot-size', 'log size', ['maxRaftState > 0', 'false', RSM]],
     ['takes -1 for a size', 'B/basic', 'snapshot size', ['maxRaftState > 0', 'true', RSM]],
+    [
+      'notices a lost leadership only after ten seconds',
+      'B/minority',
+      'progress',
+      ['500 * time.Millisecond', '10 * time.Second', RSM],
+    ],
+    [
+      "is too slow for MIT's 120 s",
+      'C/snapshot-size',
+      'progress',
+      ['return rpc.OK, result', 'time.Sleep(200 * time.Millisecond); return rpc.OK, result', RSM],
+    ],
     ['waits for the next heartbeat', 'B/speed', 'speed', ['r.save()\n\t\tr.beatAt = time.Now()', 'r.save()']],
   ])('fails if it %s', async (_, test, property, ...edits) => {
     expect(outcomes(await rowsIn('kv', [test], edits))).toEqual([property]);

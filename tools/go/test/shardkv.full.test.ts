@@ -8,6 +8,7 @@ import { needGo, outcomes, rowsIn, type Edit } from './example.ts';
 beforeEach(needGo);
 
 const [CLERK, GROUP] = ['shardkv1/client.go', 'shardkv1/shardgrp/server.go'];
+const CALLER = 'shardkv1/shardgrp/client.go';
 const CONTROLLER = 'shardkv1/shardctrler/controller.go';
 const UNREGISTERED: Edit = [', shardctrler.Config{}} {', '} {', OLD_GROUP];
 const MOVE = 'c.Shards[request.Shard] = request.Gid';
@@ -43,6 +44,12 @@ describe('a sharded store of 2025', () => {
         'C/late-at-each-call': 'configurations',
       },
       ['c.finish(c.read("next"))', '', CONTROLLER],
+    ],
+    [
+      'waits eight seconds before it tries a group again',
+      { 'B/group-down': 'progress' },
+      ['import (', 'import ("time"', CALLER],
+      ['return Reply{Err:', 'time.Sleep(8 * time.Second); return Reply{Err:', CALLER],
     ],
     ['keeps moved shards', { 'A/delete': 'snapshot size' }, ['shard.Entries = nil', '', GROUP]],
     [
@@ -196,6 +203,13 @@ describe('a sharded store of 2024', () => {
           's.DoOp(*request).(Reply) } else { *reply = s.submit(*request) }',
         OLD_GROUP,
       ],
+    ],
+    [
+      'takes at most one snapshot a second',
+      { 'B/snapshots': 'pass' },
+      ['waiting sync.Map', 'waiting sync.Map\nlookedAt time.Time', RSM],
+      ['maxRaftState > 0 &&', 'maxRaftState > 0 && time.Since(r.lookedAt) > time.Second &&', RSM],
+      ['r.raft.Snapshot(', 'r.lookedAt = time.Now(); r.raft.Snapshot(', RSM],
     ],
     [
       'takes no snapshots yet',

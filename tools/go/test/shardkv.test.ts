@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { editionNamed } from '../src/editions.ts';
+import { countersIn } from '../src/labs/kv/tester.ts';
+import { CallStepper } from '../src/labs/shardkv/call-stepper.ts';
 import { balanced, movedShards, shardsOf } from '../src/labs/shardkv/config.ts';
-import { Gate } from '../src/labs/shardkv/gate.ts';
 import { keysOf, shardOfKey, upTo } from '../src/labs/shardkv/names.ts';
-import { findShards, idCounters } from '../src/labs/shardkv/solution.ts';
+import { findShards } from '../src/labs/shardkv/solution.ts';
 import { describeParts, PARTS } from '../src/labs/shardkv/suite/index.ts';
 import { planted } from './example.ts';
 
@@ -40,17 +41,17 @@ it('no even division of four shards needs fewer moves than the one that we compu
   expect(wrong).toEqual([]);
 });
 
-it("a gate doesn't count a retry at another server of the group as a call", () => {
-  const [gate, sent] = [new Gate(), [] as string[]];
-  gate.allow(1);
-  for (const [to, Shard] of [
+it("a stepper doesn't count a retry at another server of the group as a call", () => {
+  const [stepper, sent] = [new CallStepper(), [] as string[]];
+  stepper.allow(1);
+  for (const [to, Slot] of [
     ['g1s0', 3],
     ['g1s1', 3],
     ['g1s2', 4],
   ] as const)
-    gate.pass({ to, method: 'FreezeShard', args: { Shard } }, () => void sent.push(to));
+    stepper.pass({ to, method: 'FreezeShard', args: { Slot } }, () => void sent.push(to));
   expect(sent).toEqual(['g1s0', 'g1s1']);
-  gate.allow(1);
+  stepper.allow(1);
   expect(sent).toHaveLength(3);
 });
 
@@ -58,10 +59,13 @@ it.each([
   ['var nextId int\nfunc f() { nextId++ }', ['nextId']],
   ['var (\n\tmu sync.Mutex\n\tclerks int64\n)\nfunc f() { atomic.AddInt64(&clerks, 1) }', ['clerks']],
   ['var ids atomic.Int32\nfunc f() { ids.Add(1) }', ['ids']],
+  ['var serial int\nfunc f() { serial += 2 }', ['serial']],
+  ['var busy int\nfunc f() { busy++; busy-- }', []],
+  ['var busy atomic.Int32\nfunc f() { busy.Add(1); busy.Add(-1) }', []],
   ['var lastId = 0\nfunc f() { lastId = lastId + 1 }', ['lastId']],
   ['var retryCount = 3\nfunc f() { g(retryCount + 1); c.retryCount++ }', []],
 ])('the counters of ids in %j are %j', (text, names) => {
-  expect(idCounters([`package p\n${text}\n`])).toEqual(names);
+  expect(countersIn([`package p\n${text}\n`])).toEqual(names);
 });
 
 it.each([

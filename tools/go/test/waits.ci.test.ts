@@ -1,9 +1,10 @@
 import { discoverLabs, runJob } from '@lockstep/test-harness/runner';
-import { LineIndex, reportOf, summaryOf } from '@lockstep/test-harness/trace';
+import { describeFailure, LineIndex, reportOf, summaryOf } from '@lockstep/test-harness/trace';
 import { beforeEach, expect, it } from 'vitest';
 import { go } from '../src/index.ts';
 import { exampleFiles, sourcesOf } from './example-files.ts';
-import { needGo } from './example.ts';
+import { RSM } from './earlier-years.ts';
+import { needGo, rowsIn, type Edit } from './example.ts';
 
 beforeEach(needGo);
 
@@ -27,4 +28,16 @@ it.each([
   const quoted = waits?.rows.map(({ line }) => new LineIndex(lines).textOf(line).trim());
   expect(quoted?.slice(0, 2).sort()).toEqual([wait, 'r.mu.Lock()']);
   expect(waits?.rows.some(({ sentence }) => String(sentence).includes('is nil'))).toBe(isNil);
+});
+
+it('a handler that never returns stalls its clerk, and the report quotes the line that waits', async () => {
+  const stuck: Edit[] = [
+    ['waiting sync.Map', 'waiting sync.Map\nanswers int', RSM],
+    ['return rpc.OK, result', 'if r.answers++; r.answers == 8 {\n<-done\n}\nreturn rpc.OK, result', RSM],
+  ];
+  const recorded = { record: true, recordLines: true, inspect: true };
+  const [row] = await rowsIn('kv', ['B/basic'], stuck, undefined, recorded);
+  if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
+  expect(row.verdict.stack).toMatch(/\[chan receive\]\n {2}at \(\*RSM\)\.Submit/);
+  expect(describeFailure({ verdict: row.verdict }).summary).toMatch(/handler of \w+ hasn't returned/);
 });

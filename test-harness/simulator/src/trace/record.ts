@@ -216,6 +216,8 @@ export interface Blocked {
   readonly on: 'lock' | 'send' | 'receive' | 'select' | 'condition' | 'group' | 'sleep' | 'loop';
   /** The channel is nil, so the wait can never end. */
   readonly isNil?: boolean;
+  /** The goroutine is handling a request. */
+  readonly isHandler?: boolean;
   /** The line and its callers, innermost first. */
   readonly stack: readonly SourcePlace[];
 }
@@ -240,6 +242,7 @@ export interface Wait extends Stamp {
     | 'blocked';
   readonly on?: Blocked['on'];
   readonly isNil?: boolean | undefined;
+  readonly isHandler?: boolean | undefined;
   /** The lines of other goroutines that a timer may have woken at the same instant. */
   rivals?: readonly Line[];
   /** The function or method. */

@@ -62,7 +62,13 @@ export class WaitLog {
         const lines = this.#world.recorder?.lines?.linesAt(blocked.stack) ?? [];
         const wait = this.#startingNow(incarnation.node.id, { kind: 'blocked' });
         if (lines[0] === undefined) continue;
-        this.#open.set(blocked, { ...wait, on: blocked.on, isNil: blocked.isNil, lines });
+        this.#open.set(blocked, {
+          ...wait,
+          on: blocked.on,
+          isNil: blocked.isNil,
+          isHandler: blocked.isHandler,
+          lines,
+        });
         // A loop that goes back to its usual wait says nothing about the step.
         if (blocked.on === 'lock' || blocked.on === 'send') this.#world.recorder?.lines?.reached(lines[0]);
       }

@@ -13,6 +13,7 @@ import {
 } from '../../src/faults/index.ts';
 import type { NetworkModel } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
+import type { ScriptWorld } from '../../src/suite/index.ts';
 import { toyRun } from './toy.ts';
 import type { ToyNode, ToyProgram } from './toy.ts';
 
@@ -275,5 +276,34 @@ describe('a call', () => {
       unknownNode: 'invalid-argument',
       notServing: 'unavailable',
     });
+  });
+});
+
+describe('in a lab that waits for handlers, a call with a timeout of one second', () => {
+  const slowHandler: ToyProgram = (host) => {
+    let ended: [outcome: string, atMs: number] | undefined;
+    host.serve({ work: () => host.clock.sleep(5500) });
+    const end = (outcome: string) => () => void (ended = [outcome, host.clock.now()]);
+    const call = () => host.peer<{ work(n: number): void }>('n2').work(0, { timeoutMs: 1000 });
+    if (host.id === 'n1') host.clock.after(1, () => void call().then(end('reply'), end('error')));
+    return { ended: () => ended };
+  };
+
+  it.each<[string, (world: ScriptWorld) => void, string, number]>([
+    ['outlasts a slow handler', () => undefined, 'reply', 5500],
+    ['ignores a fault elsewhere', (world) => world.network.disconnect('n3'), 'reply', 5500],
+    ['fails soon after the callee is cut off', (world) => world.network.disconnect('n2'), 'error', 2500],
+    ['fails soon after the callee crashes', (world) => world.crash('n2'), 'error', 2500],
+  ])('%s', async (_, fault, outcome, fromMs) => {
+    let ended: unknown;
+    const script = async (world: ScriptWorld<ToyNode>): Promise<void> => {
+      await world.sleep(2500);
+      fault(world);
+      await world.sleep(10_000);
+      ended = await world.invoke('n1', 'ended', read('ended'));
+    };
+    const network = (): NetworkModel => labrpc({ longDelays: true });
+    await runSimulation(toyRun(slowHandler, script, { network, lab: { waitsForHandlers: true } }));
+    expect(ended).toEqual([outcome, expect.toSatisfy((ms: number) => ms >= fromMs && ms <= fromMs + 101)]);
   });
 });

@@ -96,7 +96,7 @@ func finishCall(answer Input) {
 }
 
 // Serve publishes the receiver's methods of the form Name(args, *reply), as "Type.Name".
-func Serve(receiver any) {
+func Serve(receiver any, isRaft bool) {
 	value := reflect.ValueOf(receiver)
 	service := reflect.Indirect(value).Type().Name()
 	for i := range value.NumMethod() {
@@ -109,7 +109,7 @@ func Serve(receiver any) {
 			}
 			handlers[name] = h
 			signature := t.In(1).String() + "\t" + codec.ShapeOf(t.In(1)) + "\t" + codec.ShapeOf(t.In(2))
-			Emit(OutServe, 0, 0, 0, name, []byte(signature))
+			Emit(OutServe, Bit(isRaft), 0, 0, name, []byte(signature))
 		}
 	}
 }

@@ -45,7 +45,7 @@ func (s *raftService[Message]) boot(construct func(Boot, chan Message) Peer, boo
 	go s.apply(applyCh)
 	bridge.WithoutGaps(func() { s.Peer = construct(boot, applyCh) })
 	close(s.made)
-	bridge.Serve(s.Raft)
+	bridge.Serve(s.Raft, true)
 	watch(s.Raft)
 }
 

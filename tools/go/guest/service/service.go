@@ -27,6 +27,48 @@ func readBoot(input bridge.Input) Boot {
 	return Boot{labrpc.Ends(input.B), input.A, input.Data[:stateSize:stateSize], input.Data[stateSize:]}
 }
 
+// OnBoot is for a lab that gets all its other inputs through package calls.
+func OnBoot(booted func(Boot)) {
+	bridge.OnInput = func(input bridge.Input) { booted(readBoot(input)) }
+}
+
+// Services converts the result of a constructor, whose type depends on the year.
+func Services[Service any](services []Service) (all []any) {
+	for _, one := range services {
+		all = append(all, one)
+	}
+	return all
+}
+
+// ServeAlone publishes the handlers of a server that has no Raft.
+func ServeAlone(services []any) {
+	var address, typ int
+	for _, service := range services {
+		bridge.Serve(service, false)
+		address, typ = bridge.Addresses(service)
+	}
+	bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
+}
+
+// ServeReplica starts a server, and never returns. start returns the objects that handle RPCs, including the Raft.
+func ServeReplica(start func() []any) {
+	var services []any
+	bridge.WithoutGaps(func() { services = start() })
+	raft := -1
+	for i, service := range services {
+		if _, ok := service.(Stateful); ok {
+			raft = i
+		}
+	}
+	if raft < 0 {
+		panic("StartKVServer didn't return its Raft")
+	}
+	for i, service := range services {
+		bridge.Serve(service, i == raft)
+	}
+	watch(services[raft].(Stateful), services...)
+}
+
 // Stateful is the part of a Raft that the host watches.
 type Stateful interface{ GetState() (int, bool) }
 

@@ -10,9 +10,20 @@ import (
 	"lockstep/labrpc"
 )
 
-// Clerk calls the method "Get", "Put" or "Append" of one of the solution's clerks. There are no versions and errors up
-// to 2024.
-type Clerk func(method, key, value string, version int) (found string, foundVersion int, err string)
+// Operation is a call of "Get", "Put" or "Append" on one of the solution's clerks.
+type Operation struct {
+	Method, Key, Value string
+	Version            int
+}
+
+// Result is what the method returned. There are no versions and errors up to 2024.
+type Result struct {
+	Value, Err string
+	Version    int
+}
+
+// Clerk performs operations, one at a time.
+type Clerk func(Operation) Result
 
 // Store sets the program up for the key/value lab. An instance is either a server or a machine with clerks.
 //
@@ -26,27 +37,12 @@ func Store(startServer func(boot Boot, maxRaftState int) []any, makeClerk func([
 			boot = readBoot(input)
 			clerks.servers = len(boot.Ends)
 		case bridge.InStore:
-			go serve(func() []any { return startServer(boot, input.A) })
+			NumberBoot(input.B)
+			go ServeReplica(func() []any { return startServer(boot, input.A) })
 		case bridge.InOperation:
 			go clerks.operate(input)
 		}
 	}
-}
-
-func serve(start func() []any) {
-	var services []any
-	bridge.WithoutGaps(func() { services = start() })
-	var raft Stateful
-	for _, service := range services {
-		bridge.Serve(service)
-		if found, ok := service.(Stateful); ok {
-			raft = found
-		}
-	}
-	if raft == nil {
-		panic("StartKVServer didn't return its Raft")
-	}
-	watch(raft, services...)
 }
 
 type machine struct {
@@ -69,8 +65,8 @@ func (m *machine) operate(input bridge.Input) {
 	<-clerk.made
 	clear(clerk.calls)
 	method, key, _ := strings.Cut(input.Name, " ")
-	value, version, err := clerk.Clerk(method, key, string(input.Data), input.B)
-	bridge.Emit(bridge.OutResult, input.A, version, 0, err, []byte(value))
+	result := clerk.Clerk(Operation{method, key, string(input.Data), input.B})
+	bridge.Emit(bridge.OutResult, input.A, result.Version, 0, result.Err, []byte(result.Value))
 }
 
 // clerk returns the run's clerk with this number. In the course's tests all clerks share one process, so a solution may
@@ -123,11 +119,11 @@ func Shuffled(ends []*labrpc.ClientEnd) []*labrpc.ClientEnd {
 
 // Versioned adapts a clerk of 2025.
 func Versioned[V ~uint64, E ~string](get func(string) (string, V, E), put func(string, string, V) E) Clerk {
-	return func(method, key, value string, version int) (string, int, string) {
-		if method == "Put" {
-			return "", 0, string(put(key, value, V(version)))
+	return func(op Operation) Result {
+		if op.Method == "Put" {
+			return Result{Err: string(put(op.Key, op.Value, V(op.Version)))}
 		}
-		value, found, err := get(key)
-		return value, int(found), string(err)
+		value, version, err := get(op.Key)
+		return Result{value, string(err), int(version)}
 	}
 }

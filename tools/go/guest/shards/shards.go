@@ -4,7 +4,6 @@ package shards
 import (
 	"sync"
 
-	"lockstep/bridge"
 	"lockstep/calls"
 	"lockstep/labrpc"
 	"lockstep/service"
@@ -26,24 +25,20 @@ type Config struct {
 
 // Request has the arguments for any method of a clerk or a controller.
 type Request struct {
-	Client                   int
-	Controllers              []string
-	Method, Key, Value       string
-	Version, Num, Shard, Gid int
-	Gids                     []int
-	Groups                   map[int][]string
-	Config                   Config
-}
-
-// Entry is the result of Get, Put or Append.
-type Entry struct {
-	Value, Err string
-	Version    int
+	service.Operation
+	Client, Num, Shard, Gid int
+	Controllers             []string
+	Gids                    []int
+	Groups                  map[int][]string
+	Config                  Config
 }
 
 var boot service.Boot
 
-func init() { service.OnBoot(func(given service.Boot) { boot = given }) }
+func init() {
+	service.OnBoot(func(given service.Boot) { boot = given })
+	calls.Export("number", func(number int) any { service.NumberBoot(number); return nil })
+}
 
 // Replica publishes the constructor of a server that has a Raft.
 func Replica(name string, start func(Place, *Links) []any) {
@@ -52,22 +47,14 @@ func Replica(name string, start func(Place, *Links) []any) {
 		for _, peer := range place.Peers {
 			place.Ends = append(place.Ends, labrpc.Named(peer, nil))
 		}
-		service.StartReplica(func() []any { return start(place, new(Links)) })
+		go service.ServeReplica(func() []any { return start(place, new(Links)) })
 		return nil
 	})
 }
 
 // Single publishes the constructor of a server without a Raft.
 func Single(name string, start func() []any) {
-	calls.Export(name, func(Place) (_ any) {
-		var address, typ int
-		for _, server := range start() {
-			bridge.Serve(server)
-			address, typ = bridge.Addresses(server)
-		}
-		bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
-		return
-	})
+	calls.Export(name, func(Place) any { service.ServeAlone(start()); return nil })
 }
 
 // Client publishes a kind of client. Each client is made at its first request, and has one request at a time.
@@ -88,10 +75,10 @@ func Client[Result any](name string, construct func(Request, *Links) func(Reques
 	})
 }
 
-// Services converts the result of a constructor, whose type depends on the year.
-func Services[Service any](services []Service) (all []any) {
-	for _, one := range services {
-		all = append(all, one)
-	}
-	return all
+// Clerk publishes the store's clerk.
+func Clerk(construct func(Request, *Links) service.Clerk) {
+	Client("clerk", func(first Request, links *Links) func(Request) service.Result {
+		clerk := construct(first, links)
+		return func(request Request) service.Result { return clerk(request.Operation) }
+	})
 }

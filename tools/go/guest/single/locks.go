@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"lockstep/calls"
+	"lockstep/service"
 )
 
 // Lock has the methods of one of the solution's locks.
@@ -12,10 +13,10 @@ type Lock struct{ Acquire, Release func() }
 
 // A request is a lock's operation. It waits for the host before and after it runs, so that a test can aim its faults.
 type request struct {
-	Operation
+	operation
 	ID      int
 	proceed chan struct{}
-	result  chan Result
+	result  chan service.Result
 }
 
 var (
@@ -28,22 +29,22 @@ var (
 type LockClerk[V ~uint64, E ~string] struct{ number int }
 
 func (c *LockClerk[V, E]) Get(key string) (string, V, E) {
-	result := ask(Operation{c.number, "Get", key, "", 0})
+	result := ask(c.number, service.Operation{Method: "Get", Key: key})
 	return result.Value, V(result.Version), E(result.Err)
 }
 
 func (c *LockClerk[V, E]) Put(key, value string, version V) E {
-	return E(ask(Operation{c.number, "Put", key, value, int(version)}).Err)
+	return E(ask(c.number, service.Operation{Method: "Put", Key: key, Value: value, Version: int(version)}).Err)
 }
 
 // The operation runs on the lock's goroutine, so that its RPCs have the lock's lines.
-func ask(op Operation) Result {
-	r := &request{op, int(lastRequest.Add(1)), make(chan struct{}), make(chan Result, 1)}
+func ask(clerk int, op service.Operation) service.Result {
+	r := &request{operation{op, clerk}, int(lastRequest.Add(1)), make(chan struct{}), make(chan service.Result, 1)}
 	pending.Store(r.ID, r)
 	defer pending.Delete(r.ID)
 	requests <- r
 	<-r.proceed
-	result := operate(op)
+	result := operate(r.operation)
 	r.result <- result
 	<-r.proceed
 	return result
@@ -62,7 +63,7 @@ func ServeLocks[V ~uint64, E ~string](makeLock func(clerk *LockClerk[V, E], name
 	calls.Export("Acquire", func(a arguments) any { find[Lock](&locks, a.Lock).Acquire(); return nil })
 	calls.Export("Release", func(a arguments) any { find[Lock](&locks, a.Lock).Release(); return nil })
 	calls.Export("next request", func(any) *request { return <-requests })
-	calls.Export("run request", func(id int) Result {
+	calls.Export("run request", func(id int) service.Result {
 		r := find[*request](&pending, id)
 		r.proceed <- struct{}{}
 		return <-r.result

@@ -3,7 +3,6 @@
 package single
 
 import (
-	"fmt"
 	"sync"
 	"time"
 
@@ -13,18 +12,10 @@ import (
 	"lockstep/service"
 )
 
-// Operation is a call of one of a clerk's methods.
-type Operation struct {
-	Clerk              int
-	Method, Key, Value string
-	Version            int
-}
-
-// Result is what the method returned.
-type Result struct {
-	Value   string
-	Version int
-	Err     string
+// operation names the clerk to use.
+type operation struct {
+	service.Operation
+	Clerk int
 }
 
 type clerk struct {
@@ -37,20 +28,8 @@ var clerks sync.Map
 
 // Serve sets the program up. start returns the objects that handle RPCs.
 func Serve(start func() []any, makeClerk func(*labrpc.ClientEnd) service.Clerk) {
-	bridge.OnInput = func(boot bridge.Input) {
-		var stateSize, gapEvery int
-		fmt.Sscan(boot.Name, &stateSize, &gapEvery)
-		bridge.UseGaps(gapEvery)
-	}
-	calls.Export("start", func(any) any {
-		var address, typ int
-		for _, one := range start() {
-			bridge.Serve(one)
-			address, typ = bridge.Addresses(one)
-		}
-		bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
-		return nil
-	})
+	service.OnBoot(func(service.Boot) {})
+	calls.Export("start", func(any) any { service.ServeAlone(start()); return nil })
 	calls.Export("MakeClerk", func(number int) any {
 		made := &clerk{}
 		made.call = makeClerk(labrpc.Paced(0, made.pace))
@@ -67,11 +46,10 @@ func (c *clerk) pace() {
 	time.Sleep(time.Duration(min(c.sent/4*20, 500)) * time.Millisecond)
 }
 
-func operate(op Operation) (result Result) {
+func operate(op operation) service.Result {
 	c := find[*clerk](&clerks, op.Clerk)
 	c.sent = 0
-	result.Value, result.Version, result.Err = c.call(op.Method, op.Key, op.Value, op.Version)
-	return result
+	return c.call(op.Operation)
 }
 
 func find[T any](all *sync.Map, number int) T {

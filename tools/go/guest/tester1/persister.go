@@ -18,7 +18,7 @@ type Persister struct {
 	isDisk              bool
 }
 
-// What a read returns if nothing is saved. In 2020 that is nil, and solutions test for it; see workspace.ts.
+// What a read returns if nothing is saved. In 2020 that is nil, and solutions test for it; see labs/raft/solution.ts.
 var lockstepEmpty []byte = []byte{}
 
 // MakePersister returns a Persister that only keeps its data in memory.

@@ -89,18 +89,20 @@ export class Goroutines {
     if (frame.Functions?.[0] !== 'runtime.gopark') return undefined;
     const stack: SourcePlace[] = [];
     let called = '';
+    let isHandler = false;
     for (let depth = 0; depth < MOST_FRAMES && frame.Size > 0; depth++) {
       for (const [i, name] of (frame.Functions ?? []).entries()) {
         // The compiler wraps the call of a `go` statement.
         if (!/\.gowrap\d+$/.test(name)) stack.push(...ownPlace(frame.Places?.[i] ?? ''));
         if (stack.length === 0) called = name;
+        isHandler ||= name === 'lockstep/bridge.handle';
       }
       pointer += frame.Size + 8;
       frame = frameAt(memory.readUIntLE(pointer - 8, 6) || 1);
     }
     const on = REASONS.find(([pattern]) => pattern.test(called))?.[1];
     if (on === undefined || stack.length === 0) return undefined;
-    return { on, stack, isNil: (on === 'send' || on === 'receive') && !isQueued };
+    return { on, stack, isHandler, isNil: (on === 'send' || on === 'receive') && !isQueued };
   }
 }
 

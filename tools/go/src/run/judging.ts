@@ -26,6 +26,11 @@ export function freshGoRun(): GoRun {
   return { edition: LATEST, servers: new Map(), shared: new Shared(), blocked: new Set() };
 }
 
+/** Returns the contents of a server's Persister. */
+export function savedOn(run: GoRun, node: NodeId): GoServer['saved'] {
+  return run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
+}
+
 /** The observation with which a Go program ends the run. An adapted lab adds it to its own observations. */
 export interface GoFailed {
   readonly kind: 'go failed';
@@ -64,4 +69,9 @@ export function advise(world: ScriptWorld, error: unknown): void {
 /** Returns an object that behaves like the original, except for some members. */
 export function overriding<T extends object>(original: T, own: Partial<T>): T {
   return Object.create(original, Object.getOwnPropertyDescriptors(own)) as T;
+}
+
+/** Stands for a function of a lab's contract that no test of a Go solution calls. */
+export function unsupported(): never {
+  throw new Error("only Lockstep's own tests can use this part of a Go solution");
 }

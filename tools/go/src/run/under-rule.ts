@@ -2,7 +2,7 @@
  * If only safety counts, a script may stall for two reasons: the code is slow under faults that
  * MIT never asked it to handle, or the work isn't done. To tell which, we end the faults and try the basics.
  */
-import { promptDisk } from '@lockstep/test-harness/faults';
+import { labrpc, promptDisk } from '@lockstep/test-harness/faults';
 import { ViolationError, type ScriptWorld, type Test, type Violation } from '@lockstep/test-harness/suite';
 import type { Ability, Rules } from '../rules.ts';
 import { advise, NOT_IMPLEMENTED, overriding, type GoRun } from './judging.ts';
@@ -16,8 +16,8 @@ export interface Examiner<Driver> {
   play(world: ScriptWorld<Driver>, plan: unknown): Promise<void>;
   /** Fails unless the solution has this ability on a reliable network. */
   checkBasics(world: ScriptWorld<Driver>, needs: Ability): Promise<void>;
-  /** The time limit of a test that counts, if it's shorter than the lab's own. */
-  limitMs?(): number | undefined;
+  /** The time limit if the test counts, and if the edition has one. The default is the lab's own. */
+  readonly limitMs?: number | undefined;
 }
 
 /** Go solutions poll, and MIT sets no limit on that. These limits only stop a runaway. */
@@ -36,7 +36,8 @@ export function underRule<Driver, Script extends { readonly world: ScriptWorld<D
   const limitMs = test.timeLimitMs ?? DEFAULT_LIMIT_MS;
   async function examine(world: ScriptWorld<Driver>, plan: unknown, run: GoRun): Promise<void> {
     run.isLenient = () => examiner.rules(test.id, run.edition).use === 'safety';
-    const limit = (): number => (run.isLenient?.() === true ? undefined : examiner.limitMs?.()) ?? limitMs;
+    const limit = (): number =>
+      (run.isLenient?.() !== true && run.edition.hasTimeLimit ? examiner.limitMs : undefined) ?? limitMs;
     let hasStalled = false;
     try {
       await stoppable(world, (own) =>
@@ -136,6 +137,16 @@ export function eventually<T>(
     throw new Error('a wait without a limit has ended');
   };
   return world.until(condition, { withinMs: Infinity, everyMs, violation });
+}
+
+/** See `Edition.losesMoreMessages`. We know the edition only once a machine has booted. */
+export async function loseMessagesAsInEdition(
+  world: ScriptWorld,
+  run: GoRun,
+  longDelays: boolean,
+): Promise<void> {
+  await eventually(world, () => run.servers.size > 0, 1);
+  if (!run.edition.losesMoreMessages) world.network.use(labrpc({ longDelays }));
 }
 
 async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promise<void> {

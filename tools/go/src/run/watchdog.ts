@@ -1,6 +1,6 @@
 import type { Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { endRun, type GoFailed, type GoRun } from './judging.ts';
+import { endRun, savedOn, type GoFailed, type GoRun } from './judging.ts';
 import { broken } from './words.ts';
 
 type Context = Pick<BootContext<GoFailed>, 'host' | 'observe'>;
@@ -33,7 +33,7 @@ export class Watchdog {
   /** @param isLooking true if a call of `GetState` is blocked. */
   stepped(isLooking: boolean): void {
     const { id } = this.#context.host;
-    const { state = '', snapshot = '' } = this.#run.servers.get(id)?.saved ?? {};
+    const { state, snapshot } = savedOn(this.#run, id);
     if (state.length < this.#lastSize && snapshot !== '' && snapshot !== this.#lastSnapshot)
       this.#run.hasCompacted = true;
     this.#lastSize = state.length;

@@ -17,6 +17,8 @@ const ENGLISH = {
   'not implemented/clerk': '{operation} on {node} returned without sending an RPC, as the skeleton does',
   'progress/gave up':
     '{node} crashed after a clerk had waited for {seconds} s: {error}. A clerk should keep retrying.',
+  'progress/healed':
+    'No clerk of the minority got an answer within {seconds} s after the partition had healed',
   'progress/time limit': "The test didn't finish within {seconds} s",
   'snapshot kept/never': [
     '{node} saved no snapshot, although 200 more commands were committed. Snapshot() must trim the log, and pass ',
@@ -46,6 +48,11 @@ const ENGLISH = {
     'effect, so the clerk must return ErrMaybe.',
   ],
   'no such key': '{operation} returned ErrNoKey, which counts as a rejection.',
+  'handler stuck':
+    "{node}'s handler of {method} hasn't returned for {seconds} s, so {caller} is still waiting in Call.",
+  'handler starts': '{node} received {method} from {caller}.',
+  'handler blocks': 'A handler on that server blocked here, and is still waiting.',
+  'Call waits': "As in MIT's labrpc, Call has no timeout while the server is up and connected.",
   'two leaders': [
     'At {at}, {node} became leader of term {term}, which {other} had already won. That is a bug in your Raft, so run ',
     'the tests of the raft lab first.',

@@ -14,11 +14,13 @@ const BUILT_IN =
  * @param globals the names that the package declares. A call that needs any other name stays where it is.
  */
 export function earlyRegistrations(tokens: readonly Token[], globals: ReadonlySet<string>): Edit[] {
+  const aliases = tokens.filter((_, i) => /["/](?:lab)?gob"$/.test(tokens[i + 1]?.text ?? ''));
+  const packages = new Set(['gob', 'labgob', ...aliases.map(({ text }) => text)]);
   return declarationsOf(tokens).flatMap((declaration) => {
     const [first, words] = [declaration[0], declaration.map(({ text }) => text)];
     if (first?.text !== 'func' || words[1] === 'init') return [];
     const calls = words.flatMap((word, i) => {
-      if (!/^(?:lab)?gob$/.test(word) || words.slice(i + 1, i + 4).join('') !== '.Register(') return [];
+      if (!packages.has(word) || words.slice(i + 1, i + 4).join('') !== '.Register(') return [];
       const argument = words.slice(i + 4, closing(declaration, i + 3));
       return isEmptyValue(argument, globals)
         ? `${word}.Register(${argument.join(' ').replace(/\B | \B/g, '')})`

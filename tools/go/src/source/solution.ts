@@ -121,8 +121,10 @@ export function wordsOf(texts: readonly string[]): Words {
 }
 
 /** Returns the first name of each top-level declaration, and of each line in a group of declarations. */
-export function declaredNames(texts: readonly string[]): Set<string> {
-  const declarations = texts.flatMap((text) => declarationsOf(tokensOf(text)));
+export function declaredNames(texts: readonly string[], keyword?: 'var'): Set<string> {
+  const declarations = texts
+    .flatMap((text) => declarationsOf(tokensOf(text)))
+    .filter(([first]) => keyword === undefined || first?.text === keyword);
   return new Set(
     declarations.flatMap((tokens) => {
       const isGroup = tokens[1]?.text === '(' && tokens[0]?.text !== 'func';

@@ -181,7 +181,10 @@ function readGuest(): Map<string, string> {
   );
 }
 
-/** Timers behave as in the solution's own version of Go. `rand.Seed` does nothing, or all servers might draw alike. */
+/**
+ * The runtime behaves as in `go test` with the solution's go.mod, so from Go 1.27 timer channels are always unbuffered.
+ * `rand.Seed` does nothing, or all servers might draw alike.
+ */
 function rootManifest(version: number): string {
   return [
     'module lockstep',

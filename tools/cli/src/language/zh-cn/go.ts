@@ -9,6 +9,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'not implemented/Start': '{node} 的 Start() 返回了索引 -1 和 true，与框架代码相同',
   'not implemented/clerk': '{node} 上的 {operation} 没有发送 RPC 就返回了，与框架代码相同',
   'progress/gave up': '一个 clerk 等待了 {seconds} s 之后，{node} 崩溃：{error}。clerk 应当一直重试。',
+  'progress/healed': '分区恢复后的 {seconds} s 内，少数派一侧没有任何 clerk 得到回复',
   'progress/time limit': '测试没有在 {seconds} s 内结束',
   'snapshot kept/never':
     '又提交了 200 条命令，{node} 仍未保存快照。Snapshot() 必须截短日志，并把快照交给 Persister。',
@@ -30,6 +31,10 @@ export const GO: Translation<typeof ENGLISH> = {
   'retry rejected':
     'clerk 把 {operation} 发送了 {count} 次，随后返回了 ErrVersion。先前的某次尝试可能已经生效，所以必须返回 ErrMaybe。',
   'no such key': '{operation} 返回了 ErrNoKey，这算作写入被拒绝。',
+  'handler stuck': '{node} 上 {method} 的处理函数已经 {seconds} s 没有返回，所以 {caller} 仍在 Call 中等待。',
+  'handler starts': '{node} 收到来自 {caller} 的 {method}。',
+  'handler blocks': '这台服务器上的一个处理函数阻塞在这里，至今仍在等待。',
+  'Call waits': '与 MIT 的 labrpc 一样，只要服务器在运行且网络连通，Call 就不会超时。',
   'two leaders':
     '在 {at}，{node} 成为任期 {term} 的领导者，但 {other} 已经赢得了这个任期。这是 Raft 的缺陷，请先运行 raft 实验的测试。',
   'sent at': '在 AppendEntries 请求中，{value} 位于索引 {indexes, }。',

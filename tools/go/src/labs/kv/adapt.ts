@@ -7,14 +7,22 @@ import type { FailedRun } from '@lockstep/test-harness/explain';
 import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { editionNamed } from '../../editions.ts';
-import { noCrash, NOT_IMPLEMENTED } from '../../run/judging.ts';
-import { underRule } from '../../run/under-rule.ts';
+import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
+import { stuckHandler } from '../../run/stuck-handler.ts';
+import { loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { checkBasics } from './basics.ts';
 import { Clerks } from './clerks.ts';
-import { CourseCluster, withoutCopies } from './cluster.ts';
+import { CourseCluster, MinorityCluster, withoutCopies } from './cluster.ts';
 import { rejectedRetry, sentEntries, twoLeaders } from './explain.ts';
 import { linearizability } from './history.ts';
-import { checkSizes, checkSpeed, LAGGING, sendLargeSnapshot, MAX_RAFT_STATE } from './limits.ts';
+import {
+  checkSizes,
+  checkSpeed,
+  LAGGING,
+  sendLargeSnapshot,
+  MAX_RAFT_STATE,
+  SNAPSHOT_SIZE_MS,
+} from './limits.ts';
 import { startServer } from './machines.ts';
 import { rules } from './rules.ts';
 import { freshRun } from './run.ts';
@@ -69,6 +77,7 @@ function replicatedLab(lab: KvLab): KvLab {
       (failed: FailedRun) => rejectedRetry(failed, run),
       ...(lab.explainers ?? []),
       sentEntries,
+      stuckHandler,
     ],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({
@@ -98,16 +107,13 @@ function replicatedLab(lab: KvLab): KvLab {
 /** The Go program starts its own Raft, so the lab sees the whole server as the Raft below an empty store. */
 function implementationOn(context: BootContext): KvImplementation {
   const clerks = context.role === 'client' ? new Clerks(context, run) : undefined;
-  const lacking = (): never => {
-    throw new Error('a Go solution has only servers and clerks');
-  };
   return {
-    async server(_host, _peers, { raft = lacking }) {
+    async server(_host, _peers, { raft = unsupported }) {
       await raft(() => undefined, {});
-      return { save: lacking };
+      return { save: unsupported };
     },
-    clerk: () => clerks?.make() ?? lacking(),
-    lock: lacking,
+    clerk: () => clerks?.make() ?? unsupported(),
+    lock: unsupported,
   };
 }
 
@@ -121,9 +127,12 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
   return underRule<Driver, Cluster>(ours, {
     rules,
     current: () => run,
+    limitMs: test.id === 'kv/C/snapshot-size' ? SNAPSHOT_SIZE_MS : undefined,
     checkBasics: (world, needs) => checkBasics(new CourseCluster(world, run, true), run, needs),
     async play(world, plan) {
-      const cluster = new CourseCluster(world, run, test.general === true);
+      const isMinority = test.id === 'kv/B/minority';
+      if (isMinority) await loseMessagesAsInEdition(world, run, false);
+      const cluster = new (isMinority ? MinorityCluster : CourseCluster)(world, run, test.general === true);
       await (isTimed ? checkSpeed(cluster) : test.run(cluster, plan));
       if (test.id.endsWith(LAGGING)) await sendLargeSnapshot(cluster);
       await checkSizes(cluster, run, test.id);

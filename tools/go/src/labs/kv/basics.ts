@@ -1,8 +1,9 @@
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { Ability } from '../../rules.ts';
+import { savedOn } from '../../run/judging.ts';
 import { broken } from '../../run/words.ts';
-import { checkSizes } from './limits.ts';
+import { checkSizes, TRIM_MS } from './limits.ts';
 import type { StoreRun } from './run.ts';
 
 /** Enough for Raft's state to exceed every edition's limit. */
@@ -23,8 +24,10 @@ export async function checkBasics(cluster: Cluster, run: StoreRun, needs: Abilit
   if (needs === 'snapshot' && world.settings['maxLogBytes'] !== undefined && !run.hasCompacted) {
     await write(PUTS);
     const node = await cluster.waitForLeader();
-    if (run.servers.get(node)?.saved.snapshot === '')
-      world.fail(broken('snapshot kept/never', { node }, { kind: 'budget' }));
+    await world.until(() => savedOn(run, node).snapshot !== '', {
+      withinMs: TRIM_MS,
+      violation: () => broken('snapshot kept/never', { node }, { kind: 'budget' }),
+    });
     await checkSizes(cluster, run);
   }
   cluster.crash(...servers);

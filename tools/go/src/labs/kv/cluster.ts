@@ -4,38 +4,55 @@ import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { advise, overriding } from '../../run/judging.ts';
+import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
 
 /** The lab's deadline for an operation. */
 const SLOW_MS = 5000;
 /** MIT sets no deadline, but gives 120 s to a test of three rounds. So a longer stall fails there too. */
 const STALL_MS = 35_000;
+/** How long MIT waits for a clerk of the minority once the partition has healed. */
+const HEALED_MS = 4000;
 
 /** Runs the lab's scripts by MIT's rules: without the lab's deadlines and cost limits, and without duplicates. */
 export class CourseCluster extends Cluster {
   readonly #advise: (error: unknown) => void;
-  readonly #run: StoreRun;
+  protected readonly state: StoreRun;
 
   /** @param isGeneral true if the test may block a call for seconds, so that even a good clerk is slow. */
   constructor(world: ScriptWorld<Driver>, run: StoreRun, isGeneral: boolean) {
     super(likeTheCourse(world));
     this.#advise = (error) => void (isGeneral || advise(world, error));
-    this.#run = run;
+    this.state = run;
   }
 
   /** Waits for as long as operations keep returning. */
   override async ended(tasks: readonly Begun[], _withinMs: number, why: string | Sentence): Promise<void> {
     for (let limitMs = SLOW_MS; ;) {
-      const before = this.#run.answers;
+      const before = this.state.answers;
       try {
         return await super.ended(tasks, limitMs, why);
       } catch (error) {
-        const isStalled = this.#run.answers === before;
+        const isStalled = this.state.answers === before;
         if (isStalled && limitMs === STALL_MS) throw error;
         if (isStalled) this.#advise(error);
         limitMs = isStalled ? STALL_MS : SLOW_MS;
       }
     }
+  }
+}
+
+/** Adds MIT's deadline to the test of a minority, whose script waits for the first client only after the partition. */
+export class MinorityCluster extends CourseCluster {
+  override async ended(tasks: readonly Begun[], withinMs: number, why: string | Sentence): Promise<void> {
+    const { answers } = this.state;
+    const lead = { kind: 'stall', sinceMs: this.world.now, waiting: [this.client(0)] };
+    if (tasks[0]?.client === this.client(0))
+      await this.world.until(() => this.state.answers > answers, {
+        withinMs: HEALED_MS,
+        violation: () => broken('progress/healed', { seconds: HEALED_MS / 1000 }, { kind: 'liveness', lead }),
+      });
+    return super.ended(tasks, withinMs, why);
   }
 }
 

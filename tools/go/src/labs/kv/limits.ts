@@ -2,6 +2,8 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { KvSettings } from '@lockstep/lab-kv/settings';
+import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import { savedOn } from '../../run/judging.ts';
 import { sizeInGob } from '../../run/state.ts';
 import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
@@ -12,12 +14,14 @@ export const MAX_RAFT_STATE = 1000;
 export const LAGGING = '/lagging-server';
 /** For a snapshot with one key and one clerk. */
 const SNAPSHOT_BYTES = 500;
+/** MIT allows 120 s for 800 operations. We have 300, an election, and pauses before `Lock`. */
+export const SNAPSHOT_SIZE_MS = 55_000;
 /** A third of a heartbeat interval. */
 const PUT_MS = 100 / 3;
 const PUTS = 300;
 const VALUE_BYTES = 500;
 /** The time that a server gets to catch up and take a snapshot. */
-const TRIM_MS = 5000;
+export const TRIM_MS = 5000;
 
 /** Times sequential puts. Unlike the lab's own test, it starts the clock once the clerk has found the leader. */
 export async function checkSpeed(cluster: Cluster): Promise<void> {
@@ -60,31 +64,36 @@ export async function sendLargeSnapshot(cluster: Cluster): Promise<void> {
 /** Checks the size of each server's Raft state and snapshot, at the end of a test. */
 export async function checkSizes({ world }: Cluster, run: StoreRun, test = ''): Promise<void> {
   const { maxLogBytes }: KvSettings = world.settings;
-  const saved = (node: NodeId): { state: string; snapshot: string } =>
-    run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
-  const limit = run.edition.logFactor * MAX_RAFT_STATE;
-  const kind = 'budget';
+  if (maxLogBytes === undefined && !run.edition.forbidsUnwantedSnapshots) return;
   for (const node of world.servers.filter((server) => world.isUp(server))) {
-    if (maxLogBytes === undefined) {
-      if (run.edition.forbidsUnwantedSnapshots && saved(node).snapshot !== '')
-        world.fail(broken('snapshot size/unwanted', { node }, { kind }));
-      continue;
-    }
-    const logBytes = (): number => {
-      const { state } = saved(node);
-      return Math.round(Math.max(sizeInGob(state), test.endsWith(LAGGING) ? largestValue(state) : 0));
-    };
-    await world.until(() => logBytes() <= limit, {
-      withinMs: TRIM_MS,
-      everyMs: 100,
-      violation: () =>
-        broken('log size/large', { node, bytes: logBytes(), limit, max: maxLogBytes }, { kind }),
-    });
+    await checkLog(world, run, node, maxLogBytes !== undefined, test.endsWith(LAGGING));
     // The keys of a map take up space, unlike the names of fields. Only the former can have many digits.
-    const bytes = Math.round(sizeInGob(saved(node).snapshot.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')));
+    const bytes = Math.round(
+      sizeInGob(savedOn(run, node).snapshot.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')),
+    );
     if (test.endsWith('/snapshot-size') && bytes > SNAPSHOT_BYTES)
-      world.fail(broken('snapshot size/large', { node, bytes, limit: SNAPSHOT_BYTES }, { kind }));
+      world.fail(broken('snapshot size/large', { node, bytes, limit: SNAPSHOT_BYTES }, { kind: 'budget' }));
   }
+}
+
+/** Checks the size of a server's Raft state, or that it has no snapshot if `maxraftstate` is -1. */
+export async function checkLog(
+  world: ScriptWorld,
+  run: StoreRun,
+  node: NodeId,
+  hasSnapshots: boolean,
+  hasLargeSnapshot = false,
+): Promise<void> {
+  if (!hasSnapshots && savedOn(run, node).snapshot !== '')
+    world.fail(broken('snapshot size/unwanted', { node }, { kind: 'budget' }));
+  const limit = run.edition.logFactor * MAX_RAFT_STATE;
+  const bytes = (): number => {
+    const { state } = savedOn(run, node);
+    return Math.round(Math.max(sizeInGob(state), hasLargeSnapshot ? largestValue(state) : 0));
+  };
+  const violation = (): Violation =>
+    broken('log size/large', { node, bytes: bytes(), limit, max: MAX_RAFT_STATE }, { kind: 'budget' });
+  if (hasSnapshots) await world.until(() => bytes() <= limit, { withinMs: TRIM_MS, everyMs: 100, violation });
 }
 
 /**

@@ -50,6 +50,11 @@ export function programOn(context: BootContext, run: StoreRun, hooks: Hooks = {}
   return go;
 }
 
+/** Returns the number by which a server's global counters get their own range, unless MIT's servers are processes. */
+export function numberBoot(run: StoreRun): number {
+  return run.edition.hasProcesses ? 0 : run.boots++;
+}
+
 /** Boots a server. Resolves once `StartKVServer` has returned, with all that the lab can see of its Raft. */
 export async function startServer(context: BootContext, run: StoreRun): Promise<Pick<Raft, 'status'>> {
   const { maxLogBytes = -1, isTimed }: StoreSettings = context.settings;
@@ -65,7 +70,7 @@ export async function startServer(context: BootContext, run: StoreRun): Promise<
   await new Promise<void>((resolve) => {
     booted = resolve;
     go.boot(isTimed !== true);
-    go.send(INPUT.store(maxLogBytes));
+    go.send(INPUT.store(maxLogBytes, numberBoot(run)));
   });
   return { status: () => status };
 }

@@ -17,10 +17,11 @@ export interface StoreRun extends GoRun {
   latestClerkMs: number;
   /** How many calls of a clerk have returned. */
   answers: number;
+  boots: number;
 }
 
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
-  const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
+  const counts = { clerks: 0, latestClerkMs: 0, answers: 0, boots: 0 };
   return { ...freshGoRun(), versions: new Map(), puts: [], pendingSince: new Map(), ...counts };
 }

@@ -4,7 +4,7 @@ import { packagesWith, type Files, type Solution } from '../../source/solution.t
 import { addPersister, findRaft } from '../raft/solution.ts';
 import { isSingle } from './single/rules.ts';
 import { findSingle } from './single/solution.ts';
-import { addInside, useOwnTypes } from './tester.ts';
+import { addTester, useOwnTypes } from './tester.ts';
 
 const NO_SINGLE = 'There is no package kvsrv with a function StartKVServer.';
 
@@ -62,9 +62,12 @@ function findStore(files: Files): Solution | string {
     withTester: [raft.folder, folder, posix.join(folder, 'rsm')],
     assemble(bench, edition) {
       const imports = { ...addPersister(bench, files, raft.folder, edition), kv: bench.placeOf(folder) };
-      const kind = edition.hasVersions ? 'versioned' : 'append';
-      addInside(bench, files, folder, bench.glue(`kv-${kind}-inside.go`, imports));
-      bench.files.set('main.go', bench.glue(`kv-${kind}.go`, imports));
+      addTester(bench, files, folder, edition.hasVersions ? '' : bench.glue('kv-append-inside.go', imports));
+      addTester(bench, files, posix.join(folder, 'rsm'));
+      bench.files.set(
+        'main.go',
+        bench.glue(edition.hasVersions ? 'kv-versioned.go' : 'kv-append.go', imports),
+      );
       if (edition.hasVersions) useOwnTypes(bench, folder);
     },
   };

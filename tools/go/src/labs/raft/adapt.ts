@@ -15,7 +15,7 @@ import {
 import { paragraph, type FailedRun, type Finding } from '@lockstep/test-harness/explain';
 import { editionNamed } from '../../editions.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
-import { eventually, underRule } from '../../run/under-rule.ts';
+import { eventually, loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { say } from '../../run/words.ts';
 import { ClusterWithAnyTerms, CourseCluster } from './cluster.ts';
@@ -38,8 +38,9 @@ type Seen = RaftSeen | GoFailed | Late;
 let run = freshRun();
 const current = (): RaftRun => run;
 
-/** MIT allows 120 s. Our snapshot tests have a long last round, and our disks take time. */
-const TIME_LIMIT_MS = 150_000;
+/** MIT allows 120 s. Our tests of part D have a long last round. */
+const TIME_LIMIT_MS = { usual: 120_000, snapshots: 150_000 };
+const RESTARTS_ALL = ['raft/D/snapshot-all-crash', 'raft/D/snapshot-init'];
 
 /** The course's service does none of these things. */
 const SETTINGS = { isStrict: false, changesData: false, repeatsSnapshots: false, startsNoOps: false };
@@ -142,6 +143,7 @@ function adaptWorld(world: World): World {
 /** Our election tests demand a little more than MIT's, and that part is advice. */
 async function play(test: Test<Cluster>, world: World, plan: unknown): Promise<void> {
   const Script = test.id === 'raft/A/re-election' ? ClusterWithAnyTerms : CourseCluster;
+  if (RESTARTS_ALL.includes(test.id)) await loseMessagesAsInEdition(world, run, true);
   try {
     await test.run(new Script(world, current), plan);
   } catch (error) {
@@ -158,7 +160,7 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
       current,
       play: (world, plan) => play(test, world, plan),
       checkBasics: (world, needs) => new CourseCluster(world, current).checkBasics(needs),
-      limitMs: () => (run.edition.hasTimeLimit ? TIME_LIMIT_MS : undefined),
+      limitMs: TIME_LIMIT_MS[test.id.startsWith('raft/D/') ? 'snapshots' : 'usual'],
     }),
     settings: { ...test.settings, ...SETTINGS },
     world(plan) {

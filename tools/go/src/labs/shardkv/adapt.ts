@@ -6,6 +6,7 @@ import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
 import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
 import { editionNamed } from '../../editions.ts';
 import { noCrash, NOT_IMPLEMENTED, overriding } from '../../run/judging.ts';
+import { stuckHandler } from '../../run/stuck-handler.ts';
 import { BUDGET, diagnosed } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { rejectedRetry, twoLeaders } from '../kv/explain.ts';
@@ -43,6 +44,7 @@ export function adapt({ id, title, entry, contract, reference, layers }: Lab): L
       () => run.shared.warnings.explain(),
       (failed: FailedRun) => rejectedRetry({ ...failed, servers: [...run.nodes.values()] }, run),
       (failed: FailedRun) => explainShards(failed, run),
+      stuckHandler,
     ],
     serverName: (index) => serversOf(CONFIGURATIONS)[index] ?? '',
     extraNodes({ settings = {} }) {

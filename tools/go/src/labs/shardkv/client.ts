@@ -7,7 +7,7 @@ import { GO } from '../../run/words.ts';
 import { describe, describeCall, METHODS, outcomeOf, type Outcome, type Result } from '../kv/clerks.ts';
 import { programOn } from '../kv/machines.ts';
 import { showConfig, type Config } from './config.ts';
-import { Gate } from './gate.ts';
+import { CallStepper } from './call-stepper.ts';
 import { CONFIGURATIONS, groupOf, namesOf } from './names.ts';
 import type { ShardRun } from './run.ts';
 import { say } from './words.ts';
@@ -31,7 +31,7 @@ export interface Caller {
 
 /** One boot of a machine with clerks or controllers. */
 export class Client {
-  readonly gate = new Gate();
+  readonly stepper = new CallStepper();
   /** For each group that has replied: true if all fields of all its replies were zero, as in the skeleton. */
   readonly isBlank = new Map<number | undefined, boolean>();
   /** How many RPCs the solution has addressed to groups. */
@@ -97,7 +97,7 @@ export class Client {
         this.#calls++;
         if (groupOf(to) !== CONFIGURATIONS) this.groupCalls++;
         const reply = await new Promise((resolve) =>
-          this.gate.pass({ to, method, args }, () => resolve(send())),
+          this.stepper.pass({ to, method, args }, () => resolve(send())),
         );
         if (this.isBlank.get(groupOf(to)) !== false) this.isBlank.set(groupOf(to), isZero(reply));
         return reply;

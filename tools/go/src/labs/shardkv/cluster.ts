@@ -21,8 +21,8 @@ export interface Pending<Result = unknown> {
 
 /** MIT sets no deadline for a call, but gives 120 s to a test with hundreds of them. */
 const STALL_MS = 30_000;
-/** After this long, we check whether a call waits for code that is still the skeleton's. */
-const SKELETON_MS = 2000;
+/** After this long, we check whether a call waits for the skeleton. During an election, replies may be empty too. */
+const SKELETON_MS = 6000;
 
 /** The machines of a run, as a test controls them. */
 export class Cluster {
@@ -141,7 +141,7 @@ export class Cluster {
     if (groups.length > 0 && !groups.includes(false) && run.answers === 0)
       world.fail(broken('not implemented/groups', {}, NOT_IMPLEMENTED));
     if (
-      world.now > 3 * SKELETON_MS &&
+      world.now > SKELETON_MS &&
       run.started.size > 1 &&
       [...run.started].every((one) => world.counters(one, 'raft').calls === 0)
     )

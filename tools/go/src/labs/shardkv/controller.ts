@@ -2,7 +2,7 @@ import { SHARDS } from '@lockstep/api';
 import { Querier } from './administrator.ts';
 import type { Cluster, Pending } from './cluster.ts';
 import { balanced, gidsOf, groupsOf, showConfig, type Config } from './config.ts';
-import type { Outgoing } from './gate.ts';
+import type { Outgoing } from './call-stepper.ts';
 import { CONFIGURATIONS } from './names.ts';
 import { broken, say } from './words.ts';
 
@@ -72,12 +72,12 @@ export class Controller extends Querier {
   /** Lets this many more calls leave the controller's machine, and delays the others. */
   allow(calls: number): Promise<void> {
     const { node } = this.caller;
-    return this.cluster.world.invoke(node, 'network', () => this.cluster.client(node).gate.allow(calls));
+    return this.cluster.world.invoke(node, 'network', () => this.cluster.client(node).stepper.allow(calls));
   }
 
   /** Waits until a call is delayed, and returns it. Returns nothing if the change ends first. */
   async delayed(change: Pending): Promise<Outgoing | undefined> {
-    const { held } = this.cluster.client(this.caller.node).gate;
+    const { held } = this.cluster.client(this.caller.node).stepper;
     await this.cluster.until(change, () => held.length > 0);
     return 'result' in change ? undefined : held[0];
   }

@@ -29,7 +29,6 @@ export interface ShardRun extends StoreRun {
   readonly configs: Map<number, Config>;
   /** The controller's methods that the test has called. */
   readonly methods: Set<string>;
-  boots: number;
   /** The program has only the controller. */
   lacksGroups?: boolean;
 }
@@ -48,6 +47,5 @@ export function freshShardRun(all: readonly NodeId[]): ShardRun {
     destroyed: new Set(),
     configs: new Map(),
     methods: new Set(),
-    boots: 0,
   };
 }

@@ -1,7 +1,7 @@
 import { TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { MAX_RAFT_STATE } from '../kv/limits.ts';
-import { programOn } from '../kv/machines.ts';
+import { numberBoot, programOn } from '../kv/machines.ts';
 import { CONFIGURATIONS, groupOf, namesOf, serversOf } from './names.ts';
 import type { Settings, ShardRun } from './run.ts';
 
@@ -34,7 +34,7 @@ export class Server {
     });
     await go.load();
     go.boot(!isTimed);
-    await go.invoke('number', run.boots++);
+    await go.invoke('number', numberBoot(run));
     const gid = groupOf(id) ?? CONFIGURATIONS;
     await go.invoke(gid > 0 ? 'group' : 'configurations', {
       Gid: gid,

@@ -1,8 +1,7 @@
-import { posix } from 'node:path';
 import { with2024 } from '../../editions.ts';
-import { declaredNames, ownTexts, packagesWith, usualFolders } from '../../source/solution.ts';
-import type { Files, Solution, Workbench } from '../../source/solution.ts';
-import { tokensOf } from '../../source/tokens.ts';
+import { ownTexts, packagesWith, usualFolders } from '../../source/solution.ts';
+import type { Files, Solution } from '../../source/solution.ts';
+import { addTester, useOwnTypes } from '../kv/tester.ts';
 import { addPersister, findRaft } from '../raft/solution.ts';
 
 /** Each package's name, a function that it declares, and the usual name of its folder. */
@@ -21,7 +20,7 @@ const FROM_2025: Record<string, Wanted> = {
 };
 const NO_GROUPS = 'There is a Raft in Go, but no package shardkv with a function StartServer.';
 /** Like the tester, this is in the store's package and reads a private field. */
-const RAFT_OF_SERVER = 'func LockstepRaft(server *ShardKV) interface{} { return server.rf }';
+const RAFT_OF_SERVER = 'package shardkv\nfunc LockstepRaft(server *ShardKV) interface{} { return server.rf }';
 
 /** Finds the sharded store and what it builds on. Returns a sentence if a package is missing or ambiguous. */
 export function findShards(files: Files): Solution | string {
@@ -93,36 +92,7 @@ function solutionOf(files: Files, raft: Solution, folders: Readonly<Record<strin
         bench.glue(`shards-${hasVersions ? 'versioned' : 'controller'}.go`, imports),
       );
       if (hasGroups) bench.files.set('groups.go', bench.glue('shards-append.go', imports));
-      if (!hasVersions) return;
-      const [clerk = '', rpc] = [bench.files.get('kvtest1/kvtest.go'), bench.resolve('kvsrv1/rpc', kv)];
-      bench.files.set('kvtest1/kvtest.go', clerk.replace('lockstep/kvsrv1/rpc', rpc));
+      if (hasVersions) useOwnTypes(bench, kv);
     },
   };
-}
-
-/** Gives a package the names that it may use from its tester's files, and registers its counters. */
-function addTester(bench: Workbench, files: Files, folder: string, more: string): void {
-  const [texts, place] = [ownTexts(files, folder), bench.placeOf(folder)];
-  const clause = /^package (?!main\b)\w+/m.exec(texts.join('\n'))?.[0];
-  if (clause === undefined || ![...bench.files.keys()].some((path) => posix.dirname(path) === place)) return;
-  const declared = declaredNames([...texts, bench.files.get(`${place}/lockstep_borrowed.go`) ?? '']);
-  const inside = bench
-    .glue('shards-inside.go')
-    .replace('package shardkv', clause)
-    .replace(/(?<=^(?:var|const) )\w+/gm, (name) => (declared.has(name) ? '_' : name));
-  const counters = idCounters(texts).map((name) => `var _ = lockstepCounter(&${name})`);
-  bench.files.set(`${place}/lockstep_tester.go`, [inside, more, ...counters, ''].join('\n'));
-}
-
-/** Returns the global variables that a package increments to make ids. See guest/shards/counters.go. */
-export function idCounters(texts: readonly string[]): string[] {
-  const code = texts.flatMap((text) => tokensOf(text).map((token) => token.text)).join(' ');
-  const variables = declaredNames(texts.flatMap((text) => text.match(/^var (?:\([^]*?^\)|\w+)/gm) ?? []));
-  return [...variables].filter(
-    (name) =>
-      /^\w*(?:id|client|clerk|count|seq)\w*$/i.test(name) &&
-      new RegExp(String.raw`(?<!\.) ${name} (?:\+ ?[+=]|= ${name} \+|\. Add \()|Add\w+ \( & ${name} ,`).test(
-        code,
-      ),
-  );
 }

@@ -1,9 +1,9 @@
-import type { KvEntry, NodeId } from '@lockstep/api';
+import type { KvEntry } from '@lockstep/api';
 import type { StoreInput } from '@lockstep/linearizability';
-import { sizeInGob } from '../../run/state.ts';
+import { savedOn } from '../../run/judging.ts';
 import { GO } from '../../run/words.ts';
 import { describeCall, MAYBE, type Outcome } from '../kv/clerks.ts';
-import { MAX_RAFT_STATE } from '../kv/limits.ts';
+import { checkLog, MAX_RAFT_STATE } from '../kv/limits.ts';
 import type { Caller } from './client.ts';
 import type { Cluster, Pending } from './cluster.ts';
 import { shardsOf, type Config } from './config.ts';
@@ -15,6 +15,8 @@ export const QUIET_MS = 1000;
 const CLERKS = 4;
 /** With their pauses, this many attempts at a Put take 30 s. */
 const MOST_ATTEMPTS = 25;
+/** How many writes must lead to a snapshot. The second half is slow, because a server may check its log only rarely. */
+const SNAPSHOT_WRITES = 200;
 
 /** The clerks of a test. The judges check what they read. */
 export class Workload {
@@ -142,17 +144,19 @@ export class Workload {
 
   /** Writes a key until a server of its group has saved a snapshot with all earlier operations. Returns its length. */
   async snapshotSize(gid: number, key: string): Promise<number> {
+    const { world, run } = this.#cluster;
     const node = await this.#cluster.leaderOf(gid);
     const snapshots = new Set<string>();
+    let writes = 0;
     // The first new snapshot may have been taken before this call.
-    for (let writes = 0; snapshots.add(this.#saved(node).snapshot).size < 3; writes++) {
-      if (writes === 200)
-        this.#cluster.world.fail(
-          broken('snapshot kept/never', { node, writes, max: MAX_RAFT_STATE }, { kind: 'budget' }),
-        );
+    while (snapshots.add(savedOn(run, node).snapshot).size < 3 && writes < SNAPSHOT_WRITES) {
       await this.write([key]);
+      if (++writes > SNAPSHOT_WRITES / 2) await world.sleep(30);
     }
-    return this.#saved(node).snapshot.length;
+    const { length } = savedOn(run, node).snapshot;
+    if (length === 0)
+      world.fail(broken('snapshot kept/never', { node, writes, max: MAX_RAFT_STATE }, { kind: 'budget' }));
+    return length;
   }
 
   /** Checks that a group's snapshot shrinks when half of its shards move away. */
@@ -173,23 +177,8 @@ export class Workload {
   /** Checks the size of Raft's state, or that there are no snapshots if `maxraftstate` is -1. */
   async checkLogs(...gids: readonly number[]): Promise<void> {
     const { world, run } = this.#cluster;
-    const [limit, kind] = [run.edition.logFactor * MAX_RAFT_STATE, 'budget'] as const;
-    for (const node of this.#cluster.servers(...gids)) {
-      const bytes = (): number => Math.round(sizeInGob(this.#saved(node).state));
-      if (world.settings['hasSnapshots'] === true)
-        await world.until(() => bytes() <= limit, {
-          withinMs: 5 * QUIET_MS,
-          everyMs: 100,
-          violation: () =>
-            GO.broken('log size/large', { node, bytes: bytes(), limit, max: MAX_RAFT_STATE }, { kind }),
-        });
-      else if (run.edition.forbidsUnwantedSnapshots && this.#saved(node).snapshot !== '')
-        world.fail(GO.broken('snapshot size/unwanted', { node }, { kind }));
-    }
-  }
-
-  #saved(node: NodeId): { state: string; snapshot: string } {
-    return this.#cluster.run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
+    for (const node of this.#cluster.servers(...gids))
+      await checkLog(world, run, node, world.settings['hasSnapshots'] === true);
   }
 
   async #each(

@@ -7,7 +7,7 @@ import { compose, labrpc } from '@lockstep/test-harness/faults';
 import { Lcg } from '@lockstep/test-harness/services';
 import { formatMs, type BootContext, type Test, type Violation } from '@lockstep/test-harness/suite';
 import { editionNamed } from '../../../editions.ts';
-import { noCrash } from '../../../run/judging.ts';
+import { noCrash, unsupported } from '../../../run/judging.ts';
 import { eventually } from '../../../run/under-rule.ts';
 import { rejectedRetry } from '../explain.ts';
 import { linearizability } from '../history.ts';
@@ -80,16 +80,16 @@ export function singleLab(
       run.edition = editionNamed(context.exports['edition']);
       const own = { ...context, exports: { program: context.exports['single'] } } as BootContext;
       if (context.role === 'client') run.clients = new Clients(own, run);
-      const lacking = (): never => {
-        throw new Error("only Lockstep's own tests can use a kvsrv in Go");
-      };
       const server = async (): Promise<object> => {
         const go = programOn(own, run);
         go.boot();
         await go.invoke('start');
-        return { save: lacking };
+        return { save: unsupported };
       };
-      return lab.boot({ ...context, exports: { default: { server, clerk: lacking, lock: lacking } } });
+      return lab.boot({
+        ...context,
+        exports: { default: { server, clerk: unsupported, lock: unsupported } },
+      });
     },
     explain(failed) {
       const { property, kind } = failed.violation;

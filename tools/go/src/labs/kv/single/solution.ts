@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { EDITIONS } from '../../../editions.ts';
 import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../../source/solution.ts';
-import { addInside, useOwnTypes } from '../tester.ts';
+import { addTester, useOwnTypes } from '../tester.ts';
 
 /**
  * Finds the `kvsrv` with or without versions, and its lock. A repository may have both kinds. Returns a sentence if
@@ -31,7 +31,7 @@ export function findSingle(files: Files, hasVersions: boolean): Solution | strin
     assemble(bench) {
       const kv = bench.placeOf(folder);
       if (!hasVersions) {
-        addInside(bench, files, folder, bench.glue('kvsrv-inside.go'));
+        addTester(bench, files, folder);
         return void bench.files.set('main.go', bench.glue('kvsrv-append.go', { kv }));
       }
       const main = bench.glue('kvsrv-versioned.go', {

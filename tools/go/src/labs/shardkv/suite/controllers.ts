@@ -11,6 +11,8 @@ import type { ShardTest } from './test.ts';
 const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
 /** A controller that polls never runs out of calls. The usual design needs about a dozen to move two shards. */
 const MOST_CALLS = 24;
+/** MIT gives a change 2 s once its group is back. We slow down fast retries, so we add a second. */
+const RESUME_MS = 3000;
 
 /**
  * Returns the configuration in which a group has joined and taken only these shards, or has left. Few moves keep
@@ -67,7 +69,7 @@ async function race(cluster: Cluster, headStarts: readonly number[], losesReplie
       for (const { controller, change } of turn < headStart
         ? rivals.slice(0, 1)
         : world.draw.sample(rivals, 2)) {
-        const [call] = cluster.client(change.node).gate.held;
+        const [call] = cluster.client(change.node).stepper.held;
         const isLost = call?.method === 'Put' && mayLose.delete(change.node);
         if (isLost) world.network.block(call.to, change.node);
         await controller.allow(1);
@@ -92,9 +94,11 @@ export const recovery: ShardTest[] = [
     id: 'group-down',
     title: 'A change waits for a group',
     about:
-      'A change needs a group that is down. ChangeConfigTo must keep trying, and finish once the group is back.',
+      'A change needs a group that is down. ChangeConfigTo must keep trying, and finish within 3 s once ' +
+      'the group is back.',
     points: 4,
     course: ['TestJoinLeave5B'],
+    isTimed: true,
     gids: [1, 2],
     async run(cluster) {
       const [admin, load] = await setUp(cluster);
@@ -110,7 +114,7 @@ export const recovery: ShardTest[] = [
         if ('result' in change)
           cluster.world.fail(broken('configurations/too early', { config: showConfig(next), gid: down }));
         await cluster.start(down);
-        await cluster.end(change);
+        await cluster.end(change, RESUME_MS);
         await admin.expect('ChangeConfigTo', next);
       }
       cluster.destroy(1);

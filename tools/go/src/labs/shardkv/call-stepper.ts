@@ -9,10 +9,10 @@ export interface Outgoing {
 }
 
 /**
- * Delays a controller's RPCs, so that a test can stop it at any of its calls. A retry at a group isn't another
- * call.
+ * Delays a controller's RPCs, so that a test can stop it at any of its calls. To send a group the same request again
+ * isn't another call.
  */
-export class Gate {
+export class CallStepper {
   readonly held: (Outgoing & { readonly send: () => void })[] = [];
   readonly #made = new Set<string>();
   #allowed = Infinity;
@@ -26,8 +26,7 @@ export class Gate {
   /** Sends an RPC now, or once it's allowed. */
   pass(call: Outgoing, send: () => void): void {
     if (this.#allowed === Infinity) return send();
-    const { Shard, Num } = Object(call.args) as Record<string, unknown>;
-    const name = JSON.stringify([groupOf(call.to), call.method, Shard, Num]);
+    const name = JSON.stringify([groupOf(call.to), call.method, call.args]);
     const isRetry = groupOf(call.to) !== CONFIGURATIONS && this.#made.has(name);
     if (!isRetry && this.#allowed === 0) return void this.held.push({ ...call, send });
     if (!isRetry) this.#allowed--;

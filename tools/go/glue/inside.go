@@ -1,0 +1,15 @@
+package inside
+
+import (
+	lockstepService "lockstep/service"
+	lockstepTester "lockstep/tester1"
+)
+
+// Some solutions make their ids with these functions of the tester's.
+var randstring = lockstepTester.Randstring
+var randValue = lockstepTester.Randstring
+
+// The skeleton of kvraft uses this constant of the tester's.
+const Gid = lockstepTester.GRP0
+
+var lockstepCounter = lockstepService.Counter
