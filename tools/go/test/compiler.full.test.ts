@@ -58,6 +58,14 @@ describe('the compiler', FIRST_BUILD, () => {
     });
   });
 
+  it("lists a Make with other parameters for review, with Go's own message", async () => {
+    expect(await buildWith(exampleFiles({ 'me int, disk': 'me, port int, disk' }))).toEqual({
+      ok: false,
+      code: 'refused-file',
+      message: expect.stringContaining('not enough arguments in call to raft.Make'),
+    });
+  });
+
   it('uses a vendor folder, but runs no generator and switches to no other toolchain', async () => {
     const mark = join(mkdtempSync(join(tmpdir(), 'lockstep-go-test-')), 'generated');
     const outcome = await buildWith({

@@ -38,18 +38,9 @@ describe('the edition', () => {
     expect(go.editionsOf({ id: 'raft' }, await planted(edits)).join(' ')).toBe(names);
   });
 
-  it.each<[string, ...Edit[]]>([
-    ['Make', ['me int, disk', 'me, port int, disk']],
-    ['Start', ['(int, int, bool)', '(int, error)']],
-    ['GetState', ['(int, bool)', '(me, term int, isLeader bool)']],
-    ['ApplyMsg', ...AS_IN_2024, ['CommandIndex,', 'Slot,']],
-  ])('is refused if its %s is unknown', async (name, ...edits) => {
-    expect(solutionFor('raft', (await planted(edits)).files)).toContain(`its ${name} is from none`);
-  });
-
-  it('is accepted if its Make has a variadic parameter too', async () => {
-    const { files } = await planted([[') raftapi.Raft {', ', labels ...string) raftapi.Raft {']]);
-    expect(solutionFor('raft', files)).toMatchObject({ folder: 'raft1' });
+  it('is refused if its ApplyMsg is unknown', async () => {
+    const { files } = await planted([...AS_IN_2024, ['CommandIndex,', 'Slot,']]);
+    expect(solutionFor('raft', files)).toContain('its ApplyMsg is from none');
   });
 
   it('decides whether a test counts', () => {

@@ -4,9 +4,7 @@ import { countersIn } from '../src/labs/kv/tester.ts';
 import { CallStepper } from '../src/labs/shardkv/call-stepper.ts';
 import { balanced, movedShards, shardsOf } from '../src/labs/shardkv/config.ts';
 import { keysOf, shardOfKey, upTo } from '../src/labs/shardkv/names.ts';
-import { findShards } from '../src/labs/shardkv/solution.ts';
 import { describeParts, PARTS } from '../src/labs/shardkv/suite/index.ts';
-import { planted } from './example.ts';
 
 it.each([2024, 2025])('the store of %i has 100 points, and three different keys of each shard', (year) => {
   const edition = editionNamed(year);
@@ -67,17 +65,3 @@ it.each([
 ])('the counters of ids in %j are %j', (text, names) => {
   expect(countersIn([`package p\n${text}\n`])).toEqual(names);
 });
-
-it.each([
-  ['leases bool', expect.stringContaining('with leases')],
-  ['servers []string', expect.stringContaining('more parameters')],
-  ['options ...int', expect.objectContaining({ folder: 'shardkv1' })],
-])(
-  'a controller with the added parameter "%s" is refused only with the right reason',
-  async (added, found) => {
-    const { files } = await planted([
-      ['*tester.Clnt)', `*tester.Clnt, ${added})`, 'shardkv1/shardctrler/controller.go'],
-    ]);
-    expect(findShards(files)).toEqual(found);
-  },
-);

@@ -42,12 +42,6 @@ func appendOpaque(text []byte, value any) ([]byte, error) {
 	return appendString(text, data.String()), err
 }
 
-// Decode reads the result of AppendMarked into the variable that target points to.
-func Decode(encoding []byte, target any) error {
-	shape, text, _ := bytes.Cut(encoding, []byte{'='})
-	return DecodeShaped(string(shape), text, target)
-}
-
 // DecodeShaped reads the results of Append into the variable that target points to.
 func DecodeShaped(shape string, text []byte, target any) error {
 	if shape == opaque {

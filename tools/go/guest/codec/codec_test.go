@@ -206,3 +206,9 @@ func compare(b *testing.B, withGob func(*bytes.Buffer), withCodec func()) {
 		}
 	})
 }
+
+// Decode reads the result of AppendMarked into the variable that target points to.
+func Decode(encoding []byte, target any) error {
+	shape, text, _ := bytes.Cut(encoding, []byte{'='})
+	return DecodeShaped(string(shape), text, target)
+}

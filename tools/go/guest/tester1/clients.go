@@ -1,9 +1,9 @@
 package tester
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 
 	"lockstep/labrpc"
 )
@@ -31,32 +31,25 @@ func ServerName(group Tgid, index int) string { return fmt.Sprintf("server-%d-%d
 
 // Clnt connects one clerk to the servers.
 type Clnt struct {
-	ends    []*labrpc.ClientEnd
-	names   []string
 	makeEnd func(server string) *labrpc.ClientEnd
 }
 
 // LockstepNamedClient returns a client that can call any server.
-func LockstepNamedClient(makeEnd func(server string) *labrpc.ClientEnd) *Clnt {
-	return &Clnt{makeEnd: makeEnd}
-}
+func LockstepNamedClient(makeEnd func(server string) *labrpc.ClientEnd) *Clnt { return &Clnt{makeEnd} }
 
 // LockstepClient returns the arguments of MakeClerk.
-func LockstepClient(ends []*labrpc.ClientEnd) (*Clnt, []string) {
-	client := &Clnt{ends: ends}
-	for i := range ends {
-		client.names = append(client.names, ServerName(GRP0, i))
+func LockstepClient(ends []*labrpc.ClientEnd) (_ *Clnt, names []string) {
+	byName := map[string]*labrpc.ClientEnd{}
+	for i, end := range ends {
+		names = append(names, ServerName(GRP0, i))
+		byName[names[i]] = end
 	}
-	return client, slices.Clone(client.names)
+	return &Clnt{func(name string) *labrpc.ClientEnd { return cmp.Or(byName[name], labrpc.Named(name, nil)) }}, names
 }
 
 // Call is like the Call of a ClientEnd. It returns false if no server has this name.
 func (client *Clnt) Call(server, method string, args, reply any) bool {
-	if client.makeEnd != nil {
-		return client.makeEnd(server).Call(method, args, reply)
-	}
-	index := slices.Index(client.names, server)
-	return index >= 0 && client.ends[index].Call(method, args, reply)
+	return client.makeEnd(server).Call(method, args, reply)
 }
 
 // Randstring returns a string of random letters.

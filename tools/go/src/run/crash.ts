@@ -1,21 +1,15 @@
-import { Exit } from './machine.ts';
-import { MEMORY_MIB } from './protocol.ts';
+import { Exit, type Machine } from './machine.ts';
+import { fromBytes, MEMORY_MIB } from './protocol.ts';
 import { ownFrames } from './stacks.ts';
 
-/** What a program leaves behind when an error ends its step. */
-export interface Remains {
-  readonly printed: string;
-  readonly memoryBytes: number;
-  /** The stack trace that a hook reported last. */
-  readonly trace: string;
-}
-
-/** Says why and where a program has ended. Throws the error again if the program isn't at fault. */
-export function crashOf(
-  error: unknown,
-  { printed, memoryBytes, trace }: Remains,
-): [error: string, frames: string[]] {
-  const share = memoryBytes / (MEMORY_MIB * 2 ** 20);
+/**
+ * Says why and where a program has ended. Throws the error again if the program isn't at fault.
+ *
+ * @param trace the stack trace that a hook reported last.
+ */
+export function crashOf(error: unknown, machine: Machine, trace: string): [error: string, frames: string[]] {
+  const printed = fromBytes(machine.printed);
+  const share = machine.size / (MEMORY_MIB * 2 ** 20);
   // Below its limit, an instance can run out of memory only if this machine does.
   if (/cannot allocate (\d{1,6})-byte/.test(printed) && share < 0.5) throw error;
   // The program's last line may lack its line break.

@@ -142,12 +142,7 @@ export class Instance {
     try {
       run();
     } catch (error) {
-      const { printed, size } = this.machine;
-      const crash = crashOf(error, {
-        printed: fromBytes(printed),
-        memoryBytes: size,
-        trace: this.#exitTrace,
-      });
+      const crash = crashOf(error, this.machine, this.#exitTrace);
       if (!this.isStopped) this.#owner.crashed(...crash);
       this.isStopped = true;
     }

@@ -1,7 +1,7 @@
 /* What the adapters of all labs share: the state of a run, failures of the Go program itself, and advice. */
 import type { NodeId } from '@lockstep/api';
 import { ViolationError } from '@lockstep/test-harness/suite';
-import type { BootContext, Judge, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import type { BootContext, Judge, Lab, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { LATEST, type Edition } from '../editions.ts';
 import { Shared, type GoServer } from './server.ts';
 
@@ -74,4 +74,11 @@ export function overriding<T extends object>(original: T, own: Partial<T>): T {
 /** Stands for a function of a lab's contract that no test of a Go solution calls. */
 export function unsupported(): never {
   throw new Error("only Lockstep's own tests can use this part of a Go solution");
+}
+
+type Identity = Pick<Lab, 'id' | 'title' | 'entry' | 'contract' | 'reference' | 'layers'>;
+
+/** Returns what remains of a lab whose tests in Go are all different. */
+export function identityOf({ id, title, entry, contract, reference, layers }: Lab): Identity {
+  return { id, title, entry, contract, reference, layers };
 }

@@ -3,6 +3,7 @@ import type { FailedRun } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { BootContext, Lab, Test } from '@lockstep/test-harness/suite';
+import { identityOf } from '../../run/judging.ts';
 import { explain } from './explain.ts';
 import { drawFault, type DrawnFault } from './faults.ts';
 import { COORDINATOR, Job, type Setup, type World } from './job.ts';
@@ -22,14 +23,8 @@ let job: Job | undefined;
 
 /** Adapts the lab. */
 export function adapt(lab: Lab): Lab<BootContext<Noted>, World, Noted> {
-  const { id, title, entry, contract, reference, layers } = lab;
   return {
-    id,
-    title,
-    entry,
-    contract,
-    reference,
-    layers,
+    ...identityOf(lab),
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map(withScript) })),
     serverName: (index) => `w${index + 1}`,
     extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],

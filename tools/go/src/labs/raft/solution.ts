@@ -3,7 +3,7 @@ import { EDITIONS, type Edition } from '../../editions.ts';
 import { addedMethods } from '../../source/persister.ts';
 import { filesIn, isTesters, ownTexts, packagesWith, usualFolders, wordsOf } from '../../source/solution.ts';
 import type { Files, Solution, Workbench } from '../../source/solution.ts';
-import { closing, declarationsOf, tokensOf } from '../../source/tokens.ts';
+import { declarationsOf, tokensOf } from '../../source/tokens.ts';
 
 const PERSISTER = 'tester1/persister.go';
 
@@ -15,12 +15,9 @@ export function findRaft(files: Files): Solution | string {
   if (others.length > 0)
     return `There is more than one Raft in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
   const own = ownTexts(files, folder);
-  const unknown = unknownDeclaration(own);
-  if (unknown !== undefined)
-    return `This Raft has an interface that Lockstep doesn't know: its ${unknown} is from none of MIT's editions.`;
-  const hasRaftApi = own.some((text) =>
-    tokensOf(text).some((token) => /[/"](?:raftapi|tester1)"$/.test(token.text)),
-  );
+  if (own.some(hasUnknownApplyMsg))
+    return "This Raft has an interface that Lockstep doesn't know: its ApplyMsg is from none of MIT's editions.";
+  const hasRaftApi = own.flatMap(tokensOf).some(({ text }) => /[/"](?:raftapi|tester1)"$/.test(text));
   const buildable = EDITIONS.filter((edition) => edition.hasRaftApi === hasRaftApi);
   return {
     folder,
@@ -44,40 +41,13 @@ function editionsOf(files: Files, folder: string, among: readonly Edition[]): Ed
   return among.filter((edition) => edition.fits(own)).sort((a, b) => a.preference - b.preference);
 }
 
-/** The number of parameters and results that these have in all editions. */
-const SIGNATURES = new Map([
-  ['Make', [4, 1]],
-  ['Raft.Start', [1, 3]],
-  ['Raft.GetState', [0, 2]],
-]);
-
-/** Other courses have changed MIT's skeleton. Returns the name of a declaration that we couldn't call or read. */
-function unknownDeclaration(texts: readonly string[]): string | undefined {
-  for (const tokens of texts.flatMap((text) => declarationsOf(tokensOf(text)))) {
-    const words = tokens.map(({ text }) => text);
-    const head = words.slice(0, 8).join(' ');
-    if (head.startsWith('type ApplyMsg struct')) {
-      const hasIndex = words.includes('Index') || words.includes('CommandIndex');
-      if (!hasIndex || !words.includes('Command')) return 'ApplyMsg';
-    }
-    const [start, receiver, name = ''] = /^func (\( \w+ \* Raft \) )?(\w+) \(/.exec(head) ?? [];
-    const expected = SIGNATURES.get(receiver === undefined ? name : `Raft.${name}`);
-    // If the brackets don't match, the compiler has the better message.
-    if (start === undefined || expected === undefined || words.at(-1) !== '}') continue;
-    const lengthAt = (open: number): number => {
-      if (words[open] !== '(') return words[open] === '{' ? 0 : 1;
-      let count = 0;
-      for (let i = open + 1, end = closing(tokens, open); i < end; i = closing(tokens, i) + 1) {
-        if (i === open + 1 || words[i - 1] === ',') count++;
-        // The tester can leave out a variadic parameter.
-        if (words.slice(i, i + 3).join('') === '...') count--;
-      }
-      return count;
-    };
-    const open = start.split(' ').length - 1;
-    if (lengthAt(open) !== expected[0] || lengthAt(closing(tokens, open) + 1) !== expected[1]) return name;
-  }
-  return undefined;
+/** The compiler checks the functions that we call, but guest/service finds the fields of `ApplyMsg` by reflection. */
+function hasUnknownApplyMsg(text: string): boolean {
+  return declarationsOf(tokensOf(text)).some((tokens) => {
+    const words = tokens.map((token) => token.text);
+    const isKnown = words.includes('Command') && (words.includes('Index') || words.includes('CommandIndex'));
+    return words.slice(0, 3).join(' ') === 'type ApplyMsg struct' && !isKnown;
+  });
 }
 
 /** Gives a Raft its edition's Persister. Returns the import paths of the Raft, its `ApplyMsg` and its Persister. */

@@ -5,7 +5,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
 import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
 import { editionNamed } from '../../editions.ts';
-import { noCrash, NOT_IMPLEMENTED, overriding } from '../../run/judging.ts';
+import { identityOf, noCrash, NOT_IMPLEMENTED, overriding } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
 import { BUDGET, diagnosed } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
@@ -17,7 +17,7 @@ import { explainShards } from './explain.ts';
 import { CONFIGURATIONS, groupOf, serversOf } from './names.ts';
 import { freshShardRun, type Settings } from './run.ts';
 import { Server } from './server.ts';
-import { PARTS } from './suite/index.ts';
+import { infoOf, PARTS } from './suite/index.ts';
 import type { ShardTest } from './suite/test.ts';
 import { broken } from './words.ts';
 
@@ -28,14 +28,9 @@ const LIMIT_MS = 600_000;
 let run = freshShardRun([]);
 
 /** Adapts the lab. */
-export function adapt({ id, title, entry, contract, reference, layers }: Lab): Lab<Driver, Cluster> {
+export function adapt(lab: Lab): Lab<Driver, Cluster> {
   return {
-    id,
-    title,
-    entry,
-    contract,
-    reference,
-    layers,
+    ...identityOf(lab),
     waitsForHandlers: true,
     traceHints: { vocabulary },
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map((test) => adaptTest(test, part.servers)) })),
@@ -69,16 +64,11 @@ export function adapt({ id, title, entry, contract, reference, layers }: Lab): L
 }
 
 function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
-  const { id, title, about, points, course = [], isUnreliable = false, run: script, ...settings } = test;
+  const { gids, clients, clerks, hasSnapshots, isTimed, run: script } = test;
   return {
-    id,
-    title,
-    about,
-    points,
-    course,
-    servers,
-    settings,
-    network: () => labrpc({ unreliable: isUnreliable }),
+    ...infoOf(test, servers),
+    settings: { gids, clients, clerks, hasSnapshots, isTimed },
+    network: () => labrpc({ unreliable: test.isUnreliable === true }),
     budget: BUDGET,
     timeLimitMs: LIMIT_MS,
     // The scripts check results themselves, so shrinking must not leave out any of their steps.
@@ -86,7 +76,7 @@ function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
       cluster.world.uncut(async () => {
         const { world } = cluster;
         await world.sleep(1);
-        if (run.lacksGroups === true && settings.gids !== undefined)
+        if (run.lacksGroups === true && gids !== undefined)
           world.fail(broken('not implemented/package', {}, NOT_IMPLEMENTED));
         await script(cluster).catch((error: unknown) => {
           // A kvsrv never sends an RPC, so it must not be taken for a silent Raft.

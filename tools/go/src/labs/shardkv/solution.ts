@@ -1,5 +1,5 @@
 import { with2024 } from '../../editions.ts';
-import { ownTexts, packagesWith, usualFolders } from '../../source/solution.ts';
+import { packagesWith, usualFolders } from '../../source/solution.ts';
 import type { Files, Solution } from '../../source/solution.ts';
 import { addTester, useOwnTypes } from '../kv/tester.ts';
 import { addPersister, findRaft } from '../raft/solution.ts';
@@ -40,13 +40,6 @@ export function findShards(files: Files): Solution | string {
       return `There is a Raft in Go, but no package ${name} with a function ${declares}.`;
   }
   const { controller = '', kv } = folders;
-  const added = /^func MakeShardCtrler\([^),]*,\s*(\w+ (?!\.)[^)]*)/m.exec(
-    ownTexts(files, controller).join('\n'),
-  )?.[1];
-  if (added !== undefined)
-    return /lease/i.test(added)
-      ? "This controller has an interface with leases, which MIT replaced during 2025. Lockstep doesn't run it."
-      : "MakeShardCtrler has more parameters than in MIT's skeleton, so Lockstep can't call it.";
   const whole = solutionOf(files, raft, folders);
   if (hasVersions) return whole;
   const isInPartA = (test: string): boolean => test.includes('/A/');

@@ -18,8 +18,7 @@ import { explainLock, explainResult } from './explain.ts';
 import { oldValues } from './history.ts';
 import { lockBasic, lockContention, lockInDoubt, lockUnreliable } from './lock-tests.ts';
 import { memory } from './memory-test.ts';
-import { aimedLoss, type SingleRun } from './run.ts';
-import type { Script, Stage } from './stage.ts';
+import { aimedLoss, type Script, type SingleRun, type Stage } from './run.ts';
 import { basic, concurrent, oneKey, unreliable } from './store-tests.ts';
 import { broken } from './words.ts';
 

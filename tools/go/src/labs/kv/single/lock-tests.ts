@@ -1,7 +1,6 @@
 /* The tests of the lock. A judge checks that it never has two holders. */
 import { Locks, type Lock } from './locks.ts';
-import type { Loss } from './run.ts';
-import type { Script, Stage } from './stage.ts';
+import type { Loss, Script, Stage } from './run.ts';
 
 const NAME = 'l';
 const HOLD_MS = 10;

@@ -1,5 +1,5 @@
 /* MIT's tests of memory, with fewer clerks and smaller values. */
-import type { Script, Stage } from './stage.ts';
+import type { Script, Stage } from './run.ts';
 import { broken, say } from './words.ts';
 
 /**

@@ -2,8 +2,7 @@
 import { broken as brokenInGo } from '../../../run/words.ts';
 import { MAYBE } from '../clerks.ts';
 import { describe, type Call } from './clients.ts';
-import type { Loss } from './run.ts';
-import type { Script, Stage } from './stage.ts';
+import type { Loss, Script, Stage } from './run.ts';
 import { broken, say } from './words.ts';
 
 const [OK, NO_KEY] = [{ Err: 'OK' }, { Err: 'ErrNoKey' }];

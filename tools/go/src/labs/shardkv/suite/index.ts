@@ -2,7 +2,7 @@
  * MIT's two sharded stores differ from our lab in their shards, their controllers and their faults. So they have their
  * own tests, in MIT's parts. Each is as short as it can be, because a dozen Go programs are expensive to simulate.
  */
-import type { PartInfo } from '@lockstep/test-harness/runner';
+import type { PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import type { Edition } from '../../../editions.ts';
 import { configurations } from './configurations.ts';
 import { competition, recovery } from './controllers.ts';
@@ -40,14 +40,11 @@ export const PARTS: readonly ShardPart[] = [...UP_TO_2024, ...FROM_2025];
 export function describeParts({ hasVersions }: Edition): PartInfo[] {
   return (hasVersions ? FROM_2025 : UP_TO_2024).map(({ servers, tests, ...rest }) => ({
     ...rest,
-    tests: tests.map(({ id, title, about, points, course = [] }) => ({
-      id,
-      title,
-      about,
-      points,
-      course,
-      servers,
-      situations: {},
-    })),
+    tests: tests.map((test) => infoOf(test, servers)),
   }));
+}
+
+/** Returns a test without its script and its settings. */
+export function infoOf({ id, title, about, points, course = [] }: ShardTest, servers: number): TestInfo {
+  return { id, title, about, points, course, servers, situations: {} };
 }
