@@ -30,7 +30,8 @@ export const go: Language = {
   },
   partsOf: ({ id }, { edition }) => LABS.get(id)?.parts?.(editionNamed(edition)),
   suitesOf({ id }, name) {
-    const [parts, edition] = [LABS.get(id)?.parts, findEdition(name)];
+    const parts = LABS.get(id)?.parts;
+    const edition = findEdition(name);
     return parts === undefined ? [] : (edition === undefined ? EDITIONS.toReversed() : [edition]).map(parts);
   },
   whySkipped(test, { edition }) {

@@ -49,7 +49,9 @@ export class Descriptors {
    *   counts as printed. It can write to any path, because the student's machine may have that folder.
    */
   constructor(print: (bytes: Buffer) => void, shared?: FileSystem) {
-    [this.#print, this.#files, this.#isForLogs] = [print, shared, shared === undefined];
+    this.#print = print;
+    this.#files = shared;
+    this.#isForLogs = shared === undefined;
   }
 
   get files(): FileSystem {

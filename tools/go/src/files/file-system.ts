@@ -99,7 +99,8 @@ export class FileSystem {
 
   /** Removes a name. Descriptors that have the file open keep working. */
   remove(path: string, kind: 'file' | 'folder'): void {
-    const [inode, [entries, name]] = [this.get(path), this.#place(path)];
+    const inode = this.get(path);
+    const [entries, name] = this.#place(path);
     if (kind !== kindOf(inode)) fail(kind === 'file' ? 'EISDIR' : 'ENOTDIR');
     if (name === '' || (inode.entries?.size ?? 0) > 0) fail('ENOTEMPTY');
     entries.delete(name);

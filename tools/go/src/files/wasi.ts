@@ -16,7 +16,8 @@ export interface Caller {
 type Call = (...numbers: number[]) => number | void;
 
 const TYPE = { terminal: 2, folder: 3, file: 4 };
-const [NON_BLOCKING, ENTRY_BYTES] = [4, 24];
+const NON_BLOCKING = 4;
+const ENTRY_BYTES = 24;
 
 /** Returns the functions that a WebAssembly instance imports. */
 export function fileCalls(caller: Caller): Record<string, (...given: (number | bigint)[]) => number> {
@@ -36,7 +37,8 @@ export function fileCalls(caller: Caller): Record<string, (...given: (number | b
   const plain = Object.fromEntries(calls.map(([name, call]) => [name, guarded(call)]));
   const gated = Object.entries(operations(caller)).map(([name, describe]) => {
     const call = (...given: (number | bigint)[]): number => {
-      const [gate, perform] = [caller.gate(), () => plain[name]?.(...given) ?? ERRNO.ENOSYS];
+      const gate = caller.gate();
+      const perform = () => plain[name]?.(...given) ?? ERRNO.ENOSYS;
       const operation = gate && unlessFailing(() => describe(...given.map(Number)));
       return gate === undefined || operation === undefined ? perform() : gate(operation, perform);
     };
@@ -122,7 +124,8 @@ function descriptorCalls(caller: Caller): Record<string, Call> {
     fd_sync: (fd) => void inodeOf(fd),
     fd_close: (fd) => caller.descriptors().close(fd),
     fd_readdir(fd, at, size, first, out) {
-      const [opened, memory] = [caller.descriptors().get(fd), caller.memory()];
+      const opened = caller.descriptors().get(fd);
+      const memory = caller.memory();
       if (first === 0 || opened.listing === undefined) opened.listing = [...entriesOf(opened.inode)];
       let used = 0;
       for (const [i, [name, inode]] of opened.listing.slice(first, first + size).entries()) {

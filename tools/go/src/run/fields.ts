@@ -24,7 +24,8 @@ export class Fields {
   #struct: readonly [address: number, type: number] = [0, 0];
 
   constructor(program: string, show: Show) {
-    [this.#program, this.#show] = [program, show];
+    this.#program = program;
+    this.#show = show;
   }
 
   /** Sets the struct to show, and the services on top of it. Go never moves them. */
@@ -50,11 +51,9 @@ export class Fields {
 
   /** Nested structs get dotted names, and each element of a slice of structs gets its own row. */
   #read(memory: Buffer, layoutOf: LayoutOf): Map<string, string> {
-    const [values, fields, seen] = [
-      new Values(memory, layoutOf),
-      new Map<string, string>(),
-      new Set([this.#struct[0]]),
-    ];
+    const values = new Values(memory, layoutOf);
+    const fields = new Map<string, string>();
+    const seen = new Set([this.#struct[0]]);
     const isOwnStruct = ({ Kind, Package, Element }: Layout): boolean =>
       Kind === 'ptr' ? isOwnStruct(layoutOf(Element)) : Kind === 'struct' && /^(?:solution|$)/.test(Package);
     let count = 0;

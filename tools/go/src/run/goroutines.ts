@@ -37,7 +37,8 @@ export class Goroutines {
   readonly #known: { readonly stamp: number; readonly blocked: Blocked | undefined }[] = [];
 
   constructor(program: string, report: BootContext['switched']) {
-    [this.#program, this.#report] = [program, report];
+    this.#program = program;
+    this.#report = report;
   }
 
   /** Call this after each step. */
@@ -65,10 +66,8 @@ export class Goroutines {
     const [woken, stopped]: [Blocked[], Blocked[]] = [[], []];
     for (let i = 0; i < Math.min(count, MOST_GOROUTINES); i++) {
       const at = memory.readUInt32LE(first + 8 * i);
-      const [known, stamp] = [
-        this.#known[i],
-        memory.readUInt32LE(at + id) * 256 + memory.readUInt8(at + switches),
-      ];
+      const known = this.#known[i];
+      const stamp = memory.readUInt32LE(at + id) * 256 + memory.readUInt8(at + switches);
       if (known?.stamp === stamp) continue;
       const blocked = this.#unwind(memory, at + registers, memory.readUInt32LE(at + channels) !== 0);
       this.#known[i] = { stamp, blocked };
@@ -81,10 +80,8 @@ export class Goroutines {
   /** @param isQueued whether the goroutine is in a channel's queue. A nil channel has none. */
   #unwind(memory: Buffer, registers: number, isQueued: boolean): Blocked | undefined {
     const frameAt = symbolsOf(this.#program).unwind as (address: number) => Frame;
-    let [pointer, frame] = [
-      memory.readUInt32LE(registers),
-      frameAt(memory.readUIntLE(registers + 8, 6) || 1),
-    ];
+    let pointer = memory.readUInt32LE(registers);
+    let frame = frameAt(memory.readUIntLE(registers + 8, 6) || 1);
     // A goroutine that has ended stays in the list.
     if (frame.Functions?.[0] !== 'runtime.gopark') return undefined;
     const stack: SourcePlace[] = [];

@@ -249,7 +249,8 @@ export class Machine {
   /** The scheduler calls this before it sleeps. That ends the step, and tells us when the next timer is due. */
   #poll(asked: number, events: number, count: number): number {
     const words = this.#words;
-    let [waitNs, idle] = [Infinity, -1];
+    let waitNs = Infinity;
+    let idle = -1;
     for (let at = asked; at < asked + 48 * count; at += 48) {
       if (words.getUint8(at + 8) === 0)
         waitNs = words.getUint32(at + 24, true) + words.getUint32(at + 28, true) * 2 ** 32;

@@ -61,7 +61,8 @@ function whole(state: string): Map<string, string> {
 function linesOf(state: string): Map<string, string> {
   if (state === '') return new Map();
   if (!isLines(state)) return whole(state);
-  const [lines, heads] = [new Map<string, string>(), [] as string[]];
+  const lines = new Map<string, string>();
+  const heads = [] as string[];
   for (let from = 0; from < state.length;) {
     const [equals, end] = [state.indexOf('=', from), state.indexOf('\n', from)];
     if (equals < 0 || equals > end) return whole(state);
@@ -88,7 +89,8 @@ function changed(name: string, before: Value, line: string, batch: [string, unkn
   if (text !== before.text) batch.push([name, shown(name, text)]);
   const ends = before.ends.slice(0, sameEntries(before, list));
   for (let from = (ends.at(-1) ?? -1) + 2; from < list.length;) {
-    const [i, next] = [ends.length, list.indexOf('\t', from)];
+    const i = ends.length;
+    const next = list.indexOf('\t', from);
     const end = next < 0 ? list.length : next - 1;
     const entry = list.slice(from, end);
     const old = i < before.ends.length && before.list.slice((before.ends[i - 1] ?? -1) + 2, before.ends[i]);

@@ -1,6 +1,9 @@
 import type { Layout, LayoutOf } from './symbols.ts';
 
-const [WORD, MOST_ITEMS, MOST_CHARACTERS, MOST_DEPTH] = [8, 16, 60, 4];
+const WORD = 8;
+const MOST_ITEMS = 16;
+const MOST_CHARACTERS = 60;
+const MOST_DEPTH = 4;
 /** A type's own description is followed by those of a map's key, element and group of slots. */
 const GROUP_OF_MAP = 64;
 /** `time.Time` counts from 1885 or from the year 1. Our clock starts one millisecond after 2025 begins. */
@@ -13,7 +16,8 @@ export class Values {
   readonly #layoutOf: LayoutOf;
 
   constructor(memory: Buffer, layoutOf: LayoutOf) {
-    [this.#memory, this.#layoutOf] = [memory, layoutOf];
+    this.#memory = memory;
+    this.#layoutOf = layoutOf;
   }
 
   /** Reads a pointer or a length. They have 64 bits, but fit into 32. */

@@ -19,7 +19,8 @@ export class Warnings {
 
   /** Returns the warning about a field or an error, unless a machine has given it before. */
   add(kind: number, what: string): Sentence | undefined {
-    const [id, key] = [WARNINGS[kind], `${kind} ${what}`];
+    const id = WARNINGS[kind];
+    const key = `${kind} ${what}`;
     if (id === undefined || this.#given.has(key)) return undefined;
     this.#given.add(key);
     const sentence = say(id, { what });

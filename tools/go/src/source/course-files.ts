@@ -51,7 +51,8 @@ export function ownFiles(files: Files, solution: Solution): Map<string, string> 
   const candidates = all.filter(
     (folder) => !COURSE_PACKAGE.test(folder) && !solution.packages.includes(folder),
   );
-  const [folders, own] = [new Set(solution.ownPackages ?? [solution.folder]), new Map<string, string>()];
+  const folders = new Set(solution.ownPackages ?? [solution.folder]);
+  const own = new Map<string, string>();
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     for (const [path, text] of filesIn(files, folder).filter((file) => !isTesters(...file))) {
@@ -83,7 +84,8 @@ const PRINTS = /^(?:\w*[Pp]rint(?:f|ln)?|[Dd]ebug\w*|Logf?|Annotate\w*)$/;
 function normalized(tokens: readonly Token[]): string[] {
   const lines: string[][] = [[]];
   for (let i = 0; i < tokens.length; i++) {
-    const [text = '', line = []] = [tokens[i]?.text, lines.at(-1)];
+    const text = tokens[i]?.text ?? '';
+    const line = lines.at(-1) ?? [];
     const isCall = tokens[i + 1]?.text === '(';
     if (isCall && /^(?:Sprintf?|Fatal(?:f|ln)?|panic)$/.test(text)) {
       if (line.at(-1) === '.') line.length -= 2;

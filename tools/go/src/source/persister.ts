@@ -65,7 +65,8 @@ export function besidesPersister(theirs: string, others: readonly string[]): str
 }
 
 function blanked(source: string, tokens: readonly Token[]): Edit {
-  const [at = 0, last] = [tokens[0]?.at, tokens.at(-1)];
+  const at = tokens[0]?.at ?? 0;
+  const last = tokens.at(-1);
   const old = source.slice(at, last && last.at + last.text.length);
   return { at, length: old.length, text: old.replace(/.+/g, '') };
 }

@@ -17,7 +17,8 @@ export function earlyRegistrations(tokens: readonly Token[], globals: ReadonlySe
   const aliases = tokens.filter((_, i) => /["/](?:lab)?gob"$/.test(tokens[i + 1]?.text ?? ''));
   const packages = new Set(['gob', 'labgob', ...aliases.map(({ text }) => text)]);
   return declarationsOf(tokens).flatMap((declaration) => {
-    const [first, words] = [declaration[0], declaration.map(({ text }) => text)];
+    const first = declaration[0];
+    const words = declaration.map(({ text }) => text);
     if (first?.text !== 'func' || words[1] === 'init') return [];
     const calls = words.flatMap((word, i) => {
       if (!packages.has(word) || words.slice(i + 1, i + 4).join('') !== '.Register(') return [];

@@ -159,7 +159,9 @@ export function borrowedDeclarations(files: Files, folder: string): string[] {
   const lenders = all.filter((file) => isDropped(file) && !isPersister(file[0]));
   return lenders.flatMap(([, source]) =>
     declarationsOf(tokensOf(source)).flatMap((tokens) => {
-      const [first, name, last] = [tokens[0], tokens[1]?.text ?? '', tokens.at(-1)];
+      const first = tokens[0];
+      const name = tokens[1]?.text ?? '';
+      const last = tokens.at(-1);
       if (first === undefined || last === undefined || !/^(?:const|func|type)$/.test(first.text)) return [];
       const text = source.slice(first.at, last.at + last.text.length);
       const isPlain = !tokens.some((token) => token.text === '.') && !/Persister|config/.test(text);

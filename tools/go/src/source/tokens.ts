@@ -58,7 +58,8 @@ export interface Edit {
 
 /** Applies edits that don't overlap. */
 export function edited(source: string, edits: readonly Edit[]): string {
-  let [result, from] = ['', 0];
+  let result = '';
+  let from = 0;
   for (const { at, text, length = 0 } of edits.toSorted((a, b) => a.at - b.at)) {
     result += source.slice(from, at) + text;
     from = at + length;

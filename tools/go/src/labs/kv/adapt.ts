@@ -50,7 +50,8 @@ export function adapt(lab: KvLab): KvLab {
       ),
     ],
     judges(world) {
-      [isAlone, absence] = [world.settings['isAlone'] === true, undefined];
+      isAlone = world.settings['isAlone'] === true;
+      absence = undefined;
       return [
         { property: 'not implemented', observe: () => absence },
         ...(isAlone ? single : replicated).judges(world),

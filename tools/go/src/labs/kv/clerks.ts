@@ -44,7 +44,8 @@ export class Clerks {
   #hasCalled = false;
 
   constructor(context: BootContext, run: StoreRun) {
-    [this.#context, this.#run] = [context, run];
+    this.#context = context;
+    this.#run = run;
     run.pendingSince.set(context.host.id, this.#since);
     const name = `${context.host.id}.${context.boot}`;
     const shown = (input: StoreInput, outcome?: Outcome): string | Sentence =>
@@ -75,7 +76,8 @@ export class Clerks {
   }
 
   async #another(): Promise<number> {
-    const [run, { clock }] = [this.#run, this.#context.host];
+    const run = this.#run;
+    const { clock } = this.#context.host;
     const number = run.clerks++;
     run.latestClerkMs = Math.max(clock.now(), run.latestClerkMs + APART_MS);
     await clock.sleep(run.latestClerkMs - clock.now());

@@ -128,7 +128,8 @@ function adaptWorld(world: World): World {
       const result = await world.invoke(node, name, (driver) => {
         run.slowStart = undefined;
         const returned = body(driver);
-        [call.slow, call.driver] = [run.slowStart, driver];
+        call.slow = run.slowStart;
+        call.driver = driver;
         return returned;
       });
       const { slow, driver } = call;

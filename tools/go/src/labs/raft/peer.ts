@@ -101,7 +101,8 @@ export class RaftPeer implements Raft {
       return result;
     }
     if (!isOver) this.#starts.set(data, { call, deadline: this.#watchdog.expect('no deadlock/Start') });
-    [run.slowStart, run.hasMissedStart] = [call, true];
+    run.slowStart = call;
+    run.hasMissedStart = true;
     return undefined;
   }
 
@@ -118,7 +119,8 @@ export class RaftPeer implements Raft {
 
   /** If the course's service doesn't read the stored snapshot, a Raft may store it in any form. */
   #restoreStored(): void {
-    const [{ snapshot }, { edition, snapshots }] = [this.#go.saved, this.#setup.run];
+    const { snapshot } = this.#go.saved;
+    const { edition, snapshots } = this.#setup.run;
     const text = edition.readsStoredSnapshot
       ? snapshot
       : [...snapshots.values()].findLast((one) => snapshot.includes(one));
@@ -254,7 +256,9 @@ export class RaftPeer implements Raft {
 
   #lead(term: number): void {
     const isNew = term !== this.#ledTerm;
-    [this.#status, this.#ledTerm, this.#isAlmostLeader] = [{ term, isLeader: true }, term, false];
+    this.#status = { term, isLeader: true };
+    this.#ledTerm = term;
+    this.#isAlmostLeader = false;
     if (isNew) this.#setup.onLeader?.(term);
   }
 }

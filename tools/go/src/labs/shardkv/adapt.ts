@@ -55,7 +55,8 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
     },
     boot(context) {
       const { edition, controller, program = controller } = context.exports;
-      [run.edition, run.lacksGroups] = [editionNamed(edition), controller !== undefined];
+      run.edition = editionNamed(edition);
+      run.lacksGroups = controller !== undefined;
       const own = { ...context, exports: { program } };
       return context.role === 'client' ? new Client(own, run) : new Server(own, run);
     },

@@ -11,7 +11,8 @@ export class Querier {
   readonly caller: Caller;
 
   constructor(cluster: Cluster, node = 'admin', source = CONFIGURATIONS) {
-    [this.cluster, this.caller] = [cluster, cluster.caller(node, source)];
+    this.cluster = cluster;
+    this.caller = cluster.caller(node, source);
   }
 
   /** Begins a call. */
@@ -30,7 +31,8 @@ export class Querier {
   async query(number = -1): Promise<Config> {
     const { world, run } = this.cluster;
     const request: Request = { Method: 'Query', ...(run.edition.hasVersions ? {} : { Num: number }) };
-    const [operation, latest] = [describeRequest(request), Math.max(0, ...run.configs.keys())];
+    const operation = describeRequest(request);
+    const latest = Math.max(0, ...run.configs.keys());
     const config = (await this.call(request)) ?? world.fail(broken('configurations/nil', {}));
     const [found, earlier] = [showConfig(config), showConfig(run.configs.get(config.Num) ?? config)];
     const isPast = number >= 0 && number <= latest;

@@ -43,7 +43,8 @@ export class Client {
   #calls = 0;
 
   constructor(context: BootContext, run: ShardRun) {
-    [this.#context, this.#run] = [context, run];
+    this.#context = context;
+    this.#run = run;
     this.#recorder = new Recorder(
       `${context.host.id}.${context.boot}`,
       (seen) => context.observe(seen),
@@ -69,7 +70,9 @@ export class Client {
 
   /** Calls a controller. Only `Query` has a result. */
   async administer(caller: Caller, request: Request): Promise<Config | null> {
-    const [operation, before, { observe }] = [describeRequest(request), this.#calls, this.#context];
+    const operation = describeRequest(request);
+    const before = this.#calls;
+    const { observe } = this.#context;
     observe({ kind: 'asked', text: TRACE.say('calls', { operation }) });
     const isFirst = !this.#run.methods.has(request.Method);
     this.#run.methods.add(request.Method);

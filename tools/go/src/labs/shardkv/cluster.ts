@@ -30,7 +30,8 @@ export class Cluster {
   readonly run: ShardRun;
 
   constructor(world: ScriptWorld<Driver>, run: ShardRun) {
-    [this.world, this.run] = [world, run];
+    this.world = world;
+    this.run = run;
   }
 
   /** Returns the machines of some groups. */
@@ -40,7 +41,8 @@ export class Cluster {
 
   /** Starts the servers of these groups that aren't running, and waits for their constructors. */
   async start(...gids: readonly number[]): Promise<void> {
-    const [{ world, run }, nodes] = [this, this.servers(...gids)];
+    const { world, run } = this;
+    const nodes = this.servers(...gids);
     for (const node of nodes) {
       if (!world.isUp(node)) world.restart(node);
       else if (!run.started.has(node))
@@ -118,7 +120,9 @@ export class Cluster {
 
   /** Waits until a call returns or a condition holds. */
   async until(pending: Pending, condition: () => boolean, withinMs = STALL_MS): Promise<void> {
-    const [{ world }, { node, operation, atMs }, fromMs] = [this, pending, this.world.now];
+    const { world } = this;
+    const { node, operation, atMs } = pending;
+    const fromMs = this.world.now;
     for (let waitedMs = 0; !('result' in pending) && !condition(); waitedMs = world.now - fromMs) {
       if (waitedMs > SKELETON_MS) this.checkBegun(node);
       if (waitedMs > withinMs) {

@@ -14,13 +14,15 @@ export class Server {
   readonly #run: ShardRun;
 
   constructor(context: BootContext, run: ShardRun) {
-    [this.#context, this.#run] = [context, run];
+    this.#context = context;
+    this.#run = run;
     if (run.started.has(context.host.id)) void this.start();
   }
 
   /** Starts the solution. */
   async start(): Promise<void> {
-    const [run, { id, disk }] = [this.#run, this.#context.host.scope('raft')];
+    const run = this.#run;
+    const { id, disk } = this.#context.host.scope('raft');
     const { hasSnapshots = false, isTimed = false }: Settings = this.#context.settings;
     run.started.add(id);
     if (run.destroyed.delete(id))

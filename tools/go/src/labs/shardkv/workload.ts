@@ -59,7 +59,8 @@ export class Workload {
    */
   async put(clerk: Caller, key: string, bytes = 0, attempt = 1): Promise<void> {
     const { world, run } = this.#cluster;
-    const [value, version = 0] = [`<${world.nonce().slice(0, 7)}>`, run.versions.get(key)];
+    const value = `<${world.nonce().slice(0, 7)}>`;
+    const version = run.versions.get(key) ?? 0;
     let filler = '';
     while (filler.length < bytes) filler += world.nonce();
     const input: StoreInput = run.edition.hasVersions
@@ -113,7 +114,8 @@ export class Workload {
 
   /** Writes keys from `c2`, which gets no replies from a group until a script has ended. */
   async withLostReplies(gid: number, keys: readonly string[], script: () => Promise<void>): Promise<void> {
-    const [cluster, { world }] = [this.#cluster, this.#cluster];
+    const cluster = this.#cluster;
+    const { world } = this.#cluster;
     const writers = keys.map((key) => [cluster.caller('c2'), key] as const);
     await Promise.all(writers.map(([clerk, key]) => this.get(clerk, key)));
     for (const node of cluster.servers(gid)) world.network.block(node, 'c2');
@@ -128,7 +130,8 @@ export class Workload {
 
   /** Stops a group for a moment. Its shards must be unavailable, and all others available. */
   async checkOutage(config: Config, gid: number): Promise<void> {
-    const [cluster, own] = [this.#cluster, this.keysIn(config, gid)];
+    const cluster = this.#cluster;
+    const own = this.keysIn(config, gid);
     cluster.stop(gid);
     await this.read(this.keys.filter((key) => !own.includes(key)));
     const reads = await Promise.all(

@@ -35,7 +35,8 @@ export class Clients {
   #rpcs = 0;
 
   constructor(context: BootContext, run: SingleRun) {
-    [this.context, this.run] = [context, run];
+    this.context = context;
+    this.run = run;
     this.#recorder = new Recorder<Call, Result>(
       context.host.id,
       (seen) => {

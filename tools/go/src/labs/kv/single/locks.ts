@@ -43,7 +43,8 @@ export class Locks {
   async make(name: string, shared?: number): Promise<Lock> {
     const clients = this.#clients;
     const clerk = shared ?? (await clients.clerk());
-    const [lock, holder] = [++this.#made, clerkName(clerk)];
+    const lock = ++this.#made;
+    const holder = clerkName(clerk);
     const invoke = async (method: string): Promise<void> => {
       this.#counts.set(clerk, 0);
       await clients.awaited(`${method}() [${holder}]`, clients.go.invoke(method, { lock, clerk, name }));

@@ -19,7 +19,8 @@ const BUDGET = { kind: 'budget' } as const;
 export const memory: Script = async (stage) => {
   const { clients, token } = stage;
   const { hasVersions, bytesPerClerk = 0 } = clients.run.edition;
-  let [value, version] = ['', 0];
+  let value = '';
+  let version = 0;
   const put = (clerk: number): Promise<unknown> => {
     value = token().padStart(VALUE_BYTES, '.');
     const why = say('at version', { version });

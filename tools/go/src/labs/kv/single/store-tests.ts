@@ -58,11 +58,14 @@ export const basic: Script = async ({ clients, token }) => {
 export const unreliable: Script = async (stage) => {
   const { clients, token } = stage;
   const { hasVersions } = clients.run.edition;
-  const [clerk, key] = [await clients.clerk(), 'k'];
+  const clerk = await clients.clerk();
+  const key = 'k';
   const get: Call = { clerk, op: 'get', key };
-  let [Value, hasDoubted] = ['', false];
+  let Value = '';
+  let hasDoubted = false;
   for (const [version, loss] of LOSSES.entries()) {
-    const [value, why] = [token(), say(`lost ${loss.of}`, {})];
+    const value = token();
+    const why = say(`lost ${loss.of}`, {});
     const errors = loss.of === 'reply' ? [{ Err: MAYBE }, OK] : [OK, { Err: MAYBE }];
     const { Err } = await clients.losing(loss, () =>
       hasVersions
@@ -84,7 +87,10 @@ export const unreliable: Script = async (stage) => {
 /** Another clerk overwrites the key between a write and its retry. */
 async function overtakeRetry({ clients, token }: Stage, op: 'put' | 'append'): Promise<void> {
   const [clerk, other] = [await clients.clerk(), await clients.clerk()];
-  const [key, old, value, later] = ['k', token(), token(), token()];
+  const key = 'k';
+  const old = token();
+  const value = token();
+  const later = token();
   const get: Call = { clerk: other, op: 'get', key };
   await clients.call({ clerk: other, op: 'put', key, value: old });
   await clients.sleep(RETRY_MS);
@@ -108,7 +114,8 @@ export const oneKey: Script = async (stage) => {
 /** Many clerks write at the same moment, again and again. */
 export const concurrent: Script = async (stage) => {
   const { clients, random } = stage;
-  const [clerks, keys] = [await clients.clerks(4 + random.below(7)), 1 + random.below(2)];
+  const clerks = await clients.clerks(4 + random.below(7));
+  const keys = 1 + random.below(2);
   for (let round = 0; round < 12; round++) {
     await race(stage, clerks, { keys, writes: 2, overwrites: round % 4 === 3 });
     await clients.sleep(REST_MS);

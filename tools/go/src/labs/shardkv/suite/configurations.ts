@@ -95,7 +95,8 @@ export const configurations: ShardTest[] = [
     points: 6,
     course: ['TestBasic', 'TestMulti'],
     async run(cluster) {
-      const [admin, gids] = [await setUp(cluster), upTo(6).map((i) => 10 * (i + 1))];
+      const admin = await setUp(cluster);
+      const gids = upTo(6).map((i) => 10 * (i + 1));
       await Promise.all(
         gids.map(async (gid) => {
           const own = new Administrator(cluster);

@@ -52,7 +52,8 @@ async function supersede(cluster: Cluster, down: number): Promise<[successor: Co
 
 /** Lets two controllers propose different configurations with one number. After one's head start, they take turns. */
 async function race(cluster: Cluster, headStarts: readonly number[], losesReplies: boolean): Promise<void> {
-  const [{ world }, [admin, load]] = [cluster, await setUp(cluster)];
+  const { world } = cluster;
+  const [admin, load] = await setUp(cluster);
   const shards = world.draw.sample([...load.keys.keys()], 2);
   await cluster.start(2, 3);
   for (const headStart of headStarts) {
@@ -226,7 +227,8 @@ export const competition: ShardTest[] = [
     gids: [1, 2],
     clients,
     async run(cluster) {
-      const [{ world }, [, load]] = [cluster, await setUp(cluster)];
+      const { world } = cluster;
+      const [, load] = await setUp(cluster);
       const shard = world.draw.integer(0, load.keys.length - 1);
       const keys = load.keys.slice(shard, shard + 1);
       await cluster.start(2);

@@ -20,7 +20,8 @@ async function setUp(cluster: Cluster, ...members: readonly number[]): Promise<[
   const { gids = [], clerks }: Settings = cluster.world.settings;
   await cluster.start(CONFIGURATIONS);
   await cluster.start(...gids);
-  const [admin, load] = [new Administrator(cluster), new Workload(cluster, clerks)];
+  const admin = new Administrator(cluster);
+  const load = new Workload(cluster, clerks);
   for (const gid of members) await admin.join(gid);
   await load.write();
   return [admin, load];
@@ -28,7 +29,8 @@ async function setUp(cluster: Cluster, ...members: readonly number[]): Promise<[
 
 /** Lets a random group join or leave, and pauses. */
 async function change(admin: Administrator, longestMs: number): Promise<void> {
-  const [{ world }, members] = [admin.cluster, gidsOf(admin.config)];
+  const { world } = admin.cluster;
+  const members = gidsOf(admin.config);
   const gid = world.draw.pick(ALL.filter((one) => members.some((member) => member !== one)));
   await (members.includes(gid) ? admin.leave(gid) : admin.join(gid));
   await world.sleep(world.draw.integer(0, longestMs));
@@ -276,8 +278,10 @@ export const groups: ShardTest[] = [
     gids: [A, B],
     clients: WITH_C2,
     async run(cluster) {
-      const [{ world }, [admin, load]] = [cluster, await setUp(cluster, A)];
-      const [reader, key] = [cluster.caller('c2'), world.draw.pick(load.keys)];
+      const { world } = cluster;
+      const [admin, load] = await setUp(cluster, A);
+      const reader = cluster.caller('c2');
+      const key = world.draw.pick(load.keys);
       await load.get(reader, key);
       const minority = [await cluster.leaderOf(A), 'c2'];
       world.network.partition(

@@ -8,11 +8,13 @@ import { Workload } from '../workload.ts';
 import type { ShardTest } from './test.ts';
 
 /** MIT demands 100 Gets in 4 s, but looks at the clock only after about every twentieth. */
-const [GETS, GET_MS] = [80, 50];
+const GETS = 80;
+const GET_MS = 50;
 
 /** Starts the store with group 1, and writes a key of each shard. */
 export async function setUp(cluster: Cluster): Promise<[Controller, Workload]> {
-  const [admin, load] = [await Controller.first(cluster), new Workload(cluster)];
+  const admin = await Controller.first(cluster);
+  const load = new Workload(cluster);
   await cluster.start(1);
   await load.write();
   return [admin, load];
@@ -171,7 +173,9 @@ export const moves: ShardTest[] = [
     gids: [1, 2],
     isTimed: true,
     async run(cluster) {
-      const [{ world }, [admin, load], reader] = [cluster, await setUp(cluster), cluster.caller('c1')];
+      const { world } = cluster;
+      const [admin, load] = await setUp(cluster);
+      const reader = cluster.caller('c1');
       const moving = movedShards(await admin.query(), await admin.toggled(2));
       const keys = load.keys.filter((_, shard) => !moving.includes(shard));
       await load.get(reader, world.draw.pick(keys));
