@@ -95,7 +95,7 @@ export class FactLog {
       method: call.method,
       value: this.#valueOf(message),
       bytes: message.size,
-      deadlineMs: call.deadlineUs / 1000,
+      deadlineMs: call.caller.lab.waitsForHandlers ? Infinity : call.deadlineUs / 1000,
       ...this.#origin,
     });
     this.waits.sent(call.fact);

@@ -11,13 +11,10 @@ export function stuckHandler(run: FailedRun): Finding[] {
     if (at === undefined || call?.reply !== undefined || waiting?.includes(node) === false) continue;
     const wait = open.find((one) => one.isHandler === true && one.node === at.node && one.atMs >= at.atMs);
     if (wait === undefined || run.endMs - at.atMs < STUCK_MS) continue;
-    const values = { node: at.node, caller: node, method: at.call.method };
-    const evidence = [
-      { at, sentence: say('handler starts', values) },
-      { at: wait, sentence: say('handler blocks', {}), line: wait.lines[0] },
-    ];
-    const summary = say('handler stuck', { ...values, seconds: Math.floor((run.endMs - at.atMs) / 1000) });
-    return [{ summary, evidence, rule: say('Call waits', {}) }];
+    const seconds = Math.floor((run.endMs - at.atMs) / 1000);
+    const summary = say('handler stuck', { node: at.node, caller: node, method: at.call.method, seconds });
+    const blocked = { at: wait, sentence: say('handler blocks', { node: at.node }), line: wait.lines[0] };
+    return [{ summary, evidence: [blocked], rule: say('Call waits', {}) }];
   }
   return [];
 }

@@ -50,8 +50,7 @@ const ENGLISH = {
   'no such key': '{operation} returned ErrNoKey, which counts as a rejection.',
   'handler stuck':
     "{node}'s handler of {method} hasn't returned for {seconds} s, so {caller} is still waiting in Call.",
-  'handler starts': '{node} received {method} from {caller}.',
-  'handler blocks': 'A handler on that server blocked here, and is still waiting.',
+  'handler blocks': 'A handler on {node} blocked here, and never woke up.',
   'Call waits': "As in MIT's labrpc, Call has no timeout while the server is up and connected.",
   'two leaders': [
     'At {at}, {node} became leader of term {term}, which {other} had already won. That is a bug in your Raft, so run ',

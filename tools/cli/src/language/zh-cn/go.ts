@@ -32,8 +32,7 @@ export const GO: Translation<typeof ENGLISH> = {
     'clerk 把 {operation} 发送了 {count} 次，随后返回了 ErrVersion。先前的某次尝试可能已经生效，所以必须返回 ErrMaybe。',
   'no such key': '{operation} 返回了 ErrNoKey，这算作写入被拒绝。',
   'handler stuck': '{node} 上 {method} 的处理函数已经 {seconds} s 没有返回，所以 {caller} 仍在 Call 中等待。',
-  'handler starts': '{node} 收到来自 {caller} 的 {method}。',
-  'handler blocks': '这台服务器上的一个处理函数阻塞在这里，至今仍在等待。',
+  'handler blocks': '{node} 上的一个处理函数阻塞在这里，再也没有被唤醒。',
   'Call waits': '与 MIT 的 labrpc 一样，只要服务器在运行且网络连通，Call 就不会超时。',
   'two leaders':
     '在 {at}，{node} 成为任期 {term} 的领导者，但 {other} 已经赢得了这个任期。这是 Raft 的缺陷，请先运行 raft 实验的测试。',
