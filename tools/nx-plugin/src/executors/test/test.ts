@@ -1,21 +1,14 @@
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { ExecutorContext, TaskGraph } from 'nx/src/devkit-exports';
-import { hashWithWorkspaceContext } from 'nx/src/utils/workspace-context';
-import { parseCLI, startVitest, type Reporter, type TestModule } from 'vitest/node';
-import { countsFile, JOURNAL, type Counts } from './counts.ts';
-import { Journal } from './journal.ts';
+import { parseCLI, startVitest, type TestModule } from 'vitest/node';
+import { countsFile, type Counts } from './counts.ts';
+import { resume, testFolderOf, type Resumed } from './resume.ts';
 
 /** Options of the executor. */
 export interface TestOptions {
   /** Arguments for vitest. */
   readonly args?: readonly string[];
-}
-
-interface Package {
-  readonly name: string;
-  /** Nx's hash of the inputs of its tests. */
-  readonly hash?: string | undefined;
 }
 
 interface TaskResult {
@@ -28,40 +21,37 @@ interface TaskResult {
  * modules. Nx still caches each package's result separately.
  */
 export async function* testPackages(
-  { tasks }: TaskGraph,
+  taskGraph: TaskGraph,
   options: Readonly<Record<string, TestOptions>>,
   _overrides: object,
   context: ExecutorContext,
 ): AsyncGenerator<{ readonly task: string; readonly result: TaskResult }> {
-  const all = Object.values(tasks);
-  const packages = all.map(({ target, hash }) => ({ name: target.project, hash }));
-  const resultOf = await runVitest(context, packages, options[all[0]?.id ?? '']);
-  for (const { id, target } of all) yield { task: id, result: resultOf(target.project) };
+  const tasks = Object.values(taskGraph.tasks);
+  const names = tasks.map(({ target }) => target.project);
+  const resumed = process.env['LOCKSTEP_RESUME'] === '1' ? await resume(context, taskGraph) : undefined;
+  const resultOf = await runVitest(context, names, options[tasks[0]?.id ?? ''], resumed);
+  for (const { id, target } of tasks) yield { task: id, result: resultOf(target.project) };
 }
 
 /** Tests one package. Nx uses this with `--batch=false`. */
 export async function testPackage(options: TestOptions, context: ExecutorContext): Promise<TaskResult> {
   const { projectName: name = '' } = context;
-  return (await runVitest(context, [{ name }], options))(name);
+  return (await runVitest(context, [name], options))(name);
 }
 
 /** Runs vitest. The returned function gives a package's result, and writes its counts for Nx to cache. */
 async function runVitest(
-  { root, projectsConfigurations }: ExecutorContext,
-  packages: readonly Package[],
+  context: ExecutorContext,
+  names: readonly string[],
   { args = [] }: TestOptions = {},
+  resumed?: Resumed,
 ): Promise<(name: string) => TaskResult> {
-  const folderOf = (name: string): string =>
-    join(root, projectsConfigurations.projects[name]?.root ?? '', 'test/');
-  const names = packages.map(({ name }) => name);
+  const { root } = context;
+  const folderOf = (name: string): string => testFolderOf(context, name);
   const { filter, options } = parseCLI(['vitest', 'run', ...args]);
-  const resumed =
-    process.env['LOCKSTEP_RESUME'] === '1' && args.length === 0
-      ? await resume(root, packages, folderOf)
-      : undefined;
   // File filters are relative to their package, which must then be its own vitest project.
   const files = resumed?.remaining ?? (filter.length === 0 ? names.map(folderOf) : filter);
-  const which = filter.length === 0 ? { mode: 'together' } : { project: names };
+  const which = filter.length === 0 ? { mode: 'together' } : { project: [...names] };
   const style = process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal';
   const reporters = resumed === undefined ? style : [style, resumed.reporter];
   // Without a filter, vitest would run everything.
@@ -87,55 +77,6 @@ async function runVitest(
     writeFileSync(file, JSON.stringify(counts));
     const terminalOutput = `${counts.passed} passed, ${counts.failed} failed\n`;
     return { success: unsound.length === 0 && counts.failed === 0, terminalOutput };
-  };
-}
-
-interface Resumed {
-  readonly remaining: string[];
-  readonly reporter: Reporter;
-  passedBefore(name: string): number;
-  forget(module: TestModule): void;
-}
-
-/** Leaves out the files that have passed with the same inputs, and records the files that pass now. */
-async function resume(
-  root: string,
-  packages: readonly Package[],
-  folderOf: (name: string) => string,
-): Promise<Resumed> {
-  const journal = new Journal(join(root, JOURNAL));
-  const everything = await hashWithWorkspaceContext(root, ['**/*']);
-  const files = packages.flatMap(({ name, hash = everything }) =>
-    readdirSync(folderOf(name), { recursive: true, encoding: 'utf8' })
-      .filter((path) => path.endsWith('.test.ts'))
-      .map((path) => {
-        const file = join(folderOf(name), path);
-        // A package's inputs don't cover the tests that only a full run has.
-        const key = path.endsWith('.full.test.ts') ? `${hash} ${everything}` : hash;
-        return { name, file, key, passed: journal.passedIn(file, key) };
-      }),
-  );
-  const record = ({ moduleId }: TestModule, result: { readonly passed?: number }): void => {
-    for (const { file, key } of files)
-      if (file === resolve(moduleId)) journal.record({ file, key, ...result });
-  };
-  const remaining = files.filter(({ passed }) => passed === undefined).map(({ file }) => file);
-  if (remaining.length < files.length)
-    process.stdout.write(
-      `Resuming: ${files.length - remaining.length} of ${files.length} test files have passed.\n`,
-    );
-  return {
-    remaining,
-    reporter: {
-      onTestModuleEnd(module) {
-        const states = [...module.children.allTests()].map((test) => test.result().state);
-        // A skipped test may run next time, once a missing program is installed.
-        if (module.ok() && states.every((state) => state === 'passed'))
-          record(module, { passed: states.length });
-      },
-    },
-    passedBefore: (name) => files.reduce((sum, one) => sum + (one.name === name ? (one.passed ?? 0) : 0), 0),
-    forget: (module) => record(module, {}),
   };
 }
 
