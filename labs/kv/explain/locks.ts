@@ -1,6 +1,6 @@
-import { hasString, keysOf, nameOf, paragraph, quote } from '@lockstep/test-harness/explain';
+import { hasString, keysOf, nameOf, noteAt, quote } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Observed, Operation, StoreRun } from '@lockstep/test-harness/explain';
-import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
+import type { Sentence } from '@lockstep/test-harness/suite';
 import type { KvSeen, Locked } from '../src/seen.ts';
 import { say } from './words.ts';
 
@@ -23,7 +23,6 @@ export function explainLock({ operations }: StoreRun, { facts, violation }: Fail
   );
   if (changes.length + doubts.length === 0) return [];
   const holders = changes.filter(({ seen }) => seen.lock === lock);
-  const read = quote(poll?.output);
   // Most rejections are those of clients that go on waiting.
   const matters = ({ input, output, returned }: Operation): boolean =>
     output !== false ||
@@ -47,15 +46,18 @@ export function explainLock({ operations }: StoreRun, { facts, violation }: Fail
       .map((one) => [one, say('doubted', { node: one.node })] as const),
   ]);
   const last = facts.filter((fact) => steps.has(fact)).slice(-LISTED);
-  const parts = last.map((fact) => say('step', { at: formatMs(fact.atMs), what: steps.get(fact) ?? '' }));
-  const state = poll === undefined ? [] : [say('last poll', { operation: nameOf(poll), read })];
-  return parts.length === 0
-    ? []
-    : paragraph([say('lock steps', { lock: quote(lock), parts }), ...state], last);
+  const rows = last.flatMap((fact) =>
+    [steps.get(fact) ?? []].flat().map((sentence) => noteAt(fact, sentence)),
+  );
+  const state =
+    poll?.returned &&
+    noteAt(poll.returned, say('last poll', { operation: nameOf(poll), read: quote(poll.output) }));
+  return rows.length === 0 ? [] : [{ evidence: [...rows, state] }];
 }
 
 function describeWrite(write: Operation): Sentence {
-  const [operation, { output }] = [nameOf(write), write];
+  const { output } = write;
+  const operation = nameOf(write);
   if (typeof output === 'number') return say('made', { operation, version: output });
   return say(output === false ? 'was rejected' : 'had no outcome', { operation });
 }

@@ -2,18 +2,15 @@ import { sentences } from '@lockstep/sentences';
 
 /** The sentences of this lab's explainers. */
 export const KV_EXPLAIN = sentences('kv-explain', {
-  'got no outcome': '{operation}, called at {at}, threw OutcomeUnknown.',
-  'others since': [
-    'Its previous write had returned at {at}. Other clerks that wrote since that write: {count}. Since its ',
-    'first write: {total}.',
-  ],
+  forgotten:
+    "{operation} threw OutcomeUnknown, although only {count} other clerks had written since its clerk's last write.",
+  'previous write':
+    '{operation} returned. Other clerks that wrote since then: {count}. Since its first write: {total}.',
   'who is remembered': 'The servers must remember the {maxClerks} clerks that wrote most recently.',
   evictable: [
     '{count} other clerks wrote between those copies. With maxClerks = {maxClerks}, the servers were allowed ',
     'to forget {clerk}, but not to execute its write again.',
   ],
-  'lock steps': 'The last steps on the lock {lock}: {parts; }.',
-  step: 'at {at}, {what}',
   'acquire returned': 'acquire() returned on {node}',
   'release called': '{node} called release()',
   doubted: 'the lock on {node} got OutcomeUnknown for its write',

@@ -44,10 +44,8 @@ const ENGLISH = {
   acquired: '{holder} acquires the lock {lock}',
   releasing: '{holder} releases the lock {lock}',
   // Missed bounds, as `bound/LABEL/NAME`.
-  'bound/too many calls/Raft’s calls for a put, 64 at a time': [
-    'With 64 concurrent puts from one clerk, Raft made {value} calls per put. The limit is {limit}. Raft can batch ',
-    'the puts only if neither the clerk nor the server waits for one before it starts the next.',
-  ],
+  'bound/too many calls/Raft’s calls for a put, 64 at a time':
+    'With 64 concurrent puts from one clerk, Raft made {value} calls per put. The limit is {limit}.',
   'bound/too many calls/Raft’s calls for a get, 64 at a time':
     'With 64 concurrent gets, Raft made {value} calls per get. The limit is {limit}.',
   'bound/too many calls/Raft’s calls for a read, 64 at a time':
@@ -74,8 +72,7 @@ const ENGLISH = {
     'The servers made {value} disk writes per get. The limit is {limit}.',
   'bound/too many disk writes/writes to disks for a read':
     'The servers made {value} disk writes per read. The limit is {limit}.',
-  'bound/too many disk writes/snapshots per server':
-    'A server took {value} snapshots. The limit is {limit}. Take one only when the log has grown to maxLogBytes.',
+  'bound/too many disk writes/snapshots per server': 'A server took {value} snapshots. The limit is {limit}.',
   'bound/too much stored data/bytes of the snapshot':
     'The snapshot takes up {value} bytes. The limit is {limit}.',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
@@ -86,10 +83,8 @@ const ENGLISH = {
     'The server keeps {value} bytes for each client that has finished. The limit is {limit}.',
   'bound/too much stored data/bytes added to the saved state':
     'The saved state grew by {value} bytes in this step. The limit is {limit}.',
-  'bound/too much stored data/bytes of Raft state on disk': [
-    "Raft's log takes up {value} bytes on one server. The limit is {limit}. Take a snapshot whenever the log's size ",
-    'in bytes reaches maxLogBytes.',
-  ],
+  'bound/too much stored data/bytes of Raft state on disk':
+    "Raft's log takes up {value} bytes on one server. The limit is {limit}.",
   'bound/too much stored data/bytes taken over a planned restart':
     'The server saved {value} bytes for a planned restart. The limit is {limit}.',
   'bound/too much stored data/bytes added to the restart state by 50 puts': [

@@ -1,6 +1,6 @@
 import { SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
-import { membersOf, observationsOf, StoreRun } from '@lockstep/test-harness/explain';
-import type { Applied, FailedRun, Observed } from '@lockstep/test-harness/explain';
+import { membersOf, noteAt, observationsOf, StoreRun } from '@lockstep/test-harness/explain';
+import type { Applied, FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
 import { topologyOf, type Group } from '../src/settings.ts';
@@ -96,13 +96,13 @@ export function ownerName(id: number | undefined): Sentence {
 }
 
 /** Reports the first place where a group's log leaves out a configuration. */
-export function describeSkip(store: ShardRun): Sentence[] {
+export function explainSkip(store: ShardRun): Finding[] {
   for (const group of store.shardGroups) {
     const numbers = new Set([-1, 0]);
     for (const { entry, configuration } of store.loggedBy(group)) {
       const { number } = configuration;
-      if (!numbers.has(number - 1))
-        return [say('skipped', { id: group.id, index: entry.index, number, previous: number - 1 })];
+      const values = { id: group.id, index: entry.index, number, previous: number - 1 };
+      if (!numbers.has(number - 1)) return [{ evidence: [noteAt(entry, say('skipped', values))] }];
       numbers.add(number);
     }
   }

@@ -1,15 +1,15 @@
 import {
-  describeAnswer,
   describeRestore,
+  explainAnswer,
   findPart,
   fingerprint,
+  noteAt,
   observationsOf,
-  paragraph,
   quote,
+  restartOf,
   restoresOf,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
 import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
@@ -26,21 +26,17 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
     const named = told.filter(({ node, atMs }) =>
       violation.events?.some((one) => one.node === node && one.atMs === atMs),
     );
-    const sources = named.flatMap((one) => {
-      const [source, { output }] = [store.answerAt(one), one.seen];
-      return source === undefined || typeof output === 'number'
-        ? []
-        : [{ source, number: output.number, bootMs: store.sinceBoot(source)[0]?.atMs ?? 0 }];
+    const evidence = named.flatMap((one) => {
+      const { output } = one.seen;
+      const at = store.answerAt(one);
+      if (at === undefined || typeof output === 'number') return [];
+      const boot = restartOf(run, at.node, 0, at.atMs);
+      const reply = { at, sentence: say('returned', { node: at.node, number: output.number }) };
+      return [boot && noteAt(boot, say('restarted', { node: at.node })), reply];
     });
-    const parts = sources.map(({ source: { node, atMs }, number, bootMs }) =>
-      say('source', { node, number, at: formatMs(atMs), boot: formatMs(bootMs) }),
-    );
-    const areSeveral = new Set(sources.map(({ source, bootMs }) => `${source.node} ${bootMs}`)).size > 1;
-    if (areSeveral || (parts.length > 0 && isWrong('two contents')))
-      yield* paragraph([say('sources', { parts })]);
-    return;
+    return yield { evidence };
   }
-  yield* paragraph(describeAnswer(store, answer), [answer]);
+  yield explainAnswer(store, answer);
   if (!isWrong('too many', 'made by none')) return;
   const changes = store
     .logOf(answer.node)
@@ -53,16 +49,12 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
   const position = prints.findLastIndex((print, i) => prints.indexOf(print) < i);
   const [first, again] = [changes[prints.indexOf(prints[position] ?? '')], changes[position]];
   if (first === undefined || again === undefined) return;
-  const between = restoresOf(store, answer).filter(
+  const between = restoresOf(store, answer).find(
     ({ seen: { index } }) => first.index <= index && index < again.index,
   );
-  const twice = say('change twice', {
-    first: first.index,
-    again: again.index,
-    command: quote(first.command),
-  });
-  yield* paragraph(
-    [twice, ...between.slice(0, 1).map((snapshot) => describeRestore(store, snapshot))],
-    [first, again],
+  const command = quote(first.command, 90);
+  const rows = [first, again].map((entry) =>
+    noteAt(entry, say('change logged', { index: entry.index, command })),
   );
+  yield { evidence: [...rows, between && noteAt(between, describeRestore(store, between))] };
 }

@@ -4,16 +4,17 @@ import {
   contains,
   describeSession,
   hasString,
-  paragraph,
+  lastHandover,
+  nameOf,
+  noteAt,
   quote,
   valueOf,
 } from '@lockstep/test-harness/explain';
 import type { Anomaly, Finding, Operation, Replied, Stamp } from '@lockstep/test-harness/explain';
-import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
 import { ownerName, type ShardRun } from './configurations.ts';
-import { describeShardLog, entriesAbout, isAbout, shardSteps } from './shard-log.ts';
+import { describeShardLog, entriesAbout, isAboutShard } from './shard-log.ts';
 
 /** Explains a wrong result on a shard that has moved. */
 export function* explainHandover(
@@ -27,33 +28,23 @@ export function* explainHandover(
   const acknowledged = store.answerAt(missed?.returned);
   const writer = store.groupWith(acknowledged?.node ?? write?.copies[0]?.node) ?? reader;
   const untilMs = answer.atMs;
-  const groups = [...new Set([writer, reader])];
-  const strangers = [acknowledged, answer].flatMap((one) => describeOwner(store, key, one));
+  const strangers = [acknowledged, answer].flatMap((one) => explainOwner(store, key, one));
+  if (strangers.length > 0) return yield* strangers.slice(0, 1);
   const isBetween = ({ atMs }: Stamp): boolean => atMs > (write?.called.atMs ?? untilMs) && atMs <= untilMs;
   const hasMoved = entriesAbout(store, reader, key).some(isBetween);
   const isReconfigured = store.loggedBy(reader).some(({ entry }) => isBetween(entry));
-  if (writer === reader && strangers.length === 0 && !hasMoved && !isReconfigured) return;
-  // The shard may have passed through other groups in between.
-  const isInvolved = (group: Group): boolean =>
-    groups.includes(group) || entriesAbout(store, group, key).some(isBetween);
-  for (const group of store.shardGroups.filter(isInvolved)) yield shardSteps(store, group, { key, untilMs });
-  const transfer =
-    write === undefined || writer === reader
-      ? []
-      : describeTransfer(store, key, write, answer, write === repeated);
-  yield* paragraph(strangers.length > 0 && repeated === undefined ? strangers : [...strangers, ...transfer]);
-  if (strangers.length > 0 || (repeated !== undefined && (transfer.length > 0 || !hasMoved))) return;
-  const excerpt = {
-    key,
-    untilMs,
-    copies: write?.copies,
-    value: (missed && valueOf(missed, key)) || undefined,
-  };
-  for (const group of groups) yield* paragraph(describeShardLog(store, group, excerpt));
+  if (writer === reader && !hasMoved && !isReconfigured) return;
+  if (write !== undefined && writer !== reader)
+    yield* explainTransfer(store, key, write, answer, write === repeated);
+  if (repeated !== undefined && (writer !== reader || !hasMoved)) return;
+  const value = (missed && valueOf(missed, key)) ?? '';
+  const atMs = missed?.copies[0]?.atMs ?? Infinity;
+  const excerpt = { key, untilMs, missed: value === '' ? undefined : { value, atMs } };
+  for (const group of new Set([writer, reader])) yield { evidence: describeShardLog(store, group, excerpt) };
 }
 
 /** Says so if a server answered for a shard that its log assigns to another group. */
-export function describeOwner(store: ShardRun, key: string, answer: Replied | undefined): Sentence[] {
+export function explainOwner(store: ShardRun, key: string, answer: Replied | undefined): Finding[] {
   const group = store.groupWith(answer?.node);
   if (answer === undefined || group === undefined) return [];
   const { node, atMs, received, call } = answer;
@@ -78,61 +69,50 @@ export function describeOwner(store: ShardRun, key: string, answer: Replied | un
     return [];
   const { number, shards } = last.configuration;
   if (logged.slice(0, position).some(({ configuration }) => configuration.number > number)) return [];
-  const values = {
-    node,
-    key: quote(key),
-    at: formatMs(atMs),
-    number,
-    index: last.entry.index,
-    shard,
-    owner: ownerName(shards[shard]),
-  };
-  return [
-    say('not the owner', values),
-    ...(received.atMs < last.entry.atMs ? [say('arrived before', { at: formatMs(received.atMs) })] : []),
+  const values = { node, id: group.id, key: quote(key), number, shard, owner: ownerName(shards[shard]) };
+  const evidence = [
+    received.atMs < last.entry.atMs && noteAt(received, say('request arrived', values)),
+    noteAt(
+      last.entry,
+      say('logged', { ...values, index: last.entry.index, what: say('assigns shard', values) }),
+    ),
   ];
+  return [{ summary: say('served a moved shard', values), evidence }];
 }
 
-function describeTransfer(
+/** Says whether the shard reached the group that answered, and what it had of the write. */
+function explainTransfer(
   store: ShardRun,
   key: string,
   write: Operation,
   answer: Replied,
   isRepeated: boolean,
-): Sentence[] {
+): Finding[] {
   const group = store.groupWith(answer.node) as Group;
   const value = valueOf(write, key);
   const has = (data: unknown): boolean => (value === '' ? hasString(data, key) : contains(data, value));
-  const values = { id: group.id, shard: shardOf(key), value: quote(value || key) };
+  const values = { id: group.id, shard: shardOf(key), write: nameOf(write) };
   const carrier = entriesAbout(store, group, key).find(
     ({ command, atMs }) => atMs <= answer.atMs && has(command),
   );
   if (carrier !== undefined) {
-    const { index, atMs, command } = carrier;
-    return [
-      say('arrived', { ...values, index, at: formatMs(atMs) }),
-      ...(isRepeated
-        ? [say('its data', { data: quote(command, 240) }), ...describeSession(store, write, command)]
-        : []),
-    ];
+    const session = isRepeated ? describeSession(store, write, carrier.command) : [];
+    const arrival = say('shard arrived', { ...values, index: carrier.index });
+    const summary = session[0]?.id === 'store/no session' ? say('session left behind', values) : undefined;
+    return [{ summary, evidence: [arrival, ...session].map((sentence) => noteAt(carrier, sentence)) }];
   }
   if (isRepeated) return [];
-  const messages = [...store.calls, ...store.replies]
-    .flatMap((message) => {
-      const [call, to] = message.kind === 'sent' ? [message, message.to] : [message.call, message.call.node];
-      const isInbound = group.servers.includes(to) && (store.groupWith(message.node) ?? group) !== group;
-      const hasArrived = (message.kind === 'sent' ? call.received : call.returned) !== undefined;
-      return isInbound && hasArrived && message.atMs <= answer.atMs && isAbout(call.value, key)
-        ? [{ message, to }]
-        : [];
+  const facts = [...store.calls, ...store.replies]
+    .filter((message) => {
+      const call = message.kind === 'sent' ? message : message.call;
+      const ends = [call.node, call.to].map((node) => store.groupWith(node));
+      const isBetweenGroups = ends.includes(group) && ends.some((one) => one !== undefined && one !== group);
+      return isBetweenGroups && message.atMs <= answer.atMs && isAboutShard(call.value, key);
     })
-    .sort((a, b) => a.message.atMs - b.message.atMs);
-  const last = messages.findLast(({ message }) => hasString(message.value, key)) ?? messages.at(-1);
-  if (last === undefined) return [say('never arrived', values)];
-  const { node, atMs, value: data } = last.message;
-  const note = say(has(data) ? 'with the value' : 'without the value', {});
+    .sort((a, b) => a.atMs - b.atMs);
+  const handover = lastHandover({ facts }, (data) => hasString(data, key));
   return [
-    say('never arrived', values),
-    say('last transfer', { node, to: last.to, at: formatMs(atMs), data: quote(data), note }),
+    { summary: say('value left behind', values) },
+    ...(handover.length > 0 ? handover : lastHandover({ facts }, () => true)),
   ];
 }

@@ -1,40 +1,41 @@
 import { shardOf } from '@lockstep/api';
 import {
-  describeAnswer,
-  describeDivergence,
   explainAnomaly,
+  explainAnswer,
+  explainDivergence,
   explainNamed,
   findAnomaly,
   keysOf,
-  paragraph,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { ShardSeen } from '../src/seen.ts';
-import { describeSkip, ShardRun } from './configurations.ts';
+import { isAbout } from '../src/words.ts';
+import { explainSkip, ShardRun } from './configurations.ts';
 import { explainController } from './controller.ts';
-import { describeOwner, explainHandover } from './handovers.ts';
+import { explainHandover, explainOwner } from './handovers.ts';
 import { describeShardLog } from './shard-log.ts';
 import { explainStall } from './stalls.ts';
 import { explainConflict, explainTransaction } from './transactions.ts';
 
 /** Explains a failure of the sharded store. */
 export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
-  const { kind, property } = run.violation;
+  const { violation } = run;
+  const { kind } = violation;
   if (kind !== 'safety' && kind !== 'liveness') return;
   const store = new ShardRun(run);
   const anomaly = findAnomaly(store);
-  yield* paragraph(describeDivergence(store, anomaly?.operation.returned?.atMs));
-  yield* paragraph(describeSkip(store));
   const conflict = anomaly === undefined ? explainConflict(store) : [];
-  if (property === 'configurations') yield* explainController(store, run);
+  if (isAbout(violation, 'configurations')) yield* explainController(store, run);
   else if (conflict.length > 0) yield* conflict;
   else if (anomaly?.missed?.input.op === 'transact')
     yield* explainTransaction(store, anomaly.missed, anomaly.key, anomaly.operation);
   else if (anomaly !== undefined)
-    yield* [...explainAnomaly(store, anomaly), ...explainHandover(store, anomaly)];
-  else if (property === 'only the owner serves') yield* explainServed(store);
+    yield* [...explainHandover(store, anomaly), ...explainAnomaly(store, anomaly)];
+  else if (isAbout(violation, 'only the owner serves')) yield* explainServed(store);
   else if (kind === 'safety') yield* explainNamed(store);
   yield* explainStall(store);
+  yield* explainSkip(store);
+  yield* explainDivergence(store, anomaly?.operation.returned?.atMs);
 }
 
 /** Says who answered for a shard that should have been unavailable. */
@@ -48,12 +49,6 @@ function explainServed(store: ShardRun): Finding[] {
   const group = store.groupWith(answer?.node);
   if (operation === undefined || answer === undefined || group === undefined) return [];
   const [key = ''] = keysOf(operation.input);
-  return paragraph(
-    [
-      ...describeAnswer(store, answer),
-      ...describeOwner(store, key, answer),
-      ...describeShardLog(store, group, { key, untilMs: answer.atMs }),
-    ],
-    [answer],
-  );
+  const evidence = describeShardLog(store, group, { key, untilMs: answer.atMs });
+  return [...explainOwner(store, key, answer), explainAnswer(store, answer, operation), { evidence }];
 }

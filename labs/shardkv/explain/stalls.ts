@@ -1,24 +1,26 @@
 /* Explains an operation that never returned: who owns its shard, and what the groups are waiting for. */
 import { shardOf } from '@lockstep/api';
 import {
-  describePending,
+  describeCall,
   describeRestore,
+  explainPending,
   groupBy,
   keysOf,
-  largestFirst,
   leaderAt,
-  paragraph,
+  noteAt,
+  outcomesOf,
   pendingOperations,
   quote,
   recentMs,
   restoresOf,
+  roleAt,
 } from '@lockstep/test-harness/explain';
-import type { Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
 import { configurationIn, ownerName, type ShardRun } from './configurations.ts';
-import { describeRequests, describeShardLog, isAbout, shardSteps } from './shard-log.ts';
+import { describeShardLog, isAboutShard } from './shard-log.ts';
 import { describeLastTransaction } from './transactions.ts';
 
 /** Explains one of the operations that the test was waiting for. */
@@ -36,126 +38,105 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   const calls = store.calls.filter(
     ({ node, to, atMs }) => atMs >= recentMs(store) && store.groupWith(node) !== undefined && node !== to,
   );
-  const key = keys.find((one) => calls.some(({ value }) => isAbout(value, one))) ?? keys[0] ?? '';
-  const owner = ownerOf(key);
-  const last = store.callsOf(operation).at(-1);
-  yield* paragraph(describePending(store, operation, keys.length === 1 ? (owner?.servers ?? []) : []), [
-    last?.reply,
-    { atMs: endMs },
-  ]);
+  const key = keys.find((one) => calls.some(({ value }) => isAboutShard(value, one))) ?? keys[0] ?? '';
+  const requests = explainPending(store, operation, keys.length === 1 ? (ownerOf(key)?.servers ?? []) : []);
   const moves = store.ownersOf(shardOf(key)).slice(-3);
-  if (moves.length === 0) return;
+  if (moves.length === 0 || store.callsOf(operation).length === 0) return yield requests;
   const parts = moves.map(({ number, id }) => say('owner since', { number, owner: ownerName(id) }));
   const owners = say('owners of a key', { key: quote(key), shard: shardOf(key), parts });
-  const outdated = describeOutdated(store, operation, key);
-  yield* paragraph([
-    owners,
-    ...outdated,
-    ...describeProgress(
-      store,
-      moves.slice(-2).map(({ id }) => id),
-    ),
-  ]);
-  if (outdated.length > 0 || last === undefined) return;
-  const reached = (group: Group): number => store.latestOf(group)?.configuration.number ?? 0;
+  const outdated = explainOutdated(store, operation, key);
+  if (outdated !== undefined) return yield* [outdated, requests, { evidence: [owners] }];
   const groups = [...new Set(moves.slice(-2).flatMap(({ group }) => group ?? []))];
-  const transaction = describeLastTransaction(store, key);
-  if (groups.some((group) => reached(group) > 0 && reached(group) < (moves.at(-1)?.number ?? 0))) {
+  const reached = (group: Group): number => store.latestOf(group)?.configuration.number ?? 0;
+  const needed = moves.at(-1)?.number ?? 0;
+  const behind = groups.find((group) => reached(group) > 0 && reached(group) < needed);
+  if (behind !== undefined) {
     // The shard is waiting for an earlier configuration, so its own entries say nothing.
     const slowest = store.shardGroups
-      .toSorted((a, b) => reached(a) - reached(b))
-      .map((group) => describeLeader(store, group));
-    yield* slowest.flatMap((sentences) => paragraph(sentences)).slice(0, 2);
-  } else {
-    yield* paragraph(transaction);
-    const untilMs = transaction.length > 0 && moves.length === 1 ? operation.called.atMs : endMs;
-    for (const group of groups) {
-      yield* paragraph([
-        ...describeShardLog(store, group, { key, untilMs }),
-        ...describeLeader(store, group),
-      ]);
-      yield shardSteps(store, group, { key, untilMs });
-    }
+      .filter((group) => reached(group) < needed)
+      .sort((a, b) => reached(a) - reached(b));
+    const summary = say('group behind', { key: quote(key), id: behind.id, number: reached(behind), needed });
+    yield {
+      summary,
+      evidence: slowest
+        .slice(0, 2)
+        .flatMap((group) => [describeProgress(store, group), ...describeLeader(store, group)]),
+    };
   }
-  yield* paragraph(describeCalls(store, calls, key));
+  // The clerk's other calls only go round the followers.
+  yield { ...requests, evidence: [...(requests.evidence ?? []).slice(0, 3), owners] };
+  if (behind === undefined) {
+    const transaction = describeLastTransaction(store, key);
+    const untilMs = transaction !== undefined && moves.length === 1 ? operation.called.atMs : endMs;
+    const logs = groups.flatMap((group) => [
+      ...describeShardLog(store, group, { key, untilMs }).slice(-2),
+      ...describeLeader(store, group),
+    ]);
+    yield { evidence: [transaction, ...logs] };
+  }
+  yield { evidence: describeGroupCalls(store, calls, key) };
 }
 
 /** Says so if no configuration that reached the client names the shard's current owner. */
-function describeOutdated(store: ShardRun, { called: { node } }: Operation, key: string): Sentence[] {
+function explainOutdated(store: ShardRun, { called: { node } }: Operation, key: string): Finding | undefined {
   const asked = store.calls.filter((call) => call.node === node && store.controllers.includes(call.to));
   const known = asked.map(({ returned }) => configurationIn(returned?.reply.value)).findLast(Boolean);
   const shard = shardOf(key);
-  if (known === undefined || known.shards[shard] === store.configurations.at(-1)?.shards[shard]) return [];
-  return [say('outdated client', { node, number: known.number, at: formatMs(asked.at(-1)?.atMs ?? 0) })];
+  const latest = store.configurations.at(-1);
+  if (known === undefined || latest === undefined || known.shards[shard] === latest.shards[shard])
+    return undefined;
+  const summary = say('old configuration', { node, shard, number: known.number, latest: latest.number });
+  return { summary, evidence: asked.slice(-1).map((at) => ({ at, sentence: describeCall(at) })) };
 }
 
-/** Other groups can hold a shard up only if one of its latest `owners` is behind. */
-function describeProgress(store: ShardRun, owners: readonly unknown[]): Sentence[] {
-  const latest = store.configurations.at(-1)?.number ?? 0;
-  const reached = store.shardGroups.map((group) => ({ id: group.id, last: store.latestOf(group) }));
-  if (reached.every(({ last }) => last === undefined)) return [];
-  const parts = reached.flatMap(({ id, last }) => {
-    if (last === undefined) return [say('no configuration yet', { id })];
-    const { number, shards } = last.configuration;
-    if (number >= latest) return [];
-    const before = store.configurations.find((one) => one.number === number - 1)?.shards ?? shards;
-    const changes = shards
-      .map((to, shard) => ({ shard, from: before[shard], to }))
-      .filter(({ from, to }) => from !== to && [from, to].includes(id));
-    const moves = groupBy(changes, ({ from, to }) => `${from} ${to}`).map((same) => {
-      const [{ from, to }] = same;
-      return say('move', {
-        shards: same.map(({ shard }) => shard),
-        from: ownerName(from),
-        to: ownerName(to),
-      });
-    });
-    const values = { id, number, at: formatMs(last.entry.atMs), moves };
-    return [say(moves.length === 0 ? 'stuck at' : 'stuck at a move', values)];
+/** Names a group's last configuration, and the shards that it moves to or from that group. */
+function describeProgress(store: ShardRun, group: Group): Evidence | Sentence {
+  const { id } = group;
+  const last = store.latestOf(group);
+  if (last === undefined) return say('no configuration', { id });
+  const { number, shards } = last.configuration;
+  const before = store.configurations.find((one) => one.number === number - 1)?.shards ?? shards;
+  const changes = shards
+    .map((to, shard) => ({ shard, from: before[shard], to }))
+    .filter(({ from, to }) => from !== to && [from, to].includes(id));
+  const moves = groupBy(changes, ({ from, to }) => `${from} ${to}`).map((same) => {
+    const [{ from, to }] = same;
+    return say('move', { shards: same.map(({ shard }) => shard), from: ownerName(from), to: ownerName(to) });
   });
-  const isBehind = reached.some(
-    ({ id, last }) => owners.includes(id) && last?.configuration.number !== latest,
+  return noteAt(
+    last.entry,
+    say(moves.length === 0 ? 'last configuration' : 'last moves', { id, number, moves }),
   );
-  if (parts.length > 0 && !isBehind) return [];
-  return parts.length === 0
-    ? [say('all current', { latest })]
-    : [say('lagging', { latest, parts: parts.slice(0, 3) })];
 }
 
 /** Shows the leader's own view, and where its state came from if that wasn't the log. */
-function describeLeader(store: ShardRun, group: Group): Sentence[] {
-  const { endMs: atMs } = store.run;
+function describeLeader(store: ShardRun, group: Group): (Evidence | Sentence | undefined | false)[] {
   const leader = leaderAt(store.run, group.servers);
   if (leader === undefined) return [];
-  const { node } = leader;
-  const fields = store.inspected(node);
-  const restored = restoresOf(store, { node, atMs })
-    .slice(-1)
-    .map((snapshot) => describeRestore(store, snapshot));
+  const { node, term } = leader;
+  const fields = store.inspected(node).slice(0, 5);
+  const restored = restoresOf(store, { node, atMs: store.run.endMs }).at(-1);
+  // A new leader has to take over its predecessor's work.
+  const isNew = leader.atMs > (store.latestOf(group)?.entry.atMs ?? Infinity);
   return [
-    say('group leader', { node, id: group.id, at: formatMs(leader.atMs) }),
-    ...restored,
-    ...(fields.length === 0 ? [] : [say('inspected', { node, fields: fields.slice(0, 5) })]),
+    isNew && noteAt(leader, say('new leader', { node, id: group.id, term })),
+    restored && noteAt(restored, describeRestore(store, restored)),
+    fields.length > 0 && say('inspected', { node, fields }),
   ];
 }
 
 /** Lists the calls that groups keep making to each other, or to a controller that doesn't answer. */
-function describeCalls(store: ShardRun, calls: readonly Sent[], key: string): Sentence[] {
-  const routeOf = ({ node, to, method }: Sent): string =>
-    `${store.groupWith(node)?.id} ${store.groupWith(to)?.id} ${method}`;
-  const isRelevant = ({ value }: Sent): boolean => isAbout(value, key);
-  const parts = largestFirst(calls, routeOf)
-    .filter((same) => same.every(({ to, returned }) => store.groupWith(to) ?? returned?.isInTime !== true))
-    .slice(0, 3)
-    .map((same) => describeRequests(same, same.findLast(isRelevant) ?? same.at(-1)));
-  const at = formatMs(recentMs(store));
-  if (parts.length > 0) return [say('calls between groups', { at, parts })];
+function describeGroupCalls(store: ShardRun, calls: readonly Sent[], key: string): (Evidence | Sentence)[] {
+  const toController = calls.filter(({ to }) => store.groupWith(to) === undefined);
+  const isAnswered = toController.some(({ returned }) => returned?.isInTime === true);
+  const open = isAnswered ? calls.filter((call) => store.groupWith(call.to) !== undefined) : calls;
+  const toLeaders = open.filter(({ to, atMs }) => roleAt(store.run, to, atMs)?.isLeader === true);
+  if (open.length > 0) return outcomesOf(store.run, toLeaders.length > 0 ? toLeaders : open).slice(0, 2);
   const last = store.calls.findLast(
     ({ node, to, value }) =>
-      node !== to && store.groupWith(node) && store.groupWith(to) && isAbout(value, key),
+      node !== to && store.groupWith(node) && store.groupWith(to) && isAboutShard(value, key),
   );
-  if (last === undefined)
-    return store.ownersOf(shardOf(key)).length > 1 ? [say('no calls between groups', { at })] : [];
-  const call = describeRequests([last]);
-  return [say('no calls between groups', { at }), say('last call', { at: formatMs(last.atMs), call })];
+  if (last === undefined && store.ownersOf(shardOf(key)).length <= 1) return [];
+  const silence = say('no calls between groups', { at: formatMs(recentMs(store)) });
+  return last === undefined ? [silence] : [{ at: last, sentence: describeCall(last) }, silence];
 }

@@ -1,7 +1,8 @@
 /* Follows one transaction through the groups' logs and calls. */
 import {
-  describeAnswer,
+  describeCalls,
   describeSnapshot,
+  explainAnswer,
   findPart,
   fingerprint,
   groupBy,
@@ -9,17 +10,16 @@ import {
   keysOf,
   leaderAt,
   nameOf,
-  paragraph,
+  noteAt,
   quote,
   restoresOf,
   valueOf,
   versionMade,
 } from '@lockstep/test-harness/explain';
-import type { Applied, Finding, Operation } from '@lockstep/test-harness/explain';
-import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
+import type { Applied, Evidence, Finding, Operation } from '@lockstep/test-harness/explain';
 import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
-import { describeRequests, describeShardLog, shardSteps } from './shard-log.ts';
+import { describeShardLog } from './shard-log.ts';
 
 /** Says what the owner of `key` learned about a transaction before `witness` missed its write to that key. */
 export function* explainTransaction(
@@ -28,7 +28,8 @@ export function* explainTransaction(
   key: string,
   witness: Operation,
 ): Iterable<Finding> {
-  const [fromMs, untilMs] = [transaction.called.atMs, witness.returned?.atMs ?? store.run.endMs];
+  const fromMs = transaction.called.atMs;
+  const untilMs = witness.returned?.atMs ?? store.run.endMs;
   const value = valueOf(transaction, key);
   const between = store.calls.filter(
     ({ to, atMs }) => atMs >= fromMs && atMs <= untilMs && store.groupWith(to) !== undefined,
@@ -49,19 +50,26 @@ export function* explainTransaction(
     (id === undefined ||
       hasId(command) ||
       (hasString(command, key) && (atMs < witness.called.atMs || rival === '' || hasString(command, rival))));
-  const read = witness.input.op === 'transact' || answer === undefined ? [] : describeAnswer(store, answer);
-  yield* paragraph([...read, ...describeShardLog(store, group, { key, untilMs, only })]);
-  yield shardSteps(store, group, { key, untilMs, only });
+  if (witness.input.op !== 'transact' && answer !== undefined) yield explainAnswer(store, answer, witness);
+  const summary = say('missed a transaction', {
+    key: quote(key),
+    operation: nameOf(witness),
+    transaction: nameOf(transaction),
+  });
+  yield {
+    summary,
+    evidence: [describeEnd(transaction), ...describeShardLog(store, group, { key, untilMs, only })],
+  };
   const coordinator = store.groupWith(first?.node);
   const calls = between
     .filter(
       ({ node, to }) => group.servers.includes(to) || (group.servers.includes(node) && group !== coordinator),
     )
     .filter((call) => store.groupWith(call.node) !== undefined && hasId(call.value));
-  const parts = groupBy(calls, (call) => `${call.method} ${fingerprint(call.value)}`)
-    .slice(-3)
-    .map((same) => say('from a time', { at: formatMs(same[0].atMs), call: describeRequests(same) }));
-  yield* paragraph([parts.length > 0 && say('transaction calls', { id: group.id, parts })]);
+  const kinds = groupBy(calls, (call) => `${call.method} ${fingerprint(call.value)}`).slice(-2);
+  yield {
+    evidence: kinds.map((same) => ({ at: same[0], sentence: describeCalls([same.at(-1) ?? same[0]]) })),
+  };
   for (const one of new Set([group, coordinator ?? group])) {
     const node = leaderAt(store.run, one.servers, untilMs)?.node ?? '';
     const snapshot = restoresOf(store, { node, atMs: untilMs }).findLast(({ atMs }) => atMs > fromMs);
@@ -69,9 +77,8 @@ export function* explainTransaction(
     const entry = store.logOf(node).find(({ atMs, command }) => atMs >= fromMs && hasString(command, value));
     // Only the key's owner has to keep the value, and only in a snapshot that replaces its entry.
     const mustHave = one === group && (entry?.index ?? Infinity) <= snapshot.seen.index;
-    yield* paragraph(describeSnapshot(store, snapshot, transaction, key).slice(0, mustHave ? 2 : 1), [
-      snapshot,
-    ]);
+    const sentences = describeSnapshot(store, snapshot, transaction, key).slice(0, mustHave ? 2 : 1);
+    yield { evidence: sentences.map((sentence) => noteAt(snapshot, sentence)) };
   }
 }
 
@@ -94,7 +101,7 @@ export function explainConflict(store: ShardRun): Finding[] {
         second: nameOf(second),
       });
       return [
-        ...paragraph([both], [first.returned, second.returned]),
+        { summary: both, evidence: [describeEnd(other)] },
         ...explainTransaction(store, transaction, key, other),
       ];
     }
@@ -102,11 +109,19 @@ export function explainConflict(store: ShardRun): Finding[] {
 }
 
 /** Names the last operation that finished on a key, if it was a transaction. */
-export function describeLastTransaction({ operations }: ShardRun, key: string): Sentence[] {
+export function describeLastTransaction({ operations }: ShardRun, key: string): Evidence | undefined {
   const [last] = operations
     .filter(({ input, returned }) => returned !== undefined && keysOf(input).includes(key))
     .sort((a, b) => (b.returned?.atMs ?? 0) - (a.returned?.atMs ?? 0));
-  if (typeof last?.output !== 'object' || !('hasCommitted' in last.output)) return [];
-  const values = { key: quote(key), operation: nameOf(last), at: formatMs(last.returned?.atMs ?? 0) };
-  return [say(last.output.hasCommitted ? 'last committed' : 'last aborted', values)];
+  return last?.input.op === 'transact' ? describeEnd(last) : undefined;
+}
+
+function describeEnd(operation: Operation): Evidence | undefined {
+  const { input, output, returned } = operation;
+  if (output === undefined || returned === undefined) return undefined;
+  const isAborted = typeof output === 'object' && 'hasCommitted' in output && !output.hasCommitted;
+  const keys = keysOf(input)
+    .slice(0, 4)
+    .map((key) => quote(key));
+  return noteAt(returned, say(isAborted ? 'aborted' : 'succeeded', { operation: nameOf(operation), keys }));
 }

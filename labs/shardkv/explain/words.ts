@@ -4,49 +4,46 @@ import { sentences } from '@lockstep/sentences';
 export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   group: 'group {id}',
   'no group': 'no group',
+  // Openings.
+  'served a moved shard':
+    '{node} served {key} for group {id}, although configuration {number} had assigned its shard to {owner}.',
+  'value left behind':
+    'Group {id} answered for shard {shard}, but {write} never reached its log with that shard.',
+  'session left behind':
+    "{write} was executed again after shard {shard} reached group {id} without that clerk's id.",
+  'old configuration':
+    '{node} still looks for shard {shard} by configuration {number}, although configuration {latest} has it elsewhere.',
+  'group behind':
+    'An operation on {key} never returned: group {id} is stuck at configuration {number}, and that shard moves in configuration {needed}.',
+  'missed a transaction': "{operation} didn't see what {transaction} wrote to {key}.",
+  conflict: 'Two writes both replaced version {version} of {key}: {first} and {second}.',
+  // The logs.
   skipped:
     "Group {id}'s log has configuration {number} at index {index}, without configuration {previous} before it.",
-  'shard log': "The last entries about shard {shard} in group {id}'s log: {parts; }.",
-  'log line': 'index {index} ({at}) {what}',
-  assigns: 'configuration {number}, which assigns it to {owner}',
-  'that write': 'that write',
+  logged: 'Group {id} applied index {index}: {what}.',
+  'assigns shard': 'configuration {number}, which assigns shard {shard} to {owner}',
   command: '{command}{notes}',
   'same as': ', a copy of index {index}',
   'with the value': ', with the missing value',
   'without the value': ', without the missing value',
-  'not the owner': [
-    '{node} served {key} at {at}, although its log already had configuration {number} (index {index}), which ',
-    'assigns shard {shard} to {owner}.',
-  ],
-  'arrived before': 'The request had arrived at {at}, before that configuration was applied.',
-  arrived: "Shard {shard} had reached group {id}'s log with {value}, at index {index} ({at}).",
-  'its data': 'That entry is {data}.',
-  'never arrived': 'Group {id} answered for shard {shard}, but no entry in its log contains {value}.',
-  'last transfer': 'At {at}, {node} had sent {data} to {to}{note}.',
+  'request arrived': 'The request for {key} reached {node}.',
+  'shard arrived': 'Group {id} applied index {index}: shard {shard}, with {write}.',
+  succeeded: '{operation} on {keys, } succeeded.',
+  aborted: '{operation} on {keys, } aborted.',
+  // Stalls.
   'owners of a key': '{key} is in shard {shard}, which went {parts, then }.',
   'owner since': 'to {owner} in configuration {number}',
-  'outdated client':
-    'The last configuration that {node} received is number {number}. It last called the controller at {at}.',
-  'all current': "Every group's log has the latest configuration, {latest}.",
-  lagging: 'The controller has reached configuration {latest}, but {parts; }.',
-  'no configuration yet': "group {id}'s log has no configuration",
-  'stuck at': "group {id}'s log has none after {number} (logged at {at})",
-  'stuck at a move': "group {id}'s log has none after {number} (logged at {at}), which moves {moves and }",
+  'no configuration': "Group {id}'s log has no configuration.",
+  'last configuration': 'Group {id} applied its last configuration, {number}.',
+  'last moves': 'Group {id} applied its last configuration, {number}, which moves {moves and }.',
   move: 'shard {shards, } from {from} to {to}',
-  'group leader': '{node} has led group {id} since {at}.',
+  'new leader': '{node} became the leader of group {id}, in term {term}.',
   inspected: 'inspect() on {node} shows {fields, }.',
-  'calls between groups': 'Calls from the groups since {at}: {parts; }.',
   'no calls between groups': 'No group has called another since {at}.',
-  'keeps calling': '{node} sent {method} {request}: {outcomes, }',
-  'last call': 'The last call about this shard was at {at}, when {call}.',
-  'from a time': 'from {at}, {call}',
-  'transaction calls': 'Calls to and from group {id} about that transaction: {parts; }.',
-  'last committed': 'The last operation that finished on {key} was {operation}, which committed at {at}.',
-  'last aborted': 'The last operation that finished on {key} was {operation}, which aborted at {at}.',
-  sources: 'Who answered: {parts; }.',
-  source: '{node} (up since {boot}) returned configuration {number} at {at}',
-  'change twice': "The controller's log has the same change at indexes {first} and {again}: {command}.",
-  conflict: 'Two writes both replaced version {version} of {key}: {first} and {second}.',
+  // The controller.
+  returned: '{node} returned configuration {number}.',
+  restarted: '{node} restarted.',
+  'change logged': 'The controller applied index {index}: {command}.',
 });
 
 export const { say } = SHARDKV_EXPLAIN;

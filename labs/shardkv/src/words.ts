@@ -111,10 +111,8 @@ const ENGLISH = {
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/too much stored data/bytes on the disks of all groups':
     "Together, the groups' disks hold {value} bytes. The limit is {limit}.",
-  'bound/too much stored data/bytes of Raft state on disk': [
-    "Raft's log takes up {value} bytes on one server. The limit is {limit}. Both the groups and the controller must ",
-    'take a snapshot whenever the log reaches maxLogBytes.',
-  ],
+  'bound/too much stored data/bytes of Raft state on disk':
+    "Raft's log takes up {value} bytes on one server. The limit is {limit}.",
   'bound/too much stored data/bytes kept of what is over': [
     'The data on disk grew by {value} bytes, although the requests had finished and should have left ',
     'nothing behind. The limit is {limit}.',

@@ -34,7 +34,7 @@ const RELEASED_ENTRIES = [
   '^labs/[^/]+/src/words\\.ts$',
   '^labs/shardkv/src/client\\.ts$',
   '^libs/linearizability/src/(?:index|words)\\.ts$',
-  '^test-harness/simulator/src/(?:failure/(?:failure-file|index)|suite/(?:properties|verdict|words)|text/index)\\.ts$',
+  '^test-harness/simulator/src/(?:explain/index|failure/(?:failure-file|index)|suite/(?:properties|verdict|words)|text/index)\\.ts$',
   '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
   '^tools/cli/src/shared/choose\\.ts$',
   '^tools/grader/src/(?:config/plan|grade-class|index|regrade|score-lab|stored-runs/stored-runs)\\.ts$',

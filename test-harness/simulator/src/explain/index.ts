@@ -53,19 +53,21 @@ export { describeDeposed, lastConfirmation } from './leaders.ts';
 export { outagesOf, withMajority } from './outages.ts';
 export { paragraph } from './paragraph.ts';
 export { largestFirst } from './shares.ts';
-export { findAnomaly, valueOf, versionMade, type Anomaly } from './store/anomaly.ts';
+export { findAnomaly, namedOperations, valueOf, versionMade, type Anomaly } from './store/anomaly.ts';
 export { findPart, findText, fingerprint, hasString } from './store/data.ts';
+export { describeSession } from './store/identity.ts';
 export {
+  callOf,
   describeOutcomes,
-  describePending,
-  describeSession,
+  explainPending,
   nameOf,
   pendingOperations,
   recentMs,
 } from './store/requests.ts';
 export { describeSnapshot, explainAnomaly, explainNamed } from './store/results.ts';
-export { describeAnswer, describeDivergence, describeRestore, restoresOf } from './store/servers.ts';
+export { describeRestore, explainAnswer, explainDivergence, restoresOf } from './store/servers.ts';
 export { slowOperation } from './store/slow-operation.ts';
 export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
 export { slowRequest, type Timed } from './time/critical-path.ts';
 export { contains, fieldsOf, membersOf, quote, quoteFields, shapeOf } from './values.ts';
+export { describeAnswer, describeDivergence, describePending } from '../released/explain-store.ts';

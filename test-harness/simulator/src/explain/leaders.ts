@@ -5,17 +5,24 @@ import { formatMs } from '../text/index.ts';
 import type { Returned, Stamp } from '../trace/record.ts';
 import { groupBy } from '../trace/group-by.ts';
 import { say } from './words.ts';
-import { factsOf, roleAt, rolesOf, type Facts } from './facts.ts';
+import { factsOf, roleAt, rolesOf, type Facts, type Role } from './facts.ts';
 
 type Moment = Pick<Stamp, 'node' | 'atMs'>;
 
-/** Says so if another server of the group had already won a later term. */
-export function describeDeposed(run: Facts, group: readonly NodeId[], { node, atMs }: Moment): Sentence[] {
+/** Returns the election in which another server of the group had already won a later term. */
+export function successorOf(run: Facts, group: readonly NodeId[], { node, atMs }: Moment): Role | undefined {
   const { term = Infinity } = roleAt(run, node, atMs) ?? {};
-  const won = group
+  return group
     .flatMap((one) => rolesOf(run).get(one) ?? [])
     .sort((a, b) => a.atMs - b.atMs)
     .find((role) => role.isLeader && role.term > term && role.atMs <= atMs);
+}
+
+/** Says so if a server has a {@link successorOf successor}. */
+export function describeDeposed(run: Facts, group: readonly NodeId[], at: Moment): Sentence[] {
+  const { node, atMs } = at;
+  const { term = 0 } = roleAt(run, node, atMs) ?? {};
+  const won = successorOf(run, group, at);
   if (won === undefined) return [];
   return [say('deposed', { node, term, other: won.node, later: won.term, at: formatMs(won.atMs) })];
 }

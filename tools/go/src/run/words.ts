@@ -43,27 +43,24 @@ const ENGLISH = {
     "A Put of the current version didn't return OK, although there were no faults and no other clerks",
   'asks GetState':
     'The test learns who leads only from GetState(). If the server did step down, check what GetState() returns.',
-  'retry rejected': [
-    '{operation} returned ErrVersion after its clerk had sent it {count} times. An earlier attempt may have taken ',
-    'effect, so the clerk must return ErrMaybe.',
-  ],
+  'retry got ErrVersion': '{operation} returned ErrVersion, although its clerk had sent it more than once.',
+  'return ErrMaybe':
+    'If a retry gets ErrVersion, the clerk must return ErrMaybe: an earlier attempt may have taken effect.',
   'no such key': '{operation} returned ErrNoKey, which counts as a rejection.',
   'handler stuck':
     "{node}'s handler of {method} hasn't returned for {seconds} s, so {caller} is still waiting in Call.",
   'handler blocks': 'A handler on {node} blocked here, and never woke up.',
   'Call waits': "As in MIT's labrpc, Call has no timeout while the server is up and connected.",
-  'two leaders': [
-    'At {at}, {node} became leader of term {term}, which {other} had already won. That is a bug in your Raft, so run ',
-    'the tests of the raft lab first.',
-  ],
-  'sent at': 'In the AppendEntries requests, {value} is at index {indexes and }.',
-  'entry replaced': 'The leader of term {term} put another entry at index {index}: {entry}.',
-  'got a snapshot': 'At {at}, {node} received a snapshot up to index {index}.',
+  'both lead': '{other} and {node} both became the leader of term {term}, which is a bug in your Raft.',
+  won: '{node} became the leader of term {term}.',
+  'test Raft first': 'Run the tests of the raft lab first.',
+  'write replaced': '{node} said that {write} succeeded, but a later leader replaced that entry.',
+  'sent the entry': '{node}, the leader of term {term}, sent {write} at index {index}.',
+  'sent another': '{node}, the leader of term {term}, sent another entry at index {index}.',
+  'snapshot arrived': '{node} received a snapshot up to index {index}.',
   'speed/slow': 'A Put took {ms} ms on average, and the limit is {limit} ms.',
-  'log size/large': [
-    "{node}'s Raft state takes at least {bytes} bytes in gob, and the limit is {limit}. Take a snapshot whenever the ",
-    'state reaches maxraftstate, which is {max}. Store the snapshot separately.',
-  ],
+  'log size/large':
+    "{node}'s Raft state takes at least {bytes} bytes in gob, and the limit is {limit}, with maxraftstate = {max}.",
   'snapshot size/large':
     "{node}'s snapshot takes at least {bytes} bytes in gob, for one key and one clerk. The limit is {limit}.",
   'snapshot size/unwanted': '{node} saved a snapshot, although maxraftstate is -1',

@@ -7,7 +7,7 @@ import { cut } from '../../trace/bounded.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Stamp, Threw } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
-import { describeMessage, MAX_QUOTED, methodOf } from '../calls.ts';
+import { describeMessage, fateOf, MAX_QUOTED, methodOf } from '../calls.ts';
 import { factsOf, messageAt, restartOf } from '../facts.ts';
 import { findPart } from '../store/data.ts';
 import { isNested, quote } from '../values.ts';
@@ -142,10 +142,7 @@ function executedChanges(
 function describeRejection({ endMs, waits = [] }: FailedRun<unknown>, node: NodeId): Evidence | undefined {
   const wait = waits.findLast((one) => one.node === node && one.ended?.atMs === endMs);
   const { call, error, lines: [line] = [] } = wait ?? {};
-  const hasFailed =
-    call === undefined
-      ? error !== undefined
-      : wait?.kind === 'call' || (wait?.kind === 'reply' && call.reply?.error !== undefined);
+  const hasFailed = call === undefined ? error !== undefined : fateOf(call) !== 'answered' || call.reply?.error !== undefined;
   if (wait === undefined || line === undefined || !hasFailed) return undefined;
   const values = {
     node,

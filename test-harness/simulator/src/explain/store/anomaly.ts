@@ -106,16 +106,24 @@ function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
 function missedBy(operation: Operation, key: string, writes: readonly Operation[]): Operation | undefined {
   const entry = entryOf(operation, key);
   if (entry === undefined) return undefined;
-  const isAppendOnly = writes.every(({ input }) => input.op === 'append');
+  // A write must show, unless the read may have seen a put that came after it.
+  const bases = writes.filter(
+    (write) =>
+      write.input.op !== 'append' && write.output !== false && entry.value.startsWith(valueOf(write, key)),
+  );
+  const isOverwritten = ({ called }: Operation): boolean =>
+    bases.some(({ returned, output }) => output === undefined || (returned?.atMs ?? Infinity) >= called.atMs);
   const isPartlySeen = (write: Operation): boolean =>
     writesOf(write.input).some(({ key: other, value }) => {
       const seen = entryOf(operation, other);
       return seen?.value === value && seen.version === versionMade(write, other);
     });
-  return writes.find((write) => {
+  // Earlier writes may rightly have been overwritten by the missing one.
+  return writes.findLast((write) => {
     const isEarlier =
       write.output !== undefined && (write.returned?.atMs ?? Infinity) <= operation.called.atMs;
-    if (isAppendOnly) return isEarlier && !entry.value.includes(valueOf(write, key));
+    if (isEarlier && hasSucceeded(write) && !isOverwritten(write))
+      return !entry.value.includes(valueOf(write, key));
     // Some Go stores have no versions, and report 0 for every value.
     const isNewer =
       (entry.version > 0 || entry.value === '') && (versionMade(write, key) ?? 0) > entry.version;

@@ -1,11 +1,15 @@
 /* What a server knew and did when it answered. */
 import type { Sentence } from '@lockstep/sentences';
+import type { Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import { OMITTED, type Applied, type Replied, type Stamp } from '../../trace/record.ts';
-import { describeDeposed, lastConfirmation } from '../leaders.ts';
-import { quote } from '../values.ts';
+import { OMITTED, type Applied, type Observed, type Replied, type Stamp } from '../../trace/record.ts';
+import { MAX_QUOTED, requestOf } from '../calls.ts';
 import { roleAt } from '../facts.ts';
+import { noteAt } from '../follow/step.ts';
+import { lastConfirmation, successorOf } from '../leaders.ts';
+import { quote } from '../values.ts';
 import { differences, showPath } from './data.ts';
+import { nameOf } from './requests.ts';
 import { seenIn, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
@@ -14,48 +18,68 @@ export interface Snapshot extends Stamp {
   readonly seen: { readonly index: number; readonly data: unknown };
 }
 
-/** Quotes a reply, and says whether its server was the leader and had waited for the log. */
-export function describeAnswer(store: StoreRun, answer: Replied): Sentence[] {
+/** Quotes a reply. It has a summary if the server didn't wait for its own entry, or wasn't the leader. */
+export function explainAnswer(
+  store: StoreRun,
+  answer: Replied,
+  answered = store.operationOf(answer.call),
+): Finding {
   const { node, atMs, call, value, received } = answer;
   const facts = store.sinceBoot(answer);
   const during = facts.slice(facts.indexOf(received) + 1);
   const next = during.findIndex((one) => one.kind === 'received' || one.atMs > received.atMs);
   const [started] = seenIn(next < 0 ? during : during.slice(0, next), 'started');
-  const parts = [
-    say('answered', { node, at: formatMs(atMs), request: quote(call.value), reply: quote(value) }),
-  ];
-  // A leader that steps down may still answer the requests that it had accepted.
-  if (started !== undefined) return [...parts, ...describeWait(store, answer, started.seen)];
+  const operation = answered === undefined ? requestOf(call) : nameOf(answered);
+  const reply = {
+    at: answer,
+    sentence: say('replied', { node, operation, reply: quote(value, MAX_QUOTED) }),
+  };
   const group = store.groupOf(node);
-  const deposed = describeDeposed(store.run, group, answer);
-  parts.push(
-    ...(roleAt(store.run, node, atMs)?.isLeader === false ? [say('not the leader', { node })] : deposed),
-  );
-  if (seenIn(during, 'lease').length > 0) {
-    const last = lastConfirmation(store.run, group, answer);
-    if (last !== undefined && deposed.length > 0)
-      parts.push(
-        say('lease', { sent: formatMs(atMs - last.call.atMs), returned: formatMs(atMs - last.atMs) }),
-      );
-    return parts;
+  // A duplicate of a logged write may get its remembered result at any time.
+  const isRetry = (answered?.copies[0]?.atMs ?? Infinity) <= atMs;
+  if (isRetry || group.length <= 1) return { evidence: [reply] };
+  // A leader that steps down may still answer the requests that it had accepted.
+  if (started !== undefined) {
+    const { summary, evidence = [] } = explainWait(store, answer, started, operation);
+    return { summary, evidence: [...evidence, reply] };
   }
-  // A duplicate of a logged write may get its remembered result at once.
-  const isRetry = (store.writeIn(call)?.copies[0]?.atMs ?? Infinity) < received.atMs;
-  const isAtOnce = received.atMs === atMs && seenIn(during, 'read index').length === 0;
-  return isAtOnce && !isRetry && group.length > 1 ? [...parts, say('from memory', {})] : parts;
+  const isLeased = seenIn(during, 'lease').length > 0;
+  if (!isLeased && (received.atMs < atMs || seenIn(during, 'read index').length > 0))
+    return { evidence: [reply] };
+  const won = successorOf(store.run, group, answer);
+  const last = isLeased ? won && lastConfirmation(store.run, group, answer) : undefined;
+  const evidence = [
+    won && noteAt(won, say('elected', { node: won.node, term: won.term })),
+    last && noteAt(answer, say('old lease', { node, age: formatMs(atMs - last.call.atMs) })),
+    reply,
+    !isLeased && noteAt(answer, say('at once', {})),
+  ];
+  if (won !== undefined)
+    return { summary: say('deposed read', { node, operation, other: won.node }), evidence };
+  const isFollower = roleAt(store.run, node, atMs)?.isLeader === false;
+  return { summary: isFollower ? say('follower read', { node, operation }) : undefined, evidence };
 }
 
 /** Reports a reply that didn't wait for its own entry. */
-function describeWait(
+function explainWait(
   store: StoreRun,
   answer: Replied,
-  { index, term }: { index: number; term: number },
-): Sentence[] {
-  const [{ node }, applied] = [answer, lastApplied(store, answer)];
-  if (applied < index) return [say('before its entry', { node, index, applied })];
-  const entry = store.logOf(node).find((one) => one.index === index);
-  if (entry === undefined || (store.proposalOf(entry)?.atMs ?? 0) <= answer.received.atMs) return [];
-  return [say('another entry', { index, term, command: quote(entry.command) })];
+  started: Observed<{ readonly index: number; readonly term: number }>,
+  operation: Sentence | string,
+): Finding {
+  const { index, term } = started.seen;
+  const values = { node: answer.node, operation, index, term, applied: lastApplied(store, answer) };
+  const accepted = noteAt(started, say('started', values));
+  if (values.applied < index)
+    return {
+      summary: say('early', values),
+      evidence: [accepted, noteAt(answer, say('applied up to', values))],
+    };
+  const entry = store.logOf(answer.node).find((one) => one.index === index);
+  const rival = entry && store.proposalOf(entry);
+  if (rival === undefined || rival.seen.term <= term) return {};
+  const replaced = noteAt(rival, say('started another', { node: rival.node, index, term: rival.seen.term }));
+  return { summary: say('replaced', values), evidence: [accepted, replaced] };
 }
 
 /** Returns the last index that a server had been given at some point. */
@@ -68,20 +92,16 @@ export function restoresOf(store: StoreRun, { node, atMs }: Pick<Stamp, 'node' |
   return seenIn(store.factsOf(node), 'snapshot restored').filter((one) => one.atMs <= atMs);
 }
 
-/** Says when a server was given a snapshot, and outlines its contents. */
+/** Says how a server came by a snapshot, and outlines its contents. */
 export function describeRestore(store: StoreRun, snapshot: Snapshot): Sentence {
-  const { node, atMs, seen } = snapshot;
+  const { node, seen } = snapshot;
   const isAtBoot = store.sinceBoot(snapshot).every(({ kind }) => kind !== 'received');
-  const id = store.isAlone
-    ? 'restarted from save'
-    : isAtBoot
-      ? 'restarted from a snapshot'
-      : 'got a snapshot';
-  return say(id, { node, at: formatMs(atMs), index: seen.index, data: quote(seen.data ?? OMITTED, 220) });
+  const source = store.isAlone ? 'save' : isAtBoot ? 'boot' : 'leader';
+  return say(`restored/${source}`, { node, index: seen.index, data: quote(seen.data ?? OMITTED, 100) });
 }
 
 /** Finds the first index at which two replicas took different snapshots. After a wrong result, that is no news. */
-export function describeDivergence(store: StoreRun, untilMs = Infinity): Sentence[] {
+export function explainDivergence(store: StoreRun, untilMs = Infinity): Finding[] {
   const known = new Map<string, Snapshot>();
   for (const second of seenIn(store.run.facts, 'snapshot taken')) {
     if (second.atMs > untilMs) break;
@@ -91,7 +111,7 @@ export function describeDivergence(store: StoreRun, untilMs = Infinity): Sentenc
     known.set(id, first);
     const found = first === second ? [] : differences(first.seen.data, second.seen.data);
     if (found.length === 0) continue;
-    const nameOf = ({ node, atMs }: Snapshot): string =>
+    const sideOf = ({ node, atMs }: Snapshot): string =>
       first.node === second.node ? `${node} (${formatMs(atMs)})` : node;
     const sides = [first, second].map((snapshot) => {
       const facts = store.sinceBoot(snapshot);
@@ -101,18 +121,20 @@ export function describeDivergence(store: StoreRun, untilMs = Infinity): Sentenc
         say(hasLed ? 'has led' : 'has not led', {}),
         ...(restored === undefined ? [] : [say('has restored', { index: restored })]),
       ];
-      return say('side', { node: nameOf(snapshot), past });
+      return say('side', { node: sideOf(snapshot), past });
     });
-    const parts = found.slice(0, 3).map(({ path, one, other }) =>
-      say('difference', {
+    const parts = found.slice(0, 2).map(({ path, one, other }) =>
+      say('snapshots differ', {
+        index,
         path: showPath(path),
-        one: quote(one, 90),
-        other: quote(other, 90),
-        first: nameOf(first),
-        second: nameOf(second),
+        one: quote(one, MAX_QUOTED),
+        other: quote(other, MAX_QUOTED),
+        first: sideOf(first),
+        second: sideOf(second),
       }),
     );
-    return [say('diverged', { index, at: formatMs(second.atMs), parts, sides })];
+    const evidence = [...parts, ...sides].map((sentence) => noteAt(second, sentence));
+    return [{ summary: say('replicas differ', { index }), evidence }];
   }
   return [];
 }

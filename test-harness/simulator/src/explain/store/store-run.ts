@@ -102,11 +102,12 @@ export class StoreRun {
     return before.slice(Math.max(0, start));
   }
 
-  /** Returns the call to `start()` that proposed a committed entry. */
-  proposalOf({ node, index, atMs }: Applied): Stamp | undefined {
-    return observationsOf(this.run, 'started').findLast(
-      (one) => one.seen.index === index && one.atMs <= atMs && this.groupOf(node).includes(one.node),
-    );
+  /** Returns the call to `start()` that proposed a committed entry. A deposed leader may have used its index later. */
+  proposalOf({ node, index, atMs }: Applied): Observed<RaftUse & { kind: 'started' }> | undefined {
+    return observationsOf(this.run, 'started')
+      .filter((one) => one.seen.index === index && one.atMs <= atMs && this.groupOf(node).includes(one.node))
+      .sort((a, b) => a.seen.term - b.seen.term)
+      .at(-1);
   }
 
   /** Returns the reply after which a client reported a result. */
@@ -131,16 +132,24 @@ export class StoreRun {
     return this.#writes.get(part?.value)?.find(({ called }) => called.node === node);
   }
 
+  /** Returns the operation that a client's request is for. */
+  operationOf(call: Sent): Operation | undefined {
+    return this.operations.findLast((one) => this.#isFor(call, one));
+  }
+
   /** Returns the client's requests for an operation. Concurrent reads of one key share theirs. */
-  callsOf({ input, called, returned }: Operation): Sent[] {
+  callsOf(operation: Operation): Sent[] {
+    return this.calls.filter((call) => this.#isFor(call, operation));
+  }
+
+  #isFor(call: Sent, { input, called, returned }: Operation): boolean {
+    if (call.node !== called.node || call.atMs < called.atMs || call.atMs >= (returned?.atMs ?? Infinity))
+      return false;
     const texts = [...keysOf(input), ...writesOf(input).map(({ value }) => value)];
-    return this.calls
-      .filter(
-        ({ node, atMs }) =>
-          node === called.node && atMs >= called.atMs && atMs < (returned?.atMs ?? Infinity),
-      )
-      .filter(({ value }) => texts.every((text) => hasString(value, text)))
-      .filter((call) => input.op !== 'get' || this.writeIn(call) === undefined);
+    return (
+      texts.every((text) => hasString(call.value, text)) &&
+      (input.op !== 'get' || this.writeIn(call) === undefined)
+    );
   }
 
   #observe(fact: Observed<Seen>, byId: Map<string, Operation>): void {

@@ -76,9 +76,9 @@ function replicatedLab(lab: KvLab): KvLab {
       (failed: FailedRun) => twoLeaders(failed),
       () => run.shared.warnings.explain(),
       (failed: FailedRun) => rejectedRetry(failed, run),
-      ...(lab.explainers ?? []),
       sentEntries,
       stuckHandler,
+      ...(lab.explainers ?? []),
     ],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({

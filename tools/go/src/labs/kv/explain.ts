@@ -1,20 +1,31 @@
 /* A Go server's applyCh is out of our sight, so we read its log from Raft's messages. */
 import { readRequest } from '@lockstep/lab-raft/explain';
 import {
+  callOf,
   contains,
   factsOf,
   fieldsOf,
   findAnomaly,
-  paragraph,
-  quote,
+  namedOperations,
+  nameOf,
+  noteAt,
+  outcomesOf,
   StoreRun,
   valueOf,
 } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
-import { say } from '../../run/words.ts';
+import type { Evidence, FailedRun, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
+import { GO, say } from '../../run/words.ts';
 import { describeCall, MAYBE } from './clerks.ts';
 import type { StoreRun as GoStoreRun } from './run.ts';
+
+/** An entry in an AppendEntries request. */
+interface SentEntry {
+  readonly call: Sent;
+  readonly index: number;
+  /** The sender's term. */
+  readonly term: number;
+  readonly hasWrite: boolean;
+}
 
 /** Says at which indexes leaders sent a repeated or missing write, and what took its place there. */
 export function sentEntries(run: FailedRun): Finding[] {
@@ -23,61 +34,65 @@ export function sentEntries(run: FailedRun): Finding[] {
   const anomaly = findAnomaly(store);
   const write = anomaly?.repeated ?? anomaly?.missed;
   if (anomaly === undefined || write === undefined || valueOf(write, anomaly.key) === '') return [];
-  const [value, answer] = [valueOf(write, anomaly.key), store.answerAt(anomaly.operation.returned)];
-  const log = new Map<number, { readonly term: number; readonly entry: unknown }>();
-  const indexes = new Set<number>();
-  let snapshot;
-  for (const { method, value: data, atMs, received } of factsOf(run, 'sent')) {
-    const { kind, prev, last, term = 0 } = readRequest(method, data, 0) ?? {};
-    if (prev === undefined || last === undefined || atMs > (answer?.atMs ?? Infinity)) continue;
-    if (
-      kind === 'snapshot' &&
-      received?.node === answer?.node &&
-      received !== undefined &&
-      last.index >= Math.min(...indexes)
-    )
-      snapshot ??= say('got a snapshot', {
-        node: received.node,
-        at: formatMs(received.atMs),
-        index: last.index,
-      });
-    const entries =
-      kind === 'append'
-        ? fieldsOf(data)
-            .map(([, field]) => field)
-            .find(Array.isArray)
-        : [];
-    for (const [i, entry] of (entries ?? []).entries()) {
-      const index = prev.index + 1 + i;
-      if (contains(entry, value)) indexes.add(index);
-      if (term >= (log.get(index)?.term ?? 0)) log.set(index, { term, entry });
+  const value = valueOf(write, anomaly.key);
+  const answer = store.answerAt(anomaly.operation.returned);
+  // By index: the first request with the write, and the request of the latest leader.
+  const firsts = new Map<number, SentEntry>();
+  const latest = new Map<number, SentEntry>();
+  let snapshot: Evidence | undefined;
+  for (const call of factsOf(run, 'sent')) {
+    const { kind, prev, last, term = 0 } = readRequest(call.method, call.value, 0) ?? {};
+    if (prev === undefined || last === undefined || call.atMs > (answer?.atMs ?? Infinity)) continue;
+    if (kind === 'snapshot' && call.to === answer?.node && last.index >= Math.min(...firsts.keys()))
+      snapshot ??=
+        call.received && noteAt(call.received, say('snapshot arrived', { node: call.to, index: last.index }));
+    const entries: unknown[] =
+      fieldsOf(call.value)
+        .map(([, field]) => field)
+        .find(Array.isArray) ?? [];
+    for (const [i, entry] of kind === 'append' ? entries.entries() : []) {
+      const sent = { call, term, index: prev.index + 1 + i, hasWrite: contains(entry, value) };
+      if (sent.hasWrite && !firsts.has(sent.index)) firsts.set(sent.index, sent);
+      if (term > (latest.get(sent.index)?.term ?? 0)) latest.set(sent.index, sent);
     }
   }
-  const shown = [...indexes].slice(0, 4);
-  const replaced = shown.map((index) => {
-    const { term = 0, entry } = log.get(index) ?? {};
-    return !contains(entry, value) && say('entry replaced', { index, term, entry: quote(entry) });
-  });
-  return shown.length === 0
-    ? []
-    : paragraph([say('sent at', { value: quote(value), indexes: shown }), ...replaced, snapshot]);
+  const own = [...firsts.values()].slice(0, 3);
+  const rivals = own.flatMap(({ index }) => latest.get(index) ?? []).filter(({ hasWrite }) => !hasWrite);
+  const rows = [...own, ...rivals].map(({ call, index, term, hasWrite }) =>
+    noteAt(
+      call,
+      say(hasWrite ? 'sent the entry' : 'sent another', {
+        node: call.node,
+        write: callOf(write),
+        index,
+        term,
+      }),
+    ),
+  );
+  const node = store.answerAt(write.returned)?.node;
+  const isReplaced = write === anomaly.missed && node !== undefined && rivals.length === firsts.size;
+  const summary = isReplaced ? say('write replaced', { node, write: nameOf(write) }) : undefined;
+  return rows.length === 0 ? [] : [{ summary, evidence: [...rows, snapshot] }];
 }
 
 /** Finds a Put in the violation that was rejected, although no other Put has used its version. */
 export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
-  if (run.violation.property !== 'linearizability') return [];
+  if (!GO.isAbout(run.violation, 'linearizability')) return [];
   const used = new Set(
     puts.flatMap(({ key, version, error }) => (['OK', MAYBE].includes(error) ? `${version} ${key}` : [])),
   );
-  const requests = factsOf(run, 'sent').filter(({ node }) => !run.servers.includes(node));
-  for (const put of puts.filter(({ key, version }) => !used.has(`${version} ${key}`))) {
-    if (!run.violation.message.includes(put.value)) continue;
-    const [operation, count] = [
-      describeCall(put),
-      requests.filter(({ value }) => contains(value, put.value)).length,
-    ];
-    if (put.error === 'ErrNoKey') return paragraph([say('no such key', { operation })]);
-    if (count > 1) return paragraph([say('retry rejected', { operation, count })]);
+  const store = new StoreRun(run, [run.servers]);
+  for (const named of namedOperations(store)) {
+    const put = puts.find(({ key, value }) => value === valueOf(named, key));
+    if (put === undefined || used.has(`${put.version} ${put.key}`)) continue;
+    const operation = describeCall(put);
+    const calls = store.callsOf(named).filter(({ received }) => received !== undefined);
+    const evidence = outcomesOf({ ...run, endMs: Infinity }, calls);
+    if (put.error === 'ErrNoKey') return [{ evidence: [say('no such key', { operation })] }];
+    if (calls.length > 1)
+      return [
+        { summary: say('retry got ErrVersion', { operation }), rule: say('return ErrMaybe', {}), evidence },
+      ];
   }
   return [];
 }
@@ -94,8 +109,10 @@ export function twoLeaders(run: FailedRun, groupOf: (node: string) => unknown = 
     const first = leaders.find((one) => one.term === term && groupOf(one.node) === groupOf(fact.node));
     if (first === undefined) leaders.push({ ...fact, term });
     else if (first.node !== fact.node) {
-      const values = { at: formatMs(fact.atMs), node: fact.node, other: first.node, term: Number(term) };
-      return paragraph([say('two leaders', values)], [first, fact]);
+      const values = { node: fact.node, other: first.node, term: Number(term) };
+      const evidence = [first, fact].map((one) => noteAt(one, say('won', { ...values, node: one.node })));
+      const summary = say('both lead', values);
+      return [{ summary, evidence, rule: say('test Raft first', {}) }];
     }
   }
   return [];

@@ -1,3 +1,4 @@
+import type { Lead } from '@lockstep/test-harness/explain';
 import type { NodeId } from '@lockstep/api';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { advise, NOT_IMPLEMENTED } from '../../run/judging.ts';
@@ -17,6 +18,16 @@ export interface Pending<Result = unknown> {
   readonly operation: string;
   readonly atMs: number;
   result?: Result;
+}
+
+/** The lead of a violation that is about one call. */
+export interface Awaited extends Lead, Pick<Pending, 'node' | 'atMs'> {
+  readonly kind: 'awaited';
+}
+
+/** Returns the facts of a violation that point at a call. */
+export function about({ node, atMs }: Pending): { readonly lead: Awaited } {
+  return { lead: { kind: 'awaited', node, atMs } };
 }
 
 /** MIT sets no deadline for a call, but gives 120 s to a test with hundreds of them. */
@@ -127,7 +138,7 @@ export class Cluster {
       if (waitedMs > SKELETON_MS) this.checkBegun(node);
       if (waitedMs > withinMs) {
         const values = { node, operation, seconds: Math.floor((world.now - atMs) / 1000) };
-        world.fail(broken('progress/call', values, { kind: 'liveness' }));
+        world.fail(broken('progress/call', values, { kind: 'liveness', ...about(pending) }));
       }
       await world.sleep(Math.min(1 + Math.floor(waitedMs / 20), 50));
     }

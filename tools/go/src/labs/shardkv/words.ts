@@ -28,14 +28,14 @@ const ENGLISH = {
   'only the owner serves/misled':
     'Group {gid} answered {operation}, but that shard belongs to group {owner}. The answer must be ErrWrongGroup.',
   'snapshot kept/never':
-    '{node} took too few snapshots or none during {writes} writes, although maxraftstate is {max}',
+    '{node} saved fewer than two different snapshots during {writes} writes, with maxraftstate = {max}',
   'snapshot size/moved shards':
     'Half of the data has moved away from group {gid}, but its snapshot still has {percent}% of its earlier size',
   'Put gives up/ErrMaybe': [
     '{operation} on {node} returned ErrMaybe, but the key is still at version {found}. ',
     "Retry at the shard's new owner, because MIT's checker may reject this.",
   ],
-  'speed/Get': "A Get on a shard that wasn't moving took {ms} ms on average. The limit is {limit} ms.",
+  'speed/Get': "A Get on a shard that wasn't moving took {ms} ms on average, and the limit is {limit} ms.",
   'configurations/nil': 'Query() returned nil, although InitConfig had returned',
   'configurations/number':
     '{operation} returned {found} instead of configuration {number}, which an earlier Query had returned.',
@@ -66,27 +66,10 @@ const ENGLISH = {
   // Explanations.
   owners: '{key} is in shard {shard}. Its latest owners: {owners, }.',
   owner: 'group {gid} from configuration {number}',
-  'calls about the shard': 'The latest calls about shard {shard}:',
-  'latest calls': 'The latest calls of {node}:',
-  'calls of groups': "Each group's latest call to another group or to the controller:",
-  'stored configurations': "The controllers' latest writes to the kvsrv:",
   'never moved': 'No server or controller has made a call that could move a shard.',
-  restarted:
-    'Later, {servers, } restarted, last at {at}. Replaying the log must lead to the same state again.',
-  'restarted with snapshots': [
-    'Later, {servers, } restarted, last at {at}. A snapshot must include everything that the log changes, such ',
-    'as the state and the configuration number of each shard.',
-  ],
-  'late call':
-    'That call was late: group {gid} had already seen Num {number} for this shard. Check that it changed nothing.',
-  'change retried': 'The latest change reached a leader more than once, and must take effect only once:',
-  answered: 'At {at}, {node} sent {method} {args} to {to}, which replied {reply}.',
-  'reply lost': "At {at}, {node} sent {method} {args} to {to}. The reply, {reply}, didn't arrive.",
-  unanswered: "At {at}, {node} sent {method} {args} to {to}, whose handler hasn't returned.",
-  undelivered: "At {at}, {node} sent {method} {args} to {to}, but it didn't arrive.",
-  'map order':
-    'The owners differ. Check whether rebalancing depends on the order of a map, which Go randomizes.',
-  'shared map': 'Only the groups differ. Check whether two configurations share one map.',
+  rebooted: '{servers, } restarted.',
+  'rebooted with snapshots': '{servers, } restarted, in a test with snapshots.',
+  'came late': 'A late {method} reached group {gid}, which had already seen Num {number} for this shard.',
 } as const;
 
 /** The sentences for failures of the sharded stores in Go. */

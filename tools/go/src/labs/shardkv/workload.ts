@@ -5,7 +5,7 @@ import { GO } from '../../run/words.ts';
 import { describeCall, MAYBE, type Outcome } from '../kv/clerks.ts';
 import { checkLog, MAX_RAFT_STATE } from '../kv/limits.ts';
 import type { Caller } from './client.ts';
-import type { Cluster, Pending } from './cluster.ts';
+import { about, type Cluster, type Pending } from './cluster.ts';
 import { shardsOf, type Config } from './config.ts';
 import { keysOf, upTo } from './names.ts';
 import { broken } from './words.ts';
@@ -138,8 +138,14 @@ export class Workload {
       own.slice(0, 2).map((key) => this.begin(cluster.caller('c1'), { op: 'get', key })),
     );
     await cluster.world.sleep(QUIET_MS / 2);
-    for (const { operation } of reads.filter((read) => 'result' in read))
-      cluster.world.fail(broken('only the owner serves/down', { operation, gid, number: config.Num }));
+    for (const read of reads.filter((one) => 'result' in one))
+      cluster.world.fail(
+        broken(
+          'only the owner serves/down',
+          { operation: read.operation, gid, number: config.Num },
+          about(read),
+        ),
+      );
     await cluster.start(gid);
     for (const read of reads) await cluster.end(read);
     await this.read(own);

@@ -1,7 +1,6 @@
 import type { KvSeen } from '@lockstep/lab-kv/seen';
-import { paragraph, StoreRun, quote } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
+import { describeCall, noteAt, StoreRun } from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
 import { MAYBE } from '../clerks.ts';
 import { clerkName } from './clients.ts';
 import type { Answered } from './history.ts';
@@ -47,23 +46,13 @@ export function explainLock(run: FailedRun<KvSeen>): Finding[] {
   const isUnnoticed = !steps.some(
     ({ seen, atMs }) => seen.kind === 'acquired' && atMs >= (writer?.atMs ?? 0),
   );
-  const told = ({ atMs, seen }: Step): { at: string; what: string } => ({
-    at: formatMs(atMs),
-    what: (seen as { text: string }).text,
-  });
-  return [
-    ...paragraph(
-      [last.length > 0 && say('lock steps', { parts: last.map((step) => say('step', told(step))) })],
-      last,
-    ),
-    ...paragraph(
-      [
-        poll && say('last poll', told(poll)),
-        isUnnoticed && writer?.seen.result?.Err === MAYBE && say('took effect', told(writer)),
-      ],
-      [poll, writer],
-    ),
-  ];
+  const rowOf = (step: Step): Evidence =>
+    noteAt(step, say('lock step', { node: step.node, what: (step.seen as { text: string }).text }));
+  const isInDoubt = isUnnoticed && writer?.seen.result?.Err === MAYBE;
+  const evidence = [...last, ...(isInDoubt ? [writer] : []), ...(poll === undefined ? [] : [poll])].map(
+    rowOf,
+  );
+  return [{ summary: isInDoubt ? say('unnoticed Put', {}) : undefined, evidence }];
 }
 
 /** Lists the RPCs since the last write began, or one that overlaps with it. */
@@ -74,17 +63,5 @@ export function explainResult(run: FailedRun<KvSeen>): Finding[] {
     ({ returned }) => (returned?.atMs ?? Infinity) > (writes.at(-1)?.called.atMs ?? 0),
   );
   const calls = store.calls.filter(({ atMs }) => atMs >= (write?.called.atMs ?? 0)).slice(-LISTED);
-  const parts = calls.map(({ method, value, received, reply, returned }) => {
-    const request = `${method} ${quote(value, 120)}`;
-    if (reply === undefined)
-      return say(received === undefined ? 'not delivered' : 'not answered', { request });
-    return say(returned?.isInTime === true ? 'answered' : 'answer lost', {
-      request,
-      reply: quote(reply.value, 120),
-    });
-  });
-  return paragraph(
-    [parts.length > 0 && say('last RPCs', { parts })],
-    calls.flatMap((call) => [call, call.reply]),
-  );
+  return [{ evidence: calls.map((at) => ({ at, sentence: describeCall(at) })) }];
 }

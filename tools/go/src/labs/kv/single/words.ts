@@ -34,26 +34,17 @@ const ENGLISH = {
   'needs no table': 'With versions, the server needs to remember nothing about clerks or old values.',
   'needs no result': 'The server needs to remember nothing about a Get, and no value of a Put.',
   'too much memory/values': 'The heap grew by {bytes} bytes, and the limit is {limit}. {why}',
-  'large put':
-    'One clerk put 100 kB, and another overwrote them. Check whether you keep the argument or the old value of a Put.',
-  'large get':
-    'Two clerks read a value of 100 kB, which was then overwritten. Check whether you keep the result of a Get.',
+  'large put': 'One clerk put 100 kB, and another overwrote them.',
+  'large get': 'Two clerks read a value of 100 kB, which was then overwritten.',
   'large append':
     'Two clerks each appended 100 kB to one key. There is room only for its value and the results of the Appends.',
   'large appends':
     "One clerk appended 5 kB twenty times. A clerk's next request shows that the server can drop the previous result.",
   acquired: 'Acquire() of "{lock}" returns for {holder}',
   releasing: '{holder} calls Release() of "{lock}"',
-  'lock steps': "The lock's last steps: {parts; }.",
-  step: 'at {at}, {what}',
-  'last poll': 'The last answer that a lock got, at {at}: {what}.',
-  'took effect':
-    'That value comes from a Put that took effect although it returned ErrMaybe: at {at}, {what}.',
-  'last RPCs': 'The last RPCs: {parts; }.',
-  'not delivered': "{request} didn't arrive",
-  'not answered': "{request} arrived, but its handler hasn't returned",
-  answered: '{request} got {reply}',
-  'answer lost': "{request} was answered with {reply}, which didn't arrive",
+  'lock step': '{node}: {what}.',
+  'unnoticed Put':
+    'A Put on the lock took effect although it returned ErrMaybe, and no Acquire() has returned since.',
 } as const;
 
 /** The sentences for failures of `kvsrv` and its lock. */

@@ -3,7 +3,7 @@
  * no Move.
  */
 import { Administrator } from '../administrator.ts';
-import type { Cluster } from '../cluster.ts';
+import { about, type Cluster } from '../cluster.ts';
 import { gidsOf, groupsOf } from '../config.ts';
 import { CONFIGURATIONS, OTHER_CONFIGURATIONS, upTo } from '../names.ts';
 import type { Settings } from '../run.ts';
@@ -88,8 +88,14 @@ export const groups: ShardTest[] = [
           .map((key) => load.begin(cluster.caller('c2', OTHER_CONFIGURATIONS), { op: 'get', key })),
       );
       await cluster.world.sleep(QUIET_MS);
-      for (const { operation } of reads.filter((read) => 'result' in read))
-        cluster.world.fail(broken('only the owner serves/misled', { operation, gid: A, owner: B }));
+      for (const read of reads.filter((one) => 'result' in one))
+        cluster.world.fail(
+          broken(
+            'only the owner serves/misled',
+            { operation: read.operation, gid: A, owner: B },
+            about(read),
+          ),
+        );
     },
   },
   {
