@@ -5,6 +5,12 @@ import { describe, expect, it } from 'vitest';
 import { explainStore } from '../explain/index.ts';
 import type { KvSeen } from '../src/seen.ts';
 
+interface Sender {
+  readonly client?: string;
+  /** What the request says about its clerk and its number. */
+  readonly ids?: object;
+}
+
 /** Writes the record of a store whose messages look nothing like the reference's. */
 class Story {
   readonly facts: object[] = [];
@@ -21,11 +27,15 @@ class Story {
   }
 
   /** Calls an operation, and returns its later steps. */
-  call(input: StoreInput, to = 'n1'): { log(): void; end(output: StoreOutput): void; abandon(): void } {
+  call(
+    input: StoreInput,
+    to = 'n1',
+    { client = 'c1', ids = { who: 'clerk-7', nr: this.facts.length } }: Sender = {},
+  ): { log(): void; end(output: StoreOutput): void; abandon(): void } {
     const id = this.facts.length;
-    const value = { who: 'clerk-7', nr: id, what: Object.values(input) };
-    this.see('c1', { kind: 'called', id, client: 'c1', input });
-    const call = this.add('c1', { kind: 'sent', to, scope: 'kv', value });
+    const value = { ...ids, what: Object.values(input) };
+    this.see('c1', { kind: 'called', id, client, input });
+    const call = this.add('c1', { kind: 'sent', to, scope: 'kv', method: 'do', value });
     const received = this.add(to, { kind: 'received', call });
     Object.assign(call, { received });
     return {
@@ -42,8 +52,8 @@ class Story {
     };
   }
 
-  run(input: StoreInput, output: StoreOutput): void {
-    const operation = this.call(input);
+  run(input: StoreInput, output: StoreOutput, sender?: Sender): void {
+    const operation = this.call(input, 'n1', sender);
     operation.log();
     operation.end(output);
   }
@@ -56,7 +66,12 @@ class Story {
       settings: {},
       violation: { kind: 'safety', ...violation },
     };
-    return [...explainStore(run as unknown as FailedRun<KvSeen>)].map(({ sentence }) => sentence).join('\n');
+    const findings = [...explainStore(run as unknown as FailedRun<KvSeen>)];
+    const rows = findings.flatMap(({ evidence = [] }) => evidence);
+    const sentences = [findings.find(({ summary }) => summary)?.summary, ...rows];
+    return sentences
+      .flatMap((one) => (!one ? [] : String('sentence' in one ? one.sentence : one)))
+      .join('\n');
   }
 }
 
@@ -97,9 +112,9 @@ function randomStory(seed: number, wrong = -1): Story {
 describe('the replay', () => {
   it('accepts every correct history, and finds a falsified result', () => {
     for (let seed = 1; seed <= 40; seed++) {
-      expect(randomStory(seed).explain(), `seed ${seed}`).not.toContain('wrong result');
+      expect(randomStory(seed).explain(), `seed ${seed}`).not.toMatch(/returned/);
       expect(randomStory(seed, seed % 12).explain(), `seed ${seed}`).toMatch(
-        /first wrong result .* returned version 999/,
+        /^c1's .* returned version 999, but/,
       );
     }
   });
@@ -114,7 +129,7 @@ describe('the replay', () => {
     story.see('n1', { kind: 'snapshot restored', index: 1, data });
     write.log();
     write.end(2);
-    expect(story.explain()).toMatch(/gives version 1\.\n.* at index 1 .* at index 2 /);
+    expect(story.explain()).toMatch(/ at index 1\.\n.* at index 2\./);
     expect(story.explain()).toContain(session);
   });
 
@@ -128,14 +143,14 @@ describe('the replay', () => {
     first.log();
     second.log();
     story.run(get, { value: '<a><b><a>', version: 3 });
-    expect(story.explain()).toContain('"<a>") is in the log 2 times');
+    expect(story.explain()).toContain("c1's append <a> took effect twice.");
   });
 
   it('says that a write was acknowledged without an entry', () => {
     const story = new Story();
     story.run(append('<a>'), 1);
     story.call(append('<b>')).end(2);
-    expect(story.explain()).toContain('No server had applied an entry with that value');
+    expect(story.explain()).toContain('returned version 2, but no server had applied it');
   });
 
   it('says how far the server of a stale read had got', () => {
@@ -156,7 +171,9 @@ describe('the replay', () => {
     story.see('n2', { kind: 'started', index: 1, term: 2 });
     other.log();
     write.end(1);
-    expect(story.explain()).toMatch(/a later leader reused that index.*"<a>"/);
+    expect(story.explain()).toMatch(
+      /^n1 answered c1's append <b>, but a later leader had replaced its entry at index 1/,
+    );
   });
 
   it("claims nothing about a log that it can't read", () => {
@@ -164,7 +181,38 @@ describe('the replay', () => {
     const write = story.call(append('<a>'));
     story.add('n1', { kind: 'applied', index: 1, command: new Uint8Array(4) });
     write.end(1);
-    expect(story.explain()).not.toContain('wrong result');
+    expect(story.explain()).not.toContain('returned');
+  });
+});
+
+describe('a write without effect', () => {
+  /** Clerk a writes twice. Then clerk b writes, and the server ignores that. */
+  function openingOf(idsOf: (clerk: string, number: number) => object): string {
+    const story = new Story();
+    const from = (client: string, number: number): Sender => ({ client, ids: idsOf(client, number) });
+    story.run(append('<a>'), 1, from('a', 1));
+    story.run(append('<b>'), 2, from('a', 2));
+    story.run(append('<c>'), 2, from('b', 1));
+    return story.explain().split('\n')[0] ?? '';
+  }
+
+  it.each<(clerk: string, number: number) => object>([
+    (_, number) => ({ Clerk: 3, Number: number }),
+    (_, number) => ({ header: { clientId: 'c1', seq: number } }),
+    (_, number) => ({ ticket: `machine1/${number}` }),
+  ])('leads to the other clerk with its id (design %#)', (idsOf) => {
+    expect(openingOf(idsOf)).toMatch(
+      /the clerks b and a use the same id|has the same id and number as append <a>/,
+    );
+  });
+
+  it.each<(clerk: string, number: number) => object>([
+    (clerk, number) => ({ Clerk: clerk.charCodeAt(0), Number: number, Acked: 0 }),
+    (clerk, number) => ({ ticket: `${clerk}-random-${number}`, retries: 0 }),
+    (_, number) => ({ ShardId: 4, Version: number }),
+    () => ({}),
+  ])("doesn't blame clerks that their requests tell apart, or that have no ids (design %#)", (idsOf) => {
+    expect(openingOf(idsOf)).toContain('applying each write once, in order, gives version 3');
   });
 });
 
@@ -183,9 +231,7 @@ it('says that a clerk has stopped retrying', () => {
   const story = new Story();
   story.call(get);
   const lead = { kind: 'stall', sinceMs: 0, waiting: ['c1'] };
-  expect(story.explain({ kind: 'liveness', lead }, 5000)).toContain(
-    "(delivered, but no reply). The clerk hasn't resent it",
-  );
+  expect(story.explain({ kind: 'liveness', lead }, 5000)).toContain('its clerk stopped resending it');
 });
 
 it('says when a forgotten clerk had last written', () => {
@@ -193,7 +239,7 @@ it('says when a forgotten clerk had last written', () => {
   story.run(append('<a>'), 1);
   story.call(append('<b>')).abandon();
   expect(story.explain({ property: 'contract' })).toContain(
-    'returned at 6.0 ms. Other clerks that wrote since that write: 0.',
+    'append <b> threw OutcomeUnknown, although only 0 other clerks had written',
   );
 });
 
@@ -204,6 +250,6 @@ it('lists the steps that gave a lock two holders', () => {
   story.run({ op: 'put-if', key: 'k', value: 'me', version: 0 }, 1);
   story.see('c1', { kind: 'acquired', lock: 'k' });
   expect(story.explain({ property: 'mutual exclusion' })).toMatch(
-    /c2 got OutcomeUnknown.* on c2; .* created version 1; .* on c1\.$/,
+    /c2 got OutcomeUnknown.*\n.* on c2\n.* created version 1\n.* on c1$/,
   );
 });

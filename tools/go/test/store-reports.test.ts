@@ -6,7 +6,7 @@ import { groupOf } from '../src/labs/shardkv/names.ts';
 
 /** A run with only the fields that these explainers read. */
 function failed(...facts: object[]): FailedRun {
-  const violation = { property: 'linearizability', message: 'A Get saw <a>.' };
+  const violation = { property: 'linearizability', events: [{ node: 'c1', atMs: facts.length - 1 }] };
   return { facts: facts.map((fact, atMs) => ({ ...fact, atMs })), servers: [], violation } as never;
 }
 
@@ -18,7 +18,7 @@ const status = (node: string, term: number, isLeader = true) => ({
 
 it('a report names two leaders of one term', () => {
   const [finding] = twoLeaders(failed(status('g1s0', 3), status('g1s2', 3)), groupOf);
-  expect(String(finding?.sentence)).toContain('g1s2 became leader of term 3, which g1s0 had already won');
+  expect(String(finding?.summary)).toContain('g1s0 and g1s2 both became the leader of term 3');
 });
 
 it.each([
@@ -32,9 +32,20 @@ it.each([
 });
 
 it.each(['ErrVersion', 'ErrNoKey'])('a report on a retried Put names the %s that it returned', (error) => {
-  const [run, sent] = [freshRun(), { kind: 'sent', node: 'c1', value: { Value: '<a>' } }];
-  run.puts.push({ op: 'put-if', key: 'k', value: '<a>', version: 1, error });
-  expect(String(rejectedRetry(failed(sent, sent), run)[0]?.sentence)).toContain(`returned ${error}`);
+  const run = freshRun();
+  const input = { op: 'put-if', key: 'k', value: '<a>', version: 1 } as const;
+  const sent = {
+    kind: 'sent',
+    node: 'c1',
+    scope: '',
+    method: 'Put',
+    value: { Key: 'k', Value: '<a>' },
+    received: {},
+  };
+  const seen = (kind: string) => ({ kind: 'seen', node: 'c1', seen: { kind, id: '1', input } });
+  run.puts.push({ ...input, error });
+  const [finding] = rejectedRetry(failed(seen('called'), sent, sent, seen('returned')), run);
+  expect(String(finding?.summary ?? finding?.evidence?.[0])).toContain(`returned ${error}`);
 });
 
 it('a clerk that asks all servers at once is answered by the last reply before it returns', () => {

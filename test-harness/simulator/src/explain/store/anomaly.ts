@@ -10,6 +10,8 @@ export interface Anomaly {
   readonly repeated?: Operation | undefined;
   /** True if a read proves that the repeated write took effect only once. */
   readonly isOnce?: boolean;
+  /** True if the repeated write is only the one duplicate that could explain a version. */
+  readonly isGuess?: boolean;
   readonly missed?: Operation | undefined;
 }
 
@@ -84,7 +86,12 @@ function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
         ?.called.atMs ?? 0;
     const [only, rival] = copied.filter((write) => lastCopyMs(write) >= checkedMs);
     const isOnce = proven?.input.op === 'append' && later?.value.split(proven.input.value).length === 2;
-    return { ...found, repeated: proven ?? (rival === undefined ? only : undefined), isOnce };
+    return {
+      ...found,
+      repeated: proven ?? (rival === undefined ? only : undefined),
+      isOnce,
+      isGuess: proven === undefined,
+    };
   }
   const made = statesSince(state, 0)
     .filter(({ result, write }) => typeof result === 'number' && write !== operation)

@@ -108,7 +108,11 @@ function describeCopies(
   });
 }
 
-function explainRepeated(store: StoreRun, write: Operation, { key, operation, isOnce }: Anomaly): Finding {
+function explainRepeated(
+  store: StoreRun,
+  write: Operation,
+  { key, operation, isOnce, isGuess }: Anomaly,
+): Finding {
   const answer = store.answerAt(operation.returned);
   const all = write.copies.length > 0 ? write.copies : deliveriesOf(store, write);
   const copies = all.filter(({ atMs }) => atMs <= (operation.returned?.atMs ?? 0));
@@ -116,7 +120,7 @@ function explainRepeated(store: StoreRun, write: Operation, { key, operation, is
   const last = copies.at(-1);
   const evidence: (Evidence | Sentence | false)[] = describeCopies(store, write, copies);
   // If the write's own result is wrong, the server may only have forgotten its first result.
-  const isTwice = isOnce !== true && write !== operation;
+  const isTwice = isOnce !== true && isGuess !== true && write !== operation;
   const name = nameOf(write);
   const twice = isTwice ? say('twice', { write: name }) : undefined;
   if (first === undefined || last === undefined || answer === undefined) return { summary: twice, evidence };

@@ -13,7 +13,7 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
     '在配置 {number} 中，{operation} 要由组 {gid} 处理。该组已全部停机，调用却返回了。',
   'only the owner serves/misled':
     '组 {gid} 处理了 {operation}，但这个分片属于组 {owner}。应当回复 ErrWrongGroup。',
-  'snapshot kept/never': 'maxraftstate 是 {max}，但 {node} 在 {writes} 次写入期间没有生成快照，或生成得太少',
+  'snapshot kept/never': '在 {writes} 次写入期间，{node} 保存的不同快照不到两个，maxraftstate 是 {max}',
   'snapshot size/moved shards': '组 {gid} 的一半数据已经迁出，但它的快照大小仍是原来的 {percent}%',
   'Put gives up/ErrMaybe':
     '{node} 上的 {operation} 返回了 ErrMaybe，但这个键的版本仍是 {found}。请向分片的新负责组重试，否则 MIT 的检查器可能判错。',
@@ -42,20 +42,8 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   resumes: '{node} 被延迟的调用现在发出。',
   owners: '{key} 在分片 {shard} 中。它最近的归属：{owners，}。',
   owner: '从配置 {number} 起属于组 {gid}',
-  'calls about the shard': '与分片 {shard} 有关的最近几次调用：',
-  'latest calls': '{node} 最近的几次调用：',
-  'calls of groups': '各组最近一次对其他组或控制器的调用：',
-  'stored configurations': '控制器最近对 kvsrv 的几次写入：',
   'never moved': '没有任何服务器或控制器发出过能迁移分片的调用。',
-  restarted: '此后 {servers、} 重启过，最近一次在 {at}。重放日志必须得到与原来相同的状态。',
-  'restarted with snapshots':
-    '此后 {servers、} 重启过，最近一次在 {at}。快照必须包含日志会改变的一切，例如每个分片的状态和配置编号。',
-  'late call': '这次调用来晚了：组 {gid} 此前已经见过这个分片的 Num {number}。请检查它是否没有改变任何状态。',
-  'change retried': '最近一次变更不止一次到达领导者，但它只能生效一次：',
-  answered: '{at}，{node} 向 {to} 发送 {method} {args}，得到回复 {reply}。',
-  'reply lost': '{at}，{node} 向 {to} 发送 {method} {args}。回复 {reply} 没有送达。',
-  unanswered: '{at}，{node} 向 {to} 发送 {method} {args}，处理函数尚未返回。',
-  undelivered: '{at}，{node} 向 {to} 发送 {method} {args}，但请求没有送达。',
-  'map order': '分片的归属不同。请检查均衡算法是否依赖 map 的遍历顺序，Go 的这个顺序是随机的。',
-  'shared map': '只有组不同。请检查是否有两个配置共用了同一个 map。',
+  rebooted: '{servers、} 重启了。',
+  'rebooted with snapshots': '{servers、} 重启了，这个测试使用快照。',
+  'came late': '一个迟到的 {method} 到达组 {gid}，该组此前已见过这个分片的 Num {number}。',
 };

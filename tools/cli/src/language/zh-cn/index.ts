@@ -31,6 +31,7 @@ import titles from './titles.json';
 import { DYNAMO } from './dynamo.ts';
 import { EXPLAIN } from './explain.ts';
 import { FIGURE_2 } from './figure-2.ts';
+import { FOLLOW } from './follow.ts';
 import { GO_SHARDS } from './go-shards.ts';
 import { GO_MAPREDUCE } from './go-mapreduce.ts';
 import { GO } from './go.ts';
@@ -64,6 +65,7 @@ const TABLES = {
   dynamo: DYNAMO,
   explain: EXPLAIN,
   'figure-2': FIGURE_2,
+  follow: FOLLOW,
   go: GO,
   'go-shards': GO_SHARDS,
   kvsrv: KVSRV,

@@ -3,18 +3,11 @@ import type { KV_EXPLAIN as ENGLISH } from '../../../../../labs/kv/explain/words
 
 /** The sentences of this lab's explainers. */
 export const KV_EXPLAIN: Translation<typeof ENGLISH> = {
-  'got no outcome': '{operation}（{at} 调用）抛出了 OutcomeUnknown。',
-  'others since': [
-    '它的上一个写入在 {at} 返回。那次写入以来，有 {count} 个其他客户端写入过；它的第一次写入以来，',
-    '有 {total} 个。',
-  ],
   'who is remembered': '服务器必须记住最近写入过的 {maxClerks} 个客户端。',
   evictable: [
     '这几份请求之间有 {count} 个其他客户端写入过。maxClerks = {maxClerks} 时，',
     '服务器可以忘记 {clerk}，但不能再次执行它的写入。',
   ],
-  'lock steps': '锁 {lock} 上最后的几步：{parts; }。',
-  step: '{at} 时，{what}',
   'acquire returned': '{node} 上的 acquire() 返回',
   'release called': '{node} 调用 release()',
   doubted: '{node} 上的锁在写入时得到 OutcomeUnknown',
@@ -22,4 +15,8 @@ export const KV_EXPLAIN: Translation<typeof ENGLISH> = {
   'was rejected': '{operation} 返回“版本不符”',
   'had no outcome': '{operation} 抛出 OutcomeUnknown',
   'last poll': '存储仍在应答：{operation} 最近一次返回 {read}。',
+  forgotten:
+    '{operation} 抛出了 OutcomeUnknown，而它的 clerk 上次写入之后，只有 {count} 个其他 clerk 写入过。',
+  'previous write':
+    '{operation} 返回了。此后写入过的其他 clerk：{count} 个。从它第一次写入算起：{total} 个。',
 };

@@ -28,7 +28,7 @@ export const KV: Translation<typeof ENGLISH> = {
   acquired: '{holder} 获得锁 {lock}',
   releasing: '{holder} 释放锁 {lock}',
   'bound/too many calls/Raft’s calls for a put, 64 at a time':
-    '一个 clerk 并发执行 64 个 put 时，Raft 平均为每个 put 发起 {value} 次调用。上限是 {limit}。只有 clerk 和服务器都不等上一个 put 完成就开始下一个，Raft 才能批量处理。',
+    '一个 clerk 并发执行 64 个 put 时，Raft 平均为每个 put 发起 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/Raft’s calls for a get, 64 at a time':
     '64 个 get 并发时，Raft 平均为每个 get 发起 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/Raft’s calls for a read, 64 at a time':
@@ -52,8 +52,7 @@ export const KV: Translation<typeof ENGLISH> = {
     '不计 Raft 的消息，每次操作平均发送了 {value} 字节。上限是 {limit}。',
   'bound/too many disk writes/writes to disks for a get': '平均每个 get 写盘 {value} 次。上限是 {limit}。',
   'bound/too many disk writes/writes to disks for a read': '平均每次读取写盘 {value} 次。上限是 {limit}。',
-  'bound/too many disk writes/snapshots per server':
-    '有一台服务器生成了 {value} 次快照。上限是 {limit}。只应在日志增长到 maxLogBytes 时生成快照。',
+  'bound/too many disk writes/snapshots per server': '有一台服务器生成了 {value} 次快照。上限是 {limit}。',
   'bound/too much stored data/bytes of the snapshot': '快照占用了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
     '再执行 100 次 put 后，快照增大了 {value} 字节。上限是 {limit}。',
@@ -64,7 +63,7 @@ export const KV: Translation<typeof ENGLISH> = {
   'bound/too much stored data/bytes added to the saved state':
     '保存的状态在这一步增长了 {value} 字节，上限是 {limit}。',
   'bound/too much stored data/bytes of Raft state on disk':
-    '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。日志的字节数一达到 maxLogBytes，就应当生成快照。',
+    '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes taken over a planned restart':
     '服务器在计划内重启时保存了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes added to the restart state by 50 puts':

@@ -64,7 +64,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'bound/too much stored data/bytes on the disks of all groups':
     '各组的磁盘共存有 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes of Raft state on disk':
-    '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。日志一达到 maxLogBytes，各组和控制器都应当生成快照。',
+    '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes kept of what is over':
     '请求已经结束，不应留下任何数据，但磁盘占用增加了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes on the disk of a server that has no shard':
