@@ -18,7 +18,7 @@ export function* explainStore(run: FailedRun<KvSeen>): Iterable<Finding> {
   const { violation } = run;
   const { kind } = violation;
   const isAboutLock = isAbout(violation, 'mutual exclusion');
-  if (kind !== 'safety' && kind !== 'liveness') return;
+  if (kind !== 'safety' && kind !== 'liveness' && !isAbout(violation, 'contract')) return;
   const store = new StoreRun(run, [run.servers]);
   const anomaly = findAnomaly(store);
   const pending = pendingOperations(store).at(-1);

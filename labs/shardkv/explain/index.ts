@@ -21,7 +21,7 @@ import { explainConflict, explainTransaction } from './transactions.ts';
 export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   const { violation } = run;
   const { kind } = violation;
-  if (kind !== 'safety' && kind !== 'liveness') return;
+  if (kind !== 'safety' && kind !== 'liveness' && !isAbout(violation, 'contract')) return;
   const store = new ShardRun(run);
   const anomaly = findAnomaly(store);
   const conflict = anomaly === undefined ? explainConflict(store) : [];
@@ -32,7 +32,7 @@ export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   else if (anomaly !== undefined)
     yield* [...explainHandover(store, anomaly), ...explainAnomaly(store, anomaly)];
   else if (isAbout(violation, 'only the owner serves')) yield* explainServed(store);
-  else if (kind === 'safety') yield* explainNamed(store);
+  else if (kind !== 'liveness') yield* explainNamed(store);
   yield* explainStall(store);
   yield* explainSkip(store);
   yield* explainDivergence(store, anomaly?.operation.returned?.atMs);

@@ -42,7 +42,11 @@ it.each(['ErrVersion', 'ErrNoKey'])('a report on a retried Put names the %s that
     value: { Key: 'k', Value: '<a>' },
     received: {},
   };
-  const seen = (kind: string) => ({ kind: 'seen', node: 'c1', seen: { kind, id: '1', input } });
+  const seen = (kind: string) => ({
+    kind: 'seen',
+    node: 'c1',
+    seen: { kind, id: '1', input, output: false },
+  });
   run.puts.push({ ...input, error });
   const [finding] = rejectedRetry(failed(seen('called'), sent, sent, seen('returned')), run);
   expect(String(finding?.summary ?? finding?.evidence?.[0])).toContain(`returned ${error}`);

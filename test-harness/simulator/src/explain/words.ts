@@ -45,7 +45,7 @@ export const EXPLAIN = sentences('explain', {
   'waiting/pending': '{node} set a {ms} ms timer{after}, and is still waiting',
   'waiting/request': "{node}'s {method} request took {time} to reach {to}",
   'waiting/reply': "{to}'s {method} reply took {time} to reach {node}",
-  'waiting/call': '{node} sent {request} to {to}, {outcome}; {end}',
+  'waiting/call': '{node} called {method} on {to}, {outcome}; {end}',
   'call/open': 'the call is still waiting for its timeout of {timeout}',
   'call/endless': 'the call is still waiting',
   'call/timeout': 'the call timed out after {timeout}',

@@ -108,7 +108,7 @@ describe('a slow request', () => {
         },
       });
       expect(summary).toContain(`${Math.max(timeoutMs, napMs)}.0 ms went to`);
-      expect(rows.slice(1).map(({ text }) => text)).toEqual([
+      expect(rows.map(({ text }) => text).filter((text) => text.startsWith('n'))).toEqual([
         expect.stringContaining(`never replied; the call timed out after ${timeoutMs}.0 ms`),
         expect.stringContaining(`n2 waited for a ${napMs} ms timer`),
       ]);

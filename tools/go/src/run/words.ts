@@ -35,17 +35,14 @@ const ENGLISH = {
   'labgob/kept old':
     "{what} kept its old value, because gob doesn't send a field that is zero. Decode only into a zero value.",
   'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
-  'contract/ErrMaybe': [
-    '{operation} on {node} returned ErrMaybe, but the next Get found version {found}. A clerk must retry until a ',
-    'server answers, and may return ErrMaybe only if the answer to a retry is ErrVersion.',
-  ],
+  'contract/ErrMaybe': '{operation} on {node} returned ErrMaybe, but the next Get found version {found}',
   'contract/not OK':
     "A Put of the current version didn't return OK, although there were no faults and no other clerks",
   'asks GetState':
     'The test learns who leads only from GetState(). If the server did step down, check what GetState() returns.',
   'retry got ErrVersion': '{operation} returned ErrVersion, although its clerk had sent it more than once.',
   'return ErrMaybe':
-    'If a retry gets ErrVersion, the clerk must return ErrMaybe: an earlier attempt may have taken effect.',
+    'A clerk retries until a server answers, and returns ErrMaybe exactly if a retry gets ErrVersion.',
   'no such key': '{operation} returned ErrNoKey, which counts as a rejection.',
   'handler stuck':
     "{node}'s handler of {method} hasn't returned for {seconds} s, so {caller} is still waiting in Call.",

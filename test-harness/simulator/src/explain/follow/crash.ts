@@ -7,8 +7,8 @@ import { cut } from '../../trace/bounded.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Stamp, Threw } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
-import { describeMessage, fateOf, MAX_QUOTED, methodOf } from '../calls.ts';
-import { factsOf, messageAt, restartOf } from '../facts.ts';
+import { describeMessage, fateOf, IN_FLIGHT_MS, MAX_QUOTED, methodOf } from '../calls.ts';
+import { factsOf, messageAt, restartOf, rolesOf } from '../facts.ts';
 import { findPart } from '../store/data.ts';
 import { isNested, quote } from '../values.ts';
 import { say } from '../words.ts';
@@ -68,8 +68,17 @@ function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[]
     const shown = shownChanges(run, at, name);
     return shown.length > 0 ? shown : executedChanges(run, index, { ...at, line: frames[0] ?? 0 }, name);
   });
-  const evidence = [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)];
-  return [{ evidence }, ...(evidence.length === 1 || hasJustRead(run, at) ? historyOfInput(run, at) : [])];
+  const evidence = [...changes.slice(0, MAX_CHANGES), describeRoleChange(run, at), describeTrigger(run, at)];
+  return [{ evidence }, ...(changes.length === 0 || hasJustRead(run, at) ? historyOfInput(run, at) : [])];
+}
+
+/** State that belongs to one role is often missing or outdated just after the role has changed. */
+function describeRoleChange(run: FailedRun<unknown>, { node, atMs }: Moment): Evidence | undefined {
+  const roles = (rolesOf(run).get(node) ?? []).filter((role) => role.atMs <= atMs);
+  const role = roles.findLast(({ isLeader }, i) => isLeader !== (roles[i - 1]?.isLeader ?? false));
+  if (role === undefined || atMs - role.atMs > IN_FLIGHT_MS || restartOf(run, node, role.atMs, atMs))
+    return undefined;
+  return noteAt(role, FOLLOW.say(role.isLeader ? 'elected' : 'stepped down', { node, term: role.term }));
 }
 
 function hasJustRead({ waits = [] }: FailedRun<unknown>, { node, atMs }: Moment): boolean {
@@ -101,7 +110,8 @@ function shownChanges(
     const step = steps.findLast(({ before, after }) => Number(after) < Number(before)) ?? steps.at(-1);
     if (step === undefined) return [];
     const { at, before, after } = step;
-    if (steps.length === 1) return [FOLLOW.say('unchanged', { node, name: field, value: after })];
+    if (steps.length === 1)
+      return after === 'nil' ? [FOLLOW.say('unchanged', { node, name: field, value: after })] : [];
     const last = field.startsWith('len(') || step === steps.at(-1) ? [] : steps.slice(-1);
     return [{ at, before, after }, ...last].map(({ at: when, ...values }) =>
       stepOf(run, when, FOLLOW.say('changed to', { node, name: field, ...values })),
@@ -142,7 +152,8 @@ function executedChanges(
 function describeRejection({ endMs, waits = [] }: FailedRun<unknown>, node: NodeId): Evidence | undefined {
   const wait = waits.findLast((one) => one.node === node && one.ended?.atMs === endMs);
   const { call, error, lines: [line] = [] } = wait ?? {};
-  const hasFailed = call === undefined ? error !== undefined : fateOf(call) !== 'answered' || call.reply?.error !== undefined;
+  const hasFailed =
+    call === undefined ? error !== undefined : fateOf(call) !== 'answered' || call.reply?.error !== undefined;
   if (wait === undefined || line === undefined || !hasFailed) return undefined;
   const values = {
     node,

@@ -57,6 +57,8 @@ export const FOLLOW = sentences('follow', {
   changed: '{node} changed {name} here',
   shrank: '{node} reset {name} here, or removed something from it',
   'changed to': "{node}'s {name} changed from {before} to {after}",
+  elected: '{node} became the leader of term {term}.',
+  'stepped down': '{node} stepped down, in term {term}.',
   unchanged: "{node}'s {name} has been {value} since it booted.",
 });
 

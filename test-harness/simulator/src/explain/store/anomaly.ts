@@ -10,7 +10,7 @@ export interface Anomaly {
   readonly repeated?: Operation | undefined;
   /** True if a read proves that the repeated write took effect only once. */
   readonly isOnce?: boolean;
-  /** True if the repeated write is only the one duplicate that could explain a version. */
+  /** True if only a version suggests that the write was repeated, and no value shows it. */
   readonly isGuess?: boolean;
   readonly missed?: Operation | undefined;
 }
@@ -67,7 +67,7 @@ function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
     .sort((a, b) => lastCopyMs(b) - lastCopyMs(a));
   const [actual, due] = [versionIn(operation.output), versionIn(expected)];
   if (actual === undefined || due === undefined)
-    return { ...found, repeated: copied.find((write) => write === operation) };
+    return { ...found, repeated: copied.find((write) => write === operation), isGuess: true };
   if (actual > due) {
     const later =
       entry ??
@@ -77,9 +77,8 @@ function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
         .find(Boolean);
     const isBack = (write: Operation): boolean =>
       entry?.value.startsWith(valueOf(write, key)) === true && !state.value.includes(valueOf(write, key));
-    const proven =
-      [...copied, ...writes].find((write) => isTwiceIn(write, later)) ??
-      copied.find((write) => write === operation || isBack(write));
+    const shown = [...copied, ...writes].find((write) => isTwiceIn(write, later)) ?? copied.find(isBack);
+    const proven = shown ?? copied.find((write) => write === operation);
     // Otherwise we name a duplicate only if no other has come since the last correct version.
     const checkedMs =
       writes.findLast((write) => typeof write.output === 'number' && (write.returned?.atMs ?? endMs) < endMs)
@@ -90,7 +89,7 @@ function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
       ...found,
       repeated: proven ?? (rival === undefined ? only : undefined),
       isOnce,
-      isGuess: proven === undefined,
+      isGuess: shown === undefined,
     };
   }
   const made = statesSince(state, 0)
@@ -115,8 +114,7 @@ function missedBy(operation: Operation, key: string, writes: readonly Operation[
   if (entry === undefined) return undefined;
   // A write must show, unless the read may have seen a put that came after it.
   const bases = writes.filter(
-    (write) =>
-      write.input.op !== 'append' && write.output !== false && entry.value.startsWith(valueOf(write, key)),
+    (write) => write.input.op !== 'append' && entry.value.startsWith(valueOf(write, key)),
   );
   const isOverwritten = ({ called }: Operation): boolean =>
     bases.some(({ returned, output }) => output === undefined || (returned?.atMs ?? Infinity) >= called.atMs);
@@ -125,8 +123,7 @@ function missedBy(operation: Operation, key: string, writes: readonly Operation[
       const seen = entryOf(operation, other);
       return seen?.value === value && seen.version === versionMade(write, other);
     });
-  // Earlier writes may rightly have been overwritten by the missing one.
-  return writes.findLast((write) => {
+  return writes.find((write) => {
     const isEarlier =
       write.output !== undefined && (write.returned?.atMs ?? Infinity) <= operation.called.atMs;
     if (isEarlier && hasSucceeded(write) && !isOverwritten(write))

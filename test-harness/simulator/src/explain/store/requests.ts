@@ -2,6 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
+import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Sent } from '../../trace/record.ts';
 import { fateOf, IN_FLIGHT_MS, MAX_QUOTED } from '../calls.ts';
@@ -11,6 +12,9 @@ import { noteAt } from '../follow/step.ts';
 import { quote, shapeOf } from '../values.ts';
 import { keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
+
+/** So few calls for other operations are just their last ones. */
+const FEW_CALLS = 8;
 
 /** Returns an operation's short name: `append <a>` if it writes a token, and otherwise a call such as `get("k")`. */
 export function callOf({ input }: Operation): string {
@@ -65,10 +69,20 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
     const others = store.calls.filter((call) => call.node === called.node && isRecent(call));
     return {
       summary: say(all.length === 0 ? 'not sent' : 'not resent', { operation }),
-      evidence: [start, ...outcomesOf(run, all.slice(-1)), ...outcomesOf(run, others).slice(0, 2)],
+      evidence: [
+        start,
+        ...outcomesOf(run, all.slice(-1)),
+        ...outcomesOf(run, others.length > FEW_CALLS ? others : []).slice(0, 2),
+      ],
     };
   }
   const evidence = [start, ...outcomesOf(run, calls)];
+  const [late, ...alike] = calls.filter((call) => fateOf(call) === 'late');
+  if (late !== undefined && 2 * alike.length >= calls.length)
+    return {
+      summary: say('replies too late', { operation, timeout: formatMs(late.deadlineMs - late.atMs) }),
+      evidence,
+    };
   const leader = leaderAt(run, group);
   const retrying = say('keeps retrying', { operation });
   if (leader === undefined)

@@ -23,9 +23,9 @@ export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Fin
   const answer = store.answerAt(operation.returned);
   const source = explainSource(store, operation);
   const isIgnored =
-    mismatch?.expected !== undefined &&
+    typeof mismatch?.expected === 'number' &&
+    Number(operation.output) < mismatch.expected &&
     repeated === undefined &&
-    operation.input.op !== 'get' &&
     store.operations.every(({ output }) => !contains(output, valueOf(operation, key)));
   const ignored = isIgnored ? operation : missed;
   const lookalike = ignored && source.summary === undefined ? findLookalike(store, ignored) : undefined;
@@ -34,7 +34,7 @@ export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Fin
       ? explainRepeated(store, repeated, anomaly)
       : missed !== undefined && answer !== undefined && !(isIgnored && lookalike)
         ? explainMissed(store, missed, anomaly, answer)
-        : { evidence: describeCopies(store, operation, operation.copies) };
+        : { evidence: describeEntries(store, operation, operation.copies) };
   const cause = (repeated === undefined ? source.summary : undefined) ?? write.summary;
   const symptom =
     missed && operation.input.op === 'get'
@@ -55,8 +55,14 @@ export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Fin
 /** Says where the last result that a violation names came from. Use it if there is no {@link Anomaly}. */
 export function explainNamed(store: StoreRun): Finding[] {
   const { violation, endMs } = store.run;
-  const answer = store.answerAt({ node: violation.node ?? '', atMs: endMs });
-  if (answer !== undefined) return [explainAnswer(store, answer)];
+  // A clerk's invalid result names no node, but it follows the last reply.
+  const { node = violation.kind === 'crash' ? factsOf(store.run, 'returned').at(-1)?.node : '' } = violation;
+  const answer = store.answerAt({ node: node ?? '', atMs: endMs });
+  if (answer !== undefined) {
+    const operation = store.operationOf(answer.call);
+    const isInvalid = violation.kind === 'crash' && operation !== undefined && 'value' in operation.input;
+    return [(isInvalid && findLookalike(store, operation)) || {}, explainAnswer(store, answer, operation)];
+  }
   const own = store.operations.filter(
     ({ returned }) => returned !== undefined && returned.node === violation.phrase?.values['client'],
   );
@@ -108,6 +114,11 @@ function describeCopies(
   });
 }
 
+/** A single delivery adds nothing to the row of its answer. */
+function describeEntries(store: StoreRun, write: Operation, copies: Operation['copies']): Evidence[] {
+  return store.isAlone && copies.length === 1 ? [] : describeCopies(store, write, copies);
+}
+
 function explainRepeated(
   store: StoreRun,
   write: Operation,
@@ -119,10 +130,11 @@ function explainRepeated(
   const [first] = copies;
   const last = copies.at(-1);
   const evidence: (Evidence | Sentence | false)[] = describeCopies(store, write, copies);
-  // If the write's own result is wrong, the server may only have forgotten its first result.
-  const isTwice = isOnce !== true && isGuess !== true && write !== operation;
+  const isTwice = isOnce !== true && isGuess !== true;
   const name = nameOf(write);
-  const twice = isTwice ? say('twice', { write: name }) : undefined;
+  const twice = isTwice
+    ? say(write.output === false ? 'rejected, then applied' : 'twice', { write: name })
+    : undefined;
   if (first === undefined || last === undefined || answer === undefined) return { summary: twice, evidence };
   const restores = restoresOf(store, answer);
   if (first === last) {
@@ -145,7 +157,7 @@ function explainRepeated(
     evidence.push(...[describeRestore(store, between), ...session].map((one) => noteAt(between, one)));
     if (session[0]?.id === 'store/no session' && isOnce !== true)
       return { summary: say('twice, forgotten', { write: name, node: between.node }), evidence };
-  } else if (isOneGroup && first.kind === 'applied' && last.kind === 'applied') {
+  } else if (isOneGroup && fields.length === 0 && first.kind === 'applied' && last.kind === 'applied') {
     const start = store.proposalOf(last);
     if (start !== undefined && lastApplied(store, start) < first.index)
       evidence.push(noteAt(start, say('start before apply', { node: start.node })));
@@ -164,7 +176,7 @@ function compareRetries(
   const [first, ...retries] = store.callsOf(write).filter(({ received }) => received !== undefined);
   const last = retries.at(-1);
   if (first === undefined || last === undefined)
-    return { fields: [], row: first !== undefined && say('duplicated', {}) };
+    return { fields: [], row: first !== undefined && say('not resent by its clerk', {}) };
   const changed = leavesOf(last.value).flatMap(({ path, value }) => {
     const before = partAt(first.value, path);
     return before === value ? [] : { field: showPath(path), before: quote(before), after: quote(value) };
@@ -189,7 +201,7 @@ function explainMissed(
   const { node } = answer;
   const copies = write.copies.filter(({ atMs }) => atMs <= answer.atMs);
   const source = explainSource(store, write);
-  const evidence = [...describeCopies(store, write, copies), ...(source.evidence ?? [])];
+  const evidence = [...describeEntries(store, write, copies), ...(source.evidence ?? [])];
   if (copies.length === 0 && source.summary !== undefined) return source;
   const entry = copies.findLast(({ atMs }) => atMs <= (write.returned?.atMs ?? Infinity));
   if (entry !== undefined && store.groupOf(entry.node) !== store.groupOf(node)) return { evidence };

@@ -19,6 +19,7 @@ export const STORE = sentences('store', {
   'lost in a snapshot':
     '{node} lost {write}: it restored state that should contain that value, but does not.',
   twice: '{write} took effect twice.',
+  'rejected, then applied': '{write} was rejected, but a later copy of it took effect.',
   'twice, changed': '{write} took effect twice, and its clerk had changed {fields, } when it retried.',
   'twice, forgotten':
     "{write} took effect twice: between the two copies, {node} restored state without that clerk's id.",
@@ -46,7 +47,7 @@ export const STORE = sentences('store', {
   resent: '{node} sent it again, unchanged.',
   'resent changed': '{node} sent it again, and changed {changes, }.',
   change: '{field} from {before} to {after}',
-  duplicated: 'The network duplicated the request.',
+  'not resent by its clerk': "Only one of the clerk's calls with that write had arrived.",
   'start before apply': '{node} passed the last copy to start() before it had applied the first.',
   'only once': "A later read contains that value only once, so the write itself wasn't repeated.",
   'sent with': '{clerk} sent {write} with {fields, }.',
@@ -71,6 +72,8 @@ export const STORE = sentences('store', {
   'not to the leader': "{operation} never returned, and its clerk isn't sending it to {node}, the leader.",
   'leader refuses': '{operation} never returned: {node}, the leader, keeps answering it with {reply}.',
   'leader silent': '{operation} never returned: it reaches {node}, the leader, but gets no reply in time.',
+  'replies too late':
+    '{operation} never returned: its calls time out after {timeout}, before their replies arrive.',
   'keeps retrying': '{operation} never returned, although its clerk keeps resending it.',
   'no leader': 'None of {nodes, } is the leader now.',
   outcome: '{count} to {nodes, } ({outcome})',

@@ -4,7 +4,7 @@ import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
-import { fateOf, MAX_QUOTED, methodOf, outageOf, outcomeOf, requestOf } from '../calls.ts';
+import { fateOf, MAX_QUOTED, methodOf, outageOf, outcomeOf } from '../calls.ts';
 import { factsOf, leadOf, listNodes, perRun, roleAt } from '../facts.ts';
 import { placeOf } from '../follow/step.ts';
 import { quote } from '../values.ts';
@@ -105,7 +105,7 @@ function describeCall(run: FailedRun<unknown>, wait: Wait, call: Sent): Sentence
   const open = deadlineMs - atMs < NO_TIMEOUT_MS ? 'open' : 'endless';
   const id = wait.ended === undefined ? open : wait.ended.atMs < deadlineMs ? 'ended' : 'timeout';
   const end = say(`call/${id}`, { ...values, timeout: formatMs(deadlineMs - atMs) });
-  return say('waiting/call', { ...values, request: requestOf(call), outcome: outcomeOf(call, run), end });
+  return say('waiting/call', { ...values, outcome: outcomeOf(call, run), end });
 }
 
 /** A timer is often a pause before a retry, so the result before it says why the node waits. */

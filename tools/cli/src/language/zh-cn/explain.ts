@@ -76,7 +76,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'waiting/pending': '{node} 设置了一个 {ms} ms 的定时器{after}，至今仍在等待',
   'waiting/request': '{node} 的 {method} 请求用了 {time} 才到达 {to}',
   'waiting/reply': '{to} 的 {method} 回复用了 {time} 才到达 {node}',
-  'waiting/call': '{node} 向 {to} 发送了 {request}，{outcome}；{end}',
+  'waiting/call': '{node} 调用了 {to} 的 {method}，{outcome}；{end}',
   'call/open': '调用仍在等待 {timeout} 的超时',
   'call/endless': '调用仍在等待',
   'call/timeout': '调用在 {timeout} 后超时',

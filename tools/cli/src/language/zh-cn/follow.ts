@@ -53,4 +53,6 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   shrank: '{node} 在这里重置了 {name}，或删除了其中的内容',
   'changed to': '{node} 的 {name} 从 {before} 变为 {after}',
   unchanged: '{node} 启动以来，{name} 一直是 {value}。',
+  elected: '{node} 成为任期 {term} 的领导者。',
+  'stepped down': '{node} 在任期 {term} 退位。',
 };

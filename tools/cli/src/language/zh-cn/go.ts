@@ -22,27 +22,27 @@ export const GO: Translation<typeof ENGLISH> = {
   'labgob/not zero': 'labgob 解码的目标 {what} 不是零值。如果发送方的字段是零值，该字段会保留旧值。',
   'labgob/kept old': '{what} 保留了旧值，因为 gob 不发送值为零的字段。请只解码到零值中。',
   'contract/error': '{node} 上的 {operation} 返回了错误 {error}，clerk 不能把这种错误交给调用者',
-  'contract/ErrMaybe':
-    '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的版本是 {found}。' +
-    'clerk 必须一直重试到有服务器回复为止，只有重试得到 ErrVersion 时才能返回 ErrMaybe。',
   'contract/not OK': '既没有故障，也没有别的 clerk，带着当前版本的 Put 却没有返回 OK',
   'asks GetState':
     '测试只通过 GetState() 得知谁是领导者。如果这台服务器确实已经退位，请检查 GetState() 的返回值。',
-  'retry rejected':
-    'clerk 把 {operation} 发送了 {count} 次，随后返回了 ErrVersion。先前的某次尝试可能已经生效，所以必须返回 ErrMaybe。',
   'no such key': '{operation} 返回了 ErrNoKey，这算作写入被拒绝。',
   'handler stuck': '{node} 上 {method} 的处理函数已经 {seconds} s 没有返回，所以 {caller} 仍在 Call 中等待。',
   'handler blocks': '{node} 上的一个处理函数阻塞在这里，再也没有被唤醒。',
   'Call waits': '与 MIT 的 labrpc 一样，只要服务器在运行且网络连通，Call 就不会超时。',
-  'two leaders':
-    '在 {at}，{node} 成为任期 {term} 的领导者，但 {other} 已经赢得了这个任期。这是 Raft 的缺陷，请先运行 raft 实验的测试。',
-  'sent at': '在 AppendEntries 请求中，{value} 位于索引 {indexes, }。',
-  'entry replaced': '任期 {term} 的领导者在索引 {index} 处放了另一个条目：{entry}。',
-  'got a snapshot': '{at} 时，{node} 收到截至索引 {index} 的快照。',
   'speed/slow': '每次 Put 平均耗时 {ms} ms，上限是 {limit} ms。',
   'log size/large':
-    '{node} 的 Raft 状态用 gob 编码至少有 {bytes} 字节，上限是 {limit}。状态一达到 maxraftstate（这里是 {max}）就应该生成快照。快照要单独保存。',
+    '{node} 的 Raft 状态用 gob 编码至少有 {bytes} 字节，上限是 {limit}，maxraftstate 是 {max}。',
   'snapshot size/large':
     '只有一个键和一个 clerk，{node} 的快照用 gob 编码却至少有 {bytes} 字节。上限是 {limit}。',
   'snapshot size/unwanted': 'maxraftstate 是 -1，{node} 却保存了快照',
+  'retry got ErrVersion': '{operation} 返回了 ErrVersion，但它的 clerk 发送过不止一次。',
+  'return ErrMaybe': 'clerk 必须重试到有服务器回复为止；当且仅当重试得到 ErrVersion 时，才返回 ErrMaybe。',
+  'both lead': '{other} 和 {node} 都成了任期 {term} 的领导者，这是你的 Raft 里的 bug。',
+  won: '{node} 成为任期 {term} 的领导者。',
+  'test Raft first': '请先运行 raft 实验的测试。',
+  'write replaced': '{node} 回复说 {write} 成功了，但该条目已被后来的领导者覆盖。',
+  'sent the entry': '任期 {term} 的领导者 {node} 发送了 {write}，位于索引 {index}。',
+  'sent another': '任期 {term} 的领导者 {node} 在索引 {index} 发送了另一个条目。',
+  'snapshot arrived': '{node} 收到截至索引 {index} 的快照。',
+  'contract/ErrMaybe': '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的是版本 {found}',
 };

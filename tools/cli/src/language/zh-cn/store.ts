@@ -57,7 +57,6 @@ export const STORE: Translation<typeof ENGLISH> = {
   'also applied': '{node} 也已应用该条目。',
   resent: '{node} 原样重发了该请求。',
   'resent changed': '{node} 重发了该请求，其中 {changes，}。',
-  duplicated: '网络复制了该请求。',
   'start before apply': '{node} 还没应用第一份，就把最后一份交给了 start()。',
   'sent with': '{clerk} 发送了 {write}，其中 {fields、}。',
   'restored/save': '{node} 用 save() 的这个结果重启：{data}。',
@@ -71,4 +70,7 @@ export const STORE: Translation<typeof ENGLISH> = {
   'leader refuses': '{operation} 一直没有返回：领导者 {node} 每次都回复 {reply}。',
   'leader silent': '{operation} 一直没有返回：请求到达了领导者 {node}，但没有及时得到回复。',
   'keeps retrying': '{operation} 一直没有返回，尽管它的 clerk 在不断重发。',
+  'rejected, then applied': '{write} 被拒绝了，但它后来的一份重复消息却生效了。',
+  'not resent by its clerk': 'clerk 为这个写入发起的调用只有一次到达。',
+  'replies too late': '{operation} 一直没有返回：它的调用在 {timeout} 后超时，回复总是来不及到达。',
 };

@@ -75,16 +75,20 @@ export function sentEntries(run: FailedRun): Finding[] {
   return rows.length === 0 ? [] : [{ summary, evidence: [...rows, snapshot] }];
 }
 
-/** Finds a Put in the violation that was rejected, although no other Put has used its version. */
+/** Finds a Put in the violation that was rejected, although its value was read, or no other Put has used its version. */
 export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
+  if (run.violation.phrase?.id === 'go/contract/ErrMaybe') return unfoundedDoubt(run);
   if (!GO.isAbout(run.violation, 'linearizability')) return [];
   const used = new Set(
     puts.flatMap(({ key, version, error }) => (['OK', MAYBE].includes(error) ? `${version} ${key}` : [])),
   );
   const store = new StoreRun(run, [run.servers]);
-  for (const named of namedOperations(store)) {
+  const read = new Set(
+    store.operations.map(({ output }) => typeof output === 'object' && 'value' in output && output.value),
+  );
+  for (const named of namedOperations(store).filter(({ output }) => output === false)) {
     const put = puts.find(({ key, value }) => value === valueOf(named, key));
-    if (put === undefined || used.has(`${put.version} ${put.key}`)) continue;
+    if (put === undefined || (used.has(`${put.version} ${put.key}`) && !read.has(put.value))) continue;
     const operation = describeCall(put);
     const calls = store.callsOf(named).filter(({ received }) => received !== undefined);
     const evidence = outcomesOf({ ...run, endMs: Infinity }, calls);
@@ -95,6 +99,20 @@ export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
       ];
   }
   return [];
+}
+
+/** Lists the answers to a Put that returned ErrMaybe, unless the Get after it was the one that went wrong. */
+function unfoundedDoubt(run: FailedRun): Finding[] {
+  const store = new StoreRun(run, [run.servers]);
+  const put = store.operations.findLast(
+    ({ returned, output }) => returned !== undefined && output === undefined,
+  );
+  if (put === undefined || findAnomaly(store) !== undefined) return [];
+  return [
+    {
+      evidence: [...outcomesOf({ ...run, endMs: Infinity }, store.callsOf(put)), say('return ErrMaybe', {})],
+    },
+  ];
 }
 
 /** A store's tests don't judge its Raft. But if a group had two leaders in one term, that is the place to look. */
