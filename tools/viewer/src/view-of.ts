@@ -115,7 +115,7 @@ function failureView(
   };
   const report = describeFailure(reported);
   const mistake = firstMistake(verdict);
-  const [waitLine] = report.rows.flatMap(({ lines = [] }) => lines);
+  const [waitLine] = report.rows.flatMap(({ line }) => line ?? []);
   return {
     report,
     reported,

@@ -5,6 +5,9 @@ import { OMITTED } from '../trace/record.ts';
 /** How many characters of a value a sentence usually quotes. */
 const QUOTED = 170;
 
+/** Nobody reads more bytes than this in hex. */
+const MAX_BYTES = 6;
+
 /** Returns the fields of an object or the items of an array, and nothing for any other value. */
 export function membersOf(value: unknown): (readonly [string | number, unknown])[] {
   if (Array.isArray(value)) return [...value.entries()];
@@ -39,6 +42,7 @@ export function quoteFields(data: unknown, names: readonly string[]): string {
 function write(value: unknown, depth: number): string {
   if (typeof value === 'string' && value.length > 44)
     return JSON.stringify(`${value.slice(0, 18)}…${value.slice(-18)}`);
+  if (value instanceof Uint8Array && value.length > MAX_BYTES) return `<${value.length} bytes>`;
   if (!isNested(value)) return value === OMITTED ? '…' : detailOf(value);
   const members = membersOf(value);
   const isList = Array.isArray(value);

@@ -31,10 +31,8 @@ export interface Reported extends Partial<Pick<Failure, 'threw' | 'circumstances
 export interface ReportRow {
   readonly text: string;
   readonly atMs?: number | undefined;
-  /** The ids of the student's lines to quote: a line, and perhaps its caller. */
-  readonly lines?: readonly number[];
-  /** The row is the wait that cost the most time. */
-  readonly isCulprit?: boolean;
+  /** The id of the student's line to quote. */
+  readonly line?: number | undefined;
   readonly isViolation?: boolean;
 }
 
@@ -52,6 +50,16 @@ export interface FailureReport {
   /** The rows tell how the run went wrong, so a timeline would repeat them. */
   readonly isComplete: boolean;
 }
+
+/** The code under test may throw an error with any number of sentences. The later ones share a row. */
+const MAX_SENTENCES = 6;
+
+/** A shorter clause is only a label, as in `n1 crashed:`. */
+const MIN_CLAUSE_WORDS = 10;
+
+const NOT_LINEARIZABLE = 'world/linearizability/broken';
+
+type Message = Pick<ReportedVerdict, 'message' | 'phrase'>;
 
 /** A story needs this many rows with a time. */
 const STORY_ROWS = 3;
@@ -75,32 +83,30 @@ export function describeFailure(
   say: (text: string | Sentence) => string = String,
 ): FailureReport {
   const show = (text: string | Sentence): string => withShortNames(visibleText(say(text)), seed);
-  const split = ({ message, phrase }: Pick<ReportedVerdict, 'message' | 'phrase'>): string[] =>
-    sentencesIn(withLimit(show(worded(message, phrase)), phrase));
+  const split = (told: Message): string[] => sentencesIn(withLimit(show(plainly(told)), told.phrase));
   const { explanation } = verdict;
   const stored = explanation === undefined ? [] : [explanation, ...(explanation.details ?? [])];
   const mistake = firstMistake(verdict);
   const opening = mistake ?? stored.find(({ phrase }) => phrase?.id === 'explain/summary');
-  const [summary = '', ...rest] = split(opening ?? verdict);
+  const [first = '', ...rest] = split(opening ?? verdict);
+  const [summary, ...overflow] = withinLimit(first);
   const [violation = '', ...remarks] = opening === undefined ? [] : split(verdict);
   const rule = stored.find(({ phrase }) => phrase?.id === 'explain/rule');
   const evidence = stored
     .filter((told) => told !== opening && told !== rule)
-    .map((told, i, all) => rowOf(told, all[i - 1], show));
+    .map((told) => rowOf(told, show));
   const isThrowShown = [mistake, ...evidence].some((one) => one?.atMs === threw?.atMs);
-  const words = summary.split(' ');
-  const isTooLong = words.length > MAX_SUMMARY_WORDS;
+  // The violation's further sentences are about the symptom, and would lead away from a known cause.
+  const isCauseKnown = rule !== undefined || (mistake !== undefined && verdict.kind !== 'safety');
+  const isRetold = verdict.phrase?.id === NOT_LINEARIZABLE;
   const rows: ReportRow[] = [
     ...(threw === undefined || isThrowShown ? [] : [{ text: show(describeThrow(threw)), atMs: threw.atMs }]),
-    ...(isTooLong ? [summary, ...rest] : rest).map((text) => ({ text })),
+    ...[...overflow, ...rest].map((text) => ({ text })),
     // If the process died, we don't know the time.
-    ...(violation === '' || violation === summary
+    ...(violation === '' || violation === first
       ? []
       : [{ text: violation, atMs: traceHash === '' ? undefined : verdict.atMs, isViolation: true }]),
-    // These are about the symptom, and would lead away from a known cause.
-    ...(rule === undefined && (!mistake || verdict.kind === 'safety') ? remarks : []).map((text) => ({
-      text,
-    })),
+    ...(isCauseKnown || isRetold ? [] : remarks).map((text) => ({ text })),
     ...evidence,
     ...circumstances.map(({ message, phrase }) => ({ text: show(worded(message, phrase)) })),
   ];
@@ -113,12 +119,12 @@ export function describeFailure(
   const isListed =
     verdict.kind === 'liveness' &&
     verdict.stack?.includes('[busy loop]') !== true &&
-    rows.some(({ lines = [] }) => lines.length > 0);
+    rows.some(({ line }) => line !== undefined);
   return {
     name: show(headline(verdict)),
-    summary: isTooLong ? `${words.slice(0, MAX_SUMMARY_WORDS).join(' ')}…` : summary,
+    summary,
     rows: [...dated, ...rows.filter(({ atMs }) => atMs === undefined)],
-    rule: demand === undefined ? undefined : asSentence(show(demand)),
+    rule: demand === undefined ? undefined : asSentence(show(demand).replace(/^[a-z]+ /, capitalized)),
     stack: isListed ? undefined : verdict.stack,
     isComplete:
       dated.length >= STORY_ROWS ||
@@ -128,27 +134,35 @@ export function describeFailure(
   };
 }
 
-function rowOf(
-  { message, phrase }: Told,
-  before: Told | undefined,
-  show: (text: string | Sentence) => string,
-): ReportRow {
-  const { atMs, line, caller, at, what } = phrase?.values ?? {};
-  const lines = [line, caller].filter((id): id is number => typeof id === 'number' && id > 0);
-  if (
-    phrase?.id !== 'explain/dated' ||
-    typeof atMs !== 'number' ||
-    typeof at !== 'string' ||
-    !isPhrase(what)
-  ) {
-    const isCulprit = before?.phrase?.id === 'explain/waits/path';
-    return { text: show(worded(message, phrase)), lines, isCulprit };
-  }
-  return { text: asSentence(show(worded(message.slice(`${at}: `.length), what))), atMs, lines };
+function rowOf({ message, phrase }: Told, show: (text: string | Sentence) => string): ReportRow {
+  const { atMs, at, what, line: id } = phrase?.values ?? {};
+  const line = typeof id === 'number' && id > 0 ? id : undefined;
+  if (phrase?.id === 'explain/dated' && typeof atMs === 'number' && typeof at === 'string' && isPhrase(what))
+    return { text: asSentence(show(worded(message.slice(`${at}: `.length), what))), atMs, line };
+  return { text: asSentence(show(worded(message, phrase))), line };
 }
 
 function describeThrow({ node, times, message }: NonNullable<Failure['threw']>): Sentence {
   return sayWorld(times === 1 ? 'threw once' : 'threw often', { node, times, error: message });
+}
+
+/** The name of the failure already says that a history isn't linearizable, so the reason stands alone. */
+function plainly({ message, phrase }: Message): string | Sentence {
+  const { key = '', why } = phrase?.values ?? {};
+  if (phrase?.id !== NOT_LINEARIZABLE || !isPhrase(why) || why.id.endsWith('/no order'))
+    return worded(message, phrase);
+  return worded(message.slice(String(sayWorld('linearizability/broken', { key, why: '' })).length), why);
+}
+
+/** Splits a sentence that is too long to open a report, at a colon or a semicolon if it has one. */
+function withinLimit(sentence: string): [first: string, ...rest: string[]] {
+  const words = sentence.split(' ');
+  if (words.length <= MAX_SUMMARY_WORDS) return [sentence];
+  const end = words.slice(0, MAX_SUMMARY_WORDS).findLastIndex((word) => /[:;]$/.test(word)) + 1;
+  const clause = words.slice(0, end).join(' ').slice(0, -1);
+  const isOpen = clause.split(/[({[]/).length > clause.split(/[)}\]]/).length;
+  if (end >= MIN_CLAUSE_WORDS && !isOpen) return [asSentence(clause), asSentence(words.slice(end).join(' '))];
+  return [`${words.slice(0, MAX_SUMMARY_WORDS).join(' ')}…`, `…${words.slice(MAX_SUMMARY_WORDS).join(' ')}`];
 }
 
 /** A measured value means little without its limit, which is the next sentence. */
@@ -160,7 +174,7 @@ function withLimit(text: string, phrase: ReportedVerdict['phrase']): string {
 function sentencesIn(text: string): string[] {
   const sentences: string[] = [];
   for (let rest = text.trim(); rest !== '';) {
-    const first = firstSentence(rest);
+    const first = sentences.length < MAX_SENTENCES ? firstSentence(rest) : rest;
     sentences.push(asSentence(first));
     rest = rest.slice(first.length).trimStart();
   }
@@ -169,9 +183,11 @@ function sentencesIn(text: string): string[] {
 
 /** Many messages are clauses. Only common words get a capital, because a name such as `n1` or `map` keeps its case. */
 function asSentence(text: string): string {
-  const begun = text.replace(/^(?=(?:the|an?|at|after|all|each|no|none|only|it|its|one|two) )./, (one) =>
-    one.toUpperCase(),
-  );
+  const begun = text.replace(/^(?:the|an?|at|after|all|each|no|none|only|it|its|one|two) /, capitalized);
   if (/[.?!…:。：]$|\. \([^()]*\)$|。（[^（）]*）$/.test(begun)) return begun;
   return begun + (/\p{Script=Han}/u.test(begun) ? '。' : '.');
+}
+
+function capitalized(word: string): string {
+  return word.charAt(0).toUpperCase() + word.slice(1);
 }

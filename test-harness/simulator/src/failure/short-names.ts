@@ -9,11 +9,14 @@ const MAX_UNMARKED = 1_000;
 /** A token that has a name of its own, such as `<v7-1a2b3c4d>`. */
 const LABELED = /<([a-z]+\d+)-[0-9a-f]{8}(?:\+\d+)?>/g;
 
+/** What is left of a token in a text that was cut. */
+const STUMP = /<[0-9a-f]{1,6}…(?:[0-9a-f]{1,15}>)?|…[0-9a-f]{1,15}>/g;
+
 /** Suites pad their large values with dots. */
 const PADDING = /\.{8,}(?![.>])/g;
 
-/** Hex digits, with the marks of a token if they have any. A text may have been cut in the middle of a token. */
-const DIGITS = /([<#]|(?<![\w.]))([0-9a-f]{4,})(?!\w)(\.*>)?/g;
+/** Hex digits, with the marks of a token if they have any. A text may end in the middle of a token. */
+const DIGITS = /([<#]|(?<![\w.]|bytes: ))([0-9a-f]{4,})(?!\w)(\.*>)?/g;
 
 /**
  * Replaces the tokens in a text with short names. A nonce becomes its number in the run, such as `#22`, and any other
@@ -24,6 +27,7 @@ export function withShortNames(text: string, seed?: string): string {
   return text
     .replace(LABELED, '$1')
     .replace(PADDING, '…')
+    .replace(STUMP, '…')
     .replace(DIGITS, (all, mark: string, digits: string, end = '') => {
       const isToken = mark === '#' ? /[a-f]|.{7}/.test(digits) : digits.length >= (mark === '<' ? 7 : 16);
       const number = isToken && seed !== undefined ? numberOf(digits, seed, mark !== '') : undefined;

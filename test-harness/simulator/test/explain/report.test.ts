@@ -78,11 +78,18 @@ describe('a report', () => {
     ]);
   });
 
-  test('cuts a longer first sentence to thirty words, and shows all of it below', () => {
+  test('splits a longer first sentence at a colon', () => {
+    const clause = `the count ${'really '.repeat(20)}went down`;
+    const report = describeFailure({ verdict: { ...VIOLATION, message: `${clause}: ${clause}` } });
+    expect(report.summary).toMatch(/^The count .* went down\.$/);
+    expect(report.rows).toEqual([{ text: report.summary }]);
+  });
+
+  test('cuts a longer first sentence to thirty words, and shows the rest below', () => {
     const message = `n1 crashed: ${'word '.repeat(40)}end.`;
     const { summary, rows } = describeFailure({ verdict: { ...VIOLATION, message } });
     expect(summary.split(' ')).toHaveLength(30);
-    expect(rows).toEqual([{ text: message }]);
+    expect(`${summary} ${rows[0]?.text}`.replace('… …', ' ')).toBe(message);
   });
 });
 
@@ -94,6 +101,7 @@ describe('a short name', () => {
     [`"${token(0)}${token(1)}"`, '"#1#2"'],
     [`"first#${deriveNonce('7', 4)}"`, '"first#5"'],
     [`${token(2).slice(0, 10)}…`, '#3…'],
+    [`"…1e>${token(2)}"`, '"…#3"'],
     [`${token(2).slice(0, -1)}.......>`, '#3'],
     ['<v7-1a2b3c4d>............ and <v8-1a2b3c4d+300>', 'v7… and v8'],
     ['clerk 4611686018427387904', 'clerk 4611…7904'],

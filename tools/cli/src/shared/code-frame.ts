@@ -59,7 +59,7 @@ function showTestLine(io: Io, { verdict, suites }: Failure): boolean {
 }
 
 /** Prints a marked line with a few lines around it. */
-export function showAround(io: Io, index: LineIndex, line: number): void {
+function showAround(io: Io, index: LineIndex, line: number): void {
   const ids = OFFSETS.map((offset) => line + offset).filter((id) => index.textOf(id).trim() !== '');
   const indent = Math.min(...ids.map((id) => index.textOf(id).search(/\S/)));
   for (const id of ids) {
@@ -73,11 +73,11 @@ export function codeRow(
   io: Io,
   index: LineIndex,
   id: number,
-  { indent = index.textOf(id).search(/\S/), isMarked = false, isCaller = false } = {},
+  { indent = index.textOf(id).search(/\S/), isMarked = false } = {},
 ): string {
   const code = visibleText(index.textOf(id).slice(indent).replaceAll('\t', '  '));
   const number = String(index.placeOf(id).line).padStart(5);
-  const mark = isMarked ? '>' : !isCaller ? ' ' : io.ascii ? '^' : '↑';
+  const mark = isMarked ? '>' : ' ';
   return fit(`  ${mark}${number} ${io.ascii ? '|' : '│'} ${code}`, rowColumns(io));
 }
 

@@ -15,7 +15,7 @@ import {
   type ReportRow,
   type Sentence,
 } from '@lockstep/test-harness/trace';
-import { codeRow, showAround, showCodeFrame } from './code-frame.ts';
+import { codeRow, showCodeFrame } from './code-frame.ts';
 import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
 import { showListing, showWhy, showWindow, type Window } from './listing.ts';
@@ -74,7 +74,9 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   showCodeFrame(io, failure);
   const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
   if (!report.isComplete || isAsked) {
-    if (isAsked || firstMistake(verdict) === undefined) showStateTable(io, failure);
+    // The states show what is stuck, but rarely why something was wrong.
+    if (isAsked || (verdict.kind !== 'safety' && firstMistake(verdict) === undefined))
+      showStateTable(io, failure);
     showTimeline(io, failure, options);
   }
   io.out('');
@@ -90,15 +92,11 @@ function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex): void {
   const times = rows.map(({ atMs }) => (atMs === undefined ? '-' : formatMs(atMs)));
   const width = Math.max(...times.map((time) => time.length));
   const quoted = new Set<number>();
-  for (const [i, { text, atMs, lines = [], isCulprit, isViolation }] of rows.entries()) {
+  for (const [i, { text, atMs, line = 0, isViolation }] of rows.entries()) {
     const label = atMs === undefined ? '- ' : `${times[i]?.padStart(width)}  `;
     paragraph(io, text, label, isViolation === true ? io.colors.red : undefined);
-    for (const id of lines.filter((one) => index.textOf(one) !== '' && !quoted.has(one))) {
-      const isCaller = id !== lines[0];
-      if (isCulprit === true && !isCaller) showAround(io, index, id);
-      else io.out((isCaller ? io.colors.dim : io.colors.cyan)(codeRow(io, index, id, { isCaller })));
-      quoted.add(id);
-    }
+    if (index.textOf(line) !== '' && !quoted.has(line)) io.out(io.colors.cyan(codeRow(io, index, line)));
+    quoted.add(line);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Sentence } from '@lockstep/sentences';
-import { paragraph, type Finding } from '@lockstep/test-harness/explain';
+import type { Finding } from '@lockstep/test-harness/explain';
 import { say } from './words.ts';
 
 /** In the order of guest/bridge/checks.go. */
@@ -30,6 +30,6 @@ export class Warnings {
 
   /** A failure repeats the warnings about data that didn't arrive. */
   explain(): Finding[] {
-    return paragraph(this.#losses.slice(0, MOST_EXPLAINED));
+    return this.#losses.slice(0, MOST_EXPLAINED).map((loss) => ({ evidence: [loss] }));
   }
 }

@@ -81,9 +81,9 @@ export class Renderer {
    */
   #textsOf(work: Work, said: readonly (string | Sentence)[]): string[] {
     const { phrases, tokens, explanation } = this.#story;
-    // The report opens with the explanation, so a step repeats it only if it has nothing else to show.
+    // The report opens with the explanation, so no step repeats it.
     const news = newsOf(this.#story, work)
-      .filter((text, i) => i === 0 || text !== explanation)
+      .filter((text) => text !== explanation)
       .map((text) => this.#readable(work, text));
     const all = [...textsOf(work, 'observe'), ...insideOf(work)];
     const extra = said
@@ -165,7 +165,7 @@ function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[],
   const { isReply, body } = message;
   const what = say('led to', { parts: [sayShape(message), listOf('one by one', effects)] });
   // The body of a reply rarely adds anything to its effects.
-  return isKey && !isReply && body !== ''
+  return isKey && !isReply && body !== '' && String(what).length < MAX_TEXT
     ? say('with its content', { what, content: cut(body, MAX_TEXT) })
     : what;
 }

@@ -12,7 +12,7 @@ import {
   type Test,
   type Violation,
 } from '@lockstep/test-harness/suite';
-import { paragraph, type FailedRun, type Finding } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { editionNamed } from '../../editions.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
 import { eventually, loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
@@ -94,7 +94,9 @@ function observeLate(context: BootContext<Seen>, rejection: Refused, slow: SlowS
 
 /** From outside, a wrong `GetState` looks like a leader that never steps down. */
 function blameGetState({ violation }: FailedRun): Finding[] {
-  return violation.phrase?.id === 'raft/election safety/kept' ? paragraph([say('asks GetState', {})]) : [];
+  return violation.phrase?.id === 'raft/election safety/kept'
+    ? [{ evidence: [say('asks GetState', {})] }]
+    : [];
 }
 
 function lenient(judge: Judge<RaftSeen>): Judge<Seen> {
