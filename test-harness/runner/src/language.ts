@@ -43,6 +43,8 @@ export interface Language {
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Describes a test that has another script in this language. */
   textOf?(test: string, dialect: Dialect): { readonly title: string; readonly about: string } | undefined;
+  /** Says what to change after a run has missed a demand that costs no points, if its test can tell. */
+  adviceFor?(test: string, demand: string): string | undefined;
   /** False if the adapted lab can't observe this test's situations. */
   seesSituations(test: string, dialect: Dialect): boolean;
   /**

@@ -54,7 +54,7 @@ describe('a class that writes Go', { timeout: 300_000 }, () => {
     expect(bo).toMatchObject({ status: 'graded', points: 0 });
     expect(cy).toMatchObject({ status: 'refused', reason: expect.stringContaining('r.later undefined') });
     expect(readFileSync(join(cwd, 'out/report.html'), 'utf8')).toMatch(
-      /Advice \(no points\)[^]*<li>raft\/E\/prompt/,
+      /Advice, which costs no points[^]*<li>raft\/E\/prompt/,
     );
     expect(readdirSync(join(cwd, 'copies/raft-go/submissions/11'), { recursive: true })).toEqual([
       'raft1',
@@ -138,7 +138,7 @@ describe('a class that writes Go', { timeout: 300_000 }, () => {
       env: { PATH, HOME, AUTOGRADER: root, SEEDS: '1' },
     });
     expect(JSON.parse(readFileSync(join(root, 'results/results.json'), 'utf8'))).toMatchObject({
-      output: expect.stringMatching(/^([\d.]+) of \1 points\n[^]*Advice \(no points\)/),
+      output: expect.stringMatching(/^([\d.]+) of \1 points\n[^]*Advice, which costs no points/),
       tests: [{ status: 'passed' }, { status: 'passed' }],
     });
   });

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 import type { Language } from '@lockstep/test-harness/runner';
+import { adviceFor } from './advice.ts';
 import { buildBundle } from './build/bundle.ts';
 import { findToolchain } from './build/toolchain.ts';
 import { editionNamed, EDITIONS, findEdition, type Edition } from './editions.ts';
@@ -42,6 +43,7 @@ export const go: Language = {
     const rule = ruleOf(test, edition);
     return 'text' in rule ? rule.text : undefined;
   },
+  adviceFor,
   seesSituations: (test, { edition }) => !('hidesSituations' in ruleOf(test, edition)),
   describe: ({ edition, compiler }) => [
     `Found Go code with MIT's interface of ${edition}. Compiling it with ${compiler}.`,

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { adviceFor } from '../src/advice.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
 import { AS_IN_2016, AS_IN_2021, AS_IN_2026, RSM } from './earlier-years.ts';
 import { needGo, outcomes, rowsIn, rowsOf, type Edit } from './example.ts';
@@ -97,6 +98,12 @@ describe('a Raft', () => {
     );
     const advice = expect.arrayContaining([{ name: expect.stringMatching(/^advice: leader/), value: 1 }]);
     expect(rows).toMatchObject([0, 1].map(() => ({ verdict: { status: 'pass' }, bounds: advice })));
+    expect(
+      rows.map(({ test, bounds }) => adviceFor(test, bounds.at(-1)?.name.slice('advice: '.length) ?? '')),
+    ).toEqual([
+      expect.stringContaining('Send heartbeats'),
+      expect.stringContaining('Reset the election timer'),
+    ]);
   });
 });
 

@@ -20,7 +20,7 @@ import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
 import { ReferenceShelf, testsOf, type Loaded, type LoadedLayer } from './runs/implementation.ts';
-import { inDialect, languageOf, listAdvice } from './runs/languages.ts';
+import { inDialect, languageOf, listAdvice, otherLanguage } from './runs/languages.ts';
 import { TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
 import type { TestScore } from './points/score.ts';
@@ -340,7 +340,11 @@ class SubmissionGrader {
     );
     const points = sum(tests.map((test) => test.points));
     const ceiling = findCeiling(plan, scores, [...tested.rows, ...searched.rows]);
-    const advice = listAdvice(tested.rows, (id) => isShown(id, plan, task.grading));
+    const advice = listAdvice(
+      tested.rows,
+      (id) => isShown(id, plan, task.grading),
+      lab.dialect && (await otherLanguage()),
+    );
     return {
       lab: lab.id,
       status: 'graded',

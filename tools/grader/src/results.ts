@@ -170,6 +170,7 @@ const labResult = z.strictObject({
       z.strictObject({
         test: z.string(),
         property: z.string().describe('The demand that the first of these runs missed.'),
+        sentence: z.string().exactOptional().describe('What to change. Reports leave out advice without it.'),
         runs: z.int().describe('How many runs of the test missed a demand.'),
         seed: z.string().exactOptional().describe("That run's seed. Absent if seeds are hidden."),
       }),

@@ -107,7 +107,7 @@ const inherited = defineTest<Cluster, number[]>({
   id: 'kv/B/inherited-requests',
   title: 'A retry reaches a new leader whose log already has the request',
   about:
-    'The leader replicates some appends and is disconnected. The new leader has the appends in its log ' +
+    'The leader replicates some writes and is disconnected. The new leader has the writes in its log ' +
     "but can't commit them yet. The client then resends them to the new leader. Both copies end up " +
     'committed, so applying the second one must change nothing (Raft §8).',
   points: 2,

@@ -12,7 +12,7 @@ export const sessions = defineTest<Cluster, number[]>({
   id: 'kv/C/sessions',
   title: 'Retries across snapshots and restarts',
   about:
-    "A client's appends are applied, but the replies are lost. Before its retries get through, the " +
+    "A client's writes are applied, but the replies are lost. Before its retries get through, the " +
     'servers take snapshots, restart from them, or receive them from the leader. So the snapshot must ' +
     'include the state that detects duplicates.',
   points: 2,

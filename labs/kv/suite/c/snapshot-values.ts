@@ -26,9 +26,9 @@ export const snapshotValues = defineTest<Cluster>({
   id: 'kv/C/snapshot-values',
   title: 'Empty values and long-lived clients survive in a snapshot',
   about:
-    'Some keys hold the empty string, and one key was read but never written. One client appends but ' +
+    'Some keys hold the empty string, and one key was read but never written. One client writes but ' +
     "doesn't receive the replies, while another writes enough to trigger new snapshots. Then all servers " +
-    'restart from their snapshots. Each key must keep its version, and the retried appends must not be ' +
+    'restart from their snapshots. No key may change or disappear, and the retried writes must not be ' +
     'applied twice.',
   points: 1,
   servers: 3,

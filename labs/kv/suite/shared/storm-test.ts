@@ -44,7 +44,7 @@ export function stormTest({
     title,
     about:
       `${clients === 1 ? 'One client uses' : `${clients} clients use`} ${options.keys} keys on ${servers} ` +
-      `servers. ${faults.join('')}The history must be linearizable, and each append must appear once. ` +
+      `servers. ${faults.join('')}The history must be linearizable, and no write may apply twice. ` +
       'After the faults end, every operation must complete.',
     points,
     servers,

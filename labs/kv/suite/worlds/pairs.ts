@@ -15,8 +15,8 @@ export const pairWorlds = defineGeneralTest<Cluster, number>({
   title: 'Each pair of operations meets on one key',
   about:
     'A second clerk starts each kind of operation while the first clerk is in the middle of another one on the ' +
-    'same key. Both know the current version, and the seed picks the moment. The results must fit some order ' +
-    "of the two. If this test fails, look for a version that's checked before the entry is applied.",
+    "same key. Both have the key's latest state, and the seed picks the moment. The results must fit some order " +
+    "of the two. If this test fails, look for a result that's decided before the entry is applied.",
   points: 1,
   servers: 3,
   network: reliable,

@@ -41,7 +41,7 @@ function worldsTest(id: string, title: string, options: Length & Ask): Test<Clus
       'and links. First, the leader and some clients are repeatedly cut off from the rest, and deposed ' +
       'leaders are later re-elected. Then only a bare majority serves clients. One of these servers fails ' +
       'in the middle of its work, and then forms a new majority with the servers that were unreachable. ' +
-      'The history must be linearizable, and each append must appear once. After the faults end, every ' +
+      'The history must be linearizable, and no write may apply twice. After the faults end, every ' +
       'operation must complete within the usual cost limits.',
     points,
     course,

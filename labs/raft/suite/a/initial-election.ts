@@ -8,9 +8,8 @@ export const initialElection = defineTest<Cluster>({
   id: 'raft/A/initial-election',
   title: 'Initial election',
   about:
-    'Three servers start and elect a leader. All servers must agree on the term, and a leader in TypeScript ' +
-    'must call onLeader. Nothing fails, so the same server must still lead the same term two seconds later ' +
-    '(Raft §5.2).',
+    'Three servers start and elect a leader. All servers must agree on the term. Nothing fails, so the ' +
+    'same server must still lead the same term two seconds later (Raft §5.2).',
   points: 4,
   servers: 3,
   course: ['TestInitialElection2A', 'TestInitialElection3A'],

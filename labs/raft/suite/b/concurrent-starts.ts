@@ -11,7 +11,7 @@ export const concurrentStarts = defineTest<Cluster>({
   title: 'Concurrent starts',
   about:
     'The leader receives five commands at the same time. Unless the leader changes, all three servers ' +
-    'must apply each command at the index that start() returned (Raft §5.3).',
+    'must apply each command at the index that the leader gave it (Raft §5.3).',
   points: 2,
   servers: 3,
   course: ['TestConcurrentStarts2B', 'TestConcurrentStarts3B'],

@@ -1,19 +1,32 @@
-import { ADVICE_TITLE, describeAdvice, listAdvice } from '@lockstep/grader/runs/languages';
+import {
+  ADVICE_TITLE,
+  describeAdvice,
+  listAdvice,
+  otherLanguage,
+  usefulAdvice,
+} from '@lockstep/grader/runs/languages';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
+import { wrap } from '@lockstep/test-harness/trace';
 import { skippedOf, type TestChoice } from '../shared/choose.ts';
 import { said, type Io } from '../shared/io.ts';
 import { count } from '../shared/table.ts';
 import { replayOfRun, type SuiteRun } from './prepare.ts';
 
-/** Lists the tests in which the code missed a demand that its own course doesn't make. */
-export function showAdvice(io: Io, { options }: SuiteRun, rows: readonly Row[]): void {
-  const advice = listAdvice(rows, () => true);
+/** Says what to change where the code missed a demand that its own course doesn't make. */
+export async function showAdvice(io: Io, { options, loaded }: SuiteRun, rows: readonly Row[]): Promise<void> {
+  const advice = usefulAdvice(listAdvice(rows, () => true, loaded.lab.dialect && (await otherLanguage())));
   const [first] = advice;
   if (first === undefined) return;
   io.out('');
   io.out(io.colors.bold(said(io, ADVICE_TITLE)));
-  for (const one of advice) io.out(`  ${describeAdvice(one, (text) => said(io, text))}`);
-  io.out(`  ${replayOfRun(io, options, { test: first.test, seed: first.seed ?? '' })}`);
+  for (const one of advice) {
+    const lines = wrap(
+      describeAdvice(one, (text) => said(io, text)),
+      io.columns - 4,
+    );
+    for (const [i, line] of lines.entries()) io.out(`  ${i > 0 ? ' ' : io.ascii ? '*' : '•'} ${line}`);
+  }
+  io.out(io.colors.dim(`  ${replayOfRun(io, options, { test: first.test, seed: first.seed ?? '' })}`));
 }
 
 /** Counts the chosen tests that don't apply to this code. Asking for one of them alone prints the reason. */

@@ -69,7 +69,7 @@ export async function testOnce(
   writeReports(report, options);
   const isFolded = options.test === undefined && new Set(report.tests.map(({ part }) => part)).size > 1;
   showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded });
-  showAdvice(io, suite, rows);
+  await showAdvice(io, suite, rows);
   showSkipped(io, loaded.lab, choiceOf(options));
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);

@@ -5,7 +5,7 @@ import { isSearch } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
 import type { ExportInput } from './export-input.ts';
 import { say } from '../report/language.ts';
-import { ADVICE_TITLE, describeAdvice, describeSkipped } from '../runs/languages.ts';
+import { ADVICE_TITLE, describeAdvice, describeSkipped, usefulAdvice } from '../runs/languages.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
 
 /**
@@ -86,7 +86,8 @@ export function reportedTests(results: Results, row: SubmissionResult): readonly
 }
 
 /** Returns the lines about a lab that don't affect its points: warnings, skipped tests and advice. */
-export function remarksOn({ warnings = [], skippedTests = [], advice = [] }: LabResult): string[] {
+export function remarksOn({ warnings = [], skippedTests = [], advice: missed }: LabResult): string[] {
+  const advice = usefulAdvice(missed);
   return [
     ...[...warnings, ...describeSkipped(skippedTests)].map((line) => say(line)),
     ...(advice.length === 0 ? [] : [say(ADVICE_TITLE)]),

@@ -1,12 +1,13 @@
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import type { LabResult } from '../results.ts';
-import { ADVICE_TITLE, describeAdvice, describeSkipped } from '../runs/languages.ts';
+import { ADVICE_TITLE, describeAdvice, describeSkipped, usefulAdvice } from '../runs/languages.ts';
 import { say } from './language.ts';
 
 /** The facts about a submission in another language that don't affect its points. */
 export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
-  const { dialect, warnings = [], skippedTests = [], advice = [] } = result;
+  const { dialect, warnings = [], skippedTests = [] } = result;
+  const advice = usefulAdvice(result.advice);
   return (
     <>
       {warnings.map((warning) => (

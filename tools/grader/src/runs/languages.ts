@@ -111,34 +111,43 @@ function pointsOf(tests: readonly TestInfo[]): number {
 }
 
 /** The heading of a list of advice. */
-export const ADVICE_TITLE =
-  "Advice (no points): these runs were safe, but missed a demand that MIT doesn't make.";
+export const ADVICE_TITLE = 'Advice, which costs no points:';
 
 export { adviceOf };
 
-/** Lists each test that has advice, with its first such run. */
+type Advice = NonNullable<LabResult['advice']>[number];
+
+/** Lists each test in which a run missed a demand, with its first such run. */
 export function listAdvice(
   rows: readonly Row[],
   showsSeed: (test: string) => boolean,
-): NonNullable<LabResult['advice']> {
+  language?: Pick<Language, 'adviceFor'>,
+): Advice[] {
   const advised = rows.filter((row) => row.verdict.status === 'pass' && adviceOf(row) !== undefined);
   return [...new Set(advised.map(({ test }) => test))].flatMap((test) => {
     const own = advised.filter((row) => row.test === test);
-    return own.slice(0, 1).map((first) => ({
-      test,
-      property: adviceOf(first) ?? '',
-      runs: own.length,
-      ...(showsSeed(test) ? { seed: first.seed } : {}),
-    }));
+    return own.slice(0, 1).map((first) => {
+      const property = adviceOf(first) ?? '';
+      const sentence = language?.adviceFor?.(test, property);
+      const seed = showsSeed(test) ? { seed: first.seed } : {};
+      return { test, property, runs: own.length, ...seed, ...(sentence === undefined ? {} : { sentence }) };
+    });
   });
+}
+
+/** Keeps the advice that says what to change, and each sentence only once. */
+export function usefulAdvice(advice: readonly Advice[] = []): Advice[] {
+  return advice.filter(
+    (one) => one.sentence !== undefined && one === advice.find(({ sentence }) => sentence === one.sentence),
+  );
 }
 
 /** Formats one line of a list of advice. */
 export function describeAdvice(
-  { test, property, seed }: NonNullable<LabResult['advice']>[number],
+  { test, property, seed, sentence }: Advice,
   say: (text: string) => string,
 ): string {
-  return `${seed === undefined ? `${test}: ` : say(`${test}, seed ${seed}: `)}${say(plainName(property))}`;
+  return `${seed === undefined ? `${test}: ` : say(`${test}, seed ${seed}: `)}${say(sentence ?? plainName(property))}`;
 }
 
 /** Returns a sentence for each reason why tests were skipped. */

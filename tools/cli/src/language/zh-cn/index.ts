@@ -19,6 +19,7 @@ import measures from './measures.json';
 import notes from './notes.json';
 import page from './page.json';
 import properties from './properties.json';
+import retiredAbouts from './released/abouts.json';
 import retired from './released/sentences.json';
 import report from './report.json';
 import sentences from './sentences.json';
@@ -113,6 +114,7 @@ export const CHINESE: Translations = {
   vocabularies: VOCABULARIES,
   texts: new Map([
     ...Object.entries({
+      ...retiredAbouts,
       ...ABOUTS,
       ...titles,
       ...situations,

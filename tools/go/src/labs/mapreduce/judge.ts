@@ -17,7 +17,7 @@ const LOOK_MS = 20;
 /** How long workers get to exit after the coordinator, and how long if that costs points. */
 const [EXIT_MS, LONGEST_EXIT_MS] = [15_000, 120_000];
 
-/** A list of advice has only these names, so they say what is wrong. */
+/** The names under which results and advice.ts know these demands. */
 const ADVICE: Readonly<Record<string, string>> = {
   'job completion': 'Done() never true',
   output: 'Done() too early',

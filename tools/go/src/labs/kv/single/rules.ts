@@ -11,7 +11,7 @@ const listed = rulesFrom('kv', [
       title: 'Every operation once',
       about:
         "One clerk calls each method over a reliable network, on keys that exist and keys that don't. The " +
-        'test checks each value, version and error.',
+        'test checks every result.',
     },
   },
   {
