@@ -1,85 +1,96 @@
 /**
- * `nx run bench:go FOLDER [LAB]` compares one seed with MIT's tests on the same solution. LAB is `raft` (the default),
- * `mapreduce`, `kvsrv`, `kvraft` or `shardkv`. FOLDER is a repository of MIT's labs that passes both. The commands run
- * on a copy, and each is compiled beforehand.
+ * `nx run bench:go` measures what a student waits for, on our example of a Raft: unfinished, and then finished.
+ * `--beside FOLDER` also runs the finished one with the version of Lockstep in that folder.
+ *
+ * `nx run bench:go FOLDER [LAB]` compares one seed with MIT's tests instead; see go-against-mit.ts.
  */
-import { appendFileSync, cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { spawn } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { print, timed } from './measure.ts';
-import { sampled, type Usage } from './process-tree.ts';
+import { parseArgs } from 'node:util';
+import { againstMit } from './go-against-mit.ts';
+import { print, quoted } from './measure.ts';
+import { sampled } from './process-tree.ts';
 
-interface Bench {
-  /** The arguments of `lockstep test`, and one short test from that selection. */
-  readonly args: readonly string[];
-  readonly first: string;
-  /** The packages that may have MIT's tests. Each edition has some of them. */
-  readonly packages: readonly string[];
+const COMMAND = 'tools/cli/bin/lockstep.mjs';
+const TEST = ['test', 'raft', '--impl', 'own', '--seeds', '1', '--lang', 'en'];
+const ONE_TEST = ['--test', 'A/initial-election'];
+/** Without this line, the Raft elects leaders and commits, but most tests time out. */
+const APPLY = 'applyCh <- message';
+
+/** A line of output, and the seconds from the command's start to it. */
+interface Line {
+  readonly at: number;
+  readonly text: string;
 }
 
-const BENCHES = new Map<string, Bench>([
-  ['raft', { args: ['raft', '--part', 'A,B,C,D'], first: 'A/initial-election', packages: ['raft', 'raft1'] }],
-  ['mapreduce', { args: ['mapreduce'], first: 'A/word-count', packages: ['mr'] }],
-  ['kvsrv', { args: ['kv', '--part', 'A'], first: 'A/basic', packages: ['kvsrv', 'kvsrv1', 'kvsrv1/lock'] }],
-  ['kvraft', { args: ['kv', '--part', 'B,C'], first: 'B/basic', packages: ['kvraft', 'kvraft1'] }],
-  [
-    'shardkv',
-    { args: ['shardkv'], first: 'A/m', packages: ['shardmaster', 'shardctrler', 'shardkv', 'shardkv1'] },
-  ],
-]);
-
-const [given, lab = 'raft'] = process.argv.slice(2);
-const bench = BENCHES.get(lab);
-if (given === undefined || bench === undefined)
-  throw new Error(`Name a folder, and then one of ${[...BENCHES.keys()].join(', ')}.`);
-const original = resolve(process.env['INIT_CWD'] ?? '.', given, 'src');
-const packages = bench.packages.filter((name) => existsSync(join(original, name)));
-if (packages.length === 0) throw new Error(`${original} has none of ${bench.packages.join(', ')}.`);
-
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-const src = join(folder, 'src');
-const quoted = (...parts: readonly string[]): string =>
-  parts.map((part) => `'${part.replaceAll("'", `'\\''`)}'`).join(' ');
-const inside = (name: string, line: string): string => `cd ${quoted(join(src, name))} && ${line}`;
-const filesIn = (name: string): string[] => (existsSync(join(src, name)) ? readdirSync(join(src, name)) : []);
-const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test', ...bench.args];
-const lockstep = (...args: readonly string[]): Promise<Usage> =>
-  sampled(inside('..', quoted(...command, '--impl', 'src', '--seeds', '1', ...args)));
-const shown = ({ wall, cpu, mib }: Usage): string =>
-  `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time, ${mib.toFixed(0)} MiB in all processes)`;
-
-/** Compiles MIT's tests, and returns the command that runs them. */
-async function theirTests(): Promise<string> {
-  const hasScript = lab === 'mapreduce' && !filesIn('mr').includes('mr_test.go');
-  if (lab === 'mapreduce')
-    for (const file of filesIn('mrapps').filter((name) => name.endsWith('.go')))
-      await timed(inside('mrapps', `go build -buildmode=plugin ${quoted(file)}`));
-  // From 2026, the tests start each server as a process.
-  const programs = lab === 'mapreduce' ? /^mr\w+\.go$/ : /1d\.go$/;
-  for (const file of filesIn('main').filter((name) => programs.test(name)))
-    await timed(inside('main', `go build ${quoted(file)}`));
-  if (hasScript) return inside('main', 'bash test-mr.sh');
-  for (const name of packages) await timed(inside(name, 'CGO_ENABLED=0 go test -vet=off -c -o tests'));
-  return packages.map((name) => inside(name, './tests -test.timeout 20m')).join(' && ');
+/** Runs a command through pipes. Its last line is an empty one, at the time of its exit. */
+function linesOf(args: readonly string[], cwd: string): Promise<Line[]> {
+  const start = performance.now();
+  const lines: Line[] = [];
+  const add = (chunk: unknown): void => {
+    const at = (performance.now() - start) / 1000;
+    for (const text of String(chunk).split('\n')) lines.push({ at, text });
+  };
+  const child = spawn(process.execPath, [join(REPO_ROOT, COMMAND), ...args], { cwd });
+  child.stdout.on('data', add);
+  child.stderr.on('data', add);
+  return new Promise((done) => child.on('close', () => (add(''), done(lines))));
 }
 
-try {
-  cpSync(original, src, { recursive: true });
-  if (!existsSync(join(src, 'go.mod'))) process.env['GO111MODULE'] = 'off';
-  await lockstep('--test', bench.first);
-  for (const name of packages)
-    for (const file of filesIn(name).filter((one) => /^(?:raft|worker|client)\.go$/.test(one)))
-      appendFileSync(join(src, name, file), `\nvar _ int64 = ${Date.now()}\n`);
+async function unfinished(folder: string): Promise<void> {
+  const file = join(folder, 'own/raft1/raft.go');
+  const code = readFileSync(file, 'utf8');
+  if (!code.includes(APPLY)) throw new Error(`The example has no "${APPLY}".`);
+  await linesOf([...TEST, ...ONE_TEST], folder);
+  // The compiler's cache is warm, but it has never seen this file.
+  writeFileSync(file, `${code.replace(APPLY, '_ = message')}\nvar _ int64 = ${Date.now()}\n`);
+  const lines = await linesOf(TEST, folder);
+  writeFileSync(file, code);
+  const first = (pattern: RegExp): number => {
+    const line = lines.find(({ text }) => pattern.test(text));
+    if (line === undefined)
+      throw new Error(`No line matches ${pattern}:\n${lines.map(({ text }) => text).join('\n')}`);
+    return line.at;
+  };
+  const tests = first(/^test +seeds/) - first(/ tests with seed 1$/);
+  const whole = lines.at(-1)?.at ?? 0;
+  const silence = Math.max(...lines.map(({ at }, i) => at - (lines[i - 1]?.at ?? 0)));
   print(
-    `from a saved file to the first result: ${(await lockstep('--test', bench.first)).wall.toFixed(1)} s`,
+    `unfinished: the first failure after ${first(/^✗ /).toFixed(1)} s, and at most ${silence.toFixed(1)} s of silence`,
   );
-  print(`Lockstep with one job: ${shown(await lockstep('--jobs', '1'))}`);
-  const ours = await lockstep();
-  print(`Lockstep: ${shown(ours)}`);
-  const theirs = await sampled(await theirTests());
-  print(`MIT's tests: ${shown(theirs)}`);
-  print(`Lockstep is ${(theirs.wall / ours.wall).toFixed(1)} times as fast.`);
+  print(
+    `unfinished: ${whole.toFixed(1)} s in all, ${(whole / tests).toFixed(2)} times its tests (${tests.toFixed(1)} s)`,
+  );
+}
+
+/** Returns the CPU time in seconds. */
+async function finished(folder: string, root: string, name: string): Promise<number> {
+  const command = `cd ${quoted(folder)} && ${quoted(process.execPath, join(root, COMMAND), ...TEST)}`;
+  await sampled(`${command} ${quoted(...ONE_TEST)}`);
+  const { wall, cpu } = await sampled(command);
+  print(`finished, ${name}: ${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time)`);
+  return cpu;
+}
+
+const { values, positionals } = parseArgs({
+  options: { beside: { type: 'string' } },
+  allowPositionals: true,
+});
+const typed = (path: string): string => resolve(process.env['INIT_CWD'] ?? '.', path);
+const [given, lab = 'raft'] = positionals;
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+try {
+  if (given === undefined) {
+    cpSync(join(REPO_ROOT, 'tools/go/example'), join(folder, 'own'), { recursive: true });
+    await unfinished(folder);
+    const ours = await finished(folder, REPO_ROOT, 'this version');
+    const other = values.beside && (await finished(folder, typed(values.beside), 'the other version'));
+    if (typeof other === 'number')
+      print(`This version takes ${(ours / other).toFixed(2)} times the CPU time.`);
+  } else await againstMit(typed(given), lab, folder);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -58,3 +58,8 @@ export function countsOf(
     return undefined;
   }
 }
+
+/** Quotes the words of a command for bash. */
+export function quoted(...words: readonly string[]): string {
+  return words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
+}

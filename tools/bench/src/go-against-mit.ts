@@ -1,0 +1,80 @@
+import { appendFileSync, cpSync, existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { print, quoted, timed } from './measure.ts';
+import { sampled, type Usage } from './process-tree.ts';
+
+interface Bench {
+  /** The arguments of `lockstep test`, and one short test from that selection. */
+  readonly args: readonly string[];
+  readonly first: string;
+  /** The packages that may have MIT's tests. Each edition has some of them. */
+  readonly packages: readonly string[];
+}
+
+const BENCHES = new Map<string, Bench>([
+  ['raft', { args: ['raft', '--part', 'A,B,C,D'], first: 'A/initial-election', packages: ['raft', 'raft1'] }],
+  ['mapreduce', { args: ['mapreduce'], first: 'A/word-count', packages: ['mr'] }],
+  ['kvsrv', { args: ['kv', '--part', 'A'], first: 'A/basic', packages: ['kvsrv', 'kvsrv1', 'kvsrv1/lock'] }],
+  ['kvraft', { args: ['kv', '--part', 'B,C'], first: 'B/basic', packages: ['kvraft', 'kvraft1'] }],
+  [
+    'shardkv',
+    { args: ['shardkv'], first: 'A/m', packages: ['shardmaster', 'shardctrler', 'shardkv', 'shardkv1'] },
+  ],
+]);
+
+const inside = (folder: string, line: string): string => `cd ${quoted(folder)} && ${line}`;
+const filesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
+const shown = ({ wall, cpu, mib }: Usage): string =>
+  `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time, ${mib.toFixed(0)} MiB in all processes)`;
+
+/** Compiles MIT's tests, and returns the command that runs them. */
+async function theirTests(src: string, lab: string, packages: readonly string[]): Promise<string> {
+  const main = join(src, 'main');
+  const apps = join(src, 'mrapps');
+  const hasScript = lab === 'mapreduce' && !filesIn(join(src, 'mr')).includes('mr_test.go');
+  if (lab === 'mapreduce')
+    for (const file of filesIn(apps).filter((name) => name.endsWith('.go')))
+      await timed(inside(apps, `go build -buildmode=plugin ${quoted(file)}`));
+  // From 2026, the tests start each server as a process.
+  const programs = lab === 'mapreduce' ? /^mr\w+\.go$/ : /1d\.go$/;
+  for (const file of filesIn(main).filter((name) => programs.test(name)))
+    await timed(inside(main, `go build ${quoted(file)}`));
+  if (hasScript) return inside(main, 'bash test-mr.sh');
+  for (const path of packages) await timed(inside(path, 'CGO_ENABLED=0 go test -vet=off -c -o tests'));
+  return packages.map((path) => inside(path, './tests -test.timeout 20m')).join(' && ');
+}
+
+/**
+ * Compares one seed with MIT's tests on the same solution. Each command is compiled beforehand.
+ *
+ * @param repository has MIT's labs, and passes both.
+ * @param lab `raft`, `mapreduce`, `kvsrv`, `kvraft` or `shardkv`.
+ * @param folder gets the copy on which the commands run.
+ */
+export async function againstMit(repository: string, lab: string, folder: string): Promise<void> {
+  const bench = BENCHES.get(lab);
+  if (bench === undefined)
+    throw new Error(`Name a folder, and then one of ${[...BENCHES.keys()].join(', ')}.`);
+  const src = join(folder, 'src');
+  cpSync(join(repository, 'src'), src, { recursive: true });
+  const packages = bench.packages.map((name) => join(src, name)).filter((path) => existsSync(path));
+  if (packages.length === 0) throw new Error(`${repository} has none of ${bench.packages.join(', ')}.`);
+  const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test', ...bench.args];
+  const lockstep = (...args: readonly string[]): Promise<Usage> =>
+    sampled(inside(folder, quoted(...command, '--impl', 'src', '--seeds', '1', ...args)));
+  if (!existsSync(join(src, 'go.mod'))) process.env['GO111MODULE'] = 'off';
+  await lockstep('--test', bench.first);
+  for (const path of packages)
+    for (const file of filesIn(path).filter((one) => /^(?:raft|worker|client)\.go$/.test(one)))
+      appendFileSync(join(path, file), `\nvar _ int64 = ${Date.now()}\n`);
+  print(
+    `from a saved file to the first result: ${(await lockstep('--test', bench.first)).wall.toFixed(1)} s`,
+  );
+  print(`Lockstep with one job: ${shown(await lockstep('--jobs', '1'))}`);
+  const ours = await lockstep();
+  print(`Lockstep: ${shown(ours)}`);
+  const theirs = await sampled(await theirTests(src, lab, packages));
+  print(`MIT's tests: ${shown(theirs)}`);
+  print(`Lockstep is ${(theirs.wall / ours.wall).toFixed(1)} times as fast.`);
+}
