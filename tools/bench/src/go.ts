@@ -11,8 +11,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { againstMit } from './go-against-mit.ts';
-import { print, quoted } from './measure.ts';
-import { sampled } from './process-tree.ts';
+import { print, quoted, type Cost } from './measure.ts';
+import { ProcessSampler, sampled } from './process-tree.ts';
 
 const COMMAND = 'tools/cli/bin/lockstep.mjs';
 const TEST = ['test', 'raft', '--impl', 'own', '--seeds', '1', '--lang', 'en'];
@@ -20,24 +20,24 @@ const ONE_TEST = ['--test', 'A/initial-election'];
 /** Without this line, the Raft elects leaders and commits, but most tests time out. */
 const APPLY = 'applyCh <- message';
 
-/** A line of output, and the seconds from the command's start to it. */
-interface Line {
-  readonly at: number;
+/** A line of output, and the time from the command's start to it. */
+interface Line extends Cost {
   readonly text: string;
 }
 
 /** Runs a command through pipes. Its last line is an empty one, at the time of its exit. */
 function linesOf(args: readonly string[], cwd: string): Promise<Line[]> {
   const start = performance.now();
+  const sampler = new ProcessSampler();
   const lines: Line[] = [];
   const add = (chunk: unknown): void => {
-    const at = (performance.now() - start) / 1000;
-    for (const text of String(chunk).split('\n')) lines.push({ at, text });
+    const cost = { wall: (performance.now() - start) / 1000, cpu: sampler.sample() };
+    for (const text of String(chunk).split('\n')) lines.push({ ...cost, text });
   };
   const child = spawn(process.execPath, [join(REPO_ROOT, COMMAND), ...args], { cwd });
   child.stdout.on('data', add);
   child.stderr.on('data', add);
-  return new Promise((done) => child.on('close', () => (add(''), done(lines))));
+  return new Promise((done) => child.on('close', () => (add(''), sampler.stop(), done(lines))));
 }
 
 async function unfinished(folder: string): Promise<void> {
@@ -49,21 +49,24 @@ async function unfinished(folder: string): Promise<void> {
   writeFileSync(file, `${code.replace(APPLY, '_ = message')}\nvar _ int64 = ${Date.now()}\n`);
   const lines = await linesOf(TEST, folder);
   writeFileSync(file, code);
-  const first = (pattern: RegExp): number => {
+  const first = (pattern: RegExp): Line => {
     const line = lines.find(({ text }) => pattern.test(text));
     if (line === undefined)
       throw new Error(`No line matches ${pattern}:\n${lines.map(({ text }) => text).join('\n')}`);
-    return line.at;
+    return line;
   };
-  const tests = first(/^test +seeds/) - first(/ tests with seed 1$/);
-  const whole = lines.at(-1)?.at ?? 0;
-  const silence = Math.max(...lines.map(({ at }, i) => at - (lines[i - 1]?.at ?? 0)));
-  print(
-    `unfinished: the first failure after ${first(/^✗ /).toFixed(1)} s, and at most ${silence.toFixed(1)} s of silence`,
-  );
-  print(
-    `unfinished: ${whole.toFixed(1)} s in all, ${(whole / tests).toFixed(2)} times its tests (${tests.toFixed(1)} s)`,
-  );
+  for (const clock of ['wall', 'cpu'] as const) {
+    const start = first(/ tests with seed 1$/)[clock];
+    const tests = first(/^test +seeds/)[clock] - start;
+    const whole = lines.at(-1)?.[clock] ?? 0;
+    print(
+      `unfinished, ${clock} time: compiled after ${start.toFixed(1)} s, first failure after ` +
+        `${first(/^✗ /)[clock].toFixed(1)} s, done after ${whole.toFixed(1)} s, which is ` +
+        `${(whole / tests).toFixed(2)} times the tests`,
+    );
+  }
+  const silence = Math.max(...lines.map(({ wall }, i) => wall - (lines[i - 1]?.wall ?? 0)));
+  print(`unfinished: at most ${silence.toFixed(1)} s of silence`);
 }
 
 /** Returns the CPU time in seconds. */

@@ -6,18 +6,31 @@ export interface Usage extends Cost {
   readonly mib: number;
 }
 
-/** Like {@link timed}. Bash's `time` misses the processes in a sandbox, so this looks at them while they run. */
+/** Bash's `time` misses the processes in a sandbox, so this looks at the processes that start from now on. */
+export class ProcessSampler {
+  mib = 0;
+  readonly #earlier = descendants(process.pid);
+  readonly #cpuMs = new Map<number, number>();
+  readonly #timer = setInterval(() => this.sample(), 100);
+
+  /** Returns their CPU time so far, in seconds. */
+  sample(): number {
+    const all = descendants(process.pid).filter((pid) => !this.#earlier.includes(pid));
+    for (const pid of all) this.#cpuMs.set(pid, countsOf(pid)?.ownMs ?? this.#cpuMs.get(pid) ?? 0);
+    this.mib = Math.max(this.mib, sum(all.map(kibOf)) / 1024);
+    return sum([...this.#cpuMs.values()]) / 1000;
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+}
+
+/** Like {@link timed}, but includes the processes in a sandbox. */
 export async function sampled(command: string): Promise<Usage> {
-  const earlier = descendants(process.pid);
-  const cpuMs = new Map<number, number>();
-  let mib = 0;
-  const timer = setInterval(() => {
-    const all = descendants(process.pid).filter((pid) => !earlier.includes(pid));
-    for (const pid of all) cpuMs.set(pid, countsOf(pid)?.ownMs ?? cpuMs.get(pid) ?? 0);
-    mib = Math.max(mib, sum(all.map(kibOf)) / 1024);
-  }, 250);
-  const { wall, cpu } = await timed(command).finally(() => clearInterval(timer));
-  return { wall, cpu: Math.max(cpu, sum([...cpuMs.values()]) / 1000), mib };
+  const sampler = new ProcessSampler();
+  const { wall, cpu } = await timed(command).finally(() => sampler.stop());
+  return { wall, cpu: Math.max(cpu, sampler.sample()), mib: sampler.mib };
 }
 
 function sum(values: readonly number[]): number {

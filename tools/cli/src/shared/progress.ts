@@ -1,11 +1,11 @@
 import { visibleText } from '@lockstep/test-harness/text';
-import { SingleBar } from 'cli-progress';
+import { fit } from '@lockstep/test-harness/trace';
 import { said, type Io } from './io.ts';
 import { outOf } from './table.ts';
 
 /** The longest silence when there is no terminal for a bar. */
 const LINE_EVERY_MS = 5000;
-const TICK_MS = 500;
+const TICK_MS = 250;
 
 /** Work that takes longer than this is worth an early report. */
 const LONG_MS = 10_000;
@@ -23,7 +23,7 @@ export class Progress {
   readonly #io: Io;
   readonly #what: string;
   readonly #unit: string;
-  readonly #bar: SingleBar | undefined;
+  #isDrawn = false;
   readonly #timer: NodeJS.Timeout;
   #planned = 0;
   #done = 0;
@@ -40,15 +40,6 @@ export class Progress {
     this.#what = visibleText(what);
     this.#unit = unit;
     this.#timer = setInterval(() => this.#show(), TICK_MS).unref();
-    if (!io.isLive) return;
-    this.#bar = new SingleBar({
-      stream: process.stderr,
-      format: () => this.#text(),
-      hideCursor: true,
-      clearOnComplete: true,
-      // The process handles Ctrl-C itself.
-      gracefulExit: false,
-    });
   }
 
   /** True if the work will take a while yet. The first runs are too slow to tell. */
@@ -60,7 +51,6 @@ export class Progress {
   /** Adds runs to the total. */
   planned(runs: number): void {
     this.#planned += runs;
-    this.#show();
   }
 
   /** Names what is being done. */
@@ -76,24 +66,34 @@ export class Progress {
 
   /** Prints a line, unless a progress bar is showing. */
   line(text: string): void {
-    if (this.#bar === undefined) this.above(visibleText(text));
+    if (!this.#io.isLive) this.above(visibleText(text));
   }
 
   /** Prints a line that is already escaped. The bar continues below it. */
   above(text: string): void {
     this.#saidAt = Date.now();
-    this.#io.err(this.#bar?.isActive === true ? `${ERASE_LINE}${text}` : text);
+    this.#erase();
+    this.#io.err(text);
   }
 
   end(): void {
     clearInterval(this.#timer);
-    this.#bar?.stop();
+    this.#erase();
   }
 
+  /** The bar changes no mode of the terminal, so a process that is killed leaves nothing to restore. */
   #show(): void {
-    if (this.#bar === undefined) {
-      if (Date.now() - this.#saidAt >= LINE_EVERY_MS) this.above(this.#text());
-    } else if (!this.#bar.isActive) this.#bar.start(1, 0);
+    if (this.#io.isLive) {
+      this.#isDrawn = true;
+      process.stderr.write(
+        `${ERASE_LINE}${fit(this.#text(), (process.stderr.columns || this.#io.columns) - 1)}`,
+      );
+    } else if (Date.now() - this.#saidAt >= LINE_EVERY_MS) this.above(this.#text());
+  }
+
+  #erase(): void {
+    if (this.#isDrawn) process.stderr.write(ERASE_LINE);
+    this.#isDrawn = false;
   }
 
   #text(): string {
@@ -101,7 +101,7 @@ export class Progress {
     if (this.#planned === 0) return `${this.#what} (${time})`;
     const unit = this.#io.say === undefined ? ` ${this.#unit}` : '';
     const done = `${outOf(this.#io, this.#done, this.#planned)}${unit}, ${time}  ${this.#note}`.trimEnd();
-    if (this.#bar === undefined) return `${said(this.#io, `${this.#what}: `)}${done}`;
+    if (!this.#io.isLive) return `${said(this.#io, `${this.#what}: `)}${done}`;
     const full = '█'.repeat(Math.round((BAR_COLUMNS * this.#done) / this.#planned));
     return `${this.#what} ${full.padEnd(BAR_COLUMNS, '░')} ${done}`;
   }
