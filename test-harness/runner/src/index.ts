@@ -38,5 +38,5 @@ export { COMPARED_MAJORS, PERMISSION_FLAG, readFlags } from './process/node-vers
 export { cacheFolderHere, dependencyFolder, IS_CHECKOUT, REPO_ROOT } from './repo.ts';
 export type { BoundResult, Implementation, RunOptions, RunResult } from '@lockstep/simulator/suite';
 export { isOtherEntry, isOtherSource, LANGUAGE_FILES } from './language-files.ts';
-export { MissingCompiler } from './language.ts';
+export { MissingCompiler, RACE_VARIABLE } from './language.ts';
 export type { Dialect, Language } from './language.ts';

@@ -65,6 +65,9 @@ export interface Language {
   ): Promise<BuildOutcome>;
 }
 
+/** With this among its variables, a program is built for the race check. It then fails a run at its first data race. */
+export const RACE_VARIABLE = 'LOCKSTEP_RACE=1';
+
 /** A language's compiler is missing or broken. That is never the submission's fault. */
 export class MissingCompiler extends Error {
   override readonly name = 'MissingCompiler';

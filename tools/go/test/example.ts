@@ -83,6 +83,7 @@ export async function rowsIn(
   edits: readonly Edit[],
   edition?: string,
   options: Partial<Job> = {},
+  env: readonly string[] = [],
 ): Promise<readonly Row[]> {
   const [lab, sources] = [
     (await discoverLabs(id)).find((one) => one.id === id),
@@ -90,7 +91,7 @@ export async function rowsIn(
   ];
   const dialect = lab && go.recognize(lab, sources, edition);
   assert(lab !== undefined && typeof dialect === 'object', JSON.stringify(dialect));
-  const outcome = await go.build(sources, { id, dialect });
+  const outcome = await go.build(sources, { id, dialect }, { env });
   if (!outcome.ok) throw new Error(outcome.message);
   const runs = tests
     .map((test) => test.split(' '))

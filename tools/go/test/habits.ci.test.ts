@@ -87,6 +87,10 @@ it('passes the tests of the codec and of the source pass', () => {
     env: { ...process.env, CGO_ENABLED: '0' },
     encoding: 'utf8',
   } as const;
-  const { status, stdout, stderr } = spawnSync('go', ['test', './codec', './instrument'], options);
+  const { status, stdout, stderr } = spawnSync(
+    'go',
+    ['test', './codec', './instrument', './race/pass'],
+    options,
+  );
   expect(status === 0 ? '' : `failed: ${stdout}${stderr}`).toBe('');
 });

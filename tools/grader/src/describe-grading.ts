@@ -21,7 +21,7 @@ export function describeGrading(grading: Grading): Omit<Results, 'submissions'> 
 }
 
 function describeLab(plan: LabPlan, usual: number): Results['labs'][number] {
-  const { lab, edition, laterTests, safetyCeiling } = plan;
+  const { lab, edition, laterTests, safetyCeiling, raceCeiling } = plan;
   return {
     id: lab.id,
     title: lab.title,
@@ -29,6 +29,7 @@ function describeLab(plan: LabPlan, usual: number): Results['labs'][number] {
     possible: roundPoints(sum(testsOf(lab).map(({ points }) => points))),
     tests: describeTests(plan, usual),
     ...(safetyCeiling === undefined ? {} : { safetyCeiling }),
+    ...(raceCeiling === undefined ? {} : { raceCeiling }),
     ...(edition === 1 ? {} : { edition }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
   };

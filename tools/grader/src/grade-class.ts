@@ -17,6 +17,7 @@ import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.t
 import type { Engine } from './runs/engine.ts';
 import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
+import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
 import { ReferenceShelf, testsOf, type Loaded, type LoadedLayer } from './runs/implementation.ts';
@@ -306,7 +307,7 @@ class SubmissionGrader {
       lab.skipped?.filter(({ id }) => testsOf(plan.lab).some((test) => test.id === id)) ?? [];
     const { search, ...unsearched } = plan;
     const applied = skippedTests.some(({ id }) => id === search?.test.id) ? unsearched : plan;
-    const result = await this.#score({ ...applied, lab }, built.bundle, {});
+    const result = await this.#score({ ...applied, lab }, built.bundle, {}, sources);
     const hasOwnTests =
       language.partsOf?.(lab, dialect) !== undefined ||
       testsOf(lab).some(({ id }) => language.textOf?.(id, dialect) !== undefined);
@@ -314,7 +315,7 @@ class SubmissionGrader {
     return { ...result, ...facts, ...own, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
   }
 
-  async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers']): Promise<LabResult> {
+  async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers'], inGo?: Sources): Promise<LabResult> {
     const { options, submission, ...rest } = this.#task;
     const { lab, suites } = plan;
     const { progress, signal } = options;
@@ -345,7 +346,7 @@ class SubmissionGrader {
       (id) => isShown(id, plan, task.grading),
       lab.dialect && (await otherLanguage()),
     );
-    return {
+    const result: LabResult = {
       lab: lab.id,
       status: 'graded',
       hash: bundle.hash,
@@ -356,6 +357,7 @@ class SubmissionGrader {
       ...(advice.length === 0 ? {} : { advice }),
       ...(own.length === 0 ? {} : { below: Object.fromEntries(own) }),
     };
+    return inGo === undefined ? result : withRaces(result, task, inGo, tested.rows);
   }
 
   /** The submission's path relative to the working directory. */

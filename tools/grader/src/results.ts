@@ -97,7 +97,25 @@ const ceiling = z
     property: z.string().describe('That property.'),
     before: z.number().describe('The points without the cap.'),
   })
-  .describe("Present if `safetyCeiling` lowered the lab's points.");
+  .describe("Present if `safetyCeiling` or `raceCeiling` lowered the lab's points.");
+
+/** The outcome of a check for data races. */
+export const raceCheckSchema = z
+  .strictObject({
+    runs: z.int().describe('How many runs were checked.'),
+    races: z
+      .array(
+        z.strictObject({
+          message: z.string(),
+          phrase: phraseSchema.exactOptional(),
+          test: z.string(),
+          seed: z.string().exactOptional().describe('Absent if seeds are hidden.'),
+        }),
+      )
+      .describe('One race for each variable.'),
+    problem: z.string().exactOptional().describe("Why the code couldn't be checked."),
+  })
+  .describe('For a submission in Go: the check for data races. They cost points only with `raceCeiling`.');
 
 const gradedTest = z.strictObject({
   id: z.string(),
@@ -179,6 +197,7 @@ const labResult = z.strictObject({
     .describe(
       "Demands that a submission in Go missed, but that MIT's lab doesn't make. They cost no points.",
     ),
+  raceCheck: raceCheckSchema.exactOptional(),
   warnings: z
     .array(z.string())
     .exactOptional()
@@ -257,6 +276,7 @@ export const resultsSchema = z.strictObject({
       possible: z.number(),
       tests: z.array(gradedTest),
       safetyCeiling: z.number().exactOptional().describe('As set in `grading.yaml`.'),
+      raceCeiling: z.number().exactOptional().describe('As set in `grading.yaml`.'),
       edition: z
         .int()
         .exactOptional()

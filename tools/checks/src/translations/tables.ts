@@ -15,6 +15,7 @@ const FILES = {
   history: 'libs/linearizability/src/words.ts',
   'figure-2': 'labs/raft/explain/figure-2/words.ts',
   go: 'tools/go/src/run/words.ts',
+  'go-races': 'tools/go/src/races/words.ts',
   'go-shards': 'tools/go/src/labs/shardkv/words.ts',
   kvsrv: 'tools/go/src/labs/kv/single/words.ts',
   'go-mapreduce': 'tools/go/src/labs/mapreduce/words.ts',

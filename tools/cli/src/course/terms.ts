@@ -83,12 +83,15 @@ function lateRules(plan: LabPlan, grading: Grading): string[] {
   ];
 }
 
-function scoringRules({ lab, layers, safetyCeiling }: LabPlan, { credit }: Grading): string[] {
+function scoringRules({ lab, layers, safetyCeiling, raceCeiling }: LabPlan, { credit }: Grading): string[] {
   return [
     ...(credit === 'all-seeds' ? [] : ['The grader gives partial credit if only some seeds of a test pass.']),
     ...(safetyCeiling === undefined
       ? []
       : [`Code that violates a safety property earns at most ${safetyCeiling} % of the points.`]),
+    ...(raceCeiling === undefined
+      ? []
+      : [`Code in Go that has a data race earns at most ${raceCeiling} % of the points.`]),
     ...lab.layers.map((id) =>
       layers === 'own'
         ? `The grader runs this lab on your own ${id}, so hand in both.`

@@ -26,6 +26,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
         'impl',
         'inspectBrk',
         'env',
+        'race',
       ]),
     )
     .option(
@@ -50,6 +51,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     )
     .option('--to <time>', 'list events up to this virtual time (from 0, unless --from is given)', parseTime)
     .addHelpText('after', `\n${closing}`)
+    .option('--race', 'for Go: fail the run at its first data race')
     .addOption(envOption())
     .action(async (file: string, options: ReplayOptions) => {
       const { replay } = await import('./replay.ts');

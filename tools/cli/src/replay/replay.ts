@@ -7,6 +7,7 @@ import { asInternalError } from '../shared/internal-error.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import type { Window } from '../shared/listing.ts';
+import { withRaceVariable } from '../shared/other-language.ts';
 import { whileSaying } from '../shared/progress.ts';
 import { hasKeptCode } from '../shared/recorded-code.ts';
 import { writeFailures } from '../test/failures.ts';
@@ -23,6 +24,7 @@ export interface ReplayOptions extends RunChoice {
   /** Prints only what the code has logged. */
   readonly logs?: true;
   readonly shrink?: true;
+  readonly race?: true;
   readonly inspectBrk?: true;
   readonly node?: string;
   /** In ms. */
@@ -39,7 +41,8 @@ const NOT_COMPARED = 'Not compared with the recording: a run that kills its proc
 /** Replays a failure's file, or runs a test with one seed. */
 export async function replay(io: Io, source: string, options: ReplayOptions): Promise<number> {
   const window = windowOf(options);
-  const choice = { ...options, debug: options.inspectBrk === true };
+  const env = options.race === true ? { env: withRaceVariable(options.env ?? []) } : {};
+  const choice = { ...options, ...env, debug: options.inspectBrk === true };
   if (isTestId(source, options)) return replayTest(io, await runOfTest(io, source, choice), options, window);
   const shared = readSharedRun(source);
   const file = shared === undefined ? source : await failureOfShared(io, shared, options.impl);

@@ -5,6 +5,7 @@ import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import {
   LANGUAGE_FILES,
   MissingCompiler,
+  RACE_VARIABLE,
   readSubmission,
   suiteKey,
   withPoints,
@@ -49,6 +50,11 @@ export interface LanguageOptions {
 /** Returns the refusal of the commands that start real processes. */
 export function onlySimulated(): LanguageOptions {
   return { refusal: new UsageError('Go solutions run only in the simulator.') };
+}
+
+/** Returns the variables of a program that is built for the race check. */
+export function withRaceVariable(env: readonly string[]): string[] {
+  return [...new Set([...env, RACE_VARIABLE])].sort();
 }
 
 /** Returns the folder for a command's own files. That is never inside a submission in another language. */

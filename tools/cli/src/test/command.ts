@@ -56,6 +56,11 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--reached', 'also list the lines of the implementation that no run executed')
     .option('--bail', 'stop at the first failure')
     .option('--watch', 'run again whenever your code changes')
+    .option(
+      '--race',
+      'for Go: check every run for data races (default: a few runs, unless the tests are short)',
+    )
+    .option('--no-race', "for Go: don't check for data races")
     .addOption(envOption())
     .action(async (given: readonly string[], options: TestOptions) =>
       settle(await (given.length === 0 ? runBegun(io, options) : run(io, given, options))),

@@ -11,13 +11,13 @@ import { said, type Io } from '../shared/io.ts';
 import { count } from '../shared/table.ts';
 import { showNextStep } from './next-step.ts';
 import { replayOfRun, type SuiteRun, type TestOptions } from './prepare.ts';
+import { showRaceChecks } from './races.ts';
 import type { Tested } from './results.ts';
 import { sameSeedsAgain, type SeedRange } from './seeds.ts';
 import type { SuiteReport } from './suite-report.ts';
 import { summaryLine } from './suite-table.ts';
 
 const GRADER_HAS_MORE = 'The grader uses more seeds and different ones, and may have extra tests.';
-const RACES_UNCHECKED = 'Data races weren\'t checked. Run "go test -race" too.';
 
 /** Prints a lab's score. */
 export function showTotals(io: Io, { suite, status, report }: Tested): void {
@@ -30,7 +30,7 @@ export function showTotals(io: Io, { suite, status, report }: Tested): void {
 
 /** Prints what the scores of these labs leave open, and what to do next. */
 export function showEnd(io: Io, labs: readonly Tested[], range: SeedRange, signal: AbortSignal): void {
-  if (labs.some(({ suite }) => suite.loaded.lab.dialect !== undefined)) io.out(said(io, RACES_UNCHECKED));
+  showRaceChecks(io, labs);
   if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
   if (signal.aborted) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
   const failed =

@@ -21,6 +21,8 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
   readonly junit?: string;
   readonly bail?: true;
   readonly watch?: true;
+  /** Whether to check all runs of code in Go for data races, or none. Default: a sample. */
+  readonly race?: boolean;
 }
 
 /** One run of a lab's suite, ready to start. */

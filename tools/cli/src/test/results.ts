@@ -16,6 +16,7 @@ import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
 import { scriptedFirst, shortestFailures } from './pick-failure.ts';
 import { choiceOf, type SuiteRun, type TestOptions } from './prepare.ts';
+import { findRaces, showRaces } from './races.ts';
 import { runSuite, type AwaitRuns } from './run-suite.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
 import { showSuite } from './suite-table.ts';
@@ -52,6 +53,7 @@ export async function testOnce(
   const { rows, internalError, defects } = await runSuite(io, suite, awaitRuns, signal);
   const errors = await whileSaying(io, 'checking types', checking);
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
+  const raceCheck = await findRaces(io, suite, rows, signal);
   if (signal.reason === CODE_CHANGED) {
     io.err(said(io, 'The code changed; running again.'));
     return undefined;
@@ -65,11 +67,12 @@ export async function testOnce(
   // `--json` names the files for other programs, which can't replay them.
   const isRecorded = options.json !== undefined && !signal.aborted;
   const failures = await saveFailures(io, suite, failing, { isRecorded, signal });
-  const report = withFailures(scored, failures);
+  const report = withFailures({ ...scored, ...(raceCheck && { raceCheck }) }, failures);
   writeReports(report, options);
   const isFolded = options.test === undefined && new Set(report.tests.map(({ part }) => part)).size > 1;
   showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded });
   await showAdvice(io, suite, rows);
+  if (raceCheck !== undefined) showRaces(io, suite, raceCheck);
   showSkipped(io, loaded.lab, choiceOf(options));
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);

@@ -1,3 +1,4 @@
+import { raceCheckSchema } from '@lockstep/grader/results';
 import { dividePoints } from '@lockstep/grader/points/shares';
 import { avoidedNote, isAvoidable, isVoid, missedSituations } from '@lockstep/grader/points/situations';
 import { nodeMajor, type Loaded } from '@lockstep/grader/runs/implementation';
@@ -70,6 +71,7 @@ export const suiteReportSchema = z.strictObject({
   seeds: z.array(z.string()),
   points: z.strictObject({ earned: z.number(), possible: z.number() }),
   tests: z.array(testReport),
+  raceCheck: raceCheckSchema.exactOptional(),
 });
 
 /** See {@link suiteReportSchema}. */

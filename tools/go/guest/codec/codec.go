@@ -18,8 +18,12 @@ const opaque = "gob"
 // ErrForeign is the error for data that is damaged, or that comes from another encoder.
 var ErrForeign = errors.New("gob: this data wasn't written by Encode, or has a type that isn't registered")
 
+// Package race sets these, to learn which memory is read and written.
+var OnEncode, OnDecoded = func(any) {}, func(any) {}
+
 // Append appends the JSON of a value, and returns its shape separately.
 func Append(text []byte, value any) (shape string, _ []byte, _ error) {
+	OnEncode(value)
 	if e := (encoder{text: text}); succeeds(func() { e.top(value) }) {
 		return ShapeOf(reflect.TypeOf(value)), e.text, nil
 	}
@@ -29,6 +33,7 @@ func Append(text []byte, value any) (shape string, _ []byte, _ error) {
 
 // AppendMarked appends the whole encoding of a value, and marks the elements of its first list.
 func AppendMarked(text []byte, value any) ([]byte, error) {
+	OnEncode(value)
 	e := encoder{text: append(append(text, ShapeOf(reflect.TypeOf(value))...), '='), marksList: true}
 	if succeeds(func() { e.top(value) }) {
 		return e.text, nil
@@ -44,6 +49,7 @@ func appendOpaque(text []byte, value any) ([]byte, error) {
 
 // DecodeShaped reads the results of Append into the variable that target points to.
 func DecodeShaped(shape string, text []byte, target any) error {
+	defer OnDecoded(target)
 	if shape == opaque {
 		var data []byte
 		if !decodes(text, reflect.ValueOf(&data)) {

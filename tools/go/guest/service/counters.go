@@ -1,6 +1,9 @@
 package service
 
-import "reflect"
+import (
+	"path"
+	"reflect"
+)
 
 // How many ids one boot can take before it reaches those of the next.
 const idsPerBoot = 100_000
@@ -23,7 +26,7 @@ func NumberBoot(boot int) {
 			value.SetInt(value.Int() + by)
 		case value.CanUint():
 			value.SetUint(value.Uint() + uint64(by))
-		case value.Type().PkgPath() == "sync/atomic":
+		case path.Base(value.Type().PkgPath()) == "atomic":
 			add := pointer.MethodByName("Add")
 			add.Call([]reflect.Value{reflect.ValueOf(by).Convert(add.Type().In(0))})
 		}

@@ -18,12 +18,31 @@ export async function instrument(workspace: Workspace, go: Toolchain): Promise<W
   const own = [...workspace]
     .filter(([path]) => /^solution\/.*\.go$/.test(path))
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([path, text], i) => ({ path, text, copy: `${START}/${isLibrary(path) ? 'v' : ''}${i}` }));
+    .map(([path, text], i) => ({ path, text, copy: `${isLibrary(path) ? 'v' : ''}${i}` }));
+  const copies = await runPass(
+    'instrument',
+    new Map(own.map(({ copy, text }) => [copy, text])),
+    workspace,
+    go,
+  );
+  return new Map([...workspace, ...own.map(({ path, copy }) => [path, copies.get(copy) ?? ''] as const)]);
+}
+
+/** Runs the source pass in one of the guest's folders, and returns the files as it has rewritten them. */
+export async function runPass(
+  folder: string,
+  sources: Workspace,
+  workspace: Workspace,
+  go: Toolchain,
+): Promise<Workspace> {
   const files = standardFiles();
   const owner = { files, output: () => undefined, random: () => 1 << 24 };
-  const machine = Machine.alone({ wasm: await sourcePass(workspace, go), env: [] }, owner);
+  const machine = Machine.alone({ wasm: await sourcePass(folder, workspace, go), env: [] }, owner);
   try {
-    for (const { copy, text } of own) files.write(files.create(copy, 'file'), 0, Buffer.from(text));
+    for (const [path, text] of sources) {
+      files.createFolders(posix.dirname(`${START}/${path}`));
+      files.write(files.create(`${START}/${path}`, 'file'), 0, Buffer.from(text));
+    }
     machine.initialize();
     machine.step();
   } catch (error) {
@@ -31,10 +50,9 @@ export async function instrument(workspace: Workspace, go: Toolchain): Promise<W
       `Lockstep couldn't add its hooks to the code: ${machine.printed.split('\n')[0] || String(error)}`,
     );
   }
-  return new Map([
-    ...workspace,
-    ...own.map(({ path, copy }) => [path, contentsOf(files.get(copy)).toString()] as const),
-  ]);
+  return new Map(
+    [...sources.keys()].map((path) => [path, contentsOf(files.get(`${START}/${path}`)).toString()]),
+  );
 }
 
 /** A pause inside our Persister would make a save look asynchronous. */
@@ -43,10 +61,10 @@ function isLibrary(path: string): boolean {
 }
 
 /** The user's own Go builds the pass, so that it knows the same syntax as the compiler. */
-async function sourcePass(workspace: Workspace, go: Toolchain): Promise<Buffer> {
+async function sourcePass(folder: string, workspace: Workspace, go: Toolchain): Promise<Buffer> {
   const sources = new Map([['go.mod', `// ${go.version}\nmodule instrument\ngo 1.24\n`]]);
   for (const [path, text] of workspace)
-    if (path.startsWith('instrument/')) sources.set(posix.basename(path), text);
+    if (posix.dirname(path) === folder) sources.set(posix.basename(path), text);
   const kept = join(cacheFolderHere(), `go-instrument-${digestSources(sources).slice(0, 16)}.wasm`);
   if (existsSync(kept)) return readFileSync(kept);
   const wasm = withMemoryLimit(await compile(sources, go), PASS_MIB);

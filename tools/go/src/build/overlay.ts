@@ -11,7 +11,8 @@ import type { Toolchain } from './toolchain.ts';
 /** The file that lists a workspace's replacements. */
 export const OVERLAY = 'overlay.json';
 
-type Patch = readonly [pattern: RegExp, replace: (...matched: string[]) => string];
+/** An edit of a file of the standard library. */
+export type Patch = readonly [pattern: RegExp, replace: (...matched: string[]) => string];
 
 /** Wraps an imported function, so that it's called again for as long as the host puts it off. */
 function retried(name: string): Patch {
@@ -52,16 +53,31 @@ export function withOverlay(
   workspace: ReadonlyMap<string, string>,
   go: Pick<Toolchain, 'root' | 'version'>,
 ): ReadonlyMap<string, string> {
-  if (workspace.get('main.go')?.includes('syscall.Lockstep') !== true) return workspace;
+  const isNeeded = workspace.get('main.go')?.includes('syscall.Lockstep') === true;
+  return isNeeded ? overlaid(workspace, go, PATCHES, 'run MapReduce') : workspace;
+}
+
+/**
+ * Adds edited files of the standard library to a workspace.
+ *
+ * @param purpose completes "Lockstep can't", for the error if a patch doesn't fit.
+ */
+export function overlaid(
+  workspace: ReadonlyMap<string, string>,
+  go: Pick<Toolchain, 'root' | 'version'>,
+  patchesByPath: Readonly<Record<string, readonly Patch[]>>,
+  purpose: string,
+): ReadonlyMap<string, string> {
   const all = new Map(workspace);
-  const replaced: Record<string, string> = {};
-  for (const [path, patches] of Object.entries(PATCHES)) {
+  const earlier = workspace.get(OVERLAY) ?? '{ "Replace": {} }';
+  const { Replace: replaced } = JSON.parse(earlier) as { Replace: Record<string, string> };
+  for (const [path, patches] of Object.entries(patchesByPath)) {
     const original = join(go.root, 'src', path);
     let text = readFileSync(original, 'utf8');
     for (const [pattern, replace] of patches) {
       if (!pattern.test(text))
         throw new MissingCompiler(
-          `Lockstep can't run MapReduce with ${go.version}, because its ${path} has changed.`,
+          `Lockstep can't ${purpose} with ${go.version}, because its ${path} has changed.`,
         );
       text = text.replace(pattern, replace);
     }

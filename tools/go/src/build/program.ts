@@ -1,3 +1,5 @@
+import { RACE_VARIABLE } from '@lockstep/test-harness/runner';
+import { withRaceHooks } from '../races/build.ts';
 import { packProgram } from '../run/program.ts';
 import { MEMORY_MIB } from '../run/protocol.ts';
 import { Unbuildable } from '../source/workspace.ts';
@@ -14,7 +16,8 @@ export async function buildProgram(
   go: Toolchain,
   env: readonly string[],
 ): Promise<string> {
-  const module = await withoutDirectives(withOverlay(sources, go), (marked) => compileWithHooks(marked, go));
+  const build = env.includes(RACE_VARIABLE) ? compileForRaces : compileWithHooks;
+  const module = await withoutDirectives(withOverlay(sources, go), (marked) => build(marked, go));
   return packProgram({ wasm: withMemoryLimit(module, MEMORY_MIB), env });
 }
 
@@ -25,4 +28,9 @@ async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Tool
     await compile(workspace, go);
     throw new CompilerStopped(`Lockstep couldn't add its hooks to the code: ${error.message}`);
   });
+}
+
+/** The hooks for races come second, because they would hide the statements that the other hooks look for. */
+async function compileForRaces(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
+  return compile(await withRaceHooks(await instrument(workspace, go), go), go);
 }

@@ -3,7 +3,7 @@ import type { Blocked, SourcePlace } from '@lockstep/test-harness/trace';
 import { ownPlace, symbolsOf } from './symbols.ts';
 
 /** See `frameLayout` in guest/bridge/goroutines.go. */
-interface Frame {
+export interface Frame {
   readonly Size: number;
   readonly Functions?: readonly string[] | null;
   readonly Places?: readonly string[] | null;

@@ -1,6 +1,8 @@
 import type { Host, Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { watchRaces } from '../races/check.ts';
+import type { RaceWatcher } from '../races/watcher.ts';
 import { crashOf } from './crash.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
@@ -27,6 +29,7 @@ const IDLE_NS = 1.05e6;
 /** Runs one boot of a Go program on a `Host`'s clock, and logs what it prints. */
 export class Instance {
   readonly machine: Machine;
+  readonly races: RaceWatcher;
   /** True once the program can have no more effects. */
   isStopped = false;
   hasStarted = false;
@@ -49,8 +52,10 @@ export class Instance {
     this.#owner = owner;
     this.#fields = recording.show && new Fields(program, recording.show);
     this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
+    this.races = watchRaces(program, host.id);
     this.machine = Machine.for(program, host.id, {
       ...owner,
+      races: this.races,
       output: (output) => this.#output(output),
       random: () => (seed = (Math.imul(seed, 747796405) + 2891336453) | 0),
     });

@@ -22,6 +22,19 @@ declare const WebAssembly: {
 // The run child removes this global before it loads any submission.
 const { Instance, Module } = WebAssembly;
 
+/** The calls of a program that was built for the race check, and the moments at which it exchanges messages. */
+export interface RaceHooks {
+  /** Returns the id of a new goroutine. */
+  fork(parent: number): number;
+  event(event: number, goroutine: number, address: number): void;
+  access(memory: Buffer, ...values: number[]): void;
+  nameLock(memory: Buffer, name: number, size: number): void;
+  emitted(output: Output): void;
+  /** The running goroutine takes an input. It has handed it on when it peeks for the next one. */
+  taking(input: Packet): void;
+  peeking(): void;
+}
+
 /** The world as a Go program sees it. */
 export interface Owner {
   output(output: Output): void;
@@ -32,6 +45,7 @@ export interface Owner {
   /** Files that the program shares with others. By default, it has its own until it ends. */
   readonly files?: FileSystem;
   readonly gate?: Gate;
+  readonly races?: RaceHooks;
   /** The command line, and variables that override the program's own. */
   readonly args?: readonly string[];
   readonly env?: readonly string[];
@@ -114,7 +128,11 @@ export class Machine {
     this.#owner = owner;
     const missing = Module.imports(module).map(({ name }) => [name, () => ERRNO.ENOSYS] as const);
     const wasi = { ...Object.fromEntries(missing), ...this.#runtime(env), ...this.#files() };
-    this.#go = new Instance(module, { wasi_snapshot_preview1: wasi, lockstep: this.#bridge() }).exports;
+    this.#go = new Instance(module, {
+      wasi_snapshot_preview1: wasi,
+      lockstep: this.#bridge(),
+      race: this.#races(),
+    }).exports;
   }
 
   /** The size of the memory, in bytes. */
@@ -187,10 +205,13 @@ export class Machine {
         ...[name = 0, length = 0, at = 0, size = 0]: number[]
       ) => {
         const packet = { kind, a, b, c, name: this.#read(name, length), data: this.#read(at, size) };
-        this.#owner.output(decodeOutput(packet));
+        const output = decodeOutput(packet);
+        this.#owner.races?.emitted(output);
+        this.#owner.output(output);
         this.#charge(COST.call + (length + size) * COST.outputByte);
       },
       peek: (header: number) => {
+        this.#owner.races?.peeking();
         const [input] = this.inputs;
         if (input === undefined) return 0;
         const { kind, a = 0, b = 0, name = '', data = '' } = input;
@@ -198,10 +219,22 @@ export class Machine {
         return 1;
       },
       take: (at: number) => {
-        const { name = '', data = '' } = this.inputs.shift() ?? {};
+        const input = this.inputs.shift();
+        if (input === undefined) return;
+        this.#owner.races?.taking(input);
+        const { name = '', data = '' } = input;
         this.#memory.write(name + data, at, 'latin1');
       },
       wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
+    };
+  }
+
+  #races(): object {
+    return {
+      fork: (parent: number) => this.#owner.races?.fork(parent) ?? 1,
+      event: (event: number, goroutine: number, at: number) => this.#owner.races?.event(event, goroutine, at),
+      access: (...values: number[]) => this.#owner.races?.access(this.#memory, ...values),
+      nameLock: (at: number, size: number) => this.#owner.races?.nameLock(this.#memory, at, size),
     };
   }
 

@@ -47,6 +47,17 @@ export const INPUT = {
     packet(102, id, `${method}\t${shape}`, data),
 };
 
+/** What the kinds of inputs mean for the order of events. Any other input comes only after the boot. */
+export const INPUT_ROLES: Readonly<Record<number, 'request' | 'answer' | 'loss' | 'operation'>> = {
+  0: 'request',
+  1: 'answer',
+  2: 'loss',
+  8: 'operation',
+  9: 'operation',
+  100: 'answer',
+  102: 'request',
+};
+
 /** The answer to a question of a MapReduce process. The meaning of `error` depends on the question. */
 export type Answer = Partial<Encoded> & { readonly error?: number };
 

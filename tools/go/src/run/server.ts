@@ -187,6 +187,7 @@ export class GoServer {
     if (call === undefined) return;
     const signature = (): Signature | undefined => handlersOn.get(node)?.get(method) ?? handlers.get(method);
     const args = toPayload(data, shape, signature()?.argsShape);
+    this.#go.races.sending(id, node, withoutService(method), args);
     const send = (): Promise<unknown> => this.#go.from(lines, () => call(args, CALL));
     void (this.#listener.intercept?.(node, withoutService(method), args, send) ?? send()).then(
       (payload) => {
@@ -217,6 +218,7 @@ export class GoServer {
         const reply = ({ data, shape }: Encoded): void =>
           resolve(toPayload(data, shape, signature.replyShape));
         this.#requests.set(++this.#lastId, { sinceMs: clock.now(), reply });
+        this.#go.races.serving(this.#lastId, withoutService(method), args);
         this.send(INPUT.request(this.#lastId, method, fromPayload(args, signature.argsShape)));
       });
   }

@@ -125,7 +125,8 @@ function editionFile(edition: Edition): string {
   );
 }
 
-function glue(name: string, imports: Readonly<Record<string, string>> = {}): string {
+/** Returns a file of the folder `glue`, with the given packages for its imports of `course/ROLE`. */
+export function glue(name: string, imports: Readonly<Record<string, string>> = {}): string {
   const text = readFileSync(join(GUEST, '..', 'glue', name), 'utf8');
   return text.replace(/"course\/(\w+)"/g, (_, role: string) => JSON.stringify(imports[role]));
 }

@@ -104,6 +104,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       config: {
         layers: below,
         safetyCeiling: config.safetyCeiling ?? 100,
+        raceCeiling: config.raceCeiling ?? 100,
         ...own,
         ...(own.late && { late: { ...zone, ...own.late } }),
       },

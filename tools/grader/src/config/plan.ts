@@ -21,6 +21,8 @@ export interface LabPlan {
   readonly search?: SearchPlan;
   /** The maximum percentage of the lab's points that code with a safety violation can earn. */
   readonly safetyCeiling?: number;
+  /** The same for code with a data race. */
+  readonly raceCeiling?: number;
   /** The ids of the tests that students don't have. */
   readonly hidden: ReadonlySet<string>;
   /** The release whose tests the class is graded on. It's called `edition` to match the field in results.json. */
@@ -80,7 +82,7 @@ export function planLab(input: PlanInput): LabPlan {
   const ours = [...all, ...(whole.replaced ?? [])];
   checkNames(whole, [...ours, ...otherSuites.flatMap(testsIn)], config);
   const late = latePolicy(config.late);
-  const { safetyCeiling = 100 } = config;
+  const { safetyCeiling = 100, raceCeiling = 100 } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
   const isGraded = ({ id }: TestInfo): boolean =>
     ![...own.later, ...own.displaced].includes(id) && isListed(id);
@@ -101,6 +103,7 @@ export function planLab(input: PlanInput): LabPlan {
     layers: config.layers ?? 'reference',
     ...(late === undefined ? {} : { late }),
     ...(safetyCeiling === 100 ? {} : { safetyCeiling }),
+    ...(raceCeiling === 100 ? {} : { raceCeiling }),
     ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
     edition: release,

@@ -29,7 +29,7 @@ const late = z.strictObject({
     .describe('The last late day on which work earns any points. Default: no limit.'),
 });
 
-const safetyCeiling = z
+const ceiling = z
   .number()
   .min(0)
   .max(100)
@@ -63,7 +63,8 @@ const labConfig = z.strictObject({
     .describe(
       'Searches random scenarios for bugs that the tests miss. The search gets its own row in the results.',
     ),
-  safetyCeiling: safetyCeiling.exactOptional().describe("This lab's own safety ceiling. 100 turns it off."),
+  safetyCeiling: ceiling.exactOptional().describe("This lab's own safety ceiling. 100 turns it off."),
+  raceCeiling: ceiling.exactOptional().describe("This lab's own ceiling for data races. 100 turns it off."),
   layers: z
     .enum(['reference', 'own'])
     .exactOptional()
@@ -115,10 +116,15 @@ export const gradingSchema = z.strictObject({
       'Partial credit. `all-seeds` (default): all points or none. `share`: in proportion to the pass rate. ' +
         '`share-confident`: based on the lower bound of the 95 % confidence interval for the pass rate.',
     ),
-  safetyCeiling: safetyCeiling
+  safetyCeiling: ceiling
     .exactOptional()
     .describe(
       'If any run violates a safety property, the lab earns at most this percentage of its points. Default: no cap.',
+    ),
+  raceCeiling: ceiling
+    .exactOptional()
+    .describe(
+      'For Go: if the code has a data race, the lab earns at most this percentage of its points. Default: no cap.',
     ),
   secret: z
     .union([z.strictObject({ file: z.string() }), z.strictObject({ env: z.string() })])

@@ -17,7 +17,9 @@ const FORMULA = /(^|[;|\t\r\n])(?=["\s]*[=+\-@＝＋－＠])/g;
 /** Writes one line per student, with the points of each lab. Text that looks like a formula is escaped. */
 export function toGradebookCsv({ results }: ExportInput): string {
   const labs = results.labs.map(({ id }) => id);
-  const hasCeiling = results.labs.some(({ safetyCeiling }) => safetyCeiling !== undefined);
+  const hasCeiling = results.labs.some(
+    ({ safetyCeiling, raceCeiling }) => (safetyCeiling ?? raceCeiling) !== undefined,
+  );
   const header = [
     'id',
     'name',

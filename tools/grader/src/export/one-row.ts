@@ -7,6 +7,7 @@ import type { ExportInput } from './export-input.ts';
 import { say } from '../report/language.ts';
 import { ADVICE_TITLE, describeAdvice, describeSkipped, usefulAdvice } from '../runs/languages.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
+import { describeRace, describeRaceCheck } from '../runs/races.ts';
 
 /**
  * Returns the only row of the results, for a format that needs a score. An autograder gives 0 for an unreadable file,
@@ -85,11 +86,18 @@ export function reportedTests(results: Results, row: SubmissionResult): readonly
   });
 }
 
-/** Returns the lines about a lab that don't affect its points: warnings, skipped tests and advice. */
-export function remarksOn({ warnings = [], skippedTests = [], advice: missed }: LabResult): string[] {
+/** Returns the lines about a lab besides its tests: warnings, skipped tests, data races and advice. */
+export function remarksOn({
+  warnings = [],
+  skippedTests = [],
+  advice: missed,
+  raceCheck,
+}: LabResult): string[] {
   const advice = usefulAdvice(missed);
   return [
     ...[...warnings, ...describeSkipped(skippedTests)].map((line) => say(line)),
+    ...(raceCheck === undefined ? [] : [say(describeRaceCheck(raceCheck))]),
+    ...(raceCheck?.races ?? []).map((race) => `- ${describeRace(race, say).replace('\n', '\n  ')}`),
     ...(advice.length === 0 ? [] : [say(ADVICE_TITLE)]),
     ...advice.map((one) => `- ${describeAdvice(one, say)}`),
   ];

@@ -25,6 +25,8 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
   if (old !== own) return `are for ${old}, not for ${own}`;
   if (before.labs.some(({ safetyCeiling }, i) => safetyCeiling !== now.labs[i]?.safetyCeiling))
     return 'were graded with another "safetyCeiling"';
+  if (before.labs.some(({ raceCeiling }, i) => raceCeiling !== now.labs[i]?.raceCeiling))
+    return 'were graded with another "raceCeiling"';
   const worth = ({ labs }: ResultsHeader): Map<string, string> =>
     new Map(
       labs.flatMap(({ tests }) => tests.map(({ id, points, seeds: n }) => [id, `${points} ${n ?? ''}`])),

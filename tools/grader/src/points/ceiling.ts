@@ -1,6 +1,7 @@
 import type { Row } from '@lockstep/test-harness/runner';
 import type { LabPlan } from '../config/plan.ts';
 import type { LabResult } from '../results.ts';
+import { DATA_RACE, type RaceCheck } from '../runs/races.ts';
 import { roundPoints, shortPoints } from './credit.ts';
 import type { TestScore } from './score.ts';
 
@@ -39,6 +40,18 @@ export function findCeiling(
   return ceilings.find(({ test }) => !hidden.has(test)) ?? ceilings[0];
 }
 
+/** Adds the outcome of the check for data races to a result. Of two ceilings, the lower one applies. */
+export function withRaceCheck(lab: LabResult, raceCheck: RaceCheck, percent: number | undefined): LabResult {
+  const [race] = raceCheck.races;
+  if (race === undefined || percent === undefined || percent >= (lab.ceiling?.percent ?? 100))
+    return { ...lab, raceCheck };
+  return {
+    ...lab,
+    raceCheck,
+    ceiling: { percent, test: race.test, property: DATA_RACE, before: lab.points },
+  };
+}
+
 /** Caps the lab's points. If the points are already below the cap, the result has no `ceiling`. */
 export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
   if (ceiling === undefined) return lab;
@@ -48,6 +61,8 @@ export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
 
 /** Explains a ceiling to the student. */
 export function describeCeiling({ percent, test, property }: Ceiling): string {
+  if (property === DATA_RACE)
+    return `The code has a data race in ${test}, so the lab is capped at ${percent} %.`;
   return `The code violated a safety property (${property}) in ${test}, so the lab is capped at ${percent} %.`;
 }
 

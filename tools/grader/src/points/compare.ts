@@ -3,6 +3,7 @@ import { byName } from '../files.ts';
 import { shortPoints } from './credit.ts';
 import { isSameRow } from '../output/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
+import { DATA_RACE } from '../runs/races.ts';
 
 /** A student whose points changed. */
 export interface PointsChange {
@@ -124,7 +125,9 @@ function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: 
   return [
     after === undefined
       ? `${lab} is no longer capped`
-      : `${lab} is capped at ${after.percent} % for a safety violation`,
+      : after.property === DATA_RACE
+        ? `${lab} is capped at ${after.percent} % for a data race`
+        : `${lab} is capped at ${after.percent} % for a safety violation`,
   ];
 }
 

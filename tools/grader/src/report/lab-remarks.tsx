@@ -3,16 +3,27 @@ import type { VNode } from 'preact';
 import type { LabResult } from '../results.ts';
 import { ADVICE_TITLE, describeAdvice, describeSkipped, usefulAdvice } from '../runs/languages.ts';
 import { say } from './language.ts';
+import { describeRace, describeRaceCheck } from '../runs/races.ts';
 
-/** The facts about a submission in another language that don't affect its points. */
+/** The facts about a submission in another language besides its tests. */
 export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
-  const { dialect, warnings = [], skippedTests = [] } = result;
+  const { dialect, warnings = [], skippedTests = [], raceCheck } = result;
   const advice = usefulAdvice(result.advice);
   return (
     <>
       {warnings.map((warning) => (
         <div class="failure odd">
           <p>{visibleText(say(warning))}</p>
+        </div>
+      ))}
+      {raceCheck !== undefined && <p>{visibleText(say(describeRaceCheck(raceCheck)))}</p>}
+      {raceCheck?.races.map((race) => (
+        <div class="failure odd">
+          {describeRace(race, say)
+            .split('\n')
+            .map((line) => (
+              <p>{visibleText(line)}</p>
+            ))}
         </div>
       ))}
       {advice.length > 0 && (

@@ -168,6 +168,7 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
   const overrides = [override, result?.override, ...(result?.tests ?? []).map((test) => test.override)];
   return [
     ...(result?.dialect === undefined ? [] : [`Go ${result.dialect.edition}`]),
+    ...((result?.raceCheck?.races.length ?? 0) === 0 ? [] : ['data race']),
     ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
     ...(late === undefined ? [] : [`${late.days} d late`]),
     ...(overrides.some((one) => one !== undefined) ? ['override'] : []),

@@ -35,6 +35,7 @@ import { FIGURE_2 } from './figure-2.ts';
 import { FOLLOW } from './follow.ts';
 import { GO_SHARDS } from './go-shards.ts';
 import { GO_MAPREDUCE } from './go-mapreduce.ts';
+import { GO_RACES } from './go-races.ts';
 import { GO } from './go.ts';
 import { KVSRV } from './kvsrv.ts';
 import { HISTORY } from './history.ts';
@@ -68,6 +69,7 @@ const TABLES = {
   'figure-2': FIGURE_2,
   follow: FOLLOW,
   go: GO,
+  'go-races': GO_RACES,
   'go-shards': GO_SHARDS,
   kvsrv: KVSRV,
   'go-mapreduce': GO_MAPREDUCE,

@@ -5,6 +5,7 @@ import type { Driver } from '@lockstep/lab-kv/boot';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { FailedRun } from '@lockstep/test-harness/explain';
 import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-harness/suite';
+import { withRaceJudge } from '../../races/check.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { editionNamed } from '../../editions.ts';
 import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
@@ -39,7 +40,7 @@ export function adapt(lab: KvLab): KvLab {
   const [single, replicated] = [singleLab(lab), replicatedLab(lab)];
   let isAlone = false;
   let absence: Violation | undefined;
-  return {
+  return withRaceJudge({
     ...replicated,
     explainers: [
       (failed) => (isAlone ? single.explain(failed) : []),
@@ -64,7 +65,7 @@ export function adapt(lab: KvLab): KvLab {
       context.observe({ kind: 'misused', what: absence.message });
       return new Promise(() => undefined);
     },
-  };
+  });
 }
 
 function replicatedLab(lab: KvLab): KvLab {

@@ -3,6 +3,7 @@ import type { FailedRun } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { BootContext, Lab, Test } from '@lockstep/test-harness/suite';
+import { withRaceJudge } from '../../races/check.ts';
 import { identityOf } from '../../run/judging.ts';
 import { explain } from './explain.ts';
 import { drawFault, type DrawnFault } from './faults.ts';
@@ -23,7 +24,7 @@ let job: Job | undefined;
 
 /** Adapts the lab. */
 export function adapt(lab: Lab): Lab<BootContext<Noted>, World, Noted> {
-  return {
+  return withRaceJudge({
     ...identityOf(lab),
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map(withScript) })),
     serverName: (index) => `w${index + 1}`,
@@ -35,7 +36,7 @@ export function adapt(lab: Lab): Lab<BootContext<Noted>, World, Noted> {
       job = undefined;
       return world;
     },
-  };
+  });
 }
 
 function withScript(test: TestInfo): Test<World> {

@@ -106,6 +106,7 @@ export class Calls {
       new Promise((reply) => {
         if (!this.#process.isRunning) return reply({ [ERROR]: CLOSED });
         const id = ++this.#requests;
+        this.#process.go.races.serving(id, name, payload);
         const request = INPUT.processRequest(id, name, fromPayload(payload, signature.argsShape));
         const start = (): void => this.#process.go.send(request);
         this.#open.set(id, { shape: signature.replyShape, reply });
@@ -135,10 +136,9 @@ export class Calls {
         question.answer(reply);
       };
       const call = process.context.host.peer<Service>(peer.node)[method];
-      process.go.from(
-        lines,
-        () => void call?.(toPayload(data, shape, signature.argsShape), FOREVER).then(replied, ended),
-      );
+      const args = toPayload(data, shape, signature.argsShape);
+      process.go.races.sending(question.id, peer.node, method, args);
+      process.go.from(lines, () => void call?.(args, FOREVER).then(replied, ended));
     });
   }
 

@@ -14,6 +14,7 @@ import {
 } from '@lockstep/test-harness/suite';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { editionNamed } from '../../editions.ts';
+import { withRaceJudge } from '../../races/check.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
 import { eventually, loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
@@ -49,7 +50,7 @@ const NEEDS_STATUS = /^(?:term monotonicity|leader completeness|election needs a
 
 /** Adapts the lab. */
 export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, Seen> {
-  return {
+  return withRaceJudge({
     ...lab,
     waitsForHandlers: true,
     traceHints: { ...lab.traceHints, vocabulary },
@@ -75,7 +76,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
       return lab.boot({ ...context, observe, settings, exports: { default: factory } });
     },
     script: (world) => new CourseCluster(adaptWorld(world), current),
-  };
+  });
 }
 
 /** The lab takes a slow call of `Start` for a rejection. We hold that back, and report the real result later. */

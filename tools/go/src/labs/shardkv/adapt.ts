@@ -5,6 +5,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
 import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
 import { editionNamed } from '../../editions.ts';
+import { withRaceJudge } from '../../races/check.ts';
 import { identityOf, noCrash, NOT_IMPLEMENTED, overriding } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
 import { BUDGET, diagnosed } from '../../run/under-rule.ts';
@@ -29,7 +30,7 @@ let run = freshShardRun([]);
 
 /** Adapts the lab. */
 export function adapt(lab: Lab): Lab<Driver, Cluster> {
-  return {
+  return withRaceJudge({
     ...identityOf(lab),
     waitsForHandlers: true,
     traceHints: { vocabulary },
@@ -61,7 +62,7 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
       return context.role === 'client' ? new Client(own, run) : new Server(own, run);
     },
     script: (world) => new Cluster(world, run),
-  };
+  });
 }
 
 function adaptTest(test: ShardTest, servers: number): Test<Cluster> {

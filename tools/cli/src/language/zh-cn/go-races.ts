@@ -1,0 +1,17 @@
+import type { Translation } from '@lockstep/sentences';
+import type { GO_RACES as ENGLISH } from '../../../../go/src/races/words.ts';
+
+/** The sentences about data races. */
+export const GO_RACES: Translation<typeof ENGLISH> = {
+  'data race/found': '{variable} 上有数据竞争：{first}；{second}',
+  'access/reads': '{place} {held}读取它',
+  'access/writes': '{place} {held}写入它',
+  'access/loads': '{place} {held}以原子操作读取它',
+  'access/stores': '{place} {held}以原子操作写入它',
+  'access/encodes': '{place} {held}为编码 {type} 而读取它',
+  'access/decodes': '{place} {held}为解码 {type} 而写入它',
+  'access/replies': '{place} 处的处理函数返回后，回复 {type} 仍然引用着它',
+  'called from': '{line}（由 {callers} 调用）',
+  'no lock': '在没有持锁时',
+  holding: '在持有 {locks, } 时',
+};

@@ -1,0 +1,48 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence, Violation } from '@lockstep/test-harness/suite';
+import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { broken, say } from './words.ts';
+
+/** A lock that a goroutine holds. Its name is the operand of the solution's call of `Lock`. */
+export interface HeldLock {
+  readonly address: number;
+  readonly isShared: boolean;
+  name: string | undefined;
+}
+
+/** What a report says about one access. */
+export interface ShownAccess {
+  readonly kind: 'reads' | 'writes' | 'encodes' | 'decodes' | 'replies' | 'loads' | 'stores';
+  /** The variable. For an encoding or a decoding, it's the type of the whole value. An atomic access has none. */
+  readonly name: string;
+  readonly stack: readonly SourcePlace[];
+  readonly locks: readonly HeldLock[];
+}
+
+/** The best name comes from the solution's own write. */
+const NAMED_FIRST = ['writes', 'reads', 'decodes', 'stores'];
+const MOST_CALLERS = 2;
+
+/** Describes two accesses that nothing orders. The one with fewer locks comes first, as the likelier mistake. */
+export function describeRace(node: NodeId, earlier: ShownAccess, later: ShownAccess): Violation {
+  const both = [earlier, later];
+  const named = NAMED_FIRST.flatMap((kind) => both.filter((one) => one.kind === kind && one.name !== ''));
+  const variable = named[0]?.name ?? (earlier.name || later.name);
+  const [first = earlier, second = later] = both.toSorted((a, b) => a.locks.length - b.locks.length);
+  const values = { variable, first: describeAccess(first), second: describeAccess(second) };
+  return broken('data race/found', values, { kind: 'safety', node });
+}
+
+function describeAccess({ kind, name, stack, locks }: ShownAccess): Sentence {
+  const [line = '?', ...callers] = stack.map(({ file, line: number }) => `${file}:${number}`);
+  const shown = callers.slice(0, MOST_CALLERS).map((caller) => withoutFileOf(line, caller));
+  const place = shown.length === 0 ? line : say('called from', { line, callers: shown.join(', ') });
+  const names = locks.map((lock) => `${lock.name ?? 'sync.Mutex'}${lock.isShared ? ' (RLock)' : ''}`);
+  const held = names.length === 0 ? say('no lock', {}) : say('holding', { locks: names });
+  return say(`access/${kind}`, { place, held, type: name.replace(/^\*/, '') });
+}
+
+function withoutFileOf(place: string, other: string): string {
+  const file = place.slice(0, place.lastIndexOf(':') + 1);
+  return other.startsWith(file) ? other.slice(file.length - 1) : other;
+}

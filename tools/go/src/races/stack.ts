@@ -1,0 +1,31 @@
+import type { SourcePlace } from '@lockstep/test-harness/trace';
+import type { Frame } from '../run/goroutines.ts';
+import { ownPlace, symbolsOf } from '../run/symbols.ts';
+
+const MOST_FRAMES = 20;
+/** A helper such as `lastIndex` is rarely at fault, so a report needs its callers too. */
+const MOST_PLACES = 3;
+
+const ownPlaces = new WeakMap<Frame, readonly SourcePlace[]>();
+
+/** Returns the solution's lines on the running goroutine's stack, innermost first. */
+export function stackAt(program: string, memory: Buffer, stackPointer: number): readonly SourcePlace[] {
+  const frameAt = symbolsOf(program).unwind as (address: number) => Frame;
+  let stack: readonly SourcePlace[] = [];
+  for (let depth = 0, at = stackPointer; depth < MOST_FRAMES && stack.length < MOST_PLACES; depth++) {
+    const frame = frameAt(memory.readUIntLE(at - 8, 6) || 1);
+    if (frame.Size === 0) break;
+    let own = ownPlaces.get(frame);
+    if (own === undefined) ownPlaces.set(frame, (own = ownPlacesIn(frame)));
+    if (own.length > 0) stack = stack.length === 0 ? own : [...stack, ...own];
+    at += frame.Size + 8;
+  }
+  return stack;
+}
+
+/** The compiler wraps the call of a `go` or `defer` statement, and that wrapper is no caller. */
+function ownPlacesIn({ Functions, Places }: Frame): SourcePlace[] {
+  return (Places ?? []).flatMap((place, i) =>
+    /\.(?:go|defer)wrap\d+$/.test(Functions?.[i] ?? '') ? [] : ownPlace(place),
+  );
+}

@@ -1,0 +1,28 @@
+import { violations } from '@lockstep/test-harness/suite';
+
+/** The sentences about data races. */
+export const GO_RACES = violations(
+  'go-races',
+  {
+    'data race/found': 'Data race on {variable}: {first}, and {second}',
+    'access/reads': '{place} reads it {held}',
+    'access/writes': '{place} writes it {held}',
+    'access/loads': '{place} reads it atomically {held}',
+    'access/stores': '{place} writes it atomically {held}',
+    'access/encodes': '{place} reads it {held} to encode {type}',
+    'access/decodes': '{place} writes it {held} to decode {type}',
+    'access/replies': 'the reply {type} still refers to it after the handler at {place} has returned',
+    'called from': '{line} (called from {callers})',
+    'no lock': 'without a lock',
+    holding: 'while holding {locks and }',
+  },
+  {},
+  {
+    'data race': {
+      headline: 'data race',
+      blame: false,
+    },
+  },
+);
+
+export const { broken, say } = GO_RACES;

@@ -1,0 +1,35 @@
+import type { Sources } from '@lockstep/test-harness/load';
+import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
+import { isShown } from './config/grading.ts';
+import { refuseFault, type LabTask } from './grade-lab.ts';
+import { withRaceCheck } from './points/ceiling.ts';
+import type { LabResult } from './results.ts';
+import { testsOf } from './runs/implementation.ts';
+import { otherLanguage } from './runs/languages.ts';
+import { checkRaces, oneRunEach, sampleForRaces } from './runs/races.ts';
+
+/**
+ * Adds the check for data races to the result of a submission in Go. If races cost points, every test is checked, as
+ * with a student's `--race`.
+ */
+export async function withRaces(
+  result: LabResult,
+  { engine, loaded, plan, grading, signal }: LabTask,
+  sources: Sources,
+  rows: readonly Row[],
+): Promise<LabResult> {
+  const { lab, raceCeiling } = plan;
+  const runs = raceCeiling === undefined ? sampleForRaces(rows) : oneRunEach(rows);
+  if (runs.length === 0) return { ...result, raceCheck: { runs: 0, races: [] } };
+  const build = async (): Promise<Bundle | string> => {
+    const options = { tests: testsOf(lab).map(({ id }) => id), env: [RACE_VARIABLE] };
+    const built = await (await otherLanguage()).build(sources, lab, options);
+    return built.ok ? built.bundle : built.message;
+  };
+  const check = await checkRaces(engine, loaded, build, runs, { signal });
+  refuseFault(signal, undefined);
+  const races = check.races.map(({ seed, ...race }) =>
+    seed !== undefined && isShown(race.test, plan, grading) ? { ...race, seed } : race,
+  );
+  return withRaceCheck(result, { ...check, races }, raceCeiling);
+}

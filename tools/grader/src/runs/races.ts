@@ -1,0 +1,111 @@
+/*
+ * The check for data races repeats runs with a second build of the code. It looks only at the races in those runs, so
+ * it can't change a verdict.
+ */
+import { MissingCompiler, type Bundle, type Row } from '@lockstep/test-harness/runner';
+import { worded, type Sentence } from '@lockstep/test-harness/trace';
+import { count } from '../count.ts';
+import type { LabResult } from '../results.ts';
+import type { Engine } from './engine.ts';
+import { jobBase, type Loaded } from './implementation.ts';
+import { runMany, type RunManyOptions, type RunRequest } from './run-many.ts';
+
+/** The outcome of a check for data races. */
+export type RaceCheck = NonNullable<LabResult['raceCheck']>;
+
+/** The property that a run of the second build fails with. */
+export const DATA_RACE = 'data race';
+
+/** A run takes up to twice as long with the check, so this share of the events adds about a fifth to the time. */
+const SHARE = 1 / 10;
+/** Below this many events, the second build alone would add more than a third. */
+const LEAST_EVENTS = 150_000;
+
+/**
+ * Chooses the runs to check by default: a few of those that passed, from all parts. There are none if the tests were
+ * too short to be worth a second build.
+ */
+export function sampleForRaces(rows: readonly Row[]): RunRequest[] {
+  const passed = rows.filter(({ verdict }) => verdict.status === 'pass');
+  const total = passed.reduce((sum, { counters }) => sum + counters.events, 0);
+  if (total < LEAST_EVENTS) return [];
+  const byCost = oneRunEach(passed).toSorted((a, b) => a.counters.events - b.counters.events);
+  const rank = (row: Row): number => byCost.filter((other) => partOf(other) === partOf(row)).indexOf(row);
+  let left = total * SHARE;
+  return byCost
+    .toSorted((a, b) => rank(a) - rank(b))
+    .filter(({ counters }) => counters.events <= left && (left -= counters.events) >= 0)
+    .map(({ test, seed }) => ({ test, seed }));
+}
+
+/** Returns one run of each test. The choice doesn't depend on the order in which the runs ended. */
+export function oneRunEach<Run extends RunRequest>(runs: readonly Run[]): Run[] {
+  const sorted = runs.toSorted((a, b) => (`${a.test} ${a.seed}` < `${b.test} ${b.seed}` ? -1 : 1));
+  return sorted.filter(({ test }, i) => test !== sorted[i - 1]?.test);
+}
+
+function partOf({ test }: RunRequest): string {
+  return test.slice(0, test.lastIndexOf('/'));
+}
+
+/**
+ * Checks some runs for data races, and lists one race for each variable.
+ *
+ * @param build makes the second build, or says why it can't.
+ */
+export async function checkRaces(
+  engine: Engine,
+  loaded: Omit<Loaded, 'bundle'>,
+  build: () => Promise<Bundle | string>,
+  runs: readonly RunRequest[],
+  options: RunManyOptions,
+): Promise<RaceCheck> {
+  const bundle = await build().catch((error: unknown) => {
+    if (error instanceof MissingCompiler) return error.message;
+    throw error;
+  });
+  if (typeof bundle === 'string') return { runs: 0, races: [], problem: bundle.split('\n')[0] ?? '' };
+  const base = jobBase({ ...loaded, bundle });
+  const { rows, internalError } = await runMany(
+    engine,
+    base,
+    runs.map(({ test, seed }) => ({ test, seed })),
+    options,
+  );
+  const ordered = rows.toSorted(
+    (a, b) => a.counters.events - b.counters.events || (a.test + a.seed < b.test + b.seed ? -1 : 1),
+  );
+  const races = new Map<unknown, RaceCheck['races'][number]>();
+  for (const { test, seed, verdict } of ordered) {
+    if (verdict.status === 'pass' || verdict.property !== DATA_RACE) continue;
+    const { message, phrase } = verdict;
+    const variable = phrase?.values['variable'];
+    if (!races.has(variable)) races.set(variable, { message, ...(phrase && { phrase }), test, seed });
+  }
+  // A program that ends as it starts has checked nothing.
+  const checked = rows.filter(
+    ({ verdict, counters }) =>
+      verdict.status === 'pass' || verdict.property === DATA_RACE || counters.messages > 0,
+  );
+  const [failed] = rows.flatMap(({ verdict }) => (verdict.status === 'fail' ? verdict.message : []));
+  const problem = checked.length === 0 ? (internalError ?? failed)?.split('\n')[0] : undefined;
+  return { runs: checked.length, races: [...races.values()], ...(problem === undefined ? {} : { problem }) };
+}
+
+/** Says whether races were checked, and how many were found. */
+export function describeRaceCheck({ runs, races, problem }: RaceCheck): string {
+  if (problem !== undefined) return `Data races couldn't be checked: ${problem}`;
+  if (runs === 0) return "Data races weren't checked.";
+  return races.length === 0
+    ? `Checked ${count(runs, 'run')} for data races, and found none.`
+    : `Checked ${count(runs, 'run')} for data races, and found ${races.length}.`;
+}
+
+/** Describes a race for a grader's report, with the command that replays it if its seed is public. */
+export function describeRace(
+  { message, phrase, test, seed }: RaceCheck['races'][number],
+  say: (text: string | Sentence) => string,
+): string {
+  const text = say(worded(message, phrase));
+  return seed === undefined ? text : `${text}\nlockstep replay ${test} --seed ${seed} --impl FOLDER --race`;
+}
