@@ -1,14 +1,13 @@
 import {
   contains,
   describeMove,
-  describeOutcomes,
   factsOf,
   groupBy,
   hasString,
   leadOf,
   listNodes,
-  methodOf,
   movesOf,
+  outcomesOf,
   quote,
 } from '@lockstep/test-harness/explain';
 import type { Amount, Explainer, FailedRun, Finding } from '@lockstep/test-harness/explain';
@@ -24,16 +23,12 @@ function requestCalls(run: FailedRun): Finding[] {
     (call) => call.node === node && call.atMs >= lead.sinceMs && hasString(call.value, lead.key),
   );
   if (calls.length === 0) return [];
-  const rounds = groupBy(calls, (call) => `${call.atMs} ${call.method}`).map((round) => ({
-    at: round[0],
-    sentence: say('asked', { node, method: methodOf(round[0]), outcomes: describeOutcomes(round) }),
-  }));
+  const rounds = groupBy(calls, (call) => `${call.atMs} ${call.method}`);
+  const rows = [...rounds.slice(0, 2), ...rounds.slice(2).slice(-1)].flatMap((round) =>
+    outcomesOf({ ...run, endMs: Infinity }, round),
+  );
   const nodes = run.servers.filter((other) => other !== node && calls.every(({ to }) => to !== other));
-  const evidence = [
-    ...rounds.slice(0, 3),
-    ...rounds.slice(3).slice(-1),
-    nodes.length > 0 && say('not asked', { node, nodes }),
-  ];
+  const evidence = [...rows, nodes.length > 0 && say('not asked', { node, nodes })];
   const { returned } = calls.find((call) => call.returned) ?? {};
   return [{ evidence, events: [...(returned ? [returned] : []), { atMs: run.endMs }] }];
 }

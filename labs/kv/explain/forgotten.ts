@@ -29,24 +29,14 @@ export function explainForgotten(store: StoreRun): Finding[] {
     ...((answer && explainAnswer(store, answer, write).evidence) ?? []),
   ];
   if (previous?.output === undefined || previous.returned === undefined) return [{ evidence }];
-  const since = ({ called }: Operation): number => countOthers(store, write.clerk, called.atMs, Infinity);
+  const since = ({ called }: Operation): number => countOthers(store, write.clerk, called.atMs);
   const values = { operation: nameOf(write), count: since(previous), total: since(own[0] ?? previous) };
   const last = noteAt(previous.returned, say('previous write', { ...values, operation: nameOf(previous) }));
   const rule = maxClerks === undefined ? undefined : say('who is remembered', { maxClerks });
   return [{ summary: say('forgotten', values), evidence: [last, ...evidence], rule }];
 }
 
-/** Says so if enough clerks wrote between two copies of a write that the servers could forget its clerk. */
-export function explainEviction(store: StoreRun, write: Operation | undefined): Finding[] {
-  const { maxClerks = Infinity }: KvSettings = store.run.settings;
-  if (write === undefined || write.copies.length < 2) return [];
-  const count = countOthers(store, write.clerk, write.copies[0]?.atMs ?? 0, write.copies.at(-1)?.atMs ?? 0);
-  return count < maxClerks
-    ? []
-    : [{ evidence: [say('evictable', { count, maxClerks, clerk: write.clerk })] }];
-}
-
-function countOthers({ operations }: StoreRun, clerk: string, fromMs: number, toMs: number): number {
-  const during = operations.filter(({ copies }) => copies.some(({ atMs }) => atMs >= fromMs && atMs <= toMs));
+function countOthers({ operations }: StoreRun, clerk: string, fromMs: number): number {
+  const during = operations.filter(({ copies }) => copies.some(({ atMs }) => atMs >= fromMs));
   return new Set(during.map((one) => one.clerk).filter((other) => other !== clerk)).size;
 }

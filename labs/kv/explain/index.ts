@@ -10,7 +10,7 @@ import {
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { KvSeen } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
-import { explainEviction, explainForgotten } from './forgotten.ts';
+import { explainForgotten } from './forgotten.ts';
 import { explainLock } from './locks.ts';
 
 /** Explains a failure of the key/value store. */
@@ -22,8 +22,7 @@ export function* explainStore(run: FailedRun<KvSeen>): Iterable<Finding> {
   const store = new StoreRun(run, [run.servers]);
   const anomaly = findAnomaly(store);
   const pending = pendingOperations(store).at(-1);
-  if (anomaly !== undefined)
-    yield* [...explainAnomaly(store, anomaly), ...explainEviction(store, anomaly.repeated)];
+  if (anomaly !== undefined) yield* explainAnomaly(store, anomaly);
   else if (isAbout(violation, 'contract')) yield* explainForgotten(store);
   else if (kind === 'safety' && !isAboutLock) yield* explainNamed(store);
   if (pending !== undefined) yield explainPending(store, pending, run.servers);

@@ -7,10 +7,6 @@ export const KV_EXPLAIN = sentences('kv-explain', {
   'previous write':
     '{operation} returned. Other clerks that wrote since then: {count}. Since its first write: {total}.',
   'who is remembered': 'The servers must remember the {maxClerks} clerks that wrote most recently.',
-  evictable: [
-    '{count} other clerks wrote between those copies. With maxClerks = {maxClerks}, the servers were allowed ',
-    'to forget {clerk}, but not to execute its write again.',
-  ],
   'acquire returned': 'acquire() returned on {node}',
   'release called': '{node} called release()',
   doubted: 'the lock on {node} got OutcomeUnknown for its write',

@@ -1,6 +1,6 @@
 import { SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
-import { membersOf, noteAt, observationsOf, StoreRun } from '@lockstep/test-harness/explain';
-import type { Applied, FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
+import { membersOf, noteAt, StoreRun } from '@lockstep/test-harness/explain';
+import type { Applied, FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
 import { topologyOf, type Group } from '../src/settings.ts';
@@ -34,13 +34,10 @@ export class ShardRun extends StoreRun {
   /** The configurations that the controller has sent to anyone, by ascending number. */
   readonly configurations: readonly ShardConfiguration[];
 
-  readonly #inspected: readonly Observed<ShardSeen & { kind: 'inspected' }>[];
-
   constructor(run: FailedRun<ShardSeen>) {
     const { controllers, otherControllers, groups } = topologyOf(run.servers, run.settings);
     super(run, [controllers, otherControllers, ...groups.map(({ servers }) => servers)]);
     this.shardGroups = groups;
-    this.#inspected = observationsOf(run, 'inspected');
     this.controllers = controllers;
     const sent = this.replies.flatMap(({ node, value }) =>
       controllers.includes(node) ? configurationsIn(value) : [],
@@ -66,15 +63,6 @@ export class ShardRun extends StoreRun {
         group: this.shardGroups.find(({ id }) => id === shards[shard]),
       }))
       .filter(({ id }, i, all) => id !== (all[i - 1]?.id ?? 0));
-  }
-
-  /** Returns the short fields of a server's last `inspect()`. */
-  inspected(node: NodeId): string[] {
-    const own = this.#inspected.filter((one) => one.node === node);
-    const fields = [...new Map(own.map(({ seen }) => [seen.name, seen.shown]))];
-    return fields.flatMap(([name, shown]) =>
-      shown === undefined || shown.length > 200 ? [] : `${name}: ${shown}`,
-    );
   }
 
   /** Returns the first entry with the highest configuration in a group's log. */

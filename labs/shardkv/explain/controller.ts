@@ -6,7 +6,6 @@ import {
   noteAt,
   observationsOf,
   quote,
-  restartOf,
   restoresOf,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
@@ -20,24 +19,13 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
   const { violation } = run;
   const answer = store.answerAt(told.at(-1));
   if (answer === undefined) return;
-  const isWrong = (...ids: string[]): boolean =>
-    ids.some((id) => violation.phrase?.id === `shardkv/configurations/${id}`);
-  if (isWrong('two contents', 'wrong')) {
-    const named = told.filter(({ node, atMs }) =>
-      violation.events?.some((one) => one.node === node && one.atMs === atMs),
-    );
-    const evidence = named.flatMap((one) => {
-      const { output } = one.seen;
-      const at = store.answerAt(one);
-      if (at === undefined || typeof output === 'number') return [];
-      const boot = restartOf(run, at.node, 0, at.atMs);
-      const reply = { at, sentence: say('returned', { node: at.node, number: output.number }) };
-      return [boot && noteAt(boot, say('restarted', { node: at.node })), reply];
-    });
-    return yield { evidence };
-  }
-  yield explainAnswer(store, answer);
-  if (!isWrong('too many', 'made by none')) return;
+  const named = told.filter(({ node, atMs }) =>
+    violation.events?.some((one) => one.node === node && one.atMs === atMs),
+  );
+  const sources = new Set([...named.flatMap((one) => store.answerAt(one) ?? []).slice(-2), answer]);
+  for (const source of sources) yield explainAnswer(store, source);
+  if (!['too many', 'made by none'].some((id) => violation.phrase?.id === `shardkv/configurations/${id}`))
+    return;
   const changes = store
     .logOf(answer.node)
     .filter(({ command }) =>

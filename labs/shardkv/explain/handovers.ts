@@ -102,17 +102,17 @@ function explainTransfer(
     return [{ summary, evidence: [arrival, ...session].map((sentence) => noteAt(carrier, sentence)) }];
   }
   if (isRepeated) return [];
-  const facts = [...store.calls, ...store.replies]
-    .filter((message) => {
-      const call = message.kind === 'sent' ? message : message.call;
-      const ends = [call.node, call.to].map((node) => store.groupWith(node));
-      const isBetweenGroups = ends.includes(group) && ends.some((one) => one !== undefined && one !== group);
-      return isBetweenGroups && message.atMs <= answer.atMs && isAboutShard(call.value, key);
-    })
-    .sort((a, b) => a.atMs - b.atMs);
-  const handover = lastHandover({ facts }, (data) => hasString(data, key));
-  return [
-    { summary: say('value left behind', values) },
-    ...(handover.length > 0 ? handover : lastHandover({ facts }, () => true)),
-  ];
+  const facts = store.run.facts.filter((fact) => {
+    const call = fact.kind === 'sent' ? fact : fact.kind === 'replied' ? fact.call : undefined;
+    const ends = [call?.node, call?.to].map((node) => store.groupWith(node));
+    return (
+      ends.includes(group) &&
+      ends.some((one) => one && one !== group) &&
+      fact.atMs <= answer.atMs &&
+      isAboutShard(call?.value, key)
+    );
+  });
+  const hasKey = (data: unknown): boolean => hasString(data, key);
+  const [handover] = [...lastHandover({ facts }, hasKey), ...lastHandover({ facts }, () => true)];
+  return [{ ...handover, summary: say('value left behind', values) }];
 }

@@ -6,6 +6,7 @@ import {
   explainNamed,
   findAnomaly,
   keysOf,
+  valueOf,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { ShardSeen } from '../src/seen.ts';
@@ -13,9 +14,8 @@ import { isAbout } from '../src/words.ts';
 import { explainSkip, ShardRun } from './configurations.ts';
 import { explainController } from './controller.ts';
 import { explainHandover, explainOwner } from './handovers.ts';
-import { describeShardLog } from './shard-log.ts';
 import { explainStall } from './stalls.ts';
-import { explainConflict, explainTransaction } from './transactions.ts';
+import { explainTransaction } from './transactions.ts';
 
 /** Explains a failure of the sharded store. */
 export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
@@ -24,14 +24,15 @@ export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   if (kind !== 'safety' && kind !== 'liveness' && !isAbout(violation, 'contract')) return;
   const store = new ShardRun(run);
   const anomaly = findAnomaly(store);
-  const conflict = anomaly === undefined ? explainConflict(store) : [];
   if (isAbout(violation, 'configurations')) yield* explainController(store, run);
-  else if (conflict.length > 0) yield* conflict;
-  else if (anomaly?.missed?.input.op === 'transact')
-    yield* explainTransaction(store, anomaly.missed, anomaly.key, anomaly.operation);
-  else if (anomaly !== undefined)
-    yield* [...explainHandover(store, anomaly), ...explainAnomaly(store, anomaly)];
-  else if (isAbout(violation, 'only the owner serves')) yield* explainServed(store);
+  else if (anomaly !== undefined) {
+    const { key, operation, missed } = anomaly;
+    const [transaction, other] = missed?.input.op === 'transact' ? [missed, operation] : [operation, missed];
+    if (transaction.input.op === 'transact' && other !== undefined && valueOf(transaction, key) !== '')
+      yield* explainTransaction(store, transaction, key, other);
+    else yield* explainHandover(store, anomaly);
+    yield* explainAnomaly(store, anomaly);
+  } else if (isAbout(violation, 'only the owner serves')) yield* explainServed(store);
   else if (kind !== 'liveness') yield* explainNamed(store);
   yield* explainStall(store);
   yield* explainSkip(store);
@@ -46,9 +47,6 @@ function explainServed(store: ShardRun): Finding[] {
       returned !== undefined && keysOf(input).some((key) => shards.includes(shardOf(key))),
   );
   const answer = store.answerAt(operation?.returned);
-  const group = store.groupWith(answer?.node);
-  if (operation === undefined || answer === undefined || group === undefined) return [];
-  const [key = ''] = keysOf(operation.input);
-  const evidence = describeShardLog(store, group, { key, untilMs: answer.atMs });
-  return [...explainOwner(store, key, answer), explainAnswer(store, answer, operation), { evidence }];
+  if (operation === undefined || answer === undefined) return [];
+  return [...explainOwner(store, keysOf(operation.input)[0] ?? '', answer), explainAnswer(store, answer)];
 }

@@ -50,31 +50,31 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   const reached = (group: Group): number => store.latestOf(group)?.configuration.number ?? 0;
   const needed = moves.at(-1)?.number ?? 0;
   const behind = groups.find((group) => reached(group) > 0 && reached(group) < needed);
-  if (behind !== undefined) {
-    // The shard is waiting for an earlier configuration, so its own entries say nothing.
-    const slowest = store.shardGroups
-      .filter((group) => reached(group) < needed)
-      .sort((a, b) => reached(a) - reached(b));
-    const summary = say('group behind', { key: quote(key), id: behind.id, number: reached(behind), needed });
-    yield {
-      summary,
-      evidence: slowest
-        .slice(0, 2)
-        .flatMap((group) => [describeProgress(store, group), ...describeLeader(store, group)]),
-    };
-  }
+  const transaction = describeLastTransaction(store, key);
+  const untilMs = transaction !== undefined && moves.length === 1 ? operation.called.atMs : endMs;
+  // If the shard is waiting for an earlier configuration, its own entries say nothing.
+  const slowest = store.shardGroups
+    .filter((group) => reached(group) < needed)
+    .sort((a, b) => reached(a) - reached(b));
+  const logs =
+    behind === undefined
+      ? [
+          transaction,
+          ...groups.flatMap((group) => describeShardLog(store, group, { key, untilMs }).slice(-2)),
+        ]
+      : slowest.slice(0, 2).map((group) => describeProgress(store, group));
+  const leaders = (behind === undefined ? groups : slowest.slice(0, 2)).flatMap((group) =>
+    describeLeader(store, group),
+  );
+  const summary =
+    behind && say('group behind', { key: quote(key), id: behind.id, number: reached(behind), needed });
   // The clerk's other calls only go round the followers.
-  yield { ...requests, evidence: [...(requests.evidence ?? []).slice(0, 3), owners] };
-  if (behind === undefined) {
-    const transaction = describeLastTransaction(store, key);
-    const untilMs = transaction !== undefined && moves.length === 1 ? operation.called.atMs : endMs;
-    const logs = groups.flatMap((group) => [
-      ...describeShardLog(store, group, { key, untilMs }).slice(-2),
-      ...describeLeader(store, group),
-    ]);
-    yield { evidence: [transaction, ...logs] };
-  }
-  yield { evidence: describeGroupCalls(store, calls, key) };
+  const evidence = [
+    ...(requests.evidence ?? []).slice(0, 3),
+    ...logs,
+    ...describeGroupCalls(store, calls, key),
+  ];
+  yield { summary: summary ?? requests.summary, evidence: [...evidence, ...leaders, owners] };
 }
 
 /** Says so if no configuration that reached the client names the shard's current owner. */
@@ -103,25 +103,21 @@ function describeProgress(store: ShardRun, group: Group): Evidence | Sentence {
     const [{ from, to }] = same;
     return say('move', { shards: same.map(({ shard }) => shard), from: ownerName(from), to: ownerName(to) });
   });
-  return noteAt(
-    last.entry,
-    say(moves.length === 0 ? 'last configuration' : 'last moves', { id, number, moves }),
-  );
+  const values = { id, number, moves };
+  return noteAt(last.entry, say(moves.length === 0 ? 'last configuration' : 'last moves', values));
 }
 
-/** Shows the leader's own view, and where its state came from if that wasn't the log. */
-function describeLeader(store: ShardRun, group: Group): (Evidence | Sentence | undefined | false)[] {
+/** Shows a change of leader, and where the leader's state came from if that wasn't the log. */
+function describeLeader(store: ShardRun, group: Group): (Evidence | undefined | false)[] {
   const leader = leaderAt(store.run, group.servers);
   if (leader === undefined) return [];
   const { node, term } = leader;
-  const fields = store.inspected(node).slice(0, 5);
   const restored = restoresOf(store, { node, atMs: store.run.endMs }).at(-1);
   // A new leader has to take over its predecessor's work.
   const isNew = leader.atMs > (store.latestOf(group)?.entry.atMs ?? Infinity);
   return [
     isNew && noteAt(leader, say('new leader', { node, id: group.id, term })),
     restored && noteAt(restored, describeRestore(store, restored)),
-    fields.length > 0 && say('inspected', { node, fields }),
   ];
 }
 

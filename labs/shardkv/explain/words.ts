@@ -14,9 +14,7 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'old configuration':
     '{node} still looks for shard {shard} by configuration {number}, although configuration {latest} has it elsewhere.',
   'group behind':
-    'An operation on {key} never returned: group {id} is stuck at configuration {number}, and that shard moves in configuration {needed}.',
-  'missed a transaction': "{operation} didn't see what {transaction} wrote to {key}.",
-  conflict: 'Two writes both replaced version {version} of {key}: {first} and {second}.',
+    'An operation on {key} needs configuration {needed}, but group {id} is stuck at configuration {number}.',
   // The logs.
   skipped:
     "Group {id}'s log has configuration {number} at index {index}, without configuration {previous} before it.",
@@ -28,8 +26,8 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'without the value': ', without the missing value',
   'request arrived': 'The request for {key} reached {node}.',
   'shard arrived': 'Group {id} applied index {index}: shard {shard}, with {write}.',
-  succeeded: '{operation} on {keys, } succeeded.',
-  aborted: '{operation} on {keys, } aborted.',
+  committed: '{operation}, the last operation on {key}, committed.',
+  aborted: '{operation}, the last operation on {key}, aborted.',
   // Stalls.
   'owners of a key': '{key} is in shard {shard}, which went {parts, then }.',
   'owner since': 'to {owner} in configuration {number}',
@@ -38,11 +36,8 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'last moves': 'Group {id} applied its last configuration, {number}, which moves {moves and }.',
   move: 'shard {shards, } from {from} to {to}',
   'new leader': '{node} became the leader of group {id}, in term {term}.',
-  inspected: 'inspect() on {node} shows {fields, }.',
   'no calls between groups': 'No group has called another since {at}.',
   // The controller.
-  returned: '{node} returned configuration {number}.',
-  restarted: '{node} restarted.',
   'change logged': 'The controller applied index {index}: {command}.',
 });
 

@@ -56,10 +56,7 @@ async function bootServer(
   const made = await (group === undefined
     ? controller(scope, peers, deps, options)
     : server(scope, { group: group.id, peers, controllers: [...controllers] }, deps, options));
-  return new Server(
-    below,
-    inspector(made, context.show, (name, shown) => context.peek?.({ kind: 'inspected', name, shown })),
-  );
+  return new Server(below, inspector(made, context.show));
 }
 
 /** Returns the entry file's default export. Throws a one-sentence error if it doesn't fit the contract. */

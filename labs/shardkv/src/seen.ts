@@ -9,10 +9,9 @@ export type ShardSeen =
   | Returned<TransactionsOutput>
   | Asked
   | Told
-  | StatusChanged
-  | Inspected;
+  | StatusChanged;
 
-/** A field of a server's `inspect()` has changed. Only explanations see this. */
+/** @deprecated Explainers find the fields of `inspect()` in `FailedRun.states`. */
 export interface Inspected {
   readonly kind: 'inspected';
   readonly name: string;

@@ -5,7 +5,7 @@ import { cut } from '../trace/bounded.ts';
 import { factsOf, leadOf } from './facts.ts';
 import { describeBatch, stepOf } from './follow/step.ts';
 import { FOLLOW } from './follow/words.ts';
-import { kindsOfKeys, largestFirst, largestPart, MAX_KEY, sharesOf } from './shares.ts';
+import { kindsOfKeys, largestFirst, largestPart, MAX_KEY, sumOf } from './shares.ts';
 import { say } from './words.ts';
 
 /** Says which keys take up the space on the fullest of the disks that the test has just measured. */
@@ -24,19 +24,11 @@ export function diskSpace(run: FailedRun<unknown>): Finding[] {
   if (fullest === undefined) return [];
   const [{ node, key: largest }] = fullest;
   const kindOf = kindsOfKeys(fullest.map(({ key }) => key));
-  const [part = '', ...parts] = sharesOf(
-    largestFirst(fullest, ({ key }) => kindOf(key), weigh),
-    weigh,
-    (same, bytes) => {
-      const values = { bytes, key: cut(same[0].key, MAX_KEY), count: same.length };
-      return same.length > 1
-        ? say('in keys', values)
-        : say('in a key', { ...values, part: largestPart(same[0].value) });
-    },
-  );
-  const nodes = sharesOf(disks, weigh, ([one], amount) =>
-    FOLLOW.say('of a node', { node: one.node, amount }),
-  );
+  const [part = '', ...parts] = largestFirst(fullest, ({ key }) => kindOf(key), weigh).map((same) => {
+    const values = { bytes: sumOf(same, weigh), key: cut(same[0].key, MAX_KEY), count: same.length };
+    return say(same.length > 1 ? 'in keys' : 'in a key', { ...values, part: largestPart(same[0].value) });
+  });
+  const nodes = disks.map((own) => FOLLOW.say('of a node', { node: own[0].node, amount: sumOf(own, weigh) }));
   const write = factsOf(run, 'wrote').findLast(
     (one) => one.node === node && one.entries.some(([key]) => key === largest),
   );
@@ -44,8 +36,8 @@ export function diskSpace(run: FailedRun<unknown>): Finding[] {
   const now = { atMs: run.endMs };
   const evidence = [
     write && stepOf(run, write, describeBatch(write)),
-    parts.length > 0 && FOLLOW.say('also stored', { parts }),
-    disks.length > 1 && FOLLOW.say('by node', { nodes }),
+    parts.length > 0 && FOLLOW.say('also stored', { parts: parts.slice(0, 2) }),
+    disks.length > 1 && FOLLOW.say('by node', { nodes: nodes.slice(0, 6) }),
   ];
   return [{ summary: FOLLOW.say('fullest', { node, part }), evidence, events: [now, now] }];
 }

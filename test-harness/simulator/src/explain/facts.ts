@@ -98,17 +98,6 @@ export function leaderAt(run: Facts, nodes: readonly NodeId[], atMs = Infinity):
   return roles.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
 }
 
-/** Returns the groups of servers that have called each other in these scopes, such as the replicas of each log. */
-export function groupsOf(run: Facts, scopes: readonly string[]): NodeId[][] {
-  const groups = new Map<NodeId, NodeId[]>();
-  for (const { node, to, scope } of factsOf(run, 'sent')) {
-    if (!scopes.includes(scope) || groups.get(node)?.includes(to) === true) continue;
-    const merged = listNodes([node, to].flatMap((one) => groups.get(one) ?? one));
-    for (const member of merged) groups.set(member, merged);
-  }
-  return [...new Set(groups.values())];
-}
-
 /** Removes duplicates and sorts the nodes for a sentence, so that c2 comes before c10. */
 export function listNodes(nodes: readonly NodeId[]): NodeId[] {
   const padded = (node: NodeId): string => node.replace(/\d+/g, (digits) => digits.padStart(6, '0'));

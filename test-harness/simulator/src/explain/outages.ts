@@ -3,7 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../suite/explainer.ts';
 import { formatMs } from '../text/index.ts';
 import { groupBy } from '../trace/group-by.ts';
-import { factsOf, groupsOf, listNodes, perRun, type Facts } from './facts.ts';
+import { factsOf, listNodes, perRun, type Facts } from './facts.ts';
 import { say } from './words.ts';
 
 /** A period in which a node was down or paused, or couldn't send to `peer`. */
@@ -51,75 +51,46 @@ export const outagesOf: (run: Facts) => readonly Outage[] = perRun(({ facts }) =
   return all;
 });
 
-/**
- * Returns the time since which these nodes have all been running, with working links between them. It's Infinity if
- * that isn't so at the end.
- */
-function connectedSince(run: Facts, nodes: readonly NodeId[]): number {
-  return outagesOf(run)
-    .filter(({ node, peer = node }) => nodes.includes(node) && nodes.includes(peer))
-    .reduce((since, { toMs }) => Math.max(since, toMs), 0);
-}
-
 /** Returns the members of a group that can exchange messages with a majority of it at the end. */
 export function withMajority(run: Facts, group: readonly NodeId[]): NodeId[] {
-  return group.filter(
-    (node) => 2 * group.filter((peer) => connectedSince(run, [node, peer]) < Infinity).length > group.length,
-  );
+  const open = outagesOf(run).filter(({ toMs }) => toMs === Infinity);
+  const isLinked = (pair: readonly NodeId[]): boolean =>
+    !open.some(({ node, peer = node }) => pair.includes(node) && pair.includes(peer));
+  return group.filter((node) => 2 * group.filter((peer) => isLinked([node, peer])).length > group.length);
 }
 
-/** After a timeout, says which nodes and groups are down, paused or cut off, and for how long. */
+/** After a timeout, says which nodes are down, paused or cut off, and for how long. */
 export function stateOfTheWorld(run: FailedRun<unknown>): Finding[] {
   if (run.violation.kind !== 'liveness') return [];
   const nodes = listNodes(factsOf(run, 'boot').map(({ node }) => node));
   const open = outagesOf(run).filter(({ toMs }) => toMs === Infinity);
-  if (open.length === 0) return [];
   const stopped = open.filter(({ kind }) => kind !== 'cut');
   const running = nodes.filter((node) => !stopped.some((outage) => outage.node === node));
-  const groups = groupsOf(run, run.replicationScopes ?? []);
   const parts = [
     ...groupBy(stopped, ({ kind, fromMs }) => `${kind} ${fromMs}`).map((same) =>
       say(same[0].kind === 'down' ? 'down' : 'paused', valuesOf(same, run.endMs)),
     ),
-    ...describeCuts(open, running, run.endMs),
+    ...describeCuts(open, running, run.endMs).slice(0, MAX_CUTS),
   ];
-  const lost = groups.filter((group) => groups.length > 1 && withMajority(run, group).length === 0);
-  const faults = parts.length > 0 && say('at the end', { parts });
-  return [{ evidence: [faults, ...lost.map((group) => say('no majority', { group }))] }];
+  return parts.length === 0 ? [] : [{ evidence: [say('at the end', { parts })] }];
 }
 
+/** Nodes that can't send to the same peers are one side of a partition. The smaller side stands for both. */
 function describeCuts(open: readonly Outage[], running: readonly NodeId[], endMs: number): Sentence[] {
   const cuts = open.filter(({ node, peer = '' }) => running.includes(node) && running.includes(peer));
-  const linksOf = (one: NodeId): Outage[] => cuts.filter(({ node, peer }) => node === one || peer === one);
-  const alone = running.filter(
-    (node) => running.length > 2 && linksOf(node).length === 2 * (running.length - 1),
-  );
-  const isolations = alone.flatMap((node) =>
-    linksOf(node)
-      .slice(-1)
-      .map((last) => ({ ...last, node })),
-  );
-  const rest = cuts.filter(({ node, peer = '' }) => !alone.includes(node) && !alone.includes(peer));
-  const isMutual = ({ node, peer }: Outage): boolean =>
-    rest.some((one) => one.node === peer && one.peer === node);
   const peersOf = (own: readonly Outage[]): NodeId[] => listNodes(own.map(({ peer = '' }) => peer));
-  const senders = groupBy(rest, (cut) => `${cut.node} ${isMutual(cut)}`);
-  const parts = groupBy(isolations, ({ fromMs }) => fromMs).map((same) =>
-    say('isolated', valuesOf(same, endMs)),
-  );
+  const senders = groupBy(cuts, ({ node }) => node).sort((a, b) => b.length - a.length);
   const told = new Set<string>();
-  for (const side of groupBy(senders, (own) => `${peersOf(own).join()} ${isMutual(own[0])}`)) {
-    const links = side.flat();
-    if (links.every(({ node, peer }) => told.has(`${peer} ${node}`))) continue;
+  return groupBy(senders, (own) => peersOf(own).join()).flatMap((side) => {
+    const links = side.flat().filter(({ node, peer }) => !told.has(`${peer} ${node}`));
+    if (links.length === 0) return [];
     for (const { node, peer } of links) told.add(`${node} ${peer}`);
-    parts.push(
-      say(isMutual(side[0][0]) ? 'partitioned' : 'one way', {
-        ...valuesOf(links, endMs),
-        peers: peersOf(links),
-      }),
+    const isMutual = links.every((link) =>
+      cuts.some(({ node, peer }) => node === link.peer && peer === link.node),
     );
-  }
-  return parts.length > MAX_CUTS ? [...parts.slice(0, MAX_CUTS), say('more cuts', {})] : parts;
+    const id = !isMutual ? 'one way' : side[0].length === running.length - 1 ? 'isolated' : 'partitioned';
+    return say(id, { ...valuesOf(links, endMs), peers: peersOf(links) });
+  });
 }
 
 function valuesOf(outages: readonly Outage[], endMs: number): { nodes: NodeId[]; time: string } {

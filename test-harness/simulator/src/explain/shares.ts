@@ -6,9 +6,6 @@ import { showPath } from './store/data.ts';
 import { membersOf } from './values.ts';
 import { say } from './words.ts';
 
-/** How many of the largest shares a sentence lists. */
-const MAX_SHARES = 3;
-
 /** If a folder has more kinds of keys than this, they count as one kind. */
 const MAX_KINDS = 6;
 
@@ -23,17 +20,6 @@ export function largestFirst<T>(
 ): [T, ...T[]][] {
   const groups = groupBy(items, keyOf).map((group) => ({ group, amount: sumOf(group, weigh) }));
   return groups.sort((a, b) => b.amount - a.amount).map(({ group }) => group);
-}
-
-/** Describes the first few groups, and sums up the rest. */
-export function sharesOf<T>(
-  groups: readonly [T, ...T[]][],
-  weigh: (item: T) => number,
-  describe: (group: [T, ...T[]], amount: number) => Sentence,
-): Sentence[] {
-  const named = groups.slice(0, MAX_SHARES).map((group) => describe(group, sumOf(group, weigh)));
-  const amount = sumOf(groups.slice(MAX_SHARES).flat(), weigh);
-  return amount === 0 ? named : [...named, say('rest', { amount })];
 }
 
 /** Returns a function that gives similar disk keys one name: `log/#` for numbered keys, or `cart/*` for a folder. */

@@ -70,7 +70,7 @@ export const EXPLAIN = sentences('explain', {
   'after/returned': ' when {name} returned',
   'after/failed': ' when {name} failed',
   'after/reply': ' when {to} replied {reply} to {name}',
-  overtook: 'That request overtook the one before it, so they arrived out of order.',
+  'out of order': '; that request overtook the one before it',
   // The state of the world.
   'at the end': 'Faults at the end: {parts; }.',
   down: '{nodes, } down for {time}',
@@ -78,15 +78,12 @@ export const EXPLAIN = sentences('explain', {
   isolated: '{nodes, } cut off for {time}',
   partitioned: '{nodes, } cut off from {peers, } for {time}',
   'one way': 'messages from {nodes, } to {peers, } blocked for {time}',
-  'more cuts': 'more links cut',
-  'no majority': 'The group {group, } has no working majority.',
   // A value on the disks.
   'on disks': '{value} is now on disk on {nodes, }.',
   'on no disk': '{value} is no longer on any disk.',
   'many keys': '{count} keys, from "{first}" to "{last}"',
   // What an amount consists of.
   partial: 'These figures leave out some messages, because there were too many to record.',
-  rest: '{amount} in the rest',
   'in a key': '{bytes} bytes in "{key}"{part}',
   'in keys': '{bytes} bytes in {count} keys such as "{key}"',
   'in a field': ', of which {bytes} are in {path}',

@@ -1,7 +1,9 @@
 import type { Sentence } from '@lockstep/sentences';
+import { describeCalls, kindsOfCalls } from '../explain/calls.ts';
 import { explainPending } from '../explain/store/requests.ts';
 import { explainAnswer, explainDivergence } from '../explain/store/servers.ts';
 import type { Finding } from '../suite/explainer.ts';
+import type { Sent } from '../trace/record.ts';
 
 function sentencesOf({ summary, evidence = [] }: Finding): Sentence[] {
   return [summary, ...evidence].flatMap((one) => (!one ? [] : 'sentence' in one ? one.sentence : one));
@@ -18,3 +20,7 @@ export const describeDivergence = (...args: Parameters<typeof explainDivergence>
 /** @deprecated Use `explainPending`. */
 export const describePending = (...args: Parameters<typeof explainPending>): Sentence[] =>
   sentencesOf(explainPending(...args));
+
+/** @deprecated Use `outcomesOf`. */
+export const describeOutcomes = (calls: readonly Sent[]): Sentence[] =>
+  kindsOfCalls(calls).map(describeCalls);

@@ -371,7 +371,7 @@ describe('an exceeded bound', () => {
       world.bound('bytes', world.diskBytes('n2'), { atMost: 5, of: 'disk' });
     });
     expect(said.join()).toMatch(
-      /n2's disk is \d{4} bytes in "state", of which \d{4} are in \.results \(300 items\).* \d\d bytes in 2 keys such as/,
+      /n2's disk is \d{4} bytes in "state", of which \d{4} are in \.results \(300 items\).* \d\d bytes in 2 keys/,
     );
   });
 });

@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { changeMadeBy, fieldsReadAt } from '../../src/explain/follow/fields.ts';
-import { historyOf, historyOfInput, lastHandover, lostReplies } from '../../src/explain/index.ts';
+import { historyOf, lastHandover, lostReplies } from '../../src/explain/index.ts';
 import type { Explainer } from '../../src/explain/index.ts';
 import { describeFailure } from '../../src/failure/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
@@ -12,7 +12,6 @@ import { toyImplementation, toyRun, type ToyNode } from '../world/toy.ts';
 interface Files {
   append(args: { path: string; bytes: Uint8Array }): Promise<void>;
   rename(args: { path: string; to: string }): Promise<void>;
-  read(args: { path: string }): Promise<Uint8Array>;
 }
 
 interface Stage {
@@ -45,7 +44,7 @@ async function rowsOf(act: (stage: Stage) => Promise<unknown>, explainer?: Expla
     await world.sleep(9_000);
     world.fail({ kind: 'safety', property: 'output', message: 'wrong' });
   };
-  const handlers = { append: () => undefined, rename: () => undefined, read: () => Uint8Array.of(1) };
+  const handlers = { append: () => undefined, rename: () => undefined };
   const describeStack = (): string => 'at read (a.ts:12:1)';
   const implementation = { ...toyImplementation(() => ({})), calls, describeStack };
   const { verdict } = await runSimulation(
@@ -95,17 +94,6 @@ describe("a file's history", () => {
       append,
       'n1 called files.rename("tmp", "out").',
     ]);
-  });
-
-  it('is shown for the input that two attempts wrote, and not for the last one read', async () => {
-    const act = async (stage: Stage): Promise<void> => {
-      await twoAttempts(stage);
-      await stage.files.append({ path: 'sound', bytes });
-      for (const path of ['tmp', 'sound']) await stage.files.read({ path });
-    };
-    const rows = await rowsOf(act, (run) => historyOfInput(run, { node: 'n1', atMs: run.endMs }));
-    expect(rows.join()).toMatch(/append\("tmp".*read\("tmp"/);
-    expect(rows.join()).not.toContain('sound');
   });
 });
 

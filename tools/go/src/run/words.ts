@@ -52,9 +52,8 @@ const ENGLISH = {
   won: '{node} became the leader of term {term}.',
   'test Raft first': 'Run the tests of the raft lab first.',
   'write replaced': '{node} said that {write} succeeded, but a later leader replaced that entry.',
-  'sent the entry': '{node}, the leader of term {term}, sent {write} at index {index}.',
-  'sent another': '{node}, the leader of term {term}, sent another entry at index {index}.',
-  'snapshot arrived': '{node} received a snapshot up to index {index}.',
+  'snapshot arrived': "{node} received {from}'s snapshot.",
+  restarted: '{node} restarted.',
   'speed/slow': 'A Put took {ms} ms on average, and the limit is {limit} ms.',
   'log size/large':
     "{node}'s Raft state takes at least {bytes} bytes in gob, and the limit is {limit}, with maxraftstate = {max}.",

@@ -9,11 +9,9 @@ import type { Stamp, Threw } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
 import { describeMessage, fateOf, IN_FLIGHT_MS, MAX_QUOTED, methodOf } from '../calls.ts';
 import { factsOf, messageAt, restartOf, rolesOf } from '../facts.ts';
-import { findPart } from '../store/data.ts';
 import { isNested, quote } from '../values.ts';
 import { say } from '../words.ts';
 import { changeMadeBy, fieldsReadAt } from './fields.ts';
-import { historyOfInput } from './history.ts';
 import { noteAt, stepOf } from './step.ts';
 import { FOLLOW } from './words.ts';
 
@@ -29,6 +27,7 @@ const TITLES = {
 /** How many changes of fields a report lists. */
 const MAX_CHANGES = 4;
 
+/** The report shows this many lines around the failing one anyway. */
 const NEARBY_LINES = 4;
 
 type Moment = Pick<Stamp, 'node' | 'atMs'>;
@@ -69,7 +68,7 @@ function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[]
     return shown.length > 0 ? shown : executedChanges(run, index, { ...at, line: frames[0] ?? 0 }, name);
   });
   const evidence = [...changes.slice(0, MAX_CHANGES), describeRoleChange(run, at), describeTrigger(run, at)];
-  return [{ evidence }, ...(changes.length === 0 || hasJustRead(run, at) ? historyOfInput(run, at) : [])];
+  return [{ evidence }];
 }
 
 /** State that belongs to one role is often missing or outdated just after the role has changed. */
@@ -79,13 +78,6 @@ function describeRoleChange(run: FailedRun<unknown>, { node, atMs }: Moment): Ev
   if (role === undefined || atMs - role.atMs > IN_FLIGHT_MS || restartOf(run, node, role.atMs, atMs))
     return undefined;
   return noteAt(role, FOLLOW.say(role.isLeader ? 'elected' : 'stepped down', { node, term: role.term }));
-}
-
-function hasJustRead({ waits = [] }: FailedRun<unknown>, { node, atMs }: Moment): boolean {
-  const { kind, call } = waits.findLast((wait) => wait.node === node && wait.ended?.atMs === atMs) ?? {};
-  return (
-    kind === 'device' || findPart(call?.reply?.value, (part) => part instanceof Uint8Array) !== undefined
-  );
 }
 
 /** Reads a field's last change from the node's visible state. For a list, that is the last time it got shorter. */
@@ -101,21 +93,15 @@ function shownChanges(
       where === node && value !== null && atUs / 1000 >= bootMs && atUs / 1000 <= atMs && pattern.test(state),
   );
   return groupBy(own, ([, , , state]) => state).flatMap((all): (Evidence | Sentence)[] => {
-    const steps = all.map(([event, atUs, , , value], i) => ({
-      at: { node, event, atMs: atUs / 1000, during: messageAt(run, node, atUs / 1000) },
-      before: cut(all[i - 1]?.[4] ?? '', MAX_QUOTED),
-      after: cut(value ?? '', MAX_QUOTED),
-    }));
     const field = all[0][3].slice(all[0][3].indexOf('/') + 1);
-    const step = steps.findLast(({ before, after }) => Number(after) < Number(before)) ?? steps.at(-1);
-    if (step === undefined) return [];
-    const { at, before, after } = step;
-    if (steps.length === 1)
-      return after === 'nil' ? [FOLLOW.say('unchanged', { node, name: field, value: after })] : [];
-    const last = field.startsWith('len(') || step === steps.at(-1) ? [] : steps.slice(-1);
-    return [{ at, before, after }, ...last].map(({ at: when, ...values }) =>
-      stepOf(run, when, FOLLOW.say('changed to', { node, name: field, ...values })),
-    );
+    const shrunk = all.findLastIndex(([, , , , value], i) => Number(value) < Number(all[i - 1]?.[4]));
+    const position = shrunk > 0 ? shrunk : all.length - 1;
+    const [event, atUs, , , value] = all[position] ?? all[0];
+    const [before, after] = [all[position - 1]?.[4], value].map((text) => cut(text ?? '', MAX_QUOTED));
+    const values = { node, name: field, before: before ?? '', after: after ?? '' };
+    if (position === 0) return value === 'nil' ? [FOLLOW.say('still nil', values)] : [];
+    const at = { node, event, atMs: atUs / 1000, during: messageAt(run, node, atUs / 1000) };
+    return [stepOf(run, at, FOLLOW.say('changed to', values))];
   });
 }
 
@@ -137,7 +123,7 @@ function executedChanges(
       if (!kinds.has(id)) kinds.set(id, changeMadeBy(index.textOf(id), name));
       const kind = kinds.get(id);
       if (kind === undefined || rows.has(kind) || partly.includes(id)) continue;
-      // The report shows the lines around the failing one anyway, and every constructor sets its fields.
+      // Every constructor sets its fields.
       if (Math.abs(id - line) <= NEARBY_LINES || (kind === 'changed' && at.atMs === bootMs)) continue;
       const during = messageAt(run, node, at.atMs);
       const row = stepOf(run, { ...at, during }, FOLLOW.say(kind, { node, name }));
@@ -155,12 +141,9 @@ function describeRejection({ endMs, waits = [] }: FailedRun<unknown>, node: Node
   const hasFailed =
     call === undefined ? error !== undefined : fateOf(call) !== 'answered' || call.reply?.error !== undefined;
   if (wait === undefined || line === undefined || !hasFailed) return undefined;
-  const values = {
-    node,
-    name: call === undefined ? (wait.name ?? '') : methodOf(call),
-    at: formatMs((call ?? wait).atMs),
-  };
-  return { at: { node, atMs: endMs }, line, sentence: say('just failed', { ...values, place: '' }) };
+  const name = call === undefined ? (wait.name ?? '') : methodOf(call);
+  const sentence = say('just failed', { node, name, at: formatMs((call ?? wait).atMs), place: '' });
+  return { at: { node, atMs: endMs }, line, sentence };
 }
 
 /** A service's command says more than the Raft message that happened to commit it. */

@@ -34,7 +34,9 @@ const KEYWORDS = ['for', 'if', 'const', 'let', '_'];
 /** Says whether a line of TypeScript removes something from a field of `this`, or changes it in another way. */
 export function changeMadeBy(code: string, name: string): 'shrank' | 'changed' | undefined {
   const field = `this(?:\\.#?\\w+)*\\.#?${name}\\b`;
-  const removal = `delete ${field}|${field}(?:\\.(?:delete|clear|splice|pop|shift)\\(|\\.length (?:-?=) | = .*\\.(?:slice|filter)\\(| = (?:undefined|new |\\[\\]|\\{\\}))`;
-  const change = `${field}(?:\\[[^\\]]*\\]+|\\.\\w+)*(?:\\.(?:push|unshift|set|add)\\(|\\+\\+|--| (?:[-+]|\\?\\?|\\|\\|)?= )|(?:\\+\\+|--)${field}`;
+  const emptied = / = (?:undefined|new |\[\]|\{\}|.*\.(?:slice|filter)\()/.source;
+  const removal = `delete ${field}|${field}(?:\\.(?:delete|clear|splice|pop|shift)\\(|\\.length -?= |${emptied})`;
+  const update = /\.(?:push|unshift|set|add)\(|\+\+|--| (?:[-+]|\?\?|\|\|)?= /.source;
+  const change = `${field}(?:\\[[^\\]]*\\]+|\\.\\w+)*(?:${update})|(?:\\+\\+|--)${field}`;
   return new RegExp(removal).test(code) ? 'shrank' : new RegExp(change).test(code) ? 'changed' : undefined;
 }

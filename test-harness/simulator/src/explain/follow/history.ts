@@ -3,11 +3,10 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Fact, Origin, Sent, Stamp, Used } from '../../trace/record.ts';
+import type { Fact, Origin, Used } from '../../trace/record.ts';
 import { MAX_QUOTED, methodOf } from '../calls.ts';
 import { describeHolders, describeKeyChange, movesOf } from '../copies.ts';
 import { factsOf, leadOf, type Facts } from '../facts.ts';
-import { leavesOf } from '../store/data.ts';
 import { contains, fieldsOf, quote } from '../values.ts';
 import { asSentence, describeBatch, describeUse, noteAt, requestBehind, stepOf } from './step.ts';
 import { say } from './words.ts';
@@ -160,46 +159,12 @@ function arrivals({ facts }: Facts, text: string, value: string | Sentence): Ste
   });
 }
 
-/**
- * Lists the history of a file that a node's current task has read, itself or through a request. A file that two
- * tasks or attempts have written comes first, and otherwise the file that was read last.
- */
-export function historyOfInput(run: Facts, { node, atMs }: Pick<Stamp, 'node' | 'atMs'>): Finding[] {
-  const appends = factsOf(run, 'used').filter(
-    (use) => isChange(use) && fieldsOf(use.args).some(([, value]) => value instanceof Uint8Array),
-  );
-  const writers = new Map(
-    groupBy(appends, (use) => pathsIn(use)[0]).map((same) => [
-      pathsIn(same[0])[0] ?? '',
-      groupBy(same, (use) => use.node).some(
-        (own) => new Set(own.map((use) => requestBehind(run, use))).size > 1,
-      ),
-    ]),
-  );
-  const reads = run.facts.filter(
-    (fact): fact is Used | Sent =>
-      fact.node === node &&
-      fact.atMs <= atMs &&
-      (fact.kind === 'sent' || (fact.kind === 'used' && !isChange(fact))),
-  );
-  const inputsOf = (read: Used | Sent): string[] =>
-    leavesOf(read.kind === 'sent' ? read.value : read.args).flatMap(({ value }) =>
-      typeof value === 'string' && writers.has(value) ? value : [],
-    );
-  const last = reads.findLast((read) => inputsOf(read).length > 0);
-  if (last === undefined) return [];
-  const task = requestBehind(run, last);
-  const paths = reads.filter((read) => requestBehind(run, read) === task).flatMap(inputsOf);
-  const path = paths.findLast((one) => writers.get(one)) ?? paths.at(-1) ?? '';
-  return historyOf(run, path, { untilMs: atMs });
-}
-
-/** Follows the value of a {@link LostValue} lead across the disks, and says which of them still have it. */
+/** Follows the value of a {@link LostValue} lead, and says which disks still have it. */
 export function lostValue(run: FailedRun<unknown>): Finding[] {
   const lead = leadOf<LostValue>(run, 'lost');
   if (lead === undefined) return [];
   const { text, name = text } = lead;
   const moves = movesOf(run, text);
-  const history = historyOf(run, text, { name, only: ({ kind }) => kind === 'wrote', most: 3 });
+  const history = historyOf(run, text, { name, most: 4 });
   return moves.length === 0 ? history : [...history, { evidence: [describeHolders(moves, name)] }];
 }

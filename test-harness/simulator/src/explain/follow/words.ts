@@ -46,12 +46,11 @@ export const FOLLOW = sentences('follow', {
   repeated: '{count} of the {total} {method} calls from {from, } repeated an earlier request.',
   retried:
     '{count} of the {total} {method} calls from {from, } were retries of a request that was refused or lost.',
-  writes: '{nodes, } wrote "{keys}" {count} times.',
-  rest: 'The other kinds add up to {amount}.',
-  example: 'For example, {from} sent {request} to {to}',
-  typical: 'A typical {method} message has {bytes} bytes{part}.',
+  writes: '{nodes, } wrote "{keys}" {count} times',
+  example: 'For example, {from} sent {request} to {to}{size}',
+  'typical size': ' (the larger of request and reply has {bytes} bytes{part})',
   fullest: "The largest part of {node}'s disk is {part}.",
-  'also stored': 'The rest is {parts; }.',
+  'also stored': 'The next largest: {parts; }.',
   'by node': 'Bytes on each disk: {nodes, }.',
   // Crashes.
   changed: '{node} changed {name} here',
@@ -59,7 +58,7 @@ export const FOLLOW = sentences('follow', {
   'changed to': "{node}'s {name} changed from {before} to {after}",
   elected: '{node} became the leader of term {term}.',
   'stepped down': '{node} stepped down, in term {term}.',
-  unchanged: "{node}'s {name} has been {value} since it booted.",
+  'still nil': "{node}'s {name} has been nil since it booted.",
 });
 
 export const { say } = FOLLOW;

@@ -1,15 +1,11 @@
 import type { Versioned } from '@lockstep/linearizability';
-import { replay, statesSince, type Mismatch } from './replay.ts';
 import { keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
 
 /** An operation with a wrong result, and the write that it shows too often or not at all. */
 export interface Anomaly {
   readonly key: string;
   readonly operation: Operation;
-  readonly mismatch?: Mismatch;
   readonly repeated?: Operation | undefined;
-  /** True if a read proves that the repeated write took effect only once. */
-  readonly isOnce?: boolean;
   /** True if only a version suggests that the write was repeated, and no value shows it. */
   readonly isGuess?: boolean;
   readonly missed?: Operation | undefined;
@@ -27,85 +23,46 @@ export function namedOperations({ operations, run }: StoreRun): Operation[] {
   );
 }
 
-/** Finds the first wrong result by replaying the log. If that isn't possible, it compares the clients' results. */
+/** Finds the write that one of the violation's operations gets wrong, from the clients' results. */
 export function findAnomaly(store: StoreRun): Anomaly | undefined {
   const named = store.run.violation.kind === 'safety' ? namedOperations(store) : [];
-  const keys = new Set(named.flatMap(({ input }) => keysOf(input)));
-  const mismatches = replay(store);
-  const mismatch = mismatches.find(({ key }) => keys.has(key)) ?? mismatches[0];
-  if (mismatch !== undefined) return fromLog(store, mismatch);
-  for (const operation of named)
-    for (const key of keysOf(operation.input)) {
-      const writes = writesTo(store, key);
-      const entry = entryOf(operation, key);
-      const twice = writes.filter((write) => isTwiceIn(write, entry));
-      const repeated =
-        twice.find((write) => valueOf(write, key) === store.run.violation.phrase?.values['token']) ??
-        twice[0];
-      const missed =
-        repeated === undefined
-          ? (missedBy(operation, key, writes) ?? uncounted(operation, key, writes))
-          : undefined;
-      if (repeated !== undefined || missed !== undefined) return { key, operation, repeated, missed };
-    }
-  return undefined;
+  const found = named.flatMap((operation) =>
+    keysOf(operation.input).map((key): Anomaly => {
+      const writes = store.operations.filter(({ input }) => writesOf(input).some((one) => one.key === key));
+      const value = entryOf(operation, key)?.value ?? '';
+      const surplus = writes.filter((write) => isSurplusIn(value, write));
+      const token = store.run.violation.phrase?.values['token'];
+      const repeated = surplus.find((write) => valueOf(write, key) === token) ?? surplus[0];
+      if (repeated !== undefined) return { key, operation, repeated };
+      const missed = missedBy(operation, key, writes) ?? uncounted(operation, key, writes);
+      if (missed !== undefined) return { key, operation, missed };
+      return { key, operation, repeated: suspectedCopy(operation, key, writes), isGuess: true };
+    }),
+  );
+  return found.find(({ isGuess }) => isGuess !== true) ?? found.find(({ repeated }) => repeated);
 }
 
-function fromLog(store: StoreRun, mismatch: Mismatch): Anomaly {
-  const { key, operation, expected, state } = mismatch;
-  const found = { key, operation, mismatch };
-  if (expected === undefined) return found;
-  const entry = entryOf(operation, key);
+/** True if a value has an append twice, or has a write that was sent again after its rejection. */
+function isSurplusIn(value: string, { input, output, copies }: Operation): boolean {
+  if (!('value' in input) || input.value === '') return false;
+  if (output === false) return value === input.value && copies.length > 1;
+  return input.op === 'append' && value.split(input.value).length > 2;
+}
+
+/** If an operation found a version that too few writes could have made, returns the write that was copied last. */
+function suspectedCopy(
+  operation: Operation,
+  key: string,
+  writes: readonly Operation[],
+): Operation | undefined {
   const endMs = operation.returned?.atMs ?? 0;
-  const writes = writesTo(store, key).filter(
-    ({ copies: [first] }) => first !== undefined && first.atMs <= endMs,
-  );
-  const lastCopyMs = ({ copies }: Operation): number =>
-    copies.slice(1).findLast(({ atMs }) => atMs <= endMs)?.atMs ?? -1;
-  const copied = writes
-    .filter((write) => lastCopyMs(write) >= 0)
-    .sort((a, b) => lastCopyMs(b) - lastCopyMs(a));
-  const [actual, due] = [versionIn(operation.output), versionIn(expected)];
-  if (actual === undefined || due === undefined)
-    return { ...found, repeated: copied.find((write) => write === operation), isGuess: true };
-  if (actual > due) {
-    const later =
-      entry ??
-      store.operations
-        .filter(({ called }) => called.atMs >= endMs)
-        .map((one) => entryOf(one, key))
-        .find(Boolean);
-    const isBack = (write: Operation): boolean =>
-      entry?.value.startsWith(valueOf(write, key)) === true && !state.value.includes(valueOf(write, key));
-    const shown = [...copied, ...writes].find((write) => isTwiceIn(write, later)) ?? copied.find(isBack);
-    const proven = shown ?? copied.find((write) => write === operation);
-    // Otherwise we name a duplicate only if no other has come since the last correct version.
-    const checkedMs =
-      writes.findLast((write) => typeof write.output === 'number' && (write.returned?.atMs ?? endMs) < endMs)
-        ?.called.atMs ?? 0;
-    const [only, rival] = copied.filter((write) => lastCopyMs(write) >= checkedMs);
-    const isOnce = proven?.input.op === 'append' && later?.value.split(proven.input.value).length === 2;
-    return {
-      ...found,
-      repeated: proven ?? (rival === undefined ? only : undefined),
-      isOnce,
-      isGuess: shown === undefined,
-    };
-  }
-  const made = statesSince(state, 0)
-    .filter(({ result, write }) => typeof result === 'number' && write !== operation)
-    .reverse();
-  const base = Math.max(
-    0,
-    made.findLastIndex(({ write }) => write?.input.op !== 'append'),
-  );
-  const missed =
-    entry === undefined
-      ? made.find(({ version }) => version === actual)
-      : made
-          .slice(base)
-          .find(({ write }) => write !== undefined && !entry.value.includes(valueOf(write, key)));
-  return { ...found, missed: missed?.write };
+  const copyMs = ({ copies }: Operation): number =>
+    copies.slice(1).findLast(({ atMs }) => atMs <= endMs)?.atMs ?? 0;
+  if (writes.includes(operation) && copyMs(operation) > 0) return operation;
+  const possible = writes.filter(({ called, output }) => called.atMs <= endMs && output !== false);
+  const version = entryOf(operation, key)?.version ?? versionIn(operation.output) ?? 0;
+  const copied = possible.filter(copyMs).sort((a, b) => copyMs(b) - copyMs(a));
+  return version > possible.length ? copied[0] : undefined;
 }
 
 /** Returns a write that an operation had to see: it had returned earlier, or the operation saw another part of it. */
@@ -135,16 +92,22 @@ function missedBy(operation: Operation, key: string, writes: readonly Operation[
   });
 }
 
-/** If more writes had succeeded than the version that an operation found, returns the last one. */
+/** Returns the other write that made a write's version, or else the last one that its version doesn't count. */
 function uncounted(operation: Operation, key: string, writes: readonly Operation[]): Operation | undefined {
   const { output, called } = operation;
+  // Some Go stores have no versions, and report 1 for every write.
+  const made = (write: Operation): number | undefined =>
+    hasSucceeded(write) ? versionMade(write, key) : undefined;
+  const version =
+    writes.includes(operation) && (output !== 1 || operation.copies.length > 0) && made(operation);
+  const twin = version ? writes.find((write) => write !== operation && made(write) === version) : undefined;
   const found = typeof output === 'number' ? output - 1 : entryOf(operation, key)?.version;
   const earlier = writes
     .filter((write) => hasSucceeded(write) && (write.returned?.atMs ?? Infinity) <= called.atMs)
     .sort((a, b) => (a.returned?.atMs ?? 0) - (b.returned?.atMs ?? 0));
-  if (found === undefined || found >= earlier.length) return undefined;
+  if (found === undefined || found >= earlier.length) return twin;
   // A transaction returns no version, so this count is the only sign that one was lost.
-  return earlier.findLast(({ input }) => input.op === 'transact');
+  return earlier.findLast(({ input }) => input.op === 'transact') ?? twin;
 }
 
 function hasSucceeded({ output }: Operation): boolean {
@@ -163,10 +126,6 @@ export function versionMade(write: Operation, key: string): number | undefined {
   return before === undefined ? undefined : before + 1;
 }
 
-function writesTo({ operations }: StoreRun, key: string): Operation[] {
-  return operations.filter(({ input }) => writesOf(input).some((write) => write.key === key));
-}
-
 /** Returns the value that an operation writes to a key. */
 export function valueOf({ input }: Operation, key: string): string {
   return writesOf(input).findLast((write) => write.key === key)?.value ?? '';
@@ -182,8 +141,4 @@ function entryOf({ input, output }: Operation, key: string): Versioned | undefin
 function versionIn(output: Operation['output']): number | undefined {
   if (typeof output === 'number') return output;
   return typeof output === 'object' && 'version' in output ? output.version : undefined;
-}
-
-function isTwiceIn({ input }: Operation, entry: Versioned | undefined): boolean {
-  return input.op === 'append' && input.value !== '' && (entry?.value.split(input.value).length ?? 0) > 2;
 }

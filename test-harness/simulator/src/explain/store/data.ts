@@ -1,6 +1,5 @@
 /* Students design their own messages, commands and snapshots. These functions search such data by value. */
 import { cut } from '../../trace/bounded.ts';
-import { OMITTED } from '../../trace/record.ts';
 import { isNested, membersOf } from '../values.ts';
 
 /** A part of a larger value, with the field names and positions that lead to it. */
@@ -56,34 +55,16 @@ export function showPath(path: Part['path']): string {
 /** Returns equal texts for equal data. It ignores the order of fields, and of lists such as a Map's entries. */
 export function fingerprint(data: unknown): string {
   if (!isNested(data)) return typeof data === 'string' ? JSON.stringify(data) : String(data);
-  if (!Array.isArray(data))
-    return `{${membersOf(data)
-      .map(([name, member]) => `${name}:${fingerprint(member)}`)
-      .sort()
-      .join()}}`;
-  const items = data.map(fingerprint);
-  return `[${(data.every(isNested) ? items.sort() : items).join()}]`;
+  const isList = Array.isArray(data);
+  const items = membersOf(data).map(([name, member]) => (isList ? '' : `${name}:`) + fingerprint(member));
+  return isList ? `[${(data.every(isNested) ? items.sort() : items).join()}]` : `{${items.sort().join()}}`;
 }
 
-/** Returns one difference for each field in which two values differ. */
-export function differences(
-  one: unknown,
-  other: unknown,
-): { path: Part['path']; one: unknown; other: unknown }[] {
-  if (fingerprint(one) === fingerprint(other)) return [];
-  if (!isNested(one) || !isNested(other)) return [{ path: [], one, other }];
-  if (Array.isArray(one) && Array.isArray(other) && one.length !== other.length) {
-    const onlyIn = (items: unknown[], others: unknown[]): unknown[] => {
-      const prints = new Set(others.map(fingerprint));
-      const own = items.filter((item) => !prints.has(fingerprint(item))).slice(0, 1);
-      return own.length < items.length ? [...own, OMITTED] : own;
-    };
-    return [{ path: [], one: onlyIn(one, other), other: onlyIn(other, one) }];
-  }
-  const [own, theirs] = [new Map(membersOf(one)), new Map(membersOf(other))];
-  return [...new Set([...own.keys(), ...theirs.keys()])].flatMap((step) =>
-    differences(own.get(step), theirs.get(step))
-      .slice(0, 1)
-      .map((found) => ({ ...found, path: [step, ...found.path] })),
-  );
+/** Puts lists such as a Map's entries into one order. */
+export function sorted(data: unknown): unknown {
+  if (!isNested(data)) return data;
+  if (!Array.isArray(data))
+    return Object.fromEntries(membersOf(data).map(([name, one]) => [name, sorted(one)]));
+  const items = data.map(sorted);
+  return data.every(isNested) ? items.sort((a, b) => (fingerprint(a) < fingerprint(b) ? -1 : 1)) : items;
 }

@@ -1,92 +1,87 @@
 /* How a clerk's requests identify it and its writes. Students choose the fields, so we find them by their values. */
 import type { Sentence } from '@lockstep/sentences';
-import type { Evidence, Finding } from '../../suite/explainer.ts';
+import type { Finding } from '../../suite/explainer.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import { quote } from '../values.ts';
+import { contains, quote } from '../values.ts';
 import { findText, hasString, leavesOf, partAt, showPath } from './data.ts';
 import { callOf, nameOf } from './requests.ts';
 import { keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
-/** The numbers and ids in a write's request, by field. */
-type Ids = ReadonlyMap<string, unknown>;
-
 /** These fields say where a request goes or what it asks for, and not who sent it. */
-const NO_IDS = /version|shard|gid|group|conf/i;
+const NO_ID = /version|shard|gid|group|conf/i;
+
+/** Only its name shows that a field is an id if all clerks have the same. */
+const ID = /cl(?:ient|erk)|id$/i;
 
 /** How many earlier writes we compare a write with. */
 const MAX_COMPARED = 300;
 
 /** Finds an earlier write that a server could confuse with one that had no effect. */
 export function findLookalike(store: StoreRun, write: Operation): Finding | undefined {
-  const endMs = write.copies[0]?.atMs ?? write.returned?.atMs ?? Infinity;
-  const writes = store.operations
-    .filter((one) => one !== write && 'value' in one.input && (one.copies[0] ?? one.called).atMs <= endMs)
-    .slice(-MAX_COMPARED);
-  const all = new Map([...writes, write].map((one) => [one, idsOf(store, one)]));
-  const own: Ids = all.get(write) ?? new Map();
-  if (own.size === 0) return undefined;
-  const isEqualIn = (fields: readonly string[], one: Operation): boolean =>
-    fields.every((field) => all.get(one)?.get(field) === own.get(field));
-  const byClerk = groupBy(
-    [...all.keys()].filter((one) => all.get(one)?.size !== 0),
-    ({ clerk }) => clerk,
+  const own = idsOf(store, write);
+  const hasShown = ({ output }: Operation): boolean =>
+    writesOf(write.input).some(({ value }) => contains(output, value));
+  if (own.size === 0 || !('value' in write.input) || store.operations.some(hasShown)) return undefined;
+  const arrivalOf = (one: Operation): number =>
+    (one.copies[0] ?? store.answerAt(one.returned) ?? one.called).atMs;
+  const endMs = write.returned === undefined ? Infinity : arrivalOf(write);
+  const writes = store.operations.filter(
+    (one) => one !== write && 'value' in one.input && one.called.atMs <= endMs,
   );
+  const all = new Map([...writes.slice(-MAX_COMPARED), write].map((one) => [one, idsOf(store, one)]));
+  const earlier = [...all.keys()].filter(
+    (one) => one !== write && all.get(one)?.size !== 0 && arrivalOf(one) <= endMs,
+  );
+  const matches = (fields: readonly string[], one: Operation, other = write): boolean =>
+    fields.every((field) => all.get(one)?.get(field) === all.get(other)?.get(field));
   // A clerk's id is the same in all of its requests. If another field is random, that one identifies the write.
-  const idFields = [...own.keys()].filter((field) =>
-    byClerk.every((same) => new Set(same.map((one) => all.get(one)?.get(field))).size === 1),
+  const byClerk = groupBy([...earlier, write], ({ clerk }) => clerk);
+  const fields = [...own.keys()];
+  const ids = fields.filter((field) =>
+    byClerk.every((same) => same.every((one) => matches([field], one, same[0]))),
   );
-  const isCounted = [...own].every(([field, value]) => idFields.includes(field) || !isRandom(value));
-  const isNamed = idFields.some((field) => /cl(?:ient|erk)|id$/i.test(field) || !isEqualForAll(field));
-  const rival = writes.findLast(
-    (one) => one.clerk !== write.clerk && isEqualIn(isCounted && isNamed ? idFields : [...own.keys()], one),
+  const isCounted = fields.every((field) => ids.includes(field) || !isRandom(own.get(field)));
+  const hasId =
+    isCounted && ids.some((field) => ID.test(field) || earlier.some((one) => !matches([field], one)));
+  const rival = earlier.findLast((one) => hasId && one.clerk !== write.clerk && matches(ids, one));
+  const twin = earlier.findLast((one) => (hasId || !isCounted) && matches(fields, one));
+  // A write that was overtaken and then ignored gets the result of the other one.
+  const later = store.operations.slice(store.operations.indexOf(write) + 1);
+  const overtaker = later.findLast(
+    (one) => one.clerk === write.clerk && earlier.includes(one) && one.output === write.output,
   );
-  const twin = writes.findLast((one) => isEqualIn([...own.keys()], one));
-  const position = store.operations.indexOf(write);
-  const overtaker = writes.findLast(
-    (one) => one.clerk === write.clerk && store.operations.indexOf(one) > position && isBefore(one, write),
-  );
-  const other = (isNamed ? rival : undefined) ?? (isNamed || !isCounted ? twin : undefined) ?? overtaker;
+  const other = rival ?? twin ?? overtaker;
   if (other === undefined) return undefined;
-  const values = { write: nameOf(write), other: callOf(other) };
-  const id = idFields.map((field) => `${field} = ${quote(own.get(field))}`);
-  const summary =
-    other === rival
-      ? say('shared id', { ...values, clerk: write.clerk, other: other.clerk, id: id.slice(0, 2) })
-      : say(other === twin ? 'reused id' : 'overtaken write', values);
-  return { summary, evidence: [other, write].map((one) => describeIds(store, one)) };
-
-  function isEqualForAll(field: string): boolean {
-    return byClerk.every(([one]) => isEqualIn([field], one));
-  }
+  const id = ids.slice(0, 2).map((field) => `${field} = ${quote(own.get(field))}`);
+  const values = { write: nameOf(write), clerk: write.clerk, id, other: rival?.clerk ?? callOf(other) };
+  const evidence = [other, write].map((one) => {
+    const shown = [...(all.get(one) ?? [])].slice(0, 4).map(([field, value]) => `${field} = ${quote(value)}`);
+    const sentence = say('sent with', { clerk: one.clerk, write: callOf(one), fields: shown });
+    return { at: store.callsOf(one)[0], sentence };
+  });
+  return { summary: say(rival ? 'shared id' : twin ? 'reused id' : 'overtaken write', values), evidence };
 }
 
-function idsOf(store: StoreRun, write: Operation): Ids {
+/** Lists the ids and numbers that differ between a write's first request and its last. */
+export function changedIds(store: StoreRun, write: Operation): Sentence[] {
+  const first = idsOf(store, write, 0);
+  return [...idsOf(store, write)]
+    .filter(([field, value]) => first.get(field) !== value)
+    .map(([field, value]) => say('change', { field, before: quote(first.get(field)), after: quote(value) }));
+}
+
+/** Returns the numbers and ids in one of a write's requests, by field. */
+function idsOf(store: StoreRun, write: Operation, position = -1): ReadonlyMap<string, unknown> {
   const payload: unknown[] = [...keysOf(write.input), ...writesOf(write.input).map(({ value }) => value)];
-  const leaves = leavesOf(store.callsOf(write).at(-1)?.value);
-  const fields = leaves.map(({ path, value }) => [showPath(path), value] as const);
-  return new Map(
-    fields.filter(
-      ([field, value]) => !payload.includes(value) && /\d/.test(String(value)) && !NO_IDS.test(field),
-    ),
-  );
-}
-
-function describeIds(store: StoreRun, write: Operation): Evidence {
-  const fields = [...idsOf(store, write)].map(([field, value]) => `${field} = ${quote(value)}`);
-  const sentence = say('sent with', { clerk: write.clerk, write: callOf(write), fields: fields.slice(0, 4) });
-  return { at: store.callsOf(write)[0], sentence };
+  const fields = leavesOf(store.callsOf(write).at(position)?.value)
+    .filter(({ value }) => !payload.includes(value) && /\d/.test(String(value)))
+    .map(({ path, value }) => [showPath(path), value] as const);
+  return new Map(fields.filter(([field]) => !NO_ID.test(field)));
 }
 
 function isRandom(value: unknown): boolean {
-  return typeof value === 'number' ? Math.abs(value) > 1e6 : /^(?=.*\d).{5}/.test(String(value));
-}
-
-function isBefore({ copies: [one] }: Operation, { copies: [other] }: Operation): boolean {
-  if (one === undefined || other === undefined) return false;
-  return one.kind === 'applied' && other.kind === 'applied'
-    ? one.node === other.node && one.index < other.index
-    : one.event < other.event;
+  return typeof value === 'number' ? Math.abs(value) > 1e6 : String(value).length >= 5;
 }
 
 /** Says what a snapshot or a shard holds about a write's clerk. It needs a random id that only this clerk sends. */

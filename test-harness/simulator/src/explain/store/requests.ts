@@ -3,13 +3,12 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import { groupBy } from '../../trace/group-by.ts';
 import type { Sent } from '../../trace/record.ts';
 import { fateOf, IN_FLIGHT_MS, MAX_QUOTED } from '../calls.ts';
-import { factsOf, leaderAt, leadOf, listNodes } from '../facts.ts';
+import { factsOf, leaderAt, leadOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
-import { quote, shapeOf } from '../values.ts';
+import { quote } from '../values.ts';
 import { keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
@@ -29,30 +28,6 @@ export function callOf({ input }: Operation): string {
 /** Names an operation and its client. */
 export function nameOf(operation: Operation): Sentence {
   return say('operation', { clerk: operation.called.node, call: callOf(operation) });
-}
-
-/** Counts calls by their outcome, and lists the latest outcomes. */
-export function describeOutcomes(calls: readonly Sent[]): Sentence[] {
-  const outcomeOf = ({ received, reply, returned }: Sent): Sentence => {
-    if (reply === undefined) return say(received === undefined ? 'not delivered' : 'no reply', {});
-    return say(returned === undefined ? 'lost reply' : returned.isInTime ? 'reply' : 'late reply', {
-      reply: quote(reply.value, 100),
-    });
-  };
-  // The latest calls may simply be in flight.
-  const lastMs = calls.at(-1)?.atMs ?? 0;
-  const isLong = lastMs - (calls[0]?.atMs ?? 0) > 2 * IN_FLIGHT_MS;
-  const settled = calls.filter(
-    ({ atMs, returned }) => !isLong || returned !== undefined || atMs < lastMs - IN_FLIGHT_MS,
-  );
-  const alike = groupBy(
-    settled.toReversed(),
-    (call) => `${outcomeOf(call).id} ${shapeOf(call.reply?.value)}`,
-  );
-  return alike.slice(0, 4).map((same) => {
-    const nodes = listNodes(same.map(({ to }) => to));
-    return say('outcome', { count: same.length, nodes, outcome: outcomeOf(same[0]) });
-  });
 }
 
 /** Says what became of the requests of an operation that never returned, and whether they reach `group`'s leader. */

@@ -4,11 +4,12 @@ import type { Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import { OMITTED, type Applied, type Observed, type Replied, type Stamp } from '../../trace/record.ts';
 import { MAX_QUOTED, requestOf } from '../calls.ts';
+import { differenceOf } from '../difference.ts';
 import { roleAt } from '../facts.ts';
 import { noteAt } from '../follow/step.ts';
 import { lastConfirmation, successorOf } from '../leaders.ts';
 import { quote } from '../values.ts';
-import { differences, showPath } from './data.ts';
+import { fingerprint, sorted } from './data.ts';
 import { nameOf } from './requests.ts';
 import { seenIn, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
@@ -109,31 +110,13 @@ export function explainDivergence(store: StoreRun, untilMs = Infinity): Finding[
     const id = `${store.groupOf(second.node).join()} ${index}`;
     const first = known.get(id) ?? second;
     known.set(id, first);
-    const found = first === second ? [] : differences(first.seen.data, second.seen.data);
-    if (found.length === 0) continue;
-    const sideOf = ({ node, atMs }: Snapshot): string =>
-      first.node === second.node ? `${node} (${formatMs(atMs)})` : node;
-    const sides = [first, second].map((snapshot) => {
-      const facts = store.sinceBoot(snapshot);
-      const restored = seenIn(facts, 'snapshot restored').at(-1)?.seen.index;
-      const hasLed = seenIn(facts, 'status').some(({ seen }) => seen.isLeader);
-      const past = [
-        say(hasLed ? 'has led' : 'has not led', {}),
-        ...(restored === undefined ? [] : [say('has restored', { index: restored })]),
-      ];
-      return say('side', { node: sideOf(snapshot), past });
-    });
-    const parts = found.slice(0, 2).map(({ path, one, other }) =>
-      say('snapshots differ', {
-        index,
-        path: showPath(path),
-        one: quote(one, MAX_QUOTED),
-        other: quote(other, MAX_QUOTED),
-        first: sideOf(first),
-        second: sideOf(second),
-      }),
-    );
-    const evidence = [...parts, ...sides].map((sentence) => noteAt(second, sentence));
+    if (first === second || fingerprint(first.seen.data) === fingerprint(second.seen.data)) continue;
+    const difference = differenceOf(sorted(second.seen.data), sorted(first.seen.data));
+    const restores = [first, second].flatMap((one) => restoresOf(store, one).slice(-1));
+    const evidence = [
+      noteAt(second, say('snapshots differ', { node: second.node, other: first.node, index, difference })),
+      ...restores.map((one) => noteAt(one, say('had restored', { node: one.node, index: one.seen.index }))),
+    ];
     return [{ summary: say('replicas differ', { index }), evidence }];
   }
   return [];

@@ -3,13 +3,7 @@ import { sentences } from '@lockstep/sentences';
 /** The sentences that explain the failure of a key/value store. */
 export const STORE = sentences('store', {
   operation: "{clerk}'s {call}",
-  version: 'version {version}',
-  rejection: 'a version mismatch',
   // Openings.
-  'wrong value': '{operation} returned a value that {difference}.',
-  'wrong outcome': '{operation} returned {result}, but applying each write once, in order, gives {expected}.',
-  'never applied': '{operation} returned {result}, but no server had applied it.',
-  'never received': '{operation} returned {result}, but the server had never received it.',
   'missing write': '{operation} missed {write}, which had already succeeded.',
   replaced: '{node} answered {operation}, but a later leader had replaced its entry at index {index}.',
   early: "{node} answered {operation} before it had applied that request's entry.",
@@ -20,9 +14,9 @@ export const STORE = sentences('store', {
     '{node} lost {write}: it restored state that should contain that value, but does not.',
   twice: '{write} took effect twice.',
   'rejected, then applied': '{write} was rejected, but a later copy of it took effect.',
-  'twice, changed': '{write} took effect twice, and its clerk had changed {fields, } when it retried.',
+  'twice, changed': '{write} took effect twice, and its clerk changed {changes} when it retried.',
   'twice, forgotten':
-    "{write} took effect twice: between the two copies, {node} restored state without that clerk's id.",
+    "{write} arrived twice, and between the two copies {node} restored state without that clerk's id.",
   'shared id': '{write} had no effect, and the clerks {clerk} and {other} use the same id, {id, }.',
   'reused id': '{write} had no effect, and has the same id and number as {other}.',
   'overtaken write': '{write} had no effect after {other}, a later write of the same clerk, overtook it.',
@@ -39,17 +33,12 @@ export const STORE = sentences('store', {
     'Raft still granted {node} a lease, although its last confirmed calls were sent {age} earlier.',
   // The copies of a write.
   applied: '{node} applied {write} at index {index}.',
-  arrived: '{node} received {write}, {outcome}.',
-  'arrived/replied': 'and replied {reply}',
-  'arrived/lost': "and its reply {reply} didn't arrive in time",
-  'arrived/silent': 'and never replied',
-  'also applied': '{node} had applied that entry too.',
-  resent: '{node} sent it again, unchanged.',
+  arrived: '{node} received {write}, and never replied.',
+  'arrived, answered': '{node} received {write}, and replied {reply}.',
+  'arrived, reply lost': '{node} received {write}, and replied {reply}, which the clerk never saw.',
+  resent: '{node} sent it again, with the same ids.',
   'resent changed': '{node} sent it again, and changed {changes, }.',
   change: '{field} from {before} to {after}',
-  'not resent by its clerk': "Only one of the clerk's calls with that write had arrived.",
-  'start before apply': '{node} passed the last copy to start() before it had applied the first.',
-  'only once': "A later read contains that value only once, so the write itself wasn't repeated.",
   'sent with': '{clerk} sent {write} with {fields, }.',
   // Restarts and snapshots.
   'restored/save': '{node} restarted with this result of save(): {data}.',
@@ -59,12 +48,8 @@ export const STORE = sentences('store', {
   'lacks the value': "That data doesn't contain {value}.",
   'no session': "The request's {field}, {id}, appears nowhere in that data.",
   session: "For the request's {field}, that data has {data} at {path}.",
-  'snapshots differ':
-    'In the snapshots for index {index}, {path} is {one} on {first}, but {other} on {second}.',
-  side: '{node} {past and }.',
-  'has led': 'had been the leader',
-  'has not led': 'had only been a follower since it booted',
-  'has restored': 'had restored a snapshot up to index {index}',
+  'snapshots differ': "{node}'s snapshot for index {index}, compared with {other}'s, {difference}.",
+  'had restored': '{node} had restored a snapshot up to index {index}.',
   // An operation that never returned.
   called: '{node} called {call}.',
   'not sent': '{operation} never returned, and its clerk never sent a request for it.',
@@ -76,12 +61,6 @@ export const STORE = sentences('store', {
     '{operation} never returned: its calls time out after {timeout}, before their replies arrive.',
   'keeps retrying': '{operation} never returned, although its clerk keeps resending it.',
   'no leader': 'None of {nodes, } is the leader now.',
-  outcome: '{count} to {nodes, } ({outcome})',
-  'not delivered': 'not delivered',
-  'no reply': 'delivered, but no reply',
-  reply: 'reply: {reply}',
-  'lost reply': "the reply {reply} didn't arrive",
-  'late reply': 'the reply {reply} arrived after the call had ended',
 });
 
 export const { say } = STORE;

@@ -3,8 +3,8 @@ import type { Evidence, Explainer, FailedRun, Finding } from '../../suite/explai
 import type { Slow } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Sent, Stamp, Wait } from '../../trace/record.ts';
-import { describeCall, methodOf } from '../calls.ts';
+import type { Stamp, Wait } from '../../trace/record.ts';
+import { describeKind, methodOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { placeOf } from '../follow/step.ts';
 import { say } from '../words.ts';
@@ -108,25 +108,19 @@ function pollIn(waits: readonly Wait[], endedBy: ReadonlyMap<number, Wait>): Wai
   return repeated.length >= MIN_REPEATS ? repeated[0] : undefined;
 }
 
-/** If a request on the path waited for a timer, describes an earlier one on its link that the network disturbed. */
+/** If a request on the path waited for a timer, describes an earlier one on its link that was lost or overtaken. */
 function earlierAttempt(run: FailedRun<unknown>, path: readonly Wait[], fromMs: number): Evidence[] {
-  const { call } =
-    path.find(
-      ({ kind }, i) => kind === 'request' && ['timer', 'blocked'].includes(path[i + 1]?.kind ?? ''),
-    ) ?? {};
-  if (call === undefined) return [];
+  const isRetry = ({ kind }: Wait, i: number): boolean =>
+    kind === 'request' && ['timer', 'blocked'].includes(path[i + 1]?.kind ?? '');
+  const { call } = path.find(isRetry) ?? {};
   const earlier = factsOf(run, 'sent').filter(
     ({ node, to, method, atMs }) =>
-      node === call.node && to === call.to && method === call.method && atMs >= fromMs && atMs < call.atMs,
+      node === call?.node && to === call.to && method === call.method && atMs >= fromMs && atMs < call.atMs,
   );
   const lost = earlier.find(({ returned }) => returned === undefined);
-  if (lost !== undefined) return [{ at: lost, sentence: describeCall(lost) }];
-  const arrivalOf = (one: Sent | undefined): number => one?.received?.event ?? 0;
-  const early = earlier.find((one, i) => arrivalOf(one) < arrivalOf(earlier[i - 1]));
-  return early === undefined
+  const at =
+    lost ?? earlier.find((one, i) => (one.received?.event ?? 0) < (earlier[i - 1]?.received?.event ?? 0));
+  return at === undefined
     ? []
-    : [
-        { at: early, sentence: describeCall(early) },
-        { at: early.received, sentence: say('overtook', {}) },
-      ];
+    : [{ at, sentence: describeKind(run, [at], lost ? [] : [say('out of order', {})]) }];
 }

@@ -41,8 +41,7 @@ export const GO: Translation<typeof ENGLISH> = {
   won: '{node} 成为任期 {term} 的领导者。',
   'test Raft first': '请先运行 raft 实验的测试。',
   'write replaced': '{node} 回复说 {write} 成功了，但该条目已被后来的领导者覆盖。',
-  'sent the entry': '任期 {term} 的领导者 {node} 发送了 {write}，位于索引 {index}。',
-  'sent another': '任期 {term} 的领导者 {node} 在索引 {index} 发送了另一个条目。',
-  'snapshot arrived': '{node} 收到截至索引 {index} 的快照。',
+  'snapshot arrived': '{node} 收到 {from} 的快照。',
   'contract/ErrMaybe': '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的是版本 {found}',
+  restarted: '{node} 重启了。',
 };

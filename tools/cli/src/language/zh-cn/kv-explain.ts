@@ -4,10 +4,6 @@ import type { KV_EXPLAIN as ENGLISH } from '../../../../../labs/kv/explain/words
 /** The sentences of this lab's explainers. */
 export const KV_EXPLAIN: Translation<typeof ENGLISH> = {
   'who is remembered': '服务器必须记住最近写入过的 {maxClerks} 个客户端。',
-  evictable: [
-    '这几份请求之间有 {count} 个其他客户端写入过。maxClerks = {maxClerks} 时，',
-    '服务器可以忘记 {clerk}，但不能再次执行它的写入。',
-  ],
   'acquire returned': '{node} 上的 acquire() 返回',
   'release called': '{node} 调用 release()',
   doubted: '{node} 上的锁在写入时得到 OutcomeUnknown',

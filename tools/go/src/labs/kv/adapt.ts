@@ -14,7 +14,7 @@ import { loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { checkBasics } from './basics.ts';
 import { Clerks } from './clerks.ts';
 import { CourseCluster, MinorityCluster, withoutCopies } from './cluster.ts';
-import { rejectedRetry, sentEntries, twoLeaders } from './explain.ts';
+import { rejectedRetry, savedEntries, twoLeaders } from './explain.ts';
 import { linearizability } from './history.ts';
 import {
   checkSizes,
@@ -77,7 +77,7 @@ function replicatedLab(lab: KvLab): KvLab {
       (failed: FailedRun) => twoLeaders(failed),
       () => run.shared.warnings.explain(),
       (failed: FailedRun) => rejectedRetry(failed, run),
-      sentEntries,
+      savedEntries,
       stuckHandler,
       ...(lab.explainers ?? []),
     ],

@@ -1,81 +1,60 @@
-/* A Go server's applyCh is out of our sight, so we read its log from Raft's messages. */
-import { readRequest } from '@lockstep/lab-raft/explain';
 import {
-  callOf,
-  contains,
   factsOf,
   fieldsOf,
   findAnomaly,
+  historyOf,
+  holdersAt,
+  movesOf,
   namedOperations,
   nameOf,
   noteAt,
   outcomesOf,
+  restartOf,
   StoreRun,
   valueOf,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, FailedRun, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
+import type { Fact, FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
 import { GO, say } from '../../run/words.ts';
 import { describeCall, MAYBE } from './clerks.ts';
 import type { StoreRun as GoStoreRun } from './run.ts';
 
-/** An entry in an AppendEntries request. */
-interface SentEntry {
-  readonly call: Sent;
-  readonly index: number;
-  /** The sender's term. */
-  readonly term: number;
-  readonly hasWrite: boolean;
-}
-
-/** Says at which indexes leaders sent a repeated or missing write, and what took its place there. */
-export function sentEntries(run: FailedRun): Finding[] {
-  if (run.violation.kind !== 'safety') return [];
+/** A Go server's applyCh is out of our sight, so this follows a missing or repeated write through the Persisters. */
+export function savedEntries(run: FailedRun): Finding[] {
   const store = new StoreRun(run, [run.servers]);
-  const anomaly = findAnomaly(store);
-  const write = anomaly?.repeated ?? anomaly?.missed;
-  if (anomaly === undefined || write === undefined || valueOf(write, anomaly.key) === '') return [];
-  const value = valueOf(write, anomaly.key);
-  const answer = store.answerAt(anomaly.operation.returned);
-  // By index: the first request with the write, and the request of the latest leader.
-  const firsts = new Map<number, SentEntry>();
-  const latest = new Map<number, SentEntry>();
-  let snapshot: Evidence | undefined;
-  for (const call of factsOf(run, 'sent')) {
-    const { kind, prev, last, term = 0 } = readRequest(call.method, call.value, 0) ?? {};
-    if (prev === undefined || last === undefined || call.atMs > (answer?.atMs ?? Infinity)) continue;
-    if (kind === 'snapshot' && call.to === answer?.node && last.index >= Math.min(...firsts.keys()))
-      snapshot ??=
-        call.received && noteAt(call.received, say('snapshot arrived', { node: call.to, index: last.index }));
-    const entries: unknown[] =
-      fieldsOf(call.value)
-        .map(([, field]) => field)
-        .find(Array.isArray) ?? [];
-    for (const [i, entry] of kind === 'append' ? entries.entries() : []) {
-      const sent = { call, term, index: prev.index + 1 + i, hasWrite: contains(entry, value) };
-      if (sent.hasWrite && !firsts.has(sent.index)) firsts.set(sent.index, sent);
-      if (term > (latest.get(sent.index)?.term ?? 0)) latest.set(sent.index, sent);
-    }
-  }
-  const own = [...firsts.values()].slice(0, 3);
-  const rivals = own.flatMap(({ index }) => latest.get(index) ?? []).filter(({ hasWrite }) => !hasWrite);
-  const rows = [...own, ...rivals].map(({ call, index, term, hasWrite }) =>
-    noteAt(
-      call,
-      say(hasWrite ? 'sent the entry' : 'sent another', {
-        node: call.node,
-        write: callOf(write),
-        index,
-        term,
-      }),
-    ),
+  const { key = '', operation, missed, repeated = missed } = findAnomaly(store) ?? {};
+  const answer = store.answerAt(operation?.returned);
+  if (repeated === undefined || answer === undefined || valueOf(repeated, key) === '') return [];
+  const value = valueOf(repeated, key);
+  const node = store.answerAt(repeated.returned)?.node ?? answer.node;
+  const only = (fact: Fact<unknown>): boolean =>
+    fact.kind === 'wrote' && [node, answer.node].includes(fact.node);
+  const [history] = historyOf(run, value, { only, untilMs: answer.atMs, most: 3 });
+  const snapshot = factsOf(run, 'received').findLast(
+    (one) =>
+      one.node === answer.node &&
+      /snap/i.test(one.call.method) &&
+      one.atMs > repeated.called.atMs &&
+      one.atMs <= answer.atMs,
   );
-  const node = store.answerAt(write.returned)?.node;
-  const isReplaced = write === anomaly.missed && node !== undefined && rivals.length === firsts.size;
-  const summary = isReplaced ? say('write replaced', { node, write: nameOf(write) }) : undefined;
-  return rows.length === 0 ? [] : [{ summary, evidence: [...rows, snapshot] }];
+  const boot = restartOf(run, answer.node, repeated.called.atMs, answer.atMs);
+  const evidence = [
+    ...(history?.evidence ?? []),
+    snapshot && noteAt(snapshot, say('snapshot arrived', { node: answer.node, from: snapshot.call.node })),
+    boot && noteAt(boot, say('restarted', { node: answer.node })),
+  ];
+  // A snapshot also drops an entry, but only one that a majority has stored.
+  const moves = movesOf(run, value);
+  const drop = moves.find(
+    (move) => move.isDrop && move.node === node && move.write.during?.kind === 'received',
+  );
+  const wasRare = moves.every(({ atMs }) => 2 * holdersAt(moves, atMs).length < run.servers.length);
+  const isReplaced = missed !== undefined && drop !== undefined && wasRare;
+  return [
+    { summary: isReplaced ? say('write replaced', { node, write: nameOf(missed) }) : undefined, evidence },
+  ];
 }
 
-/** Finds a Put in the violation that was rejected, although its value was read, or no other Put has used its version. */
+/** Finds a Put in the violation that was rejected, although it was read, or no other Put used its version. */
 export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
   if (run.violation.phrase?.id === 'go/contract/ErrMaybe') return unfoundedDoubt(run);
   if (!GO.isAbout(run.violation, 'linearizability')) return [];
