@@ -195,7 +195,7 @@ describe('a write without effect', () => {
     (_, number) => ({ ShardId: 4, Version: number }),
     () => ({}),
   ])("doesn't blame clerks that their requests tell apart, or that have no ids (design %#)", (idsOf) => {
-    expect(openingOf(idsOf)).toBe("c1's append <c> missed c1's append <b>, which had succeeded.");
+    expect(openingOf(idsOf)).toContain('both succeeded in replacing the same version');
   });
 });
 

@@ -111,6 +111,7 @@ describe('a lost value', () => {
     expect(said).toEqual([
       'gone.',
       'n1 wrote <v7> to "k".',
+      'n2 wrote <v7> to "k".',
       'n2 dropped <v7> from its disk by overwriting "k" with {versions: ["<v8>"]}, for n3\'s store request.',
       'n1 dropped <v7> from its disk by deleting "k".',
       '<v7> is no longer on any disk.',

@@ -6,7 +6,7 @@ import { factsOf, roleAt } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
 import { contains, isNested, quote } from '../values.ts';
-import { namedOperations, valueOf, type Anomaly } from './anomaly.ts';
+import { namedOperations, valueOf, versionMade, type Anomaly } from './anomaly.ts';
 import { findText, hasString, showPath } from './data.ts';
 import { changedIds, describeSession, findLookalike } from './identity.ts';
 import { callOf, nameOf } from './requests.ts';
@@ -25,8 +25,10 @@ export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Fin
   const lookalike = story.every(({ summary }) => summary === undefined)
     ? (findLookalike(store, missed) ?? findLookalike(store, operation))
     : undefined;
-  const values = { operation: nameOf(operation), write: nameOf(missed) };
-  yield* [...story, lookalike ?? { summary: say('missing write', values) }];
+  const values = { operation: nameOf(operation), write: nameOf(missed), key: quote(anomaly.key) };
+  const version = versionMade(missed, anomaly.key);
+  const isTwin = version !== undefined && valueOf(operation, anomaly.key) !== '' && version === versionMade(operation, anomaly.key);
+  yield* [...story, lookalike ?? { summary: say(isTwin ? 'same version' : 'missing write', values) }];
 }
 
 /** Says where the last result that a violation names came from. Use it if there is no {@link Anomaly}. */

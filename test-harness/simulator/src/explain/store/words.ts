@@ -5,6 +5,7 @@ export const STORE = sentences('store', {
   operation: "{clerk}'s {call}",
   // Openings.
   'missing write': '{operation} missed {write}, which had already succeeded.',
+  'same version': '{operation} and {write} both succeeded in replacing the same version of {key}.',
   replaced: '{node} answered {operation}, but a later leader had replaced its entry at index {index}.',
   early: "{node} answered {operation} before it had applied that request's entry.",
   'deposed read': '{node} answered {operation} from its own state, although {other} had become the leader.',
