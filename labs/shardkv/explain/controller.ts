@@ -5,7 +5,7 @@ import {
   fingerprint,
   noteAt,
   observationsOf,
-  quote,
+  quoteBriefly,
   restoresOf,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
@@ -22,7 +22,7 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
   const named = told.filter(({ node, atMs }) =>
     violation.events?.some((one) => one.node === node && one.atMs === atMs),
   );
-  const sources = new Set([...named.flatMap((one) => store.answerAt(one) ?? []).slice(-2), answer]);
+  const sources = new Set([...named.flatMap((one) => store.answerAt(one) ?? []).slice(-3), answer]);
   for (const source of sources) yield explainAnswer(store, source);
   if (!['too many', 'made by none'].some((id) => violation.phrase?.id === `shardkv/configurations/${id}`))
     return;
@@ -40,7 +40,7 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
   const between = restoresOf(store, answer).find(
     ({ seen: { index } }) => first.index <= index && index < again.index,
   );
-  const command = quote(first.command, 90);
+  const command = quoteBriefly(first.command);
   const rows = [first, again].map((entry) =>
     noteAt(entry, say('change logged', { index: entry.index, command })),
   );

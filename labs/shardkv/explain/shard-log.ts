@@ -1,5 +1,12 @@
 import { shardOf } from '@lockstep/api';
-import { findPart, findText, fingerprint, hasString, noteAt, quote } from '@lockstep/test-harness/explain';
+import {
+  findPart,
+  findText,
+  fingerprint,
+  hasString,
+  noteAt,
+  quoteBriefly,
+} from '@lockstep/test-harness/explain';
 import type { Applied, Evidence } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
@@ -78,7 +85,7 @@ export function describeShardLog(
         ? []
         : [say(findText(entry.command, missed.value) ? 'with the value' : 'without the value', {})]),
     ];
-    lines.set(entry, say('command', { command: quote(entry.command, 90), notes }));
+    lines.set(entry, say('command', { command: quoteBriefly(entry.command), notes }));
     firsts.set((previous = print), index ?? entry.index);
   }
   const all = [...lines].filter(([{ atMs }]) => atMs <= untilMs).sort(([a], [b]) => a.index - b.index);

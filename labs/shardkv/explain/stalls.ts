@@ -2,18 +2,19 @@
 import { shardOf } from '@lockstep/api';
 import {
   describeCall,
+  describeCalls,
   describeRestore,
   explainPending,
   groupBy,
   keysOf,
+  kindsOfCalls,
   leaderAt,
   noteAt,
-  outcomesOf,
   pendingOperations,
   quote,
   recentMs,
   restoresOf,
-  roleAt,
+  settledCalls,
 } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
@@ -36,7 +37,7 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   if (operation === undefined) return;
   const keys = keysOf(operation.input);
   const calls = store.calls.filter(
-    ({ node, to, atMs }) => atMs >= recentMs(store) && store.groupWith(node) !== undefined && node !== to,
+    ({ node, atMs }) => atMs >= recentMs(store) && store.groupWith(node) !== undefined,
   );
   const key = keys.find((one) => calls.some(({ value }) => isAboutShard(value, one))) ?? keys[0] ?? '';
   const requests = explainPending(store, operation, keys.length === 1 ? (ownerOf(key)?.servers ?? []) : []);
@@ -68,12 +69,7 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   );
   const summary =
     behind && say('group behind', { key: quote(key), id: behind.id, number: reached(behind), needed });
-  // The clerk's other calls only go round the followers.
-  const evidence = [
-    ...(requests.evidence ?? []).slice(0, 3),
-    ...logs,
-    ...describeGroupCalls(store, calls, key),
-  ];
+  const evidence = [...(requests.evidence ?? []), ...logs, ...describeGroupCalls(store, calls, key)];
   yield { summary: summary ?? requests.summary, evidence: [...evidence, ...leaders, owners] };
 }
 
@@ -126,8 +122,12 @@ function describeGroupCalls(store: ShardRun, calls: readonly Sent[], key: string
   const toController = calls.filter(({ to }) => store.groupWith(to) === undefined);
   const isAnswered = toController.some(({ returned }) => returned?.isInTime === true);
   const open = isAnswered ? calls.filter((call) => store.groupWith(call.to) !== undefined) : calls;
-  const toLeaders = open.filter(({ to, atMs }) => roleAt(store.run, to, atMs)?.isLeader === true);
-  if (open.length > 0) return outcomesOf(store.run, toLeaders.length > 0 ? toLeaders : open).slice(0, 2);
+  const kinds = kindsOfCalls(settledCalls(store.toLeaders(open), 0, store.run.endMs)).slice(0, 2);
+  if (kinds.length > 0)
+    return kinds.map((same) => ({
+      at: same[0],
+      sentence: describeCalls(same),
+    }));
   const last = store.calls.findLast(
     ({ node, to, value }) =>
       node !== to && store.groupWith(node) && store.groupWith(to) && isAboutShard(value, key),

@@ -26,7 +26,7 @@ export function explainTransaction(
   witness: Operation,
 ): Finding[] {
   const fromMs = transaction.called.atMs;
-  const untilMs = Math.max(witness.returned?.atMs ?? 0, transaction.returned?.atMs ?? 0);
+  const untilMs = witness.returned?.atMs ?? store.run.endMs;
   const value = valueOf(transaction, key);
   const calls = store.calls.filter(
     ({ node, to, atMs }) => atMs >= fromMs && atMs <= untilMs && store.groupWith(node) && store.groupWith(to),

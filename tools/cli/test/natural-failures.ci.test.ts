@@ -20,7 +20,7 @@ test.each<[name: string, clue: RegExp, marked: number[]]>([
   ['paxos-5', /100 raft.accept calls from n3 to n2 .*first: 28.*acceptedUpTo: 0/, []],
   ['paxos-7', /n2 waited for a 100 ms timer/, [209]],
   ['primary-backup-1', /took 147 packets .* maxWaitingPackets is 64/, []],
-  ['primary-backup-3', /called from channel.ts:37 .*not a backup/, [41]],
+  ['primary-backup-3', /← channel.ts:37.*not a backup|not a backup.*← channel.ts:37/, [41]],
   ['primary-backup-5', /must tell its backup which packets have gone out/, []],
   ['shardkv-1', /moves 8 shards, although 4 would be enough/, []],
   ['zab-3', /applies "30" at index 2, but only n2, n3/, []],

@@ -6,11 +6,19 @@ import { lockstep, makeFolder } from './run-cli.ts';
 const LABS = join(import.meta.dirname, '../../../labs');
 
 test.each([
-  ['kv', 'oldest-clerk-forgotten', /since that write: 3\. Since its first write: 4\./],
-  ['shardkv', 'sessions-left-behind', /is in the log 2 times.*sessions: \[\].*appears nowhere in that data/],
-  ['shardkv', 'both-owners-serve', /g1. served "k2" .* which assigns shard 0 to group 2/],
-  ['shardkv', 'changes-made-again', /the same change at indexes \d+ and \d+/],
-  ['shardkv', 'locks-kept-on-abort', /reply: \{kind: "locked"\}.*finished on "k2" was \S+ transact/],
+  ['kv', 'oldest-clerk-forgotten', /since then: 3\. Since its first write: 4\./],
+  [
+    'shardkv',
+    'sessions-left-behind',
+    /executed again after shard \d+ reached group \d without that clerk's id/,
+  ],
+  ['shardkv', 'both-owners-serve', /g1. served "k2" for group 1, although .* assigned its shard to group 2/],
+  ['shardkv', 'changes-made-again', /controller applied index \d+: (.*?) \d+\.\d ms .*applied index \d+: \1/],
+  [
+    'shardkv',
+    'locks-kept-on-abort',
+    /answering it with \{kind: "locked"\}.*the last operation on "k2", aborted/,
+  ],
   ['shardkv', 'promises-not-in-snapshot', /snapshot up to index \d+: .* That data doesn't contain/],
   ['shardkv', 'attempts-counted-anew', /Raft had just delivered index \d+ to g\w+: /],
   ['mapreduce', 'gives-up-on-coordinator', /n1 sent next .* to c, and the call failed/],

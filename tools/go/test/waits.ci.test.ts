@@ -1,5 +1,5 @@
 import { discoverLabs, runJob } from '@lockstep/test-harness/runner';
-import { describeFailure, LineIndex, reportOf, summaryOf } from '@lockstep/test-harness/trace';
+import { describeFailure, LineIndex, summaryOf } from '@lockstep/test-harness/trace';
 import { beforeEach, expect, it } from 'vitest';
 import { go } from '../src/index.ts';
 import { exampleFiles, sourcesOf } from './example-files.ts';
@@ -21,13 +21,15 @@ it.each([
   const runs = [{ test: 'raft/A/initial-election', seed: '1' }];
   const job = { lab: { ...lab, dialect }, implementation: built.bundle, layers: {}, runs };
   const { rows } = await runJob({ ...job, record: true, recordLines: true, inspect: true }, () => undefined);
-  const { verdict, lines, traceHash = '' } = rows[0] ?? {};
+  const { verdict, lines } = rows[0] ?? {};
   if (verdict?.status !== 'fail') throw new Error("The run didn't fail.");
-  expect(summaryOf(verdict)).toBe('stuck on a lock');
-  const { waits } = reportOf({ verdict, traceHash });
-  const quoted = waits?.rows.map(({ line }) => new LineIndex(lines).textOf(line).trim());
-  expect(quoted?.slice(0, 2).sort()).toEqual([wait, 'r.mu.Lock()']);
-  expect(waits?.rows.some(({ sentence }) => String(sentence).includes('is nil'))).toBe(isNil);
+  expect(summaryOf(verdict)).toBe(isNil ? 'nil channel' : 'stuck on a lock');
+  const { summary, rows: evidence } = describeFailure({ verdict });
+  const quoted = evidence
+    .flatMap((row) => row.line ?? [])
+    .map((line) => new LineIndex(lines).textOf(line).trim());
+  expect(quoted).toEqual(expect.arrayContaining([wait, 'r.mu.Lock()']));
+  expect([summary, ...evidence.map(({ text }) => text)].join().includes('is nil')).toBe(isNil);
 });
 
 it('a handler that never returns stalls its clerk, and the report quotes the line that waits', async () => {

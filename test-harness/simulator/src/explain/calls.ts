@@ -6,7 +6,7 @@ import { listNodes, type Facts } from './facts.ts';
 import { say } from './follow/words.ts';
 import { outagesOf, type Outage } from './outages.ts';
 import { largestFirst } from './shares.ts';
-import { quote, shapeOf } from './values.ts';
+import { quoteBriefly, shapeOf } from './values.ts';
 import { EXPLAIN } from './words.ts';
 
 /** A call that was sent less than this long ago may simply be in flight. */
@@ -14,9 +14,6 @@ export const IN_FLIGHT_MS = 500;
 
 /** A message that took longer than this counts as delayed. */
 const DELAYED_MS = 100;
-
-/** How many characters of a message a row quotes. */
-export const MAX_QUOTED = 70;
 
 /** What became of a call's messages. */
 type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missing' | 'request late';
@@ -28,7 +25,7 @@ export function methodOf({ scope, method }: Sent): string {
 
 /** Returns a call's method and argument. */
 export function requestOf(call: Sent): string {
-  return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quote(call.value, MAX_QUOTED)}`;
+  return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quoteBriefly(call.value)}`;
 }
 
 /** Returns what became of a call's messages. */
@@ -57,7 +54,7 @@ export function outcomeOf(call: Sent, run?: Facts): Sentence {
   const outage = run && outageOf(run, call);
   const [line] = call.reply?.lines ?? [];
   return say(call.reply?.error === undefined ? fateOf(call) : 'failed', {
-    reply: quote(call.reply?.value, MAX_QUOTED),
+    reply: quoteBriefly(call.reply?.value),
     place: line === undefined ? '' : say('from a line', { line: line.name }),
     fault: outage === undefined ? '' : EXPLAIN.say(`fault/${outage.kind}`, { node: outage.node }),
   });
@@ -81,7 +78,7 @@ export function describeMessage(message: Received | Returned): Sentence {
     return say('handling a reply', {
       ...values,
       from: call.to,
-      reply: quote(message.reply.value, MAX_QUOTED),
+      reply: quoteBriefly(message.reply.value),
     });
   return say(call.received === message ? 'handling a request' : 'handling a duplicate', {
     ...values,
@@ -109,9 +106,14 @@ export function kindsOfCalls(calls: readonly Sent[]): [Sent, ...Sent[]][] {
   return largestFirst(calls, kindOfCall);
 }
 
-/** Describes one of the groups of {@link kindsOfCalls}, and quotes its last reply. */
+/** Describes one of the groups of {@link kindsOfCalls}, and quotes its last request and reply. */
 export function describeCalls(calls: readonly [Sent, ...Sent[]]): Sentence {
-  return describeKind(undefined, calls);
+  const last = calls.slice(1).at(-1);
+  return describeKind(
+    undefined,
+    calls,
+    last?.value === undefined ? [] : [say('last request', { request: quoteBriefly(last.value) })],
+  );
 }
 
 /** Like {@link describeCalls}, with the fault in the calls' way, and further notes. */

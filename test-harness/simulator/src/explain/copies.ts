@@ -5,7 +5,7 @@ import { OMITTED, type Received, type Returned, type Stamp, type Wrote } from '.
 import { factsOf, listNodes, type Facts } from './facts.ts';
 import { asSentence, describeBatch, stepOf } from './follow/step.ts';
 import { FOLLOW } from './follow/words.ts';
-import { contains, quote } from './values.ts';
+import { contains, quoteBriefly } from './values.ts';
 import { say } from './words.ts';
 
 /** A write that put the first copy of a value on a disk, or dropped the last one. */
@@ -66,7 +66,7 @@ export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Rec
 /** Describes a move as a clause. `value` is the value's name. */
 export function describeKeyChange({ node, write, key, isDrop }: Move, value: string | Sentence): Sentence {
   const [, content] = write.entries.find(([name]) => name === key) ?? [];
-  const values = { node, value, key: cut(key, MAX_NAME), content: quote(content, 70) };
+  const values = { node, value, key: cut(key, MAX_NAME), content: quoteBriefly(content) };
   return FOLLOW.say(isDrop ? (content === undefined ? 'deleted' : 'overwrote') : 'stored', values);
 }
 

@@ -88,7 +88,11 @@ function describeCuts(open: readonly Outage[], running: readonly NodeId[], endMs
     const isMutual = links.every((link) =>
       cuts.some(({ node, peer }) => node === link.peer && peer === link.node),
     );
-    const id = !isMutual ? 'one way' : side[0].length === Math.max(2, running.length - 1) ? 'isolated' : 'partitioned';
+    const id = !isMutual
+      ? 'one way'
+      : side[0].length === Math.max(2, running.length - 1)
+        ? 'isolated'
+        : 'partitioned';
     return say(id, { ...valuesOf(links, endMs), peers: peersOf(links) });
   });
 }

@@ -33,6 +33,12 @@ export function quote(data: unknown, characters = QUOTED): string {
   return cut(write(data, 1), 2 * characters);
 }
 
+/** Quotes a message for a row. It takes more room only if that shows a field that would be hidden. */
+export function quoteBriefly(data: unknown): string {
+  const short = quote(data, 70);
+  return short.includes('{…}') ? quote(data, 130) : short;
+}
+
 /** Quotes only these fields of a message, whatever their letter case. */
 export function quoteFields(data: unknown, names: readonly string[]): string {
   const wanted = names.map((name) => name.toLowerCase());

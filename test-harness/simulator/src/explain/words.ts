@@ -51,9 +51,6 @@ export const EXPLAIN = sentences('explain', {
   'call/timeout': 'the call timed out after {timeout}',
   'call/ended': 'the call took {time}',
   'nil channel': 'A goroutine on {node} is waiting {what}, but that channel is nil, so it will wait forever.',
-  'unused link':
-    '{node} kept waiting for one lost {method} call, and sent {to} nothing else once it was reachable again.',
-  reachable: '{to} became reachable from {node} again.',
   stuck: '{node} stopped answering, and its goroutines are stuck on a lock.',
   unanswered: 'Requests that {node} has left unanswered since then: {count}.',
   'on/lock': 'for a lock',
@@ -70,7 +67,6 @@ export const EXPLAIN = sentences('explain', {
   'after/returned': ' when {name} returned',
   'after/failed': ' when {name} failed',
   'after/reply': ' when {to} replied {reply} to {name}',
-  'out of order': '; that request overtook the one before it',
   // The state of the world.
   'at the end': 'Faults at the end: {parts; }.',
   down: '{nodes, } down for {time}',

@@ -255,9 +255,9 @@ it("opens with the earliest of a lab's mistakes, and keeps its background in ord
   const { before = [], after = [] } = verdict.status === 'fail' ? causesOf({ verdict }) : {};
   expect([...before, ...after].map(String)).toEqual([
     'First, at 0.1 ms: first: first',
+    '0.2 ms: second',
     'a',
     'b',
-    '0.2 ms: second',
   ]);
 });
 

@@ -3,12 +3,12 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import { cut } from '../../trace/bounded.ts';
+import { cut, MAX_NAME } from '../../trace/bounded.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Stamp, Threw } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
-import { describeMessage, fateOf, IN_FLIGHT_MS, MAX_QUOTED, methodOf } from '../calls.ts';
-import { factsOf, messageAt, restartOf, rolesOf } from '../facts.ts';
+import { describeMessage, fateOf, methodOf } from '../calls.ts';
+import { factsOf, messageAt, restartOf } from '../facts.ts';
 import { isNested, quote } from '../values.ts';
 import { say } from '../words.ts';
 import { changeMadeBy, fieldsReadAt } from './fields.ts';
@@ -67,17 +67,8 @@ function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[]
     const shown = shownChanges(run, at, name);
     return shown.length > 0 ? shown : executedChanges(run, index, { ...at, line: frames[0] ?? 0 }, name);
   });
-  const evidence = [...changes.slice(0, MAX_CHANGES), describeRoleChange(run, at), describeTrigger(run, at)];
+  const evidence = [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)];
   return [{ evidence }];
-}
-
-/** State that belongs to one role is often missing or outdated just after the role has changed. */
-function describeRoleChange(run: FailedRun<unknown>, { node, atMs }: Moment): Evidence | undefined {
-  const roles = (rolesOf(run).get(node) ?? []).filter((role) => role.atMs <= atMs);
-  const role = roles.findLast(({ isLeader }, i) => isLeader !== (roles[i - 1]?.isLeader ?? false));
-  if (role === undefined || atMs - role.atMs > IN_FLIGHT_MS || restartOf(run, node, role.atMs, atMs))
-    return undefined;
-  return noteAt(role, FOLLOW.say(role.isLeader ? 'elected' : 'stepped down', { node, term: role.term }));
 }
 
 /** Reads a field's last change from the node's visible state. For a list, that is the last time it got shorter. */
@@ -97,7 +88,7 @@ function shownChanges(
     const shrunk = all.findLastIndex(([, , , , value], i) => Number(value) < Number(all[i - 1]?.[4]));
     const position = shrunk > 0 ? shrunk : all.length - 1;
     const [event, atUs, , , value] = all[position] ?? all[0];
-    const [before, after] = [all[position - 1]?.[4], value].map((text) => cut(text ?? '', MAX_QUOTED));
+    const [before, after] = [all[position - 1]?.[4], value].map((text) => cut(text ?? '', MAX_NAME));
     const values = { node, name: field, before: before ?? '', after: after ?? '' };
     if (position === 0) return value === 'nil' ? [FOLLOW.say('still nil', values)] : [];
     const at = { node, event, atMs: atUs / 1000, during: messageAt(run, node, atUs / 1000) };
@@ -151,7 +142,7 @@ function describeTrigger(run: FailedRun<unknown>, { node, atMs }: Moment): Evide
   const entry = factsOf(run, 'applied').findLast((one) => one.node === node && one.atMs === atMs);
   if (entry !== undefined && isNested(entry.command)) {
     const { index, command } = entry;
-    return noteAt(entry, say('just applied', { node, index, command: quote(command, 2 * MAX_QUOTED) }));
+    return noteAt(entry, say('just applied', { node, index, command: quote(command) }));
   }
   const message = messageAt(run, node, atMs);
   return message && { at: message, sentence: describeMessage(message) };

@@ -3,7 +3,7 @@ import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Replied, Sent } from '../../trace/record.ts';
-import { describeKind, fateOf, IN_FLIGHT_MS, kindsOfCalls, methodOf } from '../calls.ts';
+import { describeCalls, describeKind, fateOf, IN_FLIGHT_MS, kindsOfCalls, methodOf } from '../calls.ts';
 import { factsOf, leadOf, listNodes, type Facts } from '../facts.ts';
 import { fingerprint } from '../store/data.ts';
 import { shapeOf } from '../values.ts';
@@ -76,9 +76,8 @@ export function stalledCalls(run: FailedRun<unknown>): Finding[] {
     return [{ evidence: [isOver && { at: last, sentence: describeKind(run, [last]) }, silence] }];
   }
   // A kind of call that stopped early doesn't show why the wait went on.
-  const evidence = outcomesOf(
-    run,
-    own.filter(({ atMs, reply }) => atMs >= halfwayMs && reply !== undefined),
-  );
-  return evidence.length === 0 ? [] : [{ evidence }];
+  const kinds = kindsOfCalls(own.filter(({ atMs, returned }) => atMs >= halfwayMs && returned !== undefined));
+  return kinds
+    .slice(0, MAX_LISTED)
+    .map((same) => ({ evidence: [{ at: same[0], sentence: describeCalls(same) }] }));
 }

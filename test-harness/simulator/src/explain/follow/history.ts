@@ -4,10 +4,10 @@ import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Fact, Origin, Used } from '../../trace/record.ts';
-import { MAX_QUOTED, methodOf } from '../calls.ts';
+import { methodOf } from '../calls.ts';
 import { describeHolders, describeKeyChange, movesOf } from '../copies.ts';
 import { factsOf, leadOf, type Facts } from '../facts.ts';
-import { contains, fieldsOf, quote } from '../values.ts';
+import { contains, fieldsOf, quoteBriefly } from '../values.ts';
 import { asSentence, describeBatch, describeUse, noteAt, requestBehind, stepOf } from './step.ts';
 import { say } from './words.ts';
 
@@ -89,7 +89,7 @@ function assignmentsOf(run: Facts, writes: readonly Origin[]): Evidence[] {
     (message) => message?.kind === 'returned',
   );
   return replies.slice(0, 2).map((at) => {
-    const value = quote(at.reply.value, MAX_QUOTED);
+    const value = quoteBriefly(at.reply.value);
     return noteAt(
       at,
       asSentence(say('got reply', { node: at.node, from: at.call.to, method: methodOf(at.call), value })),

@@ -7,7 +7,7 @@ import { groupBy } from '../../trace/group-by.ts';
 import type { Line, Origin, Received, Returned, Stamp, Used, Wrote } from '../../trace/record.ts';
 import { ageOf, methodOf } from '../calls.ts';
 import { factsOf, perRun, type Facts } from '../facts.ts';
-import { fieldsOf, quote } from '../values.ts';
+import { fieldsOf, quote, quoteBriefly } from '../values.ts';
 import { EXPLAIN } from '../words.ts';
 import { say } from './words.ts';
 
@@ -94,7 +94,7 @@ export function describeBatch({ node, entries, lostMs }: Wrote): Sentence {
   const what =
     entries.length > 3
       ? EXPLAIN.say('many keys', { count: entries.length, first, last: others.at(-1) ?? '' })
-      : entries.map(([key, value]) => `"${cut(key, MAX_NAME)}" = ${quote(value, 70)}`);
+      : entries.map(([key, value]) => `"${cut(key, MAX_NAME)}" = ${quoteBriefly(value)}`);
   return lostMs === undefined
     ? say('wrote', { node, what })
     : say('write lost', { node, what, lost: formatMs(lostMs) });

@@ -27,6 +27,7 @@ export const FOLLOW = sentences('follow', {
   'reply missing': 'and the reply {reply} never arrived{fault}',
   'request missing': 'but nothing arrived{fault}',
   'request late': 'but the call timed out before the request arrived{fault}',
+  'last request': '; the last request was {request}',
   repeats: '; {count} repeated an earlier request',
   size: '; {bytes} bytes in all',
   'of a node': '{node} ({amount})',
@@ -56,8 +57,6 @@ export const FOLLOW = sentences('follow', {
   changed: '{node} changed {name} here',
   shrank: '{node} reset {name} here, or removed something from it',
   'changed to': "{node}'s {name} changed from {before} to {after}",
-  elected: '{node} became the leader of term {term}.',
-  'stepped down': '{node} stepped down, in term {term}.',
   'still nil': "{node}'s {name} has been nil since it booted.",
 });
 

@@ -49,7 +49,11 @@ export function findLookalike(store: StoreRun, write: Operation): Finding | unde
   // A write that was overtaken and then ignored gets the result of the other one.
   const later = store.operations.slice(store.operations.indexOf(write) + 1);
   const overtaker = later.findLast(
-    (one) => one.clerk === write.clerk && earlier.includes(one) && one.output === write.output,
+    (one) =>
+      one.clerk === write.clerk &&
+      earlier.includes(one) &&
+      one.output === write.output &&
+      keysOf(one.input)[0] === keysOf(write.input)[0],
   );
   const other = rival ?? twin ?? overtaker;
   if (other === undefined) return undefined;

@@ -3,8 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import type { Sent } from '../../trace/record.ts';
-import { fateOf, IN_FLIGHT_MS, MAX_QUOTED } from '../calls.ts';
+import { fateOf, IN_FLIGHT_MS } from '../calls.ts';
 import { factsOf, leaderAt, leadOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
@@ -37,49 +36,30 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
   const operation = nameOf(pending);
   const start = noteAt(called, say('called', { node: called.node, call: callOf(pending) }));
   const all = store.callsOf(pending);
-  const isRecent = ({ atMs }: Sent): boolean => atMs >= Math.max(called.atMs, recentMs(store));
-  const calls = all.filter(isRecent);
+  const calls = all.filter(({ atMs }) => atMs >= recentMs(store));
+  if (all.length === 0 && factsOf(run, 'gap').length > 0) return { evidence: [start] };
   if (calls.length === 0) {
-    if (all.length === 0 && factsOf(run, 'gap').length > 0) return { evidence: [start] };
-    const others = store.calls.filter((call) => call.node === called.node && isRecent(call));
-    return {
-      summary: say(all.length === 0 ? 'not sent' : 'not resent', { operation }),
-      evidence: [
-        start,
-        ...outcomesOf(run, all.slice(-1)),
-        ...outcomesOf(run, others.length > FEW_CALLS ? others : []).slice(0, 2),
-      ],
-    };
+    const others = store.calls.filter(({ node, atMs }) => node === called.node && atMs >= recentMs(store));
+    const busy = outcomesOf(run, others.length > FEW_CALLS ? store.toLeaders(others) : []).slice(0, 2);
+    const summary = say(all.length === 0 ? 'not sent' : 'not resent', { operation });
+    return { summary, evidence: [start, ...outcomesOf(run, all.slice(-1)), ...busy] };
   }
-  const evidence = [start, ...outcomesOf(run, calls)];
+  const evidence = [start, ...outcomesOf(run, store.toLeaders(calls))];
   const [late, ...alike] = calls.filter((call) => fateOf(call) === 'late');
-  if (late !== undefined && 2 * alike.length >= calls.length)
-    return {
-      summary: say('replies too late', { operation, timeout: formatMs(late.deadlineMs - late.atMs) }),
-      evidence,
-    };
-  const leader = leaderAt(run, group);
-  const retrying = say('keeps retrying', { operation });
-  if (leader === undefined)
-    return {
-      summary: retrying,
-      evidence: [...evidence, group.length > 1 && say('no leader', { nodes: group })],
-    };
-  const { node, term, atMs } = leader;
+  const timeout = late && 2 * alike.length >= calls.length && formatMs(late.deadlineMs - late.atMs);
+  if (timeout) return { summary: say('replies too late', { operation, timeout }), evidence };
+  const { node = '', atMs = Infinity } = leaderAt(run, group) ?? {};
   const asked = calls.filter((call) => call.to === node);
   const last = asked.findLast((call) => call.received !== undefined && call.atMs < run.endMs - IN_FLIGHT_MS);
-  const id =
-    asked.length === 0
-      ? 'not to the leader'
-      : last && fateOf(last) === 'answered'
-        ? 'leader refuses'
-        : 'leader silent';
+  const values = { operation, node, reply: quote(last?.reply?.value, 35) };
   // A leader that is new, or that no request reaches, isn't to blame.
-  const isProven = atMs <= recentMs(store) && (asked.length === 0 || last !== undefined);
-  const summary = isProven
-    ? say(id, { operation, node, reply: quote(last?.reply?.value, MAX_QUOTED / 2) })
-    : retrying;
-  return { summary, evidence: [...evidence, noteAt(leader, say('elected', { node, term }))] };
+  if (atMs > recentMs(store) || (asked.length > 0 && last === undefined)) {
+    const leaderless = node === '' && group.length > 1 && say('no leader', { nodes: group });
+    return { summary: say('keeps retrying', values), evidence: [...evidence, leaderless] };
+  }
+  const fate =
+    last === undefined ? 'not to the leader' : last.returned?.isInTime ? 'leader refuses' : 'leader silent';
+  return { summary: say(fate, values), evidence };
 }
 
 /** Returns the start of the second half of the wait that timed out. Earlier faults have worn off by then. */

@@ -2,7 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, Finding } from '../../suite/explainer.ts';
 import type { Replied } from '../../trace/record.ts';
-import { factsOf, roleAt } from '../facts.ts';
+import { factsOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
 import { contains, isNested, quote } from '../values.ts';
@@ -16,22 +16,27 @@ import { say } from './words.ts';
 
 /** Says who sent a wrong result, and what became of the write that it gets wrong. */
 export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Finding> {
-  const { operation, repeated, missed } = anomaly;
+  const { key, operation, repeated, missed } = anomaly;
   const answer = store.answerAt(operation.returned);
   const source = explainSource(store, operation);
   if (repeated !== undefined) return yield* [explainRepeated(store, repeated, anomaly), source];
   if (missed === undefined || answer === undefined) return yield source;
   const story = [source, explainMissed(store, missed, anomaly, answer)];
-  const lookalike = story.every(({ summary }) => summary === undefined)
-    ? (findLookalike(store, missed) ?? findLookalike(store, operation))
-    : undefined;
-  const values = { operation: nameOf(operation), write: nameOf(missed), key: quote(anomaly.key) };
-  const version = versionMade(missed, anomaly.key);
-  const isTwin = version !== undefined && valueOf(operation, anomaly.key) !== '' && version === versionMade(operation, anomaly.key);
-  yield* [...story, lookalike ?? { summary: say(isTwin ? 'same version' : 'missing write', values) }];
+  // A write may also vanish when its shard moves.
+  const isOneGroup = store.groupOf(answer.node).includes(store.answerAt(missed.returned)?.node ?? '');
+  const isOpen = isOneGroup && story.every(({ summary }) => summary === undefined);
+  const lookalike = isOpen ? (findLookalike(store, missed) ?? findLookalike(store, operation)) : undefined;
+  const values = { operation: nameOf(operation), write: nameOf(missed), key: quote(key) };
+  const version = valueOf(operation, key) === '' ? undefined : versionMade(operation, key);
+  if (lookalike !== undefined) story.push(lookalike);
+  if (version !== undefined && version === versionMade(missed, key))
+    story.push({ summary: say('same version', values) });
+  if ((missed.returned?.atMs ?? Infinity) <= operation.called.atMs)
+    story.push({ summary: say('missing write', values) });
+  yield* story;
 }
 
-/** Says where the last result that a violation names came from. Use it if there is no {@link Anomaly}. */
+/** Says where the last results that a violation names came from. Use it if there is no {@link Anomaly}. */
 export function explainNamed(store: StoreRun): Finding[] {
   const { violation, endMs } = store.run;
   // A clerk's invalid result names no node, but it follows the last reply.
@@ -45,7 +50,7 @@ export function explainNamed(store: StoreRun): Finding[] {
   const own = store.operations.filter(({ returned }) => client !== undefined && returned?.node === client);
   return [...namedOperations(store), ...own]
     .sort((a, b) => (a.returned?.atMs ?? 0) - (b.returned?.atMs ?? 0))
-    .slice(-1)
+    .slice(-2)
     .map((last) => explainSource(store, last));
 }
 
@@ -75,10 +80,10 @@ function describeCopies({ run }: StoreRun, write: Operation, copies: Operation['
 
 function explainRepeated(store: StoreRun, write: Operation, { key, operation, isGuess }: Anomaly): Finding {
   const answer = store.answerAt(operation.returned);
+  const calls = store.callsOf(write).filter(({ received }) => received !== undefined);
   // Without a log to read, we list the requests that reached a leader.
-  const arrivals = store.callsOf(write).flatMap(({ received }) => received ?? []);
-  const atLeaders = arrivals.filter(({ node, atMs }) => roleAt(store.run, node, atMs)?.isLeader !== false);
-  const all: Operation['copies'] = write.copies.length > 0 ? write.copies : atLeaders;
+  const all =
+    write.copies.length > 0 ? write.copies : store.toLeaders(calls).flatMap(({ received }) => received ?? []);
   const copies = all.filter(({ atMs }) => atMs <= (operation.returned?.atMs ?? 0));
   const [first, ...later] = copies;
   const last = later.at(-1);
@@ -92,7 +97,7 @@ function explainRepeated(store: StoreRun, write: Operation, { key, operation, is
     snapshot &&
     (last ? [describeRestore(store, snapshot), ...session] : describeSnapshot(store, snapshot, write, key));
   const changes = changedIds(store, write);
-  const retry = arrivals.length > 1 ? arrivals.at(-1)?.call : undefined;
+  const retry = calls.slice(1).at(-1);
   const evidence = [
     ...describeCopies(store, write, copies),
     retry && {

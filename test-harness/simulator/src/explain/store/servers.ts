@@ -3,12 +3,12 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import { OMITTED, type Applied, type Observed, type Replied, type Stamp } from '../../trace/record.ts';
-import { MAX_QUOTED, requestOf } from '../calls.ts';
+import { requestOf } from '../calls.ts';
 import { differenceOf } from '../difference.ts';
 import { roleAt } from '../facts.ts';
 import { noteAt } from '../follow/step.ts';
 import { lastConfirmation, successorOf } from '../leaders.ts';
-import { quote } from '../values.ts';
+import { quote, quoteBriefly } from '../values.ts';
 import { fingerprint, sorted } from './data.ts';
 import { nameOf } from './requests.ts';
 import { seenIn, type StoreRun } from './store-run.ts';
@@ -33,7 +33,7 @@ export function explainAnswer(
   const operation = answered === undefined ? requestOf(call) : nameOf(answered);
   const reply = {
     at: answer,
-    sentence: say('replied', { node, operation, reply: quote(value, MAX_QUOTED) }),
+    sentence: say('replied', { node, operation, reply: quoteBriefly(value) }),
   };
   const group = store.groupOf(node);
   // A duplicate of a logged write may get its remembered result at any time.

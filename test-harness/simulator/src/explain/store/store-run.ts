@@ -13,7 +13,7 @@ import type {
   Sent,
   Stamp,
 } from '../../trace/record.ts';
-import { observationsOf, rolesOf } from '../facts.ts';
+import { observationsOf, roleAt, rolesOf } from '../facts.ts';
 import { findPart, hasString } from './data.ts';
 
 /** An operation has thrown `OutcomeUnknown`. Labs report this with `peek`. */
@@ -140,6 +140,14 @@ export class StoreRun {
   /** Returns the client's requests for an operation. Concurrent reads of one key share theirs. */
   callsOf(operation: Operation): Sent[] {
     return this.calls.filter((call) => this.#isFor(call, operation));
+  }
+
+  /** Leaves out the calls that only go round the followers, unless there are no others. */
+  toLeaders(calls: readonly Sent[]): readonly Sent[] {
+    const asked = calls.filter(
+      ({ to, atMs, received }) => roleAt(this.run, to, received?.atMs ?? atMs)?.isLeader !== false,
+    );
+    return asked.some(({ received }) => received !== undefined) ? asked : calls;
   }
 
   #isFor(call: Sent, { input, called, returned }: Operation): boolean {

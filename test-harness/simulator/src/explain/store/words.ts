@@ -10,7 +10,7 @@ export const STORE = sentences('store', {
   early: "{node} answered {operation} before it had applied that request's entry.",
   'deposed read': '{node} answered {operation} from its own state, although {other} had become the leader.',
   'follower read': "{node} answered {operation} from its own state, although it wasn't the leader.",
-  'lagging read': '{node} answered {operation} before it had applied {write}, which had already succeeded.',
+  'lagging read': '{node} answered {operation} before it had applied {write}.',
   'lost in a snapshot':
     '{node} lost {write}: it restored state that should contain that value, but does not.',
   twice: '{write} took effect twice.',

@@ -1,11 +1,11 @@
 import type { Sentence } from '@lockstep/sentences';
-import type { Evidence, Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
+import type { Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Slow } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Stamp, Wait } from '../../trace/record.ts';
-import { describeKind, methodOf } from '../calls.ts';
-import { factsOf, leadOf } from '../facts.ts';
+import { methodOf } from '../calls.ts';
+import { leadOf } from '../facts.ts';
 import { placeOf } from '../follow/step.ts';
 import { say } from '../words.ts';
 import { byEnd, describeShare, kindOfWait, type Share } from './describe.ts';
@@ -73,7 +73,6 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
   const evidence = [
     { at: { atMs: fromMs }, sentence: say('slow example', { time }) },
     ...shares.map((share) => describeShare(run, share, endedBy)),
-    ...earlierAttempt(run, path, fromMs),
     poll && say('poll', { node: poll.node }),
   ];
   const events = [{ atMs: fromMs }, { atMs: end.atMs }, end];
@@ -106,21 +105,4 @@ function pollIn(waits: readonly Wait[], endedBy: ReadonlyMap<number, Wait>): Wai
   const own = new Set<Wait | undefined>(waits);
   const repeated = waits.filter((wait) => isSleep(wait) && own.has(endedBy.get(wait.cause)));
   return repeated.length >= MIN_REPEATS ? repeated[0] : undefined;
-}
-
-/** If a request on the path waited for a timer, describes an earlier one on its link that was lost or overtaken. */
-function earlierAttempt(run: FailedRun<unknown>, path: readonly Wait[], fromMs: number): Evidence[] {
-  const isRetry = ({ kind }: Wait, i: number): boolean =>
-    kind === 'request' && ['timer', 'blocked'].includes(path[i + 1]?.kind ?? '');
-  const { call } = path.find(isRetry) ?? {};
-  const earlier = factsOf(run, 'sent').filter(
-    ({ node, to, method, atMs }) =>
-      node === call?.node && to === call.to && method === call.method && atMs >= fromMs && atMs < call.atMs,
-  );
-  const lost = earlier.find(({ returned }) => returned === undefined);
-  const at =
-    lost ?? earlier.find((one, i) => (one.received?.event ?? 0) < (earlier[i - 1]?.received?.event ?? 0));
-  return at === undefined
-    ? []
-    : [{ at, sentence: describeKind(run, [at], lost ? [] : [say('out of order', {})]) }];
 }

@@ -2,12 +2,11 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import { groupBy } from '../../trace/group-by.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
-import { fateOf, MAX_QUOTED, methodOf, outageOf, outcomeOf } from '../calls.ts';
-import { factsOf, leadOf, listNodes, perRun, roleAt } from '../facts.ts';
+import { fateOf, methodOf, outcomeOf } from '../calls.ts';
+import { leadOf, listNodes } from '../facts.ts';
 import { placeOf } from '../follow/step.ts';
-import { quote } from '../values.ts';
+import { quoteBriefly } from '../values.ts';
 import { say } from '../words.ts';
 
 /** Similar waits, and the time that they took together. */
@@ -19,32 +18,12 @@ export interface Share {
 /** A timeout this long stands for none, in ms. */
 const NO_TIMEOUT_MS = 1e7;
 
-/** A working link is rarely silent for this long, in ms. */
-const UNUSED_MS = 500;
-
 /** Returns a key that is equal for waits that one row can describe. */
 export function kindOfWait({ kind, name, call, lines, error }: Wait): string {
   const fate = kind === 'call' && call !== undefined ? fateOf(call) : '';
   // Unrelated code often waits in the same helper.
   const place = lines.slice(0, kind === 'await' || kind === 'blocked' ? 2 : 1).map((line) => line.name);
   return [kind, call === undefined ? name : methodOf(call), fate, place, error !== undefined].join();
-}
-
-/** Maps each call to the time of the next one on its link. */
-const nextCalls = perRun((run) => {
-  const links = groupBy(factsOf(run, 'sent'), ({ node, to }) => `${node} ${to}`);
-  return new Map(links.flatMap((calls) => calls.map((call, i) => [call, calls[i + 1]?.atMs ?? Infinity])));
-});
-
-/** If a lost call kept its link unused long after an outage, returns when that outage ended. */
-export function unusedSince(run: FailedRun<unknown>, wait: Wait): number | undefined {
-  const { kind, call, atMs } = wait;
-  const endMs = atMs + lengthOf(run, wait);
-  if (kind !== 'call' || call === undefined || (nextCalls(run).get(call) ?? 0) < endMs) return undefined;
-  // A candidate that has lost, or a leader that has stepped down, has nothing more to send.
-  if (roleAt(run, call.node, endMs)?.isLeader === false) return undefined;
-  const { toMs = Infinity } = outageOf(run, call) ?? {};
-  return endMs - toMs >= UNUSED_MS ? toMs : undefined;
 }
 
 /**
@@ -113,7 +92,7 @@ function describeCause(before: Wait | undefined): Sentence | '' {
   const { kind, call, name = '', error } = before ?? {};
   if (kind === 'device') return say(error === undefined ? 'after/returned' : 'after/failed', { name });
   if (call === undefined || kind === 'request') return '';
-  const values = { name: methodOf(call), to: call.to, reply: quote(call.reply?.value, MAX_QUOTED) };
+  const values = { name: methodOf(call), to: call.to, reply: quoteBriefly(call.reply?.value) };
   return say(kind === 'reply' ? 'after/reply' : 'after/failed', values);
 }
 

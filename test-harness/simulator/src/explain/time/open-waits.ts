@@ -2,11 +2,11 @@ import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Wait } from '../../trace/record.ts';
-import { fateOf, methodOf, outageOf } from '../calls.ts';
+import { fateOf, outageOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { outagesOf } from '../outages.ts';
 import { say } from '../words.ts';
-import { byEnd, describeShare, kindOfWait, lengthOf, unusedSince, type Share } from './describe.ts';
+import { byEnd, describeShare, kindOfWait, lengthOf, type Share } from './describe.ts';
 
 const MAX_ROWS = 4;
 
@@ -58,32 +58,18 @@ export function longestWaits(
       : !isReplaced(wait);
   };
   const keyOf = (wait: Wait): string =>
-    `${kindOfWait(wait)} ${(wait.call && outageOf(run, wait.call))?.kind} ${unusedSince(run, wait) === undefined}`;
+    `${kindOfWait(wait)} ${(wait.call && outageOf(run, wait.call))?.kind}`;
   const endedBy = byEnd(run.waits ?? []);
   const all = groupBy(ofRequest(run, recent.filter(matters), endedBy), keyOf)
     .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
     .filter(({ ms }) => ms > 0 && ms >= longMs);
   const shares = mostTelling(run, all, isExplained);
-  if (shares.length === 0) return [];
   const evidence = shares.map((share) => describeShare(run, share, endedBy));
-  return [{ evidence }, ...provenCause(run, shares)];
-}
-
-/** Most waits are only suspects. But a nil channel never recovers, and a call that blocks its link is to blame. */
-function provenCause(run: FailedRun<unknown>, shares: readonly Share[]): Finding[] {
-  const waits = shares.map(({ waits: [first] }) => first);
-  const nil = waits.find(({ isNil }) => isNil === true);
-  if (nil?.on !== undefined) {
-    const summary = say('nil channel', { node: nil.node, what: say(`on/${nil.on}`, {}) });
-    return [{ summary, wrong: { title: 'nil channel', at: nil, blame: false } }];
-  }
-  const [first] = waits;
-  const atMs = first && unusedSince(run, first);
-  if (first?.call === undefined || atMs === undefined) return [];
-  const values = { node: first.node, to: first.call.to, method: methodOf(first.call) };
-  return [
-    { summary: say('unused link', values), evidence: [{ at: { atMs }, sentence: say('reachable', values) }] },
-  ];
+  // Most waits are only suspects, but a nil channel never recovers.
+  const at = shares.map(({ waits: [first] }) => first).find(({ isNil }) => isNil === true);
+  if (at?.on === undefined) return [{ evidence }];
+  const summary = say('nil channel', { node: at.node, what: say(`on/${at.on}`, {}) });
+  return [{ summary, evidence, wrong: { title: 'nil channel', at, blame: false } }];
 }
 
 function mostTelling(
@@ -213,7 +199,6 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   if (on === 'lock' || isNil === true) return -3;
   // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
   if (mayHoldLock(share, locks)) return on === 'send' || on === 'group' || ended !== undefined ? -3 : -2;
-  if (unusedSince(run, waits[0]) !== undefined) return -1;
   if (call !== undefined && outageOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
   if (on === 'sleep' || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
   const isInHandler = factsOf(run, 'received').some(

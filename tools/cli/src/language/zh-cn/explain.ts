@@ -78,9 +78,6 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'call/timeout': '调用在 {timeout} 后超时',
   'call/ended': '调用用了 {time}',
   'nil channel': '{node} 上的一个 goroutine 在{what}，但这个 channel 是 nil，所以它会永远等下去。',
-  'unused link': '{node} 一直在等一次已丢失的 {method} 调用，{to} 恢复连通后也没有再向它发送任何请求。',
-  reachable: '{node} 与 {to} 恢复连通。',
   stuck: '{node} 不再应答，它的 goroutine 卡在锁上。',
   unanswered: '此后 {node} 没有回复的请求：{count} 个。',
-  'out of order': '；这个请求比前一个请求先到',
 };

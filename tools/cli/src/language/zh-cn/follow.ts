@@ -50,8 +50,7 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   changed: '{node} 在这里修改了 {name}',
   shrank: '{node} 在这里重置了 {name}，或删除了其中的内容',
   'changed to': '{node} 的 {name} 从 {before} 变为 {after}',
-  elected: '{node} 成为任期 {term} 的领导者。',
-  'stepped down': '{node} 在任期 {term} 退位。',
   'typical size': '（请求和回复中较大的一个有 {bytes} 字节{part}）',
   'still nil': '{node} 启动以来，{name} 一直是 nil。',
+  'last request': '；最后一个请求是 {request}',
 };

@@ -15,7 +15,7 @@ export const STORE: Translation<typeof ENGLISH> = {
   early: '{node} 还没应用该请求的条目，就回复了 {operation}。',
   'deposed read': '{other} 已成为领导者，{node} 却根据自己的状态回复了 {operation}。',
   'follower read': '{node} 不是领导者，却根据自己的状态回复了 {operation}。',
-  'lagging read': '{node} 还没应用已经成功的 {write}，就回复了 {operation}。',
+  'lagging read': '{node} 还没应用 {write}，就回复了 {operation}。',
   'lost in a snapshot': '{node} 丢失了 {write}：它恢复的状态本应包含这个值，实际却没有。',
   twice: '{write} 生效了两次。',
   'twice, changed': '{write} 生效了两次，它的 clerk 重试时，{changes}。',
@@ -53,4 +53,5 @@ export const STORE: Translation<typeof ENGLISH> = {
   'arrived, answered': '{node} 收到 {write}，回复了 {reply}。',
   'arrived, reply lost': '{node} 收到 {write}，回复了 {reply}，但 clerk 没有看到这个回复。',
   'had restored': '{node} 此前恢复过截至索引 {index} 的快照。',
+  'same version': '{operation} 和 {write} 都成功替换了 {key} 的同一个版本。',
 };
