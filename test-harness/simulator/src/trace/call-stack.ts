@@ -39,6 +39,7 @@ const MAX_SUSPENDED = 2_000;
 
 /** The most messages that a frame remembers. */
 const MAX_WITHIN = 3;
+const NO_MESSAGES: Frame['within'] = [];
 
 /** Follows the calls of one implementation. All nodes share it, since only one of them runs at a time. */
 export class CallStack {
@@ -81,7 +82,7 @@ export class Frame {
 
   constructor(stack: CallStack, statement: number) {
     const { top: caller, expected, table, message } = stack;
-    const outer = caller?.within ?? [];
+    const outer = caller?.within ?? NO_MESSAGES;
     const isNew = message !== undefined && outer.length < MAX_WITHIN && outer.at(-1) !== message;
     this.within = isNew ? [...outer, message] : outer;
     this.#stack = stack;

@@ -145,7 +145,7 @@ export class LineRecorder {
 
   /** Where the running code is. */
   get origin(): Origin {
-    return { lines: this.waiting(), within: this.#stack.top?.within ?? [] };
+    return { lines: this.waiting(), within: this.#stack.top?.within };
   }
 
   /** Where the handler returned. Read this after {@link handlerEnded}. */

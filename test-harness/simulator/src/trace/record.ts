@@ -23,7 +23,7 @@ export interface Origin {
   /** The message that the node was handling. */
   readonly during?: Received | Returned | undefined;
   /** The messages during which the enclosing functions were called, outermost first. */
-  readonly within?: readonly (Received | Returned)[];
+  readonly within?: readonly (Received | Returned)[] | undefined;
 }
 
 /** A node sends a request. The optional fields say what became of it by the end of the run. */

@@ -125,7 +125,7 @@ export class FactLog {
       value,
       bytes,
       error,
-      lines: message.lines ?? [],
+      lines: message.lines,
     });
     call.reply ??= fact;
     this.waits.replied(fact);

@@ -5,7 +5,7 @@ import { OMITTED, type Fact, type Replied, type Sent, type Wrote } from '../../t
 import { describeKind, fateOf, kindOfCall, methodOf, requestOf, sendersOf } from '../calls.ts';
 import { factsOf, leadOf, listNodes } from '../facts.ts';
 import { kindsOfKeys, largestFirst, largestPart, sumOf } from '../shares.ts';
-import { fingerprint } from '../store/data.ts';
+import { quote } from '../values.ts';
 import { EXPLAIN } from '../words.ts';
 import { stepOf } from './step.ts';
 import { say } from './words.ts';
@@ -142,8 +142,8 @@ function earlierCopies(calls: readonly Sent[]): Map<Sent, Sent> {
   const latest = new Map<string, { readonly call: Sent; readonly receivers: Set<string> }>();
   const earlier = new Map<Sent, Sent>();
   for (const call of calls.filter(({ value }) => value !== OMITTED)) {
-    // Equal messages often share one copy in the record.
-    if (!prints.has(call.value)) prints.set(call.value, fingerprint(call.value));
+    // Equal messages often share one copy in the record. Whole texts of large ones wouldn't fit into memory.
+    if (!prints.has(call.value)) prints.set(call.value, `${call.bytes} ${quote(call.value, 400)}`);
     const key = `${call.node} ${call.method} ${prints.get(call.value)}`;
     const { call: last, receivers = new Set<string>() } = latest.get(key) ?? {};
     const hasEnded = (last?.returned?.atMs ?? last?.deadlineMs ?? 0) <= call.atMs;

@@ -5,8 +5,7 @@ import { formatMs } from '../../text/index.ts';
 import type { Replied, Sent } from '../../trace/record.ts';
 import { describeCalls, describeKind, fateOf, IN_FLIGHT_MS, kindsOfCalls, methodOf } from '../calls.ts';
 import { factsOf, leadOf, listNodes, type Facts } from '../facts.ts';
-import { fingerprint } from '../store/data.ts';
-import { shapeOf } from '../values.ts';
+import { quote, shapeOf } from '../values.ts';
 import { say } from './words.ts';
 
 /** How many calls, or kinds of calls, a report lists. */
@@ -36,7 +35,7 @@ export function lostReplies(run: FailedRun<unknown>): Finding[] {
   const delivered = new Set<string>();
   const lost = replies.toReversed().filter((reply) => {
     if (routine.has(kindOf(reply))) return false;
-    const content = fingerprint(reply.value);
+    const content = quote(reply.value, 400);
     const isNew = !delivered.has(content);
     delivered.add(content);
     // A reply without any number can't name a task.
@@ -53,10 +52,7 @@ export function outcomesOf(run: FailedRun<unknown>, calls: readonly Sent[]): Evi
   );
   return kindsOfCalls(settled)
     .slice(0, MAX_LISTED)
-    .map((same) => ({
-      at: same[0],
-      sentence: describeKind(run, same),
-    }));
+    .map((same) => ({ at: same[0], sentence: describeKind(run, same) }));
 }
 
 /** Shows the replies that the waiting nodes kept getting during a wait that timed out, or their last call. */

@@ -60,27 +60,10 @@ export function historyOf(run: Facts, text: string, options: HistoryOptions = {}
   const [first, ...later] = groupBy(steps, keyOf);
   if (first === undefined) return [];
   const chosen = [first, ...later.reverse().sort(([a], [b]) => a.rank - b.rank)].slice(0, most);
-  const rows = chosen.map((same) => {
-    const [{ fact, what }] = same;
-    return stepOf(
-      run,
-      fact,
-      what,
-      same.map((step) => step.fact),
-    );
-  });
-  const writers = isFile ? chosen.filter(([{ rank }]) => rank <= RANK.change) : [];
-  return [
-    {
-      evidence: [
-        ...assignmentsOf(
-          run,
-          writers.map(([{ fact }]) => fact),
-        ),
-        ...rows,
-      ],
-    },
-  ];
+  const factsIn = (same: readonly Step[]): Step['fact'][] => same.map(({ fact }) => fact);
+  const rows = chosen.map((same) => stepOf(run, same[0].fact, same[0].what, factsIn(same)));
+  const writes = chosen.filter(([{ rank }]) => isFile && rank <= RANK.change).flatMap(factsIn);
+  return [{ evidence: [...assignmentsOf(run, writes), ...rows] }];
 }
 
 /** Quotes the replies that set the writers to work, since those name the task and the attempt. */
@@ -89,11 +72,8 @@ function assignmentsOf(run: Facts, writes: readonly Origin[]): Evidence[] {
     (message) => message?.kind === 'returned',
   );
   return replies.slice(0, 2).map((at) => {
-    const value = quoteBriefly(at.reply.value);
-    return noteAt(
-      at,
-      asSentence(say('got reply', { node: at.node, from: at.call.to, method: methodOf(at.call), value })),
-    );
+    const values = { node: at.node, from: at.call.to, method: methodOf(at.call) };
+    return noteAt(at, asSentence(say('got reply', { ...values, value: quoteBriefly(at.reply.value) })));
   });
 }
 

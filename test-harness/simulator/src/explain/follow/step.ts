@@ -66,13 +66,10 @@ export function asSentence(what: Sentence): Sentence {
 function describeRequest(message: Received | Returned | undefined, nowMs: number): Sentence | '' {
   if (message === undefined) return '';
   const method = methodOf(message.call);
-  return message.kind === 'received'
-    ? say('for a request', { from: message.call.node, method, age: ageOf(message) })
-    : say(message.atMs === nowMs ? 'on a reply' : 'for a reply', {
-        method,
-        from: message.call.to,
-        at: formatMs(message.atMs),
-      });
+  if (message.kind === 'received')
+    return say('for a request', { from: message.call.node, method, age: ageOf(message) });
+  const values = { method, from: message.call.to, at: formatMs(message.atMs) };
+  return say(message.atMs === nowMs ? 'on a reply' : 'for a reply', values);
 }
 
 /** Describes a call of a device, as a clause. */
@@ -80,12 +77,8 @@ export function describeUse({ node, name, args, error }: Used): Sentence {
   const shown = fieldsOf(args).map(([, value]) =>
     value instanceof Uint8Array ? say('bytes', { count: value.length }) : quote(value),
   );
-  return say('used', {
-    node,
-    name,
-    args: shown,
-    outcome: error === undefined ? '' : say('refused', { error }),
-  });
+  const outcome = error === undefined ? '' : say('refused', { error });
+  return say('used', { node, name, args: shown, outcome });
 }
 
 /** Describes a write by its keys, as a clause. */

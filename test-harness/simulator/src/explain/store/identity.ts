@@ -57,7 +57,8 @@ export function findLookalike(store: StoreRun, write: Operation): Finding | unde
   );
   const other = rival ?? twin ?? overtaker;
   if (other === undefined) return undefined;
-  const id = ids.slice(0, 2).map((field) => `${field} = ${quote(own.get(field))}`);
+  const [idField = ''] = [...ids.filter((field) => ID.test(field)), ...ids];
+  const id = `${idField} = ${quote(own.get(idField))}`;
   const values = { write: nameOf(write), clerk: write.clerk, id, other: rival?.clerk ?? callOf(other) };
   const evidence = [other, write].map((one) => {
     const shown = [...(all.get(one) ?? [])].slice(0, 4).map(([field, value]) => `${field} = ${quote(value)}`);

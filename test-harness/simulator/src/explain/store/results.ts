@@ -5,13 +5,13 @@ import type { Replied } from '../../trace/record.ts';
 import { factsOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
-import { contains, isNested, quote } from '../values.ts';
+import { isNested, quote } from '../values.ts';
 import { namedOperations, valueOf, versionMade, type Anomaly } from './anomaly.ts';
 import { findText, hasString, showPath } from './data.ts';
 import { changedIds, describeSession, findLookalike } from './identity.ts';
 import { callOf, nameOf } from './requests.ts';
 import { describeRestore, explainAnswer, lastApplied, restoresOf, type Snapshot } from './servers.ts';
-import type { Operation, StoreRun } from './store-run.ts';
+import { keysOf, type Operation, type StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
 /** Says who sent a wrong result, and what became of the write that it gets wrong. */
@@ -68,13 +68,8 @@ function describeCopies({ run }: StoreRun, write: Operation, copies: Operation['
     const values = { node: copy.node, write: callOf(write) };
     if (copy.kind === 'applied') return noteAt(copy, say('applied', { ...values, index: copy.index }));
     const reply = factsOf(run, 'replied').find(({ received }) => received === copy);
-    const id =
-      reply === undefined
-        ? 'arrived'
-        : reply === copy.call.returned?.reply
-          ? 'arrived, answered'
-          : 'arrived, reply lost';
-    return { at: copy, sentence: say(id, { ...values, reply: quote(reply?.value) }) };
+    const fate = reply === copy.call.returned?.reply ? 'arrived, answered' : 'arrived, reply lost';
+    return { at: copy, sentence: say(reply ? fate : 'arrived', { ...values, reply: quote(reply?.value) }) };
   });
 }
 
@@ -93,9 +88,7 @@ function explainRepeated(store: StoreRun, write: Operation, { key, operation, is
       : (first?.atMs ?? Infinity) < atMs && atMs <= (last?.atMs ?? Infinity),
   );
   const session = snapshot && last ? describeSession(store, write, snapshot.seen.data) : [];
-  const restored =
-    snapshot &&
-    (last ? [describeRestore(store, snapshot), ...session] : describeSnapshot(store, snapshot, write, key));
+  const restored = snapshot ? describeSnapshot(store, snapshot, write, key).slice(0, last ? 1 : 2) : [];
   const changes = changedIds(store, write);
   const retry = calls.slice(1).at(-1);
   const evidence = [
@@ -104,12 +97,11 @@ function explainRepeated(store: StoreRun, write: Operation, { key, operation, is
       at: retry,
       sentence: say(changes.length > 0 ? 'resent changed' : 'resent', { node: retry.node, changes }),
     },
-    ...(snapshot && restored ? restored.map((sentence) => noteAt(snapshot, sentence)) : []),
+    ...[...restored, ...session].map((sentence) => snapshot && noteAt(snapshot, sentence)),
   ];
-  const values = { write: nameOf(write), node: snapshot?.node ?? '', changes: changes.slice(0, 1) };
+  const values = { write: nameOf(write), node: snapshot?.node ?? '' };
   if (session[0]?.id === 'store/no session') return { summary: say('twice, forgotten', values), evidence };
-  const id =
-    write.output === false ? 'rejected, then applied' : changes.length > 0 ? 'twice, changed' : 'twice';
+  const id = write.output === false ? 'rejected, then applied' : 'twice';
   return { summary: isGuess === true ? undefined : say(id, values), evidence };
 }
 
@@ -139,14 +131,19 @@ function explainMissed(
     index === undefined ? atMs > write.called.atMs : seen.index >= index,
   );
   if (snapshot === undefined) return { evidence };
-  const rows = describeSnapshot(store, snapshot, write, key).map((sentence) => noteAt(snapshot, sentence));
-  // If no read has ever shown the value, the snapshot may only record that the write had no effect.
-  const wasRead = store.operations.some(({ output }) => contains(output, valueOf(write, key)));
-  const isLost = wasRead && rows[1]?.sentence.id === 'store/lacks the value';
-  return {
-    summary: isLost ? say('lost in a snapshot', values) : undefined,
-    evidence: [...evidence, ...rows],
-  };
+  // A later write in that snapshot may have replaced the value.
+  const isInside = ({ input, output, copies: [first] }: Operation): boolean =>
+    typeof output === 'number' &&
+    keysOf(input)[0] === key &&
+    first !== undefined &&
+    (first.kind === 'applied' ? first.index <= snapshot.seen.index : first.atMs < snapshot.atMs);
+  const last =
+    store.operations
+      .filter(isInside)
+      .sort((a, b) => Number(a.output) - Number(b.output))
+      .at(-1) ?? write;
+  const rows = describeSnapshot(store, snapshot, last, key).map((sentence) => noteAt(snapshot, sentence));
+  return { evidence: [...evidence, ...rows] };
 }
 
 /** Describes a snapshot that a server restored, and says whether it contains a write. */

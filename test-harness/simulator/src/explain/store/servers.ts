@@ -39,10 +39,14 @@ export function explainAnswer(
   // A duplicate of a logged write may get its remembered result at any time.
   const isRetry = (answered?.copies[0]?.atMs ?? Infinity) <= atMs;
   if (isRetry || group.length <= 1) return { evidence: [reply] };
+  // We can rule that out only for a read, or for a write whose entries we would recognize.
+  const isProven =
+    answered?.input.op === 'get' ||
+    (answered?.input.op !== 'transact' && answered && store.entries.length > 0);
   // A leader that steps down may still answer the requests that it had accepted.
   if (started !== undefined) {
     const { summary, evidence = [] } = explainWait(store, answer, started, operation);
-    return { summary, evidence: [...evidence, reply] };
+    return { summary: isProven ? summary : undefined, evidence: [...evidence, reply] };
   }
   const isLeased = seenIn(during, 'lease').length > 0;
   if (!isLeased && (received.atMs < atMs || seenIn(during, 'read index').length > 0))
@@ -55,10 +59,13 @@ export function explainAnswer(
     reply,
     !isLeased && noteAt(answer, say('at once', {})),
   ];
-  if (won !== undefined)
-    return { summary: say('deposed read', { node, operation, other: won.node }), evidence };
   const isFollower = roleAt(store.run, node, atMs)?.isLeader === false;
-  return { summary: isFollower ? say('follower read', { node, operation }) : undefined, evidence };
+  const summary = say(won === undefined ? 'follower read' : 'deposed read', {
+    node,
+    operation,
+    other: won?.node ?? '',
+  });
+  return { summary: isProven && (won || isFollower) ? summary : undefined, evidence };
 }
 
 /** Reports a reply that didn't wait for its own entry. */

@@ -11,14 +11,11 @@ export const STORE = sentences('store', {
   'deposed read': '{node} answered {operation} from its own state, although {other} had become the leader.',
   'follower read': "{node} answered {operation} from its own state, although it wasn't the leader.",
   'lagging read': '{node} answered {operation} before it had applied {write}.',
-  'lost in a snapshot':
-    '{node} lost {write}: it restored state that should contain that value, but does not.',
   twice: '{write} took effect twice.',
   'rejected, then applied': '{write} was rejected, but a later copy of it took effect.',
-  'twice, changed': '{write} took effect twice, and its clerk changed {changes} when it retried.',
   'twice, forgotten':
     "{write} arrived twice, and between the two copies {node} restored state without that clerk's id.",
-  'shared id': '{write} had no effect, and the clerks {clerk} and {other} use the same id, {id, }.',
+  'shared id': '{write} had no effect, and the clerks {clerk} and {other} use the same id, {id}.',
   'reused id': '{write} had no effect, and has the same id and number as {other}.',
   'overtaken write': '{write} had no effect after {other}, a later write of the same clerk, overtook it.',
   'replicas differ': 'The same log led to different states: two snapshots for index {index} differ.',
