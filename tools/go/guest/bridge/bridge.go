@@ -130,7 +130,7 @@ func dispatch(input Input) {
 		checkFlood()
 		go handle(input)
 	case InReply, InNoReply:
-		finishCall(input)
+		Deliver(input)
 	case InInvoke:
 		OnInvoke(input)
 	case InStacks:

@@ -10,11 +10,28 @@ import (
 )
 
 var (
-	callsMu  sync.Mutex
-	calls    = map[int]chan Input{}
-	lastCall int
-	handlers = map[string]*handler{}
+	answersMu sync.Mutex
+	answers   = map[int]chan Input{}
+	lastID    int
+	handlers  = map[string]*handler{}
 )
+
+// Expect returns the id for a message to the host, and the channel on which Deliver will pass on the answer.
+func Expect() (id int, answer chan Input) {
+	answersMu.Lock()
+	defer answersMu.Unlock()
+	lastID++
+	answers[lastID] = make(chan Input, 1)
+	return lastID, answers[lastID]
+}
+
+// Deliver wakes the goroutine that expects this answer.
+func Deliver(answer Input) {
+	answersMu.Lock()
+	defer answersMu.Unlock()
+	answers[answer.A] <- answer
+	delete(answers, answer.A)
+}
 
 // handler is a method that serves requests. Asking reflect for its types each time would be slow.
 type handler struct {
@@ -62,12 +79,7 @@ func Call(server int, name, method string, args, reply any) bool {
 	if err != nil {
 		panic(fmt.Sprintf("can't send the arguments of %s: %v", method, err))
 	}
-	done := make(chan Input, 1)
-	callsMu.Lock()
-	lastCall++
-	id := lastCall
-	calls[id] = done
-	callsMu.Unlock()
+	id, done := Expect()
 	emitWithCallers(OutCall, id, server, method+"\t"+shape+"\t"+name, data)
 	buffer = data
 	answer := <-done
@@ -85,14 +97,6 @@ func Call(server int, name, method string, args, reply any) bool {
 		panic(fmt.Sprintf("can't read the reply of %s: %v", method, err))
 	}
 	return true
-}
-
-func finishCall(answer Input) {
-	callsMu.Lock()
-	done := calls[answer.A]
-	delete(calls, answer.A)
-	callsMu.Unlock()
-	done <- answer
 }
 
 // Serve publishes the receiver's methods of the form Name(args, *reply), as "Type.Name".

@@ -22,7 +22,7 @@ func Main(coordinator func() (made any, isDone func() bool), worker func()) {
 	bridge.OnInput = func(input bridge.Input) {
 		switch input.Kind {
 		case inAnswer:
-			deliver(input)
+			bridge.Deliver(input)
 		case inMain:
 			go run(input)
 		case inRequest:

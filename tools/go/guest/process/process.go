@@ -23,21 +23,17 @@ var (
 	// OnRequest handles an RPC, in its own goroutine.
 	OnRequest func(bridge.Input)
 
-	mu      sync.Mutex
-	waiting = map[int]chan bridge.Input{}
-	asked   int
+	mu sync.Mutex
 	// A file operation is many frames below the solution's line.
 	callers [20]uintptr
 )
 
 // Ask blocks this goroutine until the host answers, which may be never.
 func Ask(topic, subject string, data []byte) (bridge.Input, error) {
-	answered := make(chan bridge.Input, 1)
+	id, answered := bridge.Expect()
 	mu.Lock()
-	asked++
-	waiting[asked] = answered
 	clear(callers[runtime.Callers(3, callers[:]):])
-	emit(asked, topic, subject, data)
+	emit(id, topic, subject, data)
 	mu.Unlock()
 	bridge.Receive()
 	answer := <-answered
@@ -58,11 +54,4 @@ func Tell(id int, topic, subject string, data []byte, function uintptr) {
 
 func emit(id int, topic, subject string, data []byte) {
 	bridge.Emit(outQuestion, id, 0, int(uintptr(unsafe.Pointer(&callers))), topic+"\t"+subject, data)
-}
-
-func deliver(answer bridge.Input) {
-	mu.Lock()
-	defer mu.Unlock()
-	waiting[answer.A] <- answer
-	delete(waiting, answer.A)
 }

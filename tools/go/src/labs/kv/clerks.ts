@@ -144,17 +144,25 @@ export class Clerks {
       });
       this.#since.delete(clerk);
       this.#run.answers++;
-      const outcome = outcomeOf(input, result);
-      if (input.op === 'put-if' && input.version !== NEVER)
-        this.#run.puts.push({ ...input, error: result.Err });
-      if (outcome !== undefined && this.#hasCalled) return outcome;
-      const values = { node: host.id, operation: describeCall(input) };
-      const violation = this.#hasCalled
-        ? broken('contract/error', { ...values, error: quoted(result.Err) })
-        : broken('not implemented/clerk', values, NOT_IMPLEMENTED);
-      return endRun(this.#run, this.#context, violation);
+      return checkResult(this.#context, this.#run, input, result, this.#hasCalled);
     });
   }
+}
+
+/** Returns the outcome of a clerk's method, or ends the run if it's an error or the skeleton's result. */
+export function checkResult(
+  context: BootContext,
+  run: StoreRun,
+  input: StoreInput,
+  result: Result,
+  hasCalled: boolean,
+): Outcome | Promise<never> {
+  const outcome = outcomeOf(input, result);
+  if (input.op === 'put-if' && input.version !== NEVER) run.puts.push({ ...input, error: result.Err });
+  if (outcome !== undefined && hasCalled) return outcome;
+  const values = { node: context.host.id, operation: describeCall(input) };
+  if (!hasCalled) return endRun(run, context, broken('not implemented/clerk', values, NOT_IMPLEMENTED));
+  return endRun(run, context, broken('contract/error', { ...values, error: quoted(result.Err) }));
 }
 
 /** Returns `undefined` for an error that the method must not return. */

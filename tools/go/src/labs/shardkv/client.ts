@@ -4,7 +4,7 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import { endRun, NOT_IMPLEMENTED } from '../../run/judging.ts';
 import type { GoServer } from '../../run/server.ts';
 import { GO } from '../../run/words.ts';
-import { describe, describeCall, METHODS, outcomeOf, type Outcome, type Result } from '../kv/clerks.ts';
+import { checkResult, describe, METHODS, type Outcome, type Result } from '../kv/clerks.ts';
 import { programOn } from '../kv/machines.ts';
 import { showConfig, type Config } from './config.ts';
 import { CallStepper } from './call-stepper.ts';
@@ -56,15 +56,8 @@ export class Client {
   /** Calls a clerk, and shows the call to the judges. */
   operate(caller: Caller, input: StoreInput): Promise<Outcome> {
     return this.#recorder.record(`${caller.node}.${caller.number}`, input, async () => {
-      const before = this.#calls;
       const result = await this.#invoke<Result>('clerk', caller, { ...input, Method: METHODS[input.op] });
-      const outcome = outcomeOf(input, result);
-      if (input.op === 'put-if') this.#run.puts.push({ ...input, error: result.Err });
-      if (outcome !== undefined) return outcome;
-      const operation = describeCall(input);
-      if (this.#calls === before) return this.#failAsSkeleton(operation);
-      const values = { node: caller.node, operation, error: JSON.stringify(result.Err) };
-      return endRun(this.#run, this.#context, GO.broken('contract/error', values));
+      return checkResult(this.#context, this.#run, input, result, this.#calls > 0);
     });
   }
 
@@ -80,7 +73,9 @@ export class Client {
     const config = found && { Num: found.Num ?? 0, Shards: found.Shards ?? [], Groups: found.Groups ?? {} };
     // A controller that knows that it has been superseded needs no RPC either.
     const mayBeSilent = config !== null || request.Method === 'InitController' || !isFirst;
-    if (this.#calls === before && !mayBeSilent) return this.#failAsSkeleton(request.Method);
+    const values = { node: caller.node, operation: request.Method };
+    if (this.#calls === before && !mayBeSilent)
+      return endRun(this.#run, this.#context, GO.broken('not implemented/clerk', values, NOT_IMPLEMENTED));
     const text = config
       ? TRACE.say('gives', { operation, answer: showConfig(config) })
       : say('returns', { method: request.Method });
@@ -109,11 +104,6 @@ export class Client {
     go.boot(false);
     void go.invoke('number', this.#run.boots++);
     return go;
-  }
-
-  #failAsSkeleton(operation: string): Promise<never> {
-    const values = { node: this.#context.host.id, operation };
-    return endRun(this.#run, this.#context, GO.broken('not implemented/clerk', values, NOT_IMPLEMENTED));
   }
 }
 
