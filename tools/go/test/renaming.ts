@@ -7,7 +7,7 @@ const LANGUAGE = `_ init break case chan const continue default defer else for f
   string true false nil iota append cap clear close copy delete len make max min new panic recover`;
 /** The methods and fields of Go's library that the example uses. */
 const LIBRARY = `Add After Before Broadcast Bytes Close Decode Delete Encode Load Lock Name Signal Store String
-  Sub Unlock Wait Write WriteString`;
+  Sub Sum32 Unlock Wait Write WriteString`;
 /** What MIT's testers call or read, and the members of the packages that Lockstep replaces. */
 const COURSE = `Make Start GetState Snapshot PersistBytes Kill ApplyMsg Command CommandValid CommandIndex SnapshotValid
   SnapshotIndex SnapshotTerm Call Persister Save ReadRaftState ReadSnapshot RaftStateSize SnapshotSize StartKVServer
