@@ -219,6 +219,8 @@ describe('a missed deadline', () => {
         }
       },
     });
-    expect(rows).toEqual(['n1 sent 8 ping calls (a.ts:10) to n2, and got undefined.']);
+    expect(rows).toEqual([
+      expect.stringMatching(/^n1 sent 8 ping calls .* got undefined; the last request was "x"/),
+    ]);
   });
 });
