@@ -116,7 +116,7 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
   const silent = nodes.filter((node) => run.servers.length > 1 && !calls.some((call) => call.node === node));
   const lastMs = calls.at(-1)?.atMs ?? Infinity;
   const why =
-    (silent.length > 0 && say('why/silent', { nodes: silent })) ||
+    (silent.length === nodes.length && say('why/silent', {})) ||
     (lastMs < run.endMs - ELECTIONS_MS && say('why/gave up', { at: formatMs(lastMs) })) ||
     describeSplitVotes(run, calls);
   // The candidates that have committed most come first, because the others may be rightly rejected.
@@ -138,6 +138,7 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
       summary: say('leaderless', { ...values, why: why || '' }),
       evidence: [
         ...rounds.map((round) => describeRound(round, run.endMs)),
+        silent.length > 0 && silent.length < nodes.length && say('never ran', { nodes: silent }),
         say(values.first === values.last ? 'term stayed' : 'term rose', values),
       ],
       wrong: { title: 'no leader', at: { node: '', atMs: run.endMs, event: 0 } },

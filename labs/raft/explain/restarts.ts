@@ -30,7 +30,9 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
   const isReady = observationsOf(run, 'status').some(
     (one) => one.node === node && one.atMs >= boot.atMs && one.atMs <= toMs,
   );
-  const writes = factsOf(run, 'wrote').filter((write) => write.node === node && write.atMs < boot.atMs);
+  const writes = factsOf(run, 'wrote').filter(
+    (write) => write.node === node && write.atMs < boot.atMs && write.entries.length > 0,
+  );
   const latest = groupBy(writes.toReversed(), ({ entries }) =>
     [...new Set(entries.map(([key]) => key.replace(/\d+/g, '')))].join(),
   );

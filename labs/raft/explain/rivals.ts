@@ -26,9 +26,7 @@ export function rivals(run: LogRun): Finding[] {
       describeRestart(run, one.node, Math.min(one.atMs, two.atMs), Math.max(one.atMs, two.atMs)),
     )
     .filter((rows) => rows.length > 0);
-  const node = restart[0]?.at?.node;
-  const between = node === undefined ? say('without a restart', {}) : say('with a restart', { node });
-  const summary = nodes.length > 0 ? say('backed both', { nodes, restart: between }) : undefined;
+  const summary = nodes.length > 0 ? say('backed both', { nodes }) : undefined;
   return winners.length === 0
     ? []
     : [{ summary, evidence: [...campaigns.flatMap(({ rounds }) => rounds), ...restart] }];

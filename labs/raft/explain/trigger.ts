@@ -65,7 +65,7 @@ function describeOrigin(
   const { command = '' } = applied?.seen ?? {};
   const sources = applied === undefined ? [] : deliveriesOf(run, command, node);
   const source = sources.at(-1) === message ? undefined : sources.at(-1);
-  const times = sources.length > 1 ? say('several times', { count: sources.length - 1 }) : '';
+  const times = sources.length > 1 ? say('several times', { count: sources.length }) : '';
   const from = (source?.kind === 'returned' ? source.call.to : source?.call.node) ?? '';
   const values = { node, from, value: show(command), times };
   return [

@@ -4,7 +4,8 @@ import { sentences } from '@lockstep/sentences';
 export const RAFT_EXPLAIN = sentences('raft-explain', {
   // Elections.
   leaderless: 'A connected majority elected no leader for {time}{why}.',
-  'why/silent': ', and {nodes, } sent no request at all',
+  'why/silent': ', and sent no request at all',
+  'never ran': '{nodes, } sent no request in that time.',
   'why/gave up': ', and has sent no request since {at}',
   'why/split votes': ', and in {count} of {all} terms its elections started within {ms} ms of each other',
   'term stayed': 'The highest term on {nodes, } stayed at {last}.',
@@ -20,9 +21,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'no requests missed': '{from} sent it nothing else in that time.',
   'sent in turn': '{node} sent {method} to {to} only once its call to {other} had failed, after {time}.',
   'no request ever': '{node} had received no request by then.',
-  'backed both': '{nodes, } gave both winners of the same term the same kind of reply{restart}.',
-  'with a restart': ', and {node} restarted in between',
-  'without a restart': ', with no restart in between',
+  'backed both': '{nodes, } gave both winners of the same term the same kind of reply.',
   miscounted: '{node} acted as if it had a majority as soon as it got {reply} from {from}.',
   // A server that is behind.
   state: "{node}'s log ends at index {lastIndex}{snapshot}, and its commit index is {commitIndex}.",
@@ -63,7 +62,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'snapshot/restored': '{node} restored a snapshot up to index {index}.',
   'with its reply': '{handling} It replied {reply}.',
   brought: '{node} last received {value} in {method} from {from}{times}.',
-  'several times': ', after {count} earlier copies',
+  'several times': ', the last of {count} deliveries',
   // Restarts.
   booted: '{node} restarted.',
   'booted with changes': '{node} restarted with {changes, }.',

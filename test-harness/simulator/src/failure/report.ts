@@ -113,7 +113,8 @@ export function describeFailure(
   const dated = rows
     .filter(({ atMs }) => atMs !== undefined)
     .sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0) || Number(a.isViolation ?? 0) - Number(b.isViolation ?? 0));
-  const expected = verdict.kind === 'safety' && !mistake ? expectationOf(verdict) : undefined;
+  const isBare = verdict.kind === 'safety' && opening === undefined && rest.length === 0;
+  const expected = isBare ? expectationOf(verdict) : undefined;
   const demand = rule === undefined ? expected : worded(rule.message, rule.phrase);
   // After a timeout, the stack lists the blocked goroutines. A busy loop keeps waking up, so it's never a long wait.
   const isListed =
