@@ -100,8 +100,8 @@ describe('the rows of a listing', () => {
 
   test('are as wide as COLUMNS says, and wrap less', async () => {
     const [narrow, wide] = [
-      await replayFile([], { COLUMNS: '80' }),
-      await replayFile([], { COLUMNS: '240' }),
+      await replayFile(['--last', '40'], { COLUMNS: '80' }),
+      await replayFile(['--last', '40'], { COLUMNS: '240' }),
     ];
     expect(widest(narrow.out)).toBeLessThanOrEqual(80);
     expect(widest(wide.out)).toBeGreaterThan(160);

@@ -247,7 +247,7 @@ describe('one submission', () => {
       ['passed', 15, 'visible'],
       ['failed', 0, 'after_due_date'],
     ]);
-    expect(report.tests[1]?.output).toContain('a property: it broke');
+    expect(report.tests[1]?.output).toContain('a property: It broke.');
   });
 
   test('reveals only the property and time of a hidden failure, and no internal errors', () => {

@@ -59,7 +59,10 @@ test('a page is one small file that loads nothing', async () => {
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
   test("starts at the deciding step, and shows each node's state at the violation", async () => {
     const page = await open();
-    expect(await textOf(page, 'h1')).toMatch(/committed too early/i);
+    expect(await textOf(page, 'h1')).toMatch(/state machines diverge/i);
+    expect(await textOf(page, '.opening')).toMatch(
+      /committed index 2 \(term 1\) before any entry of its own term/,
+    );
     const decided = view.trace.find(({ sequence }) => sequence === view.failure?.event);
     expect(Number.parseFloat(await moment(page))).toBeCloseTo((decided?.atUs ?? 0) / 1000, 0);
     await page.click('.why li:last-child button');

@@ -70,7 +70,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'raft',
     'ack-before-fsync',
-    /^n\d→(n\d): raft\.appendEntries reply[^]*commits index.*$[^]*^\1: commitment needs/m,
+    /^n\d→(n\d): raft\.appendEntries reply[^]*commits index.*$[^]*^\1: commit without a majority/m,
   ],
   ['kv', 'refusal-not-kept', /(<\w+>).* returns a version mismatch$[^]*^c\d→n1: kv\.submit .*\1/m],
   ['kv', 'lock-believes-in-doubt', /^(c\d+): \1\S* acquires the lock[^]* has acquired the lock/m],
@@ -100,7 +100,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'primary-backup',
     'output-before-ack',
-    /client.s packet[^]*network\.send [^]*^n1: output rule: n1 sent packet \d+ before n2 had acknowledged/m,
+    /client.s packet[^]*network\.send [^]*^n1: output released too early: n1 sent packet \d+ before n2 had acknowledged/m,
   ],
   [
     'primary-backup',

@@ -32,7 +32,7 @@ export function Head({ run: { view } }: { readonly run: Run }): VNode {
 }
 
 function Verdict({ failure }: { readonly failure: FailureView }): VNode {
-  const { node, atMs } = failure.mistake ?? failure;
+  const { node, atMs } = failure;
   const place = [node, atMs === undefined ? undefined : formatMs(atMs)].filter(Boolean);
   return (
     <div class="verdict">

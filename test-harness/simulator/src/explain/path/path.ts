@@ -47,7 +47,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
 ];
 
 /** The maximum number of steps in a path. */
-export const MAX_STEPS = 11;
+export const MAX_STEPS = 15;
 
 /** A path with fewer steps has room for minor ones. */
 const FEW_STEPS = 6;

@@ -161,7 +161,7 @@ export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string)
 
 /** Describes a delivered message by its effects. A key step also has the request's fields. */
 function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], isKey: boolean): Sentence {
-  if (effects.length === 0) return sayBriefly(message, MAX_TEXT);
+  if (effects.length === 0) return sayBriefly(message, (isKey ? 2 : 1) * MAX_TEXT);
   const { isReply, body } = message;
   const what = say('led to', { parts: [sayShape(message), listOf('one by one', effects)] });
   // The body of a reply rarely adds anything to its effects.
