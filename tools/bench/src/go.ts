@@ -17,6 +17,8 @@ import { ProcessSampler, sampled } from './process-tree.ts';
 const COMMAND = 'tools/cli/bin/lockstep.mjs';
 const TEST = ['test', 'raft', '--impl', 'own', '--seeds', '1', '--lang', 'en'];
 const ONE_TEST = ['--test', 'A/initial-election'];
+/** Part E has other tests in each version. */
+const MITS_PARTS = ['--part', 'A,B,C,D'];
 /** Without this line, the Raft elects leaders and commits, but most tests time out. */
 const APPLY = 'applyCh <- message';
 
@@ -73,7 +75,7 @@ async function unfinished(folder: string): Promise<void> {
 async function finished(folder: string, root: string, name: string): Promise<number> {
   const command = `cd ${quoted(folder)} && ${quoted(process.execPath, join(root, COMMAND), ...TEST)}`;
   await sampled(`${command} ${quoted(...ONE_TEST)}`);
-  const { wall, cpu } = await sampled(command);
+  const { wall, cpu } = await sampled(`${command} ${quoted(...MITS_PARTS)}`);
   print(`finished, ${name}: ${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time)`);
   return cpu;
 }
