@@ -14,6 +14,8 @@ const MORE_FIELDS = {
 	wait time.Duration
 	seen map[int]bool
 	last any
+	late []*Entry
+	inner *Entry
 	timer *time.Timer
 	done chan int
 }
@@ -21,7 +23,12 @@ type Raft struct {
 	more *extras`,
   'r.postpone()': `r.postpone()
 	r.more = &extras{owner: r, name: "né", wait: 1500 * time.Microsecond, last: Entry{3, 4}}
-	r.more.seen = map[int]bool{2: true, -1: false}
+	r.more.seen = map[int]bool{2: false, -1: false}
+	r.more.late = []*Entry{{1, "one"}}
+	// Each of these changes only memory that a pointer leads to, in a step of its own.
+	time.AfterFunc(11*time.Millisecond, func() { r.more.seen[2] = true })
+	time.AfterFunc(22*time.Millisecond, func() { r.more.inner = &Entry{5, nil} })
+	time.AfterFunc(33*time.Millisecond, func() { r.more.late[0].Term = 9 })
 	r.more.dead.Store(-7)`,
 };
 
@@ -69,6 +76,9 @@ describe("the fields of a solution's Raft, and the lines of its calls and saves"
       'fields/more.wait': '1.5 ms',
       'fields/more.seen': 'map[-1: false, 2: true]',
       'fields/more.last': '{Term: 3, Command: 4}',
+      'entries/more.late[0]': '{Term: 9, Command: "one"}',
+      'fields/more.inner': null,
+      'fields/more.inner.Term': '5',
       'entries/log[0]': '{Term: 0, Command: nil}',
       'entries/log[3]': expect.stringMatching(/^\{Term: \d, Command: ".+"\}$/),
     });

@@ -1,4 +1,5 @@
 import type { OutputOf } from './protocol.ts';
+import type { Reads } from './reads.ts';
 import { symbolsOf, type Layout, type LayoutOf } from './symbols.ts';
 import { Values } from './values.ts';
 
@@ -7,19 +8,23 @@ export type Show = (name: string, value: string | undefined) => void;
 
 const [MOST_ENTRIES, MOST_FIELDS, MOST_DEPTH] = [100, 80, 3];
 
-/** The texts of a slice's last elements, and the bytes that they were made from. */
-interface Entries {
-  readonly bytes: Buffer;
-  readonly from: number;
-  readonly texts: readonly string[];
+type Row = readonly [name: string, text: string];
+
+/** One field of the struct. A slice of structs has several rows. */
+interface Field {
+  readonly format: (values: Values) => Row[];
+  rows: readonly Row[];
+  /** What the rows were made from. */
+  reads?: Reads;
 }
 
 /** Shows the fields of a solution's struct. It only reads the instance's memory, so it can't change the run. */
 export class Fields {
   readonly #program: string;
   readonly #show: Show;
-  readonly #entries = new Map<string, Entries>();
-  #shown: ReadonlyMap<string, string> = new Map();
+  #fields: readonly Field[] = [];
+  /** The pointers that led to the fields. */
+  #pointers: Reads | undefined;
   #services: readonly number[][] = [];
   #struct: readonly [address: number, type: number] = [0, 0];
 
@@ -32,27 +37,52 @@ export class Fields {
   watch({ address, type, services }: OutputOf<'booted'>): void {
     this.#services = services;
     this.#struct = [address, type];
+    this.#pointers = undefined;
   }
 
   /** Shows what has changed. */
   show(memory: Buffer): void {
     if (this.#struct[0] === 0) return;
-    let fields = new Map<string, string>();
+    const before: Row[] = [];
+    let after: Row[] = [];
     try {
-      fields = this.#read(memory, symbolsOf(this.#program).layoutOf);
+      after = this.#update(memory, before);
     } catch {
       // A solution that uses `unsafe` can mislead us. That must not hide the failure that the page is about.
       this.#struct = [0, 0];
+      before.push(...this.#fields.flatMap(({ rows }) => rows));
     }
-    for (const name of this.#shown.keys()) if (!fields.has(name)) this.#show(name, undefined);
-    for (const [name, text] of fields) if (this.#shown.get(name) !== text) this.#show(name, text);
-    this.#shown = fields;
+    if (before.length + after.length === 0) return;
+    const [old, now] = [new Map(before), new Map(after)];
+    for (const name of old.keys()) if (!now.has(name)) this.#show(name, undefined);
+    for (const [name, text] of now) if (old.get(name) !== text) this.#show(name, text);
+  }
+
+  /** Returns the rows of the fields whose memory has changed, and adds their earlier rows to `before`. */
+  #update(memory: Buffer, before: Row[]): Row[] {
+    const { layoutOf } = symbolsOf(this.#program);
+    const view = new DataView(memory.buffer, memory.byteOffset, memory.length);
+    if (this.#pointers?.areUnchanged(view) !== true) {
+      before.push(...this.#fields.flatMap(({ rows }) => rows));
+      const values = new Values(memory, layoutOf);
+      this.#fields = this.#find(values, layoutOf);
+      this.#pointers = values.reads;
+    }
+    const after: Row[] = [];
+    for (const field of this.#fields) {
+      if (field.reads?.areUnchanged(view) === true) continue;
+      const values = new Values(memory, layoutOf);
+      before.push(...field.rows);
+      field.rows = field.format(values);
+      field.reads = values.reads;
+      after.push(...field.rows);
+    }
+    return after;
   }
 
   /** Nested structs get dotted names, and each element of a slice of structs gets its own row. */
-  #read(memory: Buffer, layoutOf: LayoutOf): Map<string, string> {
-    const values = new Values(memory, layoutOf);
-    const fields = new Map<string, string>();
+  #find(values: Values, layoutOf: LayoutOf): Field[] {
+    const fields: Field[] = [];
     const seen = new Set([this.#struct[0]]);
     const isOwnStruct = ({ Kind, Package, Element }: Layout): boolean =>
       Kind === 'ptr' ? isOwnStruct(layoutOf(Element)) : Kind === 'struct' && /^(?:solution|$)/.test(Package);
@@ -60,15 +90,13 @@ export class Fields {
     const visit = (name: string, at: number, layout: Layout, depth: number): void => {
       if (!values.isShown(layout) || ++count > MOST_FIELDS) return;
       if (layout.Kind === 'slice' && isOwnStruct(layoutOf(layout.Element))) {
-        const { from, texts } = this.#entriesOf(name, at, layoutOf(layout.Element), values, memory);
-        fields.set(`fields/len(${name})`, String(from + texts.length));
-        for (const [i, text] of texts.entries()) fields.set(`entries/${name}[${from + i}]`, text);
+        fields.push({ rows: [], format: (now) => entriesOf(name, at, layoutOf(layout.Element), now) });
       } else if (
         !isOwnStruct(layout) ||
         depth > MOST_DEPTH ||
         (layout.Kind === 'ptr' && values.word(at) === 0)
       ) {
-        fields.set(`fields/${name}`, values.text(at, layout));
+        fields.push({ rows: [], format: (now) => [[`fields/${name}`, now.text(at, layout)]] });
       } else if (layout.Kind === 'struct') {
         for (const { Name, Offset, Type } of layout.Fields)
           visit(name === '' ? Name : `${name}.${Name}`, at + Offset, layoutOf(Type), depth + 1);
@@ -85,19 +113,13 @@ export class Fields {
     }
     return fields;
   }
+}
 
-  /** Most steps don't change the log, so we format it only if its bytes differ. */
-  #entriesOf(name: string, at: number, element: Layout, values: Values, memory: Buffer): Entries {
-    const [first, length] = [values.word(at), values.word(at + 8)];
-    const from = Math.max(0, length - MOST_ENTRIES);
-    const bytes = memory.subarray(first + from * element.Size, first + length * element.Size);
-    const known = this.#entries.get(name);
-    if (element.Kind !== 'ptr' && known?.from === from && known.bytes.equals(bytes)) return known;
-    const texts = Array.from({ length: length - from }, (_, i) =>
-      values.text(first + (from + i) * element.Size, element),
-    );
-    const entries = { bytes: Buffer.from(bytes), from, texts };
-    this.#entries.set(name, entries);
-    return entries;
-  }
+function entriesOf(name: string, at: number, element: Layout, values: Values): Row[] {
+  const first = values.word(at);
+  const length = values.word(at + 8);
+  const rows: Row[] = [[`fields/len(${name})`, String(length)]];
+  for (let i = Math.max(0, length - MOST_ENTRIES); i < length; i++)
+    rows.push([`entries/${name}[${i}]`, values.text(first + i * element.Size, element)]);
+  return rows;
 }

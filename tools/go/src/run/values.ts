@@ -1,3 +1,4 @@
+import { Reads } from './reads.ts';
 import type { Layout, LayoutOf } from './symbols.ts';
 
 const WORD = 8;
@@ -12,6 +13,8 @@ const SHOWN_OF_LIBRARY = /^(?:time\.(?:Time|Duration)|sync\.Mutex|atomic\.(?:Boo
 
 /** Formats the values in the memory of a Go program. */
 export class Values {
+  /** Everything that the results so far depend on. */
+  readonly reads = new Reads();
   readonly #memory: Buffer;
   readonly #layoutOf: LayoutOf;
 
@@ -22,7 +25,7 @@ export class Values {
 
   /** Reads a pointer or a length. They have 64 bits, but fit into 32. */
   word(at: number): number {
-    return this.#memory.readUInt32LE(at);
+    return this.#read(at, 4).readUInt32LE(at);
   }
 
   /** False for channels, functions, connections, timers and the like, whose insides tell a student nothing. */
@@ -54,13 +57,20 @@ export class Values {
     }
   }
 
+  /** Returns the memory, for reading these bytes. */
+  #read(at: number, size: number): Buffer {
+    this.reads.add(this.#memory, at, size);
+    return this.#memory;
+  }
+
   #scalar(at: number, { Kind, Name, Size }: Layout): string {
-    const memory = this.#memory;
     if (Kind === 'string') {
       const [from, length] = [this.word(at), this.word(at + WORD)];
-      const text = memory.toString('utf8', from, from + Math.min(length, MOST_CHARACTERS));
-      return JSON.stringify(length > MOST_CHARACTERS ? `${text}…` : text);
+      const shown = Math.min(length, MOST_CHARACTERS);
+      const text = this.#read(from, shown).toString('utf8', from, from + shown);
+      return JSON.stringify(length > shown ? `${text}…` : text);
     }
+    const memory = this.#read(at, Size);
     if (Kind === 'bool') return String(memory[at] !== 0);
     if (Kind.startsWith('float'))
       return String(Size === 4 ? memory.readFloatLE(at) : memory.readDoubleLE(at));
@@ -83,7 +93,8 @@ export class Values {
     const last = Fields.at(-1);
     if (Name.startsWith('atomic.') && last !== undefined) return inner(at + last.Offset, last.Type);
     if (Name !== 'time.Time') return undefined;
-    const [wall, extra] = [this.#memory.readBigUInt64LE(at), Number(this.#memory.readBigInt64LE(at + WORD))];
+    const wall = this.#read(at, 2 * WORD).readBigUInt64LE(at);
+    const extra = Number(this.#memory.readBigInt64LE(at + WORD));
     if (wall === 0n && extra === 0) return 'time.Time{}';
     const seconds =
       wall >> 63n === 1n ? Number((wall >> 30n) % 2n ** 33n) - SECONDS_FROM_1885 : extra - SECONDS_FROM_1;
@@ -125,7 +136,7 @@ export class Values {
     )
       return `map[… (${size})]`;
     const group = this.word(header + 2 * WORD);
-    const pairs = [...this.#memory.subarray(group, group + WORD)].flatMap((control, i) => {
+    const pairs = [...this.#read(group, WORD).subarray(group, group + WORD)].flatMap((control, i) => {
       const at = group + slots.Offset + i * slot.Size;
       return control < 128
         ? [`${inner(at + key.Offset, key.Type)}: ${inner(at + value.Offset, value.Type)}`]
