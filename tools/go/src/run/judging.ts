@@ -50,12 +50,20 @@ export function noCrash(run: GoRun): Judge {
 export function endRun(
   run: GoRun,
   context: Pick<BootContext<GoFailed>, 'observe'>,
-  violation: Violation & { readonly stack?: string },
+  violation: Violation,
 ): Promise<never> {
   run.failure = violation;
   // MIT sets no limit on memory. The server stops, and `underRule` finds the failure.
   if (violation.kind !== 'budget' || run.isLenient?.() !== true) context.observe({ kind: FAILED });
   return new Promise(() => undefined);
+}
+
+/** Adds frames or blocked goroutines to a violation. */
+export function withStack(
+  violation: Violation,
+  lines: readonly string[],
+): Violation & { readonly stack?: string } {
+  return lines.length === 0 ? violation : { ...violation, stack: lines.join('\n') };
 }
 
 /** Records a missed deadline or cost limit as advice. Throws any other error again. */

@@ -5,7 +5,7 @@
 import { labrpc, promptDisk } from '@lockstep/test-harness/faults';
 import { ViolationError, type ScriptWorld, type Test, type Violation } from '@lockstep/test-harness/suite';
 import type { Ability, Rules } from '../rules.ts';
-import { advise, NOT_IMPLEMENTED, overriding, type GoRun } from './judging.ts';
+import { advise, NOT_IMPLEMENTED, overriding, withStack, type GoRun } from './judging.ts';
 import { broken, say } from './words.ts';
 
 /** What a lab adds to {@link underRule}. */
@@ -172,9 +172,9 @@ export function diagnosed(error: unknown, world: ScriptWorld, run: GoRun): unkno
   const violation = ViolationError.violationOf(error);
   if (violation?.kind !== 'liveness') return error;
   const servers = world.nodes.flatMap((node) => (world.isUp(node) ? (run.servers.get(node) ?? []) : []));
-  const stack = servers.flatMap((server) => server.blocked()).join('\n');
+  const stack = servers.flatMap((server) => server.blocked());
   const isSilent = world.servers.every((node) => world.driver(node) && world.counters(node).calls === 0);
-  if (isSilent && run.blocked.size === 0 && stack === '')
+  if (isSilent && run.blocked.size === 0 && stack.length === 0)
     return new ViolationError(broken('not implemented/silent', {}, NOT_IMPLEMENTED));
-  return stack === '' ? error : new ViolationError(Object.assign({}, violation, { stack }));
+  return stack.length === 0 ? error : new ViolationError(withStack(violation, stack));
 }

@@ -1,6 +1,6 @@
 import type { Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { endRun, savedOn, type GoFailed, type GoRun } from './judging.ts';
+import { endRun, savedOn, withStack, type GoFailed, type GoRun } from './judging.ts';
 import { broken } from './words.ts';
 
 type Context = Pick<BootContext<GoFailed>, 'host' | 'observe'>;
@@ -24,10 +24,7 @@ export class Watchdog {
   crashed(error: string, frames: readonly string[]): void {
     const kind = /^fatal error: .*out of memory/.test(error) ? 'budget' : 'crash';
     const violation = broken('no crash/exit', { node: this.#context.host.id, error }, { kind });
-    void endRun(this.#run, this.#context, {
-      ...violation,
-      ...(frames.length === 0 ? {} : { stack: frames.join('\n') }),
-    });
+    void endRun(this.#run, this.#context, withStack(violation, frames));
   }
 
   /** @param isLooking true if a call of `GetState` is blocked. */
@@ -49,8 +46,11 @@ export class Watchdog {
     const lead = { kind: 'stall', sinceMs: clock.now(), waiting: [node] };
     return clock.after(DEADLOCK_MS, () => {
       const violation = broken(id, { node, seconds: DEADLOCK_MS / 1000 }, { kind: 'liveness', lead });
-      const stack = this.#run.servers.get(node)?.blocked().join('\n') ?? '';
-      void endRun(this.#run, this.#context, { ...violation, stack });
+      void endRun(
+        this.#run,
+        this.#context,
+        withStack(violation, this.#run.servers.get(node)?.blocked() ?? []),
+      );
     });
   }
 }

@@ -3,11 +3,12 @@ import type original from '@lockstep/lab-kv';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { KvSeen } from '@lockstep/lab-kv/seen';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
-import { compose, labrpc } from '@lockstep/test-harness/faults';
+import { labrpc } from '@lockstep/test-harness/faults';
 import { Lcg } from '@lockstep/test-harness/services';
 import { formatMs, type BootContext, type Test, type Violation } from '@lockstep/test-harness/suite';
 import { editionNamed } from '../../../editions.ts';
-import { noCrash, unsupported } from '../../../run/judging.ts';
+import { noCrash, unsupported, withStack } from '../../../run/judging.ts';
+import { stuckHandler } from '../../../run/stuck-handler.ts';
 import { eventually } from '../../../run/under-rule.ts';
 import { rejectedRetry } from '../explain.ts';
 import { linearizability } from '../history.ts';
@@ -51,11 +52,7 @@ export function singleTest(test: Test<Cluster>): Test<Cluster> | undefined {
     script && {
       ...kept,
       settings: { isAlone: true },
-      network: () =>
-        compose(
-          labrpc(),
-          aimedLoss(() => run),
-        ),
+      network: () => aimedLoss(() => run),
       timeLimitMs: 3_600_000,
       plan: (draw) => draw.integer(0, 2 ** 31 - 1),
       run: (cluster, seed) => play(cluster, script, seed as number),
@@ -92,17 +89,13 @@ export function singleLab(
     },
     explain(failed) {
       const { property, kind } = failed.violation;
-      const warnings = [...run.shared.warnings.explain()];
-      if (property === 'wrong result') return [...warnings, ...explainResult(failed)];
-      if (kind === 'liveness' && run.hasLocks !== true) return [...warnings, ...explainResult(failed)];
-      if (property === 'mutual exclusion' || kind === 'liveness')
-        return [...warnings, ...explainLock(failed)];
-      if (kind !== 'safety') return warnings;
-      return [
-        ...warnings,
-        ...rejectedRetry(failed, run),
-        ...(lab.explainers ?? []).flatMap((one) => [...one(failed as never)]),
-      ];
+      const common = [...run.shared.warnings.explain(), ...stuckHandler(failed)];
+      const isAboutLock = property === 'mutual exclusion' || (kind === 'liveness' && run.hasLocks === true);
+      if (isAboutLock) return [...common, ...explainLock(failed)];
+      if (property === 'wrong result' || kind === 'liveness') return [...common, ...explainResult(failed)];
+      if (kind !== 'safety') return common;
+      const general = (lab.explainers ?? []).flatMap((one) => [...one(failed as never)]);
+      return [...common, ...rejectedRetry(failed, run), ...general];
     },
   };
 }
@@ -157,7 +150,9 @@ async function heapOf({ world }: Cluster): Promise<number> {
 
 function stalled({ waiting }: Clients): Violation {
   const calls = [...waiting].slice(-3).map(({ what, sinceMs }) => `${what} (${formatMs(sinceMs)})`);
-  const stack = [...run.servers.values()].flatMap((go) => go.blocked()).join('\n');
-  const violation = broken('progress/stalled', { seconds: STALL_MS / 1000, calls }, { kind: 'liveness' });
-  return stack === '' ? violation : Object.assign({}, violation, { stack });
+  const stack = [...run.servers.values()].flatMap((go) => go.blocked());
+  return withStack(
+    broken('progress/stalled', { seconds: STALL_MS / 1000, calls }, { kind: 'liveness' }),
+    stack,
+  );
 }

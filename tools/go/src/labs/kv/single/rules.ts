@@ -3,78 +3,55 @@ import { rulesFrom, type Rule, type Rules } from '../../../rules.ts';
 /** These tests use only MIT's faults. Their scripts run to their end or fail, so they need no situations. */
 const COUNTS = { use: 'counts', needs: 'commit', hidesSituations: true } as const satisfies Rule;
 
+/** The tests whose scripts differ from what the lab says about them. */
+const TEXTS = {
+  'A/basic': {
+    title: 'Every operation once',
+    about:
+      "One clerk calls each method over a reliable network, on keys that exist and keys that don't. The " +
+      'test checks every result.',
+  },
+  'A/unreliable': {
+    title: 'Messages are lost',
+    about:
+      "The test loses each request and each reply of one clerk's operations in turn. Then five clerks " +
+      'share two keys while the network drops 10% of the messages. No write may take effect twice.',
+  },
+  'A/one-key': {
+    title: 'Five clerks write one key',
+    about:
+      'Five clerks write the same key while the network drops 10% of the messages. The results must be ' +
+      'linearizable.',
+  },
+  'A/past-clients': {
+    title: 'Many clients come and go',
+    about:
+      "Hundreds of clerks each call once, and the test measures Go's heap with MIT's limits. In 2024, it " +
+      "also checks that the server doesn't keep large values longer than it needs them.",
+  },
+  'A/worlds': {
+    title: 'Many clerks write at once',
+    about:
+      'Up to ten clerks write at the same moment over a reliable network. The results must be ' +
+      'linearizable.',
+  },
+  'A/lock-basic': {
+    title: 'Two clerks take turns with a lock',
+    about:
+      'Two clerks acquire and release a lock, one after the other. From 2026, each also holds a second ' +
+      'lock with another name.',
+  },
+  'A/lock-in-doubt': {
+    title: 'The lock handles ErrMaybe',
+    about:
+      'The test loses the request or the reply of the Put in Acquire and in Release, with and without a ' +
+      'rival. After ErrMaybe, that Put may or may not have taken effect. The lock must never have two ' +
+      'holders, and must never get stuck.',
+  },
+};
+
 const listed = rulesFrom('kv', [
-  {
-    ...COUNTS,
-    tests: 'A/basic',
-    text: {
-      title: 'Every operation once',
-      about:
-        "One clerk calls each method over a reliable network, on keys that exist and keys that don't. The " +
-        'test checks every result.',
-    },
-  },
-  {
-    ...COUNTS,
-    tests: 'A/unreliable',
-    text: {
-      title: 'Messages are lost',
-      about:
-        "The test loses each request and each reply of one clerk's operations in turn. Then five clerks " +
-        'share two keys while the network drops 10% of the messages. No write may take effect twice.',
-    },
-  },
-  {
-    ...COUNTS,
-    tests: 'A/one-key',
-    text: {
-      title: 'Five clerks write one key',
-      about:
-        'Five clerks write the same key while the network drops 10% of the messages. The results must be ' +
-        'linearizable.',
-    },
-  },
-  {
-    ...COUNTS,
-    tests: 'A/past-clients',
-    text: {
-      title: 'Many clients come and go',
-      about:
-        "Hundreds of clerks each call once, and the test measures Go's heap with MIT's limits. In 2024, it " +
-        "also checks that the server doesn't keep large values longer than it needs them.",
-    },
-  },
-  {
-    ...COUNTS,
-    tests: 'A/worlds',
-    text: {
-      title: 'Many clerks write at once',
-      about:
-        'Up to ten clerks write at the same moment over a reliable network. The results must be ' +
-        'linearizable.',
-    },
-  },
-  {
-    ...COUNTS,
-    tests: 'A/lock-basic',
-    text: {
-      title: 'Two clerks take turns with a lock',
-      about:
-        'Two clerks acquire and release a lock, one after the other. From 2026, each also holds a second ' +
-        'lock with another name.',
-    },
-  },
-  {
-    ...COUNTS,
-    tests: 'A/lock-in-doubt',
-    text: {
-      title: 'The lock handles ErrMaybe',
-      about:
-        'The test loses the request or the reply of the Put in Acquire and in Release, with and without a ' +
-        'rival. After ErrMaybe, that Put may or may not have taken effect. The lock must never have two ' +
-        'holders, and must never get stuck.',
-    },
-  },
+  ...Object.entries(TEXTS).map(([tests, text]) => ({ ...COUNTS, tests, text })),
   { ...COUNTS, tests: 'A/lock-contention A/lock-unreliable' },
 ]);
 

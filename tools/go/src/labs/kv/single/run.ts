@@ -1,4 +1,4 @@
-import type { NetworkModel } from '@lockstep/test-harness/faults';
+import { compose, labrpc, type NetworkModel } from '@lockstep/test-harness/faults';
 import type { Lcg } from '@lockstep/test-harness/services';
 import type { StoreRun } from '../run.ts';
 import type { Clients } from './clients.ts';
@@ -33,7 +33,7 @@ export interface SingleRun extends StoreRun {
   loss?: Loss | undefined;
 }
 
-/** Returns the network that loses a run's chosen message. As in labrpc, the call then fails at once. */
+/** Returns a reliable network that loses a run's chosen message. As in labrpc, the call then fails at once. */
 export function aimedLoss(current: () => SingleRun): NetworkModel {
   const decide =
     (kind: Loss['of']): NetworkModel['request'] =>
@@ -44,11 +44,6 @@ export function aimedLoss(current: () => SingleRun): NetworkModel {
       if (loss.skip === -1)
         Object.assign(fate, { lost: true, failAfterUs: fate.delayUs + 1000 * (loss.delayMs ?? 0) });
     };
-  return {
-    name: 'aimed loss',
-    effects: [],
-    request: decide('request'),
-    reply: decide('reply'),
-    unreachable: () => undefined,
-  };
+  const aimed = { request: decide('request'), reply: decide('reply'), unreachable: () => undefined };
+  return compose(labrpc(), { name: 'aimed loss', effects: [], ...aimed });
 }
