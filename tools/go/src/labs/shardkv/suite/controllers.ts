@@ -5,8 +5,8 @@ import { Controller } from '../controller.ts';
 import { upTo } from '../names.ts';
 import { broken, say } from '../words.ts';
 import { QUIET_MS } from '../workload.ts';
-import { setUp } from './moves.ts';
-import type { ShardTest } from './test.ts';
+import { withStore } from './moves.ts';
+import type { ShardTest, Stage } from './test.ts';
 
 const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
 /** A controller that polls never runs out of calls. The usual design needs about a dozen to move two shards. */
@@ -51,9 +51,12 @@ async function supersede(cluster: Cluster, down: number): Promise<[successor: Co
 }
 
 /** Lets two controllers propose different configurations with one number. After one's head start, they take turns. */
-async function race(cluster: Cluster, headStarts: readonly number[], losesReplies: boolean): Promise<void> {
-  const { world } = cluster;
-  const [admin, load] = await setUp(cluster);
+async function race(
+  stage: Stage<Controller>,
+  headStarts: readonly number[],
+  losesReplies: boolean,
+): Promise<void> {
+  const { cluster, world, admin, load } = stage;
   const shards = world.draw.sample([...load.keys.keys()], 2);
   await cluster.start(2, 3);
   for (const headStart of headStarts) {
@@ -101,8 +104,7 @@ export const recovery: ShardTest[] = [
     course: ['TestJoinLeave5B'],
     isTimed: true,
     gids: [1, 2],
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, admin, load }) => {
       await cluster.start(2);
       for (const [gid, down, ms] of [
         [2, 1, 0],
@@ -120,7 +122,7 @@ export const recovery: ShardTest[] = [
       }
       cluster.destroy(1);
       await load.read();
-    },
+    }),
   },
   {
     id: 'recovery',
@@ -132,15 +134,14 @@ export const recovery: ShardTest[] = [
     course: ['TestRecoverCtrler5B'],
     gids: [1, 2],
     clients,
-    async run(cluster) {
-      const [, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, load }) => {
       for (const _ of upTo(2)) {
         await supersede(cluster, 1);
         await reboot(cluster, 'ctl1');
         await load.update();
       }
       await load.read();
-    },
+    }),
   },
   {
     id: 'crash-at-each-call',
@@ -151,8 +152,7 @@ export const recovery: ShardTest[] = [
     points: 5,
     gids: [1, 2],
     clients,
-    async run(cluster) {
-      const [, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, load }) => {
       const shards = cluster.world.draw.sample([...load.keys.keys()], 2);
       await cluster.start(2);
       for (let calls = 1, isOver = false; calls <= MOST_CALLS && !isOver; calls++) {
@@ -167,7 +167,7 @@ export const recovery: ShardTest[] = [
         await load.update(shards.flatMap((shard) => load.keys[shard] ?? []));
       }
       await load.read();
-    },
+    }),
   },
 ];
 
@@ -183,7 +183,7 @@ export const competition: ShardTest[] = [
     course: ['TestConcurrentReliable5C'],
     gids: [1, 2, 3],
     clients,
-    run: (cluster) => race(cluster, upTo(6), false),
+    run: withStore((stage) => race(stage, upTo(6), false)),
   },
   {
     id: 'race-lost-replies',
@@ -195,7 +195,7 @@ export const competition: ShardTest[] = [
     course: ['TestAcquireLockConcurrentUnreliable5C'],
     gids: [1, 2, 3],
     clients,
-    run: (cluster) => race(cluster, [0, 0, 1, 2], true),
+    run: withStore((stage) => race(stage, [0, 0, 1, 2], true)),
   },
   {
     id: 'reconnected',
@@ -207,15 +207,14 @@ export const competition: ShardTest[] = [
     course: ['TestPartitionControllerJoin5C'],
     gids: [1, 2],
     clients,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, admin, load }) => {
       const [, change] = await supersede(cluster, 2);
       await load.update();
       cluster.world.network.connect('ctl1');
       await cluster.end(change);
       await admin.query();
       await load.update();
-    },
+    }),
   },
   {
     id: 'late-at-each-call',
@@ -226,9 +225,7 @@ export const competition: ShardTest[] = [
     points: 4,
     gids: [1, 2],
     clients,
-    async run(cluster) {
-      const { world } = cluster;
-      const [, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, world, load }) => {
       const shard = world.draw.integer(0, load.keys.length - 1);
       const keys = load.keys.slice(shard, shard + 1);
       await cluster.start(2);
@@ -256,7 +253,7 @@ export const competition: ShardTest[] = [
         await load.update(keys);
       }
       await load.read();
-    },
+    }),
   },
   {
     id: 'takeovers',
@@ -269,8 +266,7 @@ export const competition: ShardTest[] = [
     gids: [1, 2],
     clients,
     isUnreliable: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, admin, load }) => {
       await load.during(
         async () => {
           const [successor] = await supersede(cluster, 1);
@@ -281,6 +277,6 @@ export const competition: ShardTest[] = [
         },
         load.keys.slice(4, 8),
       );
-    },
+    }),
   },
 ];

@@ -9,22 +9,24 @@ import { CONFIGURATIONS, OTHER_CONFIGURATIONS, upTo } from '../names.ts';
 import type { Settings } from '../run.ts';
 import { broken } from '../words.ts';
 import { QUIET_MS, Workload } from '../workload.ts';
-import type { ShardTest } from './test.ts';
+import type { Script, ShardTest } from './test.ts';
 
 const [A, B, C] = [100, 101, 102];
 const ALL = [A, B, C];
 const WITH_C2 = ['admin', 'c1', 'c2'];
 
-/** Starts all servers, lets these groups join, and writes a key of each shard. */
-async function setUp(cluster: Cluster, ...members: readonly number[]): Promise<[Administrator, Workload]> {
-  const { gids = [], clerks }: Settings = cluster.world.settings;
-  await cluster.start(CONFIGURATIONS);
-  await cluster.start(...gids);
-  const admin = new Administrator(cluster);
-  const load = new Workload(cluster, clerks);
-  for (const gid of members) await admin.join(gid);
-  await load.write();
-  return [admin, load];
+/** Starts all servers, lets these groups join, and writes a key of each shard. Then it runs a script. */
+function withGroups(members: readonly number[], script: Script<Administrator>): ShardTest['run'] {
+  return async (cluster) => {
+    const { gids = [], clerks }: Settings = cluster.world.settings;
+    await cluster.start(CONFIGURATIONS);
+    await cluster.start(...gids);
+    const admin = new Administrator(cluster);
+    const load = new Workload(cluster, clerks);
+    for (const gid of members) await admin.join(gid);
+    await load.write();
+    await script({ cluster, world: cluster.world, admin, load });
+  };
 }
 
 /** Lets a random group join or leave, and pauses. */
@@ -55,13 +57,12 @@ export const groups: ShardTest[] = [
     course: ['TestStaticShards'],
     clerks: 1,
     gids: [A, B],
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A, B);
+    run: withGroups([A, B], async ({ cluster, admin, load }) => {
       await load.read();
       await load.checkLogs(A, B);
       await cluster.world.sleep(QUIET_MS);
       await load.checkOutage(admin.config, B);
-    },
+    }),
   },
   {
     id: 'rejection',
@@ -74,8 +75,7 @@ export const groups: ShardTest[] = [
     clerks: 1,
     gids: [OTHER_CONFIGURATIONS, A, B],
     clients: WITH_C2,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A, B);
+    run: withGroups([A, B], async ({ cluster, admin, load }) => {
       await load.read();
       await new Administrator(cluster, 'c2', OTHER_CONFIGURATIONS).call({
         Method: 'Join',
@@ -96,7 +96,7 @@ export const groups: ShardTest[] = [
             about(read),
           ),
         );
-    },
+    }),
   },
   {
     id: 'join-leave',
@@ -107,8 +107,7 @@ export const groups: ShardTest[] = [
     course: ['TestJoinLeave'],
     clerks: 1,
     gids: [A, B],
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, admin, load }) => {
       await admin.join(B);
       await load.update();
       await admin.leave(A);
@@ -117,7 +116,7 @@ export const groups: ShardTest[] = [
       await load.checkLogs(A, B);
       cluster.stop(A);
       await load.read();
-    },
+    }),
   },
   {
     id: 'snapshots',
@@ -129,8 +128,7 @@ export const groups: ShardTest[] = [
     course: ['TestSnapshot'],
     gids: ALL,
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, admin, load }) => {
       await admin.join(B);
       await admin.join(C);
       await admin.leave(A);
@@ -143,7 +141,7 @@ export const groups: ShardTest[] = [
       await load.checkLogs(...ALL);
       await cluster.restart(...ALL);
       await load.read();
-    },
+    }),
   },
   {
     id: 'missed-changes',
@@ -154,8 +152,7 @@ export const groups: ShardTest[] = [
     course: ['TestMissChange'],
     gids: ALL,
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, admin, load }) => {
       for (const me of [0, 1]) {
         for (const gid of ALL) cluster.world.crash(cluster.servers(gid)[me] ?? '');
         for (const _ of upTo(3)) await change(admin, 0);
@@ -165,7 +162,7 @@ export const groups: ShardTest[] = [
         await load.update();
       }
       await load.read();
-    },
+    }),
   },
   {
     id: 'there-and-back',
@@ -176,14 +173,13 @@ export const groups: ShardTest[] = [
     points: 8,
     course: ['TestConcurrent2'],
     gids: ALL,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, B, A);
+    run: withGroups([B, A], async ({ cluster, admin, load }) => {
       await load.during(async () => {
         for (const i of upTo(6)) await change(admin, i % 2 === 0 ? 0 : 600);
         await cluster.world.sleep(QUIET_MS);
         await cluster.restart(B, C);
       });
-    },
+    }),
   },
   {
     id: 'power-failures',
@@ -195,8 +191,7 @@ export const groups: ShardTest[] = [
     course: ['TestConcurrent1', 'TestConcurrent3'],
     gids: ALL,
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, admin, load }) => {
       await load.during(async () => {
         for (const _ of upTo(3)) {
           await change(admin, 300);
@@ -206,7 +201,7 @@ export const groups: ShardTest[] = [
           await cluster.world.sleep(QUIET_MS);
         }
       });
-    },
+    }),
   },
   {
     id: 'interrupted-moves',
@@ -219,8 +214,7 @@ export const groups: ShardTest[] = [
     clerks: 1,
     gids: [A, B],
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, admin, load }) => {
       // Random crashes seldom hit a move. Here the old owner waits in the middle of one, and then the new owner does.
       cluster.stop(B);
       await admin.join(B);
@@ -235,7 +229,7 @@ export const groups: ShardTest[] = [
       await cluster.world.sleep(QUIET_MS / 2);
       await cluster.restart(A, B);
       await load.update();
-    },
+    }),
   },
   {
     id: 'unreliable',
@@ -248,12 +242,11 @@ export const groups: ShardTest[] = [
     gids: ALL,
     hasSnapshots: true,
     isUnreliable: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ admin, load }) => {
       await load.during(async () => {
         for (const _ of upTo(6)) await change(admin, 900);
       });
-    },
+    }),
   },
   {
     id: 'retries',
@@ -265,14 +258,13 @@ export const groups: ShardTest[] = [
     gids: [A, B],
     clients: WITH_C2,
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, admin, load }) => {
       await load.withLostReplies(A, cluster.world.draw.sample(load.keys, 3), async () => {
         await admin.join(B);
         await admin.leave(A);
         await cluster.world.sleep(QUIET_MS);
       });
-    },
+    }),
   },
   {
     id: 'deposed-owner',
@@ -283,9 +275,7 @@ export const groups: ShardTest[] = [
     points: 3,
     gids: [A, B],
     clients: WITH_C2,
-    async run(cluster) {
-      const { world } = cluster;
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, world, admin, load }) => {
       const reader = cluster.caller('c2');
       const key = world.draw.pick(load.keys);
       await load.get(reader, key);
@@ -301,7 +291,7 @@ export const groups: ShardTest[] = [
       await world.sleep(QUIET_MS / 2);
       world.network.heal();
       await load.read();
-    },
+    }),
   },
   {
     id: 'challenge-deletion',
@@ -311,10 +301,9 @@ export const groups: ShardTest[] = [
     course: ['TestChallenge1Delete'],
     gids: [A, B],
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, A);
+    run: withGroups([A], async ({ cluster, admin, load }) => {
       await cluster.asAdvice(() => load.checkDeletion(A, () => admin.join(B)));
-    },
+    }),
   },
   {
     id: 'challenge-availability',
@@ -325,13 +314,12 @@ export const groups: ShardTest[] = [
     points: 0,
     course: ['TestChallenge2Unaffected', 'TestChallenge2Partial'],
     gids: ALL,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster, ...ALL);
+    run: withGroups(ALL, async ({ cluster, admin, load }) => {
       const keys = [B, C].flatMap((gid) => load.keysIn(admin.config, gid).slice(0, 2));
       await cluster.world.sleep(QUIET_MS);
       cluster.stop(A);
       await admin.leave(A, C);
       await adviseOnReads(cluster, load, keys);
-    },
+    }),
   },
 ];

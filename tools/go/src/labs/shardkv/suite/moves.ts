@@ -1,27 +1,27 @@
 /* From 2025, part A: one controller, which never fails. */
-import type { Cluster } from '../cluster.ts';
 import { movedShards } from '../config.ts';
 import { Controller } from '../controller.ts';
 import { upTo } from '../names.ts';
 import { broken } from '../words.ts';
 import { Workload } from '../workload.ts';
-import type { ShardTest } from './test.ts';
+import type { Script, ShardTest, Stage } from './test.ts';
 
 /** MIT demands 100 Gets in 4 s, but looks at the clock only after about every twentieth. */
 const GETS = 80;
 const GET_MS = 50;
 
-/** Starts the store with group 1, and writes a key of each shard. */
-export async function setUp(cluster: Cluster): Promise<[Controller, Workload]> {
-  const admin = await Controller.first(cluster);
-  const load = new Workload(cluster);
-  await cluster.start(1);
-  await load.write();
-  return [admin, load];
+/** Starts the store with group 1, and writes a key of each shard. Then it runs a script. */
+export function withStore(script: Script<Controller>): ShardTest['run'] {
+  return async (cluster) => {
+    const admin = await Controller.first(cluster);
+    const load = new Workload(cluster);
+    await cluster.start(1);
+    await load.write();
+    await script({ cluster, world: cluster.world, admin, load });
+  };
 }
 
-async function comeAndGo(cluster: Cluster): Promise<void> {
-  const [admin, load] = await setUp(cluster);
+async function comeAndGo({ admin, load }: Stage<Controller>): Promise<void> {
   await load.during(
     async () => {
       for (const gid of [2, 3]) await admin.join(gid);
@@ -53,12 +53,11 @@ export const moves: ShardTest[] = [
     points: 5,
     course: ['TestStaticOneShardGroup5A'],
     gids: [1],
-    async run(cluster) {
-      const [, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, load }) => {
       await load.update();
       cluster.world.crash(await cluster.leaderOf(1));
       await load.read();
-    },
+    }),
   },
   {
     id: 'join',
@@ -68,12 +67,11 @@ export const moves: ShardTest[] = [
     points: 7,
     course: ['TestJoinBasic5A'],
     gids: [1, 2],
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ admin, load }) => {
       const config = await admin.join(2);
       await load.update();
       for (const gid of [1, 2]) await load.checkOutage(config, gid);
-    },
+    }),
   },
   {
     id: 'delete',
@@ -83,10 +81,9 @@ export const moves: ShardTest[] = [
     course: ['TestDeleteBasic5A'],
     gids: [1, 2],
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ admin, load }) => {
       await load.checkDeletion(1, () => admin.join(2));
-    },
+    }),
   },
   {
     id: 'rejoin',
@@ -96,8 +93,7 @@ export const moves: ShardTest[] = [
     points: 6,
     course: ['TestJoinLeaveBasic5A'],
     gids: [1, 2],
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, admin, load }) => {
       await admin.join(2);
       await admin.changeTo(await admin.toggled(1));
       cluster.stop(1);
@@ -105,7 +101,7 @@ export const moves: ShardTest[] = [
       const config = await admin.join(1);
       await load.read();
       await load.checkOutage(config, 2);
-    },
+    }),
   },
   {
     id: 'many-groups',
@@ -117,13 +113,12 @@ export const moves: ShardTest[] = [
     course: ['TestManyJoinLeaveReliable5A', 'TestManyJoinLeaveUnreliable5A'],
     gids: [1, 2, 3, 4],
     isUnreliable: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ admin, load }) => {
       for (const gid of [2, 3, 4]) await admin.join(gid);
       await load.read();
       for (const gid of [2, 3, 4]) await admin.leave(gid);
       await load.read();
-    },
+    }),
   },
   {
     id: 'restart',
@@ -133,15 +128,14 @@ export const moves: ShardTest[] = [
     points: 5,
     course: ['TestShutdown5A', 'TestProgressShutdown5A'],
     gids: [1, 2, 3],
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, admin, load }) => {
       await admin.join(2);
       const config = await admin.join(3);
       await load.update();
       await load.checkOutage(config, 2);
       await cluster.restart(1, 2, 3);
       await load.read();
-    },
+    }),
   },
   {
     id: 'snapshot-restart',
@@ -152,15 +146,14 @@ export const moves: ShardTest[] = [
     points: 3,
     gids: [1, 2],
     hasSnapshots: true,
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, admin, load }) => {
       const config = await admin.join(2);
       for (const gid of [1, 2]) await load.snapshotSize(gid, load.keysIn(config, gid)[0] ?? '');
       await cluster.restart(1, 2);
       await load.update();
       await admin.leave(2);
       await load.read();
-    },
+    }),
   },
   {
     id: 'unaffected',
@@ -172,9 +165,7 @@ export const moves: ShardTest[] = [
     course: ['TestProgressJoin5A'],
     gids: [1, 2],
     isTimed: true,
-    async run(cluster) {
-      const { world } = cluster;
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, world, admin, load }) => {
       const reader = cluster.caller('c1');
       const moving = movedShards(await admin.query(), await admin.toggled(2));
       const keys = load.keys.filter((_, shard) => !moving.includes(shard));
@@ -205,7 +196,7 @@ export const moves: ShardTest[] = [
       await admin.allow(Infinity);
       await cluster.end(last);
       await load.read();
-    },
+    }),
   },
   {
     id: 'clerks',
@@ -216,7 +207,7 @@ export const moves: ShardTest[] = [
     points: 7,
     course: ['TestOneConcurrentClerkReliable5A', 'TestManyConcurrentClerkReliable5A'],
     gids: [1, 2, 3],
-    run: comeAndGo,
+    run: withStore(comeAndGo),
   },
   {
     id: 'clerks-unreliable',
@@ -226,7 +217,7 @@ export const moves: ShardTest[] = [
     course: ['TestOneConcurrentClerkUnreliable5A', 'TestManyConcurrentClerkUnreliable5A'],
     gids: [1, 2, 3],
     isUnreliable: true,
-    run: comeAndGo,
+    run: withStore(comeAndGo),
   },
   {
     id: 'lost-reply',
@@ -237,8 +228,7 @@ export const moves: ShardTest[] = [
     points: 3,
     gids: [1, 2],
     clients: ['admin', 'c1', 'c2'],
-    async run(cluster) {
-      const [admin, load] = await setUp(cluster);
+    run: withStore(async ({ cluster, admin, load }) => {
       await cluster.start(2);
       await cluster.leaderOf(2);
       const next = await admin.toggled(2);
@@ -247,6 +237,6 @@ export const moves: ShardTest[] = [
         load.keysIn(next, 2).slice(0, 3),
         async () => void (await admin.changeTo(next)),
       );
-    },
+    }),
   },
 ];
