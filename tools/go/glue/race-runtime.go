@@ -23,7 +23,7 @@ func lockstepFork(parent uintptr) uintptr
 func lockstepHostEvent(event uint32, goroutine, address uintptr)
 
 //go:wasmimport race access
-func lockstepHostAccess(kind uint32, address, size uintptr, name string, collections uint32, stack uintptr)
+func lockstepHostAccess(kind uint32, address, size uintptr, name string, collections uint32, stack uintptr) (pauseMs uint32)
 
 //go:wasmimport race nameLock
 func lockstepHostNameLock(name string)
@@ -34,11 +34,17 @@ func lockstepEvent(event uint32, at unsafe.Pointer) {
 func lockstepNameLock(name string) { lockstepHostNameLock(name) }
 
 // A stack belongs to one goroutine. Any other address keeps its meaning until the next collection ends.
-func lockstepAccess(kind uint32, at unsafe.Pointer, size uintptr, name string) {
-	if own, address := getg().stack, uintptr(at); address != 0 && (address < own.lo || address >= own.hi) {
-		lockstepHostAccess(kind, address, size, name, mheap_.sweepgen, sys.GetCallerSP())
+func lockstepAccess(kind uint32, at unsafe.Pointer, size uintptr, name string) (pauseMs uint32) {
+	gp, address := getg(), uintptr(at)
+	if address == 0 || gp != gp.m.curg || gp.stack.lo <= address && address < gp.stack.hi {
+		return 0
 	}
+	return lockstepHostAccess(kind, address, size, name, mheap_.sweepgen, sys.GetCallerSP())
 }
+
+// A send reads its channel, and close writes it. The kinds match KINDS in watcher.ts.
+func racereadpc(at unsafe.Pointer, _, _ uintptr)  { lockstepAccess(6, at, 1, "") }
+func racewritepc(at unsafe.Pointer, _, _ uintptr) { lockstepAccess(7, at, 1, "") }
 
 // LockstepAcquire is for package context, whose locks the host doesn't see.
 func LockstepAcquire[T any](object *T) { raceacquire(unsafe.Pointer(object)) }

@@ -83,6 +83,21 @@ describe('the check for data races', () => {
     });
   });
 
+  it.each<[string, Edit, string]>([
+    [
+      'a read just before a Lock, by pausing there',
+      [
+        '\t\tr.mu.Lock()\n\t\tdefer r.mu.Unlock()\n\t\tif r.accepts',
+        'r.mu.Lock(); r.mu.Unlock(); print(r.matchIndex != nil && r.matchIndex[r.me] < 0)\nr.mu.Lock(); defer r.mu.Unlock(); if r.accepts',
+      ],
+      'Raft.matchIndex',
+    ],
+    ['a Kill without the lock', ['Kill()             {}', 'Kill() { r.isLeader = false }'], 'Raft.isLeader'],
+  ])('finds %s', async (_, edit, variable) => {
+    const [row] = await checked('raft', ['B/basic-agree'], edit);
+    expect(row?.verdict).toMatchObject({ message: expect.stringContaining(`Data race on ${variable}`) });
+  });
+
   it('finds a part of the log that is sent after unlocking, because a lost request orders nothing', async () => {
     const edit: Edit = [
       'slices.Clone(r.log[prev+1-r.lastIncludedIndex:])',

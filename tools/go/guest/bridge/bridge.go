@@ -26,6 +26,7 @@ const (
 	InStore
 	InOperation
 	InInvoke
+	InKill
 )
 
 // The kinds of outputs. They match OUTPUT in protocol.ts.
@@ -133,6 +134,8 @@ func dispatch(input Input) {
 		Deliver(input)
 	case InInvoke:
 		OnInvoke(input)
+	case InKill:
+		go kill()
 	case InStacks:
 		stacks := make([]byte, 1<<20)
 		Emit(OutText, 0, 0, 0, "", stacks[:runtime.Stack(stacks, true)])

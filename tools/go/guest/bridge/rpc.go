@@ -118,6 +118,17 @@ func Serve(receiver any, isRaft bool) {
 	}
 }
 
+// kill calls Kill on each object that handles RPCs. Only the check for data races asks for that.
+func kill() {
+	killed := map[reflect.Value]bool{}
+	for _, h := range handlers {
+		if service, ok := h.receiver.Interface().(interface{ Kill() }); ok && !killed[h.receiver] {
+			killed[h.receiver] = true
+			service.Kill()
+		}
+	}
+}
+
 func handle(request Input) {
 	name, shape, _ := strings.Cut(request.Name, "\t")
 	h := handlers[name]

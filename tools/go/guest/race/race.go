@@ -3,6 +3,7 @@
 package race
 
 import (
+	"math/rand"
 	"reflect"
 	"time"
 	"unsafe"
@@ -31,11 +32,11 @@ const (
 	Unlocks  Event = 7
 )
 
-// Access reports an access to some bytes, and the name that a report gives them.
+// Access reports an access to some bytes, and the name that a report gives them. The host may ask for a pause.
 //
 //go:linkname Access runtime.lockstepAccess
 //go:noescape
-func Access(kind Kind, at unsafe.Pointer, size uintptr, name string)
+func Access(kind Kind, at unsafe.Pointer, size uintptr, name string) (pauseMs uint32)
 
 // Report reports an event on the object at an address.
 //
@@ -54,9 +55,11 @@ func Acquire[T any](object *T) { Report(Acquires, unsafe.Pointer(object)) }
 // Release is the other half of Acquire.
 func Release[T any](object *T) { Report(Releases, unsafe.Pointer(object)) }
 
+func pause(ms uint32) { time.Sleep(time.Duration(ms) * time.Millisecond) }
+
 // Variable reports an access to a variable, and returns its address.
 func Variable[T any](kind Kind, name string, at *T) *T {
-	Access(kind, unsafe.Pointer(at), unsafe.Sizeof(*at), name)
+	pause(Access(kind, unsafe.Pointer(at), unsafe.Sizeof(*at), name))
 	return at
 }
 
@@ -66,12 +69,20 @@ func Operand[T any](name string, at *T) *T {
 	if kind := reflect.TypeFor[T]().Kind(); isTime || kind != reflect.Struct && kind != reflect.Array {
 		Variable(Reads, name, at)
 	}
+	// Each draw changes a generator. One with the solution's own source may lock.
+	if generator, ok := any(at).(**rand.Rand); ok && *generator != nil {
+		if source := reflect.ValueOf(*generator).Elem().Field(0).Elem(); source.IsValid() && source.Type() == plainSource {
+			Access(Writes, source.UnsafePointer(), 1, name)
+		}
+	}
 	return at
 }
 
+var plainSource = reflect.TypeOf(rand.NewSource(0))
+
 // Map reports an access to a map, and returns the map. As in Go, a map counts as one variable.
 func Map[M any](kind Kind, name string, table M) M {
-	Access(kind, *(*unsafe.Pointer)(unsafe.Pointer(&table)), 1, name)
+	pause(Access(kind, *(*unsafe.Pointer)(unsafe.Pointer(&table)), 1, name))
 	return table
 }
 

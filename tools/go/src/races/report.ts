@@ -12,8 +12,17 @@ export interface HeldLock {
 
 /** What a report says about one access. */
 export interface ShownAccess {
-  readonly kind: 'reads' | 'writes' | 'encodes' | 'decodes' | 'replies' | 'loads' | 'stores';
-  /** The variable. For an encoding or a decoding, it's the type of the whole value. An atomic access has none. */
+  readonly kind:
+    | 'reads'
+    | 'writes'
+    | 'encodes'
+    | 'decodes'
+    | 'replies'
+    | 'loads'
+    | 'stores'
+    | 'sends'
+    | 'closes';
+  /** The variable. For an encoding or a decoding, it's the type of the whole value. An atomic or a channel has none. */
   readonly name: string;
   readonly stack: readonly SourcePlace[];
   readonly locks: readonly HeldLock[];
@@ -27,7 +36,7 @@ const MOST_CALLERS = 2;
 export function describeRace(node: NodeId, earlier: ShownAccess, later: ShownAccess): Violation {
   const both = [earlier, later];
   const named = NAMED_FIRST.flatMap((kind) => both.filter((one) => one.kind === kind && one.name !== ''));
-  const variable = named[0]?.name ?? (earlier.name || later.name);
+  const variable = named[0]?.name ?? (earlier.name || later.name || say('a channel', {}));
   const [first = earlier, second = later] = both.toSorted((a, b) => a.locks.length - b.locks.length);
   const values = { variable, first: describeAccess(first), second: describeAccess(second) };
   return broken('data race/found', values, { kind: 'safety', node });

@@ -14,9 +14,23 @@ const WORD_BITS = 3;
 /** Forgetting an access can only hide a race, and so these limits are safe. */
 const MOST = { perWord: 4, words: 30_000, firstWords: 32, lastWords: 64 };
 
+/** Reports whether two accesses are a race unless something orders them. */
+export function conflict(one: Access, other: Access): boolean {
+  return overlap(one, other) && (one.isWrite || other.isWrite) && !(one.isAtomic && other.isAtomic);
+}
+
+function overlap(one: Access, other: Access): boolean {
+  return one.from < other.to && other.from < one.to;
+}
+
 /** The latest accesses to each word of one program's memory. */
 export class Shadow<Known extends Access> {
   readonly #words = new Map<number, Known[]>();
+
+  /** Returns the known accesses to the word at an address. */
+  at(address: number): readonly Known[] {
+    return this.#words.get(address >>> WORD_BITS) ?? [];
+  }
 
   clear(): void {
     this.#words.clear();
@@ -42,11 +56,9 @@ export class Shadow<Known extends Access> {
   #addAt(word: number, access: Known, clock: Clock): Known | undefined {
     const kept = [access];
     for (const earlier of this.#words.get(word) ?? []) {
-      const overlaps = earlier.from < access.to && access.from < earlier.to;
       const isOrdered = earlier.slot === access.slot || earlier.time <= (clock[earlier.slot] ?? 0);
-      const conflicts = (earlier.isWrite || access.isWrite) && !(earlier.isAtomic && access.isAtomic);
-      if (overlaps && conflicts && !isOrdered) return earlier;
-      const isReplaced = overlaps && isOrdered && (access.isWrite || !earlier.isWrite);
+      if (!isOrdered && conflict(earlier, access)) return earlier;
+      const isReplaced = isOrdered && overlap(earlier, access) && (access.isWrite || !earlier.isWrite);
       if (!isReplaced && (earlier.isWrite || kept.length < MOST.perWord)) kept.push(earlier);
     }
     this.#words.set(word, kept.length > 2 * MOST.perWord ? kept.slice(0, MOST.perWord) : kept);

@@ -7,13 +7,14 @@ import type { Output, Packet } from '../run/protocol.ts';
 import { join, ObjectClocks, START, type Clock, type Thread } from './clocks.ts';
 import { keyOf, MessageOrder, type RunOrder } from './messages.ts';
 import { describeRace, type HeldLock, type ShownAccess } from './report.ts';
-import { Shadow, type Access } from './shadow.ts';
+import { conflict, Shadow, type Access } from './shadow.ts';
 import { stackAt } from './stack.ts';
 
 const EVENT = { acquires: 0, releases: 1, fires: 2, runs: 3, ends: 4, locks: 5, rLocks: 6, unlocks: 7 };
 /** Each kind of read is followed by its kind of write. */
-const KINDS = ['reads', 'writes', 'encodes', 'decodes', 'loads', 'stores'] as const;
-const FIRST_ATOMIC = KINDS.indexOf('loads');
+const KINDS = ['reads', 'writes', 'encodes', 'decodes', 'loads', 'stores', 'sends', 'closes'] as const;
+/** A line gets a pause the first few times that it's suspect, and then ever more rarely. */
+const PAUSE = { ms: 25, first: 8, every: 16, last: 512 };
 
 interface Goroutine extends Thread {
   locks: readonly HeldLock[];
@@ -37,6 +38,7 @@ export class RaceWatcher implements RaceHooks {
   readonly #objects = new ObjectClocks();
   readonly #shadow = new Shadow<Recorded>();
   readonly #lockNames = new Map<number, string>();
+  readonly #suspicions = new Map<SourcePlace, number>();
   readonly #messages: MessageOrder;
   /** The clocks of the goroutines that are handing an input on. Meanwhile, each has the clock of its input. */
   readonly #ownClocks = new Map<Goroutine, Clock>();
@@ -55,29 +57,34 @@ export class RaceWatcher implements RaceHooks {
     });
   }
 
+  /** True if the program was built for the check. */
+  get isActive(): boolean {
+    return this.#started > 0;
+  }
+
   /** Call this when the program's call with this id enters the network. */
   sending(id: number, receiver: NodeId, method: string, payload: unknown): void {
-    if (this.#started > 0) this.#messages.sending(id, keyOf(receiver, method, payload));
+    if (this.isActive) this.#messages.sending(id, keyOf(receiver, method, payload));
   }
 
   /** Call this before the program gets the request with this id. */
   serving(id: number, method: string, payload: unknown): void {
-    if (this.#started > 0) this.#messages.serving(id, keyOf(this.#node, method, payload));
+    if (this.isActive) this.#messages.serving(id, keyOf(this.#node, method, payload));
   }
 
   emitted(output: Output): void {
-    if (this.#started > 0) this.#messages.emitted(output);
+    if (this.isActive) this.#messages.emitted(output);
   }
 
   taking(input: Packet): void {
-    if (this.#started === 0) return;
+    if (!this.isActive) return;
     const cause = this.#messages.causeOf(input);
     this.#ownClocks.set(this.#running, this.#running.clock);
     this.#running.clock = cause;
   }
 
   peeking(): void {
-    if (this.#started === 0) return;
+    if (!this.isActive) return;
     this.#running.clock = this.#ownClocks.get(this.#running) ?? this.#running.clock;
     this.#ownClocks.delete(this.#running);
   }
@@ -128,10 +135,10 @@ export class RaceWatcher implements RaceHooks {
     this.#lockNames.set(lock.address, lock.name);
   }
 
-  access(memory: Buffer, ...values: number[]): void {
+  access(memory: Buffer, ...values: number[]): number {
     const [kind = 0, from = 0, size = 0, nameAt = 0, nameSize = 0, collections = 0, stackPointer = 0] =
       values;
-    if (size === 0) return;
+    if (size === 0) return 0;
     // A collection frees memory, which then holds other variables.
     if (collections !== this.#collections) this.#shadow.clear();
     this.#collections = collections;
@@ -145,7 +152,7 @@ export class RaceWatcher implements RaceHooks {
       from,
       to: from + size,
       isWrite: kind % 2 === 1,
-      isAtomic: kind >= FIRST_ATOMIC,
+      isAtomic: KINDS[kind] === 'loads' || KINDS[kind] === 'stores',
       slot: goroutine.slot,
       time: this.#run.times.of(goroutine),
       locks: goroutine.locks,
@@ -153,13 +160,31 @@ export class RaceWatcher implements RaceHooks {
       nameAt,
       nameSize,
     };
+    const pauseMs = this.#pauseAfter(access);
     const rival = this.#shadow.add(access, goroutine.clock);
-    if (rival === undefined) return;
+    if (rival === undefined) return pauseMs;
     const named = (one: Recorded): ShownAccess => ({
       ...one,
       name: memory.toString('utf8', one.nameAt, one.nameAt + one.nameSize),
     });
     this.#fail(describeRace(this.#node, named(rival), named(access)));
+    return 0;
+  }
+
+  /**
+   * A goroutine runs until it blocks, so its next `Lock` would order an access before any other goroutine gets to run.
+   * If others use a lock for this variable, a pause gives them time to race.
+   */
+  #pauseAfter(access: Recorded): number {
+    const [place] = access.stack;
+    if (place === undefined || access.locks.length > 0 || access.isAtomic) return 0;
+    if (
+      !this.#shadow.at(access.from).some((earlier) => earlier.locks.length > 0 && conflict(earlier, access))
+    )
+      return 0;
+    const count = (this.#suspicions.get(place) ?? 0) + 1;
+    this.#suspicions.set(place, count);
+    return count <= PAUSE.first || (count % PAUSE.every === 0 && count <= PAUSE.last) ? PAUSE.ms : 0;
   }
 
   /** Go lets any goroutine unlock a mutex. */

@@ -52,7 +52,7 @@ export class Instance {
     this.#owner = owner;
     this.#fields = recording.show && new Fields(program, recording.show);
     this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
-    this.races = watchRaces(program, host.id);
+    this.races = watchRaces(program, host.id, () => this.#sendLast(INPUT.kill()));
     this.machine = Machine.for(program, host.id, {
       ...owner,
       races: this.races,
@@ -85,10 +85,7 @@ export class Instance {
 
   /** Returns the stack traces of all goroutines. The program has no effects after that, but its waits stay open. */
   stacks(): string {
-    if (this.isStopped || !this.hasStarted || this.machine.isInside) return this.#stacks;
-    this.isStopped = true;
-    this.machine.inputs.push(INPUT.stacks());
-    this.#guarded(() => this.machine.step());
+    this.#sendLast(INPUT.stacks());
     return this.#stacks;
   }
 
@@ -107,6 +104,13 @@ export class Instance {
 
   get #worldNs(): number {
     return Math.round(this.#host.clock.now() * 1e6) + 1e6;
+  }
+
+  #sendLast(input: Packet): void {
+    if (this.isStopped || !this.hasStarted || this.machine.isInside) return;
+    this.isStopped = true;
+    this.machine.inputs.push(input);
+    this.#guarded(() => this.machine.step());
   }
 
   #step(): void {

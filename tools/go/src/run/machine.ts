@@ -27,7 +27,8 @@ export interface RaceHooks {
   /** Returns the id of a new goroutine. */
   fork(parent: number): number;
   event(event: number, goroutine: number, address: number): void;
-  access(memory: Buffer, ...values: number[]): void;
+  /** Returns how many ms the goroutine should pause. */
+  access(memory: Buffer, ...values: number[]): number;
   nameLock(memory: Buffer, name: number, size: number): void;
   emitted(output: Output): void;
   /** The running goroutine takes an input. It has handed it on when it peeks for the next one. */
@@ -233,7 +234,7 @@ export class Machine {
     return {
       fork: (parent: number) => this.#owner.races?.fork(parent) ?? 1,
       event: (event: number, goroutine: number, at: number) => this.#owner.races?.event(event, goroutine, at),
-      access: (...values: number[]) => this.#owner.races?.access(this.#memory, ...values),
+      access: (...values: number[]) => this.#owner.races?.access(this.#memory, ...values) ?? 0,
       nameLock: (at: number, size: number) => this.#owner.races?.nameLock(this.#memory, at, size),
     };
   }

@@ -41,6 +41,7 @@ export const INPUT = {
   operation: (clerk: number, method: string, key: string, value: string, version: number) =>
     packet(8, clerk, toBytes(`${method} ${key}`), toBytes(value), version),
   invoke: (id: number, name: string, json: string) => packet(9, id, name, json),
+  kill: () => packet(10, 0),
   answer: (id: number, { shape, data, error }: Answer) => packet(100, id, shape, data, error),
   main: (role: string, gapEvery: number) => packet(101, gapEvery, role),
   processRequest: (id: number, method: string, { shape, data }: Encoded) =>

@@ -1,0 +1,54 @@
+import { readResults } from '@lockstep/grader';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { needGo, planted, type Edit } from '../../go/test/example.ts';
+import { lockstep, makeFolder } from './run-cli.ts';
+
+beforeEach(needGo);
+
+const UNLOCKED: Edit = ['r.mu.Lock()\n\tdefer r.mu.Unlock()\n\treturn r.currentTerm', 'return r.currentTerm'];
+/** This name is taken only in the second build. */
+const CLASH: Edit = ['type Entry struct', 'var lockstepRace int\n\ntype Entry struct'];
+const TEST = ['test', 'raft', '--impl', 'own', '--test', 'A/initial-election', '--seeds', '1'];
+const raft = async (...edits: Edit[]): Promise<string> =>
+  (await planted(edits)).files.get('raft1/raft.go') ?? '';
+
+test('a race is advice, and its command replays it', async () => {
+  const cwd = makeFolder({ 'own/raft.go': await raft(UNLOCKED) });
+  const { status, out } = await lockstep([...TEST, '--race'], { cwd });
+  expect(status).toBe(0);
+  expect(out).toMatch(/Data race on Raft.currentTerm.*Checked 1 run for data races, and found 1\./s);
+  const replay = /replay raft\S+ .* --race$/m.exec(out)?.[0].split(' ') ?? [];
+  expect(await lockstep(replay, { cwd })).toMatchObject({
+    status: 1,
+    out: expect.stringContaining('Data race on Raft.currentTerm'),
+  });
+});
+
+test("code that can't be checked is still tested, and the last lines say so", async () => {
+  const cwd = makeFolder({ 'own/raft.go': await raft(CLASH) });
+  expect(await lockstep(TEST, { cwd })).toMatchObject({
+    status: 0,
+    out: expect.stringContaining("Data races weren't checked. Add --race"),
+  });
+  expect(await lockstep([...TEST, '--race'], { cwd })).toMatchObject({
+    status: 0,
+    out: expect.stringContaining("Data races couldn't be checked"),
+  });
+});
+
+test('`raceCeiling` caps the points of code with a race, and the class report shows the race', async () => {
+  const cwd = makeFolder({
+    'class/ann/raft.go': await raft(),
+    'class/bo/raft.go': await raft(UNLOCKED),
+    'grading.yaml':
+      'version: lockstep-grading/1\nseeds: 1\nraceCeiling: 75\nlabs: { raft: { tests: [raft/A/initial-election] } }\n',
+  });
+  await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
+  expect(readResults(join(cwd, 'out/results.json'))?.submissions).toMatchObject([
+    { points: 4, labs: [{ raceCheck: { runs: 1, races: [] } }] },
+    { points: 3, labs: [{ ceiling: { percent: 75, property: 'data race' } }] },
+  ]);
+  expect(readFileSync(join(cwd, 'out/report.html'), 'utf8')).toContain('Data race on Raft.currentTerm');
+});
