@@ -25,7 +25,6 @@ export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
   'erased early': '{node} deleted {key} while {value} was still on disk on {nodes, }.',
   copies: 'For example, the value {value} of {key} belongs on {copies} of the servers, but is on {nodes, }.',
   // A request.
-  asked: '{node} sent {method} for that key: {outcomes, }.',
   'not asked': '{node} sent nothing about that key to {nodes, }.',
 });
 

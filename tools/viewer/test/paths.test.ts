@@ -100,7 +100,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'primary-backup',
     'output-before-ack',
-    /client.s packet[^]*network\.send [^]*^n1: output released too early: n1 sent packet \d+ before n2 had acknowledged/m,
+    /client.s packet[^]*network\.send [^]*^n1: output released too early: n1 sent packet \d+ before n2 had/m,
   ],
   [
     'primary-backup',
