@@ -6,6 +6,7 @@ import {
   factsOf,
   fieldsOf,
   holdersAt,
+  IN_FLIGHT_MS,
   kindsOfCalls,
   leaderAt,
   leadOf,
@@ -13,7 +14,6 @@ import {
   observationsOf,
   outagesOf,
   restartOf,
-  settledCalls,
   withMajority,
 } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
@@ -148,7 +148,9 @@ function describeLink(run: LogRun, node: NodeId, sent: readonly Sent[], sinceMs:
   const isLate = ({ atMs }: Sent): boolean => 2 * atMs >= sinceMs + run.endMs;
   if (!isLate(last))
     return { evidence: [describeRepeats([last]), say('nothing since', { node: last.node, to: last.to })] };
-  const settled = settledCalls(sent, sinceMs, run.endMs);
+  const settled = sent.filter(
+    ({ atMs, returned }) => atMs >= sinceMs && (returned || atMs < run.endMs - IN_FLIGHT_MS),
+  );
   const arrived = settled.filter(({ received }) => received !== undefined);
   const kinds = kindsOfCalls(arrived.some(isLate) ? arrived : settled)
     .filter((calls) => calls.some(isLate))

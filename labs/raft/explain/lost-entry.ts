@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import {
   contains,
   deliveriesOf,
-  describeCall,
   describeHolders,
   describeMove,
   fieldsOf,
@@ -127,9 +126,9 @@ function unstored(
         !fieldsOf(call.reply?.value).some(([, field]) => field === false),
     );
   if (last === undefined) return [];
-  const { node, atMs, call } = last;
+  const { node, atMs } = last;
   // Without a restart, the disk can't be the reason why the failing server lacks the entry.
   const isIgnored = node === run.violation.node && restartOf(run, node, atMs) === undefined;
   const summary = say(isIgnored ? 'not taken' : 'never stored', { node, value });
-  return [{ summary, evidence: [{ at: last, sentence: describeCall(call) }], events: [last] }];
+  return [{ summary, evidence: [handling(run, node, atMs)], events: [last] }];
 }

@@ -98,14 +98,25 @@ export function lastOf(chips: readonly Chip[], most: number): Chip[] {
   return [{ text: `+${chips.length - most + 1}`, look: 'bare' }, ...chips.slice(1 - most)];
 }
 
+/** A token with a nonce. Its start is enough for a page to replace it with its short name. */
+const NONCE = /<([0-9a-f]{8})[0-9a-f]{8}\.*>/g;
+
+function noncesIn(text: string): string[] {
+  return [...text.matchAll(NONCE)].map(([, start]) => `<${start}>`);
+}
+
 /** Shortens a value. Tests put their values in angle brackets, and the first characters tell them apart. */
 export function brief(value: string, characters = 4): string {
+  const [nonce] = value.startsWith('<') ? noncesIn(`${value.slice(0, 17)}>`) : [];
+  if (nonce !== undefined) return nonce;
   const bare = value.slice(0, 200).replace(/^<|>.*$/gs, '');
   return bare.length <= characters ? bare : bare.slice(0, characters);
 }
 
 /** Shortens a value to its end. Each of a test's tokens keeps its first characters. */
 export function endOf(value: string): string {
+  const nonces = noncesIn(value.slice(-400));
+  if (nonces.length > 0) return (nonces.length > 3 ? '…' : '') + nonces.slice(-3).join('');
   const text = value
     .slice(-400)
     .replace(/<([^<>]{0,4})[^<>]*>/g, '$1 ')

@@ -7,6 +7,7 @@ import {
   withShortNames,
   type FailureReport,
 } from '../../src/failure/index.ts';
+import { brief, endOf } from '../../src/picture/layout.ts';
 import { textOf } from '../../src/suite/words.ts';
 import { deriveNonce } from '../../src/world/streams.ts';
 import { explain } from '../../src/explain/explain.ts';
@@ -152,4 +153,10 @@ test('a message can be quoted by some of its fields, in any letter case', () => 
   expect(quoteFields({ Term: 2, Entries: [1], Success: false }, ['term', 'success'])).toBe(
     '{Term: 2, Success: false}',
   );
+});
+
+test('a picture calls a value by the same name as the report', () => {
+  const tokens = [0, 1, 2, 3].map((index) => `<${deriveNonce('7', index)}>`);
+  const texts = [brief(tokens.join('')), endOf(tokens.join('')), brief('<a>')];
+  expect(texts.map((text) => withShortNames(text, '7'))).toEqual(['#1', '…#2#3#4', 'a']);
 });
