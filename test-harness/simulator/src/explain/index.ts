@@ -62,7 +62,7 @@ export { describeRestore, explainAnswer, explainDivergence, restoresOf } from '.
 export { slowOperation } from './store/slow-operation.ts';
 export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
 export { slowRequest, type Timed } from './time/critical-path.ts';
-export { contains, fieldsOf, membersOf, quote, quoteBriefly, quoteFields, shapeOf } from './values.ts';
+export { contains, fieldsOf, membersOf, quote, quoteBriefly, shapeOf } from './values.ts';
 export {
   describeAnswer,
   describeDivergence,

@@ -39,12 +39,6 @@ export function quoteBriefly(data: unknown): string {
   return short.includes('{…}') ? quote(data, 130) : short;
 }
 
-/** Quotes only these fields of a message, whatever their letter case. */
-export function quoteFields(data: unknown, names: readonly string[]): string {
-  const wanted = names.map((name) => name.toLowerCase());
-  return quote(Object.fromEntries(fieldsOf(data).filter(([name]) => wanted.includes(name.toLowerCase()))));
-}
-
 function write(value: unknown, depth: number): string {
   if (typeof value === 'string' && value.length > 44)
     return JSON.stringify(`${value.slice(0, 18)}…${value.slice(-18)}`);

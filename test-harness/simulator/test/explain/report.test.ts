@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { differenceOf, quoteFields, type Finding } from '../../src/explain/index.ts';
+import { differenceOf, type Finding } from '../../src/explain/index.ts';
 import {
   allWithShortNames,
   describeFailure,
@@ -147,12 +147,6 @@ describe('the difference of two values', () => {
     });
     fc.assert(property, { seed: 1 });
   });
-});
-
-test('a message can be quoted by some of its fields, in any letter case', () => {
-  expect(quoteFields({ Term: 2, Entries: [1], Success: false }, ['term', 'success'])).toBe(
-    '{Term: 2, Success: false}',
-  );
 });
 
 test('a picture calls a value by the same name as the report', () => {

@@ -1,17 +1,16 @@
 import { failureContext, type Loaded } from '@lockstep/grader';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
-import { makeFailure, Phrases, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
+import { describeFailure, makeFailure, Phrases, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { runRecorded } from '../replay/run-again.ts';
 import { chooseTests } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { replayCommand } from '../shared/failure-view.ts';
-import { firstSentence } from '@lockstep/test-harness/text';
 import { engine, ownCommand } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
-import { said, saidVerdict, type Io } from '../shared/io.ts';
-import { showWhy } from '../shared/listing.ts';
+import { said, type Io } from '../shared/io.ts';
+import { showWhy, withNames } from '../shared/listing.ts';
 import { loadImplementation } from '../shared/load.ts';
 import { suggest } from '../shared/nearest.ts';
 import { renderTable } from '../shared/table.ts';
@@ -99,11 +98,12 @@ function showPicture(io: Io, { isOfClients }: Demo, row: Row, failure: Failure):
   if (isOfClients === true) showOperations(io, row);
   else {
     const nodes = failure.trace?.nodes ?? [];
-    showWhy(io, failure, { nodes, phrases: new Phrases(failure.phrases) });
+    showWhy(withNames(io, failure.seed), failure, { nodes, phrases: new Phrases(failure.phrases) });
   }
   io.out('');
   // The story, the picture and the moral say the rest.
-  for (const line of wrap(firstSentence(visibleText(saidVerdict(io, failure.verdict))), widthOf(io)))
+  const violation = { verdict: { ...failure.verdict, explanation: undefined }, seed: failure.seed };
+  for (const line of wrap(describeFailure(violation, (text) => said(io, text)).summary, widthOf(io)))
     io.out(`  ${io.colors.red(line)}`);
   io.out('');
 }

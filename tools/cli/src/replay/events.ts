@@ -1,13 +1,21 @@
 import type { Row } from '@lockstep/test-harness/runner';
 import { nodesOf, Phrases, visibleText, worded } from '@lockstep/test-harness/trace';
 import { said, type Io } from '../shared/io.ts';
-import { eventsIn, showListing, showMissingStart, showWindow, type Window } from '../shared/listing.ts';
+import {
+  eventsIn,
+  showListing,
+  showMissingStart,
+  showWindow,
+  withNames,
+  type Window,
+} from '../shared/listing.ts';
 
 const WHOLE_RUN: Window = { fromMs: 0, toMs: Infinity };
 const TIME_COLUMNS = 9;
 
 /** Prints a window of a recorded run, or a number of rows from its end. */
-export function showEvents(io: Io, { trace = [], phrases }: Row, part: Window | number): void {
+export function showEvents(given: Io, { trace = [], phrases, seed }: Row, part: Window | number): void {
+  const io = withNames(given, seed);
   const options = { nodes: nodesOf(trace), phrases: new Phrases(phrases) };
   if (typeof part === 'number') showListing(io, trace, { ...options, rows: part, toEnd: true });
   else showWindow(io, trace, part, options);

@@ -9,16 +9,14 @@ import {
   nodesOf,
   Phrases,
   visibleText,
-  withShortNames,
   wrap,
   type Failure,
   type ReportRow,
-  type Sentence,
 } from '@lockstep/test-harness/trace';
 import { codeRow, showCodeFrame } from './code-frame.ts';
 import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
-import { showListing, showWhy, showWindow, type Window } from './listing.ts';
+import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
 import { showStateTable } from './state-table.ts';
 
 /** Options for printing a failure. */
@@ -58,7 +56,7 @@ const ROWS = 40;
 export function showFailure(given: Io, failure: Failure, options: FailureViewOptions): void {
   const { verdict, test, seed } = failure;
   const report = describeFailure(failure, (text) => said(given, text));
-  const io = { ...given, say: (text: string | Sentence) => withShortNames(said(given, text), seed) };
+  const io = withNames(given, seed);
   const title = `${said(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
   for (const [i, line] of wrap(title, io.columns - 2).entries())
     io.out(io.colors.bold(io.colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));

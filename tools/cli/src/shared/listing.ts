@@ -6,6 +6,7 @@ import {
   renderWhy,
   selectNews,
   timelineLegend,
+  withShortNames,
   worded,
   type Phrases,
   type LineIndex,
@@ -33,6 +34,11 @@ export interface ListingOptions {
   readonly phrases: Phrases;
   /** Shows the last events even if the violation refers to much earlier ones. */
   readonly toEnd?: boolean;
+}
+
+/** Returns an {@link Io} whose texts have the short names of a run's values. */
+export function withNames(io: Io, seed: string): Io {
+  return { ...io, say: (text) => withShortNames(said(io, text), seed) };
 }
 
 /** Prints the end of a run, with a legend. */
