@@ -23,8 +23,3 @@ test.each([
   const list = Object.entries(results).map(([id, status]) => ({ id, status }));
   expect(nextStep(STEPS, list)?.id).toBe(step);
 });
-
-test('the next step is that of the failure which is shown', () => {
-  const results = ['a', 'd'].map((id) => ({ id, status: 'fail' as const }));
-  expect(nextStep(STEPS, results, 'd')?.id).toBe('3');
-});

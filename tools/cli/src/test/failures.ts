@@ -37,7 +37,8 @@ export interface WrittenFailure {
 export async function explainFirst(io: Io, tested: Tested, signal: AbortSignal): Promise<void> {
   const { suite, failing, failures } = tested;
   const ofLab = failing.filter((row) => !isOwn(suite, row));
-  const limit = signal.aborted ? AbortSignal.timeout(AFTER_INTERRUPT_MS) : signal;
+  const limit =
+    signal.aborted && signal.reason !== CODE_CHANGED ? AbortSignal.timeout(AFTER_INTERRUPT_MS) : signal;
   const [first] =
     failures[0]?.page === undefined
       ? await saveFailures(io, suite, failing.slice(0, 1), { isRecorded: true, signal: limit })

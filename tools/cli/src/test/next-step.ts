@@ -11,25 +11,23 @@ import type { TestReport } from './suite-report.ts';
 
 type Result = Pick<TestReport, 'id' | 'status'>;
 
-/**
- * Returns the step of the failure that is shown. Without one, it returns the first step with a failed test, or else
- * with a void one.
- */
-export function nextStep(
-  steps: readonly Step[],
-  results: readonly Result[],
-  shown?: string,
-): Step | undefined {
+/** Returns the first step with a failed test, or else with a void one. */
+export function nextStep(steps: readonly Step[], results: readonly Result[]): Step | undefined {
   const wanted = results.some(({ status }) => status === 'fail') ? 'fail' : 'void';
   const open = results.filter(({ status }) => status === wanted).map(({ id }) => id);
-  return steps.find(({ tests }) =>
-    tests.some((test) => (shown === undefined ? open.includes(test) : test === shown)),
-  );
+  return steps.find(({ tests }) => tests.some((test) => open.includes(test)));
 }
 
-/** Names the handout's step that the student should work on, and the help for its failures. */
+/**
+ * Names the handout's step that the student should work on, and the help for its failures.
+ *
+ * @param shown the test whose report was printed. Only a step that isn't written yet comes before its step.
+ */
 export function showNextStep(io: Io, lab: LabInfo, results: readonly TestReport[], shown?: string): void {
-  const step = nextStep(readSteps(lab, io.page?.tag), results, shown);
+  const isUnwritten = ({ runs }: TestReport): boolean =>
+    runs.some(({ verdict }) => verdict.status === 'fail' && verdict.notImplemented === true);
+  const candidates = results.filter((one) => shown === undefined || one.id === shown || isUnwritten(one));
+  const step = nextStep(readSteps(lab, io.page?.tag), candidates);
   if (step === undefined) return;
   const failures = results
     .filter(({ id }) => step.tests.includes(id))

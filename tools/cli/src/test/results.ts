@@ -54,10 +54,7 @@ export async function testOnce(
   const errors = await whileSaying(io, 'checking types', checking);
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
   const raceCheck = await findRaces(io, suite, rows, signal);
-  if (signal.reason === CODE_CHANGED) {
-    io.err(said(io, 'The code changed; running again.'));
-    return undefined;
-  }
+  if (signal.reason === CODE_CHANGED) return undefined;
   const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, rows);
   const isShown = ({ id }: { readonly id: string }): boolean =>
     unwritten?.later.every((one) => one.id !== id) ?? true;

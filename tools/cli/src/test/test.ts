@@ -1,7 +1,7 @@
 import { discoverLabs, type ChildKeeper, type LabInfo } from '@lockstep/test-harness/runner';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { interruptible } from '../shared/interrupt.ts';
+import { CODE_CHANGED, interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { layerFolders } from '../shared/layers.ts';
 import { withModule } from '../shared/other-language.ts';
@@ -43,8 +43,11 @@ export async function test(
     const awaitRuns: AwaitRuns = (listeners) =>
       run({ ...listeners, onRow: (row) => (last.note(row), listeners.onRow(row)) });
     const tested = await testOnce(io, suite, awaitRuns, signal);
-    if (tested === undefined) return EXIT.interrupted;
-    await explainFirst(io, tested, signal);
+    if (tested !== undefined) await explainFirst(io, tested, signal);
+    if (tested === undefined || signal.reason === CODE_CHANGED) {
+      announce('The code changed; running again.');
+      return EXIT.interrupted;
+    }
     showTotals(io, tested);
     showEnd(io, [tested], range, signal);
     if (tested.failures.length > 1) showStart(io, tested);
