@@ -46,7 +46,7 @@ async function theirTests(src: string, lab: string, packages: readonly string[])
 }
 
 /**
- * Compares one seed with MIT's tests on the same solution. Each command is compiled beforehand.
+ * Compares one seed with MIT's tests on the same solution. Neither checks for races, and each command is compiled beforehand.
  *
  * @param repository has MIT's labs, and passes both.
  * @param lab `raft`, `mapreduce`, `kvsrv`, `kvraft` or `shardkv`.
@@ -62,7 +62,7 @@ export async function againstMit(repository: string, lab: string, folder: string
   if (packages.length === 0) throw new Error(`${repository} has none of ${bench.packages.join(', ')}.`);
   const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test', ...bench.args];
   const lockstep = (...args: readonly string[]): Promise<Usage> =>
-    sampled(inside(folder, quoted(...command, '--impl', 'src', '--seeds', '1', ...args)));
+    sampled(inside(folder, quoted(...command, '--impl', 'src', '--seeds', '1', '--no-race', ...args)));
   if (!existsSync(join(src, 'go.mod'))) process.env['GO111MODULE'] = 'off';
   await lockstep('--test', bench.first);
   for (const path of packages)

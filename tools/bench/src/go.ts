@@ -5,7 +5,7 @@
  * `nx run bench:go FOLDER [LAB]` compares one seed with MIT's tests instead; see go-against-mit.ts.
  */
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -74,8 +74,11 @@ async function unfinished(folder: string): Promise<void> {
 /** Returns the CPU time in seconds. */
 async function finished(folder: string, root: string, name: string): Promise<number> {
   const command = `cd ${quoted(folder)} && ${quoted(process.execPath, join(root, COMMAND), ...TEST)}`;
-  await sampled(`${command} ${quoted(...ONE_TEST)}`);
-  const { wall, cpu } = await sampled(`${command} ${quoted(...MITS_PARTS)}`);
+  // Earlier versions have no check for races.
+  const help = execFileSync(process.execPath, [join(root, COMMAND), 'test', '--help'], { encoding: 'utf8' });
+  const plain = help.includes('--no-race') ? ['--no-race'] : [];
+  await sampled(`${command} ${quoted(...ONE_TEST, ...plain)}`);
+  const { wall, cpu } = await sampled(`${command} ${quoted(...MITS_PARTS, ...plain)}`);
   print(`finished, ${name}: ${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time)`);
   return cpu;
 }

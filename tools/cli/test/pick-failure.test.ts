@@ -123,9 +123,10 @@ describe('the failure that is shown in full', () => {
     ['A/worlds B/script', 'B/script'],
     ['A/worlds B/script B/second', 'A/worlds'],
   ])('among %s is %s: the first scripted one, unless its part may be unwritten', (failed, shown) => {
-    const rows = failed
-      .split(' ')
-      .map((id) => ({ ...failing(id, '1', 5), ...(id === 'A/planned' && { plan: {} }) }));
+    const rows = failed.split(' ').map((id) => ({
+      ...failing(id, '1', 5),
+      ...(id === 'A/planned' && { plan: {}, faults: { crashes: 1 } }),
+    }));
     const results = IDS.map((id) => resultOf(id, failed.includes(id) ? 'fail' : 'pass'));
     const ordered = scriptedFirst(rows, tests, results);
     expect(ordered[0]?.test).toBe(shown);
@@ -199,6 +200,13 @@ describe('the list of causes', () => {
     ]);
   });
 
+  test('is left out if the report explains the only cause, and otherwise has a command for it', () => {
+    expect(listed({}, {})).toEqual([]);
+    const { io, said } = quietIo(80);
+    showCauses(io, [written(failing('raft/A/one', '1', 5))], false);
+    expect(said.at(-1)).toContain('replay .lockstep/failures/raft-A-one-1.json');
+  });
+
   test('keeps different exceptions apart', () => {
     const threw = (message: string): object => ({ kind: 'crash', property: 'uncaught exception', message });
     const lines = listed(
@@ -243,7 +251,7 @@ describe('the table', () => {
       resultOf(id, id.endsWith('four') ? 'fail' : 'pass'),
     );
     expect(rowsOf(results, true)).toEqual([
-      'Part A: 2 of 2 2 tests passed',
+      'Part A: 2 of 2 ✓ 2 tests passed',
       'Part B:',
       '✗ raft/B/four 0 of 0 0 of 1',
       '✓ 1 of 1 1 test passed',
@@ -265,7 +273,7 @@ describe('the table', () => {
     };
     const results = PARTS.B.map(({ id }) => resultOf(id, 'fail', { runs: [run] }));
     expect(rowsOf(results, true)).toEqual([
-      'Part B: 0 of 2 2 tests not implemented',
+      'Part B: 0 of 2 ✗ 2 tests not implemented',
       '',
       'not implemented: no',
     ]);

@@ -17,10 +17,12 @@ interface Cause {
  * Lists the distinct causes of a run's failures. Every cause is named. The earlier ones also get a sentence and a
  * command, as long as the list has room.
  *
- * @param failures beginning with the one to start with, which has its own report.
+ * @param failures beginning with the one to start with.
+ * @param isExplained whether that one gets its own report.
  */
-export function showCauses(io: Io, failures: readonly WrittenFailure[]): void {
+export function showCauses(io: Io, failures: readonly WrittenFailure[], isExplained = true): void {
   const causes = groupByCause(failures);
+  if (causes.length <= Number(isExplained)) return;
   io.out('');
   io.out(io.colors.bold(said(io, 'What went wrong:')));
   const titles = causes.map((cause) => wrap(titleOf(io, cause), io.columns - INDENT.length));
@@ -28,7 +30,7 @@ export function showCauses(io: Io, failures: readonly WrittenFailure[]): void {
   for (const [i, { first }] of causes.entries()) {
     for (const [row, line] of (titles[i] ?? []).entries())
       io.out(row === 0 ? `  ${io.colors.red(io.ascii ? '*' : '•')} ${line}` : `${INDENT}${line}`);
-    const details = i === 0 ? [] : detailsOf(io, first);
+    const details = i === 0 && isExplained ? [] : detailsOf(io, first);
     // A command is never wrapped, because the user will copy it. The terminal may need two rows for it.
     room -= details.reduce((rows, line) => rows + Math.ceil((INDENT.length + line.length) / io.columns), 0);
     if (room >= 0) for (const line of details) io.out(`${INDENT}${io.colors.dim(line)}`);

@@ -17,7 +17,7 @@ export function shortestFailures(tests: readonly TestInfo[], rows: readonly Row[
 }
 
 /**
- * Moves the failure of a scripted test to the front, because its story is shorter than that of a random one. A later
+ * Moves the failure of a scripted test to the front, because its story is shorter than that of random faults. A later
  * part qualifies only if most of its tests pass. Otherwise the student may not have written it yet.
  */
 export function scriptedFirst(
@@ -33,8 +33,9 @@ export function scriptedFirst(
       part === partOf(failing[0]) || 2 * own.filter(({ status }) => status === 'pass').length > own.length
     );
   };
-  const isScripted = ({ test, plan = null }: Row): boolean =>
-    plan === null && tests.find(({ id }) => id === test)?.general !== true;
+  const isScripted = ({ test, plan = null, faults }: Row): boolean =>
+    (plan === null || Object.keys(faults).length === 0) &&
+    tests.find(({ id }) => id === test)?.general !== true;
   const first = failing.find((row) => isScripted(row) && isWritten(partOf(row)));
   return first === undefined ? [...failing] : [first, ...failing.filter((row) => row !== first)];
 }

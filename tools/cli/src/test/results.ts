@@ -10,7 +10,6 @@ import { said, type Io } from '../shared/io.ts';
 import { whileSaying } from '../shared/progress.ts';
 import { count } from '../shared/table.ts';
 import { showAdvice, showSkipped } from './advice.ts';
-import { showCauses } from './causes.ts';
 import { saveFailures, type WrittenFailure } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
@@ -74,7 +73,6 @@ export async function testOnce(
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);
   showTypeErrors(io, options, errors);
-  if (failures.length > 1) showCauses(io, failures);
   const isPass = report.tests.every(({ status }) => status === 'pass');
   return { suite, status: isPass ? EXIT.ok : EXIT.failed, report, failing, failures };
 }

@@ -55,7 +55,7 @@ export async function runSuite(
     // In a short run, the full report follows at once.
     if (isFailureDue && report.length > 0 && (isUrgent || progress.hasLongToGo)) {
       isFailureDue = false;
-      for (const line of report) progress.above(line);
+      for (const line of [...report, '']) progress.above(line);
     }
     progress.tick(oldest());
   };

@@ -10,6 +10,7 @@ import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { withModule } from '../shared/other-language.ts';
 import { formatPoints, outOf, renderTable } from '../shared/table.ts';
+import { showCauses } from './causes.ts';
 import { showEnd, showStart, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
@@ -82,7 +83,7 @@ export async function testSeveral(
       for (const lab of together) {
         if (lab !== together[0]) io.out('');
         const step = queued.get(lab) ?? (await prepare(lab, (suite) => runsOf(suite, keepers, signal)));
-        const tested = await showStep(io, lab, step, signal);
+        const tested = await showStep(io, lab, step, results, signal);
         if (tested !== undefined) results.push(tested);
         worst = Math.max(worst, tested?.status ?? EXIT.usage);
         if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
@@ -100,10 +101,19 @@ export async function testSeveral(
   });
 }
 
-async function showStep(io: Io, lab: LabInfo, step: Step, signal: AbortSignal): Promise<Tested | undefined> {
+async function showStep(
+  io: Io,
+  lab: LabInfo,
+  step: Step,
+  earlier: readonly Tested[],
+  signal: AbortSignal,
+): Promise<Tested | undefined> {
   if ('error' in step) return void io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
   const tested = await testOnce(io, step.suite, step.awaitRuns, signal);
-  if (tested !== undefined) showTotals(io, tested);
+  if (tested === undefined) return undefined;
+  const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);
+  showCauses(io, tested.failures, isFirstToFail);
+  showTotals(io, tested);
   return tested;
 }
 
@@ -174,6 +184,5 @@ function showAll(io: Io, labs: readonly LabInfo[], results: readonly Tested[]): 
       tested.failing[0]?.test ?? first?.id ?? '',
     ];
   });
-  io.out('');
-  io.out(renderTable(io, columns, rows));
+  io.out(`\n${renderTable(io, columns, rows)}\n`);
 }

@@ -97,7 +97,7 @@ function linesOf(
   const isWhole = folds[0]?.folded.length === tests.length;
   const sums = folds.map(({ folded, name, result }): Line => ({
     cells: [isWhole ? head : `  ${name}`, '', pointsOf(io, folded)],
-    result: said(io, result),
+    result: `${isWhole ? `${name} ` : ''}${said(io, result)}`,
   }));
   if (isWhole || listed.length + sums.length === 0) return sums;
   return [

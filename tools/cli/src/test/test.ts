@@ -5,6 +5,7 @@ import { CODE_CHANGED, interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { layerFolders } from '../shared/layers.ts';
 import { withModule } from '../shared/other-language.ts';
+import { showCauses } from './causes.ts';
 import { showEnd, showStart, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
@@ -43,6 +44,7 @@ export async function test(
     const awaitRuns: AwaitRuns = (listeners) =>
       run({ ...listeners, onRow: (row) => (last.note(row), listeners.onRow(row)) });
     const tested = await testOnce(io, suite, awaitRuns, signal);
+    showCauses(io, tested?.failures ?? []);
     if (tested !== undefined) await explainFirst(io, tested, signal);
     if (tested === undefined || signal.reason === CODE_CHANGED) {
       announce('The code changed; running again.');
