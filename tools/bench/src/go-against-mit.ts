@@ -46,7 +46,8 @@ async function theirTests(src: string, lab: string, packages: readonly string[])
 }
 
 /**
- * Compares one seed with MIT's tests on the same solution. Neither checks for races, and each command is compiled beforehand.
+ * Compares one seed with MIT's tests on the same solution. Neither checks for races, and each command is
+ * compiled beforehand.
  *
  * @param repository has MIT's labs, and passes both.
  * @param lab `raft`, `mapreduce`, `kvsrv`, `kvraft` or `shardkv`.
