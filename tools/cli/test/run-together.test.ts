@@ -69,6 +69,11 @@ describe('the runs of several labs', () => {
     expect(outcomes.map(({ rows }) => idsOf(rows))).toEqual([testsOf('a'), ['b/0']]);
   });
 
+  test.each([1, 2, 3, 8])('with --bail, stop at the same failure with %i children', async (children) => {
+    const { outcomes } = await run(['a'], { children, bail: true, rows: { 'a/4': FAILED, 'a/5': FAILED } });
+    expect(idsOf(outcomes[0]?.rows ?? [])).toEqual(testsOf('a').slice(0, 5));
+  });
+
   test('go into one last batch once a run has killed its child', async () => {
     const { batches } = await run(['a'], { children: 1, rows: { 'a/0': { ...FAILED, traceHash: '' } } });
     expect(batches.map(({ tests }) => tests.length)).toEqual([10, 10]);

@@ -58,11 +58,17 @@ describe('runMany', () => {
     expect(charged.map(({ seed }) => seed)).toEqual(['2', '2', '2', '2', '2']);
   });
 
-  test('stops at the first failure when asked to', async () => {
-    const scripted = engine(({ seed }) => (seed === '2' ? 'fail' : 'pass'));
-    const { rows } = await runMany(scripted, BASE, everySeed(5), { bail: true });
-    expect(rows).toHaveLength(6);
-  });
+  test.each([1, 2, 3, 7])(
+    'stops at the same first failure when asked to, with %i children',
+    async (parallel) => {
+      const scripted = engine(({ seed }) => (seed === '2' ? 'fail' : 'pass'));
+      const { rows } = await runMany(scripted, BASE, everySeed(5), { bail: true, parallel });
+      expect(rows).toHaveLength(6);
+      expect(rows.filter(({ verdict }) => verdict.status === 'fail')).toMatchObject([
+        { test: TESTS[0], seed: '2' },
+      ]);
+    },
+  );
 
   test('keeps the finished runs when interrupted', async () => {
     const interruption = new AbortController();

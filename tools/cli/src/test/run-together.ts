@@ -47,7 +47,8 @@ export class LabQueue {
   readonly #bail: boolean;
   readonly #stopped = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #batches: Promise<RunsOutcome>[] = [];
+  /** In the order of their runs. */
+  readonly #batches: { readonly outcome: Promise<RunsOutcome>; readonly dropped: AbortController }[] = [];
   readonly #rows: Row[] = [];
   readonly #started: RunRequest[] = [];
   #listeners: RunListeners | undefined;
@@ -55,7 +56,7 @@ export class LabQueue {
   readonly #handedOut: Promise<void>;
   #noteHandedOut: () => void = () => undefined;
 
-  /** @param bail stop as soon as a run fails. */
+  /** @param bail stop at the first run that fails, in the order of the runs. */
   constructor(engine: Engine, { base, requests }: LabRuns, signal: AbortSignal, bail: boolean) {
     this.#engine = engine;
     this.#base = base;
@@ -77,16 +78,19 @@ export class LabQueue {
     // batch.
     const killsChildren = this.#rows.some(({ traceHash }) => traceHash === '');
     const requests = this.#waiting.splice(0, killsChildren ? Infinity : size);
+    const position = this.#batches.length;
+    const dropped = new AbortController();
     const batch = runMany(this.#engine, this.#base, requests, {
-      signal: this.#signal,
+      signal: AbortSignal.any([this.#signal, dropped.signal]),
+      bail: this.#bail,
       keepers: [keeper],
       onStart: (run) => {
         this.#started.push(run);
         this.#listeners?.onStart?.(run);
       },
-      onRow: (row) => this.#take(row),
+      onRow: (row) => this.#take(row, position),
     });
-    this.#batches.push(batch);
+    this.#batches.push({ outcome: batch, dropped });
     if (this.left === 0) this.#noteHandedOut();
     if ((await batch).internalError !== undefined) this.stop();
   }
@@ -102,7 +106,8 @@ export class LabQueue {
     for (const row of this.#rows) listeners.onRow(row);
     this.#listeners = listeners;
     if (this.left > 0) await this.#handedOut;
-    const batches = await Promise.all(this.#batches);
+    const all = await Promise.all(this.#batches.map(({ outcome }) => outcome));
+    const batches = all.filter((_, i) => this.#batches[i]?.dropped.signal.aborted === false);
     const { internalError } = batches.find((batch) => batch.internalError !== undefined) ?? {};
     return {
       rows: batches.flatMap(({ rows }) => rows),
@@ -111,9 +116,12 @@ export class LabQueue {
     };
   }
 
-  #take(row: Row): void {
+  #take(row: Row, batch: number): void {
     this.#rows.push(row);
     this.#listeners?.onRow(row);
-    if (this.#bail && row.verdict.status === 'fail') this.stop();
+    if (!this.#bail || row.verdict.status === 'pass') return;
+    this.#waiting.length = 0;
+    this.#noteHandedOut();
+    for (const { dropped } of this.#batches.slice(batch + 1)) dropped.abort();
   }
 }

@@ -32,7 +32,7 @@ export interface RunManyOptions {
   readonly onRow?: ((row: Row) => void) | undefined;
   /** Called with each run when its turn comes. */
   readonly onStart?: ((run: RunRequest) => void) | undefined;
-  /** Stop as soon as a run fails. */
+  /** Stops at the first run that fails, in the order of the runs. Earlier runs in other children still finish. */
   readonly bail?: boolean;
   /** Reusable child processes, one for each parallel job. Never share one between submissions. */
   readonly keepers?: readonly ChildKeeper[];
@@ -54,7 +54,7 @@ export async function runMany(
   runs: readonly RunRequest[],
   options: RunManyOptions = {},
 ): Promise<RunsOutcome> {
-  const run = new Runs(engine, { ...base, limits: { ...ALL_SEEDS_COUNT, ...base.limits } }, options);
+  const run = new Runs(engine, { ...base, limits: { ...ALL_SEEDS_COUNT, ...base.limits } }, runs, options);
   const started = performance.now();
   const parallel = Math.max(1, Math.min(options.parallel ?? 1, runs.length));
   const hands = deal(runs, parallel, options.costs);
@@ -67,7 +67,11 @@ class Runs {
   readonly #base: Omit<Job, 'runs'>;
   readonly #options: RunManyOptions;
   readonly #rows: Row[] = [];
-  readonly #bailed = new AbortController();
+  readonly #positions: ReadonlyMap<string, number>;
+  /** With `bail`, the position of the first run that has failed. */
+  #lastWanted = Infinity;
+  /** For each job, a function that stops it if its current run is no longer wanted. */
+  readonly #checks: (() => void)[] = [];
   readonly #defects: RunDefect[] = [];
   #internalError: string | undefined;
   /** The error message of the first run whose test threw. */
@@ -75,7 +79,8 @@ class Runs {
   /** The longest parallel job's time, if the engine reports it. */
   #jobMs: number | undefined;
 
-  constructor(engine: Engine, base: Omit<Job, 'runs'>, options: RunManyOptions) {
+  constructor(engine: Engine, base: Omit<Job, 'runs'>, runs: readonly RunRequest[], options: RunManyOptions) {
+    this.#positions = new Map(runs.map((run, position) => [keyOf(run), position]));
     this.#engine = engine;
     this.#base = base;
     this.#options = options;
@@ -84,9 +89,10 @@ class Runs {
   /** @param passedMs wall time since the runs were requested. */
   outcome(passedMs: number): RunsOutcome {
     const error = this.#internalError ?? this.#defectText;
+    const wanted = this.#rows.filter((row) => this.#positionOf(row) <= this.#lastWanted);
     return {
-      rows: this.#rows.filter(({ notRun }) => notRun !== true),
-      charged: this.#rows.filter(({ notRun }) => notRun === true),
+      rows: wanted.filter(({ notRun }) => notRun !== true),
+      charged: wanted.filter(({ notRun }) => notRun === true),
       spentMs: this.#jobMs ?? passedMs,
       ...(error === undefined ? {} : { internalError: error }),
       defects: this.#defects,
@@ -107,6 +113,10 @@ class Runs {
       while (current !== undefined && done.has(keyOf(current)));
       if (current !== undefined) onStart?.(current);
     };
+    const bailed = new AbortController();
+    this.#checks.push(() => {
+      if (current !== undefined && this.#positionOf(current) > this.#lastWanted) bailed.abort();
+    });
     startNext();
     const {
       internalError,
@@ -120,14 +130,15 @@ class Runs {
         done.add(keyOf(row));
         this.#take(row);
         startNext();
+        for (const check of this.#checks) check();
       },
       {
-        signal: AbortSignal.any([this.#bailed.signal, ...(signal === undefined ? [] : [signal])]),
+        signal: AbortSignal.any([bailed.signal, ...(signal === undefined ? [] : [signal])]),
         keeper,
       },
     );
     if (cpuMs !== undefined) this.#jobMs = Math.max(this.#jobMs ?? 0, cpuMs);
-    if (this.#isOver()) return;
+    if (this.#internalError !== undefined || signal?.aborted === true || bailed.signal.aborted) return;
     for (const defect of defects) done.add(keyOf(defect));
     this.#defects.push(...defects);
     const missing = requests.find((request) => !done.has(keyOf(request)));
@@ -142,18 +153,15 @@ class Runs {
     }
   }
 
-  #isOver(): boolean {
-    return (
-      this.#internalError !== undefined ||
-      this.#options.signal?.aborted === true ||
-      this.#bailed.signal.aborted
-    );
+  #positionOf(run: RunRequest): number {
+    return this.#positions.get(keyOf(run)) ?? 0;
   }
 
   #take(row: Row): void {
     this.#rows.push(row);
     this.#options.onRow?.(row);
-    if (this.#options.bail === true && row.verdict.status === 'fail') this.#bailed.abort();
+    if (this.#options.bail === true && row.verdict.status === 'fail')
+      this.#lastWanted = Math.min(this.#lastWanted, this.#positionOf(row));
   }
 }
 
