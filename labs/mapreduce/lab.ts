@@ -1,16 +1,15 @@
 import { MAPREDUCE_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, WorldView } from '@lockstep/test-harness/suite';
-import { earlyExit } from './explain/early-exit.ts';
-import { slowJob } from './explain/slow-job.ts';
+import { explainers } from './explain/index.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
-import { withPeeks } from './picture/peeks.ts';
 import { boot, COORDINATOR } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import { devices } from './src/lab-devices.ts';
+import { withPeeks } from './src/peeks.ts';
 import type { Seen } from './src/seen.ts';
 import { Watch } from './src/watch.ts';
 import { MAPREDUCE } from './src/words.ts';
@@ -53,15 +52,10 @@ export default defineLab<Driver, Cluster, Seen>({
   boot: (context) => boot(withPeeks(context)),
   sample: (driver) => driver.sample(),
   judges: (world) => [
-    ...judges(
-      watchOf(world),
-      world.settings['showsProgress'] === true,
-      world.settings['countsEveryJob'] === true,
-    ),
+    ...judges(world.settings['showsProgress'] === true, world.settings['countsEveryJob'] === true),
     watchOf(world),
-    watchOf(world).reduceInput,
   ],
   traceHints: { picture },
-  explainers: [earlyExit, slowJob],
+  explainers,
   script: (world) => new Cluster(world, watchOf(world)),
 });

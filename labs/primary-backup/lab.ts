@@ -1,9 +1,12 @@
 import { PRIMARY_BACKUP_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Part } from '@lockstep/test-harness/suite';
-import { oldReply, overtakenRequest, silence } from './explain/channel.ts';
+import { suspicion } from './explain/channel.ts';
+import { staleWrite, wrongPacket } from './explain/outputs.ts';
+import { divergence } from './explain/replay.ts';
 import { slowAnswer } from './explain/slow-answer.ts';
-import { judges, witnessOf } from './judges/index.ts';
+import { stall } from './explain/stall.ts';
+import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
@@ -46,11 +49,6 @@ export default defineLab<Driver, Cluster, Seen>({
   sample: (driver) => driver.sample(),
   judges,
   traceHints: { picture },
-  explainers: [overtakenRequest, silence, oldReply, slowAnswer],
-  script(world) {
-    const witness = witnessOf(world);
-    const cluster = new Cluster(world, witness);
-    witness.devices = cluster.deviceCauses;
-    return cluster;
-  },
+  explainers: [divergence, wrongPacket, staleWrite, stall, suspicion, slowAnswer],
+  script: (world) => new Cluster(world),
 });

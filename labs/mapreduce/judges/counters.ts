@@ -1,7 +1,5 @@
 import type { Judge } from '@lockstep/test-harness/suite';
-import { whyCountedLess, whyCountedTwice, whyTruncated } from '../explain/causes.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
-import type { Watch } from '../src/watch.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /**
@@ -11,7 +9,7 @@ import { broken, type Property } from '../src/words.ts';
  * @param isWhole if false, counters are checked only on success, and only in the coordinator's first boot.
  * @param isEveryJob if true, "first boot" means the first in each job rather than the first in the run.
  */
-export function counters(watch: Watch, isWhole: boolean, isEveryJob = false): Judge<Seen> {
+export function counters(isWhole: boolean, isEveryJob = false): Judge<Seen> {
   let job: JobPosted | undefined;
   let firstBoot: number | undefined;
   return {
@@ -29,10 +27,11 @@ export function counters(watch: Watch, isWhole: boolean, isEveryJob = false): Ju
       for (const name of new Set([...Object.keys(job.counters), ...Object.keys(actual)])) {
         const [expected, count] = [countIn(job.counters, name), countIn(actual, name)];
         if (isFinal ? count === expected : count <= expected) continue;
-        const why =
-          whyTruncated(count, expected) ??
-          (count > expected ? whyCountedTwice(watch) : whyCountedLess(watch, job.records));
-        return broken('counters/wrong', { count, name, expected, why }, { node });
+        return broken(
+          'counters/other',
+          { count, name, expected },
+          { node, lead: { kind: 'counter', name, count, expected } },
+        );
       }
       return undefined;
     },

@@ -1,29 +1,25 @@
 import type { Judge } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
-import type { Watch } from '../src/watch.ts';
 import { commit } from './commit.ts';
 import { completion } from './completion.ts';
 import { contract } from './contract.ts';
 import { counters } from './counters.ts';
 import { output } from './output.ts';
-import { reduceAttempts } from './reduce-attempts.ts';
 import { validity } from './validity.ts';
 
 /**
  * Creates the judges for one run. If an observation violates several properties, the first in this list is reported.
  *
- * @param watch supplies the facts that explain a violation.
  * @param isWhole if true, `progress()` must follow the whole contract at every moment.
  * @param isEveryJob if true, the final counters of every job are checked, not only those of a run's first job.
  */
-export function judges(watch: Watch, isWhole = false, isEveryJob = false): readonly Judge<Seen>[] {
+export function judges(isWhole = false, isEveryJob = false): readonly Judge<Seen>[] {
   return [
     contract(isWhole),
     validity(),
     commit(),
-    output(watch),
+    output(),
     completion(isWhole),
-    counters(watch, isWhole, isEveryJob),
-    reduceAttempts(),
+    counters(isWhole, isEveryJob),
   ];
 }

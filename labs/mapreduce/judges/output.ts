@@ -1,35 +1,29 @@
 import { outputPath } from '@lockstep/api';
-import type { Judge, Sentence, Value, Violation } from '@lockstep/test-harness/suite';
-import { quoted, wherePairsWent, whyMisplaced } from '../explain/causes.ts';
+import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
-import type { Watch } from '../src/watch.ts';
-import { broken, say, type Property } from '../src/words.ts';
-import { keyOf, Lacks } from './lacks.ts';
-import { MappedRecords } from './mapped-records.ts';
+import { quoted } from '../src/text.ts';
+import { broken, type Property } from '../src/words.ts';
 
-/** How many characters of a line are shown, around the first wrong one. */
-const SHOWN = 60;
+/** How many characters of two long lines are shown before the first wrong one. */
+const CONTEXT = 30;
 
 /**
  * Checks each output as it's committed. If map and reduce are deterministic, it must match a sequential run byte for
  * byte. Otherwise it must be an output that some sequential run could produce (paper §3.3).
  */
-export function output(watch: Watch): Judge<Seen> {
+export function output(): Judge<Seen> {
   let job: JobPosted | undefined;
-  const lacks = new Lacks();
-  const mapped = new MappedRecords();
+  /** The first output that only lacks lines. They may still turn up in another output, which says more. */
+  let incomplete: Violation | undefined;
   return {
     property: 'output' satisfies Property,
-    finish: () => lacks.violation(job, mapped, watch),
+    finish: () => incomplete,
     observe(seen) {
       if (seen.kind === 'job-posted') {
         job = seen;
-        lacks.clear();
-        mapped.clear();
+        incomplete = undefined;
       }
-      if (seen.kind === 'mapping') mapped.add(seen);
-      if (seen.kind === 'progressed' && seen.progress.state !== 'running')
-        return lacks.violation(job, mapped, watch);
+      if (seen.kind === 'progressed' && seen.progress.state !== 'running') return incomplete;
       if (seen.kind !== 'file-changed' || seen.how !== 'rename' || job === undefined) return undefined;
       const { path, content = '', by } = seen;
       const task = partOf(path, job);
@@ -40,16 +34,11 @@ export function output(watch: Watch): Judge<Seen> {
       const parts = job.expected.map(comparable);
       const [actual, expected] = [comparable(content), parts[task] ?? ''];
       if (expected === actual) return undefined;
-      const elsewhere = misplaced(seen, job, parts, actual, watch);
+      const elsewhere = misplaced(seen, job, parts, actual);
       if (elsewhere !== undefined) return elsewhere;
-      // Don't report missing lines yet. If they turn up in another output, we can give a more precise message.
-      if (!job.isTagged && lacks.take(seen, expected)) return undefined;
-      return (
-        mapped.blame(job, seen, watch.interrupted) ??
-        misplacedKey(seen, job, parts, actual, watch) ??
-        repeatedKey(seen, actual, expected, watch) ??
-        difference({ path, node: by }, actual, expected, watch)
-      );
+      const missing = job.isTagged ? undefined : missingLines(seen, expected);
+      incomplete ??= missing;
+      return missing === undefined ? difference(seen, actual, expected) : undefined;
     },
   };
 }
@@ -62,128 +51,52 @@ function partOf(path: string, { output: folder, reduceTasks }: JobPosted): numbe
 /** Reports the first line that belongs in another output. */
 function misplaced(
   { path, by }: FileChanged,
-  { output: folder }: JobPosted,
+  job: JobPosted,
   parts: readonly string[],
   actual: string,
-  watch: Watch,
 ): Violation | undefined {
   const homes = new Map(
-    parts.flatMap((text, task) => text.split('\n').map((line) => [line, outputPath(folder, task)])),
+    parts.flatMap((text, task) => text.split('\n').map((line) => [line, outputPath(job.output, task)])),
   );
-  const lines = actual.split('\n');
-  const at = lines.findIndex((line) => line !== '' && (homes.get(line) ?? path) !== path);
-  const [line = '', home = ''] = [lines[at], homes.get(lines[at] ?? '')];
-  if (at < 0) return undefined;
-  const why = whyMisplaced(watch, watch.facts?.keyOf(line));
+  const line = linesOf(actual).find((one) => (homes.get(one) ?? path) !== path);
+  if (line === undefined) return undefined;
+  const lead = { kind: 'output', path, line, isMisplaced: true };
   return broken(
-    'output/misplaced',
-    { path, line: at + 1, given: line.slice(0, SHOWN), home, why },
-    { node: by },
+    'output/wrong file',
+    { path, line: quoted(line), home: homes.get(line) ?? '' },
+    { node: by, lead },
   );
 }
 
-/** Reports the first key that is in the wrong output file, compared with a sequential run. */
-function misplacedKey(
-  { path, by }: FileChanged,
-  { output: folder }: JobPosted,
-  parts: readonly string[],
-  actual: string,
-  watch: Watch,
-): Violation | undefined {
-  const homes = new Map<string, string>();
-  for (const [task, text] of parts.entries())
-    for (const key of countKeys(text).keys()) {
-      // Skip this check if lines in two correct outputs start with the same word, because that word can't be the key.
-      if (homes.has(key)) return undefined;
-      homes.set(key, outputPath(folder, task));
-    }
-  const key = [...countKeys(actual).keys()].find((one) => (homes.get(one) ?? path) !== path);
-  if (key === undefined) return undefined;
-  return broken(
-    'output/key misplaced',
-    { path, key: key.slice(0, SHOWN), home: homes.get(key) ?? '', why: whyMisplaced(watch, key) },
-    { node: by },
-  );
-}
-
-/** Reports the first key that has several lines, although a sequential run writes one. */
-function repeatedKey(
-  { path, by }: FileChanged,
-  actual: string,
-  expected: string,
-  watch: Watch,
-): Violation | undefined {
-  const wanted = countKeys(expected);
-  const [word, count] =
-    [...countKeys(actual)].find(([one, lines]) => lines > 1 && wanted.get(one) === 1) ?? [];
-  if (word === undefined || count === undefined) return undefined;
-  const right = expected.split('\n').find((line) => line !== '' && keyOf(line) === word) ?? '';
-  const key = watch.facts?.keyOf(right) ?? word;
-  // Some applications write several lines in one call. If reduce was called only once, it must have had wrong values.
-  if (watch.reduced.get(key) === 1) return undefined;
-  const isCopied = actual.split('\n').filter((line) => line === right).length > 1;
-  const order = watch.facts?.app.compare === undefined ? [] : [say('own order', {})];
-  const why = isCopied ? [say('shared file', {})] : [say('not grouped', {}), ...order];
-  return broken('output/repeated key', { path, key: key.slice(0, SHOWN), count, why }, { node: by });
-}
-
-function countKeys(text: string): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const key of text
-    .split('\n')
-    .filter((line) => line !== '')
-    .map(keyOf))
-    counts.set(key, (counts.get(key) ?? 0) + 1);
-  return counts;
+/** Reports an output whose only fault is that it lacks lines. */
+function missingLines({ path, by, content = '' }: FileChanged, expected: string): Violation | undefined {
+  const [lines, wanted] = [linesOf(content), linesOf(expected)];
+  const present = new Set(lines);
+  if (wanted.filter((line) => present.has(line)).join('\n') !== lines.join('\n')) return undefined;
+  const missing = wanted.filter((line) => !present.has(line));
+  const [line = ''] = missing;
+  const values = { path, line: quoted(line), count: missing.length, total: wanted.length };
+  return broken('output/lacks', values, { node: by, lead: { kind: 'output', path, line } });
 }
 
 /** Reports the first wrong line. */
-function difference(
-  file: { path: string; node: string },
-  actual: string,
-  expected: string,
-  watch: Watch,
-): Violation {
-  const lines = actual.split('\n');
-  const wanted = expected.split('\n');
-  const at = wanted.findIndex((line, i) => lines[i] !== line);
-  const line = at < 0 ? wanted.length : at;
-  const [given = '', other = ''] = [lines[line], wanted[line]];
+function difference({ path, by }: FileChanged, actual: string, expected: string): Violation {
+  const [lines, wanted] = [actual.split('\n'), expected.split('\n')];
+  const at = [...wanted, undefined].findIndex((line, i) => lines[i] !== line);
+  const [given = '', other = ''] = [lines[at], wanted[at]];
   let same = 0;
   while (same < given.length && given[same] === other[same]) same++;
-  const from = Math.max(0, same - SHOWN / 2);
-  const show = (text: string): Value => {
-    const part = `${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN)}${text.length > from + SHOWN ? '…' : ''}`;
-    if (text === '') return say('nothing', {});
-    return part.includes('"') ? `\`${part}\`` : `"${part}"`;
-  };
-  const found = { given: show(given), line: line + 1, wanted: show(other) };
-  const counts = { lines: lines.length - 1, expected: wanted.length - 1 };
-  const key = watch.facts?.keyOf(other);
-  const hasCombiner = watch.facts?.app.combine !== undefined;
-  const combiner = hasCombiner && key !== undefined ? [say('check the combiner', {})] : [];
-  const isInOrder = actual !== '' && hasKeysInOrder(lines, wanted);
-  const lost = isInOrder ? [...missingKeys(actual, expected), ...wherePairsWent(watch, file.path)] : [];
-  const why = say('sentences', { parts: [...lost, ...combiner] });
-  return broken(isInOrder ? 'output/other pairs' : 'output/differs', { ...file, ...found, ...counts, why });
+  const show = (text: string): string => quoted(same > CONTEXT ? `…${text.slice(same - CONTEXT)}` : text);
+  const lead = { kind: 'output', path, line: other || given };
+  return broken(
+    'output/wrong line',
+    { path, number: at + 1, given: show(given), wanted: show(other) },
+    { node: by, lead },
+  );
 }
 
-function missingKeys(actual: string, expected: string): Sentence[] {
-  const [present, all] = [countKeys(actual), [...countKeys(expected).keys()]];
-  const missing = all.filter((key) => !present.has(key));
-  return missing
-    .slice(0, 1)
-    .map((key) => say('keys missing', { count: missing.length, total: all.length, key: quoted(key) }));
-}
-
-/**
- * True if the lines contain only the expected keys, in the expected order. Then partitioning and sorting are not at
- * fault.
- */
-function hasKeysInOrder(lines: readonly string[], wanted: readonly string[]): boolean {
-  const keys = wanted.map(keyOf);
-  let next = 0;
-  return lines.every((line) => (next = keys.indexOf(keyOf(line), next) + 1) > 0);
+function linesOf(text: string): string[] {
+  return text.split('\n').filter((line) => line !== '');
 }
 
 /** Strips the tag from lines of the form `key file record tag`, and sorts each key's lines. */
@@ -207,7 +120,11 @@ function checkTags({ path, content = '', by }: FileChanged): Violation | undefin
     const name = `${record} of ${file}`;
     const known = tags.get(name);
     if (known !== undefined && known !== tag) {
-      return broken('output/mixed', { path, record, file }, { node: by });
+      return broken(
+        'output/mixed',
+        { path, record, file },
+        { node: by, lead: { kind: 'output', path, line } },
+      );
     }
     tags.set(name, tag);
   }

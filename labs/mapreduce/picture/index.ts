@@ -3,7 +3,7 @@ import { few, inGrid, label, lastOf, leftOut, wires } from '@lockstep/test-harne
 import type { Arrow, Chip, Loose, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
 import { COORDINATOR } from '../src/boot.ts';
 import type { Seen } from '../src/seen.ts';
-import type { Peeked } from './peeks.ts';
+import type { Peeked } from '../src/peeks.ts';
 import { runningOn, Tasks, type Attempt, type Task, type Worker } from './tasks.ts';
 import { say } from './words.ts';
 

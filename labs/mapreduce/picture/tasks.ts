@@ -1,9 +1,9 @@
-import { DEFAULT_SPLIT_BYTES, outputPath, type Job, type JobProgress, type NodeId } from '@lockstep/api';
+import { outputPath, type Job, type JobProgress, type NodeId } from '@lockstep/api';
 import type { Fact, Scene } from '@lockstep/test-harness/explain';
 import { makeApp } from '../src/apps.ts';
 import type { JobPosted, Seen } from '../src/seen.ts';
-import { hashOf } from '../src/sequential.ts';
-import type { Peeked } from './peeks.ts';
+import { partitionOf, splitsOf } from '../src/sequential.ts';
+import type { Peeked } from '../src/peeks.ts';
 import { say } from './words.ts';
 
 /** A map task or a reduce task. */
@@ -125,35 +125,20 @@ export class Tasks {
       path: outputPath(job.output, i),
       attempts: [],
     }));
-    const { partition } = makeApp(app, { draw: () => 0, failures: 0 });
-    this.#partition = (key) => partition?.(key, count) ?? (hashOf(key) & 0x7fffffff) % count;
+    const application = makeApp(app, { draw: () => 0, failures: 0 });
+    this.#partition = (key) => partitionOf(application, key, job);
   }
 
-  #split({ inputs, splitBytes = DEFAULT_SPLIT_BYTES }: Job, { records }: JobPosted): void {
-    const encoder = new TextEncoder();
+  #split(job: Job, { records }: JobPosted): void {
     this.#taskOfLine = new Map();
-    for (const path of new Set(inputs)) {
-      const byLine = new Map<string, Task[]>();
-      const first = this.maps.length;
-      const addSplitsUpTo = (byte: number): void => {
-        while (this.maps.length - first <= Math.floor(byte / splitBytes)) {
-          const split = { offset: (this.maps.length - first) * splitBytes, records: 0 };
-          this.maps.push({ name: `M${this.maps.length}`, path, split, attempts: [] });
-        }
-      };
-      let offset = 0;
-      for (const line of (Object.hasOwn(records, path) ? records[path] : undefined) ?? []) {
-        addSplitsUpTo(offset);
-        const task = this.maps.at(-1);
-        if (task?.split !== undefined) task.split.records++;
-        if (task !== undefined && byLine.get(line)?.at(-1) !== task)
-          byLine.set(line, [...(byLine.get(line) ?? []), task]);
-        offset += encoder.encode(line).length + 1;
-      }
-      // The last line may reach into further splits. It may also lack its newline.
-      addSplitsUpTo(offset - 2);
+    this.maps = splitsOf(job, records).map(({ path, start: offset, lines }, i) => {
+      const task = { name: `M${i}`, path, split: { offset, records: lines.length }, attempts: [] };
+      const byLine = this.#taskOfLine.get(path) ?? new Map<string, Task[]>();
+      for (const line of new Set(lines.map(({ text }) => text)))
+        byLine.set(line, [...(byLine.get(line) ?? []), task]);
       this.#taskOfLine.set(path, byLine);
-    }
+      return task;
+    });
   }
 
   #call(node: NodeId, worker: Worker, task: Task | undefined, argument: string): void {

@@ -1,12 +1,11 @@
-import { DEFAULT_WORKER_TIMEOUT_MS, outputPath } from '@lockstep/api';
+import { outputPath } from '@lockstep/api';
 import type { Job, JobProgress, NodeId } from '@lockstep/api';
 import { BaseCluster, nodeAt, noteScales } from '@lockstep/test-harness/services';
-import type { NetworkControl, Occurrence, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
+import type { NetworkControl, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
 import { textOf } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { COORDINATOR } from './boot.ts';
-import { whyMappedAgain } from '../explain/causes.ts';
 import type { Driver } from './driver.ts';
 import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
@@ -17,7 +16,6 @@ import type { LabDevices } from './lab-devices.ts';
 import * as N from './numbers.ts';
 import { recordsOf, runSequentially } from './sequential.ts';
 import type { Input, Sequential } from './sequential.ts';
-import { whyUnfinished } from '../explain/unfinished.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
 
@@ -71,8 +69,6 @@ export class Cluster extends BaseCluster<Driver> {
   #jobs = 0;
   /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
-  /** The expected duration of the slowest map or reduce call in the latest job. */
-  #slowestMs = 0;
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
     super(world);
@@ -114,7 +110,6 @@ export class Cluster extends BaseCluster<Driver> {
     this.watch.facts = new JobFacts(application, job, inputs, isBad);
     const { outputs, counters, mapTasks } = sequential;
     const { memoryBytes, pace, longCalls, blockBytes } = options;
-    this.watch.reduceInput.expect(sequential.valueCounts);
     this.devices.shared.limitBlocks(blockBytes?.shared ?? BLOCK_BYTES);
     this.devices.local.limitBlocks(blockBytes?.local ?? BLOCK_BYTES);
     this.devices.board.post(
@@ -141,7 +136,6 @@ export class Cluster extends BaseCluster<Driver> {
       },
     );
     this.#keys = sequential.keys;
-    this.#slowestMs = Math.max(recordMs, keyMs, ...(longCalls ?? []).map(([, ms]) => ms));
     const lines = outputs.join('').split('\n').length - 1;
     const keys = Math.max(lines, sequential.keys.flat().length);
     return { ...sequential, mapMs: sequential.records * recordMs, reduceMs: keys * keyMs };
@@ -198,37 +192,15 @@ export class Cluster extends BaseCluster<Driver> {
     });
   }
 
-  /** Checks how often the average record was mapped. A failure names the first task that ran again. */
+  /** Checks how often the average record was mapped. */
   boundMapCalls(records: number, atMost: number): void {
-    this.world.bound('map calls for each record', this.watch.mapCalls / records, {
-      atMost,
-      ...this.#whyMappedAgain(),
-    });
+    this.world.bound('map calls for each record', this.watch.mapCalls / records, { atMost });
   }
 
   /** Checks that no record was mapped twice. */
   boundExtraMapCalls(records: number): void {
     const extra = this.watch.mapCalls - records;
-    this.world.bound('map calls beyond one for each record', extra, {
-      atMost: 0,
-      ...this.#whyMappedAgain(),
-    });
-  }
-
-  #whyMappedAgain(): { readonly why?: Sentence; readonly events?: readonly Occurrence[] } {
-    const { watch } = this;
-    if (watch.again === undefined) return {};
-    const hasCrashed = (node: NodeId): boolean =>
-      watch.restartsOf(node) > 0 ||
-      (!this.world.isUp(node) && (node === COORDINATOR || watch.lastCalls.has(node)));
-    const crashed = [COORDINATOR, ...this.workers].filter(hasCrashed);
-    const timeoutMs = watch.facts?.job.workerTimeoutMs ?? DEFAULT_WORKER_TIMEOUT_MS;
-    const { second, workersDrop, mapsDrop } = watch.again;
-    const drops = [workersDrop, mapsDrop].flatMap((drop) =>
-      drop ? [{ node: COORDINATOR, atMs: drop.atMs }] : [],
-    );
-    const why = say('sentences', { parts: whyMappedAgain(watch, crashed, timeoutMs) });
-    return { why, events: [...drops, { node: second.node, atMs: second.atMs }] };
+    this.world.bound('map calls beyond one for each record', extra, { atMost: 0 });
   }
 
   #fullestWorker(): (Held & { readonly node: NodeId }) | undefined {
@@ -412,8 +384,6 @@ export class Cluster extends BaseCluster<Driver> {
       const { total, done, running, attempts } = progress[phase];
       return say('phase', { done, total, phase, running, attempts });
     });
-    const up = this.workers.filter((node) => this.world.isUp(node));
-    const job = { watch: this.watch, progress, up, nowMs: this.world.now, slowestMs: this.#slowestMs };
-    return say('progress', { phases, workers: progress.workers, stuck: whyUnfinished(job) });
+    return say('counted', { phases, workers: progress.workers });
   }
 }

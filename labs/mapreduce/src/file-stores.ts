@@ -258,6 +258,7 @@ export class LocalFiles implements Device {
   /** Wipes a machine's disk. */
   lose(node: NodeId): void {
     this.#disk(node).clear();
+    this.#world?.peek?.({ kind: 'disk-lost', node });
   }
 
   /** Lists the files on a machine's disk. */

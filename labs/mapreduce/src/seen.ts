@@ -1,4 +1,5 @@
 import type { JobProgress, NodeId } from '@lockstep/api';
+import type { Lead } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 
 /** What this lab's judges observe: files, calls of the application, and the status of the coordinator and workers. */
@@ -65,7 +66,7 @@ export interface Reduced {
   readonly key: string;
 }
 
-/** How many values reduce got. Only advisory judges see it. */
+/** How many values reduce got. Only the record has it. */
 export interface ReduceArguments {
   readonly kind: 'reduce-input';
   readonly key: string;
@@ -90,3 +91,9 @@ export interface Misused {
   readonly kind: 'misused';
   readonly what: string | Sentence;
 }
+
+/** An output lacks a line of a sequential run, or has a line of another output. */
+export type WrongOutput = Lead & { kind: 'output'; path: string; line: string; isMisplaced?: boolean };
+
+/** A counter differs from that of a sequential run. */
+export type WrongCounter = Lead & { kind: 'counter'; name: string; count: number; expected: number };

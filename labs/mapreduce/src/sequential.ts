@@ -28,6 +28,33 @@ export function recordsOf({ text }: Input): string[] {
   return lines;
 }
 
+/** A line of an input: its number from 1, its first byte, and the byte after its text. */
+export interface InputLine {
+  readonly text: string;
+  readonly number: number;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Returns a job's splits in order, each with the lines that begin in it. */
+export function splitsOf(
+  { inputs, splitBytes = DEFAULT_SPLIT_BYTES }: Job,
+  records: Readonly<Record<string, readonly string[]>>,
+): { readonly path: string; readonly start: number; readonly lines: readonly InputLine[] }[] {
+  return [...new Set(inputs)].flatMap((path) => {
+    const splits: InputLine[][] = [];
+    let start = 0;
+    for (const [i, text] of ((Object.hasOwn(records, path) && records[path]) || []).entries()) {
+      const end = start + new TextEncoder().encode(text).length;
+      // The last line may reach into further splits. It may also lack its newline.
+      while (splits.length * splitBytes < Math.max(end, start + 1)) splits.push([]);
+      splits[Math.floor(start / splitBytes)]?.push({ text, number: i + 1, start, end });
+      start = end + 1;
+    }
+    return splits.map((lines, i) => ({ path, start: i * splitBytes, lines }));
+  });
+}
+
 /**
  * Runs a job sequentially, as simply as possible. A distributed run must give the same result (paper §3.3).
  *
@@ -59,7 +86,7 @@ export function runSequentially(
   const keysOf = outputs.map((): string[] => []);
   for (const key of keys) {
     if (isBad(key)) continue;
-    const task = app.partition?.(key, job.reduceTasks) ?? defaultPartition(key, job.reduceTasks);
+    const task = partitionOf(app, key, job);
     const write = (line: string): void => void (outputs[task] += `${line}\n`);
     keysOf[task]?.push(key);
     void app.reduce(key, groups.get(key) ?? [], { write, count });
@@ -77,9 +104,9 @@ export function runSequentially(
   };
 }
 
-/** The contract's default partition function. */
-function defaultPartition(key: string, reduceTasks: number): number {
-  return (hashOf(key) & 0x7fffffff) % reduceTasks;
+/** Returns the number of a key's reduce task. The contract defines the default. */
+export function partitionOf(app: Application, key: string, { reduceTasks }: Job): number {
+  return app.partition?.(key, reduceTasks) ?? (hashOf(key) & 0x7fffffff) % reduceTasks;
 }
 
 /** Returns the FNV-1a hash of the UTF-8 bytes, as a signed 32-bit integer. */

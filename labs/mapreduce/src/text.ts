@@ -47,3 +47,8 @@ export function drawInputs(draw: Draw, { files, lines, vocabulary = 40 }: TextOp
     return { path: `in/${file}`, text: text.join('\n') + (draw.chance(0.7) ? '\n' : '') };
   });
 }
+
+/** Quotes the start of a key or a record, so that an empty string, quotes and line breaks are visible. */
+export function quoted(text: string): string {
+  return JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}…` : text);
+}

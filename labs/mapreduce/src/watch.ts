@@ -1,6 +1,5 @@
 import type { JobProgress, NodeId } from '@lockstep/api';
 import type { Judge, Moment } from '@lockstep/test-harness/suite';
-import { ReduceInput } from '../judges/reduce-input.ts';
 import { COORDINATOR } from './boot.ts';
 import type { JobFacts } from './job-facts.ts';
 import type { Mapping, Seen } from './seen.ts';
@@ -42,8 +41,6 @@ interface Drops {
  */
 export class Watch implements Judge<Seen> {
   readonly property = 'bookkeeping';
-  /** A judge of reduce's input. Before each job, the script tells it how many values to expect for each key. */
-  readonly reduceInput = new ReduceInput(this);
   /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();
   readonly reduced = new Map<string, number>();

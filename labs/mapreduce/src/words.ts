@@ -14,9 +14,7 @@ const PROPERTIES = {
   counters: { headline: 'wrong counter' },
   'job completion': { headline: "job doesn't finish", expected: 'the job succeeds in time' },
   'job failure': { headline: 'job failure not reported' },
-  output: { headline: 'wrong output', expected: 'the output equals that of a sequential run' },
-  'reduce attempts': { headline: 'futile reduce attempts' },
-  'reduce input': { headline: 'wrong input to reduce' },
+  output: { headline: 'wrong output' },
   'whole records': {
     headline: 'wrong input to map',
     expected: "map gets whole lines of the job's inputs",
@@ -74,46 +72,14 @@ const ENGLISH = {
     "the job has succeeded with {total} map tasks, but the inputs have {expected} splits. Don't hand out ",
     'tasks until you have the sizes of all inputs.',
   ],
-  'counters/wrong': 'the counter "{name}" is {count}, but a sequential run counts {expected}. {why}',
+  'counters/other': 'the counter "{name}" is {count}, but a sequential run counts {expected}',
   'empty lines skipped': 'Map was never called for the empty lines of {file}. An empty line is a record too.',
   'counter overflow': [
     'That is the correct value truncated to a 32-bit integer. A counter can be any number, so avoid `| 0` and ',
     'integer arrays.',
   ],
   'output/foreign': "{path} isn't one of the job's outputs",
-  'output/differs': [
-    '{path} has {given} in line {line}, but a sequential run has {wanted} (lines: {lines}; expected: ',
-    '{expected}). {why}',
-  ],
-  'output/other pairs': [
-    '{path} has {given} in line {line}, but a sequential run has {wanted} (lines: {lines}; expected: ',
-    '{expected}). All of its keys belong in that file and are in the right order. {why}',
-  ],
-  'keys missing': 'It lacks {count} of its {total} keys, such as {key}.',
-  'check the combiner': 'This job has a combiner.',
-  'output/repeated key': '{path} has {count} lines for the key "{key}", but a sequential run has one. {why }',
-  'shared file': 'The file has the correct line, but more than once.',
-  'not grouped': 'Reduce must get all values of a key in one call.',
-  'own order': 'This application has a compare function, which both the sort and the merge must use.',
-  'output/unmapped': [
-    '{path} was committed, but map was never called for "{record}", which is {where} of {file}. Records that ',
-    "weren't mapped: {count}. {why}",
-  ],
-  'check the splits':
-    'Each line belongs to the split in which it starts, and must be mapped before reduce runs.',
-  'skip one record': [
-    "The map call for {record}, in the same file, didn't return normally. If you skip a bad record, you must ",
-    'still map the rest of its split (§4.6).',
-  ],
-  'reduce input/count': [
-    '{node} called reduce for "{key}" with values.length = {count}, but in a sequential run it is ',
-    '{expected}. {where }',
-  ],
-  'reduce attempts/futile': [
-    'the coordinator has started {count} reduce attempts since {since}, and no worker has called map or ',
-    'reduce in that time.',
-  ],
-  'values lost': "Some pairs that map emitted didn't reach reduce.",
+  'output/wrong line': 'Line {number} of {path} is {given}, but a sequential run has {wanted}',
   'other partition':
     "The other partitions haven't all been committed yet, so those pairs may be in one of them.",
   sources: 'Values that map emitted for this key: {parts, }.',
@@ -131,78 +97,20 @@ const ENGLISH = {
     'The first map task to run twice reads {path}: {first} ran it at {firstAt}, and {second} ran it again at ',
     '{secondAt}.',
   ],
-  'use one attempt': [
-    '{ran} Only one attempt of a task may count, and each attempt must start with an empty buffer and its ',
-    'own files.',
-  ],
-  'discard failed attempts': [
-    'At {at}, {node} called map for {record}, and the task ran again before that call had returned normally. ',
-    "Discard the pairs and counts of an attempt that fails or isn't used.",
-  ],
-  'last line': 'the last line',
-  'some line': 'line {line}',
-  'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}. {why}',
-  'output/key misplaced': '{path} has a line for the key "{key}", but that key belongs in {home}. {why}',
+  'output/wrong file': '{path} has the line {line}, which belongs in {home}',
   'own partition': 'This application has a partition function, which replaces the default (§4.1).',
-  'own partition, empty key':
-    "The key is the empty string. The application's partition function applies to it too (§4.1).",
   'default partition':
     'This job uses the default partition function, which the contract defines for all workers.',
-  'default partition, bytes':
-    "The key isn't plain ASCII. The default partition function hashes its UTF-8 bytes, not its characters.",
   'output/mixed': [
     '{path} mixes the output of two different map calls for record {record} of {file}. A reduce task must ',
     "read all of a map task's output from one attempt, so a rerun must not replace a file that is being read.",
   ],
-  'output/key missing': [
-    'the output for the key {key} is missing from {path} and from every other file. Missing lines: {lacking} ',
-    'of {lines}. {why }',
-  ],
-  'empty key': 'Reduce was never called for it. The empty string is a valid key.',
-  'never reduced': 'Reduce was never called for it.',
-  'store before reporting': "A map task must store all its pairs before it reports that it's done.",
-  'reduced, not written': 'Reduce was called for it.',
-  'hashes below 0':
-    'The missing keys are exactly those with a negative hash. The default partition function ignores the sign.',
-  nothing: 'nothing',
+  'output/lacks': '{path} lacks {count} of its {total} lines, including {line}',
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
-  'whole records/cut': 'map was called with "{line}", which isn\'t a line of {path}{cause}',
-  'cut to nothing': '. That file has no empty line.',
-  'lost a byte order mark':
-    '. The real line starts with a byte order mark (U+FEFF), which `new TextDecoder()` drops. ' +
-    'Set its option `ignoreBOM`.',
-  trimmed:
-    '. It differs from a real line only in the white space at its ends. Only "\\n" ends a line, so trim nothing.',
-  'cut at the start':
-    '. That text is the end of a line. If a split starts inside a line, that line belongs to the previous split.',
-  'cut at the end':
-    '. That text is the start of a line. Read past the end of the split or block until the line ends.',
-  'cut in the middle':
-    ". That text has {given} characters. It's a line of {length} characters with a piece missing from the middle.",
+  'whole records/no line': "{node} called map with {line}, which isn't a line of {path}",
   // Failures that the tests report.
-  'map calls beyond one for each record/again': [
-    '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
-    'ms. {count} records were mapped again, although no worker had failed or slowed down (§3.6).',
-  ],
   sentences: '{parts }',
   'first crashed': '{first} crashed during the job, so that repeat may have been necessary.',
-  'others crashed': [
-    "{first} didn't crash. Only these machines did: {crashed, }. Rerun only the map tasks whose output was ",
-    'lost (§3.3).',
-  ],
-  'none crashed': 'No machine crashed.',
-  'workers dropped': "At {at}, the coordinator's count of live workers dropped from {from} to {to}.",
-  'maps dropped': "At {at}, the coordinator's count of finished map tasks dropped from {from} to {to}.",
-  'check the timeout':
-    'A worker counts as failed only after {timeoutMs} ms without any message (job.workerTimeoutMs).',
-  'check the fetch': [
-    'The output was still on disk. It counts as lost only if fetches keep failing for {timeoutMs} ms ',
-    '(job.workerTimeoutMs).',
-  ],
-  'check the assignment': [
-    'A task may run again only if its worker sent nothing for {timeoutMs} ms. Check the gaps between ',
-    "that worker's messages, and when the coordinator gives a task away.",
-  ],
   held: [
     'On {node}, map emitted {pairs} pairs, but the worker wrote none of them to deps.local. The latest pairs ',
     'came from {path} (earlier writes: {writes}). Write the buffer to disk whenever it reaches ',
@@ -222,34 +130,12 @@ const ENGLISH = {
   'maps undone': 'the coordinator to reset the finished map tasks of a lost machine',
   'outputs committed': '{count} committed outputs',
   'no answer': "The coordinator isn't running.",
-  progress: '{phases; }; known workers: {workers}.{stuck}',
+  counted: 'The coordinator counts {phases; }; and {workers} workers.',
   stuck:
     ' {node} called {phase} for "{of}" at {at} ms. That call never returned, and no worker has repeated it.',
   'idle workers':
     ' No running worker has called map or reduce since its last restart. During this job: {parts; }.{recent}',
-  'recent restarts': ' Restarts since the coordinator last booted: {counts, }.',
   'restarts of': '{count} on {node}',
-  'last worked': '{node} last ran a task at {at} ms, before restart {next} of {count}',
-  'never worked': '{node} never ran a task (restarts: {count})',
-  'stuck, down': [
-    ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has repeated that call. ',
-    "Either the coordinator didn't reassign that task (§3.3), or the new attempt never got that far.",
-  ],
-  'nothing assigned': ' No task is running, although these workers are up: {up, }.',
-  'keeps throwing': ' None of the last {count} calls of {phase} for {item} returned normally. {rule}',
-  'must skip': [
-    'This job sets skipBadRecords, so skip a record or key after it has thrown twice, however long that ',
-    'takes (§4.6).',
-  ],
-  'must fail':
-    'If the application throws in {limit} attempts at one task, the job must fail, however long that takes.',
-  'map repeats': ' Map tasks keep starting over.',
-  'workers keep dropping': [
-    " Map tasks keep starting over. The coordinator's count of live workers dropped {count} times, ",
-    'although no worker restarted. {check}',
-  ],
-  'running in name only':
-    ' No worker has called map or reduce since {at}, although the coordinator counts tasks as running.',
   phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',
   // Timeline events.
   job: '{job}: {app}, {maps} map tasks, {reduces} reduce tasks',
@@ -272,12 +158,6 @@ const ENGLISH = {
     'The first job took {without}. The test then restarted all nodes at {at}, and the second job took {took}. ',
     '{slow} is the slow machine. The coordinator reports {maps} backup tasks for map and {reduces} for reduce.',
   ],
-  'reduce repeats': [
-    " Reduce tasks keep starting over, but no map task has run twice. If a reducer can't fetch a map task's ",
-    'output, the coordinator must run that map task again (§3.3).',
-  ],
-  'reduce still repeats':
-    ' Reduce tasks keep starting over without calling reduce, although map tasks have run again.',
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/repeated work/input bytes read': 'The job read {value} bytes of input. The limit is {limit}.',
   'bound/too much buffered data/bytes of intermediate data in memory between two writes':
@@ -342,13 +222,6 @@ const ENGLISH = {
     'No more than {value} of the {limit} workers ran map at the same time.',
   'bound/too little parallelism/concurrent reduce workers':
     'No more than {value} of the {limit} workers ran reduce at the same time.',
-  // No longer produced, but stored failures may contain these.
-  'output/nowhere': [
-    '"{line}" is missing from {path} and from every other output. In all, {lacking} of the job\'s {lines} ',
-    'lines are missing. {why}',
-  ],
-  'mapped from':
-    "Map emitted this key for {files, }. A map task must store all its pairs before it reports that it's done.",
 } as const;
 
 /** This lab's sentences for violations and timelines. */

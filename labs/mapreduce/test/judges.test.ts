@@ -6,11 +6,9 @@ import { completion } from '../judges/completion.ts';
 import { contract } from '../judges/contract.ts';
 import { counters } from '../judges/counters.ts';
 import { output } from '../judges/output.ts';
-import { ReduceInput } from '../judges/reduce-input.ts';
 import { validity } from '../judges/validity.ts';
 import { lackingProgress } from '../src/driver.ts';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
-import { Watch } from '../src/watch.ts';
 
 type Row = readonly [node: string, seen: Seen, boot?: number];
 
@@ -119,7 +117,7 @@ describe('files of others', () => {
 });
 
 describe('output', () => {
-  const verdict = (...rows: Row[]) => verdictOf(output(new Watch()), rows);
+  const verdict = (...rows: Row[]) => verdictOf(output(), rows);
 
   it('accepts what a sequential run gives', () => {
     expect(
@@ -129,45 +127,22 @@ describe('output', () => {
 
   it('names the first line that differs', () => {
     const violation = verdict(posted, file('w1', 'rename', 1, 'b 1\nc 2\n'));
-    expect(violation?.message).toContain('has "c 2" in line 2');
-  });
-
-  it('names the output to which a key belongs, even if its value is wrong too', () => {
-    const violation = verdict(posted, file('w1', 'rename', 0, 'a 1\nc 7\n'));
-    expect(violation?.message).toContain(
-      'has a line for the key "c", but that key belongs in out/part-00001',
-    );
+    expect(violation?.message).toContain('Line 2 of out/part-00001 is "c 2"');
   });
 
   it('names the output to which a line belongs', () => {
     const violation = verdict(posted, file('w1', 'rename', 0, 'a 1\nc 1\n'));
-    expect(violation?.message).toMatch(/has "c 1" in line 2, but that line belongs in \S+part-00001/);
+    expect(violation?.message).toMatch(/has the line "c 1", which belongs in \S+part-00001/);
   });
 
   it('waits with what an output only lacks, for another one may have it', () => {
     const lacking = [posted, file('w1', 'rename', 1, 'b 1\n')];
     expect(verdict(...lacking)).toBeUndefined();
     expect(verdict(...lacking, file('w2', 'rename', 0, 'a 1\nc 1\n'))?.message).toMatch(
-      /part-00000 has "c 1"/,
+      /part-00000 has the line "c 1"/,
     );
     const over = verdict(...lacking, file('w2', 'rename', 0, 'a 1\n'), progress('succeeded'));
-    expect(over?.message).toMatch(/key "c" is missing from \S+part-00001 and from every other .* 1 of 3/);
-  });
-
-  it('blames a wrong output on a record that map never got', () => {
-    const mapping = (line: string): Row => ['w1', { kind: 'mapping', path: 'in/0', line }];
-    const wrong = file('w1', 'rename', 1, 'b 2\n');
-    expect(verdict(posted, mapping('a b'), wrong)?.message).toContain(
-      'never called for "c", which is the last line of in/0',
-    );
-    expect(verdict(posted, mapping('c'), wrong)?.message).toContain('"a b", which is line 1 of in/0');
-    expect(verdict(posted, mapping('a b'), mapping('c'), wrong)?.message).not.toContain('never called');
-  });
-
-  it('names a key that was reduced more than once', () => {
-    expect(verdict(posted, file('w1', 'rename', 1, 'c 2\nb 1\nc 3\n'))?.message).toContain(
-      '2 lines for the key "c"',
-    );
+    expect(over?.message).toBe('out/part-00001 lacks 1 of its 2 lines, including "c 1"');
   });
 
   it('shows of long lines where they differ', () => {
@@ -188,13 +163,11 @@ describe('output', () => {
 
   it('fires when something is missing, whatever the tags, or in the wrong order', () => {
     const lacking = verdict(postedDrawn, file('w1', 'rename', 0, 'a in/0 1 x\nb in/0 0 y\n'));
-    expect(lacking?.message).toContain('has "a in/0 1" in line 1, but a sequential run has "a in/0 0"');
+    expect(lacking?.message).toContain('is "a in/0 1", but a sequential run has "a in/0 0"');
     const turned = verdict(postedDrawn, file('w1', 'rename', 0, 'b in/0 0 y\na in/0 0 y\na in/0 1 x\n'));
-    expect(turned?.message).toContain('has "b in/0 0" in line 1');
-    expect(lacking?.message).toContain('in the right order');
-    expect(turned?.message).not.toContain('in the right order');
+    expect(turned?.message).toContain('Line 1 of out/part-00000 is "b in/0 0"');
     const longer = verdict(postedDrawn, file('w1', 'rename', 0, 'a in/0 1 x\na in/0 0 y\nb in/0 0 y\nc'));
-    expect(longer?.message).toContain('has "c" in line 4, but a sequential run has nothing');
+    expect(longer?.message).toContain('Line 4 of out/part-00000 is "c", but a sequential run has ""');
   });
 
   it('fires when pairs of two executions of a map task are in one output', () => {
@@ -239,26 +212,13 @@ describe('whole records', () => {
   });
 
   it('fires for half a line, and for a file that is no input', () => {
-    expect(verdict('in/0', 'a')?.message).toContain('a line of in/0. That text is the start of a line');
+    expect(verdict('in/0', 'a')?.message).toContain("isn't a line of in/0");
     expect(verdict('in/1', 'a b')?.message).toContain("isn't an input of the job");
-  });
-
-  it('names an invisible character that is missing, instead of blaming the split', () => {
-    const marked: Row = ['c', { ...job, records: { 'in/0': ['\ufeffa', 'b \r'] } }];
-    const message = (line: string) =>
-      verdictOf(validity(), [marked, ['w1', { kind: 'mapping', path: 'in/0', line }]])?.message;
-    expect(message('a')).toContain('byte order mark');
-    expect(message('b')).toContain('white space at its ends');
-  });
-
-  it('says that the middle of a line is missing only if the rest matches', () => {
-    expect(verdict('in/0', 'ab')?.message).toContain('a line of 3 characters with a piece missing');
-    expect(verdict('in/0', 'ax')?.message).toMatch(/a line of in\/0$/);
   });
 });
 
 describe('counters (paper §4.9)', () => {
-  const verdict = (...rows: Row[]) => verdictOf(counters(new Watch(), true), [posted, ...rows]);
+  const verdict = (...rows: Row[]) => verdictOf(counters(true), [posted, ...rows]);
 
   it('fires when an execution counts twice, or not at all', () => {
     expect(verdict(progress('succeeded'))).toBeUndefined();
@@ -317,33 +277,5 @@ describe('contract', () => {
     expect(verdict(['w1', { kind: 'misused', what: 'status() gave neither' }])?.message).toContain(
       'status()',
     );
-  });
-});
-
-describe('the input of reduce', () => {
-  const verdict = (key: string, count: number): string | undefined => {
-    const judge = new ReduceInput(new Watch());
-    judge.expect(new Map([['cat', 3]]));
-    return verdictOf(judge, [['n1', { kind: 'reduce-input', key, count }]])?.message;
-  };
-
-  it('may have as many values as in a sequential run, or any number if that is unknown', () => {
-    expect([verdict('cat', 3), verdict('dog', 1)]).toEqual([undefined, undefined]);
-  });
-
-  it("isn't reported if a record was never mapped, because the output judge names that record", () => {
-    const judge = new ReduceInput(new Watch());
-    judge.expect(new Map([['cat', 3]]));
-    const rows: Row[] = [
-      ['c', { ...job, records: { in: ['a', 'b'] } }],
-      ['n1', { kind: 'mapping', path: 'in', line: 'a' }],
-      ['n1', { kind: 'reduce-input', key: 'cat', count: 2 }],
-    ];
-    expect(verdictOf(judge, rows)).toBeUndefined();
-  });
-
-  it('is reported if values were lost or repeated', () => {
-    expect(verdict('cat', 2)).toMatch(/^n1 called reduce for "cat" with values.length = 2, .* is 3\./);
-    expect(verdict('cat', 4)).toContain('No record was mapped twice');
   });
 });

@@ -1,82 +1,76 @@
 /* What happened on the channel between a primary and its backup. */
 import type { NodeId } from '@lockstep/api';
-import { describeCall, factsOf, leadOf, paragraph } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
+import { describeCall, factsOf, leadOf, noteAt } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
+import type { Recorded } from '../judges/record.ts';
+import { row, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** Even a reliable network reorders messages by up to this many ms. */
 const JITTER_MS = 1;
 
-/** The time that a packet takes from a server to the switch, in ms. */
-const REACTION_MS = 0.25;
-
-/** `from` got an input at `sinceMs`, and `to` still doesn't have it. */
-interface Gap extends Lead {
-  readonly kind: 'gap';
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly sinceMs: number;
-}
-
-/** At `atMs`, a server gave up on a healthy peer, or released an output that it had made at `sinceMs`. */
-interface Decision extends Lead {
+/** At `atMs`, a server gave up on a healthy peer, or released an output that depends on what it did at `sinceMs`. */
+export interface Decision extends Lead {
   readonly kind: 'suspicion' | 'unacknowledged';
   readonly node: NodeId;
   readonly atMs: number;
   readonly sinceMs?: number;
 }
 
-/** Describes the first request after a missing input, if it never arrived or was overtaken. */
-export function overtakenRequest(run: FailedRun): Finding[] {
-  const gap = leadOf<Gap>(run, 'gap');
+/** Shows the first request that could have carried an input to a backup, and a later one that overtook it. */
+export function deliveryOf(run: Run, { node, atMs }: Recorded, to: NodeId): (Evidence | undefined)[] {
   const [first, ...later] = factsOf(run, 'sent').filter(
-    ({ node, to, atMs }) => node === gap?.from && to === gap.to && atMs >= gap.sinceMs,
+    (call) => call.node === node && call.to === to && call.atMs >= atMs,
   );
+  if (first === undefined) return [{ sentence: say('nothing sent', { node, to }) }];
   const arrivalOf = ({ received }: Sent): number => received?.atMs ?? Infinity;
-  const next = first && later.find((call) => arrivalOf(call) < arrivalOf(first) - JITTER_MS);
-  if (first === undefined) return [];
-  if (next === undefined) return paragraph([first.received === undefined && describeCall(first)]);
-  const times = { sent: formatMs(next.atMs), arrived: formatMs(arrivalOf(next)) };
-  const order =
-    first.received === undefined
-      ? say('skipped', times)
-      : say('overtaken', { ...times, at: formatMs(arrivalOf(first)) });
-  return paragraph([describeCall(first), order, describeCall(next)], [next.received, first.received]);
+  const next = later.find((call) => arrivalOf(call) < arrivalOf(first) - JITTER_MS);
+  return [
+    { at: first, sentence: describeCall(first) },
+    next?.received && noteAt(next.received, say('overtook', { to, sent: formatMs(next.atMs) })),
+    next && first.received && noteAt(first.received, say('arrived late', { to, sent: formatMs(first.atMs) })),
+  ];
 }
 
 /** Says how long a server had gone without a message when it gave up on its peer. */
-export function silence(run: FailedRun): Finding[] {
+export function suspicion(run: Run): Finding[] {
   const lead = leadOf<Decision>(run, 'suspicion');
   const last = lead && lastMessage(run, lead);
   if (lead === undefined || last === undefined) return [];
-  const pair = [last.call.node, last.call.to];
-  const { length: count } = factsOf(run, 'sent').filter(
-    ({ node, to, atMs }) => pair.includes(node) && pair.includes(to) && atMs > last.atMs && atMs <= lead.atMs,
+  const { node, atMs } = lead;
+  const peer = last.call.node === node ? last.call.to : last.call.node;
+  const since = factsOf(run, 'sent').filter(
+    (call) => [node, peer].includes(call.node) && call.atMs > last.atMs && call.atMs <= atMs,
   );
-  const values = {
-    node: lead.node,
-    at: formatMs(lead.atMs),
-    silence: formatMs(lead.atMs - last.atMs),
-    count,
-  };
-  return paragraph([say('silence', values), describeCall(last.call)], [last, lead]);
+  const claim = factsOf(run, 'used').findLast(
+    (use) => use.node === node && use.name === 'storage.testAndSet' && use.atMs <= atMs,
+  );
+  const evidence = [
+    row(last.call, describeCall(last.call)),
+    since[0] === undefined ? say('both silent', { node, peer }) : row(since[0], describeCall(since[0])),
+    row(claim, say('claimed', { node })),
+  ];
+  return [{ summary: say('gave up', { node, peer, silence: formatMs(atMs - last.atMs) }), evidence }];
 }
 
-/** Describes the reply that preceded an output, if its request is older than that output. */
-export function oldReply(run: FailedRun): Finding[] {
-  const lead = leadOf<Decision>(run, 'unacknowledged');
-  const last = lead && lastMessage(run, lead);
-  if (lead?.sinceMs === undefined || last?.kind !== 'returned') return [];
-  if (last.atMs < Math.max(lead.sinceMs, lead.atMs - REACTION_MS) || last.call.atMs >= lead.sinceMs)
-    return [];
-  return paragraph([
-    say('old reply', { node: lead.node, at: formatMs(last.atMs), since: formatMs(lead.sinceMs) }),
-    describeCall(last.call),
-  ]);
+/** Shows the last message that a primary had received when it released an output too early. */
+export function lastAcknowledgement(run: Run, decision: Decision): Evidence[] {
+  // A device sees an output a little later than its server releases it.
+  const release = factsOf(run, 'used').findLast(
+    ({ node, atMs, name }) => node === decision.node && atMs < decision.atMs && name !== 'network.receive',
+  );
+  const last = release && lastMessage(run, { ...decision, atMs: release.atMs });
+  if (last?.kind !== 'returned') return [];
+  const { node, call } = last;
+  const isOld = call.atMs < (decision.sinceMs ?? 0);
+  return [
+    { at: call, sentence: describeCall(call) },
+    noteAt(last, say(isOld ? 'reply too old' : 'last reply', { node, sent: formatMs(call.atMs) })),
+  ];
 }
 
-function lastMessage({ facts }: FailedRun, { node, atMs }: Decision): Received | Returned | undefined {
+function lastMessage({ facts }: Run, { node, atMs }: Decision): Received | Returned | undefined {
   return facts.findLast(
     (one): one is Received | Returned =>
       (one.kind === 'received' || one.kind === 'returned') && one.node === node && one.atMs <= atMs,

@@ -2,20 +2,93 @@ import { sentences } from '@lockstep/sentences';
 
 /** The sentences of this lab's explainers. */
 export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
-  skipped:
-    'That was the first request after the missing input. A later one, sent at {sent}, did arrive at {arrived}.',
-  overtaken: [
-    'That was the first request after the missing input. It arrived only at {at}, so the backup got the ',
-    'requests out of order: one that was sent at {sent} arrived at {arrived}.',
+  // Summaries.
+  'never got': 'The guest on {node} never got {what}, which {primary} injected at instruction {due}.',
+  'ran past':
+    '{node} ran its guest past instruction {due} without {what}, which {primary} had injected there.',
+  'stopped before':
+    'The guest on {node} stopped at instruction {count}, before its next input: {what} at {due}.',
+  'not run further':
+    "The guest on {node} has had every input, but {node} doesn't run it past instruction {count}.",
+  'injected twice': '{node} injected {what} a second time.',
+  'from an old log': '{node} injected {what}, which {former} had received as the primary of another epoch.',
+  'too early': '{node} injected {what} at instruction {count}, but the primary did so only at {due}.',
+  'other input': '{node} gave its guest {what} where {primary} had injected {other}.',
+  'gave up': "{node} gave up on {peer} after {silence} without a message, although {peer} hadn't failed.",
+  'never sent': "The primary {live} has the guest's packet {number}, but has never sent it successfully.",
+  'lost in a copy': [
+    "Packet {number} hadn't gone out when the machine was copied to {live}, and {live} didn't send it ",
+    'after taking over.',
   ],
-  silence: [
-    'When {node} gave up on its peer at {at}, it had gone {silence} without a message. Requests that the two ',
-    'sent each other in that time: {count}. The last message belonged to this call:',
+  'lost in a takeover':
+    "The old primary never sent packet {number}, and {live} replayed it but didn't send it after taking over.",
+  'sent by a past primary': [
+    "{from} sent packet {number} after {live} had won the next epoch, and the guest on {live} doesn't ",
+    'produce that packet.',
   ],
-  'old reply': [
-    'Just before that, at {at}, {node} received a reply. Its request is too old to acknowledge anything that ',
-    'happened at {since}.',
+  unacknowledged: [
+    '{from} sent packet {number} before {live} had acknowledged the log up to it, and then {live} took ',
+    'over without it.',
   ],
+  'left the log': [
+    '{from} sent packet {number} from instruction {due} after hearing from {live}, but {live} took over ',
+    'at instruction {count}.',
+  ],
+  'stale write':
+    '{node} issued the old write {id}, which overwrote the data of the later write {newer} in sector {sector}.',
+  'no takeover': 'The primary {node} stopped, and no other server won epoch {epoch}.',
+  'won, not live': "{node} won epoch {epoch}, but doesn't act as the primary of that epoch.",
+  'no address': "{node} won epoch {epoch}, but never took the service's address, so no request reaches it.",
+  'held without a backup':
+    '{node} keeps holding packet {number} back, although no backup is left to acknowledge it.',
+  held: '{node} keeps holding packet {number} back, although the guest on its backup {backup} has had every input.',
+  'disk pending': 'The guest on {node} is still waiting for the completion of disk {operation} {id}.',
+  // Evidence.
+  injected: '{node} injected {what} at instruction {count}.',
+  ran: '{node} ran its guest for the last time, up to instruction {count}.',
+  made: 'The guest on {node} produced packet {number} at instruction {count}.',
+  requested: 'The guest on {node} asked for disk {operation} {id}.',
+  read: 'read',
+  write: 'write',
+  'request arrived': "{node} got the client's request that led to this output.",
+  saved: '{node} took a snapshot at instruction {count}.',
+  restored: '{node} restored that snapshot.',
+  restores: '{node} restored {count} snapshots under this primary, and {repeats} of them were repeats.',
+  claimed: '{node} claimed the next epoch.',
+  won: '{node} won epoch {epoch}.',
+  announced: "{node} took the service's address, with its guest at instruction {count}.",
+  role: 'From here on, {node} reported the role "{role}" in epoch {epoch}.',
+  crashed: '{node} crashed.',
+  paused: 'The test paused {node}.',
+  called: '{node} called {name} for number {number}{count}{outcome}',
+  'last of': ' (the last of {count} calls)',
+  returned: ', and got {result}',
+  failed: ', and the call failed',
+  open: ", and the call hasn't returned",
+  'never called': '{node} never called {name} for number {number}.',
+  'nothing sent': '{node} sent no request to {to} after that input.',
+  overtook: '{to} got a later request first, which was sent at {sent}.',
+  'arrived late': '{to} got the request that was sent at {sent}.',
+  'both silent': 'After that, neither {node} nor {peer} sent a request.',
+  'last reply': '{node} got the reply to its request of {sent}, the last message before the output.',
+  'reply too old': '{node} got the reply to its request of {sent}, which is too old to cover the output.',
+  // Rules.
+  'rule/position': "Run the machine up to an entry's instruction count before you inject it.",
+  'rule/whole log':
+    'A backup may run its guest up to an instruction only if it has every entry up to that point.',
+  'rule/copy': "A new backup's log must start at its snapshot (§3.1).",
+  'rule/unsent': 'A copy must include every packet that may not have gone out.',
+  'rule/keep': [
+    'A backup keeps each packet until the primary reports that it has gone out, and sends the rest when ',
+    'it goes live.',
+  ],
+  'rule/alone': 'A primary may stop waiting for its backup only if it wins the next epoch itself (§2.3).',
+  'rule/output': 'An output waits until the backup has acknowledged the log up to it (§2.2).',
+  'rule/output or promotion':
+    'A copy may take over only once the primary holds its outputs for that copy (§2.2, §3.1).',
+  'rule/drain':
+    'Before a backup goes live, it stops acknowledging, and replays everything that it has acknowledged (§2.3).',
+  'rule/reissue': 'Reissue only the requests that the guest is still waiting for (machine.pendingDisk).',
 });
 
 export const { say } = PRIMARY_BACKUP_EXPLAIN;

@@ -43,12 +43,7 @@ export class GenuineInputs {
   }
 
   /** Checks a machine's latest input. Returns the violation, if any. */
-  faultOf(
-    machine: MachineRecord,
-    input: Input,
-    atMs: number,
-    explain: () => Sentence | '',
-  ): Violation | undefined {
+  faultOf(machine: MachineRecord, input: Input, atMs: number): Violation | undefined {
     const { id, node } = machine;
     switch (input.kind) {
       case 'clock':
@@ -61,15 +56,15 @@ export class GenuineInputs {
       case 'entropy':
         return this.#ledger.spend(id, `entropy ${input.word}`)
           ? undefined
-          : broken('genuine inputs/entropy', { node, why: explain() });
+          : broken('genuine inputs/foreign word', { node });
       case 'packet':
         return this.#ledger.spend(id, `packet ${toHex(input.packet)}`)
           ? undefined
-          : broken('genuine inputs/packet', { node, why: explain() });
+          : broken('genuine inputs/foreign packet', { node });
       case 'disk':
         return this.#ledger.spend(id, `disk ${digest(encode(input))}`)
           ? undefined
-          : broken('genuine inputs/disk', { node, why: explain() || this.#whyForged(machine, input) });
+          : broken('genuine inputs/disk', { node, why: this.#whyForged(machine, input) });
     }
   }
 

@@ -3,7 +3,6 @@ import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 import { clients } from './clients.ts';
-import { rejectedInputs } from '../explain/missing-input.ts';
 import { outputRule } from './output-rule.ts';
 import { Witness } from './witness.ts';
 
@@ -13,15 +12,17 @@ const contract: Judge<Seen> = {
   observe: (seen) => (seen.kind === 'misused' ? misused(seen.what) : undefined),
 };
 
-/** Creates an advisory judge that explains why a live machine rejected a disk completion. */
-function repeatedCompletions(witness: Witness): Judge<Seen> {
+/** Creates an advisory judge that reports an input for a halted guest, or a repeated disk completion. */
+function rejectedInputs(witness: Witness): Judge<Seen> {
   return {
     property: 'genuine inputs' satisfies Property,
     advisory: true,
-    observe: (seen, { node = '' }) =>
-      seen.kind === 'rejected' && seen.input === 'disk'
-        ? witness.repeatedCompletion(node, seen.id)
-        : undefined,
+    observe(seen, { node = '' }) {
+      if (seen.kind !== 'rejected') return undefined;
+      const { input, id, haltedAt: at } = seen;
+      if (at !== undefined) return broken('genuine inputs/halted', { node, input, at });
+      return input === 'disk' ? witness.repeatedCompletion(node, id) : undefined;
+    },
   };
 }
 
@@ -44,26 +45,8 @@ function spinning(): Judge<Seen> {
   };
 }
 
-const witnesses = new WeakMap<WorldView, Witness>();
-
-/** Returns a run's witness. The script asks it to explain its own failures. */
-export function witnessOf(world: WorldView): Witness {
-  const witness =
-    witnesses.get(world) ??
-    new Witness(world, world.settings['holdsOutputs'] === true ? world.causality() : undefined);
-  witnesses.set(world, witness);
-  return witness;
-}
-
 /** Creates the judges for one run. */
 export function judges(world: WorldView): readonly Judge<Seen>[] {
-  return [
-    contract,
-    witnessOf(world),
-    outputRule(world),
-    clients(),
-    rejectedInputs((node) => witnessOf(world).follower(node)),
-    repeatedCompletions(witnessOf(world)),
-    spinning(),
-  ];
+  const witness = new Witness(world, world.settings['holdsOutputs'] === true ? world.causality() : undefined);
+  return [contract, witness, outputRule(world), clients(), rejectedInputs(witness), spinning()];
 }

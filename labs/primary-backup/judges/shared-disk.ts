@@ -1,8 +1,5 @@
 import type { DiskRequest } from '@lockstep/api';
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
-import { formatMs } from '@lockstep/test-harness/suite';
-import type { Sentence } from '@lockstep/test-harness/suite';
-import { say } from '../src/words.ts';
 import { digest } from './digest.ts';
 import type { Recorded, Requested } from './record.ts';
 
@@ -12,21 +9,11 @@ import type { Recorded, Requested } from './record.ts';
  * data. A failed write changes nothing.
  */
 export class SharedDisk {
-  /** Describes the first write that replaced the data of a later one, if any. */
-  staleWrite: Sentence | '' = '';
   readonly #sectors = new Map<number, string>();
-  /** The id of the write that each sector's data comes from. */
-  readonly #writers = new Map<number, number>();
 
   /** Records a write that the storage has executed. */
-  executed(request: DiskRequest, node: string, atMs: number): void {
-    const { id } = request;
-    for (const [sector, data] of sectorsOf(request)) {
-      const newer = this.#writers.get(sector) ?? id;
-      if (newer > id) this.staleWrite ||= say('stale write', { node, id, sector, newer, at: formatMs(atMs) });
-      this.#sectors.set(sector, data);
-      this.#writers.set(sector, id);
-    }
+  executed(request: DiskRequest): void {
+    for (const [sector, data] of sectorsOf(request)) this.#sectors.set(sector, data);
   }
 
   /** Returns the first sector with wrong contents, if any. */

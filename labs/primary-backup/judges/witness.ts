@@ -1,14 +1,13 @@
-import type { Causality, Judge, Moment, Sentence, Violation, WorldView } from '@lockstep/test-harness/suite';
-import type { Cause, DeviceCauses, MachineCauses } from '../explain/causes.ts';
+import type { Causality, Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { shortHex } from '../src/hex.ts';
+import { nameOfInput } from '../src/input-names.ts';
 import { IN_DOUBT_MS, SETTLED_MS, START_US } from '../src/numbers.ts';
 import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken, type Property } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
-import { Departures, sentTwice, unacknowledged, whyNeverSent } from './departures.ts';
+import { Departures, unacknowledged } from './departures.ts';
 import { replayLineage } from './lineage.ts';
-import { otherState, skippedInput, whyBehind, wrongInput } from '../explain/missing-input.ts';
 import { MachineRecord, requestKey } from './record.ts';
 import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';
@@ -39,10 +38,8 @@ interface Written {
  *
  * Most violations are reported as they happen. To find the rest, the judge replays the lineage at the end of the run.
  */
-export class Witness implements Judge<Seen>, MachineCauses {
+export class Witness implements Judge<Seen> {
   readonly property = 'single-machine equivalence' satisfies Property;
-  /** Set by the script, which owns the devices. */
-  devices: DeviceCauses | undefined;
   readonly #world: Partial<WorldView>;
   readonly #first: string;
   readonly #second: string;
@@ -94,28 +91,14 @@ export class Witness implements Judge<Seen>, MachineCauses {
     return machine === undefined ? this.#deviceSeen(seen, moment) : this.#machineSeen(machine, seen, moment);
   }
 
-  /** Returns the machine of a server's latest boot, if it's replaying a log. */
-  follower(node: string): MachineRecord | undefined {
-    const machine = [...this.#machines.values()].findLast((one) => one.node === node);
-    return machine?.part === 'follower' && machine.count > 0 ? machine : undefined;
-  }
-
-  whyBehind(server: string): Cause {
-    return whyBehind(this.follower(server));
-  }
-
-  staleWrite(): Sentence | '' {
-    return this.#disk.staleWrite;
+  /** The machines of all boots so far. */
+  get machines(): MachineRecord[] {
+    return [...this.#machines.values()];
   }
 
   /** Reports a disk request that completed more than once on a server's live machine. */
   repeatedCompletion(node: string, id: number): Violation | undefined {
     return this.#live?.node === node ? this.#inputs.repeatedCompletion(this.#live, id) : undefined;
-  }
-
-  /** The machines that are or were live. */
-  get #primaries(): MachineRecord[] {
-    return [...this.#machines.values()].filter(({ lives }) => lives > 0);
   }
 
   #deviceSeen(seen: Seen, moment: Moment): Violation | undefined {
@@ -213,12 +196,12 @@ export class Witness implements Judge<Seen>, MachineCauses {
     const index = machine.inputs.length - 1;
     if (machine.isFollowing && this.#isOfTheLog(machine, made, index)) return undefined;
     const { isFollowing } = machine;
-    const fault =
+    const values = { node: machine.node, what: nameOfInput(made.input), count: made.count };
+    const found =
       machine.part === 'follower'
-        ? wrongInput(machine, made, this.#primaries)
-        : this.#inputs.faultOf(machine, made.input, atMs, () =>
-            isFollowing ? skippedInput(machine, made) : '',
-          );
+        ? broken('deterministic replay/other input', values)
+        : this.#inputs.faultOf(machine, made.input, atMs);
+    const fault = found && isFollowing ? { ...found, lead: { kind: 'wrong input' } } : found;
     if (fault !== undefined && isFollowing && this.#wasLoggedBeforeCrash(machine, made)) return undefined;
     if (machine.part === 'follower') return fault;
     machine.isFollowing = false;
@@ -238,7 +221,7 @@ export class Witness implements Judge<Seen>, MachineCauses {
     // The replay can come long after the primary read its clock.
     const readMs = input.kind === 'clock' ? Math.min(atMs, (input.microseconds - START_US) / 1000) : atMs;
     model.inputs.push({ ...made, node: model.node });
-    if (this.#inputs.faultOf(model, input, readMs, () => '') === undefined) return true;
+    if (this.#inputs.faultOf(model, input, readMs) === undefined) return true;
     model.inputs.pop();
     return false;
   }
@@ -281,8 +264,9 @@ export class Witness implements Judge<Seen>, MachineCauses {
     const spoken = this.#spoken.get(number) ?? { packet, sentAtMs: new Map<string, number>() };
     this.#spoken.set(number, spoken);
     const life = lifeOf(machine);
+    const lead = { kind: 'packet', number };
     const firstMs = spoken.sentAtMs.get(life);
-    if (firstMs !== undefined) return sentTwice(machine, number, firstMs);
+    if (firstMs !== undefined) return broken('no packet twice/repeated', { node, number }, { lead });
     const [sender = '', beforeMs = atMs] = [...spoken.sentAtMs].at(-1) ?? [];
     spoken.sentAtMs.set(life, atMs);
     if (spoken.packet === packet) this.#departures.left(machine, number, atMs);
@@ -290,17 +274,17 @@ export class Witness implements Judge<Seen>, MachineCauses {
     // had enough time to tell its backup.
     const ageMs = machine.liveSinceMs - beforeMs;
     if (ageMs > IN_DOUBT_MS && (this.#endedMs.get(sender) ?? 0) - beforeMs > IN_DOUBT_MS)
-      return broken('no packet twice/late', { node, number, age: Math.round(ageMs) });
-    if (spoken.packet !== packet) return this.#deadBranch(number, spoken.packet);
+      return broken('no packet twice/late', { node, number, age: Math.round(ageMs) }, { lead });
+    if (spoken.packet !== packet) return this.#deadBranch(number);
     const own = this.#live?.outputs.get(number);
-    return own === undefined || own === packet ? undefined : this.#deadBranch(number, packet);
+    return own === undefined || own === packet ? undefined : this.#deadBranch(number);
   }
 
   #made(machine: MachineRecord, number: number, packet: string): Violation | undefined {
     machine.outputs.set(number, packet);
     const spoken = this.#spoken.get(number);
     if (spoken === undefined || spoken.packet === packet || machine !== this.#live) return undefined;
-    return this.#deadBranch(number, spoken.packet);
+    return this.#deadBranch(number);
   }
 
   #diskDone(
@@ -314,7 +298,7 @@ export class Witness implements Judge<Seen>, MachineCauses {
     if (made?.key !== key)
       return broken('genuine outputs/request', { node: machine.node, request: request.id });
     if (request.operation === 'read' || !completion.ok) return undefined;
-    this.#disk.executed(request, machine.node, atMs);
+    this.#disk.executed(request);
     this.#written.set(request.id, { key, from: machine, madeAtMs: made.madeAtMs ?? atMs, atMs });
     const live = this.#live?.requests.get(request.id);
     return live === undefined || live.key === key ? undefined : this.#deadWrite(request.id);
@@ -327,16 +311,14 @@ export class Witness implements Judge<Seen>, MachineCauses {
   }
 
   /** Reports a packet that went out, but that the live machine doesn't send. */
-  #deadBranch(number: number, packet: string): Violation {
-    const epoch = Math.max(...this.#winners.keys());
-    const claim = (from: MachineRecord): Sentence | '' => this.devices?.describeClaim(from, epoch) ?? '';
-    const { why, ...facts } = this.#departures.whyGone(number, this.#live, claim);
+  #deadBranch(number: number): Violation {
+    const lead = {
+      kind: 'packet',
+      number,
+      isAcknowledged: this.#departures.isAcknowledged(number, this.#live),
+    };
     const events = this.#departures.eventsOf(number, this.#live);
-    return broken(
-      'single-machine equivalence/packet',
-      { number, packet: shortHex(packet), why },
-      { events, ...facts },
-    );
+    return broken('single-machine equivalence/other packet', { number }, { events, lead });
   }
 
   #deadWrite(request: number): Violation {
@@ -354,20 +336,18 @@ export class Witness implements Judge<Seen>, MachineCauses {
     if (difference !== undefined)
       return broken('single-machine equivalence/replay', { node: live.node, difference });
     for (const [number, { packet }] of this.#spoken) {
-      if (outputs.get(number) !== packet) return this.#deadBranch(number, packet);
+      if (outputs.get(number) !== packet) return this.#deadBranch(number);
     }
     for (const [request, { key }] of this.#written) {
       if (requests.get(request)?.key !== key) return this.#deadWrite(request);
     }
-    for (const [number, packet] of outputs) {
+    for (const number of outputs.keys()) {
       const ageMs = (this.#lostMs ?? atMs) - (live.madeAtMs.get(number) ?? 0);
       if (this.#spoken.has(number) || ageMs < SETTLED_MS) continue;
-      const why = whyNeverSent(number, live, this.#primaries, this.devices);
-      const events = [{ node: live.node, atMs: live.liveSinceMs }, { atMs: live.madeAtMs.get(number) ?? 0 }];
-      return broken('no packet lost/never seen', { number, packet: shortHex(packet), why }, { events });
+      return broken('no packet lost/never out', { number }, { lead: { kind: 'packet', number } });
     }
     const sector = this.#disk.firstDifference(requests, live.inputs);
-    return sector === undefined ? undefined : broken('one disk/sector', { sector, why: this.staleWrite() });
+    return sector === undefined ? undefined : broken('one disk/wrong sector', { sector });
   }
 }
 
@@ -381,5 +361,5 @@ function checkpoint(machine: MachineRecord, count: number, hash: string): Violat
   machine.hashes.set(count, hash);
   const other = machine.part === 'follower' ? machine.model?.hashes.get(count) : undefined;
   if (other === undefined || other === hash) return undefined;
-  return otherState(machine, count);
+  return broken('deterministic replay/other state', { node: machine.node, count });
 }

@@ -1,18 +1,17 @@
 import type { NodeId } from '@lockstep/api';
 import { BaseCluster, crashAtWork } from '@lockstep/test-harness/services';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
-import type { DeviceCauses, MachineCauses } from '../explain/causes.ts';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
 import { KvClients } from './kv-clients.ts';
 import { FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
+import { EXPLAINED_LATER, type DeviceCauses, type MachineCauses } from './released/causes.ts';
 import type { Storage } from './storage.ts';
 import { describeSuccessors } from './successors.ts';
 import type { Switch } from './switch.ts';
-import { whyNoAnswer } from '../explain/unfinished.ts';
-import { broken, say } from './words.ts';
+import { awaitedByClients } from './unfinished.ts';
+import { broken } from './words.ts';
 
 /** What a server can be cut off from. */
 export type Lifeline = 'peers' | 'clients' | 'storage';
@@ -28,15 +27,15 @@ export class Cluster extends BaseCluster<Driver> {
   /** A client of the guest that counts arriving packets. */
   readonly gauge: GaugeClient;
 
-  /** What the judges know about the machines. */
+  /** @deprecated Reports explain a lagging backup and a stale write by themselves. */
   readonly causes: MachineCauses;
 
-  constructor(world: ScriptWorld<Driver>, causes: MachineCauses) {
+  constructor(world: ScriptWorld<Driver>, causes = EXPLAINED_LATER) {
     super(world);
     this.causes = causes;
     this.network = world.devices['switch'] as Switch;
     this.storage = world.devices['storage'] as Storage;
-    this.kv = new KvClients(world, this.network, (sinceMs) => whyNoAnswer(this, sinceMs));
+    this.kv = new KvClients(world, this.network, () => awaitedByClients(this));
     this.disk = new DiskClient(this);
     this.gauge = new GaugeClient(this.network);
   }
@@ -46,7 +45,7 @@ export class Cluster extends BaseCluster<Driver> {
     return this.storage.holder;
   }
 
-  /** What the devices know about failed calls. */
+  /** @deprecated Reports show the failed calls by themselves. */
   get deviceCauses(): DeviceCauses {
     return {
       describeSends: (caller, number) => this.network.describeSends(caller, number),
@@ -64,7 +63,7 @@ export class Cluster extends BaseCluster<Driver> {
     return this.world.driver(server)?.machine.outputs ?? 0;
   }
 
-  /** Says what became of the disk requests that a server's guest is waiting for. */
+  /** @deprecated Reports say by themselves what became of a disk request. */
   diskFates(server: NodeId): Sentence[] {
     return this.storage.describeRequests(server, this.world.driver(server)?.machine.pendingDisk ?? []);
   }
@@ -115,9 +114,8 @@ export class Cluster extends BaseCluster<Driver> {
     for (const server of this.world.servers) {
       const epoch = this.world.driver(server)?.primaryIn;
       if (epoch === undefined || this.storage.winnerOf(epoch) === server) continue;
-      const mistaken = { ...values, server, epoch, claim: this.storage.describeClaim(server, epoch) };
       // The cause is known, so the servers' messages during the wait would only distract from it.
-      return { ...broken('availability/mistaken', mistaken, { kind: 'liveness' }), lead: undefined };
+      return { ...broken('availability/unearned', { server, epoch }, { kind: 'liveness' }), lead: undefined };
     }
     const rest = this.world.servers.filter((one) => one !== before);
     const others = describeSuccessors(rest.map((server) => [server, this.world.driver(server)?.role]));
@@ -170,9 +168,8 @@ export class Cluster extends BaseCluster<Driver> {
     const epoch = since + 1;
     const [live, atMs] = [this.storage.winnerOf(epoch), this.storage.wonAt(epoch)];
     if (live === undefined || atMs === undefined) return;
-    const why = say('won at', { live, epoch, at: formatMs(atMs) });
     const lead = { kind: 'suspicion', node: live, atMs } as const;
-    this.world.fail(broken(`stability/${id}`, { live, why }, { kind: 'liveness', lead }));
+    this.world.fail(broken(`stability/${id} needlessly`, { live }, { kind: 'liveness', lead }));
   }
 
   /** Lets pending work finish after all faults have ended. */

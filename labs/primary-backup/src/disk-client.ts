@@ -1,11 +1,10 @@
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import type { Violation } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 import type { Driver } from './driver.ts';
-import { NoAnswer } from './kv-clients.ts';
+import { NoAnswer, stalledSince } from './kv-clients.ts';
 import { FAILOVER_MS } from './numbers.ts';
 import type { Switch } from './switch.ts';
-import { whyNoAnswer } from '../explain/unfinished.ts';
+import { awaitedByClients } from './unfinished.ts';
 import { broken } from './words.ts';
 
 /** A reply holds the client, the request's number, the count of wrong words, and a checksum. */
@@ -33,16 +32,6 @@ export class DiskClient {
     this.#network = cluster.network;
   }
 
-  /** Explains why the guest doesn't answer. It may be waiting for a disk request. */
-  #silence(sinceMs: number): Violation {
-    const { live: server } = this.#cluster;
-    const fates = this.#network.address === server ? this.#cluster.diskFates(server) : [];
-    if (fates.length > 0 && this.#cluster.storage.isHeld)
-      return broken('disk requests/waits', { server, fates }, { kind: 'liveness' });
-    const { why: destination, ...facts } = whyNoAnswer(this.#cluster, sinceMs);
-    return broken('disk requests/no answer', { destination }, { kind: 'liveness', ...facts });
-  }
-
   /** Sends the guest a packet that needs no answer. */
   greet(): void {
     this.#network.fromClient(new Uint8Array(4), 0.1);
@@ -63,7 +52,8 @@ export class DiskClient {
     const began = world.now;
     for (let sent = -Infinity; mismatches === undefined; await world.sleep(this.lookMs)) {
       if (world.now - began > this.patienceMs) {
-        const silence = this.#silence(began);
+        const destination = awaitedByClients(this.#cluster);
+        const silence = broken('disk requests/no answer', { destination }, stalledSince(began));
         if (this.mayBeLost) throw new NoAnswer(silence);
         world.fail(silence);
       }
@@ -72,6 +62,6 @@ export class DiskClient {
       this.#network.fromClient(packet, 0.1);
     }
     if (mismatches === 0) return;
-    world.fail(broken('one disk/read', { count: mismatches, why: this.#cluster.causes.staleWrite() }));
+    world.fail(broken('one disk/words', { count: mismatches }));
   }
 }

@@ -59,6 +59,7 @@ export class Driver {
     const text = say('is', { held });
     this.#context.show?.('replica/role', held, text);
     this.#context.observe({ kind: 'status', text });
+    this.#context.peek?.({ kind: 'role', role, epoch: this.#epoch });
   }
 
   /**

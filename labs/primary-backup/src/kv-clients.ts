@@ -1,10 +1,14 @@
 import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
 import type { KvReply, KvRequest } from '@lockstep/guest-machine';
-import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
 import { FAILOVER_MS } from './numbers.ts';
-import type { Cause } from '../explain/causes.ts';
 import type { Switch } from './switch.ts';
 import { broken, say } from './words.ts';
+
+/** The facts of a violation about a wait that began at `sinceMs`. */
+export function stalledSince(sinceMs: number): Pick<Violation, 'kind' | 'lead'> {
+  return { kind: 'liveness', lead: { kind: 'stall', sinceMs } };
+}
 
 /** How long a client waits for a reply before it retries, in ms. */
 const REPEAT_MS = 100;
@@ -40,12 +44,12 @@ export class KvClients {
   takesTime = false;
   readonly #world: ScriptWorld;
   readonly #network: Switch;
-  readonly #whyNoAnswer: (sinceMs: number) => Cause;
+  readonly #awaited: (sinceMs: number) => Sentence | '';
   readonly #replies = new Map<string, KvReply>();
   readonly #numbers = new Map<number, number>();
 
-  constructor(world: ScriptWorld, network: Switch, whyNoAnswer: (sinceMs: number) => Cause) {
-    this.#whyNoAnswer = whyNoAnswer;
+  constructor(world: ScriptWorld, network: Switch, awaited: (sinceMs: number) => Sentence | '') {
+    this.#awaited = awaited;
     this.#world = world;
     this.#network = network;
   }
@@ -138,9 +142,8 @@ export class KvClients {
         return reply;
       }
       if (waitedMs <= this.patienceMs) continue;
-      const { why: destination, ...facts } = this.#whyNoAnswer(began);
-      const values = { client, waited: Math.round(waitedMs), destination };
-      const silence = broken('availability/client', values, { kind: 'liveness', ...facts });
+      const values = { client, waited: Math.round(waitedMs), destination: this.#awaited(began) };
+      const silence = broken('availability/client', values, stalledSince(began));
       if (this.mayBeLost) throw new NoAnswer(silence);
       this.#world.fail(silence);
     }

@@ -11,6 +11,7 @@ export type Seen =
   | DeviceSeen
   | ClientSeen
   | Misused
+  | { readonly kind: 'role'; readonly role: string; readonly epoch: number }
   | { readonly kind: 'status'; readonly text: string | Sentence };
 
 /** Observations from the boundary of a machine. The `Moment` names its node. */

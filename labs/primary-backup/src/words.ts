@@ -70,42 +70,17 @@ const ENGLISH = {
     "{node} sent packet {number} with contents that its guest didn't produce: {packet}",
   'genuine outputs/request':
     '{node} sent disk request {request} to the storage, but its guest never made that request',
-  'deterministic replay/no input': [
-    '{node} injected {input} at instruction {at} as input {number}, but the primary never got that input. ',
-    '{why}',
-  ],
-  'deterministic replay/input': [
-    '{node} injected {input} at instruction {at} as input {number}, but the primary injected {other} at ',
-    '{there}. {why}',
-  ],
-  'deterministic replay/like input': [
-    "{node} injected {input} at instruction {at} as input {number}, but the primary's {other} at {there} had ",
-    'a different value. A backup must take every input from the log. {why}',
-  ],
-  'deterministic replay/state': "at instruction {at}, the state of {node} differs from the primary's. {why}",
-  'two inputs': 'The guest got {other} on the primary, but {own} on {node}.',
-  'injected early': [
-    "It's the right input, but too early. Run the machine up to an entry's instruction count before you ",
-    'inject it.',
-  ],
-  'injected twice': '{node} had already injected the same input as input {number}.',
-  'from an old log': '{former} got that input as the primary of another epoch.',
-  'ran past': [
-    '{node} ran its guest past instruction {at} without {what}, which {primary} had injected there at ',
-    '{time}. A backup may run its guest up to an instruction only if it has every log entry up to that point.',
-  ],
+  'deterministic replay/other input':
+    "{node} injected {what} at instruction {count}, which isn't the primary's next input",
+  'deterministic replay/other state': "the state of {node} differs from the primary's at instruction {count}",
   'genuine inputs/timer': "{node} fired the guest's timer {early} ms early",
   'genuine inputs/halted': [
     '{node} tried to inject an input ({input}), but its guest had halted at instruction {at}. A halted ',
     'machine rejects every input, so a primary must stop logging and injecting inputs once its guest ',
     'halts.',
   ],
-  'genuine inputs/entropy': "{node} gave its guest a random word that didn't come from its hardware. {why}",
-  'genuine inputs/packet': '{node} gave its guest a packet that it never received. {why}',
-  'skipped in the takeover': [
-    'That input comes from later in the log of {primary}. {node} skipped {what} at instruction {at}. A ',
-    'backup must keep and replay every entry that it has acknowledged, however many there are.',
-  ],
+  'genuine inputs/foreign word': "{node} gave its guest a random word that didn't come from its hardware",
+  'genuine inputs/foreign packet': '{node} gave its guest a packet that it never received',
   'genuine inputs/disk': "{node} gave its guest a disk completion that didn't come from the storage. {why}",
   'not completed': "The storage hasn't completed request {id} for {node}.",
   'completion changed':
@@ -130,36 +105,16 @@ const ENGLISH = {
   'genuine inputs/clock off':
     "{node} gave its guest a time that is off by {off} ms. No server's clock is that far off.",
   'bounded lag/ahead': '{node} is {ahead} instructions ahead of its backup; the limit is {limit}',
-  'no packet twice/again': '{node} sent packet {number} a second time. {why}',
-  'first sent': 'The first copy had gone out at {at}, and there was no failover in between.',
-  'made during the copy': [
-    'The guest produced that packet at {made}, after the snapshot that {node} restored was taken ({saved}), ',
-    'so the replay produces it again.',
-  ],
+  'no packet twice/repeated': '{node} sent packet {number} a second time, with no failover in between',
   'no packet twice/late': [
     '{node} sent packet {number} again, although it had gone out {age} ms before {node} went live. A primary ',
     'must tell its backup which packets have gone out, so that the backup can discard them.',
   ],
-  'no packet lost/never seen':
-    'the guest sent packet {number} ({packet}), but no server ever put it on the network. {why }',
+  'no packet lost/never out': 'the guest produced packet {number}, but no server ever sent it',
   'never tried': '{node} never called network.send for it.',
   'tried once': "{node} called network.send for it once, at {at}. The call failed, and {node} didn't retry.",
   'tried often':
     '{node} called network.send for it {count} times, most recently at {at}, and each call failed.',
-  'made before the copy': [
-    'The guest produced the packet at {made}. {live} started from a later snapshot ({saved}) and went live ',
-    'at {won}, so it never replayed that packet. A copy must include every packet that may not have gone ',
-    "out, whether it's still held back or its send hasn't succeeded.",
-  ],
-  'made in a replay': [
-    'The guest on {live} produced the packet at {made} while replaying the log, and {live} went live at ',
-    '{won}. A backup must keep each packet until the primary reports that it has gone out, and send the rest ',
-    'when it goes live.',
-  ],
-  'made while live': [
-    'The guest produced the packet at {made} on {live}, which is still live. A primary must send every ',
-    'packet, and retry a send that fails.',
-  ],
   'output rule/too early': [
     '{node} sent packet {number} before {backup} had acknowledged the log up to that packet (the Output ',
     'Rule, §2.2)',
@@ -168,31 +123,8 @@ const ENGLISH = {
     '{node} issued disk write {number} before {backup} had acknowledged the log up to that write (the Output ',
     'Rule, §2.2; §4.1)',
   ],
-  // These sentences explain why a client got a packet that the new primary never sends.
-  'single-machine equivalence/packet':
-    'packet {number} ({packet}) went out, but the machine that is live now never sends it: {why}',
-  'left before the backup had it':
-    'the packet was sent before the backup had the log entries that led to it (the Output Rule, §2.2)',
-  'sent by a past primary': [
-    '{from} sent the packet after {live} had won the next epoch (§2.3). {claim} A primary may stop waiting ',
-    'for its backup only if it wins that epoch itself.',
-  ],
-  'left the log': [
-    'the primary sent it after a reply from {live}. The guest produces the packet at instruction {sent}, but ',
-    '{live} stopped replaying at {at}. Before a backup goes live, it must replay everything that it has ',
-    'acknowledged. It must also stop acknowledging entries once it claims an epoch (§2.3)',
-  ],
-  'replayed for': [
-    "{why}. {live} won its epoch at {won}, and took the service's address {gap} later, when its guest had only ",
-    'reached instruction {count}',
-  ],
-  'did not wait': [
-    '{live} went live from a copy of the machine, and {from} had sent the packet without an ',
-    "acknowledgement from {live}. Either {from} should have waited for one (§2.2), or {live} wasn't the ",
-    "backup yet and shouldn't have gone live (§3.1)",
-  ],
-  'left before it was known':
-    '{from} sent the packet before {live} could know that the guest had run that far (the Output Rule, §2.2)',
+  'single-machine equivalence/other packet':
+    "Packet {number} went out, but the machine that is live now doesn't produce it",
   'single-machine equivalence/write': [
     'the disk holds write {request} from a previous primary, but the live machine never makes that ',
     'write. Like a packet, a disk write must wait until the backup has acknowledged the log up to it ',
@@ -205,13 +137,9 @@ const ENGLISH = {
     'at instruction {at}, its state differs from that of a fresh machine that was given the same inputs',
   'stands elsewhere': 'given the same inputs, a fresh machine stops at instruction {at}, not at {expected}',
   'other packet': 'given the same inputs, a fresh machine sends different data in packet {number}',
-  'one disk/sector':
-    'sector {sector} of the disk differs from what a single machine would have written. {why}',
-  'one disk/read': "the guest read {count} words from its disk that it hadn't written there. {why}",
-  'stale write': [
-    'At {at}, write {id} from {node} overwrote sector {sector}, which already held the data of the later ',
-    'write {newer}. Reissue only the requests that the guest is still waiting for (machine.pendingDisk).',
-  ],
+  'one disk/wrong sector':
+    'sector {sector} of the disk differs from what a single machine would have written',
+  'one disk/words': "the guest read {count} words from its disk that it hadn't written there",
   'one machine/key': 'the key {key} holds "{value}", but a single machine would hold "{expected}"',
   'one machine/new': [
     "{live} went live without any of the service's state. A server that has rebooted is a spare, and must ",
@@ -225,21 +153,11 @@ const ENGLISH = {
   'no backup made': 'A primary without a backup must copy its machine to a spare (§3.1).',
   'still a backup': "{server} is a backup, but hasn't won the next epoch.",
   'old primary': '{server} still reports that it is the primary of an earlier epoch.',
-  'availability/mistaken': [
-    '{before} is gone, and no other server went live within {limit} ms. {server} is acting as the primary of ',
-    "epoch {epoch}, although it didn't win that epoch (§2.3). That keeps it from serving as a spare. {claim}",
-  ],
+  'availability/unearned':
+    '{server} acts as the primary of epoch {epoch} without having won it, so no server takes over (§2.3)',
   'availability/fast again':
     "{before} is gone, but {server} hasn't gone live, although its machine is fast again",
   'availability/client': 'client {client} has been waiting {waited} ms for an answer: {destination}',
-  'primary down': 'the last primary, {live}, has crashed. {claims}',
-  'primary silent': "the primary, {live}, hasn't handled any event since {at}. {claims}",
-  'no successor yet': 'No server has won epoch {epoch}. {fates }',
-  alone: [
-    '{work} {live} has no backup that it can reach, and a primary must win the next epoch before it drops ',
-    'its backup. {claims}',
-  ],
-  'work and cause': '{work} {why}',
   // Only stored failures use the next two sentences.
   'address of': "the service's address points to {server}",
   'address of one that is down': "the service's address points to {server}, which is down",
@@ -263,23 +181,19 @@ const ENGLISH = {
   'availability/silent guest': "the guest doesn't answer",
   'availability/stands still': "the primary doesn't continue after losing its backup",
   'disk requests/asks for nothing': 'the disk guest makes no disk requests',
-  'disk requests/never completed': 'a disk request never completed. {fates }',
+  'disk requests/stuck': 'a disk request never completed',
   'availability/not within a second': "the guest's answer wasn't sent within a second",
   'availability/no address': "the backup doesn't take over the service's address",
   'availability/not done':
     "the guest hasn't finished after 15 s, although the backup needs only 2 s for the same work",
-  'stability/went on':
-    '{live} dropped the other server and continued alone, although neither had failed. {why}',
-  'stability/went live': '{live} went live, although nothing had failed for several seconds. {why}',
+  'stability/went on needlessly':
+    '{live} dropped the other server and continued alone, although neither had failed',
+  'stability/went live needlessly': '{live} went live, although nothing had failed for several seconds',
   'from a client': "a client's packet of {bytes} bytes",
-  'won at': '{live} won epoch {epoch} at {at}.',
   'disk requests/no answer': "the disk guest doesn't answer: {destination}",
-  'disk requests/waits':
-    "the guest on {server} doesn't answer, because it's still waiting for its disk. {fates }",
-  'replay/behind':
-    'the primary reached instruction {primary}, but 0.5 s later the backup is only at {backup}. {why}',
-  'replay/inputs':
-    "the primary's guest got {primary} inputs, but 0.5 s later the backup's guest has only {backup}. {why}",
+  'replay/lags': 'the primary reached instruction {primary}, but 0.5 s later the backup is only at {backup}',
+  'replay/fewer inputs':
+    "the primary's guest got {primary} inputs, but 0.5 s later the backup's guest has only {backup}",
   'timers/never fired': [
     'a key still exists {waited} ms after it should have expired. The guest deletes it when you inject the ',
     'interrupt for its timer (machine.timer).',
@@ -308,49 +222,31 @@ const ENGLISH = {
   'copy fault/requests': "next fault: a new backup misses the messages that carry clients' requests",
   'copy fault/random': "next fault: a new backup misses half of the primary's messages",
   'copy fault/spare': 'next fault: one spare crashes whenever a copy is sent to it',
-  'no successor': 'no server has won epoch {epoch}. {fates }',
-  'no address': "{live} is live, but hasn't taken the service's address. {fate}",
-  'won, not live':
-    "{live} has won epoch {epoch}, but doesn't report that it's the primary of that epoch. {claim}",
+  'awaited/successor': 'no server has won epoch {epoch}.',
+  'awaited/address': "{live} is live, but hasn't taken the service's address.",
+  'awaited/role': "{live} has won epoch {epoch}, but doesn't report that it's the primary of that epoch.",
   'slow claims': [
     '{node} has called storage.testAndSet for that epoch {count} times, and an answer takes {ms} ms. Wait ',
     'for the answer, however long it takes.',
   ],
-  'packets unsent': "{live} hasn't sent {count} of the guest's packets. {fate}",
+  'awaited/packets': "{live} hasn't sent {count} of the guest's packets.",
   'packets untaken': [
     "{live} isn't taking packets from the switch with network.receive ({count} waiting), although its guest ",
     'is idle.',
   ],
   'packets ungiven': '{live} took {count} packets from its network card, but never gave them to its guest',
-  'disk pending': 'the guest on {live} is still waiting for its disk. {fates }',
+  'awaited/disk': 'the guest on {live} is still waiting for its disk.',
   'guest stopped': "{live} isn't running its guest, although the guest has work to do.",
-  'backup behind': "the backup's machine hasn't caught up with {live}. {why }",
+  'awaited/backup': "the backup's machine hasn't caught up with {live}.",
   'no request': "the guest on {live} isn't getting the clients' requests.",
-  'redundancy/none':
-    '{live} has no backup, although a spare has been available for at least {waited} ms. {why }',
-  'nothing restored':
-    'Other servers that are up: {servers, }. None of them restored a copy of the machine in that time.',
-  'waiting since': '{server} booted at {at}, and reports the role {role}.',
+  'redundancy/no backup':
+    '{live} has no backup, although a spare has been available for at least {waited} ms',
   'copied in vain': [
     "{server} restored a snapshot at {at} (restores since it booted: {times}), but didn't keep up with ",
     'the primary afterward.',
   ],
   'restored again': 'In {repeats} of those restores, the snapshot was the same as the one before.',
   'timers/late': 'a key that should expire after {ttl} ms still exists {waited} ms after it was due',
-  // Why a server is stuck.
-  'deterministic replay/skipped':
-    '{node} skipped an input, and injected a later one ({input}) at instruction {at}. {why}',
-  'never got': 'The guest on {node} never got {what}, which the guest on {primary} got at instruction {at}.',
-  'input during the copy': [
-    'The guest on {node} never got {what}, which the guest on {primary} got at instruction {at} ({time}). ',
-    'That was after the snapshot was taken ({saved}) and before {node} restored it ({restored}). A new ',
-    "backup's log must start at the snapshot.",
-  ],
-  'not run further': "The guest on {node} has had every input so far, but {node} doesn't run it any further.",
-  'stopped before': [
-    'The guest on {node} has stopped at instruction {count}. Its next input should be {what}, which the guest ',
-    'on {primary} got at instruction {at}.',
-  ],
   'a completion': 'the completion of disk request {id}',
   'an input: packet': 'the packet {value}',
   'an input: timer': 'the timer interrupt',
@@ -373,7 +269,6 @@ const ENGLISH = {
   'call fenced': "{method} returned `fenced` at {at} ms, because {node} doesn't hold the newest epoch.",
   'call completed': '{method} returned the completion at {at} ms, but {node} never injected it.',
   'fate of a request': 'For {first}: {fate}',
-  'deterministic replay/rejected': '{node} skipped an input, so its machine rejected a later one. {why}',
   // Events of servers, machines and devices.
   is: 'is {held}',
   role: '{role} in epoch {epoch}',

@@ -1,5 +1,6 @@
 import { fromHex, toHex } from '@lockstep/lab-primary-backup/hex';
 import { destinationOf, NoAnswer } from '@lockstep/lab-primary-backup/kv-clients';
+import { describeRestores } from '@lockstep/lab-primary-backup/unfinished';
 import { describe, expect, it } from 'vitest';
 import { NoAnswer as CurrentNoAnswer } from '../src/kv-clients.ts';
 import { say } from '../src/words.ts';
@@ -16,6 +17,11 @@ describe('the import paths of earlier releases', () => {
     expect(destinationOf(world, { address: 'n2' })).toEqual(
       say('address of one that is down', { server: 'n2' }),
     );
+  });
+
+  it('describe a snapshot that was restored in vain', () => {
+    const why = describeRestores('n2', { times: 3, repeats: 2, atMs: 5 }).join(' ');
+    expect(why).toMatch(/^n2 restored a snapshot at 5.0 ms .* In 2 of those restores/);
   });
 
   it("still lead to today's exports", () => {

@@ -50,7 +50,7 @@ describe('what the world sees (§2.2)', () => {
     backup.packet(2);
     expect(servers.violation).toMatchObject({ kind: 'safety', property: 'single-machine equivalence' });
     expect(servers.violation?.message).toContain(
-      'packet 1 (01) went out, but the machine that is live now never sends',
+      "Packet 1 went out, but the machine that is live now doesn't produce it",
     );
   });
 
@@ -215,7 +215,7 @@ describe('replay (§2.1)', () => {
 
     const more = two();
     more.backup.packet(1);
-    expect(more.servers.violation?.message).toContain('but the primary never got that input');
+    expect(more.servers.violation?.message).toContain("isn't the primary's next input");
 
     const elsewhere = two();
     elsewhere.primary.packet(1);
@@ -229,7 +229,7 @@ describe('replay (§2.1)', () => {
     primary.see({ kind: 'checkpoint', count: 500, outputs: 0, hash: 'a' });
     backup.see({ kind: 'checkpoint', count: 500, outputs: 0, hash: 'b' });
     expect(servers.violation?.message).toContain(
-      "at instruction 500, the state of n2 differs from the primary's",
+      "the state of n2 differs from the primary's at instruction 500",
     );
   });
 

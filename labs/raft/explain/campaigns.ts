@@ -10,7 +10,7 @@ import {
   rolesOf,
 } from '@lockstep/test-harness/explain';
 import type { Evidence, Sent } from '@lockstep/test-harness/explain';
-import type { LogRun } from './leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
 /** Long enough for a round of votes. */

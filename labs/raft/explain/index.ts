@@ -4,7 +4,7 @@ import type { RaftSeen } from '../src/seen.ts';
 import { figure2 } from './figure-2/index.ts';
 import { laggard } from './laggard.ts';
 import { leaderless, needlessElection } from './leaderless.ts';
-import type { LogRun } from './leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import { lostEntry } from './lost-entry.ts';
 import { oldLeader } from './old-leader.ts';
 import { badRecovery } from './recovery.ts';

@@ -19,7 +19,7 @@ import {
 import type { Evidence, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Inspected } from '../src/seen.ts';
-import type { LogRun, LogStall } from './leads.ts';
+import type { LogRun, LogStall } from '../src/leads.ts';
 import { handling } from './trigger.ts';
 import { say } from './words.ts';
 

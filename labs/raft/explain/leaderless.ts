@@ -16,7 +16,7 @@ import {
 import type { Finding, Role, Sent, Stall } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { describeRound } from './campaigns.ts';
-import type { LogRun, Unprovoked } from './leads.ts';
+import type { LogRun, Unprovoked } from '../src/leads.ts';
 import { handling } from './trigger.ts';
 import { say } from './words.ts';
 

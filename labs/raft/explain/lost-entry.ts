@@ -18,7 +18,7 @@ import {
 } from '@lockstep/test-harness/explain';
 import type { Finding, Move } from '@lockstep/test-harness/explain';
 import { campaignOf, describeRound } from './campaigns.ts';
-import type { LogRun, LostEntry } from './leads.ts';
+import type { LogRun, LostEntry } from '../src/leads.ts';
 import { describeRestart, seemsIntact } from './restarts.ts';
 import { handling, trigger } from './trigger.ts';
 import { say } from './words.ts';

@@ -1,6 +1,6 @@
 import { describeDeposed, describeMessage, roleAt, rolesOf } from '@lockstep/test-harness/explain';
 import type { Finding, Received, Returned } from '@lockstep/test-harness/explain';
-import type { LogRun } from './leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
 /** A server that claims to lead a minority may have won its election fairly, and never have stepped down. */

@@ -1,7 +1,7 @@
 /* Compares what a crash left on a server's disk with what the server made of it. */
 import { describeWrite, factsOf, observationsOf, quote } from '@lockstep/test-harness/explain';
 import type { Finding, Stamp, Wrote } from '@lockstep/test-harness/explain';
-import type { LogRun } from './leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import { changesAt } from './restarts.ts';
 import { say } from './words.ts';
 

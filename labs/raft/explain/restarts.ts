@@ -10,7 +10,7 @@ import {
   type Finding,
   type Stamp,
 } from '@lockstep/test-harness/explain';
-import type { LogRun } from './leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
 /** The fields of `inspect()` that must survive a crash. */

@@ -1,6 +1,6 @@
 import { groupBy, leadOf, listNodes, methodOf, shapeOf, type Finding } from '@lockstep/test-harness/explain';
 import { campaignOf, describeRound } from './campaigns.ts';
-import type { LogRun, Rivals } from './leads.ts';
+import type { LogRun, Rivals } from '../src/leads.ts';
 import { describeRestart } from './restarts.ts';
 import { say } from './words.ts';
 

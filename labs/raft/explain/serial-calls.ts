@@ -1,6 +1,6 @@
 import { factsOf, methodOf, type Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { LogRun } from './leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
 /** Waiting this long for one peer can cost another its election timeout. */

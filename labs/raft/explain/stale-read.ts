@@ -1,7 +1,7 @@
 import { describeDeposed, lastConfirmation, leadOf } from '@lockstep/test-harness/explain';
 import type { Finding } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { LogRun, StaleRead } from './leads.ts';
+import type { LogRun, StaleRead } from '../src/leads.ts';
 import { say } from './words.ts';
 
 /** Says whether the server behind a stale read had been deposed, and when a majority had last answered it. */

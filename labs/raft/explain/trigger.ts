@@ -13,7 +13,7 @@ import {
 import type { Evidence, Finding, Received, Returned } from '@lockstep/test-harness/explain';
 import { show } from '../src/commands.ts';
 import { isAbout } from '../src/words.ts';
-import type { LogRun } from './leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
 /** Shows the message that made a server break a safety rule. If it applied an entry, shows where that came from. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import type { Rivals } from '../explain/leads.ts';
+import type { Rivals } from '../src/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 

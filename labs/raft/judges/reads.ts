@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence } from '@lockstep/test-harness/suite';
-import type { StaleRead } from '../explain/leads.ts';
+import type { StaleRead } from '../src/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 

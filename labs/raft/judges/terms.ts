@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/sentences';
 import type { Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
-import type { LostEntry } from '../explain/leads.ts';
+import type { LostEntry } from '../src/leads.ts';
 import { showAmong } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';

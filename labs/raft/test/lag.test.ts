@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { explainLag } from '../explain/lag.ts';
-import type { ServerProgress } from '../explain/lag.ts';
+import { explainLag } from '../src/lag.ts';
+import type { ServerProgress } from '../src/lag.ts';
 import { describeServers } from '../src/report.ts';
 
 const LOG = ['a#1', 'b#1', 'c#1', 'd#1'];

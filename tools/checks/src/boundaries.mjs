@@ -32,9 +32,11 @@ const TEST_LISTS = [PART_INDEX, '^labs/[^/]+/lab\\.ts$', '^labs/consensus/src/in
 const RELEASED_ENTRIES = [
   PART_INDEX,
   '^labs/[^/]+/src/words\\.ts$',
+  '^labs/primary-backup/src/cluster\\.ts$',
   '^labs/shardkv/src/client\\.ts$',
   '^libs/linearizability/src/(?:index|words)\\.ts$',
-  '^test-harness/simulator/src/(?:explain/index|failure/(?:failure-file|index)|suite/(?:properties|verdict|words)|text/index)\\.ts$',
+  '^test-harness/simulator/src/(?:explain/index|failure/(?:failure-file|index)|text/index)\\.ts$',
+  '^test-harness/simulator/src/suite/(?:properties|verdict|words)\\.ts$',
   '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
   '^tools/cli/src/shared/choose\\.ts$',
   '^tools/grader/src/(?:config/plan|grade-class|index|regrade|score-lab|stored-runs/stored-runs)\\.ts$',
@@ -115,6 +117,17 @@ export default {
       severity: 'error',
       from: { path: '^test-harness/simulator/src/(?:world|trace|suite)/', pathNot: '/trace/index\\.ts$' },
       to: { path: '^test-harness/simulator/src/explain/' },
+    },
+    {
+      name: 'explainers',
+      comment:
+        "A judge or a script must not import an explainer. Pass what it knows in the violation's lead.",
+      severity: 'error',
+      from: {
+        path: ['^labs/[^/]+/(?:judges|src|suite)/', '^tools/go/src/'],
+        pathNot: ['^labs/consensus/src/index\\.ts$', '/(?:adapt|explain)\\.ts$'],
+      },
+      to: { path: ['^labs/[^/]+/explain/', '^tools/go/src/.*/explain\\.ts$'] },
     },
     {
       name: 'suite-folders',

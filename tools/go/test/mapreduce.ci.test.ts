@@ -74,15 +74,27 @@ describe('the report about a MapReduce', () => {
     const line = await lineWith('has("in place")');
     expect(await reportOf('in place', 'B/late-reduce-crash')).toMatch(
       new RegExp(
-        String.raw`(w\d) truncates (mr-out-\d) from \d+ to 0 bytes \(${line}.*\1 is killed .* to \2`,
+        String.raw`(w\d) truncates (mr-out-\d) from \d+ to 0 bytes, and is killed[^]*\1 truncates \2 .*\(${line}`,
       ),
     );
   });
 
   it.each([
-    ['no timeout', 'A/crash', /no worker calls Map\(.*\) again[^]*Kind: "wait"/, 'time.Sleep(500'],
-    ['drops a bucket', 'A/indexer', /The history of mr-3-1|pg-douglas_fir.txt is missing/, 'reducef(key'],
-    ['in place', 'B/late-map-crash', /truncates (mr-0-\d) [^]*The history of \1/, 'has("in place")'],
+    [
+      'no timeout',
+      'A/crash',
+      /during Map\(.*\), and no worker ever ran that task again[^]*Kind: "wait"/,
+      'time.Sleep(500',
+    ],
+    ['drops a bucket', 'A/indexer', /pg-douglas_fir.txt, but that task wrote it to no file/, 'reducef(key'],
+    [
+      'in place',
+      'B/late-map-crash',
+      /truncates (mr-0-\d) [^]*opens \1, which has 0 bytes/,
+      'has("in place")',
+    ],
+    ['removes first', 'B/late-reduce-crash', /removes mr-out-\d, and is killed/, 'has("removes first")'],
+    ['removes input', 'B/file-crashes', /still needed: w\d removes mr-0-/, 'has("removes input")'],
     ['deadlock', 'B/slow-only-worker', /sync.Mutex.Lock/, 'has("deadlock")'],
     ['panics', 'A/indexer', /coordinator ends with panic: runtime error: index out/, 'has("panics")'],
     ['reused reply', 'A/indexer', /Task.Number kept its old value/, 'time.Sleep(500'],

@@ -1,7 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
-import { say } from '../../src/words.ts';
 import { JOB_CALLS, SLACK_MS, WORKER_CALLS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -31,7 +30,12 @@ export const jobCount = defineTest<Cluster, Input[]>({
     });
     const tookMs = await cluster.succeed(mapMs + SLACK_MS);
     const { calls } = cluster.world.counters();
-    checkNotAgain(cluster, cluster.watch.mapCalls - records);
+    // A skipped record must not make up for a repeated one.
+    const extra = Math.max(
+      cluster.watch.mapCalls - records,
+      cluster.watch.again === undefined ? -Infinity : 1,
+    );
+    cluster.world.bound('map calls beyond one for each record', extra, { atMost: 0 });
     cluster.world.bound('reduce calls beyond one for each key', cluster.watch.reduceCalls - 2, { atMost: 0 });
     // Allow for 12 tasks, 8 x 4 fetches, and ten heartbeats per second from each worker.
     cluster.world.bound('calls', calls, {
@@ -41,17 +45,3 @@ export const jobCount = defineTest<Cluster, Input[]>({
     cluster.reached('every record was mapped');
   },
 });
-
-/** Fails with the first task that ran twice, if there is one. */
-function checkNotAgain({ world, watch: { again } }: Cluster, count: number): void {
-  if (again === undefined) return world.bound('map calls beyond one for each record', count, { atMost: 0 });
-  const { path, first, second } = again;
-  const times = { firstMs: Math.round(first.atMs), secondMs: Math.round(second.atMs) };
-  const values = { path, first: first.node, second: second.node, ...times, count };
-  const why = say('map calls beyond one for each record/again', values);
-  world.bound('map calls beyond one for each record', Math.max(1, count), {
-    atMost: 0,
-    why,
-    events: [first, second],
-  });
-}

@@ -1,5 +1,5 @@
 import type { ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
-import type { Cause } from '../../explain/causes.ts';
+import type { Cause } from './causes.ts';
 import { KvClients as CurrentClients } from '../kv-clients.ts';
 import type { Switch } from '../switch.ts';
 import { say } from '../words.ts';
@@ -19,6 +19,6 @@ export function destinationOf(
 /** Clients of the key/value guest, whose last argument is optional. */
 export class KvClients extends CurrentClients {
   constructor(world: ScriptWorld, network: Switch, whyNoAnswer?: (sinceMs: number) => Cause) {
-    super(world, network, whyNoAnswer ?? (() => ({ why: destinationOf(world, network) })));
+    super(world, network, (sinceMs) => whyNoAnswer?.(sinceMs).why ?? destinationOf(world, network));
   }
 }

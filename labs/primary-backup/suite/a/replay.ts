@@ -24,8 +24,7 @@ export const inputs = defineTest<Cluster>({
     await world.sleep(CATCH_UP_MS);
     const [primary = 0, backup = 0] = world.servers.map((one) => world.driver(one)?.machine.injected.inputs);
     if (primary === backup) return cluster.checkNobodyWentLive();
-    const { why, ...facts } = cluster.causes.whyBehind('n2');
-    world.fail(broken('replay/inputs', { primary, backup, why }, { kind: 'liveness', ...facts }));
+    world.fail(broken('replay/fewer inputs', { primary, backup }, { kind: 'liveness' }));
   },
 });
 

@@ -43,9 +43,7 @@ export const disk = defineTest<Cluster>({
     await cluster.disk.pass(1, OVERLAPPING_PASSES + 2);
     await cluster.settle();
     if ((world.driver('n2')?.machine.pendingRequests ?? 1) > 0) {
-      world.fail(
-        broken('disk requests/never completed', { fates: cluster.diskFates('n2') }, { kind: 'liveness' }),
-      );
+      world.fail(broken('disk requests/stuck', {}, { kind: 'liveness' }));
     }
   },
 });

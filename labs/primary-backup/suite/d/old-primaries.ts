@@ -2,7 +2,8 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { MAX_WAITING_PACKETS } from '../../src/numbers.ts';
-import { whyNoAnswer } from '../../explain/unfinished.ts';
+import { stalledSince } from '../../src/kv-clients.ts';
+import { awaitedByClients } from '../../src/unfinished.ts';
 import { broken } from '../../src/words.ts';
 import { REDUNDANT_MS } from '../shared/limits.ts';
 import { failOver, REPAIR_MS } from '../shared/redundancy.ts';
@@ -94,8 +95,8 @@ async function answered(cluster: Cluster, number: number): Promise<void> {
   const deadline = world.now + REDUNDANT_MS;
   while (!gauge.answers.has(number)) {
     if (world.now > deadline) {
-      const { why, ...facts } = whyNoAnswer(cluster, deadline - REDUNDANT_MS);
-      world.fail(broken('availability/live', { waited: REDUNDANT_MS, why }, { kind: 'liveness', ...facts }));
+      const values = { waited: REDUNDANT_MS, why: awaitedByClients(cluster) };
+      world.fail(broken('availability/live', values, stalledSince(deadline - REDUNDANT_MS)));
     }
     gauge.send(number, 1_000);
     await world.sleep(50);

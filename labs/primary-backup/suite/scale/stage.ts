@@ -7,7 +7,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import type { MachineBoundary } from '../../src/machine.ts';
 import { INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
 import { firstBackup } from '../../src/settings.ts';
-import { unfinishedWork } from '../../explain/unfinished.ts';
+import { unfinishedWork } from '../../src/unfinished.ts';
 import { broken, say } from '../../src/words.ts';
 import { FAILOVER_MS, GONE_MS } from '../shared/limits.ts';
 import { LIFETIME_MS, SMALL, WORKLOADS } from './requests.ts';
@@ -254,20 +254,11 @@ export class Stage {
   }
 
   #behind(): Sentence | undefined {
-    if (this.lag <= 0) return undefined;
-    const { live, causes } = this.cluster;
-    return say('backup behind', { live, why: this.backups.map((backup) => causes.whyBehind(backup).why) });
+    return this.lag <= 0 ? undefined : say('awaited/backup', { live: this.cluster.live });
   }
 
-  /** Describes how far each possible successor has got in claiming the next epoch. */
   #noSuccessor(): Sentence {
-    const { world, storage, live } = this.cluster;
-    const epoch = storage.epoch + 1;
-    const candidates = [live, ...this.backups].filter((server) => world.isUp(server));
-    return say('no successor', {
-      epoch,
-      fates: candidates.map((server) => storage.describeClaim(server, epoch)),
-    });
+    return say('awaited/successor', { epoch: this.cluster.storage.epoch + 1 });
   }
 
   /** How many instructions the live machine is ahead of its backup. */

@@ -6,10 +6,8 @@ import { CATCH_UP_MS } from './limits.ts';
 export async function checkCaughtUp(cluster: Cluster): Promise<void> {
   await cluster.world.sleep(CATCH_UP_MS);
   const [primary, backup] = [cluster.countOf('n1'), cluster.countOf('n2')];
-  if (primary !== backup) {
-    const { why, ...facts } = cluster.causes.whyBehind('n2');
-    cluster.world.fail(broken('replay/behind', { primary, backup, why }, { kind: 'liveness', ...facts }));
-  }
+  if (primary !== backup)
+    cluster.world.fail(broken('replay/lags', { primary, backup }, { kind: 'liveness' }));
   cluster.checkNobodyWentLive();
   cluster.world.reached('the backup had replayed everything');
 }

@@ -161,9 +161,7 @@ function checkCaughtUp(cluster: Cluster): void {
   const others = world.servers.filter((server) => server !== live).map((server) => cluster.countOf(server));
   if (others.includes(primary)) return;
   const backup = Math.max(...others);
-  const nearest = world.servers.find((server) => cluster.countOf(server) === backup) ?? live;
-  const { why, ...facts } = cluster.causes.whyBehind(nearest);
-  world.fail(broken('replay/behind', { primary, backup, why }, { kind: 'liveness', ...facts }));
+  world.fail(broken('replay/lags', { primary, backup }, { kind: 'liveness' }));
 }
 
 /** A pass reaches the disk within this time, in ms. */

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../src/cluster.ts';
-import { NoAnswer } from '../../src/kv-clients.ts';
+import { NoAnswer, stalledSince } from '../../src/kv-clients.ts';
 import { INSTRUCTIONS_PER_MS, MAX_WAITING_PACKETS } from '../../src/numbers.ts';
-import { whyNoAnswer } from '../../explain/unfinished.ts';
+import { awaitedByClients } from '../../src/unfinished.ts';
 import { broken } from '../../src/words.ts';
 
 /** How long a client of the gauge guest waits before it resends its packet, in ms. */
@@ -62,9 +62,8 @@ export async function untilAnswered(cluster: Cluster, number: number, work: numb
   const pause = (): number => (world.now - began > 20 ? 5 : 1);
   for (let sent = -Infinity; !gauge.answers.has(number); await world.sleep(pause())) {
     if (world.now - began > kv.patienceMs) {
-      const { why: destination, ...facts } = whyNoAnswer(cluster, began);
-      const values = { number, waited: kv.patienceMs, destination };
-      const silence = broken('availability/packet', values, { kind: 'liveness', ...facts });
+      const values = { number, waited: kv.patienceMs, destination: awaitedByClients(cluster) };
+      const silence = broken('availability/packet', values, stalledSince(began));
       if (kv.mayBeLost) throw new NoAnswer(silence);
       world.fail(silence);
     }

@@ -357,6 +357,8 @@ export interface DeviceWorld {
   after(ms: number, body: () => void): void;
   /** Sends a copy of an observation to the judges, and adds it to the trace. */
   observe<Seen extends Observation>(seen: Seen): void;
+  /** Adds an observation to the record for the explainers, without affecting the run. */
+  peek?<Seen extends Observation>(seen: Seen): void;
   /** Records the device's state on a node for display. See {@link BootContext.show}. */
   show(node: NodeId, name: string, value: unknown, news?: string | Sentence): void;
   /** Adds a line to the timeline. */

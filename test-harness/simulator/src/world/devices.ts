@@ -54,6 +54,7 @@ export function startDevices(
         world.schedule(atUs, source, new DeviceEvent(source, 0, body));
       },
       observe,
+      peek: (seen) => world.facts?.add('', { kind: 'seen', seen }),
       show,
       note: (text) =>
         void world.trace('device', undefined, say('said by a node', { node: name, what: text })),

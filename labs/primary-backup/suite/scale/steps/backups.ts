@@ -1,7 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Violation } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../../src/cluster.ts';
-import { describeSpares } from '../../../explain/unfinished.ts';
 import { broken } from '../../../src/words.ts';
 import { CATCH_UP_MS, CONFIRMED_MS, PER_SERVER_MS } from '../../shared/limits.ts';
 import { REPAIR_MS } from '../../shared/redundancy.ts';
@@ -52,8 +51,8 @@ export async function untilRedundant(
 }
 
 function noBackup(stage: Stage, waited: number, sinceMs: number): Violation {
-  const values = { live: stage.cluster.live, waited, why: describeSpares(stage.cluster, sinceMs) };
-  return broken('redundancy/none', values, { kind: 'liveness', lead: stage.stallSince(sinceMs) });
+  const values = { live: stage.cluster.live, waited };
+  return broken('redundancy/no backup', values, { kind: 'liveness', lead: stage.stallSince(sinceMs) });
 }
 
 /** Returns the servers that have kept up with the live server for a long time. One of them must be its backup. */

@@ -89,7 +89,8 @@ function isChange({ result, error }: Used): boolean {
 function fileSteps({ facts }: Facts, path: string): Step[] {
   const names = new Set([path]);
   return facts.toReversed().flatMap((fact): Step[] => {
-    const seen: Partial<FileUse> = (fact.kind === 'seen' && fact.seen) || {};
+    const noted: Partial<FileUse> = (fact.kind === 'seen' && fact.seen) || {};
+    const seen = noted.text === undefined ? {} : noted;
     const paths = fact.kind === 'used' ? pathsIn(fact) : [seen.path ?? [], seen.to ?? []].flat();
     if (!paths.some((one) => names.has(one))) return [];
     const isWrite = fact.kind === 'used' ? isChange(fact) : seen.isRead !== true;

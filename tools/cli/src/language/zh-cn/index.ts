@@ -54,6 +54,7 @@ import { PRIMARY_BACKUP_EXPLAIN } from './primary-backup-explain.ts';
 import { PICTURE } from './picture.ts';
 import { DYNAMO_PICTURE } from './dynamo-picture.ts';
 import { KV_PICTURE } from './kv-picture.ts';
+import { MAPREDUCE_EXPLAIN } from './mapreduce-explain.ts';
 import { MAPREDUCE_PICTURE } from './mapreduce-picture.ts';
 import { PRIMARY_BACKUP_PICTURE } from './primary-backup-picture.ts';
 import { RAFT_PICTURE } from './raft-picture.ts';
@@ -85,6 +86,7 @@ const TABLES = {
   'kv-explain': KV_EXPLAIN,
   'shardkv-explain': SHARDKV_EXPLAIN,
   'dynamo-explain': DYNAMO_EXPLAIN,
+  'mapreduce-explain': MAPREDUCE_EXPLAIN,
   'primary-backup-explain': PRIMARY_BACKUP_EXPLAIN,
   picture: PICTURE,
   'dynamo-picture': DYNAMO_PICTURE,

@@ -1,14 +1,13 @@
 /* The run child's side: the MapReduce lab, with the scripts and the judge for MIT's version. */
-import type { FailedRun } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { BootContext, Lab, Test } from '@lockstep/test-harness/suite';
 import { withRaceJudge } from '../../races/check.ts';
 import { identityOf } from '../../run/judging.ts';
-import { explain } from './explain.ts';
+import { explainJob } from './explain.ts';
 import { drawFault, type DrawnFault } from './faults.ts';
 import { COORDINATOR, Job, type Setup, type World } from './job.ts';
-import type { Noted } from './journal.ts';
+import type { Seen } from './steps.ts';
 import { PARTS, type TestName } from './parts.ts';
 import { SCRIPTS } from './scripts.ts';
 import { say } from './words.ts';
@@ -23,7 +22,7 @@ const LIMITS = {
 let job: Job | undefined;
 
 /** Adapts the lab. */
-export function adapt(lab: Lab): Lab<BootContext<Noted>, World, Noted> {
+export function adapt(lab: Lab): Lab<BootContext<Seen>, World, Seen> {
   return withRaceJudge({
     ...identityOf(lab),
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map(withScript) })),
@@ -31,7 +30,7 @@ export function adapt(lab: Lab): Lab<BootContext<Noted>, World, Noted> {
     extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],
     boot: (context) => context,
     judges: () => [],
-    explainers: [(run: FailedRun<Noted>) => (job === undefined ? [] : explain(run, job))],
+    explainers: [explainJob],
     script(world) {
       job = undefined;
       return world;

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { ERRNO, unlessFailing } from '../../files/file-system.ts';
 import { fromPayload, signatureOf, toPayload, type Handlers, type Service } from '../../run/handlers.ts';
 import { INPUT } from '../../run/protocol.ts';
-import { quoted } from './journal.ts';
+import { quoted } from './steps.ts';
 import type { Process, Question } from './process.ts';
 import { say } from './words.ts';
 

@@ -1,224 +1,291 @@
-/* Retells the part of a job's journal that is about the wrong file or the stuck task. */
-import { contains, factsOf, paragraph, quote } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Sent, Stamp } from '@lockstep/test-harness/explain';
-import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
-import { ownFrames } from '../../run/stacks.ts';
+/* Goes back from a wrong key through Reduce, the intermediate files and Map, or from a stuck job to its last task. */
+import {
+  contains,
+  describeCall,
+  factsOf,
+  groupBy,
+  historyOf,
+  leadOf,
+  observationsOf,
+  shapeOf,
+  stepOf,
+} from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
 import { CLOSED } from './calls.ts';
-import { abandonedTask, historyOf, lossIn, traceKey } from './evidence.ts';
-import { COORDINATOR, type Job } from './job.ts';
-import { quoted, type Entry, type Noted } from './journal.ts';
-import { say } from './words.ts';
+import { COORDINATOR } from './job.ts';
+import { quoted, type Seen, type WrongKey } from './steps.ts';
+import { isAbout, say } from './words.ts';
 
-/** A longer history loses its middle. */
-const MOST_TOLD = 10;
+type Run = FailedRun<Seen>;
+type Deed = Observed<Seen & { readonly kind: 'deed' }>;
 
-/** Explains the failure of a job. */
-export function explain(run: FailedRun<Noted>, job: Job): Finding[] {
-  const [story, { property, kind }] = [new Story(run, job), run.violation];
-  const warnings = paragraph([...job.warnings.values()]);
-  if (property === 'full disk') return story.flood();
-  if (property === 'repeated work' || run.violation.phrase?.id.endsWith('/circles') === true)
-    return [...story.repeated(), ...warnings];
-  if (property === 'no parallelism')
-    return story.tell(
-      job.journal
-        .filter((entry) => run.violation.message.includes(entry.kind) && /^[MR]/.test(entry.kind))
-        .slice(0, 4),
-    );
-  const task = kind === 'crash' ? [] : story.task();
+/** Explains the failure of a run's last job. */
+export function explainJob(whole: Run): Finding[] {
+  const startMs = observationsOf(whole, 'job').at(-1)?.atMs ?? 0;
+  const run = { ...whole, facts: whole.facts.filter(({ atMs }) => atMs >= startMs) };
+  const { violation } = run;
+  const deeds = observationsOf(run, 'deed');
+  const calls = deeds.filter(isTask);
+  const warnings = { evidence: observationsOf(run, 'warning').map(({ seen }) => seen.text) };
+  const phase = leadOf(run, 'phase');
+  if (phase !== undefined)
+    return [
+      {
+        evidence: calls
+          .filter(({ seen }) => seen.step === phase['name'])
+          .slice(0, 4)
+          .map(rowOf),
+      },
+    ];
+  if (isAbout(violation, 'full disk'))
+    return [
+      {
+        evidence: deeds
+          .filter(({ seen }) => seen.path)
+          .slice(-2)
+          .map(rowOf),
+      },
+    ];
+  if (isAbout(violation, 'repeated work') || leadOf(run, 'circles') !== undefined) {
+    const [most = []] = groupBy(calls, ({ seen }) => seen.subject).sort((a, b) => b.length - a.length);
+    return [{ evidence: most.slice(0, 2).flatMap((call) => [callBefore(run, call), rowOf(call)]) }, warnings];
+  }
+  const lead = leadOf<WrongKey>(run, 'key');
+  const cause = lead === undefined ? [] : (abandonedTask(run) ?? wrongMap(run) ?? wrongKey(run, lead));
+  const end =
+    violation.kind === 'liveness'
+      ? lastCalls(run)
+      : deeds.filter(({ seen }) => seen.step === 'done').map(rowOf);
+  return [...earlyExit(run), ...cause, { evidence: [...lateReport(run), ...end] }, warnings];
+}
+
+/** Finds the first process that failed or exited before the job was over. */
+function earlyExit(run: Run): Finding[] {
+  const exits = observationsOf(run, 'deed').filter(({ seen }) => seen.step === 'exit');
+  const overMs = exits.find(({ node }) => node === COORDINATOR)?.atMs ?? Infinity;
+  const at =
+    exits.find(({ seen, atMs }) => atMs <= overMs && seen.isSuspect === true) ??
+    (isAbout(run.violation, 'completion') ? exits[0] : undefined);
+  if (at === undefined) return [];
+  const { node, seen } = at;
+  const wrong = { title: seen.isSuspect === true ? 'a process failed' : 'early exit', at };
   return [
-    ...story.exit(property === 'completion'),
-    ...(task.length > 0 || kind === 'crash' ? task : story.file()),
-    ...story.lateReports(),
-    ...warnings,
-    ...(kind === 'liveness' ? story.waits() : story.done()),
+    {
+      summary: say('ended early', { node, what: seen.text }),
+      evidence: [callBefore(run, at), rowOf(at)],
+      wrong,
+    },
   ];
 }
 
-class Story {
-  readonly #job: Job;
-  readonly #calls: readonly Sent[];
-  readonly #stamps = new Map<Entry | undefined, Stamp>();
-
-  constructor(run: FailedRun<Noted>, job: Job) {
-    this.#job = job;
-    this.#calls = factsOf(run, 'sent').filter(({ atMs }) => atMs >= job.startMs);
-    for (const fact of run.facts)
-      if (fact.kind === 'seen' && fact.atMs >= job.startMs)
-        this.#stamps.set(job.journal[fact.seen.index], fact);
-  }
-
-  /** Returns one paragraph with these entries. */
-  tell(entries: readonly Entry[], opening?: Sentence): Finding[] {
-    const isLong = entries.length > MOST_TOLD;
-    const told = isLong ? [...entries.slice(0, 3), ...entries.slice(3 - MOST_TOLD)] : entries;
-    const sentences = told.map((entry) => sentenceOf(entry));
-    if (isLong) sentences.splice(3, 0, say('story/gap', { count: entries.length - told.length }));
-    return paragraph(
-      [opening, ...sentences],
-      told.map((entry) => this.#stamps.get(entry)),
+/** Finds a fault that ended the last attempt at a task. */
+function abandonedTask(run: Run): Finding[] | undefined {
+  const deeds = observationsOf(run, 'deed');
+  // A worker that fails by itself may have had the task.
+  if (deeds.some(({ seen }) => seen.step === 'exit' && seen.isSuspect === true)) return undefined;
+  for (const fault of deeds.filter(isFault)) {
+    const { pid, subject } = fault.seen;
+    const task = deeds[fault.seen.task];
+    // Before an RPC, and once it opens another file, a worker may be past the task.
+    if (task === undefined || subject === 'open' || subject === 'call') continue;
+    const attempts = deeds.filter(
+      ({ seen }) => seen.step === task.seen.step && seen.subject === task.seen.subject,
     );
-  }
-
-  /** Describes the first process that failed or exited before the job was over. */
-  exit(isAnyWrong: boolean): Finding[] {
-    const { journal, processes } = this.#job;
-    const overMs = processes[0]?.end?.atMs ?? Infinity;
-    const exit = journal.find(
-      ({ kind, isSuspect, atMs }) => kind === 'exit' && atMs <= overMs && (isAnyWrong || isSuspect === true),
+    const own = deeds.filter(({ seen }) => seen.pid === pid);
+    // A late worker's task was someone else's by then.
+    const wentOn = own.some(
+      ({ seen, atMs }) =>
+        (seen.step === 'resume' && attempts.length > 1) ||
+        (atMs > task.atMs && (seen.step === 'open' || seen.step === 'resume')),
     );
-    if (exit === undefined) return [];
-    const call = this.#callBefore(exit);
-    return this.#first(exit, exit.isSuspect === true ? 'a process failed' : 'early exit', [
-      call && describeCall(call),
-    ]);
-  }
-
-  /** A task that was interrupted, and that no worker began again. */
-  task(): Finding[] {
-    const fault = abandonedTask(this.#job);
-    if (fault?.task === undefined) return [];
-    const { kind: name, subject = '' } = fault.task;
-    const call = this.#callBefore(fault.task);
-    return [
-      ...this.#first(fault, 'task never redone', [
-        say('story/never again', { name, argument: quoted(subject) }),
-      ]),
-      ...describeAssignment(call),
-    ];
-  }
-
-  /** Follows a wrong key to the file in which it went wrong. */
-  file(): Finding[] {
-    const { finding, cause, path } = traceKey(this.#job) ?? {};
-    const history = path === undefined ? [] : historyOf(this.#job, path);
-    const { loss, crash } = lossIn(history, cause) ?? {};
-    const call = cause && this.#callBefore(cause);
-    const title = cause?.kind === 'Map' ? 'wrong input to Map' : 'wrong input to Reduce';
-    return [
-      ...(loss === undefined ? [] : this.#first(loss, 'a file lost its data', [crash && sentenceOf(crash)])),
-      ...(cause === undefined || loss !== undefined
-        ? paragraph([cause && sentenceOf(cause), finding], [this.#stamps.get(cause)])
-        : [...this.#first(cause, title, [finding]), ...describeAssignment(call)]),
-      ...(path === undefined
-        ? []
-        : this.tell(history, say('story/file', { name: this.#job.folder.nameOf(path) }))),
-    ];
-  }
-
-  /** What the workers that were late told the coordinator afterwards. */
-  lateReports(): Finding[] {
-    const { journal } = this.#job;
-    return journal
-      .filter(({ kind }) => kind === 'resume')
-      .slice(-2)
-      .flatMap(({ pid, node, atMs }) => {
-        const stop = journal.findLast((one) => one.kind === 'stop' && one.pid === pid && one.atMs <= atMs);
-        const endMs = this.#job.processes.find(({ command }) => command.pid === pid)?.end?.atMs ?? Infinity;
-        const call = this.#calls.find((one) => one.node === node && one.atMs >= atMs && one.atMs <= endMs);
-        if (stop === undefined || call === undefined) return [];
-        const late = say('story/late', { node, time: formatMs(atMs - stop.atMs) });
-        const again = journal.find(
-          (one) =>
-            one.kind === stop.subject &&
-            one.subject === stop.task?.subject &&
-            one.atMs > stop.atMs &&
-            one.atMs < atMs,
-        );
-        return paragraph(
-          [sentenceOf(stop), again && sentenceOf(again), late, describeCall(call)],
-          [stop, call, call.received],
-        );
-      });
-  }
-
-  /** The calls for the input or key that was worked on most often. */
-  repeated(): Finding[] {
-    const counts = new Map<string | undefined, number>();
-    const calls = this.#job.journal.filter(({ kind }) => kind === 'Map' || kind === 'Reduce');
-    for (const { subject } of calls) counts.set(subject, (counts.get(subject) ?? 0) + 1);
-    const [worst] = [...counts].sort((a, b) => b[1] - a[1])[0] ?? [];
-    return calls
-      .filter(({ subject }) => subject === worst)
-      .slice(0, 2)
-      .flatMap((entry) => {
-        const call = this.#callBefore(entry);
-        return this.tell([entry], call && describeCall(call));
-      });
-  }
-
-  flood(): Finding[] {
-    const changes = this.#job.journal.filter(
-      ({ inode, lines = [] }) => inode !== undefined && lines.length > 0,
-    );
-    const [largest] = changes.toSorted((a, b) => (b.inode?.size ?? 0) - (a.inode?.size ?? 0));
-    const isHuge = (largest?.inode?.size ?? 0) > 1 << 20;
-    return this.tell(changes.filter(({ inode }) => !isHuge || inode === largest?.inode).slice(-2));
-  }
-
-  done(): Finding[] {
-    return this.tell(this.#job.journal.filter(({ kind }) => kind === 'done'));
-  }
-
-  /** What the processes were doing at the end. Each distinct state appears once. */
-  waits(): Finding[] {
-    const latest = new Map(this.#job.processes.map((process) => [process.node, process]));
-    const told = new Set<string>();
-    return [...latest.values()].flatMap((process) => {
-      const { node, end } = process;
-      const call = this.#calls.findLast((one) => one.node === node);
-      const main = process.go
-        .stacks()
-        .split('\n\n')
-        .find((trace) => /^main\.(?:worker|coordinator)/m.test(trace));
-      const place = ownFrames(main ?? '')
-        .slice(0, 3)
-        .map((frame) => /\((\S+)\)$/.exec(frame)?.[1] ?? '')
-        .join(' ← ');
-      // The simulator describes the calls that are still open.
-      if (end === undefined && call !== undefined && call.reply === undefined) return [];
-      const state = end === undefined ? place : String(end.text);
-      if (state === '' || told.has(state)) return [];
-      told.add(state);
-      const now = end === undefined ? say('story/waits', { node, place }) : sentenceOf(end);
-      return paragraph([call && describeCall(call), call && say('story/last call', {}), now], [call]);
+    if (wentOn || attempts.at(-1) !== task) continue;
+    const summary = say('never redone', {
+      node: fault.node,
+      name: task.seen.step,
+      argument: quoted(task.seen.subject ?? ''),
     });
+    const wrong = { title: 'task never redone', at: fault, blame: false };
+    return [{ summary, evidence: [callBefore(run, task), rowOf(task), rowOf(fault)], wrong }];
   }
-
-  #first(entry: Entry, title: string, more: readonly (Sentence | undefined)[]): Finding[] {
-    const at = this.#stamps.get(entry);
-    return paragraph(
-      [sentenceOf(entry, at === undefined), ...more],
-      [],
-      at && { title, at, blame: /never redone|wrong input/.test(title) ? false : undefined },
-    );
-  }
-
-  #callBefore({ node, atMs }: Entry): Sent | undefined {
-    return this.#calls.findLast((call) =>
-      node === COORDINATOR
-        ? (call.received?.atMs ?? Infinity) <= atMs
-        : call.node === node && call.atMs <= atMs,
-    );
-  }
+  return undefined;
 }
 
-function sentenceOf({ node, atMs, text, lines = [] }: Entry, hasTime = true): Sentence {
-  const place = lines
-    .slice(0, hasTime ? 1 : 3)
-    .map(({ file, line }) => `${file}:${line}`)
-    .join(' ← ');
-  const what = place === '' ? text : say('story/place', { what: text, place });
-  return say(hasTime ? 'story/at' : 'story/then', { at: formatMs(atMs), node, what });
+/** Finds a call of Map with a wrong name or wrong contents, or an input without any call. */
+function wrongMap(run: Run): Finding[] | undefined {
+  const inputs = new Map(Object.entries(observationsOf(run, 'job').at(-1)?.seen.inputs ?? {}));
+  const maps = observationsOf(run, 'deed').filter(({ seen }) => seen.step === 'Map');
+  const wrong = maps.find(({ seen }) => seen.values?.[0] !== inputs.get(seen.subject ?? ''));
+  const missing = [...inputs.keys()].find((input) => !maps.some(({ seen }) => seen.subject === input));
+  if (wrong === undefined)
+    return missing ? [{ summary: say('input not mapped', { name: missing }) }] : undefined;
+  const { subject = '' } = wrong.seen;
+  const [example = ''] = inputs.keys();
+  const values = { node: wrong.node, name: quoted(subject), example, size: inputs.get(subject)?.length ?? 0 };
+  const summary = say(inputs.has(subject) ? 'wrong contents' : 'wrong name', values);
+  return [{ summary, evidence: [callBefore(run, wrong), rowOf(wrong)] }];
 }
 
-function describeAssignment(call: Sent | undefined): Finding[] {
-  return call === undefined ? [] : paragraph([describeCall(call), say('story/assignment', {})], [call]);
+function wrongKey(run: Run, { key, paths, group }: WrongKey): Finding[] {
+  const deeds = observationsOf(run, 'deed');
+  // A worker that dies of a damaged file loses all of its task's keys, including those from other files.
+  const exit = deeds.find(({ seen }) => seen.step === 'exit' && seen.isSuspect === true);
+  const opened = deeds.findLast((one) => one.seen.pid === exit?.seen.pid && one !== exit);
+  if (opened?.seen.step === 'open') return fileHistory(run, opened.seen.path, exit);
+  if (group.length === 0) return fileHistory(run, paths.at(-1));
+  const word = new RegExp(`(?<![A-Za-z])${key}(?![A-Za-z])`);
+  const writes = groupBy(observationsOf(run, 'written'), (write) => `${write.seen.file} ${write.seen.task}`)
+    .filter((same) => word.test(same.map(({ seen }) => seen.data).join('')))
+    .map(([write]) => ({ task: deeds[write.seen.task]?.seen, path: finalName(deeds, write) }));
+  const reduces = deeds.filter(({ seen }) => seen.step === 'Reduce' && seen.subject === key);
+  const right = group
+    .map(({ value }) => value)
+    .sort()
+    .join();
+  const wrong = reduces.findLast(({ seen }) => seen.values?.toSorted().join() !== right);
+  const values = { key: quoted(key), expected: group.length, count: wrong?.seen.values?.length ?? 0 };
+  if (reduces.length > 0 && wrong === undefined) {
+    const path = paths.at(-1) ?? writes.findLast(({ task }) => task?.step === 'Reduce')?.path;
+    return [
+      ...fileHistory(run, path),
+      { summary: say(path === undefined ? 'result not written' : 'result damaged', values) },
+    ];
+  }
+  // The indexer's values name their inputs.
+  const timesOf = (value: string): number => wrong?.seen.values?.filter((one) => one === value).length ?? 1;
+  const odd = group.find(({ value, input }) => value === input && timesOf(value) !== 1);
+  const sources = writes.filter(
+    ({ task }) => task?.step === 'Map' && (odd === undefined || task.subject === odd.input),
+  );
+  const path = likeliest(
+    deeds,
+    sources.map((source) => source.path),
+  );
+  if (!deeds.some(({ seen }) => seen.step === 'Reduce' || (seen.isRead === true && seen.path === path)))
+    return [{ summary: say('no reduces', {}) }];
+  const fault =
+    odd === undefined ? 'other values' : timesOf(odd.value) === 0 ? 'value missing' : 'value repeated';
+  const summary = say(wrong === undefined ? 'key not reduced' : fault, { ...values, name: odd?.input ?? '' });
+  const isUnwritten = odd !== undefined && sources.length === 0 && writes.length > 0;
+  const evidence = [
+    isUnwritten && say('key not written', { key: values.key, name: odd.input }),
+    wrong && callBefore(run, wrong),
+    wrong && rowOf(wrong),
+  ];
+  return [...fileHistory(run, path, wrong), { summary, evidence }];
 }
 
-function describeCall({ node, atMs, method, value, reply }: Sent): Sentence {
-  const values = { at: formatMs(atMs), node, method, args: quote(value) };
-  return reply === undefined || contains(reply.value, CLOSED)
-    ? say('story/no reply', values)
-    : say('story/call', { ...values, reply: quote(reply.value) });
+/** Lists a file's history. If a step discarded data for good, or until `reader` needed it, that step is the mistake. */
+function fileHistory(run: Run, path: string | undefined, reader?: Deed): Finding[] {
+  if (path === undefined) return [];
+  const deeds = observationsOf(run, 'deed');
+  const changes = changesOf(deeds, path).filter(({ atMs }) => atMs <= (reader?.atMs ?? Infinity));
+  const history = historyOf(run, path, { most: 5 });
+  const at = changes.findLast(({ seen }) => seen.isSuspect === true);
+  const crash = deeds.find(
+    ({ seen, atMs }) => seen.step === 'crash' && seen.pid === at?.seen.pid && atMs >= at.atMs,
+  );
+  const later = at === undefined ? [] : changes.slice(changes.indexOf(at) + 1);
+  const isRewritten = later.some(
+    ({ seen }) => (seen.step === 'write' || seen.step === 'rename') && seen.pid !== crash?.seen.pid,
+  );
+  const isCleanup =
+    at?.seen.step === 'remove' && later.length === 0 && (reader ?? at).seen.pid === at.seen.pid;
+  const faults = deeds.filter(
+    (one) => isFault(one) && changes.some((change) => change.seen.task === one.seen.task),
+  );
+  if (at === undefined || isRewritten || isCleanup)
+    return [...history, { evidence: faults.slice(-2).map(rowOf) }];
+  const summary = say(crash === undefined ? 'data lost' : 'data lost in a crash', {
+    node: at.node,
+    what: at.seen.text,
+  });
+  return [
+    { summary, evidence: [crash && rowOf(crash)], wrong: { title: 'a file lost its data', at } },
+    ...history,
+  ];
+}
+
+function changesOf(deeds: readonly Deed[], path: string): Deed[] {
+  return deeds.filter(({ seen }) => (seen.path === path || seen.to === path) && seen.isRead !== true);
+}
+
+function finalName(
+  deeds: readonly Deed[],
+  { seen: { file }, atMs }: Observed<Seen & { kind: 'written' }>,
+): string {
+  return (
+    deeds.find((one) => one.atMs >= atMs && one.seen.path === file && one.seen.to !== undefined)?.seen.to ??
+    file
+  );
+}
+
+/** Prefers a file that lost data, then one that changed after its last reading, and then one with a long history. */
+function likeliest(deeds: readonly Deed[], paths: readonly string[]): string | undefined {
+  const ranked = [...new Set(paths)].slice(0, 40).map((path) => {
+    const changes = changesOf(deeds, path);
+    const readMs = deeds.findLast(({ seen }) => seen.isRead === true && seen.path === path)?.atMs ?? 0;
+    const losses = changes.filter(({ seen }) => seen.isSuspect).length;
+    return { path, rank: 100 * losses + 10 * Number((changes.at(-1)?.atMs ?? 0) > readMs) + changes.length };
+  });
+  return ranked.sort((a, b) => b.rank - a.rank)[0]?.path;
+}
+
+/** Shows what the last worker that was late told the coordinator afterward. */
+function lateReport(run: Run): (Evidence | undefined)[] {
+  const deeds = observationsOf(run, 'deed');
+  const resumed = deeds.findLast(({ seen }) => seen.step === 'resume');
+  const own = deeds.filter(({ seen }) => seen.pid === resumed?.seen.pid);
+  const stop = own.findLast(({ seen }) => seen.step === 'stop');
+  const endMs = own.find(({ seen }) => seen.step === 'exit' || seen.step === 'crash')?.atMs ?? Infinity;
+  const call = factsOf(run, 'sent').find(
+    ({ node, atMs }) => node === resumed?.node && atMs >= resumed.atMs && atMs <= endMs,
+  );
+  return stop && call ? [rowOf(stop), callRow(call)] : [];
+}
+
+/** Shows the workers' last calls, one of each kind, and how those workers ended. */
+function lastCalls(run: Run): (Evidence | undefined)[] {
+  const last = groupBy(factsOf(run, 'sent').toReversed(), ({ node }) => node).map(([call]) => call);
+  // The simulator describes the calls that are still open.
+  const kinds = groupBy(
+    last.filter(({ reply }) => reply),
+    ({ method, reply }) => method + shapeOf(reply?.value),
+  );
+  return kinds.slice(0, 3).flatMap(([call]) => {
+    const end = observationsOf(run, 'deed').findLast(({ node }) => node === call.node);
+    return [callRow(call), end?.seen.step === 'exit' ? rowOf(end) : undefined];
+  });
+}
+
+function isTask({ seen }: Deed): boolean {
+  return seen.step === 'Map' || seen.step === 'Reduce';
+}
+
+function isFault({ seen }: Deed): boolean {
+  return seen.step === 'crash' || seen.step === 'stop';
+}
+
+/** Shows a deed with its line and that line's callers. */
+function rowOf(at: Deed): Evidence {
+  return stepOf(
+    { facts: [] },
+    { ...at, during: undefined },
+    say('deed', { node: at.node, what: at.seen.text }),
+  );
+}
+
+/** Shows the RPC that led to a deed, such as the one that assigned a task. */
+function callBefore(run: Run, { node, atMs }: Deed): Evidence | undefined {
+  const call = factsOf(run, 'sent').findLast((one) =>
+    node === COORDINATOR ? (one.received?.atMs ?? Infinity) <= atMs : one.node === node && one.atMs <= atMs,
+  );
+  return call && callRow(call);
+}
+
+function callRow(at: Sent): Evidence {
+  const { node, method, reply } = at;
+  return {
+    at,
+    sentence: contains(reply?.value, CLOSED) ? say('call closed', { node, method }) : describeCall(at),
+  };
 }

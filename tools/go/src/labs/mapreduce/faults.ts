@@ -4,7 +4,7 @@
  */
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Fault, Faults, Job } from './job.ts';
-import type { Step } from './journal.ts';
+import type { Step } from './steps.ts';
 import type { Process } from './process.ts';
 
 /** A phase, by the name of its function. */
@@ -96,8 +96,8 @@ function beginsTask(phase: Phase, { job, previous }: Process, { kind, subject }:
  * found it. A crash anywhere else would lose no data. Files that a reduce has already read don't matter.
  */
 export function crashAtWorst(late: Process, next: Step): Faults {
-  const { folder, journal } = late.job;
-  const paths = journal.flatMap(({ kind, subject = '', to }) => to ?? (kind === 'write' ? subject : []));
+  const { folder, deeds } = late.job;
+  const paths = deeds.flatMap(({ kind, subject = '', to }) => to ?? (kind === 'write' ? subject : []));
   const sizes = new Map(paths.map((path) => [path, folder.find(path)?.size ?? 0]));
   const touched = new Set([next.subject]);
   const isDamaged = (path: string): boolean =>
@@ -110,8 +110,8 @@ export function crashAtWorst(late: Process, next: Step): Faults {
   };
 }
 
-function wasRead({ journal }: Job, path: string): boolean {
-  return journal.some(({ kind, subject }) => kind === 'open' && subject === path);
+function wasRead({ deeds }: Job, path: string): boolean {
+  return deeds.some(({ kind, subject }) => kind === 'open' && subject === path);
 }
 
 /** Crashes the workers that are reducing when a late worker returns. Its report must not pass for theirs. */

@@ -2,7 +2,7 @@ import type { Sentence } from '@lockstep/test-harness/suite';
 import { CAPACITY, ERRNO, type Inode } from '../../files/file-system.ts';
 import { NOT_YET, type FileOperation } from '../../files/gate.ts';
 import type { Fault } from './job.ts';
-import type { Entry, Step } from './journal.ts';
+import type { Step } from './steps.ts';
 import type { Process, Question } from './process.ts';
 import { broken, say } from './words.ts';
 
@@ -19,8 +19,8 @@ export class FileAccess {
   readonly #putOff: { readonly step: Step; readonly fault: Fault | undefined }[] = [];
   /** The operations that may happen when their goroutines call again, with the lines that made them. */
   readonly #allowed: (Step & Pick<Question, 'lines'>)[] = [];
-  /** The journal has only the first write to each file that was opened. */
-  readonly #writes = new WeakMap<Inode, { readonly entry: Entry; count: number }>();
+  /** The number of writes to each file since it was opened. Only the first is a deed. */
+  readonly #writes = new WeakMap<Inode, number>();
 
   constructor(process: Process) {
     this.#process = process;
@@ -35,7 +35,7 @@ export class FileAccess {
     const step = { kind, subject };
     const fault = this.#process.job.faultAt(this.#process, step);
     // Most operations are small writes. Only those whose number is a power of two take time.
-    const count = (inode && this.#writes.get(inode)?.count) ?? 0;
+    const count = (inode && this.#writes.get(inode)) ?? 0;
     if (fault === undefined && (count & (count + 1)) !== 0) return this.#perform(operation, perform, []);
     this.#putOff.push({ step, fault });
     return NOT_YET;
@@ -58,28 +58,29 @@ export class FileAccess {
     const oldSize = (operation.inode ?? folder.find(to ?? path))?.size;
     const errno = perform();
     const inode = operation.inode ?? folder.find(to ?? path);
-    let writes = kind === 'write' && errno === 0 && inode !== undefined ? this.#writes.get(inode) : undefined;
-    if (writes === undefined) {
+    const count =
+      kind === 'write' && errno === 0 && inode !== undefined ? this.#writes.get(inode) : undefined;
+    const file = folder.nameOf(path);
+    if (count === undefined) {
       const isSuspect = (inode?.size ?? 0) < (oldSize ?? 0);
       const text = this.#describe(operation, errno, oldSize, inode?.size ?? 0);
-      writes = {
-        entry: this.#process.note({ kind, subject: path, to, inode, text, lines, isSuspect, data: [] }),
-        count: 0,
-      };
-      if (inode !== undefined && kind === 'write') this.#writes.set(inode, writes);
+      this.#process.note({ kind, subject: path, to, text, isSuspect }, lines, {
+        path: file,
+        isRead: kind === 'open',
+      });
       if (inode !== undefined && kind === 'create') this.#writes.delete(inode);
     }
-    const { entry } = writes;
-    if (bytes !== undefined && writes.count++ < KEPT.writes && this.#process.isInspected)
-      entry.data?.push(bytes.toString('latin1', 0, KEPT.bytes));
+    if (inode !== undefined && kind === 'write')
+      this.#writes.set(inode, (count ?? 0) + Number(bytes !== undefined));
+    if (bytes !== undefined && (count ?? 0) < KEPT.writes)
+      this.#process.context.peek?.({
+        kind: 'written',
+        task: this.#process.taskIndex,
+        file,
+        data: bytes.toString('latin1', 0, KEPT.bytes),
+      });
     if (errno === ERRNO.ENOSPC)
-      job.abort(
-        broken(
-          'full disk/bytes',
-          { node, name: folder.nameOf(path), mib: CAPACITY >> 20 },
-          { kind: 'budget' },
-        ),
-      );
+      job.abort(broken('full disk/bytes', { node, name: file, mib: CAPACITY >> 20 }, { kind: 'budget' }));
     if (errno === 0 && oldSize === undefined && kind !== 'rename' && ++job.created > MOST_FILES)
       job.abort(
         broken(

@@ -3,12 +3,12 @@ import type { BootContext, ScriptWorld, Sentence, Violation } from '@lockstep/te
 import { editionNamed, type MapReduceTester } from '../../editions.ts';
 import { drawInputs, indexer, type Application } from './applications.ts';
 import { Folder } from './folder.ts';
-import type { Entry, Noted, Step } from './journal.ts';
+import type { Deed, Seen, Step } from './steps.ts';
 import { Process, type Command } from './process.ts';
 import { broken, say } from './words.ts';
 
 /** A node's driver is its context, with which the test starts processes. */
-export type World = ScriptWorld<BootContext<Noted>>;
+export type World = ScriptWorld<BootContext<Seen>>;
 
 /** The coordinator's node. The workers are the servers. */
 export const COORDINATOR = 'coordinator';
@@ -38,8 +38,8 @@ const TICK_MS = 50;
 const SPARE_AFTER_MS = 40_000;
 /** Starting a process is expensive, so workers that keep ending are replaced more slowly. */
 const RESTART = { ms: 1000, slowAfter: 30, slowMs: 10_000 };
-/** A job that needs this many calls of Map, or entries in its journal, is going round in circles. */
-const MOST = { maps: 300, entries: 100_000, warnings: 3 };
+/** A job that needs this many calls of Map, or deeds, is going round in circles. */
+const MOST = { maps: 300, deeds: 100_000, warnings: 3 };
 
 /** One MapReduce job. It starts the processes as MIT's tester does, and injects a test's faults. */
 export class Job {
@@ -53,8 +53,9 @@ export class Job {
   /** The coordinator comes first. */
   readonly processes: Process[] = [];
   readonly listeners = new Map<string, Process>();
-  readonly journal: Entry[] = [];
-  readonly warnings = new Map<string, Sentence>();
+  /** What the processes have done. Tests aim their faults with this. */
+  readonly deeds: Deed[] = [];
+  readonly warnings = new Set<string>();
   /** The number of steps of each kind that workers have begun. */
   readonly counts: Partial<Record<Step['kind'], number>> = {};
   /** The functions that two workers have run at the same time. */
@@ -120,7 +121,9 @@ export class Job {
 
   /** Keeps a remark for the report of a failure. */
   warn(warning: Sentence): void {
-    if (this.warnings.size < MOST.warnings) this.warnings.set(String(warning), warning);
+    if (this.warnings.size >= MOST.warnings || this.warnings.has(String(warning))) return;
+    this.warnings.add(String(warning));
+    this.processes[0]?.context.peek?.({ kind: 'warning', text: warning });
   }
 
   /** A process is about to take a step. */
@@ -169,7 +172,7 @@ export class Job {
 
   async #supervise(): Promise<void> {
     const { world, counts } = this;
-    if ((counts.Map ?? 0) > MOST.maps || this.journal.length > MOST.entries) {
+    if ((counts.Map ?? 0) > MOST.maps || this.deeds.length > MOST.deeds) {
       const values = {
         maps: counts.Map ?? 0,
         inputs: this.folder.inputs.size,
@@ -177,7 +180,7 @@ export class Job {
         keys: this.folder.groups.size,
         opens: counts.open ?? 0,
       };
-      this.abort(broken('job completion/circles', values, { kind: 'liveness' }));
+      this.abort(broken('job completion/circles', values, { kind: 'liveness', lead: { kind: 'circles' } }));
     }
     // The user can crash a node from the page of a run.
     for (const process of this.running)
@@ -214,6 +217,7 @@ export class Job {
     await world.invoke(node, 'start', (context) => {
       const process = new Process(this, context, command);
       this.processes.push(process);
+      if (node === COORDINATOR) context.peek?.({ kind: 'job', inputs: Object.fromEntries(folder.inputs) });
       if (node !== COORDINATOR) this.#workers.set(node, process);
       context.host.clock.after(0, () => process.start());
     });

@@ -4,7 +4,7 @@ import { NOT_IMPLEMENTED } from '../../run/judging.ts';
 import { blockedGoroutines } from '../../run/stacks.ts';
 import type { Difference } from './folder.ts';
 import { COORDINATOR, type Job } from './job.ts';
-import { quoted } from './journal.ts';
+import { quoted, type WrongKey } from './steps.ts';
 import { broken, say } from './words.ts';
 
 /** Which of MIT's tests a job stands for. With `ours`, it has faults that MIT's tester doesn't inject. */
@@ -97,7 +97,7 @@ function unfinished(job: Job, limitMs: number, isAfterFault = false): Violation 
   const stack = job.running
     .flatMap((process) => blockedGoroutines(process.node, process.go.stacks()))
     .join('\n');
-  const facts = { kind: 'liveness', node: COORDINATOR } as const;
+  const facts = { kind: 'liveness', node: COORDINATOR, lead: difference && leadOf(job, difference) } as const;
   return { ...broken('job completion/late', { when, what }, facts), ...(stack === '' ? {} : { stack }) };
 }
 
@@ -106,16 +106,28 @@ function wrongOutput(job: Job, when: 'at exit' | 'at the end'): Violation | unde
   const difference = job.folder.difference();
   if (difference === undefined) return undefined;
   const what = describe(job, difference);
-  return broken(job.folder.isComplete ? 'leftover file/read' : `output/${when}`, { what });
+  return broken(
+    job.folder.isComplete ? 'leftover file/read' : `output/${when}`,
+    { what },
+    { lead: leadOf(job, difference) },
+  );
 }
 
 async function checkFirstExit(job: Job): Promise<void> {
   await job.world.sleep(LOOK_MS);
   checkCoordinator(job, 'early exit');
-  const [exit, difference] = [job.journal.find(({ kind }) => kind === 'exit'), job.folder.difference()];
+  const exits = job.processes.flatMap(({ node, end }) =>
+    end?.kind === 'exit' ? { node, atMs: end.atMs } : [],
+  );
+  const [exit] = exits.sort((a, b) => a.atMs - b.atMs);
+  const difference = job.folder.difference();
   if (exit === undefined || difference === undefined) return;
   const values = { node: exit.node, what: describe(job, difference) };
-  demand(job, job.tester.isStrict, broken('completion/exit', values, { events: [exit] }));
+  demand(
+    job,
+    job.tester.isStrict,
+    broken('completion/exit', values, { events: [exit], lead: leadOf(job, difference) }),
+  );
 }
 
 function checkCoordinator(job: Job, standard: Standard): void {
@@ -124,6 +136,15 @@ function checkCoordinator(job: Job, standard: Standard): void {
   const violation = broken('no crash/process', { node: COORDINATOR, what: end.text }, { kind: 'crash' });
   const counts = !job.folder.isComplete || (job.tester.isGoTest && standard !== 'ours');
   demand(job, counts, { ...violation, ...(panic && { stack: panic.stack }) });
+}
+
+function leadOf({ folder }: Job, { key, paths }: Difference): WrongKey {
+  return {
+    kind: 'key',
+    key,
+    paths: paths.map((path) => folder.nameOf(path)),
+    group: folder.groups.get(key) ?? [],
+  };
 }
 
 function describe(

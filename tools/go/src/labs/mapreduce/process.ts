@@ -7,7 +7,7 @@ import { INPUT, type Answer, type Output } from '../../run/protocol.ts';
 import { Calls } from './calls.ts';
 import { FileAccess } from './file-access.ts';
 import type { Fault, Job } from './job.ts';
-import { quoted, type Deed, type Entry, type Noted, type Step } from './journal.ts';
+import { quoted, type Deed, type Details, type Seen, type Step } from './steps.ts';
 import { broken, say } from './words.ts';
 
 /** The length of `callers` in guest/process. */
@@ -33,23 +33,24 @@ export interface Command {
 /** The coordinator or a worker, from its start to its exit. A node runs one process at a time. */
 export class Process {
   readonly job: Job;
-  readonly context: BootContext<Noted>;
+  readonly context: BootContext<Seen>;
   readonly command: Command;
   readonly node: NodeId;
   readonly calls = new Calls(this);
-  /** The latest call of Map or Reduce, and when it returns. */
-  task: Entry | undefined;
+  /** The latest call of Map or Reduce, its position among the job's deeds, and when it returns. */
+  task: Step | undefined;
+  taskIndex = -1;
   busyUntilMs = 0;
   /** The kind of the latest step, apart from writes, which may be a log's. */
   previous: Step['kind'] | undefined;
-  end: Entry | undefined;
+  end: (Deed & { readonly atMs: number }) | undefined;
   /** Set if Go's runtime has ended the process. */
   panic: { readonly error: string; readonly stack: string } | undefined;
   readonly go: Instance;
   readonly #files = new FileAccess(this);
   readonly #repeats = new Map<string, number>();
 
-  constructor(job: Job, context: BootContext<Noted>, command: Command) {
+  constructor(job: Job, context: BootContext<Seen>, command: Command) {
     this.job = job;
     this.context = context;
     this.command = command;
@@ -72,23 +73,28 @@ export class Process {
     return !this.go.isStopped;
   }
 
-  /** True if a failure will be explained. Only then does the journal keep data. */
-  get isInspected(): boolean {
-    return this.context.peek !== undefined;
-  }
-
   start(): void {
     this.go.start(this.command.pid);
     this.go.send(INPUT.main(this.command.role, 2 * this.context.host.random.integer(0, 2)));
   }
 
-  /** Adds an entry to the journal and the timeline. */
-  note(deed: Deed): Entry {
-    const { journal, world } = this.job;
-    const entry = { ...deed, node: this.node, pid: this.command.pid, atMs: world.now, task: this.task };
-    const index = journal.push(entry) - 1;
-    this.go.from(deed.lines ?? [], () => this.context.observe({ kind: 'noted', index, text: deed.text }));
-    return entry;
+  /** Adds a deed to the job's list, the timeline and the record. */
+  note(deed: Deed, lines: Question['lines'] = [], details: Details = {}): void {
+    const { context, job, command } = this;
+    const index = job.deeds.push(deed) - 1;
+    this.go.from(lines, () => {
+      context.observe({ kind: 'noted', index, text: deed.text });
+      const to = deed.to && job.folder.nameOf(deed.to);
+      context.peek?.({
+        ...deed,
+        ...details,
+        to,
+        kind: 'deed',
+        step: deed.kind,
+        pid: command.pid,
+        task: this.taskIndex,
+      });
+    });
   }
 
   /** Counts how often the process has done the same thing since its latest Map or Reduce. */
@@ -116,9 +122,11 @@ export class Process {
     if (fault === undefined) return ms === 0 ? act() : after(ms, act);
     // In an event of its own, a fault gets its own row and line in a report.
     after(0, () => {
-      const [where, place] = [this.#describe(step), { subject: step.kind, lines }];
-      if (fault.kind === 'crash') this.finish({ ...place, kind: 'crash', text: say('crashes', { where }) });
-      else this.note({ ...place, kind: 'stop', text: say(fault.kind, { where }) });
+      const where = this.#describe(step);
+      const subject = step.kind;
+      if (fault.kind === 'crash')
+        this.finish({ subject, kind: 'crash', text: say('crashes', { where }) }, lines);
+      else this.note({ subject, kind: 'stop', text: say(fault.kind, { where }) }, lines);
       this.job.inflict(this, fault, () => {
         this.note({ kind: 'resume', text: say('continues', {}) });
         after(ms, act);
@@ -127,9 +135,10 @@ export class Process {
   }
 
   /** Ends the process. Its other goroutines run to the end of the step, without any effect. */
-  finish(deed: Deed): void {
+  finish(deed: Deed, lines: Question['lines'] = []): void {
     if (!this.isRunning) return;
-    this.end = this.note(deed);
+    this.note(deed, lines);
+    this.end = { ...deed, atMs: this.job.world.now };
     this.go.stop();
     this.calls.disconnect();
   }
@@ -146,7 +155,7 @@ export class Process {
       line: Number(line),
     }));
     const what = say('dies', { error });
-    this.finish({ kind: 'exit', text: what, lines, isSuspect: true });
+    this.finish({ kind: 'exit', text: what, isSuspect: true }, lines);
     // MIT's tests survive a worker's panic. But these two are too expensive to repeat.
     if (error.startsWith(ENDLESS) || /^fatal error: .*out of memory/.test(error))
       this.job.abort(broken('no crash/process', { node: this.node, what }, { kind: 'crash' }), stack);
@@ -172,13 +181,13 @@ export class Process {
           this.#apply(topic, question),
         );
       case 'done':
-        return void this.note({ kind: 'done', text: say('done', {}) });
+        return this.note({ kind: 'done', text: say('done', {}) });
       case 'return':
         return this.finish({ kind: 'exit', text: say(`returns/${this.command.role}`, {}) });
       case 'exit': {
         const id = subject === '0' || this.go.lastLine === '' ? 'exits' : 'exits after';
         const text = say(id, { status: subject, line: quoted(this.go.lastLine) });
-        return this.finish({ kind: 'exit', text, lines, isSuspect: subject !== '0' });
+        return this.finish({ kind: 'exit', text, isSuspect: subject !== '0' }, lines);
       }
       default:
         return this.calls.ask(topic, question);
@@ -194,7 +203,9 @@ export class Process {
     const step = { kind, subject };
     const ms = this.job.timeFor(this, step);
     const text = say(kind, { argument: quoted(subject), count });
-    this.task = this.note({ ...step, text, lines, ...(this.isInspected ? { data: values } : {}) });
+    this.taskIndex = this.job.deeds.length;
+    this.note({ ...step, text }, lines, { values });
+    this.task = step;
     this.#repeats.clear();
     this.schedule(step, this.job.faultAt(this, step), lines, ms, () => question.answer({ data: result }));
   }

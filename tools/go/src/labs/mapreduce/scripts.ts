@@ -4,7 +4,7 @@ import { drawInputs, letters, wordCount } from './applications.ts';
 import { combined, CRASH, crashAtWorst, crashesEverywhere, crashOthers, drawnFaults } from './faults.ts';
 import { inAttempts, lateWorker, stall, type DrawnFault, type Phase } from './faults.ts';
 import type { Faults, Job, Setup } from './job.ts';
-import type { Step } from './journal.ts';
+import type { Step } from './steps.ts';
 import { demand, judge, type Standard } from './judge.ts';
 import type { TestName } from './parts.ts';
 import { broken } from './words.ts';
@@ -33,7 +33,13 @@ function parallelism(phase: Phase): Script {
     const takesMs: Setup['takesMs'] = ({ kind }) => (kind === phase ? stage.draw.integer(1000, 1005) : 1);
     const job = await run(stage, 'plain', { application: letters(10), workers: 2, takesMs });
     if (!job.overlaps.has(phase))
-      job.world.fail(broken('no parallelism/workers', { name: phase }, { kind: 'budget' }));
+      job.world.fail(
+        broken(
+          'no parallelism/workers',
+          { name: phase },
+          { kind: 'budget', lead: { kind: 'phase', name: phase } },
+        ),
+      );
   };
 }
 

@@ -22,8 +22,8 @@ const ENGLISH = {
     'The job keeps repeating its work. Workers have called Map {maps} times for {inputs} inputs, called ',
     'Reduce {reduces} times for {keys} keys, and opened files {opens} times.',
   ],
-  'output/at exit': 'The coordinator has exited. {what}',
-  'output/at the end': 'The job is over. {what}',
+  'output/at exit': 'The output is wrong when the coordinator exits. {what}',
+  'output/at the end': 'The output is wrong at the end of the job. {what}',
   'leftover file/read':
     "MIT's script reads every file whose name starts with mr-out, so give temporary files other names. {what}",
   'completion/exit': '{node} exited before the output was right. {what}',
@@ -82,32 +82,30 @@ const ENGLISH = {
   'gob/kept':
     "{field} kept its old value, because gob doesn't send a field that is zero. Use a new reply for each call.",
   'call failed': 'A call of {method} returned the error {error}.',
-  'story/at': 'At {at}, {node} {what}.',
-  'story/then': '{node} {what}.',
-  'story/place': '{what} ({place})',
-  'story/gap': '(Steps left out: {count}.)',
-  'story/file': 'The history of {name}:',
-  'story/never again': 'After that, no worker calls {name}({argument}) again.',
-  'story/assignment': 'That was its last RPC before the task.',
-  'story/late': '{node} continues after {time}.',
-  'story/call': 'At {at}, {node} calls {method} with {args}, and gets {reply}.',
-  'story/no reply': 'At {at}, {node} calls {method} with {args}, and gets no reply.',
-  'story/waits': 'At the end, {node} is at {place}.',
-  'story/last call': 'That was its last RPC.',
-  'trail/name': 'No input has that name. The coordinator got names such as {name}.',
-  'trail/contents': "Those aren't the contents of that file, which has {size} bytes.",
-  'trail/right values': 'Reduce got the right values for {key}.',
-  'trail/not written':
-    'Reduce got the right values for {key}, but no worker had written the result to a file.',
-  'trail/not mapped': 'Map was never called for {count} of the inputs, including {name}.',
-  'trail/not reduced': 'Map returned the key {key}, but Reduce was never called for it.',
-  'trail/no reduces': 'Map was called for every input, but Reduce was never called.',
-  'trail/values': 'It should get the values that Map returned for that key ({count} in all).',
-  'trail/value missing': 'It should get {count}. The value from {name} is missing.',
-  'trail/value repeated': 'It should get {count}. The value from {name} is there {times} times.',
+  deed: '{node} {what}',
+  'call closed': '{node} called {method}, but the other process had ended.',
+  'ended early': 'Before the job is over, {node} {what}.',
+  'never redone':
+    'The test stopped {node} during {name}({argument}), and no worker ever ran that task again.',
+  'data lost': 'A file loses data that is still needed: {node} {what}.',
+  'data lost in a crash': '{node} {what}, and is killed before it has written the data again.',
+  'wrong name': '{node} called Map with the name {name}, but the coordinator got names such as {example}.',
+  'wrong contents': "{node} called Map for {name} with something other than that file's {size} bytes.",
+  'input not mapped': 'No worker ever called Map for the input {name}.',
+  'no reduces': 'Map was called for every input, but no worker ever called Reduce.',
+  'key not reduced': 'Map returned the key {key}, but no worker ever called Reduce for it.',
+  'key not written': 'Map returned {key} for {name}, but that task wrote it to no file.',
+  'other values':
+    "Reduce got {count} values for {key}, which aren't the {expected} values that Map returned.",
+  'value missing': 'Reduce got {count} values for {key} instead of {expected}, without the one from {name}.',
+  'value repeated':
+    'Reduce got {count} values for {key} instead of {expected}, and the one from {name} more than once.',
+  'result not written': 'Reduce got the right values for {key}, but no worker wrote the result to a file.',
+  'result damaged':
+    "Reduce got the right values for {key}, but the output doesn't have its result exactly once.",
 } as const;
 
 /** The sentences about a MapReduce job in Go. */
 export const GO_MAPREDUCE = violations('go-mapreduce', ENGLISH, {}, PROPERTIES);
 
-export const { broken, say } = GO_MAPREDUCE;
+export const { broken, isAbout, say } = GO_MAPREDUCE;

@@ -2,10 +2,10 @@ import type { NodeId, RaftStatus } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { Command } from '../src/commands.ts';
-import type { Accepted } from '../src/driver.ts';
-import { UNKNOWN } from '../src/service.ts';
-import { say } from '../src/words.ts';
+import type { Command } from './commands.ts';
+import type { Accepted } from './driver.ts';
+import { UNKNOWN } from './service.ts';
+import { say } from './words.ts';
 import type { LogStall } from './leads.ts';
 
 /** How far a running, connected server has got, and what has happened to it. Times are virtual, in ms. */

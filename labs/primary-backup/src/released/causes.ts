@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
-import type { Caller } from '../src/call-log.ts';
+import type { Caller } from '../call-log.ts';
 
 /** Why something went wrong, and where the harness should look for more evidence. */
 export interface Cause extends Pick<Violation, 'lead'> {
@@ -22,3 +22,6 @@ export interface DeviceCauses {
   /** Says what became of a server's claim of an epoch. */
   describeClaim(caller: Caller, epoch: number): Sentence;
 }
+
+/** Adds nothing to a violation's message, because the explainers read these causes from the record. */
+export const EXPLAINED_LATER: MachineCauses = { whyBehind: () => ({ why: '' }), staleWrite: () => '' };

@@ -3,8 +3,8 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Lead, LostValue, Stall } from '@lockstep/test-harness/explain';
 import type { Occurrence } from '@lockstep/test-harness/suite';
-import type { Command } from '../src/commands.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { Command } from './commands.ts';
+import type { RaftSeen } from './seen.ts';
 
 /** A failed run of a replicated log. */
 export type LogRun = FailedRun<RaftSeen>;

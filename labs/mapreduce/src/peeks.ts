@@ -1,10 +1,11 @@
 import type { BootContext } from '@lockstep/test-harness/suite';
-import type { Posting } from '../src/job-board.ts';
-import type { Seen } from '../src/seen.ts';
+import type { Posting } from './job-board.ts';
+import type { Seen } from './seen.ts';
 
-/** What the picture needs and no judge does. */
+/** What the picture and the explainers need, and no judge does. */
 export type Peeked =
   | ({ readonly kind: 'posting' } & Pick<Posting, 'job' | 'app'>)
+  | { readonly kind: 'disk-lost'; readonly node: string }
   | { readonly kind: 'appending' | 'renaming'; readonly path: string };
 
 type Port = Readonly<Record<string, (args: never) => Promise<unknown>>>;

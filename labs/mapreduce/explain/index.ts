@@ -1,0 +1,81 @@
+/* This lab's explainers. */
+import {
+  describeCall,
+  describeMessage,
+  factsOf,
+  groupBy,
+  leadOf,
+  observationsOf,
+  restartOf,
+  slowRequest,
+} from '@lockstep/test-harness/explain';
+import type { Explainer, Finding } from '@lockstep/test-harness/explain';
+import { labelOf } from '@lockstep/test-harness/trace';
+import type { Peeked } from '../src/peeks.ts';
+import type { Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
+import { isAbout } from '../src/words.ts';
+import { damagedFile } from './files.ts';
+import { JobRecord, type Run } from './job.ts';
+import { wrongCounter, wrongOutput } from './output.ts';
+import { cutLine } from './records.ts';
+import { repeated, unfinished } from './unfinished.ts';
+
+/** Starts at whatever is wrong or missing in the last job. */
+function explainJob(run: Run): Finding[] {
+  const { violation } = run;
+  if (isAbout(violation, 'completion')) return lastCalls(run);
+  const posting = observationsOf(run, 'posting').at(-1);
+  if (posting === undefined) return [];
+  const job = new JobRecord(run, posting.seen);
+  const [output, counter] = [leadOf<WrongOutput>(run, 'output'), leadOf<WrongCounter>(run, 'counter')];
+  if (output !== undefined) return [wrongOutput(job, output) ?? {}];
+  if (counter !== undefined) return [wrongCounter(job, counter)];
+  if (isAbout(violation, 'whole records')) return cutLine(job);
+  if (labelOf(violation) === 'repeated work') return repeated(job);
+  const isStuck = isAbout(
+    violation,
+    'job completion',
+    'job failure',
+    'progress',
+    'bounded work',
+    'bounded traffic',
+  );
+  if (!isStuck && violation.kind !== 'crash') return [];
+  // Code that can't parse a file throws, gives up or tries forever.
+  const damage = damagedFile(
+    job,
+    job.files.filter(({ node }) => node),
+  );
+  return damage ? [damage] : isStuck ? unfinished(job) : [];
+}
+
+/** Shows the last call of each kind that a node had made or got when it declared the job over too early. */
+function lastCalls(run: Run): Finding[] {
+  const { node = '' } = run.violation;
+  const bootMs = restartOf(run, node)?.atMs ?? 0;
+  const own = factsOf(run, 'sent').filter(
+    (call) => (call.node === node || call.received?.node === node) && call.atMs >= bootMs,
+  );
+  const last = groupBy(own.toReversed(), ({ method }) => method).slice(0, 2);
+  return [
+    {
+      evidence: last.map(([call]) =>
+        call.node === node || !call.received
+          ? { at: call, sentence: describeCall(call) }
+          : { at: call.received, sentence: describeMessage(call.received) },
+      ),
+    },
+  ];
+}
+
+/** Times the last job, from its posting until the coordinator reports success. */
+const slowJob = slowRequest<Seen | Peeked>((run) => {
+  const fromMs = observationsOf(run, 'job-posted').at(-1)?.atMs ?? 0;
+  const end = observationsOf(run, 'progressed').find(
+    ({ atMs, seen }) => atMs > fromMs && seen.progress.state === 'succeeded',
+  );
+  return end === undefined ? [] : [{ fromMs, end }];
+});
+
+/** See `Lab.explainers`. */
+export const explainers: readonly Explainer<Seen | Peeked>[] = [explainJob, slowJob];

@@ -1,0 +1,114 @@
+/* Goes back from a wrong packet or disk write to the guest that produced it. */
+import { leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
+import type { MachineRecord } from '../judges/record.ts';
+import { isAbout } from '../src/words.ts';
+import { lastAcknowledgement, type Decision } from './channel.ts';
+import { copyOf, lastCall, machinesOf, row, victoryOf, type Run } from './service.ts';
+import { say } from './words.ts';
+
+/** The violation is about one of the guest's packets. */
+interface WrongPacket extends Lead {
+  readonly kind: 'packet';
+  readonly number: number;
+  /** True if a message from the server that is live now could have acknowledged it before it went out. */
+  readonly isAcknowledged?: boolean;
+}
+
+/** Explains a violation about a packet, or about the Output Rule. */
+export function wrongPacket(run: Run): Finding[] {
+  const early = leadOf<Decision>(run, 'unacknowledged');
+  if (early !== undefined) {
+    const arrival = row({ atMs: early.sinceMs ?? 0 }, say('request arrived', { node: early.node }));
+    return [{ evidence: [arrival, ...lastAcknowledgement(run, early)] }];
+  }
+  const lead = leadOf<WrongPacket>(run, 'packet');
+  const machines = lead === undefined ? [] : machinesOf(run);
+  const live = machines.find(({ part }) => part === 'live');
+  if (lead === undefined || live === undefined) return [];
+  const { number } = lead;
+  const made = observationsOf(run, 'output-made').filter(({ seen }) => seen.number === number);
+  const sent = observationsOf(run, 'sent').filter(({ seen }) => seen.number === number);
+  const life = [
+    ...made.slice(-3).map((at) => row(at, say('made', { node: at.node, number, count: at.seen.count }))),
+    ...sent.slice(0, 1).map(({ seen }) => lastCall(run, seen.server, 'network.send', number, sent[0]?.atMs)),
+    ...copyOf(run, live).filter(() => (live.copy?.restoredMs ?? 0) >= (made[0]?.atMs ?? 0)),
+    victoryOf(run, live),
+  ];
+  if (isAbout(run.violation, 'no packet twice')) return [{ evidence: life }];
+  const { evidence = [], ...finding } = isAbout(run.violation, 'no packet lost')
+    ? neverSent(run, number, live, machines)
+    : deadBranch(run, lead, live);
+  return [{ ...finding, evidence: [...life, ...evidence] }];
+}
+
+function neverSent(
+  run: Run,
+  number: number,
+  live: MachineRecord,
+  machines: readonly MachineRecord[],
+): Finding {
+  const senders = machines.filter(({ lives, outputs }) => lives > 0 && outputs.has(number));
+  const evidence = senders.map(({ node }) => lastCall(run, node, 'network.send', number));
+  const values = { number, live: live.node };
+  if (live.copy !== undefined && number <= live.copy.outputs)
+    return { summary: say('lost in a copy', values), evidence, rule: say('rule/unsent', {}) };
+  if (live.model === undefined || live.model.outputs.get(number) !== live.outputs.get(number))
+    return { summary: say('never sent', values), evidence };
+  return { summary: say('lost in a takeover', values), evidence, rule: say('rule/keep', {}) };
+}
+
+/** Explains a packet that went out, although the live machine doesn't produce it. */
+function deadBranch(run: Run, { number, isAcknowledged }: WrongPacket, live: MachineRecord): Finding {
+  const sent = observationsOf(run, 'sent').find(({ seen }) => seen.number === number);
+  const from = sent?.seen.server;
+  const made = observationsOf(run, 'output-made').findLast(
+    ({ node, seen }) => node === from && seen.packet === sent?.seen.packet && seen.number === number,
+  );
+  if (sent === undefined || made === undefined || made.node === live.node) return {};
+  const values = { number, from: made.node, live: live.node, due: made.seen.count };
+  if (sent.atMs > live.liveSinceMs) {
+    const epoch = observationsOf(run, 'won').at(-1)?.seen.epoch ?? 0;
+    const evidence = [lastCall(run, made.node, 'storage.testAndSet', epoch)];
+    return { summary: say('sent by a past primary', values), evidence, rule: say('rule/alone', {}) };
+  }
+  const evidence = lastAcknowledgement(run, {
+    kind: 'unacknowledged',
+    node: made.node,
+    atMs: sent.atMs,
+    sinceMs: made.atMs,
+  });
+  if (isAcknowledged !== true) {
+    const rule = say(live.copy === undefined ? 'rule/output' : 'rule/output or promotion', {});
+    return { summary: say('unacknowledged', values), evidence, rule };
+  }
+  const { announced, ownSince = live.count } = live;
+  const address = row(announced, say('announced', { node: live.node, count: announced?.count ?? 0 }));
+  const summary = say('left the log', { ...values, count: ownSince });
+  return { summary, evidence: [...evidence, address], rule: say('rule/drain', {}) };
+}
+
+/** Finds a write that replaced the data of a later one. */
+export function staleWrite(run: Run): Finding[] {
+  if (!isAbout(run.violation, 'one disk')) return [];
+  const newest = new Map<number, { readonly id: number; readonly atMs: number; readonly node: string }>();
+  for (const { atMs, seen } of observationsOf(run, 'disk-done')) {
+    const { server: node, request, completion } = seen;
+    const { id, operation, sector } = request;
+    if (operation === 'read' || !completion.ok) continue;
+    const newer = newest.get(sector) ?? { id, atMs, node };
+    newest.set(sector, { id, atMs, node });
+    if (newer.id <= id) continue;
+    const evidence = [
+      lastCall(run, newer.node, 'storage.execute', newer.id, newer.atMs),
+      lastCall(run, node, 'storage.execute', id, atMs),
+    ];
+    return [
+      {
+        summary: say('stale write', { node, id, sector, newer: newer.id }),
+        evidence,
+        rule: say('rule/reissue', {}),
+      },
+    ];
+  }
+  return [];
+}

@@ -1,0 +1,112 @@
+/* Goes back from a machine that diverges or lags behind to the input that it lacks. */
+import { leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
+import type { Sentence } from '@lockstep/test-harness/suite';
+import type { MachineRecord, Recorded } from '../judges/record.ts';
+import { nameOfInput } from '../src/input-names.ts';
+import { deliveryOf } from './channel.ts';
+import { copyOf, machinesOf, row, victoryOf, type Run } from './service.ts';
+import { say } from './words.ts';
+
+/** A machine's latest input isn't the one that its log has next. */
+interface WrongInput extends Lead {
+  readonly kind: 'wrong input';
+}
+
+/** Explains a wrong input, a rejected input, or a backup in a different state. */
+export function divergence(run: Run): Finding[] {
+  const [rejected] = observationsOf(run, 'rejected');
+  const { node = rejected?.node, kind } = run.violation;
+  const machines = machinesOf(run);
+  const machine = machines.findLast((one) => one.node === node);
+  if (machine === undefined || kind === 'liveness') return [];
+  if (leadOf<WrongInput>(run, 'wrong input') !== undefined) return wrongInput(run, machine, machines);
+  const due = machine.part === 'follower' ? machine.model?.inputs[machine.inputs.length] : undefined;
+  if (due === undefined || due.count > machine.count) return [];
+  if (rejected !== undefined)
+    return rejected.seen.input === due.input.kind ? [] : [missed(run, machine, due)];
+  return due.count < machine.count ? [missed(run, machine, due, 'ran past')] : [];
+}
+
+function wrongInput(run: Run, machine: MachineRecord, machines: readonly MachineRecord[]): Finding[] {
+  const { node, inputs, model, part } = machine;
+  const made = inputs.at(-1);
+  const [due, ...later] = model?.inputs.slice(inputs.length - 1) ?? [];
+  if (made === undefined) return [];
+  const values = { node, what: nameOfInput(made.input), count: made.count };
+  const isSame = (other: Recorded): boolean => contentOf(other) === contentOf(made);
+  const origin = (matches: (input: Recorded) => boolean): Finding[] => {
+    const again = inputs.slice(0, -1).findLast(matches);
+    if (again !== undefined)
+      return [{ summary: say('injected twice', values), evidence: [injection(run, again)] }];
+    const others = machines.filter((one) => one !== machine && one.lives > 0);
+    const old = others
+      .flatMap((one) => one.inputs.filter(({ key }, i) => model?.inputs[i]?.key !== key))
+      .find(matches);
+    const summary = say('from an old log', { ...values, former: old?.node ?? '' });
+    return old === undefined ? [] : [{ summary, evidence: [injection(run, old), ...copyOf(run, machine)] }];
+  };
+  // Clients retry, so equal contents prove less than the very same instruction. Timer interrupts all look alike.
+  const exact = made.input.kind === 'timer' ? [] : origin(({ key }) => key === made.key);
+  if (exact.length > 0) return exact;
+  if (due !== undefined && !isSame(due) && later.some(isSame)) {
+    const { evidence = [], ...finding } = missed(run, machine, due);
+    return [{ ...finding, evidence: [...evidence, victoryOf(run, machine)] }];
+  }
+  if (part !== 'follower') return [];
+  if (due === undefined) return made.input.kind === 'timer' ? [] : origin(isSame);
+  if (isSame(due) && made.count > due.count) return [missed(run, machine, due, 'ran past')];
+  const evidence = [injection(run, due)];
+  if (isSame(due))
+    return [
+      { summary: say('too early', { ...values, due: due.count }), evidence, rule: say('rule/position', {}) },
+    ];
+  return [
+    {
+      summary: say('other input', { ...values, other: nameOfInput(due.input), primary: due.node }),
+      evidence,
+    },
+  ];
+}
+
+/** Explains a backup that has stopped before the primary's position. */
+export function lag(run: Run, backup: MachineRecord): Finding {
+  const { node, count, inputs, model } = backup;
+  const due = model?.inputs[inputs.length];
+  if (due !== undefined) return missed(run, backup, due, due.count > count ? 'stopped before' : 'never got');
+  const ran = observationsOf(run, 'ran').findLast((fact) => fact.node === node);
+  const last = inputs.at(-1);
+  return {
+    summary: say('not run further', { node, count }),
+    evidence: [last && injection(run, last), row(ran, say('ran', { node, count }))],
+  };
+}
+
+function missed(
+  run: Run,
+  machine: MachineRecord,
+  due: Recorded,
+  id: 'never got' | 'ran past' | 'stopped before' = 'never got',
+): Finding {
+  const { node, count, copy } = machine;
+  const summary = say(id, { node, count, what: nameOfInput(due.input), primary: due.node, due: due.count });
+  const isDuringCopy = copy !== undefined && due.atMs <= copy.restoredMs;
+  const way = isDuringCopy ? copyOf(run, machine) : deliveryOf(run, due, node);
+  const rule: Sentence | undefined = id === 'ran past' ? say('rule/whole log', {}) : undefined;
+  return {
+    summary,
+    evidence: [injection(run, due), ...way],
+    rule: isDuringCopy ? say('rule/copy', {}) : rule,
+  };
+}
+
+function injection(run: Run, { node, atMs, count, input }: Recorded): ReturnType<typeof row> {
+  const at = observationsOf(run, 'input').find(
+    (one) => one.node === node && one.atMs === atMs && one.seen.count === count,
+  );
+  return row(at, say('injected', { node, what: nameOfInput(input), count }));
+}
+
+/** A key is the count, a colon and the input. */
+function contentOf({ key }: Recorded): string {
+  return key.slice(key.indexOf(':'));
+}

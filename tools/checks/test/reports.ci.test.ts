@@ -1,0 +1,83 @@
+import { describeFailure } from '@lockstep/test-harness/trace';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { runRecorded } from '../../cli/src/replay/run-again.ts';
+import { findLab } from '../../cli/src/shared/choose.ts';
+import { engine } from '../../cli/src/shared/harness.ts';
+import { loadImplementation } from '../../cli/src/shared/load.ts';
+import { readLessons, withMistake } from '../src/solutions/lessons.ts';
+
+const labs = await engine.discoverLabs();
+
+/** A mistake in a worked solution or a bug of the catalogue, the test that it fails, and what its report must say. */
+type Case = [mistake: string, test: string, report: RegExp];
+
+/** Returns the summary, the rows and the rule, one on each line. */
+async function reportOn(id: string, [name, testId]: Case): Promise<string> {
+  const lab = findLab(labs, id);
+  const impl = mkdtempSync(join(tmpdir(), 'lockstep-mistake-'));
+  onTestFinished(() => rmSync(impl, { recursive: true }));
+  const [files] = readLessons(lab).lessons.flatMap((lesson) =>
+    lesson.mistakes.filter(({ id: own }) => own === name).map((mistake) => withMistake(lesson, mistake)),
+  );
+  for (const [path, text] of Object.entries(files ?? {})) writeFileSync(join(impl, path), text);
+  const source = files === undefined ? { patch: join(lab.folder, 'bugs', `${name}.json`) } : { impl };
+  const loaded = await loadImplementation(labs, lab, source);
+  const { verdict } = (await runRecorded(loaded, { test: `${id}/${testId}`, seed: '1' })) ?? {};
+  if (verdict?.status !== 'fail') return 'passes';
+  const { summary, rows, rule } = describeFailure({ verdict, seed: '1' });
+  return [summary, ...rows.map(({ text }) => text), rule].join('\n');
+}
+
+/** The first two cases of each lab run in CI. */
+const CASES: Readonly<Record<string, readonly Case[]>> = {
+  mapreduce: [
+    [
+      'files-named-after-task',
+      'A/crash',
+      /^The file "out-1\/tmp-1" mixes two attempts[^]*append.*files\.ts:\d+/,
+    ],
+    [
+      'split-starts-mid-line',
+      'A/word-count',
+      /only a part of line 26 of in\/0[^]*cut at byte 600\.\nA whole line/,
+    ],
+    ['first-line-dropped', 'A/splits', /^No worker called map for line 9 of in\/1[^]*where its split starts/],
+    ['no-heartbeats', 'A/job-count', /^After it got map 0, n4 sent nothing for the whole worker timeout/],
+    ['restart-unnoticed', 'A/crash', /^n3 crashed before map 0, attempt 1 was done/],
+    [
+      'gives-up-at-once',
+      'B/short-break',
+      /^The task map 0 ran again[^]*finished map tasks dropped from 8 to 5/,
+    ],
+    ['ignores-reports', 'B/workers-apart', /^n\d keeps calling n1[^]*nothing arrived/],
+    [
+      'merges-in-default-order',
+      'C/partition-and-order',
+      /which is the wrong order[^]*has a compare function/,
+    ],
+    ['counters-lost-with-output', 'B/lost-after-fetch', /^The counter "records" is 17[^]*counter went from/],
+    ['exits-when-idle', 'A/map-parallelism', /and got \{kind: "wait"\}/],
+  ],
+  'primary-backup': [
+    [
+      'one-run-per-entry',
+      'A/inputs',
+      /^n2 injected the timer interrupt at instruction \d+, but the primary did so only/,
+    ],
+    ['early-entries-dropped', 'A/reordered', /^The guest on n2 stopped[^]*got a later request first/],
+    ['heartbeats-ignored', 'B/claim', /^n2 gave up on n1 after 19.9 ms without a message/],
+    ['log-not-drained', 'B/own-entry', /after hearing from n2, but n2 took over at instruction \d+/],
+    ['held-outputs-forgotten', 'C/held-outputs', /n1 won epoch 2[^]*never called network.send for number 1/],
+    ['reads-not-reissued', 'C/reads-pending', /disk read 5[^]*n2 never called storage.execute for number 5/],
+  ],
+};
+
+describe.each(Object.entries(CASES))('the report on a mistake in %s', (id, cases) => {
+  for (const [i, one] of cases.entries())
+    test(`goes back to its cause: ${one[0]}`, { tags: i < 2 ? [] : ['full'] }, async () => {
+      expect(await reportOn(id, one)).toMatch(one[2]);
+    });
+});
