@@ -152,6 +152,7 @@ it.each([
   ],
   [['func (r *Raft) apply() {', '\ti := r.applied - r.base', '\tsend(r.log[i], "a.b")'], 'log applied base'],
   [['\ti := r.applied', 'func (r *Raft) at(i int) Entry {', '\treturn r.log[i]'], 'log'],
+  [['\tif r.commit > len(r.log) {', '\t\tpanic("gap")'], 'commit log'],
   [['for (const id of this.#ids) {', 'this.sessions.get(id).close();'], 'sessions ids'],
 ])('the last of the lines %j reads the fields "%s"', (lines, fields) => {
   expect(fieldsReadAt({ textOf: (id) => lines[id] ?? '' }, lines.length - 1).join(' ')).toBe(fields);
@@ -161,6 +162,7 @@ it.each([
   ['this.log.length = 3;', 'shrank'],
   ['delete this.state.log[3];', 'shrank'],
   ['this.log = this.log.slice(2);', 'shrank'],
+  ['follower.log ??= other;', 'changed'],
   ['this.log.push(entry);', 'changed'],
   ['this.#log[i].term += 1;', 'changed'],
   ['if (this.log[i] === entry) this.logBytes = 0;', undefined],

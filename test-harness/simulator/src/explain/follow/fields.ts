@@ -7,7 +7,8 @@ const MAX_LINES_BACK = 25;
 /** Returns the fields that a line reads, itself or through the variables that the lines above it have declared. */
 export function fieldsReadAt(index: Pick<LineIndex, 'textOf'>, line: number): string[] {
   const codeOf = (id: number): string => index.textOf(id).replace(/(["'`]).*?\1|\/\/.*/g, '');
-  let code = codeOf(line);
+  // A line that throws reads what its condition reads.
+  let code = codeOf(line) + (/^\s*if\b/.test(codeOf(line - 1)) ? codeOf(line - 1) : '');
   const variablesIn = (text: string): string[] => text.match(/(?<![.\w#])[A-Za-z_]\w*/g) ?? [];
   const unknown = new Set(variablesIn(code));
   for (
@@ -31,9 +32,9 @@ export function fieldsReadAt(index: Pick<LineIndex, 'textOf'>, line: number): st
 
 const KEYWORDS = ['for', 'if', 'const', 'let', '_'];
 
-/** Says whether a line of TypeScript removes something from a field of `this`, or changes it in another way. */
+/** Says whether a line of TypeScript removes something from a field, or changes it in another way. */
 export function changeMadeBy(code: string, name: string): 'shrank' | 'changed' | undefined {
-  const field = `this(?:\\.#?\\w+)*\\.#?${name}\\b`;
+  const field = `\\w+(?:\\.#?\\w+)*\\.#?${name}\\b`;
   const emptied = / = (?:undefined|new |\[\]|\{\}|.*\.(?:slice|filter)\()/.source;
   const removal = `delete ${field}|${field}(?:\\.(?:delete|clear|splice|pop|shift)\\(|\\.length -?= |${emptied})`;
   const update = /\.(?:push|unshift|set|add)\(|\+\+|--| (?:[-+]|\?\?|\|\|)?= /.source;
