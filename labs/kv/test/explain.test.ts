@@ -59,7 +59,6 @@ class Story {
   }
 
   explain(violation: object = {}, endMs = this.facts.length - 1): string {
-    // A judge points at the last result.
     const run = {
       facts: this.facts,
       endMs,
@@ -149,6 +148,18 @@ describe('a wrong result', () => {
     story.run(append('<a>'), 1);
     story.call(get, 'n2').end({ value: '', version: 0 });
     expect(story.explain()).toContain('n2 had applied the log only up to index 0');
+  });
+
+  it('shows a change of leader while a request waited, even without a log to read', () => {
+    const story = new Story();
+    story.see('n1', { kind: 'status', term: 1, isLeader: true });
+    const read = story.call(get);
+    story.see('n2', { kind: 'status', term: 2, isLeader: true });
+    story.see('n1', { kind: 'status', term: 2, isLeader: false });
+    read.end({ value: '<a>', version: 1 });
+    expect(story.explain()).toMatch(
+      /^n1 received c1's get\("k"\) in term 1.*\nn2 became the leader of term 2/,
+    );
   });
 
   it('says that a later leader reused the index of an acknowledged write', () => {

@@ -13,18 +13,18 @@ test("replies that are still in flight on a slow link don't count as idle traffi
 });
 
 test.each<[name: string, clue: RegExp, marked: number[]]>([
-  ['dynamo-1', /n2 dropped <v7\S+ from its disk by overwriting "k0"/, []],
+  ['dynamo-1', /n2 dropped v7 from its disk by overwriting "k0"/, []],
   ['mapreduce-1', /"records" is 0.* 0 of 3 done/, []],
   ['mapreduce-3', /sent nothing for 100 ms\. Check the gaps/, []],
   ['paxos-1', /n1 sent it nothing else in that time/, []],
-  ['paxos-5', /100 raft.accept calls from n3 to n2 .*first: 28.*acceptedUpTo: 0/, []],
-  ['paxos-7', /n2 waited for a 100 ms timer/, [209]],
+  ['paxos-5', /raft.accept {ballot: 6, first: 28.*acceptedUpTo: 0.*100 such calls/, []],
+  ['paxos-7', /went to a timer on n2 \(paxos.ts:209\)/, []],
   ['primary-backup-1', /took 147 packets .* maxWaitingPackets is 64/, []],
-  ['primary-backup-3', /← channel.ts:37.*not a backup|not a backup.*← channel.ts:37/, [41]],
+  ['primary-backup-3', /not a backup.*← channel.ts:37/, [41]],
   ['primary-backup-5', /must tell its backup which packets have gone out/, []],
   ['shardkv-1', /moves 8 shards, although 4 would be enough/, []],
   ['zab-3', /applies "30" at index 2, but only n2, n3/, []],
-  ['zab-9', /raft.newLeader {epoch: 7, after: 0.*matching: 0/, []],
+  ['zab-9', /matching: 0.*raft.newLeader {epoch: 7, after: 0/, []],
 ])(
   'the report on %s has its clue, and marks no innocent line',
   { tags: 'full' },

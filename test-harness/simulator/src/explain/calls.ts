@@ -96,9 +96,8 @@ export function settledCalls(calls: readonly Sent[], fromMs: number, toMs: numbe
 /** Returns a key that is equal for calls with the same method, line and kind of outcome. */
 export function kindOfCall(call: Sent): string {
   const { lines, reply } = call;
-  const answer =
-    fateOf(call) === 'answered' ? [reply?.error ?? shapeOf(reply?.value), reply?.lines?.[0]?.id] : [];
-  return [methodOf(call), lines?.[0]?.id, fateOf(call), ...answer].join();
+  const answer = reply && [reply.error ?? shapeOf(reply.value), reply.lines?.[0]?.id];
+  return [methodOf(call), lines?.[0]?.id, fateOf(call), answer].join();
 }
 
 /** Groups calls by method, line and the kind of their outcome, most frequent first. */

@@ -9,9 +9,14 @@ import { factsOf, roleAt, rolesOf, type Facts, type Role } from './facts.ts';
 
 type Moment = Pick<Stamp, 'node' | 'atMs'>;
 
-/** Returns the election in which another server of the group had already won a later term. */
-export function successorOf(run: Facts, group: readonly NodeId[], { node, atMs }: Moment): Role | undefined {
-  const { term = Infinity } = roleAt(run, node, atMs) ?? {};
+/** Returns the election in which another server of the group had won a later term than that of `sinceMs`. */
+export function successorOf(
+  run: Facts,
+  group: readonly NodeId[],
+  { node, atMs }: Moment,
+  sinceMs = atMs,
+): Role | undefined {
+  const { term = Infinity } = roleAt(run, node, sinceMs) ?? {};
   return group
     .flatMap((one) => rolesOf(run).get(one) ?? [])
     .sort((a, b) => a.atMs - b.atMs)

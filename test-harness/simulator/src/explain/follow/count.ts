@@ -1,7 +1,14 @@
 /* Splits a count that exceeded its bound by sender, line and outcome. */
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Amount } from '../../suite/verdict.ts';
-import { OMITTED, type Fact, type Replied, type Sent, type Wrote } from '../../trace/record.ts';
+import {
+  OMITTED,
+  type Fact,
+  type Replied,
+  type Returned,
+  type Sent,
+  type Wrote,
+} from '../../trace/record.ts';
 import { describeKind, fateOf, kindOfCall, methodOf, requestOf, sendersOf } from '../calls.ts';
 import { factsOf, leadOf, listNodes } from '../facts.ts';
 import { kindsOfKeys, largestFirst, largestPart, sumOf } from '../shares.ts';
@@ -112,18 +119,18 @@ function splitCalls(
     const count = same.filter((call) => earlier.has(call)).length;
     const size = isBySize ? [say('size', { bytes: sumOf(same, weigh) })] : [];
     const notes = count > 0 ? [...size, say('repeats', { count })] : size;
-    return i > 0 && shareOf(same) < MIN_SHARE
-      ? []
-      : { at: same[0], sentence: describeKind(run, same, notes) };
+    // The example stands for a single call.
+    const isShown = i === 0 ? same.length > 1 : shareOf(same) >= MIN_SHARE;
+    return isShown ? { at: same[0], sentence: describeKind(run, same, notes) } : [];
   });
   const typical = describeTypical(run, kinds[0] ?? [], isBySize);
   const [repeats] = largestFirst(isBySize ? [...earlier.keys()] : retriesIn(earlier), methodOf, weigh);
-  if (repeats === undefined || shareOf(repeats) < MIN_REPEATED) return { evidence: [...rows, typical] };
+  if (repeats === undefined || shareOf(repeats) < MIN_REPEATED) return { evidence: [...rows, ...typical] };
   const method = methodOf(repeats[0]);
   const { length: total } = own.filter((call) => methodOf(call) === method);
   const from = listNodes(repeats.map(({ node }) => node)).slice(0, 5);
   const summary = say(isBySize ? 'repeated' : 'retried', { count: repeats.length, total, method, from });
-  return { summary, evidence: [...rows, isBySize && typical] };
+  return { summary, evidence: isBySize ? [...rows, ...typical] : rows };
 }
 
 /** Returns the repeats of requests that got a different answer in the end. Heartbeats and polls don't. */
@@ -154,17 +161,22 @@ function earlierCopies(calls: readonly Sent[]): Map<Sent, Sent> {
 }
 
 /** Shows what made a node send a typical call, and which of its fields is large. */
-function describeTypical(
-  run: FailedRun<unknown>,
-  calls: readonly Sent[],
-  isBySize: boolean,
-): Evidence | undefined {
+function describeTypical(run: FailedRun<unknown>, calls: readonly Sent[], isBySize: boolean): Evidence[] {
   const sizeOf = ({ bytes, reply }: Sent): number => bytes + (reply?.bytes ?? 0);
   const meanBytes = isBySize ? sumOf(calls, sizeOf) / calls.length : 0;
   const large = calls.filter((one) => sizeOf(one) >= meanBytes);
   const call = large[large.length >> 1];
-  if (call === undefined) return undefined;
+  if (call === undefined) return [];
   const { bytes, value } = call.reply !== undefined && call.reply.bytes > call.bytes ? call.reply : call;
   const size = isBySize ? say('typical size', { bytes, part: largestPart(value) }) : '';
-  return stepOf(run, call, say('example', { from: call.node, to: call.to, request: requestOf(call), size }));
+  const row = stepOf(
+    run,
+    call,
+    say('example', { from: call.node, to: call.to, request: requestOf(call), size }),
+  );
+  // The receiver's previous reply shows why so much was sent.
+  const isBefore = (one: Returned): boolean =>
+    one.node === call.node && one.call.to === call.to && one.atMs <= call.atMs;
+  const at = isBySize ? factsOf(run, 'returned').findLast(isBefore) : undefined;
+  return at === undefined ? [row] : [{ at, sentence: describeKind(run, [at.call]) }, row];
 }

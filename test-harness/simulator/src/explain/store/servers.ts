@@ -49,12 +49,17 @@ export function explainAnswer(
     return { summary: isProven ? summary : undefined, evidence: [...evidence, reply] };
   }
   const isLeased = seenIn(during, 'lease').length > 0;
-  if (!isLeased && (received.atMs < atMs || seenIn(during, 'read index').length > 0))
-    return { evidence: [reply] };
-  const won = successorOf(store.run, group, answer);
+  const won = successorOf(store.run, group, answer, received.atMs);
+  const elected = won && noteAt(won, say('elected', { node: won.node, term: won.term }));
+  if (!isLeased && (received.atMs < atMs || seenIn(during, 'read index').length > 0)) {
+    const { term = 0 } = roleAt(store.run, node, received.atMs) ?? {};
+    return {
+      evidence: [won && noteAt(received, say('accepted', { node, operation, term })), elected, reply],
+    };
+  }
   const last = isLeased ? won && lastConfirmation(store.run, group, answer) : undefined;
   const evidence = [
-    won && noteAt(won, say('elected', { node: won.node, term: won.term })),
+    elected,
     last && noteAt(answer, say('old lease', { node, age: formatMs(atMs - last.call.atMs) })),
     reply,
     !isLeased && noteAt(answer, say('at once', {})),

@@ -22,6 +22,7 @@ export const STORE = sentences('store', {
   // The server that answered.
   replied: '{node} answered {operation} with {reply}.',
   unanswered: '{operation} returned, although no reply had just arrived.',
+  accepted: '{node} received {operation} in term {term}, and kept it waiting.',
   started: 'start() on {node} put {operation} at index {index}, in term {term}.',
   'started another': 'start() on {node} put another command at index {index}, in term {term}.',
   'applied up to': '{node} had applied the log only up to index {applied}.',

@@ -2,6 +2,7 @@ import {
   factsOf,
   fieldsOf,
   findAnomaly,
+  fingerprint,
   historyOf,
   holdersAt,
   movesOf,
@@ -18,40 +19,30 @@ import { GO, say } from '../../run/words.ts';
 import { describeCall, MAYBE } from './clerks.ts';
 import type { StoreRun as GoStoreRun } from './run.ts';
 
-/** A Go server's applyCh is out of our sight, so this follows a missing or repeated write through the Persisters. */
+/** A Go server's applyCh is out of our sight, so this follows a wrong write through Persisters and snapshots. */
 export function savedEntries(run: FailedRun): Finding[] {
   const store = new StoreRun(run, [run.servers]);
-  const { key = '', operation, missed, repeated = missed } = findAnomaly(store) ?? {};
+  const { key = '', operation, missed, repeated } = findAnomaly(store) ?? {};
+  const write = missed ?? repeated;
   const answer = store.answerAt(operation?.returned);
-  if (repeated === undefined || answer === undefined || valueOf(repeated, key) === '') return [];
-  const value = valueOf(repeated, key);
-  const node = store.answerAt(repeated.returned)?.node ?? answer.node;
-  const only = (fact: Fact<unknown>): boolean =>
-    fact.kind === 'wrote' && [node, answer.node].includes(fact.node);
-  const [history] = historyOf(run, value, { only, untilMs: answer.atMs, most: 3 });
-  const snapshot = factsOf(run, 'received').findLast(
-    (one) =>
-      one.node === answer.node &&
-      /snap/i.test(one.call.method) &&
-      one.atMs > repeated.called.atMs &&
-      one.atMs <= answer.atMs,
-  );
-  const boot = restartOf(run, answer.node, repeated.called.atMs, answer.atMs);
-  const evidence = [
-    ...(history?.evidence ?? []),
-    snapshot && noteAt(snapshot, say('snapshot arrived', { node: answer.node, from: snapshot.call.node })),
-    boot && noteAt(boot, say('restarted', { node: answer.node })),
-  ];
+  if (write === undefined || answer === undefined || valueOf(write, key) === '') return [];
+  const { node, atMs: untilMs } = answer;
   // A snapshot also drops an entry, but only one that a majority has stored.
-  const moves = movesOf(run, value);
-  const drop = moves.find(
-    (move) => move.isDrop && move.node === node && move.write.during?.kind === 'received',
-  );
+  const moves = movesOf(run, valueOf(write, key));
   const wasRare = moves.every(({ atMs }) => 2 * holdersAt(moves, atMs).length < run.servers.length);
-  const isReplaced = missed !== undefined && drop !== undefined && wasRare;
-  return [
-    { summary: isReplaced ? say('write replaced', { node, write: nameOf(missed) }) : undefined, evidence },
-  ];
+  const drop = moves.find((move) => move.isDrop && move.node === store.answerAt(write.returned)?.node);
+  if (missed !== undefined && wasRare && drop !== undefined) {
+    const only = (fact: Fact<unknown>): boolean => fact.kind === 'wrote' && fact.node === drop.node;
+    const summary = say('write replaced', { node: drop.node, write: nameOf(write) });
+    return [{ summary }, ...historyOf(run, valueOf(write, key), { only, untilMs, most: 2 })];
+  }
+  const arrivals = factsOf(run, 'received').filter((one) => one.node === node && one.atMs <= untilMs);
+  const snapshot = arrivals.findLast(
+    ({ call, atMs }) => /snap/i.test(call.method) && atMs > write.called.atMs,
+  );
+  const boot = restartOf(run, node, write.called.atMs, untilMs);
+  const installed = snapshot && noteAt(snapshot, say('snapshot arrived', { node, from: snapshot.call.node }));
+  return [{ evidence: [installed, boot && noteAt(boot, say('restarted', { node }))] }];
 }
 
 /** Finds a Put in the violation that was rejected, although it was read, or no other Put used its version. */
@@ -62,15 +53,18 @@ export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
     puts.flatMap(({ key, version, error }) => (['OK', MAYBE].includes(error) ? `${version} ${key}` : [])),
   );
   const store = new StoreRun(run, [run.servers]);
-  const read = new Set(
-    store.operations.map(({ output }) => typeof output === 'object' && 'value' in output && output.value),
-  );
   for (const named of namedOperations(store).filter(({ output }) => output === false)) {
-    const put = puts.find(({ key, value }) => value === valueOf(named, key));
-    if (put === undefined || (used.has(`${put.version} ${put.key}`) && !read.has(put.value))) continue;
+    const { input } = named;
+    const put = puts.find(
+      (one) => input.op === 'put-if' && one.value === input.value && one.version === input.version,
+    );
+    if (put === undefined) continue;
     const operation = describeCall(put);
+    const entry = fingerprint({ value: put.value, version: put.version + 1 });
+    const wasRead = store.operations.some(({ output }) => fingerprint(output) === entry);
+    if (used.has(`${put.version} ${put.key}`) && !wasRead) continue;
     const calls = store.callsOf(named).filter(({ received }) => received !== undefined);
-    const evidence = outcomesOf({ ...run, endMs: Infinity }, calls);
+    const evidence = outcomesOf({ ...run, endMs: Infinity }, store.toLeaders(calls));
     if (put.error === 'ErrNoKey') return [{ evidence: [say('no such key', { operation })] }];
     if (calls.length > 1)
       return [
@@ -87,11 +81,8 @@ function unfoundedDoubt(run: FailedRun): Finding[] {
     ({ returned, output }) => returned !== undefined && output === undefined,
   );
   if (put === undefined || findAnomaly(store) !== undefined) return [];
-  return [
-    {
-      evidence: [...outcomesOf({ ...run, endMs: Infinity }, store.callsOf(put)), say('return ErrMaybe', {})],
-    },
-  ];
+  const calls = outcomesOf({ ...run, endMs: Infinity }, store.callsOf(put));
+  return [{ evidence: [...calls, say('return ErrMaybe', {})] }];
 }
 
 /** A store's tests don't judge its Raft. But if a group had two leaders in one term, that is the place to look. */
