@@ -32,7 +32,11 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
   const { text: value, confirmed, missingOn: node = run.violation.node ?? '' } = lead;
   const moves = movesOf(run, value);
   const [first] = moves;
-  if (first === undefined) return;
+  const writes = factsOf(run, 'wrote').filter(({ entries }) => contains(entries, value));
+  const lost = writes.find(({ lostMs }) => lostMs !== undefined);
+  // Without a move, the code may use an encoding of its own, unless a crash discarded the value's only writes.
+  const isDiscarded = lost !== undefined && writes.every(({ lostMs }) => lostMs !== undefined);
+  if (first === undefined && !(isDiscarded && confirmed !== undefined)) return;
   const durable = new Set(
     moves
       .filter(({ write }) => (write.durableMs ?? Infinity) <= (confirmed?.atMs ?? 0))
@@ -41,8 +45,12 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
   if (confirmed !== undefined && durable.size < confirmed.quorum)
     yield {
       summary: say('lost/confirmed early', { value, count: durable.size, quorum: confirmed.quorum }),
-      evidence: [{ at: { atMs: confirmed.atMs }, sentence: say('confirmed', { value }) }],
+      evidence: [
+        { at: { atMs: confirmed.atMs }, sentence: say('confirmed', { value }) },
+        lost && { at: lost, sentence: describeWrite(lost) },
+      ],
     };
+  if (first === undefined) return;
   const nodes = holdersAt(moves);
   // A stand-in rightly deletes its copy after a handoff, so an overwrite says more.
   const drops = moves.filter(({ isDrop }) => isDrop);
