@@ -61,8 +61,7 @@ describe('a student who writes Go', { timeout: 300_000 }, () => {
     const cwd = makeFolder(repository({ 'isUpToDate &&': '(isUpToDate || r.me >= 0) &&' }));
     const lines = readFileSync(join(cwd, 'mit/src/raft1/raft.go'), 'utf8').split('\n');
     const call = lines.findIndex((line) => line.includes('.Call(')) + 1;
-    const run = ['--test', 'raft/B/rejoin', '--seed', '2'];
-    const { out } = await lockstep(['test', 'raft', '--impl', 'mit', ...run], { cwd });
+    const { out } = await lockstep(['replay', 'raft/B/rejoin', '--impl', 'mit', '--seed', '2'], { cwd });
     const rows = [...out.matchAll(/→s\d raft\.AppendEntries [^○●]*?raft1\/raft\.go:(\d+)/g)];
     expect(
       rows.map(([, line]) => Number(line)),

@@ -31,7 +31,7 @@ test('a stored failure in Go opens, and its replay finds the same bug', { tags: 
   cpSync(RELEASED, cwd, { recursive: true });
   writeFileSync(join(cwd, 'go.json'), gunzipSync(readFileSync(join(cwd, '663d50af-go-raft.json.gz'))));
   const { status, out, err } = await lockstep(['replay', 'go.json'], { cwd });
-  expect([status, out]).toEqual([1, expect.stringContaining('two votes in one term')]);
+  expect([status, out]).toEqual([1, expect.stringContaining('voted for both')]);
   expect(err).not.toContain('The code has changed');
   appendFileSync(join(cwd, 'unsaved-vote/raft1/raft.go'), '// An edit.\n');
   expect((await lockstep(['replay', 'go.json'], { cwd })).err).toContain('The code has changed');
@@ -42,7 +42,7 @@ describe.each([
   { name: 'kvsrv', edition: 2025, message: 'has acquired the lock' },
   { name: 'mapreduce', edition: 2025, message: 'The output lacks' },
   { name: 'shardkv-2024', edition: 2024, message: 'but an earlier Query returned' },
-  { name: 'shardkv-2025', edition: 2025, message: 'are not linearizable' },
+  { name: 'shardkv-2025', edition: 2025, message: 'read the value of a rejected write' },
 ])('the failure of $name in Go that 56dda278 stored', ({ name, edition, message }) => {
   const text = gunzipSync(readFileSync(join(RELEASED, `56dda278-go-${name}.json.gz`))).toString();
 

@@ -20,9 +20,8 @@ beforeAll(async () => {
 });
 
 test('a failure is listed starting from its cause, along with its page', () => {
-  expect(said).toMatch(/n3→n2 \S+: votes for n3 in term 3/);
-  expect(said).toMatch(/n2 crash/);
-  expect(said).toMatch(/n1→n2 \S+: votes for n1 in term 3/);
+  expect(said).toContain('n2 voted for both n3 and n1 in term 3.');
+  expect(said).toMatch(/ms {2}n2 voted for n3 in term 3[^]*n2 crashed[^]*ms {2}n2 voted for n1 in term 3/);
   expect(said).toContain(FILE.replace('.json', '.html'));
   expect(page).toContain('<!doctype html>');
 });

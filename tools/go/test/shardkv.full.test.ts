@@ -1,4 +1,4 @@
-import { LineIndex, reportOf } from '@lockstep/test-harness/trace';
+import { describeFailure, LineIndex } from '@lockstep/test-harness/trace';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { editionNamed } from '../src/editions.ts';
 import { describeParts } from '../src/labs/shardkv/suite/index.ts';
@@ -105,8 +105,8 @@ describe('a sharded store of 2025', () => {
     const recorded = { record: true, recordLines: true, inspect: true };
     const [row] = await rowsIn('shardkv', ['C/race-lost-replies'], edits, undefined, recorded);
     if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
-    const { waits } = reportOf({ verdict: row.verdict, traceHash: '' });
-    const quoted = waits?.rows.map(({ line }) => new LineIndex(row.lines).textOf(line).trim());
+    const { rows } = describeFailure({ verdict: row.verdict });
+    const quoted = rows.map(({ line = 0 }) => new LineIndex(row.lines).textOf(line).trim());
     expect(quoted).toContain('go func() { <-make(chan int) }()');
     expect(quoted).not.toContain('for message := range applyCh {');
   });
