@@ -27,5 +27,6 @@ export function* explainStore(run: FailedRun<KvSeen>): Iterable<Finding> {
   else if (kind === 'safety' && !isAboutLock) yield* explainNamed(store);
   if (pending !== undefined) yield explainPending(store, pending, run.servers);
   else if (kind === 'liveness' || isAboutLock) yield* explainLock(store, run);
-  yield* explainDivergence(store, anomaly?.operation.returned?.atMs);
+  // A write that one replica repeats also makes the replicas differ.
+  if (anomaly?.repeated === undefined) yield* explainDivergence(store, anomaly?.operation.returned?.atMs);
 }

@@ -36,7 +36,8 @@ export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   else if (kind !== 'liveness') yield* explainNamed(store);
   yield* explainStall(store);
   yield* explainSkip(store);
-  yield* explainDivergence(store, anomaly?.operation.returned?.atMs);
+  // A write that one replica repeats also makes the replicas differ.
+  if (anomaly?.repeated === undefined) yield* explainDivergence(store, anomaly?.operation.returned?.atMs);
 }
 
 /** Says who answered for a shard that should have been unavailable. */

@@ -75,7 +75,8 @@ export function describeShardLog(
   const firsts = new Map<string, number>();
   let previous = '';
   for (const entry of store.logOf(group.servers[0] ?? '')) {
-    if (lines.has(entry)) previous = '';
+    // A run of equal entries gets one row, unless the write falls into it.
+    if (lines.has(entry) || entry.atMs === missed?.atMs) previous = '';
     const print = others.has(entry) ? fingerprint(entry.command) : previous;
     if (print === previous) continue;
     const index = firsts.get(print);

@@ -122,7 +122,9 @@ function describeGroupCalls(store: ShardRun, calls: readonly Sent[], key: string
   const toController = calls.filter(({ to }) => store.groupWith(to) === undefined);
   const isAnswered = toController.some(({ returned }) => returned?.isInTime === true);
   const open = isAnswered ? calls.filter((call) => store.groupWith(call.to) !== undefined) : calls;
-  const kinds = kindsOfCalls(settledCalls(store.toLeaders(open), 0, store.run.endMs)).slice(0, 2);
+  const kinds = kindsOfCalls(settledCalls(store.toLeaders(open), 0, store.run.endMs)).filter(
+    (same, i, [top = []]) => i < 2 && 5 * same.length >= top.length,
+  );
   if (kinds.length > 0)
     return kinds.map((same) => ({
       at: same[0],

@@ -45,12 +45,13 @@ export function lostReplies(run: FailedRun<unknown>): Finding[] {
   return evidence.length === 0 ? [] : [{ evidence }];
 }
 
-/** Lists the most frequent kinds among some calls, without those that may simply be in flight. */
+/** Lists the most frequent kinds among some calls, without rare ones and those that may be in flight. */
 export function outcomesOf(run: FailedRun<unknown>, calls: readonly Sent[]): Evidence[] {
   const settled = calls.filter(
     ({ atMs, returned }) => returned !== undefined || atMs < run.endMs - IN_FLIGHT_MS,
   );
   return kindsOfCalls(settled)
+    .filter(({ length }) => 10 * length >= settled.length)
     .slice(0, MAX_LISTED)
     .map((same) => ({ at: same[0], sentence: describeKind(run, same) }));
 }

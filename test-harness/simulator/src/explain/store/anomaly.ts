@@ -92,7 +92,7 @@ function missedBy(operation: Operation, key: string, writes: readonly Operation[
   });
 }
 
-/** Returns the other write that made a write's version, or else the last one that its version doesn't count. */
+/** Returns an earlier write that made a write's version, or else the last one that its version doesn't count. */
 function uncounted(operation: Operation, key: string, writes: readonly Operation[]): Operation | undefined {
   const { output, called } = operation;
   // Some Go stores have no versions, and report 1 for every write.
@@ -100,7 +100,9 @@ function uncounted(operation: Operation, key: string, writes: readonly Operation
     hasSucceeded(write) ? versionMade(write, key) : undefined;
   const version =
     writes.includes(operation) && (output !== 1 || operation.copies.length > 0) && made(operation);
-  const twin = version ? writes.find((write) => write !== operation && made(write) === version) : undefined;
+  const isBefore = ({ returned }: Operation): boolean =>
+    (returned?.event ?? 0) < (operation.returned?.event ?? 0);
+  const twin = version ? writes.find((write) => isBefore(write) && made(write) === version) : undefined;
   const found = typeof output === 'number' ? output - 1 : entryOf(operation, key)?.version;
   const earlier = writes
     .filter((write) => hasSucceeded(write) && (write.returned?.atMs ?? Infinity) <= called.atMs)

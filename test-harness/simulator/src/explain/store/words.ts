@@ -48,7 +48,7 @@ export const STORE = sentences('store', {
   'no session': "The request's {field}, {id}, appears nowhere in that data.",
   session: "For the request's {field}, that data has {data} at {path}.",
   'snapshots differ': "{node}'s snapshot for index {index}, compared with {other}'s, {difference}.",
-  'had restored': '{node} had restored a snapshot up to index {index}.',
+  'had restored': '{node} had been given a snapshot up to index {index}.',
   // An operation that never returned.
   called: '{node} called {call}.',
   'not sent': '{operation} never returned, and its clerk never sent a request for it.',

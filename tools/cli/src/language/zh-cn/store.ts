@@ -50,7 +50,7 @@ export const STORE: Translation<typeof ENGLISH> = {
   'replies too late': '{operation} 一直没有返回：它的调用在 {timeout} 后超时，回复总是来不及到达。',
   'arrived, answered': '{node} 收到 {write}，回复了 {reply}。',
   'arrived, reply lost': '{node} 收到 {write}，回复了 {reply}，但 clerk 没有看到这个回复。',
-  'had restored': '{node} 此前恢复过截至索引 {index} 的快照。',
+  'had restored': '{node} 此前收到过截至索引 {index} 的快照。',
   'same version': '{operation} 和 {write} 都成功替换了 {key} 的同一个版本。',
   accepted: '{node} 在任期 {term} 收到 {operation}，没有立即回复。',
 };
