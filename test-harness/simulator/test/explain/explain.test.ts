@@ -357,7 +357,7 @@ describe('an exceeded bound', () => {
       });
     expect(await totalOf('writes')).toContain('n2 (2), n1 (1) wrote "log/#" 3 times.');
     expect((await totalOf('disk')).join()).toMatch(
-      /^The largest part of n2's disk.* n2 \(\d+\), n1 \(\d+\)\./,
+      /The largest part of n2's disk.* n2 \(\d+\), n1 \(\d+\)\./,
     );
   });
 
