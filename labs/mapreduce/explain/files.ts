@@ -54,9 +54,10 @@ export function lastFailure(
 export function damagedFile(job: JobRecord, files: readonly File[]): Finding | undefined {
   for (const file of files) {
     const { path, node, reads } = file;
-    const appends = file.appends.filter(
-      ({ atMs }) => node === undefined || atMs <= (reads.at(-1)?.atMs ?? 0),
-    );
+    // Data that is appended after a file's last reading from its start does no harm.
+    const usedMs =
+      node === undefined ? Infinity : (reads.findLast((read) => offsetOf(read) === 0)?.atMs ?? 0);
+    const appends = file.appends.filter(({ atMs }) => atMs <= usedMs);
     // A worker may keep the output of many tasks in one file, as long as they write one after the other.
     const isLog = new Set(file.appends.map(({ attempt }) => attempt?.task)).size > 2;
     const at = appends.findIndex(({ attempt }, i) => {
@@ -65,7 +66,8 @@ export function damagedFile(job: JobRecord, files: readonly File[]): Finding | u
       return !isLog || before.task === attempt.task || attempt.request.atMs < before.request.atMs;
     });
     const failed = appends.find(({ error }) => error !== undefined);
-    const late = isLog ? undefined : file.appends.find(({ atMs }) => atMs > (reads[0]?.atMs ?? Infinity));
+    const own = file.appends.filter(({ attempt }) => attempt === file.appends[0]?.attempt);
+    const late = own.find(({ atMs }) => atMs > (reads[0]?.atMs ?? Infinity));
     const wrong = appends[at] ?? failed ?? late;
     if (wrong === undefined) continue;
     const values = {
@@ -83,13 +85,16 @@ export function damagedFile(job: JobRecord, files: readonly File[]): Finding | u
   return undefined;
 }
 
-/** Searches the local files for a key, as a word or in JSON. */
+function offsetOf({ args }: Used): number {
+  return Number(Object.fromEntries(fieldsOf(args))['offset']);
+}
+
+/** Searches the local files for a key. Only a word looks the same in every format, and unlike any value. */
 export function holdersOf({ files }: JobRecord, key: string): Holders {
-  const latin = (bytes: Uint8Array): string =>
-    Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  const word = latin(new TextEncoder().encode(/^\p{L}+$/u.test(key) ? key : JSON.stringify(key)));
-  const escaped = word.replace(/[^\w\x80-\xff]/g, '\\$&');
-  const pattern = new RegExp(`(?<![A-Za-z\\x80-\\xff])${escaped}(?![A-Za-z\\x80-\\xff])`, 'g');
+  if (!/^\p{L}+$/u.test(key)) return new Map();
+  const latin = (bytes: Uint8Array): string => Array.from(bytes, (one) => String.fromCharCode(one)).join('');
+  const word = latin(new TextEncoder().encode(key));
+  const pattern = new RegExp(`(?<![A-Za-z\\x80-\\xff])${word}(?![A-Za-z/\\x80-\\xff])`, 'g');
   const found = files.map((file) => {
     const text = file.node === undefined ? '' : file.appends.map(({ bytes }) => latin(bytes)).join('');
     return [file, [...text.matchAll(pattern)].map(({ index }) => index + word.length)] as const;
@@ -111,10 +116,8 @@ export function lostPairs(
     const asker = requestBehind(run, read)?.call.node ?? reducer.node;
     return read.atMs >= reducer.request.atMs && asker === reducer.node;
   };
-  const covers = ({ args, result }: Used, end: number): boolean => {
-    const offset = Number(Object.fromEntries(fieldsOf(args))['offset']);
-    return result instanceof Uint8Array && offset < end && end <= offset + result.length;
-  };
+  const covers = (read: Used, end: number): boolean =>
+    read.result instanceof Uint8Array && offsetOf(read) < end && end <= offsetOf(read) + read.result.length;
   const isUnread = (file: File): boolean =>
     holders.get(file)?.some((end) => !file.reads.some((read) => covers(read, end) && isOwn(read))) === true;
   const written = task.attempts.map((one) =>

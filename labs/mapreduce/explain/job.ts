@@ -22,7 +22,12 @@ export interface Task {
 }
 
 /** A call of map for a line of the input `path`, or of reduce for a key. */
-export type Call = Stamp & { readonly argument: string; readonly path?: string; hasReturned: boolean };
+export interface Call extends Stamp {
+  readonly argument: string;
+  readonly path?: string;
+  readonly attempt: Attempt | undefined;
+  hasReturned: boolean;
+}
 
 /** What a worker did because of one message from the coordinator. */
 export interface Attempt {
@@ -81,7 +86,8 @@ export class JobRecord {
     const byText = new Map(groupBy(this.lines, keyOf).map((same) => [keyOf(same[0]), same]));
     for (const attempt of this.attempts) {
       const tasks = attempt.calls.flatMap((call) => {
-        if (call.path === undefined) return this.reduces[partitionOf(this.app, call.argument, job)];
+        if (call.path === undefined)
+          return this.reduces[unlessThrown(() => partitionOf(this.app, call.argument, job)) ?? -1];
         // We can't tell equal lines apart, so a call counts for all of them.
         const same = byText.get(`${call.path}\n${call.argument}`) ?? [];
         for (const line of same) line.calls.push(call);
@@ -95,12 +101,12 @@ export class JobRecord {
 
   #pairsOf(path: string, { text }: InputLine): Line['pairs'] {
     const pairs: [string, Json][] = [];
-    try {
-      void this.app.map(text, { path, count: () => undefined, emit: (...pair) => void pairs.push(pair) });
-      return pairs;
-    } catch {
-      return undefined;
-    }
+    const context = {
+      path,
+      count: () => undefined,
+      emit: (...pair: [string, Json]) => void pairs.push(pair),
+    };
+    return unlessThrown(() => this.app.map(text, context) ?? true) && pairs;
   }
 
   #follow(fact: Fact<Seen | Peeked>): void {
@@ -117,9 +123,9 @@ export class JobRecord {
     const id = `${node} ${what.argument}`;
     const hasReturned = seen.kind === 'mapped' || seen.kind === 'reduced';
     if (hasReturned) return void Object.assign(this.#running.get(id) ?? {}, { hasReturned });
-    const call = { node, atMs, event, ...what, hasReturned };
+    const call = { node, atMs, event, ...what, hasReturned, attempt: this.#attemptOf(fact) };
     this.#running.set(id, call);
-    this.#attemptOf(fact)?.calls.push(call);
+    call.attempt?.calls.push(call);
   }
 
   #use(use: Used): void {
@@ -151,5 +157,14 @@ export class JobRecord {
     this.attempts.push(attempt);
     this.#latest.set(node, attempt);
     return attempt;
+  }
+}
+
+/** Calls a function of the application, which may throw on purpose. */
+export function unlessThrown<T>(call: () => T): T | undefined {
+  try {
+    return call();
+  } catch {
+    return undefined;
   }
 }

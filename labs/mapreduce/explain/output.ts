@@ -5,12 +5,12 @@ import type { WrongCounter, WrongOutput } from '../src/seen.ts';
 import { hashOf } from '../src/sequential.ts';
 import { courseOf, nameOf, startOf } from './attempts.ts';
 import { damagedFile, holdersOf, lostPairs, rowsOf } from './files.ts';
-import type { Attempt, JobRecord } from './job.ts';
+import { unlessThrown, type Attempt, type JobRecord } from './job.ts';
 import { sharedLine, unmappedLine } from './records.ts';
 import { say } from './words.ts';
 
 /** Explains the first wrong line of an output. */
-export function wrongOutput(job: JobRecord, { path, line, isMisplaced }: WrongOutput): Finding | undefined {
+export function wrongOutput(job: JobRecord, { path, line, fault }: WrongOutput): Finding | undefined {
   const { run, app, files } = job;
   const commit = observationsOf(run, 'file-changed').find(({ seen }) => seen.path === path);
   const { attempts = [] } = job.reduces.find((task) => task.path === path) ?? {};
@@ -22,43 +22,33 @@ export function wrongOutput(job: JobRecord, { path, line, isMisplaced }: WrongOu
   const written = files.findLast(
     ({ node, appends }) => !node && appends.some(({ attempt }) => attempt === reducer),
   );
+  // A very long run has dropped the calls of its files.
+  if (written === undefined) return undefined;
+  const holders = [...holdersOf(job, key).keys()];
   const isAscii = new TextEncoder().encode(key).length === key.length;
   const rule = app.partition ? 'own partition' : isAscii ? hashOf(key) < 0 && 'top bit' : 'bytes of the key';
-  if (isMisplaced === true)
-    return {
-      evidence: rowsOf(job, [...holdersOf(job, key).keys()][0]),
-      rule: rule ? say(`rule/${rule}`, {}) : undefined,
-    };
-  const summary = say('right values', { key: quote(key), attempt: nameOf(reducer), path });
-  const cause =
-    damagedFile(job, written ? [written] : []) ?? wrongOrder(job, reducer) ?? wrongValues(job, key, reducer);
+  if (fault === 'misplaced')
+    return { evidence: rowsOf(job, holders[0]), rule: rule ? say(`rule/${rule}`, {}) : undefined };
+  const rewritten = holders.find(({ appends: [first] }) => (first?.attempt?.task?.attempts.length ?? 0) > 1);
+  if (fault === 'mixed') return damagedFile(job, holders) ?? { evidence: rowsOf(job, rewritten, 6) };
+  const isReduced = reducer.calls.some(({ argument }) => argument === key);
+  const summary = isReduced
+    ? say('right values', { key: quote(key), attempt: nameOf(reducer), path })
+    : undefined;
+  const cause = damagedFile(job, [written]) ?? wrongOrder(job, reducer) ?? wrongValues(job, key, reducer);
   return cause ?? { summary, evidence: rowsOf(job, written) };
 }
 
 /** Returns the key for which a sequential run writes a line. */
 function keyOf({ app, lines }: JobRecord, line: string): string {
-  for (const group of groupBy(
-    lines.flatMap(({ pairs = [] }) => pairs),
-    ([key]) => key,
-  )) {
-    const [[key]] = group;
-    const written: string[] = [];
-    const context = {
-      write: (text: string) => void written.push(...text.split('\n')),
-      count: () => undefined,
-    };
-    try {
-      void app.reduce(
-        key,
-        group.map(([, value]) => value),
-        context,
-      );
-    } catch {
-      continue;
-    }
-    if (written.includes(line)) return key;
-  }
-  return line.split(' ')[0] ?? '';
+  const pairs = lines.flatMap((one) => one.pairs ?? []);
+  const group = groupBy(pairs, ([key]) => key).find((same) => {
+    const [written, values] = [new Array<string>(), same.map(([, value]) => value)];
+    const write = (text: string): void => void written.push(...text.split('\n'));
+    unlessThrown(() => app.reduce(same[0][0], values, { write, count: () => undefined }));
+    return written.includes(line);
+  });
+  return group?.[0][0] ?? line.split(' ')[0] ?? '';
 }
 
 /** Finds two calls of reduce in a row whose keys are equal or out of order. */
@@ -92,10 +82,10 @@ function wrongValues(job: JobRecord, key: string, reducer: Attempt): Finding | u
     count: given?.seen.count ?? 0,
     expected: emitted.length,
   };
-  if (app.combine === undefined && values.count === values.expected)
-    return damagedFile(job, [...holders.keys()]);
+  const files = holders.size > 0 ? [...holders.keys()] : job.files.filter(({ node }) => node);
+  if (app.combine === undefined && values.count === values.expected) return damagedFile(job, files);
   let cause = unmappedLine(job, lines, call?.atMs ?? run.endMs) ?? sharedLine(job, lines);
-  cause ??= damagedFile(job, [...holders.keys()]);
+  cause ??= damagedFile(job, files);
   for (const task of new Set(lines.map((line) => line.task)))
     cause ??= lostPairs(job, key, holders, task, reducer);
   const row = given && app.combine === undefined && noteAt(given, say('values', values));

@@ -60,8 +60,8 @@ export function unmappedLine(job: JobRecord, lines: readonly Line[], toMs: numbe
 /** Finds one of these lines that another task has mapped as well as its own. */
 export function sharedLine(job: JobRecord, lines: readonly Line[]): Finding | undefined {
   for (const { task, number, calls, text } of lines.filter((line) => line.calls.length > 1)) {
-    const mappers = job.attempts.filter((attempt) => attempt.calls.some((call) => calls.includes(call)));
-    const other = mappers.find((attempt) => attempt.task !== task)?.task?.name;
+    const mappers = [...new Set(calls.map(({ attempt }) => attempt))];
+    const other = mappers.find((attempt) => attempt?.task !== task)?.task?.name;
     if (other === undefined || job.lines.filter((line) => line.text === text).length > 1) continue;
     const rows = calls.slice(0, 2).map((call) => noteAt(call, say('mapped', { node: call.node, number })));
     const summary = say('line in two tasks', { number, path: task.path, task: task.name, other });

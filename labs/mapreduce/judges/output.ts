@@ -60,7 +60,7 @@ function misplaced(
   );
   const line = linesOf(actual).find((one) => (homes.get(one) ?? path) !== path);
   if (line === undefined) return undefined;
-  const lead = { kind: 'output', path, line, isMisplaced: true };
+  const lead = { kind: 'output', path, line, fault: 'misplaced' };
   return broken(
     'output/wrong file',
     { path, line: quoted(line), home: homes.get(line) ?? '' },
@@ -123,7 +123,7 @@ function checkTags({ path, content = '', by }: FileChanged): Violation | undefin
       return broken(
         'output/mixed',
         { path, record, file },
-        { node: by, lead: { kind: 'output', path, line } },
+        { node: by, lead: { kind: 'output', path, line, fault: 'mixed' } },
       );
     }
     tags.set(name, tag);

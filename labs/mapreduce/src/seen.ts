@@ -92,8 +92,13 @@ export interface Misused {
   readonly what: string | Sentence;
 }
 
-/** An output lacks a line of a sequential run, or has a line of another output. */
-export type WrongOutput = Lead & { kind: 'output'; path: string; line: string; isMisplaced?: boolean };
+/** An output lacks a line of a sequential run, has a line of another output, or mixes two calls of map. */
+export type WrongOutput = Lead & {
+  kind: 'output';
+  path: string;
+  line: string;
+  fault?: 'misplaced' | 'mixed';
+};
 
 /** A counter differs from that of a sequential run. */
 export type WrongCounter = Lead & { kind: 'counter'; name: string; count: number; expected: number };
