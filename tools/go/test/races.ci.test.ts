@@ -88,7 +88,8 @@ describe('the check for data races', () => {
       'a read just before a Lock, by pausing there',
       [
         '\t\tr.mu.Lock()\n\t\tdefer r.mu.Unlock()\n\t\tif r.accepts',
-        'r.mu.Lock(); r.mu.Unlock(); print(r.matchIndex != nil && r.matchIndex[r.me] < 0)\nr.mu.Lock(); defer r.mu.Unlock(); if r.accepts',
+        'r.mu.Lock(); r.mu.Unlock(); print(r.matchIndex != nil && r.matchIndex[r.me] < 0)\n' +
+          'r.mu.Lock(); defer r.mu.Unlock(); if r.accepts',
       ],
       'Raft.matchIndex',
     ],

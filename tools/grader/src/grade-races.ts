@@ -20,11 +20,11 @@ export async function withRaces(
 ): Promise<LabResult> {
   const { lab, raceCeiling } = plan;
   const runs = raceCeiling === undefined ? sampleForRaces(rows) : oneRunEach(rows);
-  if (runs.length === 0) return { ...result, raceCheck: { runs: 0, races: [] } };
-  const build = async (): Promise<Bundle | string> => {
+  const build = async (): Promise<Bundle> => {
     const options = { tests: testsOf(lab).map(({ id }) => id), env: [RACE_VARIABLE] };
     const built = await (await otherLanguage()).build(sources, lab, options);
-    return built.ok ? built.bundle : built.message;
+    if (!built.ok) throw new Error(built.message);
+    return built.bundle;
   };
   const check = await checkRaces(engine, loaded, build, runs, { signal });
   refuseFault(signal, undefined);

@@ -79,5 +79,5 @@ export { ownCode } from './similarity/own-code.ts';
 export type { Baseline, KnownCode, Similarity } from './similarity/similarity.ts';
 export { wilson95 } from './points/credit.ts';
 export type { Interval } from './points/credit.ts';
-export { checkRaces, describeRaceCheck, sampleForRaces } from './runs/races.ts';
+export { checkRaces, describeRaceCheck, raceCheckOf, sampleForRaces } from './runs/races.ts';
 export type { RaceCheck } from './runs/races.ts';

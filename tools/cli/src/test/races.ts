@@ -1,14 +1,14 @@
-import { checkRaces, describeRaceCheck, sampleForRaces, type RaceCheck } from '@lockstep/grader';
+import { checkRaces, describeRaceCheck, raceCheckOf, sampleForRaces, type RaceCheck } from '@lockstep/grader';
 import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
-import { BrokenWork, UsageError } from '../shared/exit.ts';
+import assert from 'node:assert/strict';
 import { engine } from '../shared/harness.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { loadOtherLanguage, withRaceVariable } from '../shared/other-language.ts';
 import { Progress } from '../shared/progress.ts';
-import { replayOfRun, type SuiteRun } from './prepare.ts';
+import { replayOfRun, type SuiteRun, type TestOptions } from './prepare.ts';
 import type { Tested } from './results.ts';
 
 const TITLE = 'Data races ("go test -race" fails on these):';
@@ -17,28 +17,23 @@ const MOST_SHOWN = 5;
 /** Checks code in Go for data races: all runs with `--race`, and otherwise a sample. */
 export async function findRaces(
   io: Io,
-  { lab, loaded, options, requests, tests }: SuiteRun,
+  { lab, loaded, options, tests }: SuiteRun,
   rows: readonly Row[],
   signal: AbortSignal,
 ): Promise<RaceCheck | undefined> {
   if (loaded.lab.dialect === undefined) return undefined;
   const { race, impl = '.', env = [] } = options;
-  // The tests themselves ran with the check, and failed on each race.
-  if (env.includes(RACE_VARIABLE)) return undefined;
-  const runs = race === undefined ? sampleForRaces(rows) : race ? requests : [];
-  if (runs.length === 0 || signal.aborted) return { runs: 0, races: [] };
-  const build = async (): Promise<Bundle | string> => {
-    const settings = { env: withRaceVariable(env), edition: loaded.lab.dialect?.edition };
-    try {
-      const built = await loadOtherLanguage(lab, lab, impl, {
-        ...settings,
-        testsIn: () => tests.map(({ id }) => id),
-      });
-      return built?.bundle ?? 'The code has changed.';
-    } catch (error) {
-      if (error instanceof BrokenWork || error instanceof UsageError) return error.message;
-      throw error;
-    }
+  if (env.includes(RACE_VARIABLE)) return raceCheckOf(rows);
+  const runs = race === undefined ? sampleForRaces(rows) : rows;
+  if (race === false || signal.aborted || runs.length === 0) return raceCheckOf([]);
+  const build = async (): Promise<Bundle> => {
+    const built = await loadOtherLanguage(lab, lab, impl, {
+      env: withRaceVariable(env),
+      edition: loaded.lab.dialect?.edition,
+      testsIn: () => tests.map(({ id }) => id),
+    });
+    assert(built !== undefined, `${impl} has no code in Go.`);
+    return built.bundle;
   };
   const progress = new Progress(io, said(io, 'checking for data races'));
   progress.planned(runs.length);
@@ -66,16 +61,15 @@ export function showRaces(io: Io, { options }: SuiteRun, { races }: RaceCheck): 
 export function showRaceChecks(io: Io, labs: readonly Tested[]): void {
   for (const { suite, report } of labs) {
     if (report.raceCheck === undefined) continue;
-    const { runs, races, problem } = report.raceCheck;
-    const next =
-      problem !== undefined
-        ? ['Run "go test -race" too.']
-        : races.length > 0
-          ? ['A run stops at its first race, so check again after a fix.']
-          : suite.options.race === true
-            ? []
-            : [runs === 0 ? 'Add --race to check them.' : 'Add --race to check all runs.'];
-    const text = [describeRaceCheck(report.raceCheck), ...next].map((one) => said(io, one)).join(' ');
+    const sentences = [describeRaceCheck(report.raceCheck), ...nextStep(report.raceCheck, suite.options)];
+    const text = sentences.map((one) => said(io, one)).join(' ');
     io.out(visibleText(labs.length > 1 ? `${suite.lab.id}: ${text}` : text));
   }
+}
+
+function nextStep({ runs, races, problem }: RaceCheck, { race, env = [] }: TestOptions): string[] {
+  if (problem !== undefined) return ['Run "go test -race" too.'];
+  if (races.length > 0) return ['A run stops at its first race, so check again after a fix.'];
+  if (race === true || env.includes(RACE_VARIABLE)) return [];
+  return [runs === 0 ? 'Add --race to check them.' : 'Add --race to check all runs.'];
 }

@@ -39,6 +39,10 @@ func (e encoding) contents(v reflect.Value) {
 	case reflect.Pointer, reflect.Interface:
 		e.variable(v.Elem())
 	case reflect.Struct:
+		// A type's own method may take a lock that gob doesn't see.
+		if !isSentWhole(v) && codec.EncodesItself(v.Type()) {
+			return
+		}
 		for i := range v.NumField() {
 			if field := v.Field(i); isSent(field) {
 				e.variable(field)

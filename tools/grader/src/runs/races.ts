@@ -2,7 +2,7 @@
  * The check for data races repeats runs with a second build of the code. It looks only at the races in those runs, so
  * it can't change a verdict.
  */
-import { MissingCompiler, type Bundle, type Row } from '@lockstep/test-harness/runner';
+import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import { worded, type Sentence } from '@lockstep/test-harness/trace';
 import { count } from '../count.ts';
 import type { LabResult } from '../results.ts';
@@ -49,29 +49,29 @@ function partOf({ test }: RunRequest): string {
 }
 
 /**
- * Checks some runs for data races, and lists one race for each variable.
+ * Checks some runs for data races.
  *
- * @param build makes the second build, or says why it can't.
+ * @param build makes the second build. If it throws, the check reports why, and the code keeps its results.
  */
 export async function checkRaces(
   engine: Engine,
   loaded: Omit<Loaded, 'bundle'>,
-  build: () => Promise<Bundle | string>,
+  build: () => Promise<Bundle>,
   runs: readonly RunRequest[],
   options: RunManyOptions,
 ): Promise<RaceCheck> {
-  const bundle = await build().catch((error: unknown) => {
-    if (error instanceof MissingCompiler) return error.message;
-    throw error;
-  });
-  if (typeof bundle === 'string') return { runs: 0, races: [], problem: bundle.split('\n')[0] ?? '' };
-  const base = jobBase({ ...loaded, bundle });
-  const { rows, internalError } = await runMany(
-    engine,
-    base,
-    runs.map(({ test, seed }) => ({ test, seed })),
-    options,
+  if (runs.length === 0) return raceCheckOf([]);
+  const bundle = await build().catch((error: unknown) =>
+    error instanceof Error ? error.message : String(error),
   );
+  if (typeof bundle === 'string') return raceCheckOf([], bundle);
+  const requests = runs.map(({ test, seed }) => ({ test, seed }));
+  const { rows, internalError } = await runMany(engine, jobBase({ ...loaded, bundle }), requests, options);
+  return raceCheckOf(rows, internalError);
+}
+
+/** Lists one race for each variable in the runs of the second build, from the shortest run that has it. */
+export function raceCheckOf(rows: readonly Row[], error?: string): RaceCheck {
   const ordered = rows.toSorted(
     (a, b) => a.counters.events - b.counters.events || (a.test + a.seed < b.test + b.seed ? -1 : 1),
   );
@@ -88,7 +88,7 @@ export async function checkRaces(
       verdict.status === 'pass' || verdict.property === DATA_RACE || counters.messages > 0,
   );
   const [failed] = rows.flatMap(({ verdict }) => (verdict.status === 'fail' ? verdict.message : []));
-  const problem = checked.length === 0 ? (internalError ?? failed)?.split('\n')[0] : undefined;
+  const problem = checked.length === 0 ? (error ?? failed)?.split('\n')[0] : undefined;
   return { runs: checked.length, races: [...races.values()], ...(problem === undefined ? {} : { problem }) };
 }
 
