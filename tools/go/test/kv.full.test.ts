@@ -52,6 +52,7 @@ describe('a kvraft of 2025', () => {
         ],
         ['result := machine', 'if r.first == 0 { r.first = op.ID }\nresult := machine', RSM],
         ['waiting sync.Map', 'waiting sync.Map\nfirst int64', RSM],
+        ['s.rsm.Raft()}', 's.rsm.Raft().(tester.IService)}', SERVER],
       ];
       expect(outcomes(await rowsIn('kv', ['B/power-failure'], counter, edition))).toEqual([outcome]);
     },

@@ -34,7 +34,8 @@ export class Calls {
 
   /** Handles a message from guest/net. */
   ask(topic: string, question: Question): void {
-    const [{ id, subject, data }, { job }] = [question, this.#process];
+    const { id, subject, data } = question;
+    const { job } = this.#process;
     switch (topic) {
       case 'listen':
         return this.#listen(question);
@@ -88,7 +89,8 @@ export class Calls {
   }
 
   #dial(question: Question): void {
-    const [{ listeners, folder }, address] = [this.#process.job, this.#addressOf(question)];
+    const { listeners, folder } = this.#process.job;
+    const address = this.#addressOf(question);
     const listener = listeners.get(address);
     const isMissing = question.subject === 'unix' && folder.find(address) === undefined;
     if (!isMissing && listener?.isRunning === true)
@@ -116,7 +118,8 @@ export class Calls {
   }
 
   #call(question: Question): void {
-    const [process, { lines, data }] = [this.#process, question];
+    const process = this.#process;
+    const { lines, data } = question;
     const [method = '', shape = '', pid] = question.subject.split('\t');
     const step = { kind: 'call', subject: method } as const;
     const ended = (): void => question.answer({ error: PEER_ENDED });
@@ -144,7 +147,8 @@ export class Calls {
 
   /** Returns how long a call must wait. Calls that all differ may be moving data, so far more of them are free. */
   #pace(what: string): number {
-    const [process, { now }] = [this.#process, this.#process.job.world];
+    const process = this.#process;
+    const { now } = this.#process.job.world;
     const excess = Math.max(process.repeats(what) - 12, process.repeats('') - 500);
     const ms = Math.max(0, Math.min(this.#latest.sentMs, now) + Math.min(5 * excess, SLOWEST_MS) - now);
     this.#latest.sentMs = now + ms;

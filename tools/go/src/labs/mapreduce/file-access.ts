@@ -43,7 +43,9 @@ export class FileAccess {
 
   /** The goroutine whose operation was put off is now waiting. */
   wait(question: Question): void {
-    const [process, { lines }, { step, fault } = {}] = [this.#process, question, this.#putOff.shift()];
+    const process = this.#process;
+    const { lines } = question;
+    const { step, fault } = this.#putOff.shift() ?? {};
     if (step === undefined) return question.answer();
     const isPolling = step.kind !== 'write' && process.repeats(step.subject) > POLLING.after;
     process.schedule(step, fault, lines, isPolling ? POLLING.ms : process.job.diskMs, () => {
@@ -53,7 +55,8 @@ export class FileAccess {
   }
 
   #perform(operation: FileOperation, perform: () => number, lines: Question['lines']): number {
-    const [{ kind, path, to, bytes }, { job, node }] = [operation, this.#process];
+    const { kind, path, to, bytes } = operation;
+    const { job, node } = this.#process;
     const { folder } = job;
     const oldSize = (operation.inode ?? folder.find(to ?? path))?.size;
     const errno = perform();

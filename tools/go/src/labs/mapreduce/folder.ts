@@ -91,7 +91,8 @@ export class Folder {
         .toString('latin1', 0, 1 << 18)
         .matchAll(/[^\n]+/g)) {
         const [key = ''] = found.split(' ', 1);
-        const [expected = '', earlier] = [this.#expected.get(key), places.get(key)];
+        const expected = this.#expected.get(key) ?? '';
+        const earlier = places.get(key);
         places.set(key, path);
         if (found === expected && missing.delete(key)) continue;
         const kind = found === expected ? 'twice' : expected === '' ? 'foreign' : 'wrong';

@@ -73,7 +73,9 @@ export class Job {
   constructor(world: World, setup: Setup) {
     const tester = editionNamed(world.driver(COORDINATOR)?.exports['edition']).mapReduce;
     if (tester === undefined) throw new Error('this edition has no MapReduce');
-    [this.world, this.tester, this.#setup] = [world, tester, setup];
+    this.world = world;
+    this.tester = tester;
+    this.#setup = setup;
     this.application = setup.application ?? indexer;
     this.folder = new Folder(tester, setup.inputs ?? drawInputs(world.draw, 8, 20), this.application);
     this.diskMs = world.draw.integer(20, 200) / 1000;
@@ -155,7 +157,8 @@ export class Job {
 
   /** Applies a fault. `proceed` runs on the worker's node when a stall or a freeze ends. */
   inflict(worker: Process, fault: Fault, proceed: () => void): void {
-    const [{ world }, { node }] = [this, worker];
+    const { world } = this;
+    const { node } = worker;
     const sinceMs = (this.disturbedMs = world.now);
     if (fault.kind === 'crash') return world.crash(node);
     if (fault.kind === 'freeze') world.pause(node);
@@ -202,7 +205,8 @@ export class Job {
 
   async #launch(node: NodeId): Promise<void> {
     const { world, folder } = this;
-    const [pid, socket] = [4000 + this.processes.length, this.tester.isGoTest ? [SOCKET] : []];
+    const pid = 4000 + this.processes.length;
+    const socket = this.tester.isGoTest ? [SOCKET] : [];
     const command: Command =
       node === COORDINATOR
         ? {

@@ -27,7 +27,7 @@ const ADVICE: Readonly<Record<string, string>> = {
 };
 
 /** Fails the run, or only records advice. */
-export function demand({ world }: Job, counts: boolean, violation: Violation): void {
+export function failOrAdvise({ world }: Job, counts: boolean, violation: Violation): void {
   if (counts) world.fail(violation);
   world.note(violation.message);
   world.bound(`advice: ${ADVICE[violation.property] ?? violation.property}`, 1, {});
@@ -61,7 +61,7 @@ export async function judge(job: Job, standard: Standard): Promise<void> {
       standard === 'ours' ||
       tester.isGoTest ||
       folder.difference() !== undefined;
-    return demand(
+    return failOrAdvise(
       job,
       counts,
       unfinished(job, limitMs, standard === 'ours' && job.disturbedMs > job.startMs),
@@ -73,16 +73,17 @@ export async function judge(job: Job, standard: Standard): Promise<void> {
   const looksNow = standard === 'crash' ? tester.isGoTest : standard !== 'ours' && tester.isStrict;
   if (early !== undefined && looksNow) world.fail(early);
   const mustExit = standard === 'early exit' && tester.isGoTest;
-  const [overMs, waitMs] = [world.now, mustExit ? LONGEST_EXIT_MS : EXIT_MS];
+  const overMs = world.now;
+  const waitMs = mustExit ? LONGEST_EXIT_MS : EXIT_MS;
   await job.runUntil(
     () => job.running.length === 0,
     () => overMs + waitMs,
   );
   const wrong = wrongOutput(job, 'at the end');
-  if (wrong !== undefined) demand(job, standard !== 'ours' || !folder.isComplete, wrong);
-  if (early !== undefined) demand(job, false, early);
+  if (wrong !== undefined) failOrAdvise(job, standard !== 'ours' || !folder.isComplete, wrong);
+  if (early !== undefined) failOrAdvise(job, false, early);
   for (const { node } of job.running.slice(0, 1))
-    demand(
+    failOrAdvise(
       job,
       mustExit,
       broken('worker exit/running', { node, seconds: waitMs / 1000 }, { kind: 'liveness' }),
@@ -123,7 +124,7 @@ async function checkFirstExit(job: Job): Promise<void> {
   const difference = job.folder.difference();
   if (exit === undefined || difference === undefined) return;
   const values = { node: exit.node, what: describe(job, difference) };
-  demand(
+  failOrAdvise(
     job,
     job.tester.isStrict,
     broken('completion/exit', values, { events: [exit], lead: leadOf(job, difference) }),
@@ -135,7 +136,7 @@ function checkCoordinator(job: Job, standard: Standard): void {
   if (end?.isSuspect !== true) return;
   const violation = broken('no crash/process', { node: COORDINATOR, what: end.text }, { kind: 'crash' });
   const counts = !job.folder.isComplete || (job.tester.isGoTest && standard !== 'ours');
-  demand(job, counts, { ...violation, ...(panic && { stack: panic.stack }) });
+  failOrAdvise(job, counts, { ...violation, ...(panic && { stack: panic.stack }) });
 }
 
 function leadOf({ folder }: Job, { key, paths }: Difference): WrongKey {

@@ -195,7 +195,8 @@ export class Process {
   }
 
   #apply(kind: 'Map' | 'Reduce', question: Question): void {
-    const [{ subject, data, lines }, { application }] = [question, this.job];
+    const { subject, data, lines } = question;
+    const { application } = this.job;
     const values = kind === 'Map' ? [data] : data.split('\0').slice(0, -1);
     const count = kind === 'Map' ? data.length : values.length;
     const result =

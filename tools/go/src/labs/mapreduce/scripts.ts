@@ -5,7 +5,7 @@ import { combined, CRASH, crashAtWorst, crashesEverywhere, crashOthers, drawnFau
 import { inAttempts, lateWorker, stall, type DrawnFault, type Phase } from './faults.ts';
 import type { Faults, Job, Setup } from './job.ts';
 import type { Step } from './steps.ts';
-import { demand, judge, type Standard } from './judge.ts';
+import { failOrAdvise, judge, type Standard } from './judge.ts';
 import type { TestName } from './parts.ts';
 import { broken } from './words.ts';
 
@@ -92,9 +92,14 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
   async 'A/job-count'(stage) {
     const takesMs = slowCalls(({ kind }) => (kind === 'Map' ? stage.draw.integer(2000, 4999) : 1));
     const job = await run(stage, 'plain', { application: letters(1), workers: 2, takesMs });
-    const [count = 0, inputs] = [job.counts.Map, job.folder.inputs.size];
+    const count = job.counts.Map ?? 0;
+    const inputs = job.folder.inputs.size;
     if (count !== inputs)
-      demand(job, job.tester.isStrict, broken('repeated work/maps', { count, inputs }, { kind: 'budget' }));
+      failOrAdvise(
+        job,
+        job.tester.isStrict,
+        broken('repeated work/maps', { count, inputs }, { kind: 'budget' }),
+      );
   },
   'A/early-exit'(stage) {
     const slow = stage.draw.sample('a b c d e f g h'.split(' '), 2);

@@ -37,7 +37,8 @@ export function findMapReduce(files: Files): Solution | string {
 
 /** The interface is the same from 2021 to 2025. Only the socket's name and the Raft beside it show the year. */
 function likeliestFirst(editions: readonly Edition[], files: Files, own: string): Edition[] {
-  const [raft, socket = ''] = [findRaft(files), /\d+-mr-/.exec(own)?.[0]];
+  const raft = findRaft(files);
+  const socket = /\d+-mr-/.exec(own)?.[0] ?? '';
   const evidence = (edition: Edition): number =>
     2 * Number(edition.mapReduce?.course.test(socket)) +
     Number(typeof raft !== 'string' && raft.editions[0] === edition);

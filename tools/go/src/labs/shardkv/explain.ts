@@ -106,7 +106,8 @@ function explainLateCall(about: readonly Sent[]): Finding[] {
     ({ node, reply }) => groupOf(node) === undefined && hasString(reply?.value, 'OK'),
   );
   for (const [i, call] of [...steps.entries()].reverse()) {
-    const [gid = 0, number] = [groupOf(call.to), numberOf(call)];
+    const gid = groupOf(call.to) ?? 0;
+    const number = numberOf(call);
     const ahead = steps
       .slice(0, i)
       .filter(({ node, to }) => node !== call.node && groupOf(to) === gid)
