@@ -60,11 +60,11 @@ func check(value any) []*scalar {
 }
 
 func checkOnce(t reflect.Type) []*scalar {
-	if scalars, ok := checked[addressOf(t)]; ok {
+	if scalars, ok := checked[codec.AddressOf(t)]; ok {
 		return scalars
 	}
 	scalars := scalarsBehind(t)
-	checked[addressOf(t)] = scalars
+	checked[codec.AddressOf(t)] = scalars
 	if codec.EncodesItself(t) {
 		return scalars
 	}

@@ -28,11 +28,8 @@ func Addresses(pointer any) (value, typ int) {
 	if v.Kind() != reflect.Pointer {
 		return 0, 0
 	}
-	return int(v.Pointer()), int(addressOf(v.Type().Elem()))
+	return int(v.Pointer()), int(codec.AddressOf(v.Type().Elem()))
 }
-
-// A reflect.Type is an interface, whose second word points to the type.
-func addressOf(t reflect.Type) uintptr { return (*[2]uintptr)(unsafe.Pointer(&t))[1] }
 
 //go:wasmexport describe
 func describe(address uint32) {
@@ -43,9 +40,9 @@ func describe(address uint32) {
 	described := layout{Kind: t.Kind().String(), Name: t.String(), Package: t.PkgPath(), Size: uint64(t.Size())}
 	switch t.Kind() {
 	case reflect.Array:
-		described.Element, described.Length = uint64(addressOf(t.Elem())), t.Len()
+		described.Element, described.Length = uint64(codec.AddressOf(t.Elem())), t.Len()
 	case reflect.Pointer, reflect.Slice:
-		described.Element = uint64(addressOf(t.Elem()))
+		described.Element = uint64(codec.AddressOf(t.Elem()))
 	case reflect.Map:
 		described.Element = uint64(address)
 	case reflect.Interface:
@@ -53,7 +50,7 @@ func describe(address uint32) {
 	case reflect.Struct:
 		for i := range t.NumField() {
 			f := t.Field(i)
-			described.Fields = append(described.Fields, fieldLayout{f.Name, uint64(f.Offset), uint64(addressOf(f.Type))})
+			described.Fields = append(described.Fields, fieldLayout{f.Name, uint64(f.Offset), uint64(codec.AddressOf(f.Type))})
 		}
 	}
 	_, text, _ := codec.Append(nil, described)

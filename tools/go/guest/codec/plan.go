@@ -40,7 +40,7 @@ var (
 )
 
 func planOf(t reflect.Type) *plan {
-	if p := latest; idOf(p.typ) == idOf(t) {
+	if p := latest; AddressOf(p.typ) == AddressOf(t) {
 		return p
 	}
 	mu.Lock()
@@ -49,16 +49,16 @@ func planOf(t reflect.Type) *plan {
 	return latest
 }
 
-// An address is much faster to hash and to compare than an interface.
-func idOf(t reflect.Type) uintptr { return uintptr((*interfaceHeader)(unsafe.Pointer(&t)).data) }
+// AddressOf returns the address of a type, which is much faster to hash and to compare than an interface.
+func AddressOf(t reflect.Type) uintptr { return uintptr((*interfaceHeader)(unsafe.Pointer(&t)).data) }
 
 // makePlan sets the shape last, so a recursive type finds a part without a shape, and gets none itself.
 func makePlan(t reflect.Type) *plan {
-	if p, ok := plans[idOf(t)]; ok {
+	if p, ok := plans[AddressOf(t)]; ok {
 		return p
 	}
 	p := &plan{kind: t.Kind(), typ: t, size: t.Size(), isTime: t == timeType}
-	plans[idOf(t)] = p
+	plans[AddressOf(t)] = p
 	if EncodesItself(t) {
 		if p.isTime {
 			p.shape = "time"

@@ -1,4 +1,4 @@
-import type { Host, NodeId, RpcError } from '@lockstep/api';
+import type { Host, NodeId, RaftStatus, RpcError } from '@lockstep/api';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { fromPayload, toAscii, toPayload, type Handlers, type Service, type Signature } from './handlers.ts';
 import { Instance, type Recording } from './instance.ts';
@@ -55,6 +55,11 @@ const SNAPSHOT = '(snapshot)';
 export class GoServer {
   /** The contents of the Persister. */
   readonly saved = { state: '', snapshot: '' };
+  /** The latest result of `GetState`. */
+  status: RaftStatus = { term: 0, isLeader: false };
+  #onBooted: (() => void) | undefined;
+  /** Resolves once the solution's constructor has returned. */
+  readonly booted = new Promise<void>((resolve) => (this.#onBooted = resolve));
   readonly #host: Host;
   readonly #servers: readonly NodeId[];
   readonly #listener: Listener;
@@ -171,8 +176,11 @@ export class GoServer {
         const warning = this.#listener.shared.warnings.add(output.warning, output.subject);
         return warning && this.#host.log.warn(String(warning));
       }
+      case 'booted':
+        for (const [host, service] of this.#services) host.serve(service);
+        return this.#onBooted?.();
       default:
-        if (output.kind === 'booted') for (const [host, service] of this.#services) host.serve(service);
+        if (output.kind === 'status') this.status = { term: output.term, isLeader: output.isLeader };
         return this.#listener.output?.(output);
     }
   }

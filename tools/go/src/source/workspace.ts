@@ -118,11 +118,12 @@ function withoutTester(files: Files, folder: string, solution: Solution): [path:
   });
 }
 
-/** Sets each of the guest's switches that glue/edition.go names to the edition's field of that name. */
-function editionFile(edition: Edition): string {
-  return glue('edition.go').replace(/(?<== )edition\.(\w+)/g, (_, name: keyof Edition) =>
-    String(edition[name] === true),
-  );
+/** Sets the guest's switches. */
+function editionFile({ usesLabgob, convertsArguments, asksToInstall }: Edition): string {
+  return `package main
+    import ("lockstep/bridge"; "lockstep/service")
+    func init() { bridge.UsesLabgob, bridge.ConvertsArguments = ${usesLabgob}, ${convertsArguments} }
+    func init() { service.AsksToInstall = ${asksToInstall} }`;
 }
 
 /** Returns a file of the folder `glue`, with the given packages for its imports of `course/ROLE`. */

@@ -1,4 +1,4 @@
-import type { Host, Raft, RaftStatus } from '@lockstep/api';
+import type { Host, Raft } from '@lockstep/api';
 import { STORE_SCOPE } from '@lockstep/lab-kv/scopes';
 import type { KvSettings } from '@lockstep/lab-kv/settings';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
@@ -9,12 +9,6 @@ import { GoServer, type Listener } from '../../run/server.ts';
 import { Watchdog } from '../../run/watchdog.ts';
 import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
-
-/** The settings of a test for a Go solution. */
-export interface StoreSettings extends KvSettings {
-  /** True in a test that measures time. Pauses before `Lock` would count against the solution. */
-  readonly isTimed?: boolean;
-}
 
 /** Our own tests may keep a clerk from the leader for longer than MIT's do. If it then gives up, that is advice. */
 const LONG_WAIT_MS = 5000;
@@ -57,20 +51,12 @@ export function numberBoot(run: StoreRun): number {
 
 /** Boots a server. Resolves once `StartKVServer` has returned, with all that the lab can see of its Raft. */
 export async function startServer(context: BootContext, run: StoreRun): Promise<Pick<Raft, 'status'>> {
-  const { maxLogBytes = -1, isTimed }: StoreSettings = context.settings;
-  let status: RaftStatus = { term: 0, isLeader: false };
-  let booted: (() => void) | undefined;
-  const go = programOn(context, run, {
-    output(output) {
-      if (output.kind === 'status') status = { term: output.term, isLeader: output.isLeader };
-      if (output.kind === 'booted') booted?.();
-    },
-  });
+  const { maxLogBytes = -1 }: KvSettings = context.settings;
+  const go = programOn(context, run);
   await go.load();
-  await new Promise<void>((resolve) => {
-    booted = resolve;
-    go.boot(isTimed !== true);
-    go.send(INPUT.store(maxLogBytes, numberBoot(run)));
-  });
-  return { status: () => status };
+  // In a test that measures time, pauses before `Lock` would count against the solution.
+  go.boot(context.settings['isTimed'] !== true);
+  go.send(INPUT.store(maxLogBytes, numberBoot(run)));
+  await go.booted;
+  return { status: () => go.status };
 }

@@ -11,13 +11,8 @@ const NO_SINGLE = 'There is no package kvsrv with a function StartKVServer.';
 /** Finds `kvsrv` for part A, and `kvraft` for the other parts. Returns a sentence if neither is usable. */
 export function findStores(files: Files): Solution | string {
   const store = findStore(files);
-  const single =
-    typeof store === 'string'
-      ? (findSingle(files, true) ?? findSingle(files, false))
-      : findSingle(
-          files,
-          store.buildable.some(({ hasVersions }) => hasVersions),
-        );
+  const kinds = typeof store === 'string' ? [true, false] : [store.buildable.some((one) => one.hasVersions)];
+  const [single] = kinds.flatMap((hasVersions) => findSingle(files, hasVersions) ?? []);
   const main = typeof store === 'string' ? (single ?? store) : store;
   if (typeof main === 'string') return main;
   const [possible, likely] = [with2024(main.editions), typeof single === 'object' ? single.editions : []];

@@ -28,24 +28,9 @@ export function explainJob(whole: Run): Finding[] {
   const calls = deeds.filter(isTask);
   const warnings = { evidence: observationsOf(run, 'warning').map(({ seen }) => seen.text) };
   const phase = leadOf(run, 'phase');
-  if (phase !== undefined)
-    return [
-      {
-        evidence: calls
-          .filter(({ seen }) => seen.step === phase['name'])
-          .slice(0, 4)
-          .map(rowOf),
-      },
-    ];
-  if (isAbout(violation, 'full disk'))
-    return [
-      {
-        evidence: deeds
-          .filter(({ seen }) => seen.path)
-          .slice(-2)
-          .map(rowOf),
-      },
-    ];
+  const listed = (some: readonly Deed[]): Finding[] => [{ evidence: some.map(rowOf) }];
+  if (phase !== undefined) return listed(calls.filter(({ seen }) => seen.step === phase['name']).slice(0, 4));
+  if (isAbout(violation, 'full disk')) return listed(deeds.filter(({ seen }) => seen.path).slice(-2));
   if (isAbout(violation, 'repeated work') || leadOf(run, 'circles') !== undefined) {
     const [most = []] = groupBy(calls, ({ seen }) => seen.subject).sort((a, b) => b.length - a.length);
     return [{ evidence: most.slice(0, 2).flatMap((call) => [callBefore(run, call), rowOf(call)]) }, warnings];

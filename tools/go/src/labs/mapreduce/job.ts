@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { BootContext, ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
 import { editionNamed, type MapReduceTester } from '../../editions.ts';
+import { withStack } from '../../run/judging.ts';
 import { drawInputs, indexer, type Application } from './applications.ts';
 import { Folder } from './folder.ts';
 import type { Deed, Seen, Step } from './steps.ts';
@@ -117,8 +118,8 @@ export class Job {
   }
 
   /** Ends the run from inside a process. */
-  abort(violation: Violation, stack = ''): void {
-    this.#failure ??= { ...violation, ...(stack === '' ? {} : { stack }) };
+  abort(violation: Violation, frames: readonly string[] = []): void {
+    this.#failure ??= withStack(violation, frames);
   }
 
   /** Keeps a remark for the report of a failure. */

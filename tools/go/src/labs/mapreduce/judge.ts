@@ -1,6 +1,6 @@
 /* What MIT's tester or handout demands costs points. Whatever else looks wrong is advice. */
 import type { Violation } from '@lockstep/test-harness/suite';
-import { NOT_IMPLEMENTED } from '../../run/judging.ts';
+import { NOT_IMPLEMENTED, withStack } from '../../run/judging.ts';
 import { blockedGoroutines } from '../../run/stacks.ts';
 import type { Difference } from './folder.ts';
 import { COORDINATOR, type Job } from './job.ts';
@@ -95,11 +95,9 @@ function unfinished(job: Job, limitMs: number, isAfterFault = false): Violation 
   const when = say(isAfterFault ? 'after the fault' : 'after the start', { seconds: limitMs / 1000 });
   const difference = job.folder.isComplete ? undefined : job.folder.difference();
   const what = difference === undefined ? say('difference/complete', {}) : describe(job, difference);
-  const stack = job.running
-    .flatMap((process) => blockedGoroutines(process.node, process.go.stacks()))
-    .join('\n');
+  const stack = job.running.flatMap((process) => blockedGoroutines(process.node, process.go.stacks()));
   const facts = { kind: 'liveness', node: COORDINATOR, lead: difference && leadOf(job, difference) } as const;
-  return { ...broken('job completion/late', { when, what }, facts), ...(stack === '' ? {} : { stack }) };
+  return withStack(broken('job completion/late', { when, what }, facts), stack);
 }
 
 /** Compares the output with that of a sequential run. */
@@ -132,11 +130,11 @@ async function checkFirstExit(job: Job): Promise<void> {
 }
 
 function checkCoordinator(job: Job, standard: Standard): void {
-  const { end, panic } = job.processes[0] ?? {};
+  const { end, panicFrames = [] } = job.processes[0] ?? {};
   if (end?.isSuspect !== true) return;
   const violation = broken('no crash/process', { node: COORDINATOR, what: end.text }, { kind: 'crash' });
   const counts = !job.folder.isComplete || (job.tester.isGoTest && standard !== 'ours');
-  failOrAdvise(job, counts, { ...violation, ...(panic && { stack: panic.stack }) });
+  failOrAdvise(job, counts, withStack(violation, panicFrames));
 }
 
 function leadOf({ folder }: Job, { key, paths }: Difference): WrongKey {

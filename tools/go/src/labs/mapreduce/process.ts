@@ -4,6 +4,7 @@ import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { Instance } from '../../run/instance.ts';
 import { ENDLESS } from '../../run/machine.ts';
 import { INPUT, type Answer, type Output } from '../../run/protocol.ts';
+import { ownPlace } from '../../run/symbols.ts';
 import { Calls } from './calls.ts';
 import { FileAccess } from './file-access.ts';
 import type { Fault, Job } from './job.ts';
@@ -44,8 +45,8 @@ export class Process {
   /** The kind of the latest step, apart from writes, which may be a log's. */
   previous: Step['kind'] | undefined;
   end: (Deed & { readonly atMs: number }) | undefined;
-  /** Set if Go's runtime has ended the process. */
-  panic: { readonly error: string; readonly stack: string } | undefined;
+  /** Where Go's runtime has ended the process. */
+  panicFrames: readonly string[] = [];
   readonly go: Instance;
   readonly #files = new FileAccess(this);
   readonly #repeats = new Map<string, number>();
@@ -64,7 +65,7 @@ export class Process {
       // An init function can't wait.
       gate: (operation, perform) => (this.go.hasStarted ? this.#files.gate(operation, perform) : perform()),
       output: (output) => this.#output(output),
-      crashed: (error, frames) => this.#crashed(error, frames.join('\n')),
+      crashed: (error, frames) => this.#crashed(error, frames),
     });
   }
 
@@ -148,17 +149,14 @@ export class Process {
     return say(`before/${kind}`, { name: this.job.folder.nameOf(subject) });
   }
 
-  #crashed(error: string, stack: string): void {
-    this.panic = { error, stack };
-    const lines = [...stack.matchAll(/\((\S+):(\d+)\)$/gm)].map(([, file = '', line]) => ({
-      file,
-      line: Number(line),
-    }));
+  #crashed(error: string, frames: readonly string[]): void {
+    this.panicFrames = frames;
+    const lines = frames.flatMap((frame) => ownPlace(frame.replace(/.*\((.*)\)$/, 'solution/$1')));
     const what = say('dies', { error });
     this.finish({ kind: 'exit', text: what, isSuspect: true }, lines);
     // MIT's tests survive a worker's panic. But these two are too expensive to repeat.
     if (error.startsWith(ENDLESS) || /^fatal error: .*out of memory/.test(error))
-      this.job.abort(broken('no crash/process', { node: this.node, what }, { kind: 'crash' }), stack);
+      this.job.abort(broken('no crash/process', { node: this.node, what }, { kind: 'crash' }), frames);
   }
 
   #output(output: Output): void {

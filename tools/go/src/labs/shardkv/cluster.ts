@@ -155,11 +155,8 @@ export class Cluster {
       );
     if (groups.length > 0 && !groups.includes(false) && run.answers === 0)
       world.fail(broken('not implemented/groups', {}, NOT_IMPLEMENTED));
-    if (
-      world.now > SKELETON_MS &&
-      run.started.size > 1 &&
-      [...run.started].every((one) => world.counters(one, 'raft').calls === 0)
-    )
+    const isSilent = [...run.started].every((one) => world.counters(one, 'raft').calls === 0);
+    if (isSilent && world.now > SKELETON_MS && run.started.size > 1)
       world.fail(GO.broken('not implemented/silent', {}, NOT_IMPLEMENTED));
   }
 

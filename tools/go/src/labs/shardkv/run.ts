@@ -40,12 +40,6 @@ export function freshShardRun(all: readonly NodeId[]): ShardRun {
     serversOf(gid).map((node, me) => [namesOf(gid)[me] ?? '', node] as const),
   );
   const nodes = new Map(named.filter(([, node]) => all.includes(node)));
-  return {
-    ...freshRun(),
-    nodes,
-    started: new Set(),
-    destroyed: new Set(),
-    configs: new Map(),
-    methods: new Set(),
-  };
+  const servers = { nodes, started: new Set<NodeId>(), destroyed: new Set<NodeId>() };
+  return { ...freshRun(), ...servers, configs: new Map(), methods: new Set() };
 }

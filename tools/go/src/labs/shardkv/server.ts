@@ -29,11 +29,9 @@ export class Server {
       await disk.write(Object.fromEntries((await disk.entries()).map(([key]) => [key, undefined])));
     const go = programOn(this.#context, run, {
       nodeNamed: (name) => run.nodes.get(name),
-      output: (output) => {
-        if (output.kind === 'booted') this.isReady = true;
-        if (output.kind === 'status') this.#saw(output.term, output.isLeader);
-      },
+      output: (output) => void (output.kind === 'status' && this.#saw(output.term, output.isLeader)),
     });
+    void go.booted.then(() => (this.isReady = true));
     await go.load();
     go.boot(!isTimed);
     await go.invoke('number', numberBoot(run));

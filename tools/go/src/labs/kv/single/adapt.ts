@@ -134,16 +134,11 @@ async function play(cluster: Cluster, script: Script, seed: number): Promise<voi
 async function heapOf({ world }: Cluster): Promise<number> {
   const nodes = run.edition.hasProcesses ? world.servers : world.nodes;
   const sizes: number[] = [];
-  for (const node of nodes)
-    await world.invoke(
-      node,
-      'runtime.GC',
-      () =>
-        void run.servers
-          .get(node)
-          ?.invoke<number>('heap')
-          .then((size) => sizes.push(size)),
-    );
+  for (const node of nodes) {
+    const go = run.servers.get(node);
+    const measure = (): void => void go?.invoke<number>('heap').then((size) => sizes.push(size));
+    await world.invoke(node, 'runtime.GC', measure);
+  }
   await eventually(world, () => sizes.length === nodes.length, 1);
   return sizes.reduce((sum, size) => sum + size, 0);
 }

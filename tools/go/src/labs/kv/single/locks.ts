@@ -80,14 +80,8 @@ export class Locks {
     for (;;) void this.#serve(await this.#clients.go.invoke('next request'));
   }
 
-  async #serve({
-    ID,
-    Clerk: clerk,
-    Method,
-    Key: key,
-    Value: value,
-    Version: version,
-  }: Request): Promise<void> {
+  async #serve(request: Request): Promise<void> {
+    const { ID, Clerk: clerk, Method, Key: key, Value: value, Version: version } = request;
     const clients = this.#clients;
     const count = (this.#counts.get(clerk) ?? 0) + 1;
     this.#counts.set(clerk, count);
