@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createColors } from 'picocolors';
 import { afterAll, describe, expect, test } from 'vitest';
+import { checkSchema } from '../src/check/report.ts';
 import type { Io } from '../src/shared/io.ts';
 import { run } from '../src/run.ts';
 
@@ -77,7 +78,7 @@ describe('lockstep check', () => {
   test('1: violated, as JSON', async () => {
     const { status, out } = await lockstep('check', file('bad.jsonl', VIOLATED), '--json');
     expect(status).toBe(1);
-    expect(JSON.parse(out)).toMatchObject({
+    expect(checkSchema.parse(JSON.parse(out))).toMatchObject({
       version: 'lockstep-check/1',
       verdict: 'violated',
       partition: 'x',
@@ -97,7 +98,9 @@ describe('lockstep check', () => {
     ]);
     const { status, out, err } = await lockstep('check', path, '--json');
     expect([status, err]).toEqual([1, `${path}: skipped unknown fields: "note"`]);
-    expect(JSON.parse(out)).toMatchObject({ failing: { index: 2, call: `${start}03`, ret: `${start}04` } });
+    expect(checkSchema.parse(JSON.parse(out))).toMatchObject({
+      failing: { index: 2, call: `${start}03`, ret: `${start}04` },
+    });
   });
 
   test('2: malformed, with line and reason', async () => {

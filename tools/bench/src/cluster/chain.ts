@@ -1,6 +1,12 @@
 /**
  * `nx run bench:chain` starts real clusters on this machine. It measures what sharding, failures, replication and
- * consistent reads cost. Pass the name of a measurement to run only that one. docs/cluster.md explains the results.
+ * consistent reads cost. Pass the name of a measurement to run only that one.
+ *
+ * - `one-server`: a single client waits for every disk sync, while many clients share one.
+ * - `groups`: sharding helps only if each group has its own cores.
+ * - `failure`: a single server is unavailable until it restarts; three only need to elect a leader.
+ * - `replicas`: every replica repeats the work of each write.
+ * - `reads`: a log read needs an entry, a batch of index reads one round trip, and a lease read no message.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -13,6 +13,8 @@ import { FAILURE_VERSION, failureSchema } from '@lockstep/test-harness/trace';
 import { SHARED_RUN_VERSION, sharedRunSchema } from '../../../site/src/shared-run.ts';
 import { z } from 'zod';
 import { BUGS_VERSION, bugsSchema } from '../../../cli/src/bugs/report.ts';
+import { CHECK_VERSION } from '../../../cli/src/check/check.ts';
+import { checkSchema } from '../../../cli/src/check/report.ts';
 import { COMPARISON_VERSION, comparisonSchema } from '../../../cli/src/compare/figures.ts';
 import { LABS_VERSION, labsSchema } from '../../../cli/src/labs/labs.ts';
 import { MUTANTS_VERSION, mutantsSchema } from '../../../cli/src/mutants/mutants.ts';
@@ -67,6 +69,7 @@ const FORMATS: readonly Format[] = [
     what: 'The output of `lockstep compare --json`.',
     schema: comparisonSchema,
   },
+  { version: CHECK_VERSION, what: 'The output of `lockstep check --json`.', schema: checkSchema },
   { version: MUTANTS_VERSION, what: 'The output of `lockstep mutants --json`.', schema: mutantsSchema },
   {
     version: EXPLAINED_VERSION,

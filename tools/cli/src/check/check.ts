@@ -130,7 +130,7 @@ interface Found extends Recorded {
   readonly milliseconds: number;
 }
 
-/** The format of `--json`. */
+/** Returns the output of `--json`, which report.ts describes. */
 function describe(found: Found): object {
   const { file, model, history, verdict, explanation, milliseconds } = found;
   return {

@@ -16,7 +16,7 @@ export function addCheck(program: Command, io: Io, settle: (status: number) => v
     .option('--initial <value>', 'the value that each register starts with (default: null)')
     .option('--limit-ms <n>', 'give up after this many milliseconds and report "unknown"', parseCount)
     .option('--html <file>', 'draw the history in a self-contained HTML file')
-    .option('--json', 'print JSON (lockstep-check/1, see docs/histories.md)')
+    .option('--json', 'print JSON (lockstep-check/1, see docs/results-schema.md)')
     .action(async (file: string, options: CheckOptions) => {
       const { checkHistory } = await import('./check.ts');
       settle(await checkHistory(io, file, options));

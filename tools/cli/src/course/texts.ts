@@ -33,7 +33,7 @@ function readmeText(labs: readonly LabInfo[]): string {
   );
   return `# Distributed systems: the labs
 
-You need Node 20.20 or later. First, run this in this folder:
+Use Node 24; 20.20 is the oldest version that works. First, run this in this folder:
 
 \`\`\`sh
 npm install
