@@ -15,7 +15,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
     'No worker called map for the empty lines of {path}, although an empty line is a record too.',
   'line unfinished': 'Reduce went ahead before {task} had mapped line {number} of {path}.',
   'line in two tasks': 'Line {number} of {path} belongs to {task}, but {other} mapped it too.',
-  'two writers': 'The file {name} mixes two attempts: {attempt} appended to it after {other} had.',
+  'two writers': 'Two attempts wrote to the same file {name}: first {other}, and then {attempt}.',
   'failed append': 'An append to {name} failed during {attempt}, but the file was used anyway.',
   'read too early': 'A worker read {name} before {attempt} had finished writing it.',
   'never stored': 'Map emitted the key {key} in {task}, but that task never wrote it to a file.',

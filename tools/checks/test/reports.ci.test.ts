@@ -37,7 +37,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     [
       'files-named-after-task',
       'A/crash',
-      /^The file "out-1\/tmp-1" mixes two attempts[^]*append.*files\.ts:\d+/,
+      /^Two attempts wrote to the same file "out-1\/tmp-1"[^]*append.*files\.ts:\d+/,
     ],
     [
       'split-starts-mid-line',

@@ -13,7 +13,7 @@ export const MAPREDUCE_EXPLAIN: Translation<typeof ENGLISH> = {
   'empty lines skipped': '没有 worker 为 {path} 中的空行调用 map，但空行也是记录。',
   'line unfinished': '{task} 还没有处理 {path} 的第 {number} 行，reduce 就继续执行了。',
   'line in two tasks': '{path} 的第 {number} 行属于 {task}，但 {other} 也处理了它。',
-  'two writers': '文件 {name} 混有两次尝试的数据：{other}写入之后，{attempt}又向它追加了内容。',
+  'two writers': '两次尝试写入了同一个文件 {name}：先是{other}，然后是{attempt}。',
   'failed append': '{attempt}向 {name} 追加时失败了，但这个文件还是被使用了。',
   'read too early': '{attempt}还没有写完 {name}，就有 worker 读取了它。',
   'never stored': 'map 在 {task} 中产生了键 {key}，但该任务从未把它写入文件。',
