@@ -7,7 +7,7 @@ const MAX_NONCES = 20_000;
 const MAX_UNMARKED = 1_000;
 
 /** A token that has a name of its own, such as `<v7-1a2b3c4d>`. */
-const LABELED = /<([a-z]+\d+)-[0-9a-f]{8}(?:\+\d+)?>/g;
+const LABELED = /<([a-z]+\d+)-[0-9a-f]{8}(?:\+\d+)?>(?:\.{8,}…?)?/g;
 
 /** What is left of a token in a text that was cut. */
 const STUMP = /<[0-9a-f]{1,6}…(?:[0-9a-f]{1,15}>)?|…[0-9a-f]{1,15}>/g;
