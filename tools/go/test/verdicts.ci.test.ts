@@ -70,6 +70,15 @@ describe('a Raft', () => {
       ],
     ],
     [
+      'blocks in Start, and then returns false for a command that commits',
+      { 'B/fail-agree': 'pass' },
+      [
+        'return r.last(), r.currentTerm',
+        'if r.isLeader && r.last() == 1 {\nr.mu.Unlock(); time.Sleep(time.Millisecond); r.mu.Lock()\n' +
+          'return 1, r.currentTerm, false\n}\nreturn r.last(), r.currentTerm',
+      ],
+    ],
+    [
       'is from 2016, has a leader in term 0, and persists lastApplied',
       { 'A/initial-election': 'pass', 'C/persist-1': 'pass' },
       ...AS_IN_2016,

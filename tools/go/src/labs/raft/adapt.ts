@@ -12,7 +12,7 @@ import {
   type Test,
   type Violation,
 } from '@lockstep/test-harness/suite';
-import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
+import type { Explainer, FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { editionNamed } from '../../editions.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
@@ -54,7 +54,11 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     ...lab,
     waitsForHandlers: true,
     traceHints: { ...lab.traceHints, vocabulary },
-    explainers: [() => run.shared.warnings.explain(), blameGetState, ...(lab.explainers ?? [])],
+    explainers: [
+      () => run.shared.warnings.explain(),
+      blameGetState,
+      ...(lab.explainers ?? []).map(unlessTermsAreShifted),
+    ],
     serverName: (index) => `s${index}`,
     parts: lab.parts.map((part) => ({ ...part, tests: part.tests.map(adaptTest) })),
     scenarios: (lab.scenarios ?? []).map(adaptTest),
@@ -79,16 +83,17 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
   });
 }
 
-/** The lab takes a slow call of `Start` for a rejection. We hold that back, and report the real result later. */
+/**
+ * The lab takes a slow call of `Start` for a rejection. We hold that back, and report an acceptance later. A leader
+ * that is deposed during the call may return false although it has appended the command, and no test of MIT's minds.
+ */
 function observeLate(context: BootContext<Seen>, rejection: Refused, slow: SlowStart): void {
   const sinceMs = context.worldMs?.() ?? 0;
   slow.onOver = () => {
     const { result } = slow;
-    const seen: RaftSeen =
-      result === undefined
-        ? rejection
-        : { ...rejection, ...result, kind: 'proposed', status: { term: result.term, isLeader: true } };
-    context.observe({ kind: 'late', seen, sinceMs });
+    if (result === undefined) return;
+    const status = { term: result.term, isLeader: true };
+    context.observe({ kind: 'late', seen: { ...rejection, ...result, kind: 'proposed', status }, sinceMs });
   };
   if (slow.isOver) slow.onOver();
 }
@@ -98,6 +103,11 @@ function blameGetState({ violation }: FailedRun): Finding[] {
   return violation.phrase?.id === 'raft/election safety/kept'
     ? [{ evidence: [say('asks GetState', {})] }]
     : [];
+}
+
+/** The lab's explainers compare the terms that it has seen with those in the RPCs, which have no `termOffset`. */
+function unlessTermsAreShifted(explain: Explainer<never>): Explainer<never> {
+  return (failed) => (run.termOffset === 0 ? explain(failed) : []);
 }
 
 function lenient(judge: Judge<RaftSeen>): Judge<Seen> {
