@@ -4,13 +4,13 @@ import {
   describeMessage,
   factsOf,
   groupBy,
+  labelOf,
   leadOf,
   observationsOf,
   restartOf,
   slowRequest,
 } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding } from '@lockstep/test-harness/explain';
-import { labelOf } from '@lockstep/test-harness/trace';
 import type { Peeked } from '../src/peeks.ts';
 import type { Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';

@@ -1,6 +1,7 @@
 /** Explains a failed run from its record. See "Explanations" in docs/architecture.md. */
 export type { Evidence, Explainer, FailedRun, Finding } from '../suite/explainer.ts';
 export type { Amount, Lead, LostValue, Stall } from '../suite/verdict.ts';
+export { labelOf } from '../suite/verdict.ts';
 export { detailOf } from '../trace/detail.ts';
 export { groupBy } from '../trace/group-by.ts';
 export type {
