@@ -148,7 +148,7 @@ describe('output', () => {
   it('shows of long lines where they differ', () => {
     const long = (end: string): string => `${'a '.repeat(50)}${end}\n`;
     const one: Row = ['c', { ...job, expected: [long('1'), ''] }];
-    expect(verdict(one, file('w1', 'rename', 0, long('2')))?.message).toMatch(/"…[a ]+2" .* "…[a ]+1"/);
+    expect(verdict(one, file('w1', 'rename', 0, long('2')))?.message).toMatch(/"…[a ]+2", .* "…[a ]+1"/);
   });
 
   it('names a file that is no output of the job', () => {
