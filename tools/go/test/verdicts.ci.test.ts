@@ -119,9 +119,10 @@ describe('a Raft', () => {
 describe('a store', () => {
   it.each<Case>([
     [
-      'is from 2026, and takes no snapshots',
+      'is from 2026, starts in term -1, and takes no snapshots',
       { 'B/leader-failure': 'pass', 'C/lagging-server': 'log size' },
       ...AS_IN_2026,
+      ['votedFor: -1,', 'currentTerm: -1, votedFor: -1,'],
       ['maxRaftState > 0', 'false', RSM],
     ],
     [
