@@ -45,7 +45,9 @@ function keyOf({ app, lines }: JobRecord, line: string): string {
   const group = groupBy(pairs, ([key]) => key).find((same) => {
     const [written, values] = [new Array<string>(), same.map(([, value]) => value)];
     const write = (text: string): void => void written.push(...text.split('\n'));
-    unlessThrown(() => app.reduce(same[0][0], values, { write, count: () => undefined }));
+    const reduced = unlessThrown(() => app.reduce(same[0][0], values, { write, count: () => undefined }));
+    // An asynchronous `reduce` may reject on purpose too.
+    Promise.resolve(reduced).catch(() => undefined);
     return written.includes(line);
   });
   return group?.[0][0] ?? line.split(' ')[0] ?? '';

@@ -1,3 +1,4 @@
+import type { Sentence } from '@lockstep/sentences';
 import { StoreRun, type FailedRun } from '@lockstep/test-harness/explain';
 import { expect, it } from 'vitest';
 import { rejectedRetry, twoLeaders } from '../src/labs/kv/explain.ts';
@@ -49,7 +50,7 @@ it.each(['ErrVersion', 'ErrNoKey'])('a report on a retried Put names the %s that
   });
   run.puts.push({ ...input, error });
   const [finding] = rejectedRetry(failed(seen('called'), sent, sent, seen('returned')), run);
-  expect(String(finding?.summary ?? finding?.evidence?.[0])).toContain(`returned ${error}`);
+  expect(String(finding?.summary ?? (finding?.evidence?.[0] as Sentence))).toContain(`returned ${error}`);
 });
 
 it('a clerk that asks all servers at once is answered by the last reply before it returns', () => {

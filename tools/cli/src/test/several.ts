@@ -108,7 +108,10 @@ async function showStep(
   earlier: readonly Tested[],
   signal: AbortSignal,
 ): Promise<Tested | undefined> {
-  if ('error' in step) return void io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
+  if ('error' in step) {
+    io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
+    return undefined;
+  }
   const tested = await testOnce(io, step.suite, step.awaitRuns, signal);
   if (tested === undefined) return undefined;
   const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);

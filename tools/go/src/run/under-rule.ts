@@ -76,7 +76,7 @@ async function stoppable<Driver>(
 ): Promise<void> {
   let isStopped = false;
   const gated = <T>(wait: Promise<T>): Promise<T> =>
-    // oxlint-disable-next-line typescript/no-misused-promises -- `finally` waits for it, which stops the script
+    // `finally` waits for the promise, which stops the script.
     wait.finally(() => (isStopped ? new Promise(() => undefined) : undefined));
   await new Promise<void>((resolve, reject) => {
     const fail = (error: unknown): void => {
