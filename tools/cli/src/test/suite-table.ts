@@ -48,7 +48,7 @@ export function showSuite(
   const room = Math.max(MIN_RESULT_WIDTH, io.columns - taken.reduce((sum, width) => sum + width, 0));
   const unwritten = [...new Set(results.flatMap((one) => unwrittenIn(io, one) ?? []))];
   const hasRoom = !isFolded && unwritten.every((text) => displayWidth(text) <= room);
-  const rows = lines.map(({ cells: [name = '', ...cells], test, result }) => {
+  const rows = lines.map(({ cells: [name, ...cells], test, result }) => {
     const isUnwritten = test !== undefined && unwrittenIn(io, test) !== undefined;
     const own = test === undefined ? (result ?? '') : resultOf(io, test, failing);
     const text = wrap(isUnwritten && !hasRoom ? said(io, 'not implemented') : own, room).join('\n');
