@@ -40,6 +40,6 @@ it('a handler that never returns stalls its clerk, and the report quotes the lin
   const recorded = { record: true, recordLines: true, inspect: true };
   const [row] = await rowsIn('kv', ['B/basic'], stuck, undefined, recorded);
   if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
-  expect(row.verdict.stack).toMatch(/\[chan receive\]\n {2}at \(\*RSM\)\.Submit/);
+  expect(row.verdict.stack).toMatch(/\[chan receive\]\n {2}at rsm\.\(\*RSM\)\.Submit/);
   expect(describeFailure({ verdict: row.verdict }).summary).toMatch(/handler of \w+ hasn't returned/);
 });

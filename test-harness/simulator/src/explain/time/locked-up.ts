@@ -28,7 +28,9 @@ export function lockedUp(run: FailedRun<unknown>): Finding[] {
     const title = violation.property === 'no deadlock' ? violation.property : 'stuck on a lock';
     const stall = { kind: 'stall', sinceMs: atMs, waiting: [node] } as const;
     const evidence = [say('unanswered', { node, count })];
-    return [{ summary: say('stuck', { node }), evidence, wrong: { title, at }, stall }];
+    // A nil channel is a proven cause, so it opens the report.
+    const wrong = waits.some((one) => one.node === node && one.isNil === true) ? undefined : { title, at };
+    return [{ summary: say('stuck', { node }), evidence, wrong, stall }];
   }
   return [];
 }
