@@ -129,7 +129,7 @@ describe('the check against Figure 2', () => {
   test('mentions a crash between two votes', () => {
     const run = elected();
     for (const kind of ['crash', 'boot']) run.add('b', kind);
-    expect(run.vote('cb', 1).report()).toContain('and crashed in between');
+    expect(run.vote('cb', 1).report()).toContain('b voted for a in term 1. b crashed. b voted for c');
   });
 
   test.each([

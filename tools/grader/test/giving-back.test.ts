@@ -169,7 +169,7 @@ test("a page for Canvas has the file type of the student's upload, whose name Ca
   for (const name of ['a_1_5_toy.zip', 'b_2_6_toy.tar.gz'])
     expect((await readArchive(bytesOf(name), name)).ignored).toEqual(['report.html']);
   expect(strFromU8(bytesOf('c_3_7_toy.ts'))).toMatch(
-    /^\/\/ 10 of 15 points\n[^]*^\/\/ +a property: it broke/m,
+    /^\/\/ 10 of 15 points\n[^]*^\/\/ +a property: It broke/m,
   );
   expect(notes[0]).toContain('uploads of 4.');
 });

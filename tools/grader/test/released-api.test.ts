@@ -36,7 +36,7 @@ test('gradeClass accepts a list of walls and a filter, and returns failures that
     renderFailurePage(failure, { report: 'report.html', file }),
   );
   expect(pages).toEqual([
-    expect.stringMatching(/Title of toy\/A\/two.*it broke.*lockstep replay failures\/bob/s),
+    expect.stringMatching(/Title of toy\/A\/two.*It broke.*lockstep replay failures\/bob/s),
   ]);
 });
 

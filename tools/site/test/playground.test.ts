@@ -30,6 +30,7 @@ function recordingOf(lab: string, take: Take): Take {
   const shown = JSON.stringify([frames, take.news, take.moves]);
   return {
     ...take,
+    failure: undefined,
     film: { ...film, frames },
     messages: lab === 'raft' ? messages : messages.map((one) => ({ ...one, body: '' })),
     // The page doesn't show a recording's message, so rewording it shouldn't outdate the file.

@@ -18,6 +18,8 @@ import {
 import { isRoleState } from './page/roles.ts';
 import type { FailureView, RunView, WordedFailure } from './run-view.ts';
 
+type Explanation = NonNullable<Reported['verdict']['explanation']>;
+
 /** A recorded run. */
 export interface RecordedRun {
   readonly trace?: readonly TraceEvent[];
@@ -100,6 +102,19 @@ export function wordedFailure(verdict: Reported['verdict'], seed: string): Worde
   return { report: describeFailure({ verdict, seed }), reported: { verdict, seed } };
 }
 
+/** A verdict's fields are in another order once it has been read from a file, but its page must have the same bytes. */
+function reportedPart({ stack, explanation, ...verdict }: Failure['verdict']): Reported['verdict'] {
+  const common = ({ kind, property, message, phrase, atMs }: Explanation): Explanation => ({
+    kind,
+    property,
+    message,
+    ...(phrase && { phrase }),
+    atMs,
+  });
+  const details = explanation?.details ?? [];
+  return { ...common(verdict), stack, explanation: explanation && { ...common(explanation), details } };
+}
+
 function failureView(
   { verdict, threw, circumstances = [], traceHash }: ShownFailure,
   seed: string,
@@ -107,7 +122,7 @@ function failureView(
 ): FailureView {
   const { message, phrase, atMs, node, explanation } = verdict;
   const reported = {
-    verdict,
+    verdict: reportedPart(verdict),
     seed,
     circumstances: empty === undefined ? circumstances : [...circumstances, toldBy(empty)],
     ...(threw && { threw }),

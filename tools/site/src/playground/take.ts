@@ -47,7 +47,7 @@ export interface Take extends Story {
   readonly messages: readonly Message[];
   readonly timers: readonly Countdown[];
   readonly verdict: Verdict;
-  readonly failure?: WordedFailure;
+  readonly failure?: WordedFailure | undefined;
   /** The texts as data, for translation. */
   readonly phrases: readonly PhraseOfText[];
 }
