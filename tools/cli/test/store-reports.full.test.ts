@@ -21,15 +21,11 @@ test.each([
   ],
   ['shardkv', 'promises-not-in-snapshot', /snapshot up to index \d+: .* That data doesn't contain/],
   ['shardkv', 'attempts-counted-anew', /Raft had just delivered index \d+ to g\w+: /],
-  ['mapreduce', 'gives-up-on-coordinator', /n1 sent next .* to c, and the call failed/],
-  ['dynamo', 'told-once', /No recorded message brought it to n1.*sent n1 no request after/],
-  [
-    'dynamo',
-    'earlier-removal-counted',
-    /deleted "key\/k"\. At that time, the old value was still on disk on n3/,
-  ],
-  ['primary-backup', 'runs-on-past-a-gap', /got the requests out of order/],
-  ['primary-backup', 'impatient', /had gone \S+ ms without a message/],
+  ['mapreduce', 'gives-up-on-coordinator', /n1 sent next .* to c, and got the error/],
+  ['dynamo', 'told-once', /no message brought it to n1.*sent n1 no request after/],
+  ['dynamo', 'earlier-removal-counted', /deleted "key\/k" while v3 was still on disk on n3/],
+  ['primary-backup', 'runs-on-past-a-gap', /n2 got a later request first/],
+  ['primary-backup', 'impatient', /gave up on n2 after \S+ ms without a message/],
 ])('the report on %s with the bug %s states the deciding fact', async (lab, bug, fact) => {
   const file = join(LABS, lab, 'bugs', `${bug}.json`);
   const { caughtBy } = JSON.parse(readFileSync(file, 'utf8')) as { caughtBy: string };
