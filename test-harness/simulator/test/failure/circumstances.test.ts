@@ -56,7 +56,7 @@ test('a violation found at the end of the run gets the numbers of the round in w
     contradicts: [{ node: 'c1', atUs: 2_000 }],
   });
   const [scales] = circumstancesOf({ verdict: { ...THREW, atMs: 9 }, trace: recorder.events });
-  expect(scales?.message).toMatch(/: bytes = 999\.$/);
+  expect(scales?.message).toMatch(/used bytes = 999\.$/);
 });
 
 test("the watchdog can report the drawn numbers of a run that isn't recorded", async () => {
@@ -73,5 +73,5 @@ test("the watchdog can report the drawn numbers of a run that isn't recorded", a
     ),
   );
   const [scales] = circumstancesOf({ verdict: { ...THREW, atMs: 0 }, phrases: last.phrases ?? [] });
-  expect([last.trace, scales?.message]).toEqual([undefined, expect.stringMatching(/: keys = 7\.$/)]);
+  expect([last.trace, scales?.message]).toEqual([undefined, expect.stringMatching(/used keys = 7\.$/)]);
 });
