@@ -9,6 +9,10 @@ export interface Anomaly {
   /** True if only a version suggests that the write was repeated, and no value shows it. */
   readonly isGuess?: boolean;
   readonly missed?: Operation | undefined;
+  /** @deprecated It's never set. */
+  readonly mismatch?: Pick<Anomaly, 'key' | 'operation'> & { readonly expected: Operation['output'] };
+  /** @deprecated It's never set. */
+  readonly isOnce?: boolean;
 }
 
 /** Returns the operations that a violation points at. */
