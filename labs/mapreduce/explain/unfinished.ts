@@ -135,7 +135,8 @@ export function repeated(job: JobRecord, which = 0): Finding[] {
   const { node, request, task } = first;
   const fetches = factsOf(run, 'sent').filter(({ to, atMs }) => to === node && atMs > fromMs && atMs < toMs);
   const drop = lastDrop(job, fromMs, toMs);
-  const evidence = [...courseOf(job, first, toMs), lastFailure(fetches, toMs), ...drop, startOf(second)];
+  const failure = lastFailure(fetches, toMs);
+  const evidence = [...courseOf(job, first, toMs), failure, ...drop, startOf(second)];
   if (needless.length === 0) return [{ evidence }];
   const own = factsOf(run, 'sent').filter((call) => call.node === node && call.to === COORDINATOR);
   const since = own
@@ -154,8 +155,8 @@ export function repeated(job: JobRecord, which = 0): Finding[] {
     gapIn(since.filter(({ received }) => (received?.atMs ?? Infinity) <= toMs)),
   ];
   const before = silent ?? unheard;
-  const id =
-    silent === request.call ? 'first heartbeat late' : silent ? 'silent' : unheard ? 'unheard' : 'ran again';
+  const otherwise = unheard ? 'unheard' : failure ? 'unreachable' : 'ran again';
+  const id = silent === request.call ? 'first heartbeat late' : silent ? 'silent' : otherwise;
   const calls = before
     ? [before, own[own.indexOf(before) + 1]]
     : [own.find(({ atMs }) => drop.length === 0 && atMs > (first.calls.at(-1)?.atMs ?? fromMs))];

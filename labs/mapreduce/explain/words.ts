@@ -36,7 +36,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'assignment lost':
     "The reply that gave {task} to {node} didn't arrive in time, and the task was never handed out again.",
   'never begun': 'The job is stuck at {task}, for which no worker ever called the application.',
-  'never ended': '{node} began {attempt} but never finished it, and no worker began that task again.',
+  'never ended': '{node} began {attempt}, but no attempt at that task ever finished.',
   'crashed during': '{node} crashed before {attempt} was done, and no worker began that task again.',
   'maps not counted':
     'Every line has been mapped, but the coordinator counts only {done} of {total} map tasks as done.',
@@ -51,6 +51,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
     "The task {task} ran again, although its worker {node} hadn't crashed or been silent for the timeout ",
     'of {timeout}.',
   ],
+  unreachable: 'The task {task} ran again after a call to its worker {node} had failed.',
   'first heartbeat late':
     'After it got {task}, {node} sent nothing for the whole worker timeout of {timeout}, and the task ran again.',
   silent:

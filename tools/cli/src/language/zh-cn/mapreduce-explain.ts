@@ -30,7 +30,7 @@ export const MAPREDUCE_EXPLAIN: Translation<typeof ENGLISH> = {
   'keeps throwing': '应用已经在 {argument} 上失败了 {count} 次，作业却还在重试。',
   'assignment lost': '把 {task} 分配给 {node} 的回复没有及时到达，此后该任务再也没有分配出去。',
   'never begun': '作业卡在 {task}，没有 worker 为它调用过应用。',
-  'never ended': '{node} 开始了{attempt}，却一直没有完成，也没有 worker 重新执行该任务。',
+  'never ended': '{node} 开始了{attempt}，但该任务没有任何一次尝试完成。',
   'crashed during': '{attempt}还没完成，{node} 就崩溃了，此后没有 worker 重新执行该任务。',
   'maps not counted': '所有的行都已处理，协调者却认为 {total} 个 map 任务只完成了 {done} 个。',
   'outputs not counted':
@@ -39,6 +39,7 @@ export const MAPREDUCE_EXPLAIN: Translation<typeof ENGLISH> = {
   'keeps fetching': '{from} 不断向 {to} 请求输入，但没有任务取得进展。',
   'ran again':
     '任务 {task} 被重新执行，但它的 worker {node} 既没有崩溃，沉默时间也没有达到 {timeout} 的超时。',
+  unreachable: '对 worker {node} 的一次调用失败后，它的任务 {task} 被重新执行。',
   'first heartbeat late':
     '得到 {task} 之后，{node} 在整个 {timeout} 的超时时间内没有发送任何消息，该任务被重新执行。',
   silent: '{node} 在整个 {timeout} 的超时时间内没有向协调者发送任何消息，它的任务 {task} 被重新执行。',

@@ -41,7 +41,11 @@ export function explainJob(whole: Run): Finding[] {
     violation.kind === 'liveness'
       ? lastCalls(run)
       : deeds.filter(({ seen }) => seen.step === 'done').map(rowOf);
-  return [...earlyExit(run), ...cause, { evidence: [...lateReport(run), ...end] }, warnings];
+  // If Reduce got the right values, then the RPCs carried what its task needed.
+  const notes = cause.some(({ summary }) => summary?.id === say('result damaged', { key: '' }).id)
+    ? []
+    : [warnings];
+  return [...earlyExit(run), ...cause, { evidence: [...lateReport(run), ...end] }, ...notes];
 }
 
 /** Finds the first process that failed or exited before the job was over. */
@@ -184,10 +188,19 @@ function fileHistory(run: Run, path: string | undefined, reader?: Deed): Finding
     node: at.node,
     what: at.seen.text,
   });
-  return [
-    { summary, evidence: [crash && rowOf(crash)], wrong: { title: 'a file lost its data', at } },
-    ...history,
-  ];
+  const removal = crash ? undefined : removedInput(deeds, changes[changes.indexOf(at) - 1], at);
+  const evidence = [crash, removal].map((deed) => deed && rowOf(deed));
+  return [{ summary, evidence, wrong: { title: 'a file lost its data', at } }, ...history];
+}
+
+/** Finds where the worker that made `write` went on to remove a file that it had read, before `loss`. */
+function removedInput(deeds: readonly Deed[], write: Deed | undefined, loss: Deed): Deed | undefined {
+  if (write === undefined) return undefined;
+  const own = deeds.filter(({ seen, atMs }) => seen.pid === write.seen.pid && atMs < loss.atMs);
+  const read = new Set(
+    own.filter(({ seen, atMs }) => seen.isRead && atMs < write.atMs).map(({ seen }) => seen.path),
+  );
+  return own.find(({ seen, atMs }) => seen.step === 'remove' && atMs > write.atMs && read.has(seen.path));
 }
 
 function changesOf(deeds: readonly Deed[], path: string): Deed[] {
