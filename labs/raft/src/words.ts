@@ -184,7 +184,7 @@ const ENGLISH = {
   ],
   'state machine safety/snapshot of another term':
     '{node} restored a snapshot for index {index} with term {term}, but the entry at that index has term {first}',
-  restarted: ' and has restarted since, so a committed entry was lost',
+  restarted: ' and has restarted since',
   'validity/invented':
     '{node} applied {command} at index {index}, but no client proposed it. Raft must not add entries of its own.',
   'validity/refused':

@@ -147,9 +147,9 @@ describe('state machine safety (Raft, Figure 3)', () => {
     );
   });
 
-  it('says that a committed entry was lost when its first server has restarted since', () => {
+  it('says that the first server has restarted since, without claiming that the entry was lost', () => {
     const violation = verdict(applied('n1', 1, 'a#1'), applied('n1', 1, 'b#2', { boot: 2 }));
-    expect(violation?.message).toContain('has restarted since, so a committed entry was lost');
+    expect(violation?.message).toMatch(/has restarted since(?!,)/);
   });
 
   it('points to Figure 8 only if no entry of the later term was applied', () => {

@@ -24,8 +24,8 @@ import { say } from './words.ts';
 /** The maximum number of rows of evidence. */
 const MAX_ROWS = 12;
 
-/** The facts for which no single line stands. */
-const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied'];
+/** The facts for which no single line stands. The step of a reply has the lines of whatever the node did next. */
+const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned'];
 
 /** A finding about a wrong step, or an advisory judge's violation. */
 interface Mistake {

@@ -1,6 +1,6 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
-import { changeMadeBy, fieldsReadAt } from '../../src/explain/follow/fields.ts';
+import { fieldsReadAt, removesFrom } from '../../src/explain/follow/fields.ts';
 import { historyOf, lastHandover, lostReplies } from '../../src/explain/index.ts';
 import type { Explainer } from '../../src/explain/index.ts';
 import { describeFailure } from '../../src/failure/index.ts';
@@ -133,6 +133,15 @@ describe('a crash', () => {
     expect(rows).toEqual(["n1 reset log here, or removed something from it, on n2's next reply. (a.ts:1)"]);
   });
 
+  it('names no line for the reply that the node was handling', async () => {
+    const rows = await rowsOf(async ({ ask, calls }) => {
+      await ask();
+      calls.enter(1).exit();
+      throw new TypeError('oops');
+    });
+    expect(rows).toEqual([expect.stringMatching(/^n1 was handling n2's reply [^(]*$/)]);
+  });
+
   it('leads to the step in which a visible list got shorter', async () => {
     const rows = await rowsOf(async (stage) => {
       for (const length of ['7', '3', '4']) {
@@ -159,13 +168,13 @@ it.each([
 });
 
 it.each([
-  ['this.log.length = 3;', 'shrank'],
-  ['delete this.state.log[3];', 'shrank'],
-  ['this.log = this.log.slice(2);', 'shrank'],
-  ['follower.log ??= other;', 'changed'],
-  ['this.log.push(entry);', 'changed'],
-  ['this.#log[i].term += 1;', 'changed'],
-  ['if (this.log[i] === entry) this.logBytes = 0;', undefined],
-])('the effect of `%s` on the log is: %s', (code, effect) => {
-  expect(changeMadeBy(code, 'log')).toBe(effect);
+  ['this.log.length = 3;', true],
+  ['delete this.state.log[3];', true],
+  ['this.log = this.log.slice(2);', true],
+  ['follower.log ??= other;', false],
+  ['this.log.push(entry);', false],
+  ['this.#log[i].term += 1;', false],
+  ['if (this.log[i] === entry) this.logBytes = 0;', false],
+])('`%s` removes something from the log: %s', (code, removes) => {
+  expect(removesFrom(code, 'log')).toBe(removes);
 });

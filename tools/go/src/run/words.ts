@@ -20,10 +20,7 @@ const ENGLISH = {
   'progress/healed':
     'No clerk of the minority got an answer within {seconds} s after the partition had healed',
   'progress/time limit': "The test didn't finish within {seconds} s",
-  'snapshot kept/never': [
-    '{node} saved no snapshot, although 200 more commands were committed. Snapshot() must trim the log, and pass ',
-    'the snapshot to the Persister.',
-  ],
+  'snapshot kept/never': '{node} saved no snapshot, although 200 more commands were committed.',
   basics: 'The test ends its faults, and checks that the code works without them.',
   'no deadlock/GetState': 'GetState() on {node} has been blocked for {seconds} s',
   'no deadlock/Start': 'Start() on {node} has been blocked for {seconds} s',

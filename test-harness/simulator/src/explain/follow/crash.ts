@@ -11,7 +11,7 @@ import { describeMessage, fateOf, methodOf } from '../calls.ts';
 import { factsOf, messageAt, restartOf } from '../facts.ts';
 import { isNested, quote } from '../values.ts';
 import { say } from '../words.ts';
-import { changeMadeBy, fieldsReadAt } from './fields.ts';
+import { fieldsReadAt, removesFrom } from './fields.ts';
 import { noteAt, stepOf } from './step.ts';
 import { FOLLOW } from './words.ts';
 
@@ -65,7 +65,7 @@ function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[]
   const names = [...new Set(frames.slice(0, 2).flatMap((line) => fieldsReadAt(index, line)))];
   const changes = names.flatMap((name) => {
     const shown = shownChanges(run, at, name);
-    return shown.length > 0 ? shown : executedChanges(run, index, { ...at, line: frames[0] ?? 0 }, name);
+    return shown.length > 0 ? shown : lastRemoval(run, index, { ...at, line: frames[0] ?? 0 }, name);
   });
   const evidence = [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)];
   return [{ evidence }];
@@ -96,33 +96,28 @@ function shownChanges(
   });
 }
 
-/** Finds the last step that ran a line which changes a field, and the last that removed something from it. */
-function executedChanges(
+/** Finds the last step that ran a line which removes something from a field. */
+function lastRemoval(
   run: FailedRun<unknown>,
   index: LineIndex,
   { node, atMs, line }: Moment & { readonly line: number },
   name: string,
 ): Evidence[] {
   const bootMs = restartOf(run, node, 0, atMs)?.atMs ?? 0;
-  const kinds = new Map<number, ReturnType<typeof changeMadeBy>>();
-  const rows = new Map<string, Evidence>();
+  const removes = new Map<number, boolean>();
   for (const { sequence: event, node: where, atUs } of (run.events ?? []).toReversed()) {
     const at = { node, event, atMs: atUs / 1000 };
     if (where !== node || at.atMs > atMs || at.atMs < bootMs) continue;
     const { ran = [], partly = [] } = index.stepOf(event) ?? {};
     for (const id of ran.toReversed()) {
-      if (!kinds.has(id)) kinds.set(id, changeMadeBy(index.textOf(id), name));
-      const kind = kinds.get(id);
-      if (kind === undefined || rows.has(kind) || partly.includes(id)) continue;
-      // Every constructor sets its fields.
-      if (Math.abs(id - line) <= NEARBY_LINES || (kind === 'changed' && at.atMs === bootMs)) continue;
+      if (!removes.has(id)) removes.set(id, removesFrom(index.textOf(id), name));
+      if (removes.get(id) !== true || partly.includes(id) || Math.abs(id - line) <= NEARBY_LINES) continue;
       const during = messageAt(run, node, at.atMs);
-      const row = stepOf(run, { ...at, during }, FOLLOW.say(kind, { node, name }));
-      rows.set(kind, { ...row, line: { id, name: index.nameOf(id) } });
-      if (kind === 'shrank') return [...rows.values()];
+      const row = stepOf(run, { ...at, during }, FOLLOW.say('shrank', { node, name }));
+      return [{ ...row, line: { id, name: index.nameOf(id) } }];
     }
   }
-  return [...rows.values()];
+  return [];
 }
 
 /** The Host's errors have none of the student's frames, so this finds the call that has just failed. */

@@ -32,12 +32,10 @@ export function fieldsReadAt(index: Pick<LineIndex, 'textOf'>, line: number): st
 
 const KEYWORDS = ['for', 'if', 'const', 'let', '_'];
 
-/** Says whether a line of TypeScript removes something from a field, or changes it in another way. */
-export function changeMadeBy(code: string, name: string): 'shrank' | 'changed' | undefined {
+/** Says whether a line of TypeScript removes something from a field, or resets it. */
+export function removesFrom(code: string, name: string): boolean {
   const field = `\\w+(?:\\.#?\\w+)*\\.#?${name}\\b`;
   const emptied = / = (?:undefined|new |\[\]|\{\}|.*\.(?:slice|filter)\()/.source;
   const removal = `delete ${field}|${field}(?:\\.(?:delete|clear|splice|pop|shift)\\(|\\.length -?= |${emptied})`;
-  const update = /\.(?:push|unshift|set|add)\(|\+\+|--| (?:[-+]|\?\?|\|\|)?= /.source;
-  const change = `${field}(?:\\[[^\\]]*\\]+|\\.\\w+)*(?:${update})|(?:\\+\\+|--)${field}`;
-  return new RegExp(removal).test(code) ? 'shrank' : new RegExp(change).test(code) ? 'changed' : undefined;
+  return new RegExp(removal).test(code);
 }

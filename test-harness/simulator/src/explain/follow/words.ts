@@ -54,7 +54,6 @@ export const FOLLOW = sentences('follow', {
   'also stored': 'The next largest: {parts; }.',
   'by node': 'Bytes on each disk: {nodes, }.',
   // Crashes.
-  changed: '{node} changed {name} here',
   shrank: '{node} reset {name} here, or removed something from it',
   'changed to': "{node}'s {name} changed from {before} to {after}",
   'still nil': "{node}'s {name} has been nil since it booted.",

@@ -47,7 +47,6 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   fullest: '{node} 的磁盘上最大的部分：{part}。',
   'also stored': '其次是：{parts；}。',
   'by node': '各磁盘的字节数：{nodes、}。',
-  changed: '{node} 在这里修改了 {name}',
   shrank: '{node} 在这里重置了 {name}，或删除了其中的内容',
   'changed to': '{node} 的 {name} 从 {before} 变为 {after}',
   'typical size': '（请求和回复中较大的一个有 {bytes} 字节{part}）',

@@ -11,8 +11,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'progress/gave up': '一个 clerk 等待了 {seconds} s 之后，{node} 崩溃：{error}。clerk 应当一直重试。',
   'progress/healed': '分区恢复后的 {seconds} s 内，少数派一侧没有任何 clerk 得到回复',
   'progress/time limit': '测试没有在 {seconds} s 内结束',
-  'snapshot kept/never':
-    '又提交了 200 条命令，{node} 仍未保存快照。Snapshot() 必须截短日志，并把快照交给 Persister。',
+  'snapshot kept/never': '又提交了 200 条命令，{node} 仍未保存快照。',
   basics: '测试停止注入故障，检查代码在没有故障时能否工作。',
   'no deadlock/GetState': '{node} 的 GetState() 已经阻塞了 {seconds} s',
   'no deadlock/Start': '{node} 的 Start() 已经阻塞了 {seconds} s',

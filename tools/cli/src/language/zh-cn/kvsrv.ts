@@ -19,7 +19,7 @@ export const KVSRV: Translation<typeof ENGLISH> = {
     '在一次写入和它的重试之间，另一个 clerk 写了这个键。重试不能再次生效，而且必须得到第一次尝试的结果。',
   'lost read': '如果 Call 返回 false，Get 必须重试。',
   'after a loss': '即使有消息丢失，前一次写入也必须恰好生效一次。',
-  'progress/stalled': '已经有 {seconds} s 没有任何调用返回。最后开始的调用是：{calls、}。',
+  'progress/stalled': '已经有 {seconds} s 没有任何调用返回。这些调用仍在等待：{calls、}。',
   'too much memory/clerks':
     '每个只调用一次 {method} 的新 clerk 都让堆至少增长 {bytes} 字节，上限是 {limit}。{why}',
   'needs no table': '有了版本号，服务器不必记住 clerk 的任何信息，也不必保留旧值。',

@@ -107,7 +107,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'state machine safety/snapshot of another term':
     '{node} 恢复了截至索引 {index} 的快照，任期标为 {term}，但该索引处的条目属于任期 {first}',
-  restarted: '，此后它重启过，已提交的条目丢失了',
+  restarted: '，此后它重启过',
   'validity/invented':
     '{node} 在索引 {index} 应用了 {command}，但没有客户端提出过这条命令。Raft 不能自行添加条目。',
   'validity/refused': '{node} 在索引 {index} 应用了 {command}，但 {other} 的 start() 已经拒绝了这条命令',

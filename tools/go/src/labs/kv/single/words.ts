@@ -26,7 +26,7 @@ const ENGLISH = {
   ],
   'lost read': 'If Call returns false, Get must retry.',
   'after a loss': 'The write before it must take effect exactly once, even if a message is lost.',
-  'progress/stalled': 'No call has returned for {seconds} s. These were the last to start: {calls, }.',
+  'progress/stalled': 'No call has returned for {seconds} s. These are still waiting: {calls, }.',
   'too much memory/clerks': [
     'The heap grew by at least {bytes} bytes for each new clerk that called {method} once. The limit is ',
     '{limit}. {why}',
