@@ -174,7 +174,9 @@ export function renderWhy(
   );
   const index = options.lines ?? new LineIndex();
   const placeOf = ({ sequence, kind }: Row): string | undefined => {
-    const line = kind === 'violation' || kind === 'boot' ? undefined : index.lineOf(sequence);
+    // A state that the test polled isn't the work of the step's first line.
+    const isPolled = kind === 'state' && index.mainActionOf(sequence) === undefined;
+    const line = kind === 'violation' || kind === 'boot' || isPolled ? undefined : index.lineOf(sequence);
     return line === undefined ? undefined : visibleText(index.nameOf(line));
   };
   return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, placeOf(row), true))];
