@@ -84,7 +84,7 @@ describe('the report about a MapReduce', () => {
       'no timeout',
       'A/crash',
       /during Map\(.*\), and no worker ever ran that task again[^]*Kind: "wait"/,
-      'time.Sleep(500',
+      '"Coordinator.Assign"',
     ],
     ['drops a bucket', 'A/indexer', /pg-douglas_fir.txt, but that task wrote it to no file/, 'reducef(key'],
     [
@@ -94,10 +94,10 @@ describe('the report about a MapReduce', () => {
       'has("in place")',
     ],
     ['removes first', 'B/late-reduce-crash', /removes mr-out-\d, and is killed/, 'has("removes first")'],
-    ['removes input', 'B/file-crashes', /still needed: w\d removes mr-0-/, 'has("removes input")'],
+    ['removes input', 'B/file-crashes', /w\d removes mr-0-\d, and is killed/, 'has("removes input")'],
     ['deadlock', 'B/slow-only-worker', /sync.Mutex.Lock/, 'has("deadlock")'],
     ['panics', 'A/indexer', /coordinator ends with panic: runtime error: index out/, 'has("panics")'],
-    ['reused reply', 'A/indexer', /Task.Number kept its old value/, 'time.Sleep(500'],
+    ['reused reply', 'A/indexer', /Task.Number kept its old value/, '"Coordinator.Assign"'],
     ['full disk', 'A/indexer', /disk was full when w\d wrote to log/, 'has("full disk")'],
     ['flood', 'A/indexer', /already created 10000 files/, 'has("flood")'],
   ])('explains the bug "%s" with its line', { tags: 'full' }, async (bug, test, words, code) => {

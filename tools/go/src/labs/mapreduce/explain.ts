@@ -178,7 +178,10 @@ function fileHistory(run: Run, path: string | undefined, reader?: Deed): Finding
     ({ seen }) => (seen.step === 'write' || seen.step === 'rename') && seen.pid !== crash?.seen.pid,
   );
   const isCleanup =
-    at?.seen.step === 'remove' && later.length === 0 && (reader ?? at).seen.pid === at.seen.pid;
+    at?.seen.step === 'remove' &&
+    crash?.seen.task !== at.seen.task &&
+    later.length === 0 &&
+    (reader ?? at).seen.pid === at.seen.pid;
   const faults = deeds.filter(
     (one) => isFault(one) && changes.some((change) => change.seen.task === one.seen.task),
   );
