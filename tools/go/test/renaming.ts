@@ -28,6 +28,9 @@ export async function renaming(edits: readonly Edit[], alsoKept = ''): Promise<E
       names.set(name, `${/^[A-Z]/.test(name) ? 'Q' : 'q'}${names.size}`);
     return names.get(name) ?? name;
   };
+  // A call names its receiver and its method in strings, sometimes in two.
+  const declarations = sources.flatMap(([, text]) => [...text.matchAll(/^func \(\w+ \*?(\w+)\) (\w+)\(/gm)]);
+  const callable = new Set(declarations.flatMap((groups) => groups.slice(1)));
   return sources.map(([path, source]) => {
     const tokens = tokensOf(source);
     const imports = [
@@ -42,7 +45,8 @@ export async function renaming(edits: readonly Edit[], alsoKept = ''): Promise<E
         i === 1 ||
         (packages.has(text) && /^[."]/.test(tokens[i + 1]?.text ?? '') && tokens[i - 1]?.text !== '.');
       const isName = /^[A-Za-z_]\w*$/.test(text) && !isForeign && !isPackage;
-      const isMethodOfRpc = /^"[A-Z]\w+\.[A-Z]\w+"$/.test(text);
+      const isMethodOfRpc =
+        /^"[A-Z][\w.]+"$/.test(text) && text.match(/\w+/g)?.every((word) => callable.has(word));
       return { at, length: text.length, text: isName || isMethodOfRpc ? text.replace(/\w+/g, rename) : text };
     });
     return [source, edited(source, changes), path];
