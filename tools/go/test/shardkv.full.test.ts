@@ -204,6 +204,12 @@ describe('a sharded store of 2024', () => {
         OLD_GROUP,
       ],
     ],
+    ['replaces its state with a snapshot', { 'B/deposed-owner': 'pass' }],
+    [
+      'decodes a snapshot into its old maps',
+      { 'B/deposed-owner': 'progress' },
+      ['s.state = State{}', '', OLD_GROUP],
+    ],
     [
       'takes at most one snapshot a second',
       { 'B/snapshots': 'pass' },

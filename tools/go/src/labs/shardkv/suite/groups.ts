@@ -38,6 +38,28 @@ async function change(admin: Administrator, longestMs: number): Promise<void> {
   await world.sleep(world.draw.integer(0, longestMs));
 }
 
+/**
+ * Moves all shards between the two groups, while each of their servers is cut off in turn. Unlike a restart, that
+ * leaves an old state in memory. So in the end, any leader has installed a snapshot over such a state.
+ */
+async function missMoves(admin: Administrator, load: Workload): Promise<void> {
+  const { cluster } = admin;
+  const { world } = cluster;
+  for (const me of upTo(4)) {
+    const behind = [A, B].flatMap((gid) => cluster.servers(gid)[me] ?? []);
+    world.network.partition(
+      ...behind.map((node) => [node]),
+      world.nodes.filter((node) => !behind.includes(node)),
+    );
+    await admin.join(me % 2 === 0 ? A : B);
+    await admin.leave(me % 2 === 0 ? B : A);
+    await load.update();
+    world.network.heal();
+    await world.sleep(QUIET_MS / 2);
+  }
+  await load.read();
+}
+
 /** Gives advice unless these keys are available. */
 async function adviseOnReads(cluster: Cluster, load: Workload, keys: readonly string[]): Promise<void> {
   await cluster.world.sleep(QUIET_MS);
@@ -271,10 +293,11 @@ export const groups: ShardTest[] = [
     title: 'A leader misses a move',
     about:
       "A leader is cut off from all other servers while its group's shards move away. It must not answer a " +
-      'Get from its old data.',
+      'Get from its old data. Then each server misses a move, and the snapshot that it gets must replace its state.',
     points: 3,
     gids: [A, B],
     clients: WITH_C2,
+    hasSnapshots: true,
     run: withGroups([A], async ({ cluster, world, admin, load }) => {
       const reader = cluster.caller('c2');
       const key = world.draw.pick(load.keys);
@@ -291,6 +314,7 @@ export const groups: ShardTest[] = [
       await world.sleep(QUIET_MS / 2);
       world.network.heal();
       await load.read();
+      await missMoves(admin, load);
     }),
   },
   {
