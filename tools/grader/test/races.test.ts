@@ -15,11 +15,11 @@ function runs(part: string, count: number, events: number, status = 'pass'): Row
 describe('the sample of runs that is checked for data races', () => {
   const rows = [...runs('A', 40, 1000), ...runs('B', 20, 10_000)];
 
-  it('has runs of every part, and at most a tenth of the events', () => {
+  it('has runs of every part, and at most a twentieth of the events', () => {
     const ids = sampleForRaces(rows).map(({ test }) => test);
     const events = (some: Row[]): number => some.reduce((sum, { counters }) => sum + counters.events, 0);
     expect(ids).toEqual(expect.arrayContaining(['raft/A/0', 'raft/B/0']));
-    expect(events(rows.filter(({ test }) => ids.includes(test)))).toBeLessThanOrEqual(events(rows) / 10);
+    expect(events(rows.filter(({ test }) => ids.includes(test)))).toBeLessThanOrEqual(events(rows) / 20);
   });
 
   it("doesn't depend on the order in which the runs ended", () => {

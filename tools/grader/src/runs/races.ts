@@ -16,8 +16,8 @@ export type RaceCheck = NonNullable<LabResult['raceCheck']>;
 /** The property that a run of the second build fails with. */
 export const DATA_RACE = 'data race';
 
-/** A run takes up to twice as long with the check, so this share of the events adds about a fifth to the time. */
-const SHARE = 1 / 10;
+/** A run takes two or three times as long with the check, and the second build takes a few seconds. */
+const SHARE = 1 / 20;
 /** Below this many events, the second build alone would add more than a third. */
 const LEAST_EVENTS = 150_000;
 
