@@ -1,3 +1,4 @@
+/// <reference lib="dom" />
 import type { StateChange, TraceEvent } from '@lockstep/simulator/trace';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../src/columns.ts';
