@@ -7,7 +7,7 @@ import { deliveryOf } from './channel.ts';
 import { copyOf, machinesOf, row, victoryOf, type Run } from './service.ts';
 import { say } from './words.ts';
 
-/** A machine's latest input isn't the one that its log has next. */
+/** A machine's latest input differs from the next entry of its log. */
 interface WrongInput extends Lead {
   readonly kind: 'wrong input';
 }

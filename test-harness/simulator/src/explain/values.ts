@@ -5,7 +5,7 @@ import { OMITTED } from '../trace/record.ts';
 /** How many characters of a value a sentence usually quotes. */
 const QUOTED = 170;
 
-/** Nobody reads more bytes than this in hex. */
+/** More bytes than this are unreadable in hex. */
 const MAX_BYTES = 6;
 
 /** Returns the fields of an object or the items of an array, and nothing for any other value. */

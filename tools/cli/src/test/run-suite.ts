@@ -43,7 +43,7 @@ export async function runSuite(
   let isFailureDue = runs > 1 && options.bail !== true;
   let report: string[] = [];
   const running = new Map<string, RunRequest>();
-  // With several children, the oldest run is the one that the user is waiting for.
+  // With several children, the user is waiting for the oldest run.
   const oldest = (): string => running.values().next().value?.test ?? '';
   const onStart = (run: RunRequest): void => {
     running.set(keyOf(run), run);

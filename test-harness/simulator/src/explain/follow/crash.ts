@@ -32,7 +32,7 @@ const NEARBY_LINES = 4;
 
 type Moment = Pick<Stamp, 'node' | 'atMs'>;
 
-/** Reports the first exception that the code didn't intend, or the one that ended the run, and what led to it. */
+/** Reports the first unintended exception, or else the exception that ended the run, and what led to it. */
 export function firstException(run: FailedRun<unknown>): Finding[] {
   const isMistake = ({ where, error }: Threw): boolean => where !== 'handler' || MISTAKE.test(error);
   const first = factsOf(run, 'threw').find(isMistake);

@@ -27,7 +27,7 @@ export function lastHandover(run: Facts, isAbout: (value: unknown) => boolean): 
   return [{ evidence: [{ at: message, sentence: describeKind(run, [call]) }, crashed] }];
 }
 
-/** Shows the last replies that their callers never saw, and that nobody got later. It skips kinds that go on. */
+/** Shows the last lost replies whose content was never delivered later. It skips kinds that keep recurring. */
 export function lostReplies(run: FailedRun<unknown>): Finding[] {
   const replies = factsOf(run, 'replied');
   const kindOf = ({ call, value }: Replied): string => `${methodOf(call)} ${shapeOf(value)}`;
@@ -45,7 +45,7 @@ export function lostReplies(run: FailedRun<unknown>): Finding[] {
   return evidence.length === 0 ? [] : [{ evidence }];
 }
 
-/** Lists the most frequent kinds among some calls, without rare ones and those that may be in flight. */
+/** Lists the most frequent kinds among some calls, without rare kinds and calls that may be in flight. */
 export function outcomesOf(run: FailedRun<unknown>, calls: readonly Sent[]): Evidence[] {
   const settled = calls.filter(
     ({ atMs, returned }) => returned !== undefined || atMs < run.endMs - IN_FLIGHT_MS,
