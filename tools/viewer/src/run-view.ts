@@ -67,7 +67,23 @@ export interface FailureView extends Told, WordedFailure {
   /** The sequence number of the event that decided the failure, if that isn't the violation. */
   readonly event?: number;
   /** The first thing that went wrong, unless that is the violation itself. */
-  readonly mistake?: { readonly atMs: number; readonly node?: string | undefined };
+  readonly mistake?: Told & {
+    readonly headline: string;
+    readonly atMs: number;
+    readonly node?: string | undefined;
+    /** @deprecated It's never set. */
+    readonly index?: number;
+  };
   /** If the code was slow or stuck: the id of the line of its longest wait. */
   readonly waitLine?: number;
+  /** @deprecated Use `report.summary`. */
+  readonly summary?: string;
+  /** @deprecated Use `report.rows`. This has the rows before the violation. */
+  readonly earlier?: readonly Told[];
+  /** @deprecated Use `report.rows`. This has the other rows. */
+  readonly hints: readonly Told[];
+  /** @deprecated Use `report.stack`. */
+  readonly stack?: string;
+  /** @deprecated It's never set, because the waits are among the rows. */
+  readonly waits?: number;
 }

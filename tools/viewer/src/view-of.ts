@@ -3,11 +3,13 @@ import {
   describeFailure,
   emptyReplies,
   firstMistake,
+  headline,
   nodesOf,
   Phrases,
   roleOf,
   toldBy,
   type Failure,
+  type FailureReport,
   type PhraseOfText,
   type Reported,
   type Sentence,
@@ -140,7 +142,32 @@ function failureView(
     ...(traceHash === '' && node === undefined ? {} : { atMs }),
     ...(node === undefined ? {} : { node }),
     ...(explanation?.event === undefined ? {} : { event: explanation.event }),
-    ...(mistake && { mistake: { atMs: mistake.atMs, node: mistake.node } }),
+    ...(mistake && {
+      mistake: {
+        message: mistake.message,
+        ...(mistake.phrase && { phrase: mistake.phrase }),
+        headline: headline(mistake),
+        atMs: mistake.atMs,
+        node: mistake.node,
+      },
+    }),
     ...(waitLine !== undefined && { waitLine }),
+    ...releasedFields(report),
+  };
+}
+
+/** Our pages read only the report, but the first releases promised these fields. */
+function releasedFields({
+  summary,
+  rows,
+  stack,
+}: FailureReport): Pick<FailureView, 'summary' | 'earlier' | 'hints' | 'stack'> {
+  const told = rows.map(({ text }) => ({ message: text }));
+  const violation = rows.findIndex(({ isViolation }) => isViolation === true);
+  return {
+    summary,
+    earlier: told.slice(0, Math.max(violation, 0)),
+    hints: told.slice(violation + 1),
+    ...(stack !== undefined && { stack }),
   };
 }

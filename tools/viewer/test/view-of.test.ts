@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { sampleView } from './sample-run.ts';
+
+test('the fields that the first releases gave a failure still hold its whole report', async () => {
+  const { failure } = await sampleView();
+  if (failure === undefined) throw new Error('the run passed');
+  const { summary, earlier = [], hints, report, mistake } = failure;
+  expect(summary).toBe(report.summary);
+  expect(earlier.length).toBeGreaterThan(0);
+  expect([...earlier, ...hints].map(({ message }) => message)).toEqual(
+    report.rows.filter(({ isViolation }) => !isViolation).map(({ text }) => text),
+  );
+  expect(mistake).toMatchObject({ headline: expect.any(String), message: expect.stringContaining('term') });
+});
