@@ -172,7 +172,7 @@ const ENGLISH = {
 /** This lab's sentences for violations and timelines. */
 export const DYNAMO = violations('dynamo', ENGLISH, HASHED_WORDS, PROPERTIES);
 
-export const { isAbout, say } = DYNAMO;
+export const { say } = DYNAMO;
 
 /** Creates a violation. Its key is abbreviated in the same way as in the timeline. */
 export const broken: typeof DYNAMO.broken = (id, values, ...facts) => {

@@ -152,10 +152,15 @@ export function sentences<const English extends Readonly<Record<string, Words>>>
         (isForHash) =>
           isForHash
             ? fillAsGiven(hashed[id] ?? english[id] ?? '', values, hashedTextOf)
-            : fill(english[id] ?? '', values, String),
+            : fill(english[id] ?? unworded(id, values), values, String),
         english[id],
       ),
   };
+}
+
+/** A suite that was written for an earlier release may use an id that its table has lost. It still shows its facts. */
+function unworded(id: string, values: object): string {
+  return [id, ...Object.keys(values).map((name) => `${name}: {${name}, }`)].join('; ');
 }
 
 function hashedTextOf(value: unknown): string {
