@@ -19,7 +19,7 @@ export interface Resumed {
 /** Leaves out the files that have passed with the same inputs, and records the files that pass now. */
 export async function resume(context: ExecutorContext, taskGraph: TaskGraph): Promise<Resumed> {
   const journal = new Journal(join(context.root, JOURNAL));
-  const everything = await hashWithWorkspaceContext(context.root, ['**/*']);
+  const everything = await hashWithWorkspaceContext(context.root, ['**/*'], ['**/*.test.ts']);
   // Nx passes no hashes to a batch, and its hasher needs a graph that was built in this process.
   const hasher = createTaskHasher(await createProjectGraphAsync(), context.nxJsonConfiguration);
   const packages = await Promise.all(
@@ -34,8 +34,9 @@ export async function resume(context: ExecutorContext, taskGraph: TaskGraph): Pr
       .filter((path) => path.endsWith('.test.ts'))
       .map((path) => {
         const file = join(folder, path);
-        // A package's inputs don't cover the tests that only a full run has.
-        const key = path.endsWith('.full.test.ts') ? `${hash} ${everything}` : hash;
+        // A tool's inputs don't cover the tests that only a full run has, which may run any other tool.
+        const isWide = path.endsWith('.full.test.ts') && folder.startsWith(join(context.root, 'tools'));
+        const key = isWide ? `${hash} ${everything}` : hash;
         return { name, file, key, passed: journal.passedIn(file, key) };
       }),
   );
