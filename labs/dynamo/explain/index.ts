@@ -2,7 +2,6 @@ import {
   contains,
   describeMove,
   factsOf,
-  groupBy,
   hasString,
   leadOf,
   listNodes,
@@ -23,10 +22,7 @@ function requestCalls(run: FailedRun): Finding[] {
     (call) => call.node === node && call.atMs >= lead.sinceMs && hasString(call.value, lead.key),
   );
   if (calls.length === 0) return [];
-  const rounds = groupBy(calls, (call) => `${call.atMs} ${call.method}`);
-  const rows = [...rounds.slice(0, 2), ...rounds.slice(2).slice(-1)].flatMap((round) =>
-    outcomesOf({ ...run, endMs: Infinity }, round),
-  );
+  const rows = outcomesOf({ ...run, endMs: Infinity }, calls);
   const nodes = run.servers.filter((other) => other !== node && calls.every(({ to }) => to !== other));
   const evidence = [...rows, nodes.length > 0 && say('not asked', { node, nodes })];
   const { returned } = calls.find((call) => call.returned) ?? {};

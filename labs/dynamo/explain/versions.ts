@@ -10,6 +10,7 @@ import {
   detailOf,
   factsOf,
   holdersAt,
+  IN_FLIGHT_MS,
   kindsOfCalls,
   leadOf,
   methodOf,
@@ -60,8 +61,10 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
       (write) =>
         write.atMs < first.atMs && (write.lostMs !== undefined || contentOf(write, first.key) === undefined),
     );
+    // While other servers have the version, a server that doesn't miss it may have been right to drop it.
+    const isCause = nodes.length === 0 || drop.node === node;
     yield {
-      summary: say('lost/dropped', { node: drop.node, value }),
+      summary: isCause ? say('lost/dropped', { node: drop.node, value }) : undefined,
       evidence: [
         earlier && describeChange(earlier, first.key),
         describeChange(first.write, first.key),
@@ -101,12 +104,13 @@ function describeDelivery(
   const calls = factsOf(run, 'sent').filter(
     (call) => call.to === node && nodes.includes(call.node) && call.atMs >= first.atMs,
   );
+  const { atMs: lastMs } = calls.at(-1) ?? first;
   return {
     summary: say('lost/never sent', { value, nodes, node }),
     evidence: [
       describeChange(first.write, first.key),
       ...kindsOfCalls(calls).slice(0, 2).map(describeCalls),
-      say('no calls since', { nodes, node, at: formatMs((calls.at(-1) ?? first).atMs) }),
+      lastMs < run.endMs - IN_FLIGHT_MS && say('no calls since', { nodes, node, at: formatMs(lastMs) }),
     ],
   };
 }
@@ -153,13 +157,12 @@ export function staleVersion(run: FailedRun): Finding[] {
       ),
     restart && describeBoot(restart),
   ];
-  if (back !== undefined) {
-    const again = { at: back.write, sentence: describeMove(back, value) };
-    const others = kept.length > 0 && say('never dropped', { value, nodes: kept });
-    return [{ summary: say('stale/back', { node, value }), evidence: [...evidence, again, others] }];
-  }
-  const summary = kept.length > 0 ? say('stale/kept', { value, nodes: kept }) : undefined;
-  return [{ summary, evidence: [...evidence, keeper !== undefined && describeEntry(run, keeper, key)] }];
+  const others = kept.length > 0 && say('never dropped', { value, nodes: kept });
+  // A replica may keep an old version until it gets the new one, so that is no headline.
+  if (back === undefined)
+    return [{ evidence: [...evidence, others, keeper !== undefined && describeEntry(run, keeper, key)] }];
+  const again = { at: back.write, sentence: describeMove(back, value) };
+  return [{ summary: say('stale/back', { node, value }), evidence: [...evidence, again, others] }];
 }
 
 /** Shows the disk entry whose metadata is too large. */

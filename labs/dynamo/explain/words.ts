@@ -14,8 +14,7 @@ export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
   booted: '{node} restarted.',
   'no calls since': '{nodes, } sent {node} no request after {at}.',
   // A version that should be gone.
-  'stale/back': '{node} stored {value} again, after a client had replaced or removed it.',
-  'stale/kept': 'A client replaced or removed {value}, but {nodes, } never dropped it from disk.',
+  'stale/back': '{node} stored {value} after a client had replaced or removed it.',
   'was replaced': 'A client replaced or removed {value} on {node}.',
   'never dropped': "{nodes, } didn't drop {value} from disk.",
   // Disks.

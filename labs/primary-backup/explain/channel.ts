@@ -4,7 +4,7 @@ import { describeCall, factsOf, leadOf, noteAt } from '@lockstep/test-harness/ex
 import type { Evidence, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Recorded } from '../judges/record.ts';
-import { row, type Run } from './service.ts';
+import { epochOf, roleOf, row, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** Even a reliable network reorders messages by up to this many ms. */
@@ -36,10 +36,13 @@ export function deliveryOf(run: Run, { node, atMs }: Recorded, to: NodeId): (Evi
 /** Says how long a server had gone without a message when it gave up on its peer. */
 export function suspicion(run: Run): Finding[] {
   const lead = leadOf<Decision>(run, 'suspicion');
-  const last = lead && lastMessage(run, lead);
-  if (lead === undefined || last === undefined) return [];
+  if (lead === undefined) return [];
   const { node, atMs } = lead;
-  const peer = last.call.node === node ? last.call.to : last.call.node;
+  // A server may also exchange messages with spares and with former primaries.
+  const roles = run.servers.flatMap((server) => (server === node ? [] : (roleOf(run, server, atMs) ?? [])));
+  const peer = roles.find(({ seen }) => seen.role !== 'spare' && seen.epoch >= epochOf(run) - 1)?.node ?? '';
+  const last = messagesFrom(run, peer, node, atMs).at(-1);
+  if (last === undefined) return [];
   const since = factsOf(run, 'sent').filter(
     (call) => [node, peer].includes(call.node) && call.atMs > last.atMs && call.atMs <= atMs,
   );
@@ -54,25 +57,45 @@ export function suspicion(run: Run): Finding[] {
   return [{ summary: say('gave up', { node, peer, silence: formatMs(atMs - last.atMs) }), evidence }];
 }
 
-/** Shows the last message that a primary had received when it released an output too early. */
-export function lastAcknowledgement(run: Run, decision: Decision): Evidence[] {
+/** Shows the last reply that a primary had received when it released an output too early. */
+export function lastAcknowledgement(
+  run: Run,
+  { node, atMs, sinceMs = 0 }: Pick<Decision, 'node' | 'atMs' | 'sinceMs'>,
+): Evidence[] {
   // A device sees an output a little later than its server releases it.
   const release = factsOf(run, 'used').findLast(
-    ({ node, atMs, name }) => node === decision.node && atMs < decision.atMs && name !== 'network.receive',
+    (use) => use.node === node && use.atMs < atMs && use.name !== 'network.receive',
   );
-  const last = release && lastMessage(run, { ...decision, atMs: release.atMs });
+  const last = release && messagesFrom(run, undefined, node, release.atMs).at(-1);
   if (last?.kind !== 'returned') return [];
-  const { node, call } = last;
-  const isOld = call.atMs < (decision.sinceMs ?? 0);
+  const { call } = last;
+  const isOld = call.atMs < sinceMs;
   return [
     { at: call, sentence: describeCall(call) },
     noteAt(last, say(isOld ? 'reply too old' : 'last reply', { node, sent: formatMs(call.atMs) })),
   ];
 }
 
-function lastMessage({ facts }: Run, { node, atMs }: Decision): Received | Returned | undefined {
-  return facts.findLast(
-    (one): one is Received | Returned =>
-      (one.kind === 'received' || one.kind === 'returned') && one.node === node && one.atMs <= atMs,
-  );
+/** True if a message went from a server to its peer in this period, and another one came back. */
+export function hasRoundTrip(
+  run: Run,
+  peer: NodeId,
+  { node, atMs, sinceMs = 0 }: Pick<Decision, 'node' | 'atMs' | 'sinceMs'>,
+): boolean {
+  const sentMs = (one: Received | Returned): number => (one.kind === 'received' ? one.call : one.reply).atMs;
+  const first = messagesFrom(run, node, peer, atMs).find((one) => sentMs(one) >= sinceMs);
+  return first !== undefined && messagesFrom(run, peer, node, atMs).some((one) => sentMs(one) >= first.atMs);
+}
+
+/** Returns the requests and replies that reached `to` by `untilMs`, from one server or from any. */
+function messagesFrom(
+  { facts }: Run,
+  from: NodeId | undefined,
+  to: NodeId,
+  untilMs: number,
+): (Received | Returned)[] {
+  return facts
+    .filter((one) => one.kind === 'received' || one.kind === 'returned')
+    .filter(({ node, atMs }) => node === to && atMs <= untilMs)
+    .filter(({ call }) => from === undefined || call.node === from || call.to === from);
 }

@@ -2,16 +2,14 @@
 import { leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
 import type { MachineRecord } from '../judges/record.ts';
 import { isAbout } from '../src/words.ts';
-import { lastAcknowledgement, type Decision } from './channel.ts';
-import { copyOf, lastCall, machinesOf, row, victoryOf, type Run } from './service.ts';
+import { hasRoundTrip, lastAcknowledgement, type Decision } from './channel.ts';
+import { copyOf, epochOf, lastCall, machinesOf, row, victoryOf, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** The violation is about one of the guest's packets. */
 interface WrongPacket extends Lead {
   readonly kind: 'packet';
   readonly number: number;
-  /** True if a message from the server that is live now could have acknowledged it before it went out. */
-  readonly isAcknowledged?: boolean;
 }
 
 /** Explains a violation about a packet, or about the Output Rule. */
@@ -37,28 +35,29 @@ export function wrongPacket(run: Run): Finding[] {
   if (isAbout(run.violation, 'no packet twice')) return [{ evidence: life }];
   const { evidence = [], ...finding } = isAbout(run.violation, 'no packet lost')
     ? neverSent(run, number, live, machines)
-    : deadBranch(run, lead, live);
+    : deadBranch(run, number, live);
   return [{ ...finding, evidence: [...life, ...evidence] }];
 }
 
-function neverSent(
-  run: Run,
-  number: number,
-  live: MachineRecord,
-  machines: readonly MachineRecord[],
-): Finding {
+function neverSent(run: Run, number: number, live: MachineRecord, machines: MachineRecord[]): Finding {
   const senders = machines.filter(({ lives, outputs }) => lives > 0 && outputs.has(number));
   const evidence = senders.map(({ node }) => lastCall(run, node, 'network.send', number));
   const values = { number, live: live.node };
-  if (live.copy !== undefined && number <= live.copy.outputs)
-    return { summary: say('lost in a copy', values), evidence, rule: say('rule/unsent', {}) };
-  if (live.model === undefined || live.model.outputs.get(number) !== live.outputs.get(number))
+  const isInherited = live.model?.outputs.get(number) === live.outputs.get(number);
+  // If a call failed, the mistake may be a missing retry.
+  if (!isInherited || 'at' in lastCall(run, live.node, 'network.send', number))
     return { summary: say('never sent', values), evidence };
-  return { summary: say('lost in a takeover', values), evidence, rule: say('rule/keep', {}) };
+  const isCopied = number <= (live.copy?.outputs ?? 0);
+  const rule = evidence.some((call) => 'at' in call) ? 'rule/retry' : isCopied ? 'rule/unsent' : 'rule/keep';
+  return {
+    summary: say(isCopied ? 'lost in a copy' : 'lost in a takeover', values),
+    evidence,
+    rule: say(rule, {}),
+  };
 }
 
 /** Explains a packet that went out, although the live machine doesn't produce it. */
-function deadBranch(run: Run, { number, isAcknowledged }: WrongPacket, live: MachineRecord): Finding {
+function deadBranch(run: Run, number: number, live: MachineRecord): Finding {
   const sent = observationsOf(run, 'sent').find(({ seen }) => seen.number === number);
   const from = sent?.seen.server;
   const made = observationsOf(run, 'output-made').findLast(
@@ -67,24 +66,17 @@ function deadBranch(run: Run, { number, isAcknowledged }: WrongPacket, live: Mac
   if (sent === undefined || made === undefined || made.node === live.node) return {};
   const values = { number, from: made.node, live: live.node, due: made.seen.count };
   if (sent.atMs > live.liveSinceMs) {
-    const epoch = observationsOf(run, 'won').at(-1)?.seen.epoch ?? 0;
-    const evidence = [lastCall(run, made.node, 'storage.testAndSet', epoch)];
+    const evidence = [lastCall(run, made.node, 'storage.testAndSet', epochOf(run))];
     return { summary: say('sent by a past primary', values), evidence, rule: say('rule/alone', {}) };
   }
-  const evidence = lastAcknowledgement(run, {
-    kind: 'unacknowledged',
-    node: made.node,
-    atMs: sent.atMs,
-    sinceMs: made.atMs,
-  });
-  if (isAcknowledged !== true) {
+  const release = { node: made.node, atMs: sent.atMs, sinceMs: made.atMs };
+  const evidence = lastAcknowledgement(run, release);
+  if (!hasRoundTrip(run, live.node, release)) {
     const rule = say(live.copy === undefined ? 'rule/output' : 'rule/output or promotion', {});
     return { summary: say('unacknowledged', values), evidence, rule };
   }
-  const { announced, ownSince = live.count } = live;
-  const address = row(announced, say('announced', { node: live.node, count: announced?.count ?? 0 }));
-  const summary = say('left the log', { ...values, count: ownSince });
-  return { summary, evidence: [...evidence, address], rule: say('rule/drain', {}) };
+  const summary = say('left the log', { ...values, count: live.ownSince ?? live.count });
+  return { summary, evidence, rule: say('rule/drain', {}) };
 }
 
 /** Finds a write that replaced the data of a later one. */
@@ -102,13 +94,7 @@ export function staleWrite(run: Run): Finding[] {
       lastCall(run, newer.node, 'storage.execute', newer.id, newer.atMs),
       lastCall(run, node, 'storage.execute', id, atMs),
     ];
-    return [
-      {
-        summary: say('stale write', { node, id, sector, newer: newer.id }),
-        evidence,
-        rule: say('rule/reissue', {}),
-      },
-    ];
+    return [{ summary: say('stale write', { node, id, sector, newer: newer.id }), evidence }];
   }
   return [];
 }

@@ -1,6 +1,5 @@
 /* Goes back from a machine that diverges or lags behind to the input that it lacks. */
 import { leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
-import type { Sentence } from '@lockstep/test-harness/suite';
 import type { MachineRecord, Recorded } from '../judges/record.ts';
 import { nameOfInput } from '../src/input-names.ts';
 import { deliveryOf } from './channel.ts';
@@ -48,24 +47,14 @@ function wrongInput(run: Run, machine: MachineRecord, machines: readonly Machine
   // Clients retry, so equal contents prove less than the very same instruction. Timer interrupts all look alike.
   const exact = made.input.kind === 'timer' ? [] : origin(({ key }) => key === made.key);
   if (exact.length > 0) return exact;
-  if (due !== undefined && !isSame(due) && later.some(isSame)) {
-    const { evidence = [], ...finding } = missed(run, machine, due);
-    return [{ ...finding, evidence: [...evidence, victoryOf(run, machine)] }];
-  }
+  const isLater = later.some((one) => (made.input.kind === 'timer' ? one.key === made.key : isSame(one)));
+  if (due !== undefined && !isSame(due) && isLater) return [missed(run, machine, due)];
   if (part !== 'follower') return [];
   if (due === undefined) return made.input.kind === 'timer' ? [] : origin(isSame);
   if (isSame(due) && made.count > due.count) return [missed(run, machine, due, 'ran past')];
-  const evidence = [injection(run, due)];
-  if (isSame(due))
-    return [
-      { summary: say('too early', { ...values, due: due.count }), evidence, rule: say('rule/position', {}) },
-    ];
-  return [
-    {
-      summary: say('other input', { ...values, other: nameOfInput(due.input), primary: due.node }),
-      evidence,
-    },
-  ];
+  const other = { other: nameOfInput(due.input), primary: due.node, due: due.count };
+  const summary = say(isSame(due) ? 'too early' : 'other input', { ...values, ...other });
+  return [{ summary, evidence: [injection(run, due)] }];
 }
 
 /** Explains a backup that has stopped before the primary's position. */
@@ -73,12 +62,8 @@ export function lag(run: Run, backup: MachineRecord): Finding {
   const { node, count, inputs, model } = backup;
   const due = model?.inputs[inputs.length];
   if (due !== undefined) return missed(run, backup, due, due.count > count ? 'stopped before' : 'never got');
-  const ran = observationsOf(run, 'ran').findLast((fact) => fact.node === node);
   const last = inputs.at(-1);
-  return {
-    summary: say('not run further', { node, count }),
-    evidence: [last && injection(run, last), row(ran, say('ran', { node, count }))],
-  };
+  return { summary: say('not run further', { node, count }), evidence: [last && injection(run, last)] };
 }
 
 function missed(
@@ -91,12 +76,9 @@ function missed(
   const summary = say(id, { node, count, what: nameOfInput(due.input), primary: due.node, due: due.count });
   const isDuringCopy = copy !== undefined && due.atMs <= copy.restoredMs;
   const way = isDuringCopy ? copyOf(run, machine) : deliveryOf(run, due, node);
-  const rule: Sentence | undefined = id === 'ran past' ? say('rule/whole log', {}) : undefined;
-  return {
-    summary,
-    evidence: [injection(run, due), ...way],
-    rule: isDuringCopy ? say('rule/copy', {}) : rule,
-  };
+  const evidence = [injection(run, due), ...way, victoryOf(run, machine)];
+  if (isDuringCopy) return { summary, evidence, rule: say('rule/copy', {}) };
+  return { summary, evidence, rule: id === 'ran past' ? say('rule/whole log', {}) : undefined };
 }
 
 function injection(run: Run, { node, atMs, count, input }: Recorded): ReturnType<typeof row> {

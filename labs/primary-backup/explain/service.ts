@@ -31,6 +31,16 @@ export function row(at: Evidence['at'], sentence: Sentence): Evidence | undefine
   return at && { at, sentence };
 }
 
+/** Returns the latest epoch that a server has won. */
+export function epochOf(run: Run): number {
+  return observationsOf(run, 'won').at(-1)?.seen.epoch ?? 1;
+}
+
+/** Returns the role that a server last reported by `untilMs`. */
+export function roleOf(run: Run, server: NodeId, untilMs = Infinity) {
+  return observationsOf(run, 'role').findLast(({ node, atMs }) => node === server && atMs <= untilMs);
+}
+
 /** Shows when a machine last went live, unless it was the first primary. */
 export function victoryOf(run: Run, { node, boot }: MachineRecord): Evidence | undefined {
   const at = observationsOf(run, 'won').findLast(({ seen }) => seen.server === node && seen.boot === boot);

@@ -1,9 +1,10 @@
 /* Goes back from a service that doesn't answer to the first thing that it's waiting for. */
-import { factsOf, observationsOf, stalledCalls, type Finding } from '@lockstep/test-harness/explain';
+import { factsOf, observationsOf, outagesOf, stalledCalls } from '@lockstep/test-harness/explain';
+import type { Finding } from '@lockstep/test-harness/explain';
 import type { MachineRecord } from '../judges/record.ts';
 import { isAbout } from '../src/words.ts';
 import { lag } from './replay.ts';
-import { copyOf, lastCall, machinesOf, row, victoryOf, type Run } from './service.ts';
+import { copyOf, epochOf, lastCall, machinesOf, roleOf, row, victoryOf, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** Work that is younger than this at the end of a run may simply be in progress. */
@@ -16,37 +17,42 @@ export function stall(run: Run): Finding[] {
   const machines = machinesOf(run);
   const live = machines.find(({ part }) => part === 'live');
   if (live === undefined) return [];
-  const others = run.servers.flatMap((server) =>
-    server === live.node || outageOf(run, server)
-      ? []
-      : (machines.findLast(({ node }) => node === server) ?? []),
-  );
+  const others = run.servers
+    .filter((server) => server !== live.node && !isOut(run, server))
+    .flatMap((server) => machines.findLast(({ node }) => node === server) ?? []);
   const backup = others.find(({ node }) => roleOf(run, node)?.seen.role === 'backup');
   const lagging = backup !== undefined && isBehind(run, backup, live) ? lag(run, backup) : undefined;
   if (isAbout(violation, 'replay') && lagging !== undefined) return [lagging];
   if (isAbout(violation, 'redundancy'))
     return [{ evidence: spares(run, others, live) }, ...stalledCalls(run)];
   const finding =
-    takeover(run, live, others) ??
+    takeover(run, live, others, backup) ??
     heldPacket(run, live, backup, lagging) ??
     diskRequest(run, live) ??
     lagging;
   return finding === undefined ? [] : [finding];
 }
 
-function takeover(run: Run, live: MachineRecord, others: readonly MachineRecord[]): Finding | undefined {
+function takeover(
+  run: Run,
+  live: MachineRecord,
+  others: MachineRecord[],
+  backup?: MachineRecord,
+): Finding | undefined {
   const { node } = live;
   const epoch = epochOf(run);
+  const claimOf = (one: MachineRecord) => lastCall(run, one.node, 'storage.testAndSet', epoch + 1);
   const crash = factsOf(run, 'crash').find((one) => one.node === node && one.atMs >= live.liveSinceMs);
-  const outage = crash ?? outageOf(run, node);
-  if (outage !== undefined) {
-    const claims = others.map((other) => lastCall(run, other.node, 'storage.testAndSet', epoch + 1));
-    const what = say(outage.kind === 'crash' ? 'crashed' : 'paused', { node });
-    return {
-      summary: say('no takeover', { node, epoch: epoch + 1 }),
-      evidence: [row(outage, what), ...others.map((other) => role(run, other.node)), ...claims],
-    };
+  if (crash !== undefined || isOut(run, node)) {
+    const evidence = [
+      row(crash, say('crashed', { node })),
+      ...others.flatMap((one) => [role(run, one.node), claimOf(one)]),
+    ];
+    return { summary: say('no takeover', { node, epoch: epoch + 1 }), evidence };
   }
+  // If the link between the pair is broken, either server may claim the next epoch.
+  if (backup !== undefined && (isOut(run, node, backup.node) || isOut(run, backup.node, node)))
+    return { evidence: [live, backup].map(claimOf) };
   const status = roleOf(run, node)?.seen;
   if (status?.role !== 'primary' || status.epoch !== epoch) {
     const evidence = [
@@ -76,33 +82,28 @@ function heldPacket(
   );
   const send = lastCall(run, node, 'network.send', number);
   const evidence = [
-    row(made, say('made', { node: made?.node ?? node, number, count: made?.seen.count ?? 0 })),
+    made && row(made, say('made', { node: made.node, number, count: made.seen.count })),
     send,
   ];
-  if ('at' in send || atMs < live.liveSinceMs)
-    return {
-      summary: say('never sent', { live: node, number }),
-      evidence: [...evidence, ...copyOf(run, live), victoryOf(run, live)],
-    };
+  if ('at' in send || atMs < live.liveSinceMs) {
+    const summary = say('never sent', { live: node, number });
+    return { summary, evidence: [...evidence, ...copyOf(run, live), victoryOf(run, live)] };
+  }
   if (backup === undefined) {
-    const lost = run.servers.flatMap((server) => outageOf(run, server) ?? []).at(-1);
-    const what = lost && row(lost, say(lost.kind === 'crash' ? 'crashed' : 'paused', { node: lost.node }));
-    const claim =
-      lost !== undefined && lost.atMs > live.liveSinceMs
-        ? lastCall(run, node, 'storage.testAndSet', epochOf(run) + 1)
-        : victoryOf(run, live);
-    return { summary: say('held without a backup', { node, number }), evidence: [...evidence, what, claim] };
+    const isNewLoss = outagesOf(run).some(
+      ({ fromMs, toMs }) => fromMs > live.liveSinceMs && toMs === Infinity,
+    );
+    const claim = isNewLoss
+      ? lastCall(run, node, 'storage.testAndSet', epochOf(run) + 1)
+      : victoryOf(run, live);
+    return { summary: say('held without a backup', { node, number }), evidence: [...evidence, claim] };
   }
   const calls = stalledCalls({
     ...run,
     violation: { ...run.violation, lead: { kind: 'stall', sinceMs: atMs } },
   });
-  const {
-    summary = say('held', { node, number, backup: backup.node }),
-    evidence: more = [],
-    rule,
-  } = lagging ?? {};
-  return { summary, rule, evidence: [...evidence, ...more, ...calls.flatMap((one) => one.evidence ?? [])] };
+  const cause = lagging ?? { summary: say('held', { node, number, backup: backup.node }) };
+  return { ...cause, evidence: [...evidence, ...[cause, ...calls].flatMap((one) => one.evidence ?? [])] };
 }
 
 function diskRequest(run: Run, live: MachineRecord): Finding | undefined {
@@ -140,23 +141,14 @@ function spares(
 
 function isBehind(run: Run, backup: MachineRecord, live: MachineRecord): boolean {
   const due = live.inputs[backup.inputs.length];
-  return due === undefined ? backup.count < live.count : due.atMs < run.endMs - IN_PROGRESS_MS;
+  if (due !== undefined) return due.atMs < run.endMs - IN_PROGRESS_MS;
+  // A backup needn't run beyond its last input until the test asks for that, or the primary has to wait for it.
+  return live.count - backup.count > (isAbout(run.violation, 'replay') ? 0 : live.maxLag / 2);
 }
 
-function epochOf(run: Run): number {
-  return observationsOf(run, 'won').at(-1)?.seen.epoch ?? 1;
-}
-
-/** Returns the crash or pause that a server hasn't come back from. */
-function outageOf({ facts }: Run, server: string): Run['facts'][number] | undefined {
-  const last = facts.findLast(
-    ({ node, kind }) => node === server && ['boot', 'crash', 'pause', 'resume'].includes(kind),
-  );
-  return last?.kind === 'crash' || last?.kind === 'pause' ? last : undefined;
-}
-
-function roleOf(run: Run, server: string) {
-  return observationsOf(run, 'role').findLast(({ node }) => node === server);
+/** True if a server is down or paused at the end. Given a peer, true if the server can't send to that peer. */
+function isOut(run: Run, server: string, to?: string): boolean {
+  return outagesOf(run).some(({ node, peer, toMs }) => node === server && peer === to && toMs === Infinity);
 }
 
 function role(run: Run, node: string): ReturnType<typeof row> {

@@ -7,9 +7,8 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'ran past':
     '{node} ran its guest past instruction {due} without {what}, which {primary} had injected there.',
   'stopped before':
-    'The guest on {node} stopped at instruction {count}, before its next input: {what} at {due}.',
-  'not run further':
-    "The guest on {node} has had every input, but {node} doesn't run it past instruction {count}.",
+    'The guest on {node} has only reached instruction {count}, and its next input is {what} at {due}.',
+  'not run further': 'The guest on {node} has had every input, but has only reached instruction {count}.',
   'injected twice': '{node} injected {what} a second time.',
   'from an old log': '{node} injected {what}, which {former} had received as the primary of another epoch.',
   'too early': '{node} injected {what} at instruction {count}, but the primary did so only at {due}.',
@@ -37,15 +36,15 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'stale write':
     '{node} issued the old write {id}, which overwrote the data of the later write {newer} in sector {sector}.',
   'no takeover': 'The primary {node} stopped, and no other server won epoch {epoch}.',
-  'won, not live': "{node} won epoch {epoch}, but doesn't act as the primary of that epoch.",
-  'no address': "{node} won epoch {epoch}, but never took the service's address, so no request reaches it.",
+  'won, not live':
+    "{node} holds epoch {epoch}, but its status() doesn't report it as the primary of that epoch.",
+  'no address': "{node} won epoch {epoch}, but doesn't have the service's address, so no request reaches it.",
   'held without a backup':
-    '{node} keeps holding packet {number} back, although no backup is left to acknowledge it.',
-  held: '{node} keeps holding packet {number} back, although the guest on its backup {backup} has had every input.',
+    "{node} hasn't sent packet {number}, and has no running backup whose acknowledgement it could wait for.",
+  held: "{node} hasn't sent packet {number}, although its backup {backup} has kept up with the inputs.",
   'disk pending': 'The guest on {node} is still waiting for the completion of disk {operation} {id}.',
   // Evidence.
   injected: '{node} injected {what} at instruction {count}.',
-  ran: '{node} ran its guest for the last time, up to instruction {count}.',
   made: 'The guest on {node} produced packet {number} at instruction {count}.',
   requested: 'The guest on {node} asked for disk {operation} {id}.',
   read: 'read',
@@ -56,10 +55,8 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   restores: '{node} restored {count} snapshots under this primary, and {repeats} of them were repeats.',
   claimed: '{node} claimed the next epoch.',
   won: '{node} won epoch {epoch}.',
-  announced: "{node} took the service's address, with its guest at instruction {count}.",
   role: 'From here on, {node} reported the role "{role}" in epoch {epoch}.',
   crashed: '{node} crashed.',
-  paused: 'The test paused {node}.',
   called: '{node} called {name} for number {number}{count}{outcome}',
   'last of': ' (the last of {count} calls)',
   returned: ', and got {result}',
@@ -73,22 +70,23 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'last reply': '{node} got the reply to its request of {sent}, the last message before the output.',
   'reply too old': '{node} got the reply to its request of {sent}, which is too old to cover the output.',
   // Rules.
-  'rule/position': "Run the machine up to an entry's instruction count before you inject it.",
   'rule/whole log':
-    'A backup may run its guest up to an instruction only if it has every entry up to that point.',
-  'rule/copy': "A new backup's log must start at its snapshot (§3.1).",
+    'A backup must stop its guest at each of the inputs, so it may run only as far as its log is complete (§2.1).',
+  'rule/copy':
+    'A new backup needs every input after its snapshot, including those that arrive during the copy (§3.1).',
   'rule/unsent': 'A copy must include every packet that may not have gone out.',
   'rule/keep': [
     'A backup keeps each packet until the primary reports that it has gone out, and sends the rest when ',
     'it goes live.',
   ],
+  'rule/retry':
+    'Until a call of network.send has succeeded, the primary retries it, and its backup or copy keeps the packet.',
   'rule/alone': 'A primary may stop waiting for its backup only if it wins the next epoch itself (§2.3).',
   'rule/output': 'An output waits until the backup has acknowledged the log up to it (§2.2).',
   'rule/output or promotion':
     'A copy may take over only once the primary holds its outputs for that copy (§2.2, §3.1).',
   'rule/drain':
-    'Before a backup goes live, it stops acknowledging, and replays everything that it has acknowledged (§2.3).',
-  'rule/reissue': 'Reissue only the requests that the guest is still waiting for (machine.pendingDisk).',
+    'A primary sends only what its backup has acknowledged, and the backup replays that before going live (§2.3).',
 });
 
 export const { say } = PRIMARY_BACKUP_EXPLAIN;

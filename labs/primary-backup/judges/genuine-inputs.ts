@@ -5,8 +5,7 @@ import { toHex } from '../src/hex.ts';
 import { START_US } from '../src/numbers.ts';
 import { broken, say } from '../src/words.ts';
 import { digest } from './digest.ts';
-import { Ledger } from './ledger.ts';
-import type { MachineRecord } from './record.ts';
+import type { MachineRecord, Recorded } from './record.ts';
 
 /** The tolerance for clock rounding, in ms. */
 const SLACK_MS = 1;
@@ -17,21 +16,22 @@ const SLACK_MS = 1;
  * failover.
  */
 export class GenuineInputs {
-  readonly #ledger = new Ledger();
+  /** How many times each machine may still inject each input that its hardware has produced. */
+  readonly #unspent = new Map<string, number>();
   /** Whether each completion that the storage returned was a success, by machine and request. */
   readonly #results = new Map<string, boolean[]>();
 
   drawn(id: string, word: number): void {
-    this.#ledger.give(id, `entropy ${word}`);
+    this.#give(id, `entropy ${word}`);
   }
 
   /** @param packet in hex. */
   delivered(id: string, packet: string): void {
-    this.#ledger.give(id, `packet ${packet}`);
+    this.#give(id, `packet ${packet}`);
   }
 
   completed(id: string, completion: DiskCompletion): void {
-    this.#ledger.give(id, `disk ${digest(encode(completion))}`);
+    this.#give(id, `disk ${digest(encode(completion))}`);
     const request = `${id} ${completion.id}`;
     this.#results.set(request, [...(this.#results.get(request) ?? []), completion.ok]);
   }
@@ -54,18 +54,31 @@ export class GenuineInputs {
         return broken('genuine inputs/timer', { node, early: Math.ceil(dueMs - atMs) });
       }
       case 'entropy':
-        return this.#ledger.spend(id, `entropy ${input.word}`)
+        return this.#spend(id, `entropy ${input.word}`)
           ? undefined
           : broken('genuine inputs/foreign word', { node });
       case 'packet':
-        return this.#ledger.spend(id, `packet ${toHex(input.packet)}`)
+        return this.#spend(id, `packet ${toHex(input.packet)}`)
           ? undefined
           : broken('genuine inputs/foreign packet', { node });
       case 'disk':
-        return this.#ledger.spend(id, `disk ${digest(encode(input))}`)
+        return this.#spend(id, `disk ${digest(encode(input))}`)
           ? undefined
           : broken('genuine inputs/disk', { node, why: this.#whyForged(machine, input) });
     }
+  }
+
+  #give(id: string, what: string): void {
+    const key = `${id} ${what}`;
+    this.#unspent.set(key, (this.#unspent.get(key) ?? 0) + 1);
+  }
+
+  /** Returns false if the hardware didn't produce this input, or the guest already got it. */
+  #spend(id: string, what: string): boolean {
+    const key = `${id} ${what}`;
+    const left = this.#unspent.get(key) ?? 0;
+    this.#unspent.set(key, left - 1);
+    return left > 0;
   }
 
   #whyForged({ id: machine, node }: MachineRecord, { id, ok }: DiskCompletion): Sentence {
@@ -77,22 +90,17 @@ export class GenuineInputs {
 }
 
 function clockFault(machine: MachineRecord, microseconds: number, atMs: number): Violation | undefined {
-  const { node } = machine;
-  const before = machine.clockBefore(machine.inputs.length - 1);
-  if (microseconds < before)
-    return broken('genuine inputs/clock back', {
-      node,
-      back: before - microseconds,
-      why: whyClockBack(machine),
-    });
+  const { node, inputs } = machine;
+  const last = inputs.findLast(({ input }, i) => i < inputs.length - 1 && input.kind === 'clock');
+  const back = (last?.input.kind === 'clock' ? last.input.microseconds : 0) - microseconds;
+  if (back > 0) return broken('genuine inputs/clock back', { node, back, why: whyClockBack(machine, last) });
   const offMs = Math.abs((microseconds - START_US) / 1000 - atMs);
   if (offMs <= CLOCK_SKEW_MS + SLACK_MS) return undefined;
   return broken('genuine inputs/clock off', { node, off: Math.round(offMs) });
 }
 
 /** Says where the previous clock value came from, if it wasn't this server's own clock. */
-function whyClockBack({ node, inputs, liveSinceMs, ownSince = 0 }: MachineRecord): Sentence | '' {
-  const last = inputs.slice(0, -1).findLast(({ input }) => input.kind === 'clock');
+function whyClockBack({ node, liveSinceMs, ownSince = 0 }: MachineRecord, last?: Recorded): Sentence | '' {
   if (last === undefined) return '';
   if (last.node !== node) return say('clock before the copy', { node, other: last.node });
   return last.atMs < liveSinceMs || last.count < ownSince ? say('clock from the log', { node }) : '';

@@ -47,6 +47,6 @@ function spinning(): Judge<Seen> {
 
 /** Creates the judges for one run. */
 export function judges(world: WorldView): readonly Judge<Seen>[] {
-  const witness = new Witness(world, world.settings['holdsOutputs'] === true ? world.causality() : undefined);
+  const witness = new Witness(world);
   return [contract, witness, outputRule(world), clients(), rejectedInputs(witness), spinning()];
 }

@@ -6,27 +6,16 @@ import { say } from '../src/words.ts';
 import { requestKey } from './record.ts';
 import type { MachineRecord, Requested } from './record.ts';
 
-/** The packets (O*) and disk requests that a single machine would produce if it got the lineage's inputs. */
-export interface Lineage {
-  /** Packets by number, in hex. */
-  readonly outputs: ReadonlyMap<number, string>;
-  readonly requests: ReadonlyMap<number, Requested>;
-  /** How the replay differs from the recording, if it does. */
-  readonly difference: Sentence | undefined;
-}
-
 /**
  * Replays the inputs of every machine that has been live, in order, on a fresh machine. That way the judge doesn't
  * have to trust any server's account of what the guest did.
  */
-export function replayLineage(live: MachineRecord): Lineage {
-  const replay = new Replay(live);
-  return { outputs: replay.outputs, requests: replay.requests, difference: replay.run() };
-}
-
-class Replay {
+export class Lineage {
+  /** The packets (O*) that the fresh machine produces, by number and in hex. */
   readonly outputs = new Map<number, string>();
   readonly requests = new Map<number, Requested>();
+  /** How the replay differs from the recording, if it does. */
+  readonly difference: Sentence | undefined;
   readonly #live: MachineRecord;
   readonly #machine: Machine;
   /** The instruction counts of the live machine's checkpoints, in order. */
@@ -37,9 +26,10 @@ class Replay {
     this.#live = live;
     this.#checkpoints = [...live.hashes.keys()].toSorted((a, b) => a - b);
     this.#machine = createMachine({ image: guestImage(live.guest) });
+    this.difference = this.#run();
   }
 
-  run(): Sentence | undefined {
+  #run(): Sentence | undefined {
     const { inputs, count } = this.#live;
     for (const [index, { count: at, input }] of inputs.entries()) {
       const isAnswer = input.kind === 'clock' || input.kind === 'entropy';

@@ -53,8 +53,6 @@ export class MachineRecord {
   readonly outputs = new Map<number, string>();
   /** The instruction count of this machine's first input that wasn't replayed from another machine, if there is one. */
   ownSince: number | undefined;
-  /** The time and instruction count at which this machine first took the service's address since it last went live. */
-  announced: { readonly atMs: number; readonly count: number } | undefined;
   /** If its state was copied from another machine: when, and how many packets the guest had produced by then. */
   copy: { readonly savedMs: number; readonly restoredMs: number; readonly outputs: number } | undefined;
   /** When the guest produced each packet, in ms. */
@@ -81,18 +79,9 @@ export class MachineRecord {
   }
 
   add({ count, input }: InputSeen, atMs: number): Recorded {
-    const recorded = { count, input, key: keyOf(count, input), node: this.node, atMs };
+    const recorded = { count, input, key: `${count}:${digest(encode(input))}`, node: this.node, atMs };
     this.inputs.push(recorded);
     return recorded;
-  }
-
-  /** Returns the last clock value that the guest read before input `index`. */
-  clockBefore(index: number): number {
-    for (let i = index - 1; i >= 0; i--) {
-      const input = this.inputs[i]?.input;
-      if (input?.kind === 'clock') return input.microseconds;
-    }
-    return 0;
   }
 
   /**
@@ -144,10 +133,6 @@ export interface SavedState extends StateSeen {
   readonly armedAt: number;
   readonly inputs: number;
   readonly requests: number;
-}
-
-function keyOf(count: number, input: Input): string {
-  return `${count}:${digest(encode(input))}`;
 }
 
 /** Returns the key for comparing disk requests. */

@@ -1,4 +1,4 @@
-import type { Causality, Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
+import type { Judge, Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { shortHex } from '../src/hex.ts';
 import { nameOfInput } from '../src/input-names.ts';
 import { IN_DOUBT_MS, SETTLED_MS, START_US } from '../src/numbers.ts';
@@ -6,8 +6,7 @@ import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken, type Property } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
-import { Departures, unacknowledged } from './departures.ts';
-import { replayLineage } from './lineage.ts';
+import { Lineage } from './lineage.ts';
 import { MachineRecord, requestKey } from './record.ts';
 import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';
@@ -22,9 +21,8 @@ interface SentPacket {
   readonly sentAtMs: Map<string, number>;
 }
 
-/** A write that the disk has executed, and the machine that requested it. */
-interface Written {
-  readonly key: string;
+/** A packet or a disk write that a machine has released. */
+interface Release {
   readonly from: MachineRecord;
   readonly madeAtMs: number;
   readonly atMs: number;
@@ -47,13 +45,13 @@ export class Witness implements Judge<Seen> {
   readonly #inputs = new GenuineInputs();
   readonly #disk = new SharedDisk();
   readonly #spoken = new Map<number, SentPacket>();
-  readonly #written = new Map<number, Written>();
+  readonly #released = new Map<number, Release>();
+  readonly #written = new Map<number, Release & { readonly key: string }>();
   readonly #saved = new Map<string, SavedState>();
   /** The winner of each epoch. */
   readonly #winners: Map<number, string>;
   /** When each machine stopped being live, in ms. This excludes any time for which faults delayed its successor. */
   readonly #endedMs = new Map<string, number>();
-  readonly #departures: Departures;
   #live: MachineRecord | undefined;
   /**
    * The time at which the machine's state may have been lost from all servers, or `undefined` if a server still has
@@ -63,12 +61,9 @@ export class Witness implements Judge<Seen> {
   /** How long the script keeps a successor from going live, in ms. */
   #delayedMs = 0;
 
-  /** @param past shows which servers could have known about a packet when it was sent. */
-  constructor(world: Pick<WorldView, 'servers' | 'settings'> & Partial<WorldView>, past?: Causality) {
+  constructor(world: Pick<WorldView, 'servers' | 'settings'> & Partial<WorldView>) {
     this.#world = world;
-    const { servers } = world;
-    this.#departures = new Departures(servers, past);
-    this.#first = `${servers[0] ?? ''}.1`;
+    this.#first = `${world.servers[0] ?? ''}.1`;
     this.#second = `${firstBackup(world) ?? ''}.1`;
     this.#winners = new Map([[1, this.#first]]);
   }
@@ -119,7 +114,6 @@ export class Witness implements Judge<Seen> {
         for (const any of this.#machines.values()) any.heldUpMs = 0;
         return undefined;
       case 'announced':
-        machine.announced ??= { atMs: moment.atMs, count: machine.count };
         if (this.#winners.get(seen.epoch) === id) return undefined;
         return broken('one primary/address', { node: machine.node, epoch: seen.epoch });
       case 'sent':
@@ -138,7 +132,6 @@ export class Witness implements Judge<Seen> {
         return this.#input(machine, machine.add(seen, moment.atMs), moment);
       case 'output-made':
         machine.madeAtMs.set(seen.number, moment.atMs);
-        this.#departures.made(machine, seen);
         return this.#made(machine, seen.number, seen.packet);
       case 'request-made':
         machine.requests.set(seen.request.id, {
@@ -175,7 +168,6 @@ export class Witness implements Judge<Seen> {
     machine.part = 'live';
     machine.lives++;
     machine.liveSinceMs = atMs;
-    machine.announced = undefined;
     this.#live = machine;
   }
 
@@ -226,9 +218,7 @@ export class Witness implements Judge<Seen> {
     return false;
   }
 
-  /**
-   * True if any current or former live machine had the same input. It needn't be the machine being replayed.
-   */
+  /** True if any current or former live machine had the same input. It needn't be the machine being replayed. */
   #isOfTheLog(machine: MachineRecord, made: Recorded, index: number): boolean {
     if (machine.model?.inputs[index]?.key === made.key) return true;
     const other = [...this.#machines.values()].find(
@@ -269,7 +259,8 @@ export class Witness implements Judge<Seen> {
     if (firstMs !== undefined) return broken('no packet twice/repeated', { node, number }, { lead });
     const [sender = '', beforeMs = atMs] = [...spoken.sentAtMs].at(-1) ?? [];
     spoken.sentAtMs.set(life, atMs);
-    if (spoken.packet === packet) this.#departures.left(machine, number, atMs);
+    const madeAtMs = machine.madeAtMs.get(number) ?? atMs;
+    if (spoken.packet === packet) this.#released.set(number, { from: machine, madeAtMs, atMs });
     // Only the original sender knew that the packet had gone out. So a resend is an error only if the original sender
     // had enough time to tell its backup.
     const ageMs = machine.liveSinceMs - beforeMs;
@@ -312,19 +303,21 @@ export class Witness implements Judge<Seen> {
 
   /** Reports a packet that went out, but that the live machine doesn't send. */
   #deadBranch(number: number): Violation {
-    const lead = {
-      kind: 'packet',
-      number,
-      isAcknowledged: this.#departures.isAcknowledged(number, this.#live),
-    };
-    const events = this.#departures.eventsOf(number, this.#live);
+    const lead = { kind: 'packet', number };
+    const events = this.#eventsOf(this.#released.get(number));
     return broken('single-machine equivalence/other packet', { number }, { events, lead });
   }
 
   #deadWrite(request: number): Violation {
-    const written = this.#written.get(request);
-    const events = written === undefined ? [] : unacknowledged(written, this.#live);
+    const events = this.#eventsOf(this.#written.get(request));
     return broken('single-machine equivalence/write', { request }, { events });
+  }
+
+  /** Points to the moment when a former primary released an output that its successor had to acknowledge first. */
+  #eventsOf(release: Release | undefined): Occurrence[] {
+    if (release === undefined || this.#live === undefined || this.#live === release.from) return [];
+    const needed = { from: this.#live.node, sinceMs: release.madeAtMs };
+    return [{ node: release.from.node, atMs: release.atMs, needed }];
   }
 
   // Final checks.
@@ -332,7 +325,7 @@ export class Witness implements Judge<Seen> {
   finish({ atMs }: Moment): Violation | undefined {
     const live = this.#live;
     if (live === undefined) return undefined;
-    const { outputs, requests, difference } = replayLineage(live);
+    const { outputs, requests, difference } = new Lineage(live);
     if (difference !== undefined)
       return broken('single-machine equivalence/replay', { node: live.node, difference });
     for (const [number, { packet }] of this.#spoken) {

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import {
   describeCall,
   factsOf,
+  fieldsOf,
   groupBy,
   listNodes,
   methodOf,
@@ -40,4 +41,10 @@ export function describeRound(calls: readonly [Sent, ...Sent[]], untilMs: number
   if (replies.length > 0) return { at: first, sentence: say('asked', { ...values, replies }) };
   const late = calls.find(({ returned }) => returned?.isInTime === false);
   return { at: first, sentence: late === undefined ? say('asked in vain', values) : describeCall(late) };
+}
+
+/** True if a reply has flags, and none of them is set. */
+export function isRejection(reply: unknown): boolean {
+  const flags = fieldsOf(reply).filter(([, field]) => typeof field === 'boolean');
+  return flags.length > 0 && flags.every(([, flag]) => flag === false);
 }

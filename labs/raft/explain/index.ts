@@ -13,31 +13,24 @@ import { rivals } from './rivals.ts';
 import { serialCalls } from './serial-calls.ts';
 import { slowCommand } from './slow-command.ts';
 import { staleRead } from './stale-read.ts';
-import { handling, lastSnapshot, trigger } from './trigger.ts';
+import { handling, trigger } from './trigger.ts';
 
 export { readRequest } from './figure-2/messages.ts';
 
 /** The explainers for any replicated log. They know only the contract, so the Paxos and Zab labs use them too. */
-export const logExplainers: readonly Explainer<RaftSeen>[] = [
-  afterRecovery(fromContract),
-  serialCalls,
-  slowCommand,
-];
+export const logExplainers = explainersWith(fromContract);
 
 /** The Raft lab's explainers. */
-export const explainers: readonly Explainer<RaftSeen>[] = [
-  afterRecovery(fromFigure2),
-  serialCalls,
-  slowCommand,
-];
+export const explainers = explainersWith(fromFigure2);
 
-/** What a server does with a damaged state is only a consequence, so we keep just the other mistakes. */
-function afterRecovery(explainer: (run: LogRun) => Finding[]): Explainer<RaftSeen> {
-  return (run) => {
+function explainersWith(explainer: (run: LogRun) => Finding[]): readonly Explainer<RaftSeen>[] {
+  const afterRecovery = (run: LogRun): Finding[] => {
     const found = badRecovery(run);
+    // What a server does with a damaged state is only a consequence, so we keep just the other mistakes.
     const isDamaged = found.some(({ wrong }) => wrong !== undefined);
     return [...found, ...explainer(run).filter(({ wrong }) => !isDamaged || wrong !== undefined)];
   };
+  return [afterRecovery, serialCalls, slowCommand];
 }
 
 function fromContract(run: LogRun): Finding[] {
@@ -47,11 +40,7 @@ function fromContract(run: LogRun): Finding[] {
   const found = [laggard, lostEntry, rivals, oldLeader, needlessElection, staleRead].flatMap((explainer) =>
     explainer(run),
   );
-  return [
-    ...(found.length > 0 ? found : [...trigger(run), ...stalledCalls(run)]),
-    ...lastSnapshot(run),
-    ...failedRecovery(run, found.length === 0 && run.violation.property !== 'contract'),
-  ];
+  return [...(found.length > 0 ? found : [...trigger(run), ...stalledCalls(run)]), ...failedRecovery(run)];
 }
 
 /** A step that Figure 2 forbids is closer to the cause than anything that the contract shows, so we add little. */

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import {
   deliveriesOf,
-  describeCall,
+  describeCalls,
   factsOf,
   fieldsOf,
   holdersAt,
@@ -12,12 +12,10 @@ import {
   leadOf,
   movesOf,
   observationsOf,
-  outagesOf,
   restartOf,
   withMajority,
 } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { Inspected } from '../src/seen.ts';
 import type { LogRun, LogStall } from '../src/leads.ts';
 import { handling } from './trigger.ts';
@@ -28,9 +26,6 @@ const MIN_STEPS = 8;
 
 /** A server that applies nothing for this long counts as stuck. */
 const STUCK_MS = 1_000;
-
-/** Tests often cut servers off for a few seconds, so only a longer outage is worth reporting. */
-const LONG_OUTAGE_MS = 10_000;
 
 /** How many kinds of calls a report shows. */
 const MAX_KINDS = 2;
@@ -61,11 +56,7 @@ export function laggard(run: LogRun): Finding[] {
     (call) =>
       call.node === leader?.node && call.atMs >= leader.atMs && (call.to === node || call.node === node),
   );
-  return [
-    describeLink(run, node, sent, sinceMs),
-    entry,
-    { evidence: [describeAbsence(run, involved, sinceMs), ...states] },
-  ];
+  return [describeLink(run, node, sent, sinceMs), entry, { evidence: states }];
 }
 
 /** Returns what `inspect()` has shown since a server booted. */
@@ -76,12 +67,8 @@ function statesOf(run: LogRun, node: NodeId): Observed<Inspected>[] {
 
 function describeState({ node, seen }: Observed<Inspected>): Sentence {
   const { lastIndex, commitIndex, lastIncludedIndex: index } = seen;
-  return say('state', {
-    node,
-    lastIndex,
-    commitIndex,
-    snapshot: index > 0 ? say('snapshot', { index }) : '',
-  });
+  const snapshot = index > 0 ? say('snapshot', { index }) : '';
+  return say('state', { node, lastIndex, commitIndex, snapshot });
 }
 
 /** Reports a server that has long known that its next entry is committed, and has applied nothing since. */
@@ -101,20 +88,6 @@ function unapplied(run: LogRun, node: NodeId): Finding[] {
   ];
 }
 
-/** Describes a long outage between a server and its leader that ended when the wait began. */
-function describeAbsence(run: LogRun, nodes: readonly NodeId[], sinceMs: number): Evidence | undefined {
-  const outage = outagesOf(run).find(
-    ({ node, peer = node, fromMs, toMs }) =>
-      nodes.includes(node) &&
-      nodes.includes(peer) &&
-      Math.abs(toMs - sinceMs) < STUCK_MS &&
-      toMs - fromMs > LONG_OUTAGE_MS,
-  );
-  if (outage === undefined) return undefined;
-  const time = formatMs(outage.toMs - outage.fromMs);
-  return { at: { atMs: outage.toMs }, sentence: say('back in touch', { nodes, time }) };
-}
-
 function followEntry(
   run: LogRun,
   values: { readonly node: NodeId; readonly leader: NodeId; readonly index: number },
@@ -127,13 +100,9 @@ function followEntry(
   if (nodes.includes(values.node))
     return isUncommitted ? { summary: say('behind/uncommitted', values) } : { evidence: [disks] };
   const { call } = deliveriesOf(run, command, values.node).at(-1) ?? {};
-  if (call !== undefined) {
-    const summary = nodes.length > 0 ? say('behind/unstored', values) : undefined;
-    return {
-      summary,
-      evidence: [call.atMs < run.endMs - STUCK_MS && { at: call, sentence: describeCall(call) }, disks],
-    };
-  }
+  // The server may have been right to reject the entry, so that is no headline.
+  if (call !== undefined)
+    return { evidence: [call.atMs < run.endMs - STUCK_MS && describeRepeats([call]), disks] };
   // If no message shows the command, the code may use an encoding of its own.
   const isVisible =
     factsOf(run, 'gap').length === 0 &&
@@ -165,9 +134,7 @@ function describeLink(run: LogRun, node: NodeId, sent: readonly Sent[], sinceMs:
 }
 
 function describeRepeats(calls: readonly [Sent, ...Sent[]]): Evidence {
-  const at = calls.at(-1) ?? calls[0];
-  const values = { call: describeCall(at), count: calls.length, since: formatMs(calls[0].atMs) };
-  return { at, sentence: calls.length === 1 ? values.call : say('repeated', values) };
+  return { at: calls[0], sentence: describeCalls(calls) };
 }
 
 /** Reports a number in the requests that keeps falling, or that rises and keeps starting over. */
@@ -178,15 +145,11 @@ function describeTrend(node: NodeId, calls: readonly [Sent, ...Sent[]]): Sentenc
     const [start = 0, end = 0] = [series[0], series.at(-1)];
     const falls = series.filter((value, i) => value < (series[i - 1] ?? value));
     const rises = series.filter((value, i) => value > (series[i - 1] ?? value));
+    const peak = rises.reduce((a, b) => Math.max(a, b), 0);
     if (falls.length >= MIN_STEPS && rises.length === 0)
       return say('behind/counting down', { node, field, start, end, count: falls.length });
     if (falls.length > 2 && falls.every((value) => value === 0))
-      return say('behind/starting over', {
-        node,
-        field,
-        end: rises.reduce((a, b) => Math.max(a, b)),
-        count: falls.length,
-      });
+      return say('behind/starting over', { node, field, end: peak, count: falls.length });
   }
   return undefined;
 }

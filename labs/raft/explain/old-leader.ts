@@ -1,21 +1,14 @@
-import { describeDeposed, describeMessage, roleAt, rolesOf } from '@lockstep/test-harness/explain';
+import { describeDeposed, describeMessage, successorOf } from '@lockstep/test-harness/explain';
 import type { Finding, Received, Returned } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
 /** A server that claims to lead a minority may have won its election fairly, and never have stepped down. */
 export function oldLeader(run: LogRun): Finding[] {
-  const {
-    violation: { node = '', phrase },
-    endMs,
-    servers,
-  } = run;
+  const { violation, endMs, servers } = run;
+  const { node = '', phrase } = violation;
   if (phrase?.id !== 'raft/election needs a majority/claims') return [];
-  const { term = Infinity } = roleAt(run, node, endMs) ?? {};
-  const [won] = [...rolesOf(run).values()]
-    .flat()
-    .filter((role) => role.isLeader && role.term > term)
-    .sort((a, b) => a.atMs - b.atMs);
+  const won = successorOf(run, servers, { node, atMs: endMs });
   if (won === undefined) return [];
   const last = run.facts.findLast(
     (fact): fact is Received | Returned =>

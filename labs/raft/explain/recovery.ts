@@ -90,12 +90,6 @@ function unreadKeys(run: LogRun, { crash, boot, disk, lost }: Restart): Finding[
   const restart = changes && { at: boot, sentence: say('booted with changes', { node, changes }) };
   // A lost write could explain the changes too.
   if (changes === undefined || lost.length > 0) return [{ evidence: [restart, summary], events: [crash] }];
-  return [
-    {
-      summary,
-      evidence: [restart],
-      events: [crash],
-      wrong: { title: 'saved state not read back', at: boot },
-    },
-  ];
+  const wrong = { title: 'saved state not read back', at: boot };
+  return [{ summary, evidence: [restart], events: [crash], wrong }];
 }

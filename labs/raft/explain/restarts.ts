@@ -1,15 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import {
-  describeWrite,
-  factsOf,
-  groupBy,
-  observationsOf,
-  restartOf,
-  type Evidence,
-  type Finding,
-  type Stamp,
-} from '@lockstep/test-harness/explain';
+import { describeWrite, factsOf, groupBy, observationsOf, restartOf } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Stamp } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
@@ -46,14 +38,11 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
   ];
 }
 
-/**
- * Describes the restart of a failing server that hasn't got back to what it had applied before it crashed. If its
- * state seems intact, the restart is worth mentioning only as the only clue.
- */
-export function failedRecovery(run: LogRun, isOnlyClue: boolean): Finding[] {
+/** Describes the restart of a failing server that hasn't got back to what it had applied before it crashed. */
+export function failedRecovery(run: LogRun): Finding[] {
   const { node = '', kind } = run.violation;
   const boot = restartOf(run, node);
-  if (boot === undefined || kind === 'budget' || (!isOnlyClue && seemsIntact(run, node))) return [];
+  if (boot === undefined || kind === 'budget' || seemsIntact(run, node)) return [];
   const statuses = observationsOf(run, 'status').filter((one) => one.node === node);
   const before = statuses.findLast(({ atMs }) => atMs < boot.atMs)?.seen.applied ?? 0;
   const hasRecovered = statuses.some(

@@ -1,5 +1,5 @@
 import { groupBy, leadOf, listNodes, methodOf, shapeOf, type Finding } from '@lockstep/test-harness/explain';
-import { campaignOf, describeRound } from './campaigns.ts';
+import { campaignOf, describeRound, isRejection } from './campaigns.ts';
 import type { LogRun, Rivals } from '../src/leads.ts';
 import { describeRestart } from './restarts.ts';
 import { say } from './words.ts';
@@ -17,7 +17,10 @@ export function rivals(run: LogRun): Finding[] {
   const [early = [], late = []] = campaigns.map(({ replies }) => replies);
   const both = early.flatMap((one) =>
     late
-      .filter(({ node, value }) => node === one.node && shapeOf(value) === shapeOf(one.value))
+      .filter(
+        ({ node, value }) =>
+          node === one.node && shapeOf(value) === shapeOf(one.value) && !isRejection(value),
+      )
       .map((two) => ({ one, two })),
   );
   const nodes = listNodes(both.map(({ one }) => one.node));

@@ -3,7 +3,6 @@ import {
   deliveriesOf,
   describeMessage,
   factsOf,
-  fieldsOf,
   messageAt,
   methodOf,
   observationsOf,
@@ -14,6 +13,7 @@ import type { Evidence, Finding, Received, Returned } from '@lockstep/test-harne
 import { show } from '../src/commands.ts';
 import { isAbout } from '../src/words.ts';
 import type { LogRun } from '../src/leads.ts';
+import { isRejection } from './campaigns.ts';
 import { say } from './words.ts';
 
 /** Shows the message that made a server break a safety rule. If it applied an entry, shows where that came from. */
@@ -23,18 +23,17 @@ export function trigger(run: LogRun): Finding[] {
   const message = messageAt(run, node, run.endMs);
   const evidence = [handling(run, node, run.endMs)];
   if (
-    message?.kind !== 'returned' ||
-    !isAbout(run.violation, 'commitment needs a majority', 'election needs a majority')
-  )
-    return [{ evidence: [...evidence, ...describeOrigin(run, node, message)] }].filter((one) =>
-      one.evidence.some(Boolean),
-    );
-  const { value } = message.reply;
-  const isRejection = fieldsOf(value).some(([, field]) => field === false);
-  const summary = isRejection
-    ? say('miscounted', { node, from: message.call.to, reply: quote(value, 40) })
-    : undefined;
-  return [{ summary, evidence }];
+    message?.kind === 'returned' &&
+    isAbout(run.violation, 'commitment needs a majority', 'election needs a majority')
+  ) {
+    const { value } = message.reply;
+    const summary = say('miscounted', { node, from: message.call.to, reply: quote(value, 40) });
+    return [{ summary: isRejection(value) ? summary : undefined, evidence }];
+  }
+  const bootMs = restartOf(run, node)?.atMs ?? 0;
+  const events = observationsOf(run, 'restored').filter((one) => one.node === node && one.atMs >= bootMs);
+  evidence.push(...describeOrigin(run, node, message));
+  return evidence.some(Boolean) || events.length > 0 ? [{ evidence, events: events.slice(-1) }] : [];
 }
 
 /** Describes the message that a server was handling at this instant, and its reply. */
@@ -75,14 +74,4 @@ function describeOrigin(
     },
     source && { at: source, sentence: say('brought', { ...values, method: methodOf(source.call) }) },
   ];
-}
-
-/** Puts the last snapshot that the failing server restored into the timeline. */
-export function lastSnapshot(run: LogRun): Finding[] {
-  const last = observationsOf(run, 'restored').findLast(
-    ({ node, atMs }) => node === run.violation.node && atMs < run.endMs,
-  );
-  return last === undefined || run.violation.kind === 'liveness' || restartOf(run, last.node, last.atMs)
-    ? []
-    : [{ events: [last] }];
 }

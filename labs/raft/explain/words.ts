@@ -33,20 +33,17 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'behind/uncommitted':
     '{node} has index {index} on its disk, and the leader {leader} has committed it, but {node} never did.',
   'behind/unsent': '{node} never applied index {index}, and no message with that entry has reached it.',
-  'behind/unstored': "{node} received the entry for index {index}, but doesn't have it on its disk.",
   'behind/counting down': [
-    "{node} didn't catch up in time, because {field} in the leader's requests took {count} steps to get from ",
+    "{node} didn't catch up in time, and {field} in the leader's requests took {count} steps to get from ",
     '{start} down to {end}.',
   ],
   'behind/starting over': [
     "{node} didn't catch up: {field} in the leader's requests went back to zero {count} times, and never got ",
     'past {end}.',
   ],
-  'back in touch': '{nodes, } were back in contact after {time}.',
   'not applied': "{node}'s commit index reached {commitIndex}, but its service never got index {index}.",
   'on disks': 'The entry for index {index} is on disk on {nodes, }.',
   'nothing since': '{node} has sent {to} nothing since.',
-  repeated: '{call} There were {count} such calls since {since}.',
   // A lost entry.
   'lost/elected': '{node} became leader without {value}, although {nodes, } had it on disk.',
   'lost/in the replies':

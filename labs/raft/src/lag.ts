@@ -73,7 +73,7 @@ function explainStandstill(servers: readonly ServerProgress[], front: ServerProg
   const times = servers.filter(({ commands }) => commands.length === index).map((one) => one.appliedAtMs);
   const standstill =
     index === 0 ? say('nothing applied', {}) : say('standstill', { index, at: formatMs(Math.min(...times)) });
-  const leader = leaderAmong(servers);
+  const [leader] = servers.filter((one) => one.status.isLeader).sort((a, b) => b.status.term - a.status.term);
   if (leader === undefined) return { sentences: [standstill, say('nobody leads', {})] };
   const { node, status, accepted } = leader;
   if (accepted?.term !== status.term || accepted.index <= index)
@@ -88,10 +88,6 @@ function explainStandstill(servers: readonly ServerProgress[], front: ServerProg
     .filter((one) => one !== leader && one.status.term === status.term)
     .toSorted((a, b) => a.commands.length - b.commands.length);
   return { sentences, lead: leadTo(follower ?? leader, accepted.index, accepted.command, wait) };
-}
-
-function leaderAmong(servers: readonly ServerProgress[]): ServerProgress | undefined {
-  return servers.filter(({ status }) => status.isLeader).toSorted((a, b) => b.status.term - a.status.term)[0];
 }
 
 function describePast(server: ServerProgress): Sentence[] {

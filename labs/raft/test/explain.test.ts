@@ -183,11 +183,12 @@ it('names the successor of a leader that served a stale read, and its last major
 });
 
 it.each([
-  [true, true],
-  [false, false],
-])('a server whose second reply is %s is said to have backed two winners: %s', (ok, isNamed) => {
+  [true, true, true],
+  [true, false, false],
+  [false, false, false],
+])('a server whose replies are %s and %s is said to have backed two winners: %s', (first, ok, isNamed) => {
   const lead = { kind: 'rivals', winners: [at('n1', 110), at('n2', 6_000)] };
-  const said = explain(lead, ask('n1', 'n3', 100, {}, { ok: true }), ask('n2', 'n3', 5_990, {}, { ok }));
+  const said = explain(lead, ask('n1', 'n3', 100, {}, { ok: first }), ask('n2', 'n3', 5_990, {}, { ok }));
   expect(said.includes('n3 gave both winners of the same term the same kind of reply')).toBe(isNamed);
 });
 

@@ -67,7 +67,11 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       'A/inputs',
       /^n2 injected the timer interrupt at instruction \d+, but the primary did so only/,
     ],
-    ['early-entries-dropped', 'A/reordered', /^The guest on n2 stopped[^]*got a later request first/],
+    [
+      'early-entries-dropped',
+      'A/reordered',
+      /^The guest on n2 has only reached[^]*got a later request first/,
+    ],
     ['heartbeats-ignored', 'B/claim', /^n2 gave up on n1 after 19.9 ms without a message/],
     ['log-not-drained', 'B/own-entry', /after hearing from n2, but n2 took over at instruction \d+/],
     ['held-outputs-forgotten', 'C/held-outputs', /n1 won epoch 2[^]*never called network.send for number 1/],

@@ -17,7 +17,7 @@ test.each<[name: string, clue: RegExp, marked: number[]]>([
   ['mapreduce-1', /"records" is 0.* 0 of 3 done/, []],
   ['mapreduce-3', /sent nothing for 100 ms\. Check the gaps/, []],
   ['paxos-1', /n1 sent it nothing else in that time/, []],
-  ['paxos-5', /raft.accept {ballot: 6, first: 28.*acceptedUpTo: 0.*100 such calls/, []],
+  ['paxos-5', /100 raft.accept calls.*acceptedUpTo: 0.*last request was {ballot: 6, first: 28/, []],
   ['paxos-7', /went to a timer on n2 \(paxos.ts:209\)/, []],
   ['primary-backup-1', /took 147 packets .* maxWaitingPackets is 64/, []],
   ['primary-backup-3', /not a backup.*← channel.ts:37/, [41]],

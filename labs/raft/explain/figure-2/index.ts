@@ -127,9 +127,10 @@ class Check {
     const reply = request && readReply(request, at.reply.value);
     if (!request || !reply || !at.isInTime || request.kind === 'pre-vote') return;
     const { to: from } = at.call;
-    server.latestYes = reply.isYes ? { at, from, request } : undefined;
-    if (reply.isYes && request.term < server.term) server.staleYes = { at, from, request, term: server.term };
-    if (request.kind === 'vote') {
+    const isVote = request.kind === 'vote';
+    server.latestYes = reply.isYes ? { at, isVote } : undefined;
+    if (reply.isYes && request.term < server.term) server.staleYes = { at, isVote, term: server.term };
+    if (isVote) {
       if (reply.isYes) server.candidacies.get(request.term)?.voters.add(from);
       return;
     }

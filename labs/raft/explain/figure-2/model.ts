@@ -60,13 +60,6 @@ export interface Leadership {
   due?: { readonly index: number; readonly at: Step } | undefined;
 }
 
-/** A reply, as its caller got it. */
-export interface Answer {
-  readonly at: Step;
-  readonly from: NodeId;
-  readonly request: Request;
-}
-
 /** Bounds on one server's state. A rule reports a step only if it's wrong for every state within them. */
 export class Server {
   /** A lower bound on its term. */
@@ -92,9 +85,9 @@ export class Server {
   acknowledged: Step | undefined;
   shorter: { readonly at: Step; readonly index: number } | undefined;
   /** The latest reply that it got, if that was positive. */
-  latestYes: Answer | undefined;
+  latestYes: { readonly at: Step; readonly isVote: boolean } | undefined;
   /** The latest positive reply to a request of an earlier term, and the term in which it arrived. */
-  staleYes: (Answer & { readonly term: number }) | undefined;
+  staleYes: (Server['latestYes'] & { readonly term: number }) | undefined;
   /** The latest request that it has accepted from a leader. */
   accepted: Received | undefined;
   crash: Step | undefined;

@@ -36,6 +36,6 @@ export function brokenPromise(
 /** Returns the replies that the server may just have counted: its latest, and one from an earlier term. */
 export function countedReplies({ latestYes, staleYes, term }: Server, isVote: boolean): Step[] {
   return [staleYes?.term === term ? staleYes : undefined, latestYes].flatMap((one) =>
-    one && (one.request.kind === 'vote') === isVote ? one.at : [],
+    one?.isVote === isVote ? one.at : [],
   );
 }

@@ -50,7 +50,7 @@ export {
 export { lastHandover, lostReplies, outcomesOf, stalledCalls } from './follow/handover.ts';
 export { historyOf, lostValue, type FileUse } from './follow/history.ts';
 export { noteAt, requestBehind, stepOf } from './follow/step.ts';
-export { describeDeposed, lastConfirmation } from './leaders.ts';
+export { describeDeposed, lastConfirmation, successorOf } from './leaders.ts';
 export { outagesOf, withMajority } from './outages.ts';
 export { paragraph } from './paragraph.ts';
 export { largestFirst } from './shares.ts';

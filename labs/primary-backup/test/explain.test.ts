@@ -1,0 +1,313 @@
+import type { DiskRequest, Input } from '@lockstep/api';
+import type { Explainer, Fact, Received, Replied, Returned, Sent } from '@lockstep/test-harness/explain';
+import type { Violation } from '@lockstep/test-harness/suite';
+import { describe, expect, it } from 'vitest';
+import { suspicion } from '../explain/channel.ts';
+import { staleWrite, wrongPacket } from '../explain/outputs.ts';
+import { divergence } from '../explain/replay.ts';
+import { stall } from '../explain/stall.ts';
+import type { Seen } from '../src/seen.ts';
+import { broken } from '../src/words.ts';
+
+type Facts = Fact<Seen>[];
+
+const SERVERS = ['n1', 'n2', 'n3'];
+const MAX_LAG = 1_000;
+const TIMER: Input = { kind: 'timer' };
+const PACKET = '01';
+
+const stamp = (node: string, atMs: number) => ({ node, atMs, event: 1 });
+const see = (node: string, atMs: number, seen: Seen): Facts => [{ kind: 'seen', ...stamp(node, atMs), seen }];
+const device = (server: string) => ({ server, boot: 1, text: '' });
+const crash = (node: string, atMs: number): Facts => [{ kind: 'crash', ...stamp(node, atMs) }];
+const ran = (node: string, atMs: number, count: number): Facts => see(node, atMs, { kind: 'ran', count });
+const role = (node: string, atMs: number, name: string, epoch = 1): Facts =>
+  see(node, atMs, { kind: 'role', role: name, epoch });
+const won = (server: string, atMs: number, epoch = 2): Facts =>
+  see('', atMs, { kind: 'won', ...device(server), epoch });
+const made = (node: string, atMs: number): Facts =>
+  see(node, atMs, { kind: 'output-made', count: 50, number: 1, packet: PACKET });
+const word = (value: number): Input => ({ kind: 'entropy', word: value });
+const write = (id: number): DiskRequest => ({
+  id,
+  operation: 'write',
+  sector: 7,
+  sectors: 1,
+  data: new Uint8Array(512),
+});
+
+function use(node: string, atMs: number, name: string, args: unknown, error?: string): Facts {
+  return [{ kind: 'used', ...stamp(node, atMs), name, args, ...(error && { error }) }];
+}
+
+/** n1 sends packet 1 to the clients. */
+function sent(atMs: number): Facts {
+  const seen = { kind: 'sent', ...device('n1'), number: 1, packet: PACKET } as const;
+  return [...use('n1', atMs - 0.1, 'network.send', { number: 1 }), ...see('', atMs, seen)];
+}
+
+/** A server draws the input if it's a random word, runs to `count`, and injects it. */
+function inject(node: string, atMs: number, count: number, input: Input): Facts {
+  const drawn = input.kind === 'entropy' ? see(node, atMs, { kind: 'drawn', word: input.word }) : [];
+  return [...drawn, ...ran(node, atMs, count), ...see(node, atMs, { kind: 'input', count, input })];
+}
+
+/** n1's machine is copied to n3. */
+function copy(savedMs: number, restoredMs: number, outputs = 0): Facts {
+  const state = { count: 0, outputs, hash: 'h' };
+  return [
+    ...see('n1', savedMs, { kind: 'saved', ...state }),
+    ...see('n3', restoredMs, { kind: 'restored', ...state }),
+  ];
+}
+
+function call(from: string, to: string, atMs: number, delayMs = 1): Facts {
+  const content = { value: {}, bytes: 1 };
+  const request: Sent = {
+    kind: 'sent',
+    ...stamp(from, atMs),
+    ...content,
+    to,
+    scope: '',
+    method: 'log',
+    deadlineMs: Infinity,
+  };
+  const received: Received = { kind: 'received', ...stamp(to, atMs + delayMs), call: request };
+  const reply: Replied = { ...received, ...content, kind: 'replied', received, error: undefined };
+  const returned: Returned = {
+    kind: 'returned',
+    ...stamp(from, reply.atMs + 1),
+    call: request,
+    reply,
+    isInTime: true,
+  };
+  return [Object.assign(request, { received, reply, returned }), received, reply, returned];
+}
+
+const START = SERVERS.flatMap((node, i): Facts => [
+  { kind: 'boot', ...stamp(node, 0) },
+  ...see(node, 0, { kind: 'machine-on', guest: 'echo', maxLag: MAX_LAG }),
+  ...role(node, 0, ['primary', 'backup'][i] ?? 'spare'),
+]);
+
+/** Explains a run that failed after a second. Returns the summary, the rows and the rule, one on each line. */
+function explain(explainer: Explainer<Seen>, violation: Violation, ...steps: Facts[]): string {
+  const facts = [...START, ...steps.flat()].sort((a, b) => a.atMs - b.atMs);
+  const run = {
+    facts,
+    timers: [],
+    disks: new Map(),
+    violation,
+    endMs: 1_000,
+    servers: SERVERS,
+    settings: {},
+  };
+  return [...explainer(run)]
+    .flatMap(({ summary, evidence = [], rule }) => [summary ?? '(no summary)', ...evidence, rule])
+    .flatMap((one) => (one ? String(typeof one === 'object' && 'sentence' in one ? one.sentence : one) : []))
+    .join('\n');
+}
+
+describe('a backup that diverges', () => {
+  const diverges = (node: string): Violation => ({
+    ...broken('deterministic replay/other input', { node, what: '', count: 0 }),
+    node,
+    lead: { kind: 'wrong input' },
+  });
+  const log = [inject('n1', 10, 100, word(1)), inject('n1', 20, 200, word(2))];
+
+  it.each<[string, Facts[], RegExp]>([
+    ['skips an input', [inject('n2', 30, 200, word(2))], /^The guest on n2 never got the random word 1/],
+    [
+      'injects too early',
+      [inject('n2', 30, 90, word(1))],
+      /^n2 injected .* at instruction 90, but .* only at 100/,
+    ],
+    [
+      'injects too late',
+      [inject('n2', 30, 110, word(1))],
+      /^n2 ran its guest past instruction 100[^]*must stop its guest/,
+    ],
+    ['draws its own word', [inject('n2', 30, 100, word(9))], /^n2 gave its guest the random word 9 where n1/],
+    [
+      'repeats an input',
+      [inject('n2', 30, 100, word(1)), inject('n2', 40, 100, word(1))],
+      /^n2 injected the random word 1 a second time/,
+    ],
+  ])('is explained if it %s', (_, steps, report) => {
+    expect(explain(divergence, diverges('n2'), ...log, ...steps)).toMatch(report);
+  });
+
+  it('is shown with the request that overtook the missing input, or with the lack of any request', () => {
+    const steps = [...log, inject('n2', 30, 200, word(2))];
+    const calls = [call('n1', 'n2', 10, 50), call('n1', 'n2', 20)];
+    expect(explain(divergence, diverges('n2'), ...steps, ...calls)).toContain('a later request first');
+    expect(explain(divergence, diverges('n2'), ...steps)).toContain('n1 sent no request to n2');
+  });
+
+  it("isn't said to have skipped an input if it fires a timer of its own", () => {
+    const steps = [...log, inject('n1', 25, 300, TIMER), inject('n2', 30, 50, TIMER)];
+    expect(explain(divergence, diverges('n2'), ...steps)).toMatch(/^n2 gave its guest the timer interrupt/);
+  });
+
+  it('is traced to the copy if the missing input came before the restore', () => {
+    const said = explain(divergence, diverges('n3'), ...log, copy(5, 15), inject('n3', 30, 200, word(2)));
+    expect(said).toMatch(/n1 took a snapshot[^]*n3 restored[^]*every input after its snapshot/);
+  });
+
+  it("is traced to a former primary's log", () => {
+    const steps = [...log, won('n2', 30), inject('n2', 40, 100, word(7))];
+    const state = { count: 100, outputs: 0, hash: 'h' };
+    const copied = [
+      see('n2', 50, { kind: 'saved', ...state }),
+      see('n3', 60, { kind: 'restored', ...state }),
+    ];
+    const said = explain(divergence, diverges('n3'), ...steps, ...copied, inject('n3', 70, 200, word(2)));
+    expect(said).toMatch(/^n3 injected the random word 2, which n1 had received as the primary of another/);
+  });
+});
+
+describe('a packet that the live machine does not produce', () => {
+  const lead = { kind: 'packet', number: 1 };
+  const violation = broken('single-machine equivalence/other packet', { number: 1 }, { lead });
+
+  it.each<[string, Facts[], RegExp]>([
+    [
+      'a reply to an earlier request',
+      [call('n1', 'n2', 9.5), sent(20)],
+      /^n1 sent packet 1 before n2 had acknowledged[^]*too old/,
+    ],
+    [
+      'a reply from a spare',
+      [call('n1', 'n3', 11), sent(20)],
+      /^n1 sent packet 1 before n2 had acknowledged/,
+    ],
+    ["the backup's reply", [call('n1', 'n2', 11), sent(20)], /^n1 sent packet 1 .* after hearing from n2/],
+    ['the takeover', [sent(40)], /^n1 sent packet 1 after n2 had won[^]*n1 never called storage.testAndSet/],
+  ])('is explained if it went out after %s', (_, steps, report) => {
+    expect(explain(wrongPacket, violation, made('n1', 10), won('n2', 30), ...steps)).toMatch(report);
+  });
+});
+
+it('an output that breaks the Output Rule is shown with the last reply before it', () => {
+  const lead = { kind: 'unacknowledged', node: 'n1', sinceMs: 10, atMs: 20 };
+  const violation = broken('output rule/too early', { node: 'n1', number: 1, backup: 'n2' }, { lead });
+  expect(explain(wrongPacket, violation, call('n1', 'n2', 5), made('n1', 10), sent(20))).toMatch(
+    /got the client's request[^]*its request of 5.0 ms, which is too old/,
+  );
+});
+
+describe('a lost packet', () => {
+  const violation = broken(
+    'no packet lost/never out',
+    { number: 1 },
+    { lead: { kind: 'packet', number: 1 } },
+  );
+  const replayed = [made('n2', 20), won('n2', 30)];
+  const failed = (node: string, atMs: number): Facts => use(node, atMs, 'network.send', { number: 1 }, 'cut');
+
+  it.each<[string, Facts[], RegExp]>([
+    ['its primary', [], /^The primary n1 has .* never sent it/],
+    ['a takeover', replayed, /^The old primary never sent packet 1[^]*A backup keeps each packet/],
+    ['a copy', [copy(15, 20, 1), won('n3', 30)], /^Packet 1 hadn't gone out when[^]*A copy must include/],
+    [
+      "the old primary's failed call",
+      [...replayed, failed('n1', 11)],
+      /the call failed[^]*the primary retries/,
+    ],
+    [
+      "the new primary's failed call",
+      [...replayed, failed('n2', 31)],
+      /^The primary n2 has[^]*the call failed\.$/,
+    ],
+  ])('is traced to %s', (_, steps, report) => {
+    expect(explain(wrongPacket, violation, made('n1', 10), ...steps)).toMatch(report);
+  });
+});
+
+it('a write that replaces a later one is named', () => {
+  const violation = broken('one disk/wrong sector', { sector: 7 });
+  const writes = (...ids: number[]): Facts[] =>
+    ids.map((id, i) => {
+      const completion = { kind: 'disk', id, ok: true } as const;
+      return see('', 10 + i, { kind: 'disk-done', ...device('n1'), request: write(id), completion });
+    });
+  expect(explain(staleWrite, violation, ...writes(1, 2, 1))).toMatch(
+    /^n1 issued the old write 1, .* write 2 in sector 7/,
+  );
+  expect(explain(staleWrite, violation, ...writes(1, 2, 2))).toBe('');
+});
+
+it("a needless failover is shown with the peer's silence, whatever a spare has sent", () => {
+  const lead = { kind: 'suspicion', node: 'n2', atMs: 300 };
+  const violation = broken('stability/went live needlessly', { live: 'n2' }, { kind: 'liveness', lead });
+  expect(explain(suspicion, violation, call('n1', 'n2', 99), call('n3', 'n2', 290))).toMatch(
+    /^n2 gave up on n1 after 200.0 ms[^]*neither n2 nor n1 sent a request/,
+  );
+});
+
+describe('a service that has stalled', () => {
+  const silence = broken('availability/silent guest', {}, { kind: 'liveness' });
+  const takeover = [crash('n1', 10), won('n2', 20)];
+  const cut: Facts = [{ kind: 'cut', ...stamp('n1', 5), unreachable: ['n2'] }];
+
+  it.each<[string, Facts[], RegExp]>([
+    [
+      'nobody takes over',
+      [crash('n1', 10)],
+      /^The primary n1 stopped[^]*n2 never called storage.testAndSet for number 2/,
+    ],
+    ['the winner stays a backup', takeover, /^n2 holds epoch 2, but its status\(\)[^]*"backup"/],
+    [
+      'the address stays behind',
+      [...takeover, role('n2', 21, 'primary', 2)],
+      /doesn't have the service's address[^]*never called network.announce/,
+    ],
+    [
+      'the pair is split',
+      [cut, made('n1', 10)],
+      /^\(no summary\)\nn1 never called storage.testAndSet.*\nn2 never/,
+    ],
+    [
+      'the backup is gone',
+      [crash('n2', 5), made('n1', 10)],
+      /has no running backup[^]*n1 never called storage.testAndSet/,
+    ],
+    ['a packet is held', [made('n1', 10)], /^n1 hasn't sent packet 1, although its backup n2/],
+    [
+      'a send has failed',
+      [made('n1', 10), use('n1', 11, 'network.send', { number: 1 }, 'cut')],
+      /never sent it successfully[^]*the call failed/,
+    ],
+    [
+      'the backup lacks an input',
+      [inject('n1', 5, 40, word(1)), made('n1', 10)],
+      /^The guest on n2 has only reached instruction 0/,
+    ],
+    ['the backup holds the primary up', [ran('n1', 10, MAX_LAG)], /^The guest on n2 has had every input/],
+    [
+      'a disk request is open',
+      [see('n1', 10, { kind: 'request-made', count: 1, request: write(3) })],
+      /disk write 3[^]*n1 never called storage.execute for number 3/,
+    ],
+  ])('is explained if %s', (_, steps, report) => {
+    expect(explain(stall, silence, ...steps)).toMatch(report);
+  });
+
+  it('blames a backup that is a little behind only if the test asked it to catch up', () => {
+    const lags = broken('replay/lags', { primary: 10, backup: 0 }, { kind: 'liveness' });
+    expect(explain(stall, lags, ran('n1', 10, 10))).toMatch(/^The guest on n2 has had every input/);
+    expect(explain(stall, silence, ran('n1', 10, 10))).toBe('');
+  });
+
+  it("doesn't blame a packet that may be about to go out", () => {
+    expect(explain(stall, silence, made('n1', 990))).toBe('');
+  });
+
+  it('counts the snapshots that a spare has restored in vain', () => {
+    const violation = broken('redundancy/not copied', { server: 'n3' }, { kind: 'liveness' });
+    expect(explain(stall, violation, crash('n2', 5), copy(10, 20), copy(30, 40))).toContain(
+      'n3 restored 2 snapshots under this primary, and 1 of them',
+    );
+  });
+});
