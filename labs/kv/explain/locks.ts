@@ -1,4 +1,4 @@
-import { hasString, keysOf, nameOf, noteAt, quote } from '@lockstep/test-harness/explain';
+import { hasString, keysOf, nameOf, noteAt, observationsOf, quote } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Observed, Operation, StoreRun } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { KvSeen, Locked } from '../src/seen.ts';
@@ -18,9 +18,7 @@ export function explainLock({ operations }: StoreRun, { facts, violation }: Fail
   const own = operations.filter(({ input }) =>
     keysOf(input).some((key) => key === lock || key.startsWith(`${lock}/`)),
   );
-  const doubts = facts.filter(
-    (one) => one.kind === 'seen' && one.seen.kind === 'doubted' && one.seen.key === lock,
-  );
+  const doubts = observationsOf({ facts }, 'doubted').filter(({ seen }) => seen.key === lock);
   if (changes.length + doubts.length === 0) return [];
   const holders = changes.filter(({ seen }) => seen.lock === lock);
   // Most rejections are those of clients that go on waiting.
@@ -32,23 +30,17 @@ export function explainLock({ operations }: StoreRun, { facts, violation }: Fail
   const nodes = new Set(
     [...holders.slice(-3), ...writes.slice(-2).map(({ called }) => called)].map(({ node }) => node),
   );
-  const steps = new Map<unknown, Sentence>([
-    ...writes.map((write) => [write.returned, describeWrite(write)] as const),
-    ...holders.map(
-      (one) =>
-        [
-          one,
-          say(one.seen.kind === 'acquired' ? 'acquire returned' : 'release called', { node: one.node }),
-        ] as const,
+  const events = [...holders, ...doubts.filter(({ node }) => nodes.has(node))];
+  const steps = [
+    ...writes.flatMap((write) =>
+      write.returned ? { at: write.returned, sentence: describeWrite(write) } : [],
     ),
-    ...doubts
-      .filter(({ node }) => nodes.has(node))
-      .map((one) => [one, say('doubted', { node: one.node })] as const),
-  ]);
-  const last = facts.filter((fact) => steps.has(fact)).slice(-LISTED);
-  const rows = last.flatMap((fact) =>
-    [steps.get(fact) ?? []].flat().map((sentence) => noteAt(fact, sentence)),
-  );
+    ...events.map((at) => ({ at, sentence: say(at.seen.kind, { node: at.node }) })),
+  ];
+  const rows = steps
+    .sort((a, b) => a.at.event - b.at.event)
+    .slice(-LISTED)
+    .map(({ at, sentence }) => noteAt(at, sentence));
   const state =
     poll?.returned &&
     noteAt(poll.returned, say('last poll', { operation: nameOf(poll), read: quote(poll.output) }));

@@ -7,8 +7,8 @@ export const KV_EXPLAIN = sentences('kv-explain', {
   'previous write':
     '{operation} returned. Other clerks that wrote since then: {count}. Since its first write: {total}.',
   'who is remembered': 'The servers must remember the {maxClerks} clerks that wrote most recently.',
-  'acquire returned': 'acquire() returned on {node}',
-  'release called': '{node} called release()',
+  acquired: 'acquire() returned on {node}',
+  releasing: '{node} called release()',
   doubted: 'the lock on {node} got OutcomeUnknown for its write',
   made: '{operation} created version {version}',
   'was rejected': '{operation} returned a version mismatch',

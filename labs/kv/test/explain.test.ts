@@ -60,7 +60,7 @@ class Story {
 
   explain(violation: object = {}, endMs = this.facts.length - 1): string {
     const run = {
-      facts: this.facts,
+      facts: [...this.facts],
       endMs,
       servers: ['n1', 'n2', 'n3'],
       settings: {},
@@ -226,6 +226,14 @@ it('says that a clerk has stopped retrying', () => {
   story.call(get);
   const lead = { kind: 'stall', sinceMs: 0, waiting: ['c1'] };
   expect(story.explain({ kind: 'liveness', lead }, 5000)).toContain('its clerk stopped resending it');
+});
+
+it("doesn't claim that a clerk sent nothing, if its requests don't show the operation", () => {
+  const story = new Story();
+  story.see('c1', { kind: 'called', id: 0, client: 'c1', input: get });
+  story.add('c1', { kind: 'sent', atMs: 3000, to: 'n1', scope: 'kv', method: 'open', value: {} });
+  const lead = { kind: 'stall', sinceMs: 0, waiting: ['c1'] };
+  expect(story.explain({ kind: 'liveness', lead }, 5000)).toMatch(/keeps calling[^]*c1 sent kv\.open/);
 });
 
 it('says when a forgotten clerk had last written', () => {

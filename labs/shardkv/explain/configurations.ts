@@ -53,15 +53,9 @@ export class ShardRun extends StoreRun {
   }
 
   /** Returns the groups that have owned a shard, in order, each with the configuration that assigned it. */
-  ownersOf(
-    shard: number,
-  ): { readonly number: number; readonly id: number; readonly group: Group | undefined }[] {
+  ownersOf(shard: number): { readonly number: number; readonly id: number }[] {
     return this.configurations
-      .map(({ number, shards }) => ({
-        number,
-        id: shards[shard] ?? 0,
-        group: this.shardGroups.find(({ id }) => id === shards[shard]),
-      }))
+      .map(({ number, shards }) => ({ number, id: shards[shard] ?? 0 }))
       .filter(({ id }, i, all) => id !== (all[i - 1]?.id ?? 0));
   }
 

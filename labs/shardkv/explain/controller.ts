@@ -15,8 +15,8 @@ import type { ShardRun } from './configurations.ts';
 
 /** Says where a wrong answer of the controller came from. */
 export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): Iterable<Finding> {
-  const told = observationsOf(run, 'told');
   const { violation } = run;
+  const told = observationsOf(run, 'told');
   const answer = store.answerAt(told.at(-1));
   if (answer === undefined) return;
   const named = told.filter(({ node, atMs }) =>
@@ -26,13 +26,10 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
   for (const source of sources) yield explainAnswer(store, source);
   if (!['too many', 'made by none'].some((id) => violation.phrase?.id === `shardkv/configurations/${id}`))
     return;
+  const isVerb = (text: unknown): boolean => typeof text === 'string' && /^(?:join|leave|move)$/i.test(text);
   const changes = store
     .logOf(answer.node)
-    .filter(({ command }) =>
-      findPart(command, (part, name) =>
-        [part, name].some((text) => typeof text === 'string' && /^(?:join|leave|move)$/i.test(text)),
-      ),
-    );
+    .filter(({ command }) => findPart(command, (part, name) => isVerb(part) || isVerb(name)));
   const prints = changes.map(({ command }) => fingerprint(command));
   const position = prints.findLastIndex((print, i) => prints.indexOf(print) < i);
   const [first, again] = [changes[prints.indexOf(prints[position] ?? '')], changes[position]];

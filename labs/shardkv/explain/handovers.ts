@@ -2,9 +2,9 @@
 import { shardOf } from '@lockstep/api';
 import {
   contains,
+  describeCall,
   describeSession,
   hasString,
-  lastHandover,
   nameOf,
   noteAt,
   quote,
@@ -70,12 +70,10 @@ export function explainOwner(store: ShardRun, key: string, answer: Replied | und
   const { number, shards } = last.configuration;
   if (logged.slice(0, position).some(({ configuration }) => configuration.number > number)) return [];
   const values = { node, id: group.id, key: quote(key), number, shard, owner: ownerName(shards[shard]) };
+  const what = say('assigns shard', values);
   const evidence = [
     received.atMs < last.entry.atMs && noteAt(received, say('request arrived', values)),
-    noteAt(
-      last.entry,
-      say('logged', { ...values, index: last.entry.index, what: say('assigns shard', values) }),
-    ),
+    noteAt(last.entry, say('logged', { ...values, index: last.entry.index, what })),
   ];
   return [{ summary: say('served a moved shard', values), evidence }];
 }
@@ -102,17 +100,14 @@ function explainTransfer(
     return [{ summary, evidence: [arrival, ...session].map((sentence) => noteAt(carrier, sentence)) }];
   }
   if (isRepeated) return [];
-  const facts = store.run.facts.filter((fact) => {
-    const call = fact.kind === 'sent' ? fact : fact.kind === 'replied' ? fact.call : undefined;
-    const ends = [call?.node, call?.to].map((node) => store.groupWith(node));
+  const calls = store.calls.filter(({ node, to, atMs, value: request }) => {
+    const ends = [node, to].flatMap((one) => store.groupWith(one) ?? []);
     return (
-      ends.includes(group) &&
-      ends.some((one) => one && one !== group) &&
-      fact.atMs <= answer.atMs &&
-      isAboutShard(call?.value, key)
+      new Set(ends).size > 1 && ends.includes(group) && atMs <= answer.atMs && isAboutShard(request, key)
     );
   });
-  const hasKey = (data: unknown): boolean => hasString(data, key);
-  const [handover] = [...lastHandover({ facts }, hasKey), ...lastHandover({ facts }, () => true)];
-  return [{ ...handover, summary: say('value left behind', values) }];
+  const at = calls.findLast((call) => hasString([call.value, call.reply?.value], key)) ?? calls.at(-1);
+  return [
+    { summary: say('value left behind', values), evidence: [at && { at, sentence: describeCall(at) }] },
+  ];
 }

@@ -59,10 +59,8 @@ export function describeShardLog(
   const lines = new Map<Applied, Sentence>();
   let owner = 0;
   let highest = 0;
-  for (const {
-    entry,
-    configuration: { number, shards },
-  } of store.loggedBy(group)) {
+  for (const { entry, configuration } of store.loggedBy(group)) {
+    const { number, shards } = configuration;
     const next = shards[shard] ?? 0;
     const isAgain =
       number <= highest && store.ownersOf(shard).some((one) => one.number === number) && next === group.id;

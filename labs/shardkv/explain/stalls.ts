@@ -2,19 +2,16 @@
 import { shardOf } from '@lockstep/api';
 import {
   describeCall,
-  describeCalls,
   describeRestore,
   explainPending,
-  groupBy,
   keysOf,
-  kindsOfCalls,
   leaderAt,
   noteAt,
+  outcomesOf,
   pendingOperations,
   quote,
   recentMs,
   restoresOf,
-  settledCalls,
 } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
@@ -26,8 +23,10 @@ import { describeLastTransaction } from './transactions.ts';
 
 /** Explains one of the operations that the test was waiting for. */
 export function* explainStall(store: ShardRun): Iterable<Finding> {
-  const { endMs } = store.run;
-  const ownerOf = (key: string): Group | undefined => store.ownersOf(shardOf(key)).at(-1)?.group;
+  const groupOf = (id: number | undefined): Group | undefined =>
+    store.shardGroups.find((one) => one.id === id);
+  const ownerOf = (key: string): Group | undefined =>
+    groupOf(store.configurations.at(-1)?.shards[shardOf(key)]);
   // A test starts the operations that are meant to block first, and those need a group that is down.
   const pending = pendingOperations(store);
   const operation =
@@ -47,30 +46,25 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   const owners = say('owners of a key', { key: quote(key), shard: shardOf(key), parts });
   const outdated = explainOutdated(store, operation, key);
   if (outdated !== undefined) return yield* [outdated, requests, { evidence: [owners] }];
-  const groups = [...new Set(moves.slice(-2).flatMap(({ group }) => group ?? []))];
+  const groups = [...new Set(moves.slice(-2).flatMap(({ id }) => groupOf(id) ?? []))];
   const reached = (group: Group): number => store.latestOf(group)?.configuration.number ?? 0;
   const needed = moves.at(-1)?.number ?? 0;
   const behind = groups.find((group) => reached(group) > 0 && reached(group) < needed);
   const transaction = describeLastTransaction(store, key);
-  const untilMs = transaction !== undefined && moves.length === 1 ? operation.called.atMs : endMs;
-  // If the shard is waiting for an earlier configuration, its own entries say nothing.
-  const slowest = store.shardGroups
-    .filter((group) => reached(group) < needed)
-    .sort((a, b) => reached(a) - reached(b));
-  const logs =
-    behind === undefined
-      ? [
-          transaction,
-          ...groups.flatMap((group) => describeShardLog(store, group, { key, untilMs }).slice(-2)),
-        ]
-      : slowest.slice(0, 2).map((group) => describeProgress(store, group));
-  const leaders = (behind === undefined ? groups : slowest.slice(0, 2)).flatMap((group) =>
-    describeLeader(store, group),
-  );
+  const untilMs = transaction !== undefined && moves.length === 1 ? operation.called.atMs : store.run.endMs;
+  // If the shard is waiting for an earlier configuration, the slowest groups matter, and not its own entries.
+  const slowest = store.shardGroups.filter((group) => reached(group) < needed);
+  const shown = behind === undefined ? groups : slowest.sort((a, b) => reached(a) - reached(b)).slice(0, 2);
+  const logs = shown.flatMap((group) => [
+    ...(behind
+      ? [describeProgress(store, group)]
+      : describeShardLog(store, group, { key, untilMs }).slice(-2)),
+    ...describeLeader(store, group),
+  ]);
   const summary =
     behind && say('group behind', { key: quote(key), id: behind.id, number: reached(behind), needed });
-  const evidence = [...(requests.evidence ?? []), ...logs, ...describeGroupCalls(store, calls, key)];
-  yield { summary: summary ?? requests.summary, evidence: [...evidence, ...leaders, owners] };
+  yield { summary: summary ?? requests.summary, evidence: requests.evidence ?? [] };
+  yield { evidence: [!behind && transaction, ...logs, ...describeGroupCalls(store, calls, key), owners] };
 }
 
 /** Says so if no configuration that reached the client names the shard's current owner. */
@@ -85,22 +79,10 @@ function explainOutdated(store: ShardRun, { called: { node } }: Operation, key: 
   return { summary, evidence: asked.slice(-1).map((at) => ({ at, sentence: describeCall(at) })) };
 }
 
-/** Names a group's last configuration, and the shards that it moves to or from that group. */
-function describeProgress(store: ShardRun, group: Group): Evidence | Sentence {
-  const { id } = group;
+function describeProgress(store: ShardRun, group: Group): Evidence | undefined {
   const last = store.latestOf(group);
-  if (last === undefined) return say('no configuration', { id });
-  const { number, shards } = last.configuration;
-  const before = store.configurations.find((one) => one.number === number - 1)?.shards ?? shards;
-  const changes = shards
-    .map((to, shard) => ({ shard, from: before[shard], to }))
-    .filter(({ from, to }) => from !== to && [from, to].includes(id));
-  const moves = groupBy(changes, ({ from, to }) => `${from} ${to}`).map((same) => {
-    const [{ from, to }] = same;
-    return say('move', { shards: same.map(({ shard }) => shard), from: ownerName(from), to: ownerName(to) });
-  });
-  const values = { id, number, moves };
-  return noteAt(last.entry, say(moves.length === 0 ? 'last configuration' : 'last moves', values));
+  const values = { id: group.id, number: last?.configuration.number ?? 0 };
+  return last && noteAt(last.entry, say('last configuration', values));
 }
 
 /** Shows a change of leader, and where the leader's state came from if that wasn't the log. */
@@ -122,14 +104,8 @@ function describeGroupCalls(store: ShardRun, calls: readonly Sent[], key: string
   const toController = calls.filter(({ to }) => store.groupWith(to) === undefined);
   const isAnswered = toController.some(({ returned }) => returned?.isInTime === true);
   const open = isAnswered ? calls.filter((call) => store.groupWith(call.to) !== undefined) : calls;
-  const kinds = kindsOfCalls(settledCalls(store.toLeaders(open), 0, store.run.endMs)).filter(
-    (same, i, [top = []]) => i < 2 && 5 * same.length >= top.length,
-  );
-  if (kinds.length > 0)
-    return kinds.map((same) => ({
-      at: same[0],
-      sentence: describeCalls(same),
-    }));
+  const outcomes = outcomesOf(store.run, store.toLeaders(open)).slice(0, 2);
+  if (outcomes.length > 0) return outcomes;
   const last = store.calls.findLast(
     ({ node, to, value }) =>
       node !== to && store.groupWith(node) && store.groupWith(to) && isAboutShard(value, key),

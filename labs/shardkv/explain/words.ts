@@ -12,9 +12,9 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'session left behind':
     "{write} was executed again after shard {shard} reached group {id} without that clerk's id.",
   'old configuration':
-    '{node} still looks for shard {shard} by configuration {number}, although configuration {latest} has it elsewhere.',
+    '{node} last got configuration {number} from the controller, but in {latest}, shard {shard} is elsewhere.',
   'group behind':
-    'An operation on {key} needs configuration {needed}, but group {id} is stuck at configuration {number}.',
+    'An operation on {key} needs configuration {needed}, but group {id} has reached only configuration {number}.',
   // The logs.
   skipped:
     "Group {id}'s log has configuration {number} at index {index}, without configuration {previous} before it.",
@@ -31,10 +31,7 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   // Stalls.
   'owners of a key': '{key} is in shard {shard}, which went {parts, then }.',
   'owner since': 'to {owner} in configuration {number}',
-  'no configuration': "Group {id}'s log has no configuration.",
   'last configuration': 'Group {id} applied its last configuration, {number}.',
-  'last moves': 'Group {id} applied its last configuration, {number}, which moves {moves and }.',
-  move: 'shard {shards, } from {from} to {to}',
   'new leader': '{node} became the leader of group {id}, in term {term}.',
   'no calls between groups': 'No group has called another since {at}.',
   // The controller.

@@ -68,7 +68,7 @@ describe('a program in Go', () => {
 
   it("has labgob's warnings about lost data in its failure", async () => {
     expect(JSON.stringify(await verdictOf('loses data', true))).toMatch(
-      /drops the field Sloppy.term.*Note.Count kept its old value.*Encode returned an error.*nil element/,
+      /drops the field Sloppy.term.*Encode returned an error.*nil element.*harmless: Note.Count kept its old value/,
     );
   });
 

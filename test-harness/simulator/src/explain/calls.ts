@@ -1,7 +1,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
-import type { Received, Returned, Sent } from '../trace/record.ts';
+import type { Line, Received, Returned, Sent } from '../trace/record.ts';
 import { listNodes, type Facts } from './facts.ts';
 import { say } from './follow/words.ts';
 import { outagesOf, type Outage } from './outages.ts';
@@ -26,6 +26,11 @@ export function methodOf({ scope, method }: Sent): string {
 /** Returns a call's method and argument. */
 export function requestOf(call: Sent): string {
   return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quoteBriefly(call.value)}`;
+}
+
+/** Names a line and its callers, in parentheses. */
+export function placeOf(lines: readonly Line[]): Sentence | '' {
+  return lines.length === 0 ? '' : EXPLAIN.say('place', { frame: lines.map(({ name }) => name).join(' ← ') });
 }
 
 /** Returns what became of a call's messages. */
@@ -75,15 +80,9 @@ export function describeMessage(message: Received | Returned): Sentence {
   const { call, node } = message;
   const values = { node, request: requestOf(call), age: ageOf(message) };
   if (message.kind === 'returned')
-    return say('handling a reply', {
-      ...values,
-      from: call.to,
-      reply: quoteBriefly(message.reply.value),
-    });
-  return say(call.received === message ? 'handling a request' : 'handling a duplicate', {
-    ...values,
-    from: call.node,
-  });
+    return say('handling a reply', { ...values, from: call.to, reply: quoteBriefly(message.reply.value) });
+  const id = call.received === message ? 'handling a request' : 'handling a duplicate';
+  return say(id, { ...values, from: call.node });
 }
 
 /** Returns the calls since `fromMs`, without the latest ones that may simply be in flight at `toMs`. */
@@ -107,12 +106,9 @@ export function kindsOfCalls(calls: readonly Sent[]): [Sent, ...Sent[]][] {
 
 /** Describes one of the groups of {@link kindsOfCalls}, and quotes its last request and reply. */
 export function describeCalls(calls: readonly [Sent, ...Sent[]]): Sentence {
-  const last = calls.slice(1).at(-1);
-  return describeKind(
-    undefined,
-    calls,
-    last?.value === undefined ? [] : [say('last request', { request: quoteBriefly(last.value) })],
-  );
+  const { value } = calls.slice(1).at(-1) ?? {};
+  const notes = value === undefined ? [] : [say('last request', { request: quoteBriefly(value) })];
+  return describeKind(undefined, calls, notes);
 }
 
 /** Like {@link describeCalls}, with the fault in the calls' way, and further notes. */
@@ -125,14 +121,13 @@ export function describeKind(
   const outcome = outcomeOf(last, run);
   if (calls.length === 1)
     return say('call', { from: last.node, to: last.to, request: requestOf(last), outcome, notes });
-  const [line] = last.lines ?? [];
   const to = listNodes(calls.map((call) => call.to));
   return say('calls', {
     from: sendersOf(calls),
     to: to.length > 5 ? [...to.slice(0, 4), '…'] : to,
     count: calls.length,
     method: methodOf(last),
-    place: line === undefined ? '' : EXPLAIN.say('place', { frame: line.name }),
+    place: placeOf(last.lines?.slice(0, 1) ?? []),
     outcome,
     notes,
   });

@@ -82,12 +82,8 @@ function mistakesIn(
     const { wrong, sentence, summary = sentence } = finding;
     if (wrong === undefined || summary === undefined) return [];
     const { node, atMs, event } = wrong.at;
-    const head = {
-      kind: run.violation.kind,
-      property: wrong.title,
-      ...(node !== '' && { node, event }),
-      atMs,
-    };
+    const place = node === '' ? {} : { node, event };
+    const head = { kind: run.violation.kind, property: wrong.title, ...place, atMs };
     return [{ finding, summary, head, declared: { blame: wrong.blame } }];
   });
   if (advisory !== undefined) {
@@ -95,12 +91,8 @@ function mistakesIn(
     // An advisory judge sees only a node's state, and not the message that changed it.
     const at = head.atMs < run.endMs ? messageAt(run, head.node ?? '', head.atMs) : undefined;
     const finding = { evidence: [at && { at, sentence: describeMessage(at) }] };
-    mistakes.push({
-      finding,
-      summary: textOf(worded(message, phrase)),
-      head,
-      declared: propertyOf(advisory),
-    });
+    const summary = textOf(worded(message, phrase));
+    mistakes.push({ finding, summary, head, declared: propertyOf(advisory) });
   }
   return mistakes.sort((a, b) => a.head.atMs - b.head.atMs);
 }

@@ -48,7 +48,7 @@ export {
   type Role,
 } from './facts.ts';
 export { lastHandover, lostReplies, outcomesOf, stalledCalls } from './follow/handover.ts';
-export { historyOf, lostValue, type FileUse } from './follow/history.ts';
+export { historyOf, lostValue } from './follow/history.ts';
 export { noteAt, requestBehind, stepOf } from './follow/step.ts';
 export { describeDeposed, lastConfirmation, successorOf } from './leaders.ts';
 export { outagesOf, withMajority } from './outages.ts';
@@ -57,10 +57,9 @@ export { largestFirst } from './shares.ts';
 export { findAnomaly, namedOperations, valueOf, versionMade, type Anomaly } from './store/anomaly.ts';
 export { findPart, findText, fingerprint, hasString } from './store/data.ts';
 export { describeSession } from './store/identity.ts';
-export { callOf, explainPending, nameOf, pendingOperations, recentMs } from './store/requests.ts';
+export { explainPending, nameOf, pendingOperations, recentMs, slowOperation } from './store/requests.ts';
 export { describeSnapshot, explainAnomaly, explainNamed } from './store/results.ts';
 export { describeRestore, explainAnswer, explainDivergence, restoresOf } from './store/servers.ts';
-export { slowOperation } from './store/slow-operation.ts';
 export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
 export { slowRequest, type Timed } from './time/critical-path.ts';
 export { contains, fieldsOf, membersOf, quote, quoteBriefly, shapeOf } from './values.ts';

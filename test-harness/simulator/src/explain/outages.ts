@@ -34,15 +34,9 @@ export const outagesOf: (run: Facts) => readonly Outage[] = perRun(({ facts }) =
     const isBack = fact.kind === 'boot' || fact.kind === 'resume';
     const peers =
       fact.kind === 'cut' ? fact.unreachable.filter((peer) => peer !== node) : isBack ? [] : [undefined];
+    const begun = { kind, node, fromMs: atMs, toMs: Infinity } as const;
     const now = peers.map(
-      (peer): Outage =>
-        before.find((one) => one.kind === kind && one.peer === peer) ?? {
-          kind,
-          node,
-          peer,
-          fromMs: atMs,
-          toMs: Infinity,
-        },
+      (peer): Outage => before.find((one) => one.kind === kind && one.peer === peer) ?? { ...begun, peer },
     );
     for (const outage of before) if (!now.includes(outage)) outage.toMs = atMs;
     all.push(...now.filter((outage) => !before.includes(outage)));
@@ -88,12 +82,8 @@ function describeCuts(open: readonly Outage[], running: readonly NodeId[], endMs
     const isMutual = links.every((link) =>
       cuts.some(({ node, peer }) => node === link.peer && peer === link.node),
     );
-    const id = !isMutual
-      ? 'one way'
-      : side[0].length === Math.max(2, running.length - 1)
-        ? 'isolated'
-        : 'partitioned';
-    return say(id, { ...valuesOf(links, endMs), peers: peersOf(links) });
+    const id = side[0].length === Math.max(2, running.length - 1) ? 'isolated' : 'partitioned';
+    return say(isMutual ? id : 'one way', { ...valuesOf(links, endMs), peers: peersOf(links) });
   });
 }
 

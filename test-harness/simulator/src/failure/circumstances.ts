@@ -5,10 +5,7 @@ import { upToStory } from '../trace/news.ts';
 import type { Told } from './told.ts';
 
 /** Returns the sizes that the test picked, from its last note of `noteScales`. */
-export function circumstancesOf({
-  trace = [],
-  phrases = [],
-}: Pick<RunResult, 'verdict' | 'trace' | 'phrases'>): Told[] {
+export function circumstancesOf({ trace = [], phrases = [] }: Pick<RunResult, 'trace' | 'phrases'>): Told[] {
   const isNote = ({ phrase }: TraceEvent): boolean => isScalesNote(phrase);
   // Use the note from the round in which the violation happened, because a judge may not report it until the end of
   // the run.

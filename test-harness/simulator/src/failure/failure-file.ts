@@ -330,9 +330,7 @@ function thrownIn(trace: readonly TraceEvent[]): Pick<Failure, 'threw'> {
   const all = trace.filter(({ kind: what }) => what === 'threw');
   const [first] = all;
   if (first?.node === undefined) return {};
-  return {
-    threw: { times: all.length, node: first.node, atMs: first.atUs / 1000, message: first.text },
-  };
+  return { threw: { times: all.length, node: first.node, atMs: first.atUs / 1000, message: first.text } };
 }
 
 /**
@@ -352,7 +350,7 @@ export function parseFailure(text: string): Failure {
   } catch {
     throw new NotAFailureFile('is not JSON');
   }
-  const version = readVersion(json);
+  const version = z.object({ version: z.string() }).safeParse(json).data?.version;
   if (version?.startsWith('lockstep-failure/') !== true) throw new NotAFailureFile('is not a failure file');
   if (version !== FAILURE_VERSION) {
     throw new NotAFailureFile(`has version "${version}", but this release reads ${FAILURE_VERSION}`);
@@ -367,9 +365,4 @@ export function parseFailure(text: string): Failure {
 /** Returns the name of a failure's file: `raft-B-backup-3.json`. */
 export function failureFileName(test: string, seed: string): string {
   return `${`${test}-${seed}`.replace(/[^A-Za-z0-9._-]+/g, '-')}.json`;
-}
-
-function readVersion(json: unknown): string | undefined {
-  if (typeof json !== 'object' || json === null || !('version' in json)) return undefined;
-  return typeof json.version === 'string' ? json.version : undefined;
 }

@@ -60,16 +60,13 @@ const MIN_CLAUSE_WORDS = 10;
 const NOT_LINEARIZABLE = 'world/linearizability/broken';
 
 type Message = Pick<ReportedVerdict, 'message' | 'phrase'>;
+type Explained = Pick<ReportedVerdict, 'property' | 'atMs' | 'explanation'>;
 
 /** A story needs this many rows with a time. */
 const STORY_ROWS = 3;
 
 /** Returns the first thing that went wrong, unless that is the violation itself. */
-export function firstMistake({
-  property,
-  atMs,
-  explanation,
-}: Pick<ReportedVerdict, 'property' | 'atMs' | 'explanation'>): Explanation | undefined {
+export function firstMistake({ property, atMs, explanation }: Explained): Explanation | undefined {
   return explanation?.property === property && explanation.atMs === atMs ? undefined : explanation;
 }
 

@@ -18,25 +18,32 @@ const PADDING = /\.{8,}(?![.>])/g;
 /** Hex digits, with the marks of a token if they have any. A text may end in the middle of a token. */
 const DIGITS = /([<#]|(?<![\w.]|bytes: ))([0-9a-f]{4,})(?!\w)(\.*>)?/g;
 
+/** A random id: unlike a word, it has digits in several places, and unlike hex, it has later letters. */
+const BASE_36 = /\b(?=\w{0,40}\d[a-z]{1,40}\d)(?=\w{0,40}[g-z])[0-9a-z]{16,64}\b/g;
+
 /**
  * Replaces the tokens in a text with short names. A nonce becomes its number in the run, such as `#22`, and any other
  * long id loses its middle. A name depends only on the seed, so it's the same in all reports and pages of a run.
  */
 export function withShortNames(text: string, seed?: string): string {
   const shortened = new Map<string, string>();
+  const withoutMiddle = (id: string): string => {
+    const short = `${id.slice(0, 4)}…${id.slice(-4)}`;
+    // Two different values must not look equal.
+    if (id.length < 16 || (shortened.get(short) ?? id) !== id) return id;
+    shortened.set(short, id);
+    return short;
+  };
   return text
     .replace(LABELED, '$1')
     .replace(PADDING, '…')
     .replace(STUMP, '…')
-    .replace(DIGITS, (all, mark: string, digits: string, end = '') => {
+    .replace(BASE_36, withoutMiddle)
+    .replace(DIGITS, (_, mark: string, digits: string, end = '') => {
       const isToken = mark === '#' ? /[a-f]|.{7}/.test(digits) : digits.length >= (mark === '<' ? 7 : 16);
       const number = isToken && seed !== undefined ? numberOf(digits, seed, mark !== '') : undefined;
       if (number !== undefined) return `#${number}${digits.length > 16 ? '…' : ''}${mark === '<' ? '' : end}`;
-      const short = `${digits.slice(0, 4)}…${digits.slice(-4)}`;
-      // Two different values must not look equal.
-      if (digits.length < 16 || (shortened.get(short) ?? digits) !== digits) return all;
-      shortened.set(short, digits);
-      return `${mark}${short}${end}`;
+      return mark + withoutMiddle(digits) + end;
     });
 }
 

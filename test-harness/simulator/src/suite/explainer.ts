@@ -1,7 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Line, RunRecord, Stamp } from '../trace/record.ts';
-import type { TraceEvent } from '../trace/event.ts';
 import type { SourceLines } from '../trace/source-lines.ts';
 import type { StateChange } from '../trace/states.ts';
 import type { Observation } from './types.ts';
@@ -15,9 +14,7 @@ export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
   readonly servers: readonly NodeId[];
   /** See `TraceHints.replicationScopes`. */
   readonly replicationScopes?: readonly string[];
-  /** The place and time of each event in the trace. */
-  readonly events?: readonly Pick<TraceEvent, 'sequence' | 'node' | 'atUs'>[] | undefined;
-  /** The student's lines behind those events. */
+  /** The student's lines behind the events of the trace. */
   readonly lines?: SourceLines | undefined;
   /** The changes of the nodes' visible state, such as the fields of a Go server. */
   readonly states?: readonly StateChange[] | undefined;

@@ -190,7 +190,7 @@ class Simulation {
   }
 
   /** Returns what explainers need, if the run has failed and has kept a record. */
-  failedRun({ verdict, trace, lines, states }: RunResult): FailedRun | undefined {
+  failedRun({ verdict, lines, states }: RunResult): FailedRun | undefined {
     const record = this.#record;
     if (record === undefined || verdict.status === 'pass') return undefined;
     const reported = this.#world?.ending?.reported;
@@ -203,7 +203,6 @@ class Simulation {
     return {
       ...record,
       facts,
-      events: trace,
       lines,
       states,
       replicationScopes: this.#lab.traceHints?.replicationScopes ?? this.#lab.layers,

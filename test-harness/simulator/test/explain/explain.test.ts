@@ -303,28 +303,24 @@ describe('an exceeded bound', () => {
     ]);
   });
 
-  it.each([
-    ['refused', 'n3', /^4 of the 8 ask calls from n1 were retries/],
-    ['polled', 'nobody', /^Measured|^The /],
-  ])(
-    'opens with the retries of requests that were %s only if their answer changed',
-    async (_, leader, opening) => {
-      const said = await explain(
-        async (world) => {
-          await on(world, 'n1', async (host) => {
-            for (let id = 0; id < 4; id++)
-              for (const node of ['n2', 'n3']) await host.peer<{ ask(id: number): boolean }>(node).ask(id);
-          });
-          world.bound('calls', world.counters().calls, { atMost: 5, of: 'calls' });
-        },
-        (host) => {
-          host.serve({ ask: () => host.id === leader });
-          return { host };
-        },
-      );
-      expect(said[0]).toMatch(opening);
-    },
-  );
+  it('lists refused requests and their retries, but opens with the bound', async () => {
+    const [summary, ...rows] = await explain(
+      async (world) => {
+        await on(world, 'n1', async (host) => {
+          for (let id = 0; id < 4; id++)
+            for (const node of ['n2', 'n3']) await host.peer<{ ask(id: number): boolean }>(node).ask(id);
+        });
+        world.bound('calls', world.counters().calls, { atMost: 5, of: 'calls' });
+      },
+      (host) => {
+        host.serve({ ask: () => host.id === 'n3' });
+        return { host };
+      },
+    );
+    expect(summary).toMatch(/^Measured|^The /);
+    expect(rows).toContain('n1 sent 4 ask calls to n2, and got false.');
+    expect(rows).toContain('n1 sent 4 ask calls to n3, and got true; 4 repeated an earlier request.');
+  });
 
   it.each([
     [7 / 3, '2.333'],

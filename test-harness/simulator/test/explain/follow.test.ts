@@ -1,6 +1,6 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
-import { fieldsReadAt, removesFrom } from '../../src/explain/follow/fields.ts';
+import { fieldsReadAt } from '../../src/explain/follow/fields.ts';
 import { historyOf, lastHandover, lostReplies } from '../../src/explain/index.ts';
 import type { Explainer } from '../../src/explain/index.ts';
 import { describeFailure } from '../../src/failure/index.ts';
@@ -122,7 +122,7 @@ describe('a crash', () => {
     throw new TypeError('oops');
   };
 
-  it('leads to the line that changed the field which the failing line reads', async () => {
+  it("doesn't blame a line that merely ran earlier", async () => {
     const rows = await rowsOf(async (stage) => {
       for (const statement of [0, 1]) {
         await stage.ask();
@@ -130,7 +130,7 @@ describe('a crash', () => {
       }
       await crash(stage);
     });
-    expect(rows).toEqual(["n1 reset log here, or removed something from it, on n2's next reply. (a.ts:1)"]);
+    expect(rows).toEqual([]);
   });
 
   it('names no line for the reply that the node was handling', async () => {
@@ -165,16 +165,4 @@ it.each([
   [['for (const id of this.#ids) {', 'this.sessions.get(id).close();'], 'sessions ids'],
 ])('the last of the lines %j reads the fields "%s"', (lines, fields) => {
   expect(fieldsReadAt({ textOf: (id) => lines[id] ?? '' }, lines.length - 1).join(' ')).toBe(fields);
-});
-
-it.each([
-  ['this.log.length = 3;', true],
-  ['delete this.state.log[3];', true],
-  ['this.log = this.log.slice(2);', true],
-  ['follower.log ??= other;', false],
-  ['this.log.push(entry);', false],
-  ['this.#log[i].term += 1;', false],
-  ['if (this.log[i] === entry) this.logBytes = 0;', false],
-])('`%s` removes something from the log: %s', (code, removes) => {
-  expect(removesFrom(code, 'log')).toBe(removes);
 });

@@ -157,6 +157,16 @@ describe('code with its own scheduler', () => {
     ]);
   });
 
+  it('leaves out idle loops if a handler is stuck', async () => {
+    const rows = await rowsOf({
+      act: (_, { switched }) => {
+        switched?.([], [at('select', 1), { ...at('receive', 2), isHandler: true }]);
+        return forever();
+      },
+    });
+    expect(rows).toEqual([expect.stringContaining('(a.ts:2)')]);
+  });
+
   it('opens with a goroutine that waits on a nil channel', async () => {
     const { summary } = await reportOn({
       act: (_, { switched }) => {

@@ -6,8 +6,6 @@ import type { RunOptions, RunPosition } from '../../src/suite/index.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
 import { toyRun } from '../world/toy.ts';
 
-const THREW = { status: 'fail', kind: 'crash', property: 'no crash', message: '', node: 'n1' } as const;
-
 describe('the numbers that a test drew', () => {
   const DIMENSIONS = {
     keys: { least: 1, usual: 3, most: 5_000 },
@@ -24,7 +22,7 @@ describe('the numbers that a test drew', () => {
       noteScales({ note }, round, DIMENSIONS);
     }
     const run = { trace: isTraceKept ? recorder.events : [], phrases: recorder.phrases.entries() };
-    return circumstancesOf({ verdict: { ...THREW, atMs: 0 }, ...run }).map(({ message }) => message);
+    return circumstancesOf(run).map(({ message }) => message);
   }
 
   test.each([true, false])(
@@ -55,7 +53,7 @@ test('a violation found at the end of the run gets the numbers of the round in w
     text: '',
     contradicts: [{ node: 'c1', atUs: 2_000 }],
   });
-  const [scales] = circumstancesOf({ verdict: { ...THREW, atMs: 9 }, trace: recorder.events });
+  const [scales] = circumstancesOf({ trace: recorder.events });
   expect(scales?.message).toMatch(/used bytes = 999\.$/);
 });
 
@@ -72,6 +70,6 @@ test("the watchdog can report the drawn numbers of a run that isn't recorded", a
       { options: { guard, record: false } },
     ),
   );
-  const [scales] = circumstancesOf({ verdict: { ...THREW, atMs: 0 }, phrases: last.phrases ?? [] });
+  const [scales] = circumstancesOf({ phrases: last.phrases ?? [] });
   expect([last.trace, scales?.message]).toEqual([undefined, expect.stringMatching(/used keys = 7\.$/)]);
 });

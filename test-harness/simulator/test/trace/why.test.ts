@@ -128,14 +128,6 @@ describe("the path from a failure's cause to the failure", () => {
     expect(whyPath(events, []).map(({ kind }) => kind)).toEqual(['deliver', 'violation']);
   });
 
-  test('leaves out nodes that have been down since an earlier round', () => {
-    const trace = new TraceWriter();
-    for (const node of ['n4', 'n5', 'n6']) trace.at(1).add('crash', node, 'crash');
-    trace.at(900_000).add('crash', 'n2', 'crash');
-    trace.at(910_000).violation(undefined, 'The job is not over.', {});
-    expect(whyPath(trace.events, []).map(({ node }) => node)).toEqual(['n2', undefined]);
-  });
-
   test('shows only the last round of a test that notes its sizes', () => {
     const trace = new TraceWriter();
     trace.at(1).add('crash', 'n4', 'crash');
@@ -213,16 +205,12 @@ describe("the path from a failure's cause to the failure", () => {
     expect(whyPath(events, []).at(-1)?.text).toBe('n1 crashed: TypeError');
   });
 
-  test('shows a message from an earlier term, and both ends of a long series of effects', () => {
+  test('shows both ends of a long series of effects', () => {
     const trace = new TraceWriter();
-    const sent = trace.at(1).add('timer', 'n2', 'timer');
-    const elected = trace.at(500).add('timer', 'n1', 'timer');
-    trace.at(1).message('n2', 'n1', 'append reply {}', { ms: 900, parent: sent });
     const last = trace.at(950).message('n3', 'n1', 'append reply {}', { ms: 0 });
     for (const index of [1, 2, 3, 4, 5]) trace.add('observe', 'n1', `applies ${index}`, last);
     trace.add('violation', 'n1', 'too early', last);
-    const texts = whyPath(trace.events, [[elected, 500_000, 'n1', 'raft/term', '2']]).map(({ text }) => text);
-    expect(texts).toContain('append reply: sent at 1.0 ms, before n1 changed its term');
+    const texts = whyPath(trace.events, []).map(({ text }) => text);
     expect(texts).toContain('append reply: applies 1; 3 more; applies 5');
   });
 

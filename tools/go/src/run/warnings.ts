@@ -16,6 +16,7 @@ const MOST_EXPLAINED = 3;
 export class Warnings {
   readonly #given = new Set<string>();
   readonly #losses: Sentence[] = [];
+  #staleField: string | undefined;
 
   /** Returns the warning about a field or an error, unless a machine has given it before. */
   add(kind: number, what: string): Sentence | undefined {
@@ -24,12 +25,15 @@ export class Warnings {
     if (id === undefined || this.#given.has(key)) return undefined;
     this.#given.add(key);
     const sentence = say(id, { what });
-    if (id !== 'labgob/not zero') this.#losses.push(sentence);
+    if (id === 'labgob/kept old') this.#staleField ??= what;
+    else if (id !== 'labgob/not zero') this.#losses.push(sentence);
     return sentence;
   }
 
-  /** A failure repeats the warnings about data that didn't arrive. */
+  /** A failure repeats the warnings about data that didn't arrive. The record doesn't show who read a stale field. */
   explain(): Finding[] {
-    return this.#losses.slice(0, MOST_EXPLAINED).map((loss) => ({ evidence: [loss] }));
+    const field = this.#staleField;
+    const stale = field === undefined ? [] : [say('labgob/old value', { field })];
+    return [...this.#losses, ...stale].slice(0, MOST_EXPLAINED).map((loss) => ({ evidence: [loss] }));
   }
 }

@@ -31,6 +31,8 @@ const ENGLISH = {
     "labgob decodes into {what}, which isn't zero. A field keeps its old value if the sender's is zero.",
   'labgob/kept old':
     "{what} kept its old value, because gob doesn't send a field that is zero. Decode only into a zero value.",
+  'labgob/old value':
+    "This may be harmless: {field} kept its old value in a Decode, because gob doesn't send a zero field.",
   'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
   'contract/ErrMaybe': '{operation} on {node} returned ErrMaybe, but the next Get found version {found}',
   'contract/not OK':
@@ -48,7 +50,8 @@ const ENGLISH = {
   'both lead': '{other} and {node} both became the leader of term {term}, which is a bug in your Raft.',
   won: '{node} became the leader of term {term}.',
   'test Raft first': 'Run the tests of the raft lab first.',
-  'write replaced': '{node} said that {write} succeeded, but a later leader replaced that entry.',
+  'write replaced':
+    '{node} said that {write} succeeded, but dropped that entry before a majority had saved it.',
   'snapshot arrived': "{node} received {from}'s snapshot.",
   restarted: '{node} restarted.',
   'speed/slow': 'A Put took {ms} ms on average, and the limit is {limit} ms.',

@@ -1,16 +1,9 @@
 /* Splits a count that exceeded its bound by sender, line and outcome. */
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Amount } from '../../suite/verdict.ts';
-import {
-  OMITTED,
-  type Fact,
-  type Replied,
-  type Returned,
-  type Sent,
-  type Wrote,
-} from '../../trace/record.ts';
-import { describeKind, fateOf, kindOfCall, methodOf, requestOf, sendersOf } from '../calls.ts';
-import { factsOf, leadOf, listNodes } from '../facts.ts';
+import { OMITTED, type Fact, type Replied, type Sent, type Wrote } from '../../trace/record.ts';
+import { describeKind, kindOfCall, requestOf, sendersOf } from '../calls.ts';
+import { factsOf, leadOf } from '../facts.ts';
 import { kindsOfKeys, largestFirst, largestPart, sumOf } from '../shares.ts';
 import { quote } from '../values.ts';
 import { EXPLAIN } from '../words.ts';
@@ -22,9 +15,6 @@ const MAX_KINDS = 4;
 
 /** A row needs this fraction of the count. */
 const MIN_SHARE = 0.05;
-
-/** Repeated requests open the report if they make up this fraction of the count. */
-const MIN_REPEATED = 0.2;
 
 type Item = Sent | Replied | Wrote;
 
@@ -112,52 +102,34 @@ function splitCalls(
   const calls = [...weights.keys()];
   const weigh = (call: Sent): number => weights.get(call) ?? 0;
   const shareOf = (some: readonly Sent[]): number => sumOf(some, weigh) / sumOf(calls, weigh);
-  const own = calls.filter(({ scope }) => !layers.includes(scope.split('/')[0] ?? ''));
-  const earlier = earlierCopies(own);
+  const repeats = repeatsIn(calls.filter(({ scope }) => !layers.includes(scope.split('/')[0] ?? '')));
   const kinds = largestFirst(calls, kindOfCall, weigh).slice(0, MAX_KINDS);
   const rows = kinds.flatMap((same, i) => {
-    const count = same.filter((call) => earlier.has(call)).length;
+    const count = same.filter((call) => repeats.has(call)).length;
     const size = isBySize ? [say('size', { bytes: sumOf(same, weigh) })] : [];
     const notes = count > 0 ? [...size, say('repeats', { count })] : size;
     // The example stands for a single call.
     const isShown = i === 0 ? same.length > 1 : shareOf(same) >= MIN_SHARE;
     return isShown ? { at: same[0], sentence: describeKind(run, same, notes) } : [];
   });
-  const typical = describeTypical(run, kinds[0] ?? [], isBySize);
-  const [repeats] = largestFirst(isBySize ? [...earlier.keys()] : retriesIn(earlier), methodOf, weigh);
-  if (repeats === undefined || shareOf(repeats) < MIN_REPEATED) return { evidence: [...rows, ...typical] };
-  const method = methodOf(repeats[0]);
-  const { length: total } = own.filter((call) => methodOf(call) === method);
-  const from = listNodes(repeats.map(({ node }) => node)).slice(0, 5);
-  const summary = say(isBySize ? 'repeated' : 'retried', { count: repeats.length, total, method, from });
-  return { summary, evidence: isBySize ? [...rows, ...typical] : rows };
+  return { evidence: [...rows, ...describeTypical(run, kinds[0] ?? [], isBySize)] };
 }
 
-/** Returns the repeats of requests that got a different answer in the end. Heartbeats and polls don't. */
-function retriesIn(earlier: ReadonlyMap<Sent, Sent>): Sent[] {
-  const lastCopies = new Map<Sent, Sent>();
-  return [...earlier].reverse().flatMap(([call, before]) => {
-    const last = lastCopies.get(call) ?? call;
-    lastCopies.set(before, last);
-    return fateOf(last) === 'answered' && kindOfCall(last) !== kindOfCall(before) ? call : [];
-  });
-}
-
-/** Maps each call to the previous one with the same sender and content. A broadcast doesn't repeat itself. */
-function earlierCopies(calls: readonly Sent[]): Map<Sent, Sent> {
+/** Returns the calls that repeat their sender's earlier request. A broadcast doesn't repeat itself. */
+function repeatsIn(calls: readonly Sent[]): Set<Sent> {
   const prints = new Map<unknown, string>();
   const latest = new Map<string, { readonly call: Sent; readonly receivers: Set<string> }>();
-  const earlier = new Map<Sent, Sent>();
+  const repeats = new Set<Sent>();
   for (const call of calls.filter(({ value }) => value !== OMITTED)) {
     // Equal messages often share one copy in the record. Whole texts of large ones wouldn't fit into memory.
     if (!prints.has(call.value)) prints.set(call.value, `${call.bytes} ${quote(call.value, 400)}`);
     const key = `${call.node} ${call.method} ${prints.get(call.value)}`;
     const { call: last, receivers = new Set<string>() } = latest.get(key) ?? {};
     const hasEnded = (last?.returned?.atMs ?? last?.deadlineMs ?? 0) <= call.atMs;
-    if (last !== undefined && (hasEnded || receivers.has(call.to))) earlier.set(call, last);
+    if (last !== undefined && (hasEnded || receivers.has(call.to))) repeats.add(call);
     latest.set(key, { call, receivers: receivers.add(call.to) });
   }
-  return earlier;
+  return repeats;
 }
 
 /** Shows what made a node send a typical call, and which of its fields is large. */
@@ -169,14 +141,6 @@ function describeTypical(run: FailedRun<unknown>, calls: readonly Sent[], isBySi
   if (call === undefined) return [];
   const { bytes, value } = call.reply !== undefined && call.reply.bytes > call.bytes ? call.reply : call;
   const size = isBySize ? say('typical size', { bytes, part: largestPart(value) }) : '';
-  const row = stepOf(
-    run,
-    call,
-    say('example', { from: call.node, to: call.to, request: requestOf(call), size }),
-  );
-  // The receiver's previous reply shows why so much was sent.
-  const isBefore = (one: Returned): boolean =>
-    one.node === call.node && one.call.to === call.to && one.atMs <= call.atMs;
-  const at = isBySize ? factsOf(run, 'returned').findLast(isBefore) : undefined;
-  return at === undefined ? [row] : [{ at, sentence: describeKind(run, [at.call]) }, row];
+  const example = say('example', { from: call.node, to: call.to, request: requestOf(call), size });
+  return [stepOf(run, call, example)];
 }

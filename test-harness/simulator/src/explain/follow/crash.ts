@@ -9,9 +9,9 @@ import type { Stamp, Threw } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
 import { describeMessage, fateOf, methodOf } from '../calls.ts';
 import { factsOf, messageAt, restartOf } from '../facts.ts';
-import { isNested, quote } from '../values.ts';
+import { isNested, quoteBriefly } from '../values.ts';
 import { say } from '../words.ts';
-import { fieldsReadAt, removesFrom } from './fields.ts';
+import { fieldsReadAt } from './fields.ts';
 import { noteAt, stepOf } from './step.ts';
 import { FOLLOW } from './words.ts';
 
@@ -26,9 +26,6 @@ const TITLES = {
 
 /** How many changes of fields a report lists. */
 const MAX_CHANGES = 4;
-
-/** The report shows this many lines around the failing one anyway. */
-const NEARBY_LINES = 4;
 
 type Moment = Pick<Stamp, 'node' | 'atMs'>;
 
@@ -63,12 +60,8 @@ function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[]
     index.idOf({ file, line: Number(line) }),
   );
   const names = [...new Set(frames.slice(0, 2).flatMap((line) => fieldsReadAt(index, line)))];
-  const changes = names.flatMap((name) => {
-    const shown = shownChanges(run, at, name);
-    return shown.length > 0 ? shown : lastRemoval(run, index, { ...at, line: frames[0] ?? 0 }, name);
-  });
-  const evidence = [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)];
-  return [{ evidence }];
+  const changes = names.flatMap((name) => shownChanges(run, at, name));
+  return [{ evidence: [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)] }];
 }
 
 /** Reads a field's last change from the node's visible state. For a list, that is the last time it got shorter. */
@@ -96,30 +89,6 @@ function shownChanges(
   });
 }
 
-/** Finds the last step that ran a line which removes something from a field. */
-function lastRemoval(
-  run: FailedRun<unknown>,
-  index: LineIndex,
-  { node, atMs, line }: Moment & { readonly line: number },
-  name: string,
-): Evidence[] {
-  const bootMs = restartOf(run, node, 0, atMs)?.atMs ?? 0;
-  const removes = new Map<number, boolean>();
-  for (const { sequence: event, node: where, atUs } of (run.events ?? []).toReversed()) {
-    const at = { node, event, atMs: atUs / 1000 };
-    if (where !== node || at.atMs > atMs || at.atMs < bootMs) continue;
-    const { ran = [], partly = [] } = index.stepOf(event) ?? {};
-    for (const id of ran.toReversed()) {
-      if (!removes.has(id)) removes.set(id, removesFrom(index.textOf(id), name));
-      if (removes.get(id) !== true || partly.includes(id) || Math.abs(id - line) <= NEARBY_LINES) continue;
-      const during = messageAt(run, node, at.atMs);
-      const row = stepOf(run, { ...at, during }, FOLLOW.say('shrank', { node, name }));
-      return [{ ...row, line: { id, name: index.nameOf(id) } }];
-    }
-  }
-  return [];
-}
-
 /** The Host's errors have none of the student's frames, so this finds the call that has just failed. */
 function describeRejection({ endMs, waits = [] }: FailedRun<unknown>, node: NodeId): Evidence | undefined {
   const wait = waits.findLast((one) => one.node === node && one.ended?.atMs === endMs);
@@ -137,7 +106,7 @@ function describeTrigger(run: FailedRun<unknown>, { node, atMs }: Moment): Evide
   const entry = factsOf(run, 'applied').findLast((one) => one.node === node && one.atMs === atMs);
   if (entry !== undefined && isNested(entry.command)) {
     const { index, command } = entry;
-    return noteAt(entry, say('just applied', { node, index, command: quote(command) }));
+    return noteAt(entry, say('just applied', { node, index, command: quoteBriefly(command) }));
   }
   const message = messageAt(run, node, atMs);
   return message && { at: message, sentence: describeMessage(message) };

@@ -31,11 +31,3 @@ export function fieldsReadAt(index: Pick<LineIndex, 'textOf'>, line: number): st
 }
 
 const KEYWORDS = ['for', 'if', 'const', 'let', '_'];
-
-/** Says whether a line of TypeScript removes something from a field, or resets it. */
-export function removesFrom(code: string, name: string): boolean {
-  const field = `\\w+(?:\\.#?\\w+)*\\.#?${name}\\b`;
-  const emptied = / = (?:undefined|new |\[\]|\{\}|.*\.(?:slice|filter)\()/.source;
-  const removal = `delete ${field}|${field}(?:\\.(?:delete|clear|splice|pop|shift)\\(|\\.length -?= |${emptied})`;
-  return new RegExp(removal).test(code);
-}

@@ -22,7 +22,7 @@ export interface HistoryOptions {
 }
 
 /** A lab whose files aren't a device reports each operation on one as an observation with these fields. */
-export interface FileUse {
+interface FileUse {
   readonly path: string;
   /** The file's new name. */
   readonly to?: string | undefined;
@@ -81,10 +81,6 @@ function pathsIn({ args }: Used): string[] {
   return fieldsOf(args).flatMap(([, value]) => (typeof value === 'string' ? value : []));
 }
 
-function isChange({ result, error }: Used): boolean {
-  return result === undefined && error === undefined;
-}
-
 /** A call that changes two paths is a rename, so the file's history goes on under the other name. */
 function fileSteps({ facts }: Facts, path: string): Step[] {
   const names = new Set([path]);
@@ -93,12 +89,12 @@ function fileSteps({ facts }: Facts, path: string): Step[] {
     const seen = noted.text === undefined ? {} : noted;
     const paths = fact.kind === 'used' ? pathsIn(fact) : [seen.path ?? [], seen.to ?? []].flat();
     if (!paths.some((one) => names.has(one))) return [];
-    const isWrite = fact.kind === 'used' ? isChange(fact) : seen.isRead !== true;
+    const isRefused = fact.kind === 'used' && fact.error !== undefined;
+    const isWrite = fact.kind === 'used' ? fact.result === undefined && !isRefused : seen.isRead !== true;
     if (isWrite) for (const other of paths) names.add(other);
     const what =
       fact.kind === 'used' ? describeUse(fact) : say('noted', { node: fact.node, what: seen.text ?? '' });
     const kind = fact.kind === 'used' ? [fact.name, paths, fact.error].join() : String(what);
-    const isRefused = fact.kind === 'used' && fact.error !== undefined;
     return [{ fact, what, rank: isWrite ? RANK.change : isRefused ? RANK.damage : RANK.read, kind }];
   });
 }

@@ -4,8 +4,8 @@ import type { Evidence } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import { cut, MAX_NAME } from '../../trace/bounded.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Line, Origin, Received, Returned, Stamp, Used, Wrote } from '../../trace/record.ts';
-import { ageOf, methodOf } from '../calls.ts';
+import type { Origin, Received, Returned, Stamp, Used, Wrote } from '../../trace/record.ts';
+import { ageOf, methodOf, placeOf } from '../calls.ts';
 import { factsOf, perRun, type Facts } from '../facts.ts';
 import { fieldsOf, quote, quoteBriefly } from '../values.ts';
 import { EXPLAIN } from '../words.ts';
@@ -46,11 +46,6 @@ export function stepOf(
   const place = placeOf((fact.lines ?? []).slice(0, MAX_LINES));
   const request = describeRequest(requestBehind(run, fact), fact.atMs);
   return { at: fact, sentence: say('step', { what, times, request, place }) };
-}
-
-/** Names a line and its callers, in parentheses. */
-export function placeOf(lines: readonly Line[]): Sentence | '' {
-  return lines.length === 0 ? '' : EXPLAIN.say('place', { frame: lines.map(({ name }) => name).join(' ← ') });
 }
 
 /** Makes a row for a fact that no line of the student's is behind, such as an applied entry. */

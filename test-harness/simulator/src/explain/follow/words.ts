@@ -44,9 +44,6 @@ export const FOLLOW = sentences('follow', {
   wrote: '{node} wrote {what, }',
   'write lost': '{node} began to write {what, }, but a crash at {lost} discarded that write',
   // Counts.
-  repeated: '{count} of the {total} {method} calls from {from, } repeated an earlier request.',
-  retried:
-    '{count} of the {total} {method} calls from {from, } were retries of a request that was refused or lost.',
   writes: '{nodes, } wrote "{keys}" {count} times',
   example: 'For example, {from} sent {request} to {to}{size}',
   'typical size': ' (the larger of request and reply has {bytes} bytes{part})',
@@ -54,7 +51,6 @@ export const FOLLOW = sentences('follow', {
   'also stored': 'The next largest: {parts; }.',
   'by node': 'Bytes on each disk: {nodes, }.',
   // Crashes.
-  shrank: '{node} reset {name} here, or removed something from it',
   'changed to': "{node}'s {name} changed from {before} to {after}",
   'still nil': "{node}'s {name} has been nil since it booted.",
 });

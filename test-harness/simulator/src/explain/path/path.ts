@@ -4,13 +4,11 @@ import type { TraceEvent, WhyStep } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import type { StateChange } from '../../trace/states.ts';
 import type { Work } from '../../trace/works.ts';
-import { causes, overlaps } from './rules/causes.ts';
-import { crashes, firstCrashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
-import { handover, outdated, roles } from './rules/leaders.ts';
+import { causes, roles, values } from './rules/causes.ts';
+import { crashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
-import { lastReceived, lastRound, network } from './rules/silence.ts';
-import { values } from './rules/values.ts';
-import { Renderer, stepAt } from './step.ts';
+import { lastRound, network } from './rules/silence.ts';
+import { stepAt, stepOf } from './step.ts';
 import { newsOf, storyOf, triggerOf, type Evidence, type Found, type Rule, type Story } from './story.ts';
 
 /**
@@ -26,21 +24,16 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [9, invariant],
     [9, acknowledgements],
     [8, causes],
-    [4, overlaps],
     [6, values],
   ],
-  // Who was leader, and what each node knew.
+  // Who was leader, and who may have forgotten something.
   [
     [7, crashes],
     [7, lastRestart],
-    [0.8, lastReceived],
     [3, roles],
-    [3, handover],
-    [3, outdated],
   ],
-  // Crashes and network faults in between.
+  // Network faults, and what the nodes did while the test waited.
   [
-    [2, firstCrashes],
     [2, network],
     [1, lastRound],
   ],
@@ -77,10 +70,9 @@ export function whyPath(
   const found = search(story);
   const best = choose(story, found);
   const chosen = [...best, ...hiddenRestarts(story, best)].slice(0, MAX_STEPS - 1);
-  const renderer = new Renderer(story);
   const steps = chosen
     .filter((work, i) => !chosen.slice(0, i).some((other) => areJoinedFaults(work, other)))
-    .map((work) => renderer.stepOf(work, found.get(work)));
+    .map((work) => stepOf(story, work, found.get(work)));
   return [...steps.sort((a, b) => a.sequence - b.sequence), lastStep(story)];
 }
 

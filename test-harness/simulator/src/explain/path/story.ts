@@ -3,12 +3,11 @@ import type { Sentence } from '@lockstep/sentences';
 import { isPhrase } from '../../trace/bounded.ts';
 import { isDeviceCall, type TraceEvent } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
-import { shapeKey } from '../../trace/message-event.ts';
+import { scopeOf, shapeKey } from '../../trace/message-event.ts';
 import { textsIn, upToStory } from '../../trace/news.ts';
 import type { Phrases } from '../../trace/phrases.ts';
 import type { StateChange } from '../../trace/states.ts';
 import { insideOf, messageOf, textsOf, Works, type Work } from '../../trace/works.ts';
-import { Groups } from './groups.ts';
 import { Tokens } from './tokens.ts';
 
 /** A work item that helps to explain the failure. */
@@ -45,7 +44,10 @@ export interface Story {
   readonly explanation: string | undefined;
   readonly works: Works;
   readonly tokens: Tokens;
-  readonly groups: Groups;
+  /** See `TraceHints.replicationScopes`. */
+  readonly scopes: readonly string[];
+  /** Whether a work item's message only replicates the log under a service. Those rarely show anything new. */
+  readonly isCopy: (work: Work) => boolean;
   /** The nodes that report changes in their internal state. */
   readonly open: ReadonlySet<NodeId | undefined>;
 }
@@ -69,7 +71,13 @@ export function storyOf(
   const works = new Works(events, held);
   const values = textsIn(violation.phrase ?? []).filter((text) => text !== '');
   const open = new Set(held.flatMap(([, , node, , , news]) => (news === undefined ? [] : [node])));
-  const [tokens, groups] = [new Tokens(values), new Groups(works.all, hints.replicationScopes ?? [])];
+  const { replicationScopes: scopes = [] } = hints;
+  const messages = works.all.flatMap((work) => messageOf(work) ?? []);
+  const hasService = messages.some((message) => !scopes.includes(scopeOf(message)));
+  const isCopy = (work: Work): boolean => {
+    const message = messageOf(work);
+    return hasService && message !== undefined && scopes.includes(scopeOf(message));
+  };
   return {
     trace: events,
     states: held,
@@ -78,8 +86,9 @@ export function storyOf(
     violation,
     values,
     works,
-    tokens,
-    groups,
+    tokens: new Tokens(values),
+    scopes,
+    isCopy,
     open,
   };
 }
@@ -134,16 +143,6 @@ export function triggerOf(work: Work): string {
     message?.from,
     message && shapeKey(message),
   ].join();
-}
-
-/** Returns the first matching work item for each kind of trigger, up to `most`. */
-export function firstOfEach(works: readonly Work[], most: number, matches = (_work: Work) => true): Work[] {
-  const first = new Map<string, Work>();
-  for (const work of works) {
-    if (first.size >= most) break;
-    if (matches(work) && !first.has(triggerOf(work))) first.set(triggerOf(work), work);
-  }
-  return [...first.values()];
 }
 
 /** Returns a sentence's id, or `undefined` for plain text. */

@@ -3,16 +3,15 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
+import type { Sent } from '../../trace/record.ts';
 import { fateOf, IN_FLIGHT_MS } from '../calls.ts';
 import { factsOf, leaderAt, leadOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
+import { slowRequest, type Timed } from '../time/critical-path.ts';
 import { quote } from '../values.ts';
-import { keysOf, writesOf, type Operation, type StoreRun } from './store-run.ts';
+import { keysOf, StoreRun, writesOf, type Operation } from './store-run.ts';
 import { say } from './words.ts';
-
-/** So few calls for other operations are just their last ones. */
-const FEW_CALLS = 8;
 
 /** Returns an operation's short name: `append <a>` if it writes a token, and otherwise a call such as `get("k")`. */
 export function callOf({ input }: Operation): string {
@@ -40,14 +39,15 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
   if (all.length === 0 && factsOf(run, 'gap').length > 0) return { evidence: [start] };
   if (calls.length === 0) {
     const others = store.calls.filter(({ node, atMs }) => node === called.node && atMs >= recentMs(store));
-    const busy = outcomesOf(run, others.length > FEW_CALLS ? store.toLeaders(others) : []).slice(0, 2);
-    const summary = say(all.length === 0 ? 'not sent' : 'not resent', { operation });
+    const busy = outcomesOf(run, store.toLeaders(others)).slice(0, 2);
+    const summary = describeLull(operation, all.at(-1), others.length > 0, run.endMs);
     return { summary, evidence: [start, ...outcomesOf(run, all.slice(-1)), ...busy] };
   }
   const evidence = [start, ...outcomesOf(run, store.toLeaders(calls))];
   const [late, ...alike] = calls.filter((call) => fateOf(call) === 'late');
   const timeout = late && 2 * alike.length >= calls.length && formatMs(late.deadlineMs - late.atMs);
-  if (timeout) return { summary: say('replies too late', { operation, timeout }), evidence };
+  const reply = quote(late?.reply?.value, 35);
+  if (timeout) return { summary: say('replies too late', { operation, timeout, reply }), evidence };
   const { node = '', atMs = Infinity } = leaderAt(run, group) ?? {};
   const asked = calls.filter((call) => call.to === node);
   const last = asked.findLast((call) => call.received !== undefined && call.atMs < run.endMs - IN_FLIGHT_MS);
@@ -60,6 +60,13 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
   const fate =
     last === undefined ? 'not to the leader' : last.returned?.isInTime ? 'leader refuses' : 'leader silent';
   return { summary: say(fate, values), evidence };
+}
+
+/** A clerk may be opening a session, or encode its requests, so this claims nothing about unrecognized ones. */
+function describeLull(operation: Sentence, last: Sent | undefined, isBusy: boolean, endMs: number): Sentence {
+  if (last === undefined) return say(isBusy ? 'keeps calling' : 'not sent', { operation });
+  const isOpen = fateOf(last) === 'no reply' && last.deadlineMs > endMs;
+  return say(isOpen ? 'still waiting' : 'not resent', { operation, node: last.to });
 }
 
 /** Returns the start of the second half of the wait that timed out. Earlier faults have worn off by then. */
@@ -78,4 +85,13 @@ export function pendingOperations(store: StoreRun): Operation[] {
       called.atMs >= (boots.get(called.node) ?? Infinity) &&
       called.atMs <= recentMs(store),
   );
+}
+
+/** Times a clerk's operations. */
+export function slowOperation(run: StoreRun['run']): Iterable<Finding> {
+  const timed = ({ called, returned: end }: Operation): Timed[] =>
+    end ? [{ fromMs: called.atMs, end }] : [];
+  return slowRequest(() =>
+    new StoreRun(run, [run.servers]).operations.flatMap(timed).sort((a, b) => a.end.atMs - b.end.atMs),
+  )(run);
 }

@@ -11,7 +11,7 @@ import { findText, hasString, showPath } from './data.ts';
 import { changedIds, describeSession, findLookalike } from './identity.ts';
 import { callOf, nameOf } from './requests.ts';
 import { describeRestore, explainAnswer, lastApplied, restoresOf, type Snapshot } from './servers.ts';
-import { keysOf, type Operation, type StoreRun } from './store-run.ts';
+import type { Operation, StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
 /** Says who sent a wrong result, and what became of the write that it gets wrong. */
@@ -91,12 +91,10 @@ function explainRepeated(store: StoreRun, write: Operation, { key, operation, is
   const restored = snapshot ? describeSnapshot(store, snapshot, write, key).slice(0, last ? 1 : 2) : [];
   const changes = changedIds(store, write);
   const retry = calls.slice(1).at(-1);
+  const resent = say(changes.length > 0 ? 'resent changed' : 'resent', { node: write.called.node, changes });
   const evidence = [
     ...describeCopies(store, write, copies),
-    retry && {
-      at: retry,
-      sentence: say(changes.length > 0 ? 'resent changed' : 'resent', { node: retry.node, changes }),
-    },
+    retry && { at: retry, sentence: resent },
     ...[...restored, ...session].map((sentence) => snapshot && noteAt(snapshot, sentence)),
   ];
   const values = { write: nameOf(write), node: snapshot?.node ?? '' };
@@ -121,28 +119,25 @@ function explainMissed(
   const applied = lastApplied(store, answer);
   const values = { node, operation: nameOf(operation), write: callOf(write), applied };
   const index = entry?.kind === 'applied' ? entry.index : undefined;
+  const progress = noteAt(answer, say('applied up to', values));
   if (applied < (index ?? 0))
-    return {
-      summary: say('lagging read', values),
-      evidence: [...evidence, noteAt(answer, say('applied up to', values))],
-    };
+    return { summary: say('lagging read', values), evidence: [...evidence, progress] };
   // Later snapshots may be the server's own, and then they only repeat its mistake.
   const snapshot = restoresOf(store, answer).find(({ seen, atMs }) =>
     index === undefined ? atMs > write.called.atMs : seen.index >= index,
   );
   if (snapshot === undefined) return { evidence };
   // A later write in that snapshot may have replaced the value.
-  const isInside = ({ input, output, copies: [first] }: Operation): boolean =>
-    typeof output === 'number' &&
-    keysOf(input)[0] === key &&
-    first !== undefined &&
-    (first.kind === 'applied' ? first.index <= snapshot.seen.index : first.atMs < snapshot.atMs);
-  const last =
-    store.operations
-      .filter(isInside)
-      .sort((a, b) => Number(a.output) - Number(b.output))
-      .at(-1) ?? write;
-  const rows = describeSnapshot(store, snapshot, last, key).map((sentence) => noteAt(snapshot, sentence));
+  const mayReplace = (one: Operation): boolean =>
+    one !== write && one.input.op !== 'append' && valueOf(one, key) !== '';
+  const isSafe = store.operations
+    .filter(mayReplace)
+    .every(
+      ({ called, returned }) =>
+        called.atMs > snapshot.atMs || (returned?.atMs ?? Infinity) <= write.called.atMs,
+    );
+  const sentences = describeSnapshot(store, snapshot, write, key).slice(0, isSafe ? 2 : 1);
+  const rows = sentences.map((sentence) => noteAt(snapshot, sentence));
   return { evidence: [...evidence, ...rows] };
 }
 

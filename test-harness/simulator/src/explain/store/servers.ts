@@ -5,13 +5,13 @@ import { formatMs } from '../../text/index.ts';
 import { OMITTED, type Applied, type Observed, type Replied, type Stamp } from '../../trace/record.ts';
 import { requestOf } from '../calls.ts';
 import { differenceOf } from '../difference.ts';
-import { roleAt } from '../facts.ts';
+import { observationsOf, roleAt } from '../facts.ts';
 import { noteAt } from '../follow/step.ts';
 import { lastConfirmation, successorOf } from '../leaders.ts';
 import { quote, quoteBriefly } from '../values.ts';
 import { fingerprint, sorted } from './data.ts';
 import { nameOf } from './requests.ts';
-import { seenIn, type StoreRun } from './store-run.ts';
+import type { StoreRun } from './store-run.ts';
 import { say } from './words.ts';
 
 /** A snapshot that a server took or restored. The data is missing if it's very large. */
@@ -29,12 +29,9 @@ export function explainAnswer(
   const facts = store.sinceBoot(answer);
   const during = facts.slice(facts.indexOf(received) + 1);
   const next = during.findIndex((one) => one.kind === 'received' || one.atMs > received.atMs);
-  const [started] = seenIn(next < 0 ? during : during.slice(0, next), 'started');
+  const [started] = observationsOf({ facts: next < 0 ? during : during.slice(0, next) }, 'started');
   const operation = answered === undefined ? requestOf(call) : nameOf(answered);
-  const reply = {
-    at: answer,
-    sentence: say('replied', { node, operation, reply: quoteBriefly(value) }),
-  };
+  const reply = { at: answer, sentence: say('replied', { node, operation, reply: quoteBriefly(value) }) };
   const group = store.groupOf(node);
   // A duplicate of a logged write may get its remembered result at any time.
   const isRetry = (answered?.copies[0]?.atMs ?? Infinity) <= atMs;
@@ -48,14 +45,13 @@ export function explainAnswer(
     const { summary, evidence = [] } = explainWait(store, answer, started, operation);
     return { summary: isProven ? summary : undefined, evidence: [...evidence, reply] };
   }
-  const isLeased = seenIn(during, 'lease').length > 0;
+  const isLeased = observationsOf({ facts: during }, 'lease').length > 0;
   const won = successorOf(store.run, group, answer, received.atMs);
   const elected = won && noteAt(won, say('elected', { node: won.node, term: won.term }));
-  if (!isLeased && (received.atMs < atMs || seenIn(during, 'read index').length > 0)) {
+  if (!isLeased && (received.atMs < atMs || observationsOf({ facts: during }, 'read index').length > 0)) {
     const { term = 0 } = roleAt(store.run, node, received.atMs) ?? {};
-    return {
-      evidence: [won && noteAt(received, say('accepted', { node, operation, term })), elected, reply],
-    };
+    const accepted = won && noteAt(received, say('accepted', { node, operation, term }));
+    return { evidence: [accepted, elected, reply] };
   }
   const last = isLeased ? won && lastConfirmation(store.run, group, answer) : undefined;
   const evidence = [
@@ -65,11 +61,8 @@ export function explainAnswer(
     !isLeased && noteAt(answer, say('at once', {})),
   ];
   const isFollower = roleAt(store.run, node, atMs)?.isLeader === false;
-  const summary = say(won === undefined ? 'follower read' : 'deposed read', {
-    node,
-    operation,
-    other: won?.node ?? '',
-  });
+  const values = { node, operation, other: won?.node ?? '' };
+  const summary = say(won === undefined ? 'follower read' : 'deposed read', values);
   return { summary: isProven && (won || isFollower) ? summary : undefined, evidence };
 }
 
@@ -83,11 +76,8 @@ function explainWait(
   const { index, term } = started.seen;
   const values = { node: answer.node, operation, index, term, applied: lastApplied(store, answer) };
   const accepted = noteAt(started, say('started', values));
-  if (values.applied < index)
-    return {
-      summary: say('early', values),
-      evidence: [accepted, noteAt(answer, say('applied up to', values))],
-    };
+  const progress = noteAt(answer, say('applied up to', values));
+  if (values.applied < index) return { summary: say('early', values), evidence: [accepted, progress] };
   const entry = store.logOf(answer.node).find((one) => one.index === index);
   const rival = entry && store.proposalOf(entry);
   if (rival === undefined || rival.seen.term <= term) return {};
@@ -102,7 +92,9 @@ export function lastApplied(store: StoreRun, at: Stamp): number {
 
 /** Returns the snapshots that a server had restored by some time, in any boot. */
 export function restoresOf(store: StoreRun, { node, atMs }: Pick<Stamp, 'node' | 'atMs'>): Snapshot[] {
-  return seenIn(store.factsOf(node), 'snapshot restored').filter((one) => one.atMs <= atMs);
+  return observationsOf(store.run, 'snapshot restored').filter(
+    (one) => one.node === node && one.atMs <= atMs,
+  );
 }
 
 /** Says how a server came by a snapshot, and outlines its contents. */
@@ -116,7 +108,7 @@ export function describeRestore(store: StoreRun, snapshot: Snapshot): Sentence {
 /** Finds the first index at which two replicas took different snapshots. After a wrong result, that is no news. */
 export function explainDivergence(store: StoreRun, untilMs = Infinity): Finding[] {
   const known = new Map<string, Snapshot>();
-  for (const second of seenIn(store.run.facts, 'snapshot taken')) {
+  for (const second of observationsOf(store.run, 'snapshot taken')) {
     if (second.atMs > untilMs) break;
     const { index } = second.seen;
     const id = `${store.groupOf(second.node).join()} ${index}`;
@@ -129,7 +121,7 @@ export function explainDivergence(store: StoreRun, untilMs = Infinity): Finding[
       noteAt(second, say('snapshots differ', { node: second.node, other: first.node, index, difference })),
       ...restores.map((one) => noteAt(one, say('had restored', { node: one.node, index: one.seen.index }))),
     ];
-    return [{ summary: say('replicas differ', { index }), evidence }];
+    return [{ evidence }];
   }
   return [];
 }

@@ -204,16 +204,6 @@ export class StoreRun {
 /** How many writes we look for in one entry. The search is quadratic, and a shard can have thousands of values. */
 const MAX_BATCH = 200;
 
-/** Returns the observations of one kind. */
-export function seenIn<Kind extends Seen['kind']>(
-  facts: readonly Fact<Seen>[],
-  kind: Kind,
-): Observed<Seen & { kind: Kind }>[] {
-  return facts.filter(
-    (one): one is Observed<Seen & { kind: Kind }> => one.kind === 'seen' && one.seen.kind === kind,
-  );
-}
-
 /** Returns the keys that an operation reads or writes. */
 export function keysOf(input: TransactionsInput): string[] {
   return input.op === 'transact'
@@ -228,8 +218,7 @@ export function writesOf(
   return input.op === 'transact' ? input.writes : input.op === 'get' ? [] : [input];
 }
 
-/** Adds an item to the list under a key. */
-export function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [item]);
   else list.push(item);

@@ -12,13 +12,12 @@ export const STORE = sentences('store', {
   'follower read': "{node} answered {operation} from its own state, although it wasn't the leader.",
   'lagging read': '{node} answered {operation} before it had applied {write}.',
   twice: '{write} took effect twice.',
-  'rejected, then applied': '{write} was rejected, but a later copy of it took effect.',
+  'rejected, then applied': '{write} was rejected, but one of its copies took effect.',
   'twice, forgotten':
     "{write} arrived twice, and between the two copies {node} restored state without that clerk's id.",
   'shared id': '{write} had no effect, and the clerks {clerk} and {other} use the same id, {id}.',
   'reused id': '{write} had no effect, and has the same id and number as {other}.',
   'overtaken write': '{write} had no effect after {other}, a later write of the same clerk, overtook it.',
-  'replicas differ': 'The same log led to different states: two snapshots for index {index} differ.',
   // The server that answered.
   replied: '{node} answered {operation} with {reply}.',
   unanswered: '{operation} returned, although no reply had just arrived.',
@@ -51,13 +50,15 @@ export const STORE = sentences('store', {
   'had restored': '{node} had been given a snapshot up to index {index}.',
   // An operation that never returned.
   called: '{node} called {call}.',
-  'not sent': '{operation} never returned, and its clerk never sent a request for it.',
+  'not sent': "{operation} never returned, and its clerk isn't sending any requests.",
+  'still waiting': "{operation} never returned: {node} received it, and hasn't replied.",
+  'keeps calling': '{operation} never returned, although its client keeps calling the servers.',
   'not resent': '{operation} never returned, and its clerk stopped resending it.',
   'not to the leader': "{operation} never returned, and its clerk isn't sending it to {node}, the leader.",
   'leader refuses': '{operation} never returned: {node}, the leader, keeps answering it with {reply}.',
   'leader silent': '{operation} never returned: it reaches {node}, the leader, but gets no reply in time.',
   'replies too late':
-    '{operation} never returned: its calls time out after {timeout}, before their replies arrive.',
+    '{operation} never returned: its calls time out after {timeout}, and the reply {reply} arrives later.',
   'keeps retrying': '{operation} never returned, although its clerk keeps resending it.',
   'no leader': 'None of {nodes, } is the leader now.',
 });

@@ -4,9 +4,8 @@ import type { Slow } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Stamp, Wait } from '../../trace/record.ts';
-import { methodOf } from '../calls.ts';
+import { methodOf, placeOf } from '../calls.ts';
 import { leadOf } from '../facts.ts';
-import { placeOf } from '../follow/step.ts';
 import { say } from '../words.ts';
 import { byEnd, describeShare, kindOfWait, type Share } from './describe.ts';
 
@@ -80,20 +79,17 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
 }
 
 function describeSlowest({ waits: [wait], ms }: Share, time: string): Sentence {
-  const { kind, node, call, lines } = wait;
+  const { node, call, lines } = wait;
   const name = call === undefined ? wait.name : methodOf(call);
-  const isInFlight = kind === 'request' || kind === 'reply';
-  const id = isSleep(wait)
-    ? 'timer'
-    : isInFlight
-      ? 'network'
-      : kind === 'disk'
-        ? kind
-        : name
-          ? 'call'
-          : 'other';
-  const what = say(`slowest/${id}`, { node, name: name ?? '' });
+  const what = say(`slowest/${categoryOf(wait)}`, { node, name: name ?? '' });
   return say('slowest', { time, share: formatMs(ms), what, place: placeOf(lines.slice(0, 1)) });
+}
+
+function categoryOf(wait: Wait): 'timer' | 'network' | 'disk' | 'call' | 'other' {
+  if (isSleep(wait)) return 'timer';
+  if (wait.kind === 'request' || wait.kind === 'reply') return 'network';
+  if (wait.kind === 'disk') return 'disk';
+  return wait.call !== undefined || wait.name ? 'call' : 'other';
 }
 
 function isSleep({ kind, on }: Wait): boolean {

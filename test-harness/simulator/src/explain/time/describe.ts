@@ -3,9 +3,8 @@ import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
-import { fateOf, methodOf, outcomeOf } from '../calls.ts';
+import { fateOf, methodOf, outcomeOf, placeOf } from '../calls.ts';
 import { leadOf, listNodes } from '../facts.ts';
-import { placeOf } from '../follow/step.ts';
 import { quoteBriefly } from '../values.ts';
 import { say } from '../words.ts';
 

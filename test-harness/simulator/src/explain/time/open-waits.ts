@@ -13,6 +13,9 @@ const MAX_ROWS = 4;
 /** The first waits for a lock may form a cycle. Later ones only queue up behind them. */
 const MAX_LOCKS = 3;
 
+/** The rank of blocked code that someone is waiting for. Beside it, idle loops only distract. */
+const SUSPECT = 3;
+
 /** The rank of waits that may just be waits for work. */
 const IDLE = 4;
 
@@ -72,23 +75,19 @@ export function longestWaits(
   return [{ summary, evidence, wrong: { title: 'nil channel', at, blame: false } }];
 }
 
-function mostTelling(
-  run: FailedRun<unknown>,
-  shares: readonly Share[],
-  isExplained: boolean,
-): (Share & { rank: number })[] {
+function mostTelling(run: FailedRun<unknown>, shares: readonly Share[], isExplained: boolean): Share[] {
   const byTime = shares
-    .filter(isLock)
-    .flatMap(({ waits }) => waits)
+    .flatMap(({ waits }) => waits.filter(({ on }) => on === 'lock'))
     .sort((a, b) => lengthOf(run, b) - lengthOf(run, a));
   const locks = groupBy(byTime, ({ node }) => node).map(([longest]) => longest);
   // A goroutine deep in its calls may be waiting for a lock that it holds itself.
   const byStart = ([a]: Share['waits'], [b]: Share['waits']): number =>
     a.atMs - b.atMs || b.lines.length - a.lines.length;
-  return shares
-    .map((share) => ({ ...share, rank: rankOf(run, share, locks) }))
+  const ranked = shares.map((share) => ({ ...share, rank: rankOf(run, share, locks) }));
+  const hasSuspect = ranked.some(({ rank }) => rank === SUSPECT);
+  return ranked
     .filter(({ rank }) => !isExplained || rank < IDLE)
-    .filter((share) => share.rank !== IDLE || !isUsual(run, share))
+    .filter((share) => share.rank !== IDLE || !(hasSuspect || isUsual(run, share)))
     .sort((a, b) => a.rank - b.rank || b.ms - a.ms || byStart(a.waits, b.waits))
     .filter((share, i, all) => fitsAfter(all.slice(0, i), share))
     .filter(({ rank }, i) => i < MAX_ROWS || (rank < -1 && i < MAX_ROWS + 2));
@@ -186,10 +185,6 @@ function isUsual(run: FailedRun<unknown>, { waits }: Share): boolean {
   return groups.some((group) => group.filter((node) => nodes.has(node)).length > group.length / 2);
 }
 
-function isLock({ waits }: Share): boolean {
-  return waits[0].on === 'lock';
-}
-
 /** Correct code also has idle loops and calls to unreachable nodes, so those come last. */
 function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): number {
   const { waits } = share;
@@ -201,9 +196,8 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   if (mayHoldLock(share, locks)) return on === 'send' || on === 'group' || ended !== undefined ? -3 : -2;
   if (call !== undefined && outageOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
   if (on === 'sleep' || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
-  const isInHandler = factsOf(run, 'received').some(
-    (one) =>
-      one.call.reply === undefined && waits.some(({ node, atMs }) => node === one.node && atMs === one.atMs),
-  );
-  return isAwaited || isInHandler || on === 'send' || on === 'group' ? 3 : IDLE;
+  const unanswered = factsOf(run, 'received').filter((one) => one.call.reply === undefined);
+  const isInHandler = ({ node, atMs, isHandler }: Wait): boolean =>
+    isHandler ?? unanswered.some((one) => one.node === node && one.atMs === atMs);
+  return isAwaited || on === 'send' || on === 'group' || waits.some(isInHandler) ? SUSPECT : IDLE;
 }

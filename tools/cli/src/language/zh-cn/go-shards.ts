@@ -44,6 +44,5 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   owner: '从配置 {number} 起属于组 {gid}',
   'never moved': '没有任何服务器或控制器发出过能迁移分片的调用。',
   rebooted: '{servers、} 重启了。',
-  'rebooted with snapshots': '{servers、} 重启了，这个测试使用快照。',
   'came late': '一个迟到的 {method} 到达组 {gid}，该组此前已见过这个分片的 Num {number}。',
 };

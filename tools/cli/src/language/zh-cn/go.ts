@@ -20,6 +20,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'labgob/lower case': '字段 {what} 的首字母没有大写，labgob 会丢弃它。',
   'labgob/not zero': 'labgob 解码的目标 {what} 不是零值。如果发送方的字段是零值，该字段会保留旧值。',
   'labgob/kept old': '{what} 保留了旧值，因为 gob 不发送值为零的字段。请只解码到零值中。',
+  'labgob/old value': '这也可能无害：{field} 在解码时保留了旧值，因为 gob 不发送值为零的字段。',
   'contract/error': '{node} 上的 {operation} 返回了错误 {error}，clerk 不能把这种错误交给调用者',
   'contract/not OK': '既没有故障，也没有别的 clerk，带着当前版本的 Put 却没有返回 OK',
   'asks GetState':
@@ -39,7 +40,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'both lead': '{other} 和 {node} 都成了任期 {term} 的领导者，这是你的 Raft 里的 bug。',
   won: '{node} 成为任期 {term} 的领导者。',
   'test Raft first': '请先运行 raft 实验的测试。',
-  'write replaced': '{node} 回复说 {write} 成功了，但该条目已被后来的领导者覆盖。',
+  'write replaced': '{node} 回复说 {write} 成功了，却在多数派保存该条目之前丢弃了它。',
   'snapshot arrived': '{node} 收到 {from} 的快照。',
   'contract/ErrMaybe': '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的是版本 {found}',
   restarted: '{node} 重启了。',

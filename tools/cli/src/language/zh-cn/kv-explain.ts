@@ -4,8 +4,8 @@ import type { KV_EXPLAIN as ENGLISH } from '../../../../../labs/kv/explain/words
 /** The sentences of this lab's explainers. */
 export const KV_EXPLAIN: Translation<typeof ENGLISH> = {
   'who is remembered': '服务器必须记住最近写入过的 {maxClerks} 个客户端。',
-  'acquire returned': '{node} 上的 acquire() 返回',
-  'release called': '{node} 调用 release()',
+  acquired: '{node} 上的 acquire() 返回',
+  releasing: '{node} 调用 release()',
   doubted: '{node} 上的锁在写入时得到 OutcomeUnknown',
   made: '{operation} 产生了版本 {version}',
   'was rejected': '{operation} 返回“版本不符”',

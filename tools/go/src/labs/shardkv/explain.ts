@@ -10,12 +10,12 @@ import {
   leadOf,
   namedOperations,
   noteAt,
+  outcomesOf,
   quote,
   StoreRun,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
 import type { Awaited } from './cluster.ts';
-import type { Config } from './config.ts';
 import { CONFIGURATIONS, groupOf, serversOf, shardOfKey } from './names.ts';
 import type { ShardRun } from './run.ts';
 import { GO_SHARDS, say } from './words.ts';
@@ -44,14 +44,11 @@ export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Findi
   if (kind === 'liveness' && node !== undefined) {
     const own = operation === undefined ? [] : store.callsOf(operation);
     const calls = own.length > 0 ? own : store.calls.filter((call) => call.node === node);
-    // The very last call is often still under way.
-    const ended = calls.filter(({ atMs, reply }) => reply !== undefined || atMs < failed.endMs - 200);
-    const latest = lastOfEach(ended, ({ to }) => to).slice(-4);
-    const decisive = latest.filter((call) => reachedLeader(call) && groupOf(call.to) !== CONFIGURATIONS);
-    yield listed((decisive.length > 0 ? decisive : latest).slice(-3));
-    // If the clerk keeps being turned away, idle goroutines would only hide the shard's story.
     const sinceMs = Math.max(0, failed.endMs - RECENT_MS);
-    if (decisive.some(({ atMs, reply }) => atMs > sinceMs && hasString(reply?.value, 'ErrWrongGroup')))
+    const recent = calls.filter(({ atMs }, i) => atMs > sinceMs || i === calls.length - 1);
+    yield { evidence: outcomesOf(failed, store.toLeaders(recent)) };
+    // If the clerk keeps being turned away, idle goroutines would only hide the shard's story.
+    if (recent.some(({ reply }) => hasString(reply?.value, 'ErrWrongGroup')))
       yield { stall: { kind: 'stall', sinceMs, groups } };
     if (operation === undefined) yield explainConfiguration(store, run);
   }
@@ -65,23 +62,22 @@ function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Oper
     .map(({ Num, Shards }) => ({ number: Num, gid: Shards[shard] ?? 0 }))
     .filter(({ gid }, i, all) => gid !== all[i - 1]?.gid);
   const inner = store.calls.filter(
-    ({ node, atMs }) => !isClerk(node) && atMs <= (returned?.atMs ?? Infinity),
+    ({ node, atMs }) => !/^c\d/.test(node) && atMs <= (returned?.atMs ?? Infinity),
   );
   const moves = inner.filter(({ to }) => (groupOf(to) ?? 0) > 0);
   const asked = store.calls.filter(({ value, to }) => hasString(value, key) && (groupOf(to) ?? 0) > 0);
   if (moves.length === 0 && new Set(asked.map(({ to }) => groupOf(to))).size > 1)
-    yield { summary: say('never moved', {}) };
+    yield { evidence: [say('never moved', {})] };
   const about = moves.filter(
     (call) =>
       reachedLeader(call) && (mentions(call.value, shard) || hasString([call.value, call.reply?.value], key)),
   );
-  const distinct = lastOfEach(about, (call) => linkOf(call) + quote([call.value, call.reply?.value], 1000));
+  const distinct = lastOfEach(about, ({ node, to, method, value, reply }) =>
+    [groupOf(node) ?? node, groupOf(to), method, quote([value, reply?.value], 1000)].join(),
+  );
   yield* explainLateCall(about);
-  const history = say('owners', {
-    key: quote(key),
-    shard,
-    owners: owners.slice(-3).map((one) => say('owner', one)),
-  });
+  const latest = owners.slice(-3).map((one) => say('owner', one));
+  const history = say('owners', { key: quote(key), shard, owners: latest });
   yield listed(distinct.slice(-MOST_CALLS));
   const sinceMs = about.at(-1)?.atMs ?? 0;
   const boots = factsOf(store.run, 'boot').filter(
@@ -89,8 +85,7 @@ function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Oper
       groupOf(node) === owners.at(-1)?.gid && atMs > sinceMs && atMs < (returned?.atMs ?? Infinity),
   );
   const servers = [...new Set(boots.map(({ node }) => node))];
-  const id = store.run.settings['hasSnapshots'] === true ? 'rebooted with snapshots' : 'rebooted';
-  yield { evidence: [history, ...boots.slice(-1).map((boot) => noteAt(boot, say(id, { servers })))] };
+  yield { evidence: [history, ...boots.slice(-1).map((boot) => noteAt(boot, say('rebooted', { servers })))] };
   // A move whose configuration never became the current one was interrupted, or had lost a race.
   const lastMove = Math.max(0, ...about.slice(-MOST_CALLS).map(numberOf));
   if (run.edition.hasVersions && lastMove > (owners.at(-1)?.number ?? 0))
@@ -113,11 +108,8 @@ function explainLateCall(about: readonly Sent[]): Finding[] {
       .filter(({ node, to }) => node !== call.node && groupOf(to) === gid)
       .findLast((one) => numberOf(one) > number || (numberOf(one) === number && /Install/.test(call.method)));
     if (ahead === undefined || call.received === undefined) continue;
-    const note = noteAt(
-      call.received,
-      say('came late', { gid, method: call.method, number: numberOf(ahead) }),
-    );
-    return [listed([call]), { evidence: [note] }];
+    const late = say('came late', { gid, method: call.method, number: numberOf(ahead) });
+    return [listed([call]), { evidence: [noteAt(call.received, late)] }];
   }
   return [];
 }
@@ -128,27 +120,13 @@ function numberOf({ value }: Sent): number {
 
 /** Lists the controllers' latest writes to the kvsrv, or else the copies of the latest change and the last answer. */
 function explainConfiguration({ calls }: StoreRun, run: ShardRun, untilMs = Infinity): Finding {
-  if (run.edition.hasVersions)
-    return listed(
-      calls
-        .filter(
-          ({ to, method, reply, atMs }) =>
-            groupOf(to) === CONFIGURATIONS && method === 'Put' && reply && atMs < untilMs,
-        )
-        .slice(-MOST_CALLS),
-    );
+  const isWrite = ({ to, method, reply, atMs }: Sent): boolean =>
+    groupOf(to) === CONFIGURATIONS && method === 'Put' && reply !== undefined && atMs < untilMs;
+  if (run.edition.hasVersions) return listed(calls.filter(isWrite).slice(-MOST_CALLS));
   const changes = calls.filter((call) => /Join|Leave|Move/.test(call.method) && reachedLeader(call));
   const copies = changes.filter(({ value }) => quote(value, 1000) === quote(changes.at(-1)?.value, 1000));
   const queries = calls.filter((call) => call.method === 'Query' && call.reply && reachedLeader(call));
   return listed([...copies.slice(-2), ...lastOfEach(queries, ({ to }) => to).slice(-2)]);
-}
-
-function isClerk(node: string): boolean {
-  return /^c\d/.test(node);
-}
-
-function linkOf({ node, to, method }: Sent): string {
-  return `${groupOf(node) ?? node} ${groupOf(to)} ${method}`;
 }
 
 function reachedLeader({ received, reply }: Sent): boolean {
@@ -168,17 +146,5 @@ function lastOfEach(calls: readonly Sent[], kindOf: (call: Sent) => string): Sen
 }
 
 function listed(calls: readonly Sent[]): Finding {
-  return {
-    evidence: calls.map((at) => ({ at, sentence: describeCall({ ...at, value: withoutGroups(at.value) }) })),
-  };
-}
-
-/** A configuration in the kvsrv is a long text, whose number and owners would be cut out. */
-function withoutGroups(args: unknown): unknown {
-  try {
-    const { Num, Shards } = JSON.parse((args as { Value: string }).Value) as Config;
-    return { ...(args as object), Value: `Num ${Num}: ${Shards.join(' ')}` };
-  } catch {
-    return args;
-  }
+  return { evidence: calls.map((at) => ({ at, sentence: describeCall(at) })) };
 }

@@ -1,5 +1,6 @@
 import { violations } from '@lockstep/test-harness/suite';
 
+// Some of these equal the TypeScript lab's. We can't import them: a course without that lab loads this file too.
 const PROPERTIES = {
   'Put gives up': { headline: 'Put gives up' },
   configurations: {
@@ -68,7 +69,6 @@ const ENGLISH = {
   owner: 'group {gid} from configuration {number}',
   'never moved': 'No server or controller has made a call that could move a shard.',
   rebooted: '{servers, } restarted.',
-  'rebooted with snapshots': '{servers, } restarted, in a test with snapshots.',
   'came late': 'A late {method} reached group {gid}, which had already seen Num {number} for this shard.',
 } as const;
 

@@ -1,4 +1,4 @@
-import { firstOfEach, idOf, isJudgedCall, newsOf, type Clue, type Found, type Story } from '../story.ts';
+import { idOf, isJudgedCall, newsOf, type Clue, type Found, type Story } from '../story.ts';
 import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** The maximum length of a chain of causes. */
@@ -16,18 +16,28 @@ export function* causes(story: Story, found: Found): Iterable<Clue> {
   }
 }
 
-/** Finds messages that arrived during a write. The node may have acted on them before the write finished. */
-export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
-  for (const moment of found.keys()) {
-    const begun = moment.opener.kind === 'disk-done' ? works.causeOf(moment)?.opener.sequence : undefined;
-    if (begun === undefined) continue;
-    const isBetween = ({ opener }: Work): boolean =>
-      opener.sequence > begun && opener.sequence < moment.opener.sequence;
-    const deliveries = works
-      .ofNode(moment.node)
-      .filter((work) => isBetween(work) && messageOf(work) !== undefined);
-    for (const work of firstOfEach(deliveries, 2)) yield { work };
+/** Finds the first appearance of each state or observation that mentions one of the violation's values. */
+export function* values({ tokens, works }: Story): Iterable<Clue> {
+  const known = new Set<string>();
+  for (const work of works.all) {
+    const facts = factsOf(work).filter((fact) => tokens.areIn(fact) && !known.has(fact));
+    for (const fact of facts) known.add(fact);
+    if (facts.length > 0) yield { work };
   }
+}
+
+/** Finds the last role change of each server that did more than copy a log. */
+export function roles({ works, scopes, isCopy }: Story, found: Found): Clue[] {
+  const acts = [...found.keys()].filter((work) => !isCopy(work));
+  const actors = new Set(acts.flatMap((work) => [work.node, messageOf(work)?.from]));
+  const hasRole = ({ changes }: Work): boolean =>
+    changes.some(
+      ([, , , name, value, news]) => name.endsWith('/role') && value !== null && news !== undefined,
+    );
+  // Without a log, the server that took over matters even if it has done nothing since.
+  return (scopes.length > 0 ? [...actors] : works.nodes).map((node) => ({
+    work: works.lastOf(node, hasRole),
+  }));
 }
 
 function chainTo(story: Story, found: Found, moment: Work): Work[] {
@@ -62,11 +72,10 @@ function causeOf({ works }: Story, work: Work, after: Work, followsWork: boolean
 
 /** Reports whether a work item changed nothing that is relevant to the failure. */
 function isMinor(story: Story, work: Work, isFirst: boolean): boolean {
-  const { tokens, groups, phrases } = story;
+  const { tokens, isCopy, phrases } = story;
   const news = newsOf(story, work);
   if (tokens.areUnique && !news.some((text) => tokens.areIn(text))) return true;
   if (news.length === 0) return !isFirst;
   // Don't show followers storing the leader's entries. That is routine in a lab that runs on top of a log.
-  const isCopy = groups.isCopy(messageOf(work));
-  return isCopy && insideOf(work).every((text) => idOf(phrases.of(text)) === 'trace/stores');
+  return isCopy(work) && insideOf(work).every((text) => idOf(phrases.of(text)) === 'trace/stores');
 }

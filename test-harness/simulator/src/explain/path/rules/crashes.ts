@@ -24,23 +24,12 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
   }
 }
 
-/** Runs the {@link crashes} rule again on all steps found so far, unless they already include a crash. */
-export function firstCrashes(story: Story, found: Found): Iterable<Clue> {
-  return [...found.keys()].some(({ opener }) => opener.kind === 'crash') ? [] : crashes(story, found);
-}
-
-/**
- * Finds the failing node's last restart. The restart matters most if the code threw, because the node may have failed
- * to restore some state.
- */
-export function* lastRestart({ violation: { node, property }, works }: Story): Iterable<Clue> {
-  const crash = node === undefined ? undefined : works.lastOf(node, 'crash');
+/** Finds the failing node's last restart. It matters most if the code threw, because some state may be missing. */
+export function lastRestart({ violation: { node, property }, works }: Story): Clue[] {
+  const boot = node === undefined ? undefined : works.lastOf(node, 'boot');
   // A node that has never used its disk had nothing to restore.
-  if (crash === undefined || works.lastOf(node, 'disk-done', crash.opener.sequence) === undefined) return;
-  const boot = works.lastOf(node, 'boot');
-  if (property === 'crash') yield* [{ work: crash }, { work: boot }];
-  else if (boot !== undefined && boot.opener.sequence > crash.opener.sequence)
-    yield { work: boot, worth: 0.4 };
+  if (boot === undefined || works.lastOf(node, 'disk-done', boot.opener.sequence) === undefined) return [];
+  return [{ work: boot, worth: property === 'crash' ? 1 : 0.4 }];
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import { say } from '../../../trace/words.ts';
 import { measuredSince, type Clue, type Story } from '../story.ts';
-import { messageOf, textsOf, type Work } from '../../../trace/works.ts';
+import { messageOf, type Work } from '../../../trace/works.ts';
 
 /**
  * Finds the work item in which the violation was detected, and the earlier work items that the violation refers to.
@@ -17,13 +17,7 @@ export function* moments(story: Story): Iterable<Clue> {
   const mentioned = (violation.contradicts ?? []).flatMap(({ node, atUs }) =>
     works.ofNode(node).filter(({ opener }) => opener.atUs === atUs && opener !== violation),
   );
-  const wasWaiting =
-    violation.contradicts?.some(({ node, atUs }) => node === undefined && atUs === violation.atUs) === true;
-  for (const work of mentioned) {
-    // If the test was waiting, a lost message may be what it waited for.
-    const [lost] = wasWaiting ? textsOf(work, 'lost') : [];
-    yield lost === undefined ? { work } : { work, says: lost };
-  }
+  yield* mentioned.map((work) => ({ work }));
   yield* operationsAt(story, new Set(mentioned));
 }
 

@@ -11,13 +11,9 @@ const LISTED = 6;
 
 type Step = Observed<KvSeen & Partial<Answered>>;
 
-function stepsOf({ facts }: FailedRun<KvSeen>): Step[] {
-  return facts.filter((fact): fact is Step => fact.kind === 'seen');
-}
-
 /** Lists the last steps of a lock that has two holders, or that is stuck. */
 export function explainLock(run: FailedRun<KvSeen>): Finding[] {
-  const all = stepsOf(run);
+  const all = run.facts.filter((fact): fact is Step => fact.kind === 'seen');
   const releasing = new Set<string>();
   const steps = all.filter(({ seen }, i) => {
     if (seen.kind === 'releasing') releasing.add(seen.holder);
@@ -49,10 +45,8 @@ export function explainLock(run: FailedRun<KvSeen>): Finding[] {
   const rowOf = (step: Step): Evidence =>
     noteAt(step, say('lock step', { node: step.node, what: (step.seen as { text: string }).text }));
   const isInDoubt = isUnnoticed && writer?.seen.result?.Err === MAYBE;
-  const evidence = [...last, ...(isInDoubt ? [writer] : []), ...(poll === undefined ? [] : [poll])].map(
-    rowOf,
-  );
-  return [{ summary: isInDoubt ? say('unnoticed Put', {}) : undefined, evidence }];
+  const shown = [...last, ...(isInDoubt ? [writer] : []), ...(poll === undefined ? [] : [poll])];
+  return [{ summary: isInDoubt ? say('unnoticed Put', {}) : undefined, evidence: shown.map(rowOf) }];
 }
 
 /** Lists the RPCs since the last write began, or one that overlaps with it. */
