@@ -1,5 +1,6 @@
-/* The rows that a report has about an attempt. */
-import { factsOf, noteAt, quote, requestBehind, stepOf, type Finding } from '@lockstep/test-harness/explain';
+/* The rows that a report has about an attempt, and about the coordinator's counts. */
+import { describeMessage, factsOf, noteAt, observationsOf, quote } from '@lockstep/test-harness/explain';
+import { requestBehind, stepOf, type Finding } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Attempt, JobRecord } from './job.ts';
 import { say } from './words.ts';
@@ -15,10 +16,7 @@ export function nameOf(attempt: Attempt | undefined): Sentence {
 
 /** Shows when an attempt began. */
 export function startOf(attempt: Attempt | undefined): Rows[number] {
-  if (attempt === undefined) return undefined;
-  const { node, request, task } = attempt;
-  const input = task?.start === undefined ? '' : say('split', { path: task.path, start: task.start });
-  return noteAt(request, say('began', { node, attempt: nameOf(attempt), input }));
+  return attempt && noteAt(attempt.request, say('began', { node: attempt.node, attempt: nameOf(attempt) }));
 }
 
 /** Shows how an attempt began, and what cut it short before `toMs`: a call, a file error or a crash. */
@@ -28,12 +26,24 @@ export function courseOf({ run }: JobRecord, attempt: Attempt | undefined, toMs 
   const call = calls.at(-1);
   const use = factsOf(run, 'used').findLast((one) => requestBehind(run, one) === request);
   const crash = factsOf(run, 'crash').find((one) => one.node === node && one.atMs >= request.atMs);
-  const path = quote(Object.values(use?.args ?? {})[0]);
   return [
     startOf(attempt),
     call?.hasReturned === false && noteAt(call, say('unreturned', { node, argument: quote(call.argument) })),
-    use?.error !== undefined &&
-      stepOf(run, use, say('refused', { node, name: use.name, path, error: use.error })),
+    use?.error !== undefined && stepOf(run, use, say('refused', { node, name: use.name, error: use.error })),
     crash !== undefined && crash.atMs <= toMs && noteAt(crash, say('crashed', { node })),
   ];
+}
+
+/** Shows when a number in `progress()` last rose (`sign` 1) or fell (-1) by `toMs`, and on which message. */
+export function lastChange(job: JobRecord, name: string, sign: number, fromMs = 0, toMs = Infinity): Rows {
+  const all = observationsOf(job.run, 'progressed').filter(({ atMs }) => atMs <= toMs);
+  const values = all.map(({ seen: { progress } }) => {
+    const numbers = { 'map.done': progress.map.done, workers: progress.workers, ...progress.counters };
+    return new Map(Object.entries(numbers)).get(name) ?? 0;
+  });
+  const i = values.findLastIndex((value, j) => Math.sign(value - (values[j - 1] ?? 0)) === sign);
+  const at = all[i];
+  if (at === undefined || at.atMs < fromMs) return [];
+  const row = noteAt(at, say('changed', { name, before: values[i - 1] ?? 0, after: values[i] ?? 0 }));
+  return [at.during && { at: at.during, sentence: describeMessage(at.during) }, row];
 }

@@ -1,16 +1,6 @@
 /* This lab's explainers. */
-import {
-  describeCall,
-  describeMessage,
-  factsOf,
-  groupBy,
-  labelOf,
-  leadOf,
-  observationsOf,
-  restartOf,
-  slowRequest,
-} from '@lockstep/test-harness/explain';
-import type { Explainer, Finding } from '@lockstep/test-harness/explain';
+import { describeCall, factsOf, groupBy, labelOf, leadOf } from '@lockstep/test-harness/explain';
+import { observationsOf, slowRequest, type Explainer, type Finding } from '@lockstep/test-harness/explain';
 import type { Peeked } from '../src/peeks.ts';
 import type { Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
@@ -32,40 +22,21 @@ function explainJob(run: Run): Finding[] {
   if (counter !== undefined) return [wrongCounter(job, counter)];
   if (isAbout(violation, 'whole records')) return cutLine(job);
   if (labelOf(violation) === 'repeated work') return repeated(job);
-  const isStuck = isAbout(
-    violation,
-    'job completion',
-    'job failure',
-    'progress',
-    'bounded work',
-    'bounded traffic',
-  );
+  const isOverBudget = isAbout(violation, 'bounded work', 'bounded traffic');
+  const isStuck = isOverBudget || isAbout(violation, 'job completion', 'job failure', 'progress');
   if (!isStuck && violation.kind !== 'crash') return [];
   // Code that can't parse a file throws, gives up or tries forever.
-  const damage = damagedFile(
-    job,
-    job.files.filter(({ node }) => node),
-  );
+  const local = job.files.filter(({ node }) => node);
+  const damage = damagedFile(job, local);
   return damage ? [damage] : isStuck ? unfinished(job) : [];
 }
 
 /** Shows the last call of each kind that a node had made or got when it declared the job over too early. */
 function lastCalls(run: Run): Finding[] {
   const { node = '' } = run.violation;
-  const bootMs = restartOf(run, node)?.atMs ?? 0;
-  const own = factsOf(run, 'sent').filter(
-    (call) => (call.node === node || call.received?.node === node) && call.atMs >= bootMs,
-  );
+  const own = factsOf(run, 'sent').filter((call) => call.node === node || call.received?.node === node);
   const last = groupBy(own.toReversed(), ({ method }) => method).slice(0, 2);
-  return [
-    {
-      evidence: last.map(([call]) =>
-        call.node === node || !call.received
-          ? { at: call, sentence: describeCall(call) }
-          : { at: call.received, sentence: describeMessage(call.received) },
-      ),
-    },
-  ];
+  return [{ evidence: last.map(([at]) => ({ at, sentence: describeCall(at) })) }];
 }
 
 /** Times the last job, from its posting until the coordinator reports success. */

@@ -1,5 +1,5 @@
 /* The tasks, attempts and files of a run's last job. The protocol is the student's, so we tell them by what they do. */
-import { outputPath, type Application, type Job, type Json } from '@lockstep/api';
+import { outputPath, type Application, type Job } from '@lockstep/api';
 import { fieldsOf, groupBy, observationsOf, requestBehind } from '@lockstep/test-harness/explain';
 import type { Fact, FailedRun, Received, Returned, Stamp, Used } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
@@ -25,7 +25,6 @@ export interface Task {
 export interface Call extends Stamp {
   readonly argument: string;
   readonly path?: string;
-  readonly attempt: Attempt | undefined;
   hasReturned: boolean;
 }
 
@@ -37,10 +36,10 @@ export interface Attempt {
   task?: Task | undefined;
 }
 
-/** A line of an input, with what map emits for it. A bad record has no pairs. */
+/** A line of an input, with the keys that map emits for it. A bad record has no list. */
 export interface Line extends InputLine {
   readonly task: Task;
-  readonly pairs: readonly (readonly [key: string, value: Json])[] | undefined;
+  readonly keys: readonly string[] | undefined;
   readonly calls: Call[];
 }
 
@@ -48,7 +47,8 @@ export interface Line extends InputLine {
 export interface File {
   readonly path: string;
   readonly node: string | undefined;
-  readonly appends: (Used & { readonly attempt: Attempt | undefined; readonly bytes: Uint8Array })[];
+  readonly appends: (Used & { readonly attempt: Attempt | undefined })[];
+  readonly bytes: number[];
   readonly reads: Used[];
 }
 
@@ -74,8 +74,7 @@ export class JobRecord {
     this.app = makeApp(app, { draw: () => 0, failures: 0 });
     this.maps = splitsOf(job, posted?.seen.records ?? {}).map(({ path, start, lines }, number) => {
       const task = { name: say('map task', { number }), path, start, attempts: [] };
-      for (const line of lines)
-        this.lines.push({ ...line, task, pairs: this.#pairsOf(path, line), calls: [] });
+      for (const line of lines) this.lines.push({ ...line, task, keys: this.#keysOf(path, line), calls: [] });
       return task;
     });
     this.reduces = Array.from({ length: job.reduceTasks }, (_, number) => {
@@ -86,8 +85,7 @@ export class JobRecord {
     const byText = new Map(groupBy(this.lines, keyOf).map((same) => [keyOf(same[0]), same]));
     for (const attempt of this.attempts) {
       const tasks = attempt.calls.flatMap((call) => {
-        if (call.path === undefined)
-          return this.reduces[unlessThrown(() => partitionOf(this.app, call.argument, job)) ?? -1];
+        if (call.path === undefined) return this.taskOf(call.argument);
         // We can't tell equal lines apart, so a call counts for all of them.
         const same = byText.get(`${call.path}\n${call.argument}`) ?? [];
         for (const line of same) line.calls.push(call);
@@ -99,14 +97,15 @@ export class JobRecord {
     }
   }
 
-  #pairsOf(path: string, { text }: InputLine): Line['pairs'] {
-    const pairs: [string, Json][] = [];
-    const context = {
-      path,
-      count: () => undefined,
-      emit: (...pair: [string, Json]) => void pairs.push(pair),
-    };
-    return unlessThrown(() => this.app.map(text, context) ?? true) && pairs;
+  /** Returns the reduce task that the contract gives a key. */
+  taskOf(key: string): Task | undefined {
+    return this.reduces[unlessThrown(() => partitionOf(this.app, key, this.job)) ?? -1];
+  }
+
+  #keysOf(path: string, { text }: InputLine): Line['keys'] {
+    const keys: string[] = [];
+    const context = { path, count: () => undefined, emit: (key: string) => void keys.push(key) };
+    return unlessThrown(() => this.app.map(text, context) ?? true) && keys;
   }
 
   #follow(fact: Fact<Seen | Peeked>): void {
@@ -123,9 +122,9 @@ export class JobRecord {
     const id = `${node} ${what.argument}`;
     const hasReturned = seen.kind === 'mapped' || seen.kind === 'reduced';
     if (hasReturned) return void Object.assign(this.#running.get(id) ?? {}, { hasReturned });
-    const call = { node, atMs, event, ...what, hasReturned, attempt: this.#attemptOf(fact) };
+    const call = { node, atMs, event, ...what, hasReturned };
     this.#running.set(id, call);
-    call.attempt?.calls.push(call);
+    this.#attemptOf(fact)?.calls.push(call);
   }
 
   #use(use: Used): void {
@@ -134,10 +133,11 @@ export class JobRecord {
     const attempt = this.#attemptOf(use);
     const node = store === 'local' ? use.node : undefined;
     const id = `${node} ${String(path)}`;
-    const file = this.#open.get(id) ?? { path: String(path), node, appends: [], reads: [] };
+    const file = this.#open.get(id) ?? { path: String(path), node, appends: [], bytes: [], reads: [] };
     if (method === 'read') file.reads.push(use);
-    if (bytes instanceof Uint8Array && file.appends.push({ ...use, attempt, bytes }) === 1) {
-      this.files.push(file);
+    if (bytes instanceof Uint8Array) {
+      if (file.appends.push({ ...use, attempt }) === 1) this.files.push(file);
+      for (const byte of bytes) file.bytes.push(byte);
       this.#open.set(id, file);
     }
     if ((method === 'remove' || method === 'rename') && use.error === undefined) this.#open.delete(id);
@@ -161,7 +161,7 @@ export class JobRecord {
 }
 
 /** Calls a function of the application, which may throw on purpose. */
-export function unlessThrown<T>(call: () => T): T | undefined {
+function unlessThrown<T>(call: () => T): T | undefined {
   try {
     return call();
   } catch {

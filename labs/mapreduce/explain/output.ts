@@ -1,56 +1,48 @@
 /* Goes back from a wrong output or counter through reduce, the intermediate files and map. */
-import { describeMessage, groupBy, noteAt, observationsOf, quote } from '@lockstep/test-harness/explain';
-import type { Finding } from '@lockstep/test-harness/explain';
+import { groupBy, observationsOf, quote, type Finding } from '@lockstep/test-harness/explain';
 import type { WrongCounter, WrongOutput } from '../src/seen.ts';
 import { hashOf } from '../src/sequential.ts';
-import { courseOf, nameOf, startOf } from './attempts.ts';
-import { damagedFile, holdersOf, lostPairs, rowsOf } from './files.ts';
-import { unlessThrown, type Attempt, type JobRecord } from './job.ts';
+import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
+import { damagedFile, holdersOf, isUnread, rowsOf } from './files.ts';
+import type { Attempt, File, JobRecord } from './job.ts';
 import { sharedLine, unmappedLine } from './records.ts';
 import { say } from './words.ts';
 
 /** Explains the first wrong line of an output. */
 export function wrongOutput(job: JobRecord, { path, line, fault }: WrongOutput): Finding | undefined {
-  const { run, app, files } = job;
-  const commit = observationsOf(run, 'file-changed').find(({ seen }) => seen.path === path);
+  const commit = observationsOf(job.run, 'file-changed').find(({ seen }) => seen.path === path);
   const { attempts = [] } = job.reduces.find((task) => task.path === path) ?? {};
-  const reducer = attempts.findLast(
-    ({ node, request }) => node === commit?.seen.by && request.atMs <= commit.atMs,
-  );
-  if (reducer === undefined) return undefined;
-  const key = keyOf(job, line);
-  const written = files.findLast(
-    ({ node, appends }) => !node && appends.some(({ attempt }) => attempt === reducer),
-  );
+  const reducer = attempts.findLast((one) => one.node === commit?.seen.by && one.request.atMs <= commit.atMs);
+  const written = job.files.findLast(({ appends }) => appends.some(({ attempt }) => attempt === reducer));
   // A very long run has dropped the calls of its files.
-  if (written === undefined) return undefined;
-  const holders = [...holdersOf(job, key).keys()];
-  const isAscii = new TextEncoder().encode(key).length === key.length;
-  const rule = app.partition ? 'own partition' : isAscii ? hashOf(key) < 0 && 'top bit' : 'bytes of the key';
-  if (fault === 'misplaced')
-    return { evidence: rowsOf(job, holders[0]), rule: rule ? say(`rule/${rule}`, {}) : undefined };
-  const rewritten = holders.find(({ appends: [first] }) => (first?.attempt?.task?.attempts.length ?? 0) > 1);
+  if (reducer === undefined || written === undefined) return undefined;
+  if (fault === 'misplaced') return damagedFile(job, [written]) ?? wrongPartition(job, reducer);
+  const [word = ''] = line.split(' ');
+  const holders = holdersOf(job, word);
+  const rewritten = holders.find((file) => attemptsAt(file) > 1);
   if (fault === 'mixed') return damagedFile(job, holders) ?? { evidence: rowsOf(job, rewritten, 6) };
-  const isReduced = reducer.calls.some(({ argument }) => argument === key);
-  const summary = isReduced
-    ? say('right values', { key: quote(key), attempt: nameOf(reducer), path })
-    : undefined;
-  const cause = damagedFile(job, [written]) ?? wrongOrder(job, reducer) ?? wrongValues(job, key, reducer);
-  return cause ?? { summary, evidence: rowsOf(job, written) };
+  const cause = damagedFile(job, [written]) ?? wrongOrder(job, reducer) ?? wrongValues(job, reducer, word);
+  const summary = say(job.app.combine ? 'wrong combination' : 'right values', { attempt: nameOf(reducer) });
+  const evidence = rowsOf(job, job.app.combine ? holders[0] : written);
+  return cause ?? damagedFile(job, holders) ?? { summary, evidence };
 }
 
-/** Returns the key for which a sequential run writes a line. */
-function keyOf({ app, lines }: JobRecord, line: string): string {
-  const pairs = lines.flatMap((one) => one.pairs ?? []);
-  const group = groupBy(pairs, ([key]) => key).find((same) => {
-    const [written, values] = [new Array<string>(), same.map(([, value]) => value)];
-    const write = (text: string): void => void written.push(...text.split('\n'));
-    const reduced = unlessThrown(() => app.reduce(same[0][0], values, { write, count: () => undefined }));
-    // An asynchronous `reduce` may reject on purpose too.
-    Promise.resolve(reduced).catch(() => undefined);
-    return written.includes(line);
-  });
-  return group?.[0][0] ?? line.split(' ')[0] ?? '';
+/** Counts the attempts at the task that wrote a file. */
+function attemptsAt({ appends: [first] }: File): number {
+  return first?.attempt?.task?.attempts.length ?? 0;
+}
+
+/** Names the rule of partitioning that sets all of a reduce attempt's foreign keys apart. */
+function wrongPartition(job: JobRecord, reducer: Attempt): Finding {
+  const keys = reducer.calls.map((call) => call.argument).filter((key) => job.taskOf(key) !== reducer.task);
+  const rules = [
+    job.app.partition !== undefined && 'own partition',
+    keys.every((key) => /\P{ASCII}/u.test(key)) && 'bytes of the key',
+    keys.length > 3 && keys.every((key) => hashOf(key) < 0) && 'top bit',
+  ] as const;
+  const rule = rules.find((one) => one !== false);
+  const summary = say('foreign key', { attempt: nameOf(reducer), key: quote(keys[0]) });
+  return keys.length === 0 ? {} : { summary, rule: rule && say(`rule/${rule}`, {}) };
 }
 
 /** Finds two calls of reduce in a row whose keys are equal or out of order. */
@@ -60,71 +52,48 @@ function wrongOrder(job: JobRecord, reducer: Attempt): Finding | undefined {
   const at = keys.findIndex((key, i) => i > 0 && compare(keys[i - 1] ?? '', key) >= 0);
   const [first, key] = [keys[at - 1], keys[at]];
   if (first === undefined || key === undefined) return undefined;
-  const holders = [...holdersOf(job, key).keys()];
   const values = { attempt: nameOf(reducer), key: quote(key), first: quote(first) };
   const summary = say(first === key ? 'reduced twice' : 'out of order', values);
   const rule = job.app.compare && say('rule/own order', {});
-  return damagedFile(job, holders) ?? { summary, evidence: rowsOf(job, holders[0]), rule };
+  return damagedFile(job, holdersOf(job, key)) ?? { summary, rule };
 }
 
-/** Follows a key's values from map to reduce. Returns `undefined` if reduce got as many as it should. */
-function wrongValues(job: JobRecord, key: string, reducer: Attempt): Finding | undefined {
-  const { run, app } = job;
-  const call = reducer.calls.find(({ argument }) => argument === key);
-  const given = observationsOf(run, 'reduce-input').find(
-    ({ node, atMs, seen }) => node === call?.node && atMs === call.atMs && seen.key === key,
-  );
-  const emitted = job.lines.flatMap(
-    (line) => line.pairs?.flatMap(([one]) => (one === key ? line : [])) ?? [],
-  );
-  const [lines, holders] = [[...new Set(emitted)], holdersOf(job, key)];
-  const values = {
-    attempt: nameOf(reducer),
-    key: quote(key),
-    count: given?.seen.count ?? 0,
-    expected: emitted.length,
-  };
-  const files = holders.size > 0 ? [...holders.keys()] : job.files.filter(({ node }) => node);
-  if (app.combine === undefined && values.count === values.expected) return damagedFile(job, files);
-  let cause = unmappedLine(job, lines, call?.atMs ?? run.endMs) ?? sharedLine(job, lines);
-  cause ??= damagedFile(job, files);
-  for (const task of new Set(lines.map((line) => line.task)))
-    cause ??= lostPairs(job, key, holders, task, reducer);
-  const row = given && app.combine === undefined && noteAt(given, say('values', values));
-  if (cause !== undefined) return { ...cause, evidence: [...(cause.evidence ?? []), row] };
-  const [file] = [...holders.keys()].sort((a, b) => b.reads.length - a.reads.length);
-  const repeats = lines.find(({ task }) => task.attempts.length > 1)?.task.attempts.slice(0, 2) ?? [];
-  const id = given === undefined ? 'never reduced' : app.combine ? 'wrong combination' : 'wrong values';
-  const evidence = [
-    ...repeats.flatMap((attempt) => courseOf(job, attempt)),
-    ...rowsOf(job, file),
-    startOf(reducer),
-  ];
-  return { summary: say(id, values), evidence: [...evidence, holders.size > 0 && say('all read', {})] };
+/** Finds a key for which reduce got too few or too many values, preferably `word`, and follows them from map. */
+function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | undefined {
+  const { run, app, lines } = job;
+  const { node, request, calls, task } = reducer;
+  const toMs = calls.at(-1)?.atMs ?? run.endMs;
+  const given = observationsOf(run, 'reduce-input').filter((at) => at.node === node && at.atMs <= toMs);
+  const counts = new Map(given.map(({ seen, atMs }) => [seen.key, atMs < request.atMs ? 0 : seen.count]));
+  const thrown = task?.attempts.flatMap((one) => one.calls).filter(({ hasReturned }) => !hasReturned) ?? [];
+  // A combiner changes the number of values, and a bad key is rightly left out.
+  const isWrong = (key: string, count: number): boolean =>
+    counts.get(key) ? !app.combine && counts.get(key) !== count : thrown.every((one) => one.argument !== key);
+  const emitted = lines.flatMap(({ keys }) => keys ?? []).filter((key) => job.taskOf(key) === task);
+  const wrong = groupBy(emitted, (key) => key).filter((same) => isWrong(same[0], same.length));
+  const { 0: key, length: expected = 0 } = wrong.find(([one]) => one === word) ?? wrong[0] ?? [];
+  const sources = lines.filter(({ keys }) => keys?.includes(key ?? word));
+  const cause = unmappedLine(job, sources, toMs) ?? sharedLine(job, sources);
+  if (cause !== undefined || key === undefined) return cause;
+  const holders = holdersOf(job, key);
+  const count = counts.get(key) ?? 0;
+  // The output of an attempt that was repeated may rightly stay unread.
+  const unread = holders.find((file) => count < expected && attemptsAt(file) === 1 && isUnread(file, key));
+  const repeats = sources.find((line) => line.task.attempts.length > 1)?.task.attempts.slice(-2) ?? [];
+  const rows = unread ? [] : repeats.flatMap((attempt) => courseOf(job, attempt, toMs));
+  const values = { attempt: nameOf(reducer), key: quote(key), count, expected, name: quote(unread?.path) };
+  const summary = say(unread ? 'never read' : count > 0 ? 'wrong values' : 'never reduced', values);
+  const evidence = [...rows, ...rowsOf(job, unread ?? holders[0]), startOf(reducer)];
+  return damagedFile(job, holders) ?? { summary, evidence };
 }
 
-/** Shows the line that was never counted or the task that ran twice, and the counter's last change. */
+/** Shows the line that was never counted or a task that ran twice, and the counter's last change. */
 export function wrongCounter(job: JobRecord, { name, count, expected }: WrongCounter): Finding {
   if (Math.abs(count - expected) >= 1 && [expected | 0, expected >>> 0].includes(count))
     return { summary: say('wrapped', { name, count, expected }) };
-  const empty = job.lines.filter(({ text }) => text === '');
-  const [{ task } = {}] = count < expected && empty.every(({ calls }) => calls.length === 0) ? empty : [];
-  if (task !== undefined) return { summary: say('empty lines skipped', { path: task.path }) };
-  const progress = observationsOf(job.run, 'progressed');
-  const valueAt = (i: number): number =>
-    new Map(Object.entries(progress[i]?.seen.progress.counters ?? {})).get(name) ?? 0;
-  const drop = count < expected ? progress.findLastIndex((_, j) => valueAt(j) < valueAt(j - 1)) : -1;
-  const i = drop >= 0 ? drop : progress.findLastIndex((_, j) => valueAt(j) !== valueAt(j - 1));
-  const change = progress[i];
-  const repeated = [...job.maps, ...job.reduces].find(({ attempts }) => attempts.length > 1);
-  const evidence = [
-    ...(repeated?.attempts.slice(-2).flatMap((attempt) => courseOf(job, attempt)) ?? [
-      say('no task twice', {}),
-    ]),
-    change?.during && { at: change.during, sentence: describeMessage(change.during) },
-    change && noteAt(change, say('counter changed', { before: valueAt(i - 1), after: valueAt(i) })),
-  ];
-  return (
-    (count < expected ? unmappedLine(job, job.lines, Infinity) : sharedLine(job, job.lines)) ?? { evidence }
-  );
+  const isLow = count < expected;
+  const { attempts = [] } = [...job.maps, ...job.reduces].find((task) => task.attempts.length > 1) ?? {};
+  const change = lastChange(job, name, isLow ? -1 : 1);
+  const evidence = [...attempts.slice(-2).flatMap((attempt) => courseOf(job, attempt)), ...change];
+  return (isLow ? unmappedLine(job, job.lines, Infinity) : sharedLine(job, job.lines)) ?? { evidence };
 }

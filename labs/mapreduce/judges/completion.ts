@@ -1,6 +1,6 @@
 import { outputPath } from '@lockstep/api';
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { JobPosted, Seen } from '../src/seen.ts';
+import type { Seen } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 
 /**
@@ -10,38 +10,27 @@ import { broken, say, type Property } from '../src/words.ts';
  * @param isWhole if false, only the coordinator's final state is checked, not its counts.
  */
 export function completion(isWhole: boolean): Judge<Seen> {
-  let job: JobPosted | undefined;
+  let outputs: readonly { readonly path: string; readonly text: string }[] = [];
   let isOver = false;
   const committed = new Set<string>();
-
-  function missing(): { readonly path: string; readonly isEmpty: boolean } | undefined {
-    if (job === undefined) return undefined;
-    for (let task = 0; task < job.reduceTasks; task++) {
-      const path = outputPath(job.output, task);
-      if (!committed.has(path)) return { path, isEmpty: job.expected[task] === '' };
-    }
-    return undefined;
-  }
 
   return {
     property: 'completion' satisfies Property,
     observe(seen, { node = '' }) {
       if (seen.kind === 'job-posted') {
-        job = seen;
+        outputs = seen.expected.map((text, task) => ({ path: outputPath(seen.output, task), text }));
         isOver = false;
         committed.clear();
       }
       if (seen.kind === 'file-changed' && seen.how === 'rename') committed.add(seen.path);
-      if (seen.kind === 'worker-finished' && !isOver) {
-        return broken('completion/early exit', { node });
-      }
+      if (seen.kind === 'worker-finished' && !isOver) return broken('completion/early exit', { node });
       if (seen.kind !== 'progressed') return undefined;
       const { state, reduce } = seen.progress;
       if (state !== 'running') isOver = true;
-      const output = state === 'succeeded' ? missing() : undefined;
-      if (output !== undefined) {
-        const why = output.isEmpty ? say('empty output', {}) : '';
-        return broken('completion/output missing', { path: output.path, why }, { node });
+      const missing = state === 'succeeded' ? outputs.find(({ path }) => !committed.has(path)) : undefined;
+      if (missing !== undefined) {
+        const why = missing.text === '' ? say('empty output', {}) : '';
+        return broken('completion/output missing', { path: missing.path, why }, { node });
       }
       if (!isWhole || reduce.done <= committed.size) return undefined;
       return broken('completion/too early', { done: reduce.done, count: committed.size }, { node });

@@ -50,19 +50,16 @@ function wrongWith(
     if (phase.backups > phase.attempts) return say('too many backups', { phase: name });
   }
   if (inputBytes.done > inputBytes.total) return say('too much input', {});
-  if (last !== undefined && last.state !== 'running' && state !== last.state) {
+  if (last !== undefined && last.state !== 'running' && state !== last.state)
     return say('changed its end', { before: last.state, state });
-  }
   if (state !== 'succeeded' || job === undefined) return undefined;
   if (reduce.total !== job.reduceTasks || reduce.done !== reduce.total) {
     const { done, total } = reduce;
     return say('reduce tasks missing', { done, total, expected: job.reduceTasks });
   }
   if (map.total === job.mapTasks) return undefined;
-  return say(map.total === 0 ? 'no map tasks' : 'map tasks missing', {
-    total: map.total,
-    expected: job.mapTasks,
-  });
+  const values = { total: map.total, expected: job.mapTasks };
+  return say(map.total === 0 ? 'no map tasks' : 'map tasks missing', values);
 }
 
 function wrongFurther(
@@ -70,13 +67,9 @@ function wrongFurther(
   last: JobProgress | undefined,
   isFirstBoot: boolean,
 ): Sentence | undefined {
-  if (map.done < map.total ? inputBytes.done === inputBytes.total : inputBytes.done < inputBytes.total)
-    return say('other input', {
-      done: map.done,
-      total: map.total,
-      bytes: inputBytes.done,
-      all: inputBytes.total,
-    });
+  const { done, total } = map;
+  if (done < total ? inputBytes.done === inputBytes.total : inputBytes.done < inputBytes.total)
+    return say('other input', { done, total, bytes: inputBytes.done, all: inputBytes.total });
   if (state === 'failed' && failure === '') return say('no reason', {});
   for (const [name, phase] of Object.entries({ map, reduce })) {
     if (phase.running > phase.total)
@@ -85,12 +78,9 @@ function wrongFurther(
       return say('done unbegun', { done: phase.done, phase: name });
   }
   if (last === undefined) return undefined;
-  const falls =
-    map.attempts < last.map.attempts ||
-    reduce.attempts < last.reduce.attempts ||
-    map.backups < last.map.backups ||
-    reduce.backups < last.reduce.backups;
-  if (falls) return say('forgotten attempts', {});
+  const hasFallen = (now: JobProgress['map'], earlier: JobProgress['map']): boolean =>
+    now.attempts < earlier.attempts || now.backups < earlier.backups;
+  if (hasFallen(map, last.map) || hasFallen(reduce, last.reduce)) return say('forgotten attempts', {});
   const before = last.reduce.done;
   return reduce.done < before ? say('undone', { done: reduce.done, before }) : undefined;
 }

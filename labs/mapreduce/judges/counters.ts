@@ -27,11 +27,8 @@ export function counters(isWhole: boolean, isEveryJob = false): Judge<Seen> {
       for (const name of new Set([...Object.keys(job.counters), ...Object.keys(actual)])) {
         const [expected, count] = [countIn(job.counters, name), countIn(actual, name)];
         if (isFinal ? count === expected : count <= expected) continue;
-        return broken(
-          'counters/other',
-          { count, name, expected },
-          { node, lead: { kind: 'counter', name, count, expected } },
-        );
+        const values = { count, name, expected };
+        return broken('counters/other', values, { node, lead: { kind: 'counter', ...values } });
       }
       return undefined;
     },

@@ -26,8 +26,9 @@ export function output(): Judge<Seen> {
       if (seen.kind === 'progressed' && seen.progress.state !== 'running') return incomplete;
       if (seen.kind !== 'file-changed' || seen.how !== 'rename' || job === undefined) return undefined;
       const { path, content = '', by } = seen;
-      const task = partOf(path, job);
-      if (task === undefined) return broken('output/foreign', { path }, { node: by });
+      const { output: folder } = job;
+      const task = job.expected.findIndex((_, i) => outputPath(folder, i) === path);
+      if (task < 0) return broken('output/foreign', { path }, { node: by });
       const mixed = job.isTagged ? checkTags(seen) : undefined;
       if (mixed !== undefined) return mixed;
       const comparable = job.isTagged ? withoutTags : (text: string): string => text;
@@ -43,11 +44,6 @@ export function output(): Judge<Seen> {
   };
 }
 
-function partOf(path: string, { output: folder, reduceTasks }: JobPosted): number | undefined {
-  for (let task = 0; task < reduceTasks; task++) if (outputPath(folder, task) === path) return task;
-  return undefined;
-}
-
 /** Reports the first line that belongs in another output. */
 function misplaced(
   { path, by }: FileChanged,
@@ -61,11 +57,8 @@ function misplaced(
   const line = linesOf(actual).find((one) => (homes.get(one) ?? path) !== path);
   if (line === undefined) return undefined;
   const lead = { kind: 'output', path, line, fault: 'misplaced' };
-  return broken(
-    'output/wrong file',
-    { path, line: quoted(line), home: homes.get(line) ?? '' },
-    { node: by, lead },
-  );
+  const values = { path, line: quoted(line), home: homes.get(line) ?? '' };
+  return broken('output/wrong file', values, { node: by, lead });
 }
 
 /** Reports an output whose only fault is that it lacks lines. */
@@ -88,11 +81,8 @@ function difference({ path, by }: FileChanged, actual: string, expected: string)
   while (same < given.length && given[same] === other[same]) same++;
   const show = (text: string): string => quoted(same > CONTEXT ? `…${text.slice(same - CONTEXT)}` : text);
   const lead = { kind: 'output', path, line: other || given };
-  return broken(
-    'output/wrong line',
-    { path, number: at + 1, given: show(given), wanted: show(other) },
-    { node: by, lead },
-  );
+  const values = { path, number: at + 1, given: show(given), wanted: show(other) };
+  return broken('output/wrong line', values, { node: by, lead });
 }
 
 function linesOf(text: string): string[] {
@@ -120,11 +110,8 @@ function checkTags({ path, content = '', by }: FileChanged): Violation | undefin
     const name = `${record} of ${file}`;
     const known = tags.get(name);
     if (known !== undefined && known !== tag) {
-      return broken(
-        'output/mixed',
-        { path, record, file },
-        { node: by, lead: { kind: 'output', path, line, fault: 'mixed' } },
-      );
+      const lead = { kind: 'output', path, line, fault: 'mixed' };
+      return broken('output/mixed', { path, record, file }, { node: by, lead });
     }
     tags.set(name, tag);
   }

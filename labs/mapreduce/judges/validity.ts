@@ -9,9 +9,8 @@ export function validity(): Judge<Seen> {
   return {
     property: 'whole records' satisfies Property,
     observe(seen, { node = '' }) {
-      if (seen.kind === 'job-posted') {
+      if (seen.kind === 'job-posted')
         records = new Map(Object.entries(seen.records).map(([path, lines]) => [path, new Set(lines)]));
-      }
       if (seen.kind !== 'mapping') return undefined;
       const lines = records.get(seen.path);
       if (lines === undefined) return broken('whole records/foreign', { path: seen.path }, { node });

@@ -110,6 +110,7 @@ export class Cluster extends BaseCluster<Driver> {
     this.watch.facts = new JobFacts(application, job, inputs, isBad);
     const { outputs, counters, mapTasks } = sequential;
     const { memoryBytes, pace, longCalls, blockBytes } = options;
+    this.watch.reduceInput.expect(sequential.valueCounts);
     this.devices.shared.limitBlocks(blockBytes?.shared ?? BLOCK_BYTES);
     this.devices.local.limitBlocks(blockBytes?.local ?? BLOCK_BYTES);
     this.devices.board.post(

@@ -1,5 +1,6 @@
 import type { JobProgress, NodeId } from '@lockstep/api';
 import type { Judge, Moment } from '@lockstep/test-harness/suite';
+import { ReduceInput } from '../judges/reduce-input.ts';
 import { COORDINATOR } from './boot.ts';
 import type { JobFacts } from './job-facts.ts';
 import type { Mapping, Seen } from './seen.ts';
@@ -41,6 +42,8 @@ interface Drops {
  */
 export class Watch implements Judge<Seen> {
   readonly property = 'bookkeeping';
+  /** @deprecated No test of this lab uses this judge, because a report finds wrong values in the record. */
+  readonly reduceInput = new ReduceInput();
   /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();
   readonly reduced = new Map<string, number>();

@@ -15,6 +15,7 @@ const PROPERTIES = {
   'job completion': { headline: "job doesn't finish", expected: 'the job succeeds in time' },
   'job failure': { headline: 'job failure not reported' },
   output: { headline: 'wrong output' },
+  'reduce input': { headline: 'wrong input to reduce' },
   'whole records': {
     headline: 'wrong input to map',
     expected: "map gets whole lines of the job's inputs",
@@ -106,6 +107,7 @@ const ENGLISH = {
     "read all of a map task's output from one attempt, so a rerun must not replace a file that is being read.",
   ],
   'output/lacks': '{path} lacks {count} of its {total} lines, including {line}',
+  'reduce input/other': '{node} called reduce for "{key}" with {count} values, but map emits {expected}',
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
   'whole records/no line': "{node} called map with {line}, which isn't a line of {path}",
   // Failures that the tests report.

@@ -25,6 +25,16 @@ describe('the import paths of earlier releases', () => {
     expect(String(causes.whyCountedTwice(new Watch()))).toBe('No record was mapped twice.');
   });
 
+  it("judge the number of values that reduce gets, through a watch's reduceInput", () => {
+    const { reduceInput } = new Watch();
+    const judged = (count: number) =>
+      reduceInput.observe({ kind: 'reduce-input', key: 'cat', count }, { node: 'n1' })?.message;
+    reduceInput.expect(new Map([['cat', 3]]));
+    expect([judged(3), reduceInput.hasLostValues]).toEqual([undefined, false]);
+    expect(judged(2)).toBe('n1 called reduce for "cat" with 2 values, but map emits 3');
+    expect(reduceInput.hasLostValues).toBe(true);
+  });
+
   it('explain missing values and counts', () => {
     expect(causes.whyValuesLost(mappedTwice(), 'a').join(' ')).toContain('only 1 of 2 map tasks');
     expect(String(causes.whyCountedLess(new Watch(), { a: ['x'], b: [''] }))).toContain('empty lines of b');

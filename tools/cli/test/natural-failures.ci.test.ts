@@ -14,8 +14,8 @@ test("replies that are still in flight on a slow link don't count as idle traffi
 
 test.each<[name: string, clue: RegExp, marked: number[]]>([
   ['dynamo-1', /n2 dropped v7 from its disk by overwriting "k0"/, []],
-  ['mapreduce-1', /"records" is 0.* 0 of 3 done/, []],
-  ['mapreduce-3', /sent nothing for 100 ms\. Check the gaps/, []],
+  ['mapreduce-1', /"records" is 0.*records went from 6 to 0.*counts 0 of 3 map tasks/, []],
+  ['mapreduce-3', /sent the coordinator nothing for a worker timeout \(100.0 ms\)/, []],
   ['paxos-1', /n1 sent it nothing else in that time/, []],
   ['paxos-5', /100 raft.accept calls.*acceptedUpTo: 0.*last request was {ballot: 6, first: 28/, []],
   ['paxos-7', /went to a timer on n2 \(paxos.ts:209\)/, []],

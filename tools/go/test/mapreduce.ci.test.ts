@@ -83,7 +83,7 @@ describe('the report about a MapReduce', () => {
     [
       'no timeout',
       'A/crash',
-      /during Map\(.*\), and no worker ever ran that task again[^]*Kind: "wait"/,
+      /during Map\(.*\), and nobody made that call again[^]*Kind: "wait"/,
       '"Coordinator.Assign"',
     ],
     ['drops a bucket', 'A/indexer', /pg-douglas_fir.txt, but that task wrote it to no file/, 'reducef(key'],

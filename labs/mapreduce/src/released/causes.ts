@@ -13,9 +13,8 @@ export { quoted };
 /** Lists the input files that a key's values come from. */
 export function describeSources({ facts }: Watch, key: string): Sentence[] {
   const all = [...(facts?.sourcesOf(key) ?? [])].map(([file, count]) => say('values from', { file, count }));
-  return all.length === 0
-    ? []
-    : [say('sources', { parts: all.length > 5 ? [...all.slice(0, 5), '…'] : all })];
+  const parts = all.length > 5 ? [...all.slice(0, 5), '…'] : all;
+  return parts.length === 0 ? [] : [say('sources', { parts })];
 }
 
 /** If the output of a map task isn't available, returns the reason. */
@@ -33,9 +32,8 @@ export function whyValuesLost(watch: Watch, key: string): Sentence[] {
 
 /** Says that the pairs that an output lacks may be in another one, if that hasn't been checked yet. */
 export function wherePairsWent({ committed, facts }: Watch, path: string): Sentence[] {
-  return new Set([...committed, path]).size < (facts?.job.reduceTasks ?? 1)
-    ? [say('other partition', {})]
-    : [];
+  const isOpen = new Set([...committed, path]).size < (facts?.job.reduceTasks ?? 1);
+  return isOpen ? [say('other partition', {})] : [];
 }
 
 /** Names the first map task that ran twice. */

@@ -62,12 +62,12 @@ export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
   'file/missing': '对 {name} 执行 {operation} 失败：文件或目录不存在',
   'file/failed': '对 {name} 执行 {operation} 失败：{error}',
   'gob/lower case': '字段 {field} 的首字母没有大写，所以 RPC 不会传输它。',
-  'gob/kept': 'gob 不发送零值字段，所以 {field} 保留了旧值。每次调用都请使用新的 reply。',
+  'gob/kept': 'gob 不发送零值字段，所以重复使用的 reply 中，{field} 保留了旧值。',
   'call failed': '对 {method} 的调用返回了错误 {error}。',
   deed: '{node} {what}',
   'call closed': '{node} 调用了 {method}，但对方进程已经结束。',
   'ended early': '作业还没有结束，{node} 就{what}。',
-  'never redone': '测试在 {name}({argument}) 期间停止了 {node}，此后再没有 worker 执行该任务。',
+  'never redone': '测试在 {name}({argument}) 期间停止了 {node}，此后再没有 worker 进行这次调用。',
   'data lost': '有个文件丢失了仍然需要的数据：{node} {what}。',
   'data lost in a crash': '{node} {what}，还没有重新写入数据就被终止了。',
   'wrong name': '{node} 用名字 {name} 调用了 Map，但协调者得到的名字形如 {example}。',
@@ -81,5 +81,5 @@ export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
   'value repeated':
     'Reduce 得到了 {key} 的 {count} 个值，而不是 {expected} 个，来自 {name} 的值出现了不止一次。',
   'result not written': 'Reduce 得到了 {key} 的正确值，但没有 worker 把结果写入文件。',
-  'result damaged': 'Reduce 得到了 {key} 的正确值，但它的结果没有在输出中恰好出现一次。',
+  'result damaged': 'Reduce 得到了 {key} 的正确值，但输出中这个键的结果不对。',
 };

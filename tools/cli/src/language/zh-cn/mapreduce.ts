@@ -60,6 +60,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     'reduce 任务读取的某个 map 任务的输出必须全部来自同一次执行，所以重做时不能替换正在被读取的文件。',
   ],
   'output/lacks': '{path} 应有 {total} 行，缺少 {count} 行，其中包括 {line}',
+  'reduce input/other': '{node} 对 "{key}" 调用 reduce 时传入了 {count} 个值，而 map 产生了 {expected} 个',
   'whole records/foreign': '对 {path} 调用了 map，但它不是作业的输入',
   'whole records/no line': '{node} 用 {line} 调用了 map，但它不是 {path} 中的一行',
   sentences: '{parts}',

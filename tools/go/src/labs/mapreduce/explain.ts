@@ -1,15 +1,6 @@
 /* Goes back from a wrong key through Reduce, the intermediate files and Map, or from a stuck job to its last task. */
-import {
-  contains,
-  describeCall,
-  factsOf,
-  groupBy,
-  historyOf,
-  leadOf,
-  observationsOf,
-  shapeOf,
-  stepOf,
-} from '@lockstep/test-harness/explain';
+import { contains, describeCall, factsOf, groupBy, historyOf, leadOf } from '@lockstep/test-harness/explain';
+import { observationsOf, outcomesOf, stepOf } from '@lockstep/test-harness/explain';
 import type { Evidence, FailedRun, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
 import { CLOSED } from './calls.ts';
 import { COORDINATOR } from './job.ts';
@@ -25,8 +16,9 @@ export function explainJob(whole: Run): Finding[] {
   const run = { ...whole, facts: whole.facts.filter(({ atMs }) => atMs >= startMs) };
   const { violation } = run;
   const deeds = observationsOf(run, 'deed');
-  const calls = deeds.filter(isTask);
-  const warnings = { evidence: observationsOf(run, 'warning').map(({ seen }) => seen.text) };
+  const calls = deeds.filter(({ seen }) => seen.step === 'Map' || seen.step === 'Reduce');
+  const kinds = groupBy(observationsOf(run, 'warning'), ({ seen }) => seen.text.id);
+  const warnings = { evidence: kinds.map(([{ seen }]) => seen.text) };
   const phase = leadOf(run, 'phase');
   const listed = (some: readonly Deed[]): Finding[] => [{ evidence: some.map(rowOf) }];
   if (phase !== undefined) return listed(calls.filter(({ seen }) => seen.step === phase['name']).slice(0, 4));
@@ -37,34 +29,25 @@ export function explainJob(whole: Run): Finding[] {
   }
   const lead = leadOf<WrongKey>(run, 'key');
   const cause = lead === undefined ? [] : (abandonedTask(run) ?? wrongMap(run) ?? wrongKey(run, lead));
-  const end =
-    violation.kind === 'liveness'
-      ? lastCalls(run)
-      : deeds.filter(({ seen }) => seen.step === 'done').map(rowOf);
+  const isStuck = violation.kind === 'liveness';
+  const last = deeds.findLast(({ seen }) => seen.step === (isStuck ? 'exit' : 'done'));
+  const end = [...lateReport(run), ...(isStuck ? lastCalls(run) : []), last && rowOf(last)];
   // If Reduce got the right values, then the RPCs carried what its task needed.
-  const notes = cause.some(({ summary }) => summary?.id === say('result damaged', { key: '' }).id)
-    ? []
-    : [warnings];
-  return [...earlyExit(run), ...cause, { evidence: [...lateReport(run), ...end] }, ...notes];
+  const isFed = cause.some(({ summary }) => summary?.id === say('result damaged', { key: '' }).id);
+  return [...earlyExit(run), ...cause, { evidence: end }, isFed ? {} : warnings];
 }
 
 /** Finds the first process that failed or exited before the job was over. */
 function earlyExit(run: Run): Finding[] {
   const exits = observationsOf(run, 'deed').filter(({ seen }) => seen.step === 'exit');
   const overMs = exits.find(({ node }) => node === COORDINATOR)?.atMs ?? Infinity;
-  const at =
-    exits.find(({ seen, atMs }) => atMs <= overMs && seen.isSuspect === true) ??
-    (isAbout(run.violation, 'completion') ? exits[0] : undefined);
+  const failure = exits.find(({ seen, atMs }) => atMs <= overMs && seen.isSuspect === true);
+  const at = failure ?? (isAbout(run.violation, 'completion') ? exits[0] : undefined);
   if (at === undefined) return [];
   const { node, seen } = at;
-  const wrong = { title: seen.isSuspect === true ? 'a process failed' : 'early exit', at };
-  return [
-    {
-      summary: say('ended early', { node, what: seen.text }),
-      evidence: [callBefore(run, at), rowOf(at)],
-      wrong,
-    },
-  ];
+  const wrong = { title: failure ? 'a process failed' : 'early exit', at };
+  const summary = say('ended early', { node, what: seen.text });
+  return [{ summary, evidence: [callBefore(run, at), rowOf(at)], wrong }];
 }
 
 /** Finds a fault that ended the last attempt at a task. */
@@ -77,22 +60,14 @@ function abandonedTask(run: Run): Finding[] | undefined {
     const task = deeds[fault.seen.task];
     // Before an RPC, and once it opens another file, a worker may be past the task.
     if (task === undefined || subject === 'open' || subject === 'call') continue;
-    const attempts = deeds.filter(
-      ({ seen }) => seen.step === task.seen.step && seen.subject === task.seen.subject,
-    );
+    const { step: name, subject: argument = '' } = task.seen;
+    const attempts = deeds.filter(({ seen }) => seen.step === name && seen.subject === argument);
     const own = deeds.filter(({ seen }) => seen.pid === pid);
     // A late worker's task was someone else's by then.
-    const wentOn = own.some(
-      ({ seen, atMs }) =>
-        (seen.step === 'resume' && attempts.length > 1) ||
-        (atMs > task.atMs && (seen.step === 'open' || seen.step === 'resume')),
-    );
-    if (wentOn || attempts.at(-1) !== task) continue;
-    const summary = say('never redone', {
-      node: fault.node,
-      name: task.seen.step,
-      argument: quoted(task.seen.subject ?? ''),
-    });
+    const isLate = attempts.length > 1 && own.some(({ seen }) => seen.step === 'resume');
+    const wentOn = own.some(({ seen, atMs }) => atMs > task.atMs && ['open', 'resume'].includes(seen.step));
+    if (isLate || wentOn || attempts.at(-1) !== task) continue;
+    const summary = say('never redone', { node: fault.node, name, argument: quoted(argument) });
     const wrong = { title: 'task never redone', at: fault, blame: false };
     return [{ summary, evidence: [callBefore(run, task), rowOf(task), rowOf(fault)], wrong }];
   }
@@ -124,43 +99,38 @@ function wrongKey(run: Run, { key, paths, group }: WrongKey): Finding[] {
   const word = new RegExp(`(?<![A-Za-z])${key}(?![A-Za-z])`);
   const writes = groupBy(observationsOf(run, 'written'), (write) => `${write.seen.file} ${write.seen.task}`)
     .filter((same) => word.test(same.map(({ seen }) => seen.data).join('')))
-    .map(([write]) => ({ task: deeds[write.seen.task]?.seen, path: finalName(deeds, write) }));
+    .map(([{ seen, atMs }]) => {
+      const rename = deeds.find((one) => one.atMs >= atMs && one.seen.path === seen.file && one.seen.to);
+      return { task: deeds[seen.task]?.seen, path: rename?.seen.to ?? seen.file };
+    });
   const reduces = deeds.filter(({ seen }) => seen.step === 'Reduce' && seen.subject === key);
-  const right = group
-    .map(({ value }) => value)
-    .sort()
-    .join();
-  const wrong = reduces.findLast(({ seen }) => seen.values?.toSorted().join() !== right);
+  const right = group.map(({ value }) => value).sort();
+  const wrong = reduces.findLast(({ seen }) => seen.values?.toSorted().join() !== right.join());
   const values = { key: quoted(key), expected: group.length, count: wrong?.seen.values?.length ?? 0 };
   if (reduces.length > 0 && wrong === undefined) {
     const path = paths.at(-1) ?? writes.findLast(({ task }) => task?.step === 'Reduce')?.path;
-    return [
-      ...fileHistory(run, path),
-      { summary: say(path === undefined ? 'result not written' : 'result damaged', values) },
-    ];
+    const summary = say(path === undefined ? 'result not written' : 'result damaged', values);
+    return [...fileHistory(run, path), { summary }];
   }
   // The indexer's values name their inputs.
   const timesOf = (value: string): number => wrong?.seen.values?.filter((one) => one === value).length ?? 1;
   const odd = group.find(({ value, input }) => value === input && timesOf(value) !== 1);
-  const sources = writes.filter(
-    ({ task }) => task?.step === 'Map' && (odd === undefined || task.subject === odd.input),
-  );
-  const path = likeliest(
-    deeds,
-    sources.map((source) => source.path),
-  );
+  const sources = writes.filter(({ task }) => task?.step === 'Map' && (!odd || task.subject === odd.input));
+  // A file that lost data, or that changed after it was read, is the likeliest to show the cause.
+  const rankOf = (path: string): number => {
+    const readMs = deeds.findLast(({ seen }) => seen.isRead === true && seen.path === path)?.atMs ?? 0;
+    const weigh = ({ seen, atMs }: Deed): number => (seen.isSuspect ? 100 : atMs > readMs ? 10 : 1);
+    return changesOf(deeds, path).reduce((sum, change) => sum + weigh(change), 0);
+  };
+  const [path] = [...new Set(sources.map((one) => one.path))].sort((a, b) => rankOf(b) - rankOf(a));
   if (!deeds.some(({ seen }) => seen.step === 'Reduce' || (seen.isRead === true && seen.path === path)))
     return [{ summary: say('no reduces', {}) }];
-  const fault =
-    odd === undefined ? 'other values' : timesOf(odd.value) === 0 ? 'value missing' : 'value repeated';
+  const fault = !odd ? 'other values' : timesOf(odd.value) === 0 ? 'value missing' : 'value repeated';
   const summary = say(wrong === undefined ? 'key not reduced' : fault, { ...values, name: odd?.input ?? '' });
   const isUnwritten = odd !== undefined && sources.length === 0 && writes.length > 0;
-  const evidence = [
-    isUnwritten && say('key not written', { key: values.key, name: odd.input }),
-    wrong && callBefore(run, wrong),
-    wrong && rowOf(wrong),
-  ];
-  return [...fileHistory(run, path, wrong), { summary, evidence }];
+  const unwritten = isUnwritten && say('key not written', { key: values.key, name: odd.input });
+  const rows = wrong === undefined ? [] : [callBefore(run, wrong), rowOf(wrong)];
+  return [...fileHistory(run, path, wrong), { summary, evidence: [unwritten, ...rows] }];
 }
 
 /** Lists a file's history. If a step discarded data for good, or until `reader` needed it, that step is the mistake. */
@@ -170,27 +140,19 @@ function fileHistory(run: Run, path: string | undefined, reader?: Deed): Finding
   const changes = changesOf(deeds, path).filter(({ atMs }) => atMs <= (reader?.atMs ?? Infinity));
   const history = historyOf(run, path, { most: 5 });
   const at = changes.findLast(({ seen }) => seen.isSuspect === true);
-  const crash = deeds.find(
-    ({ seen, atMs }) => seen.step === 'crash' && seen.pid === at?.seen.pid && atMs >= at.atMs,
-  );
+  const crashes = deeds.filter(({ seen }) => seen.step === 'crash');
+  const crash = at && crashes.find(({ seen, atMs }) => seen.pid === at.seen.pid && atMs >= at.atMs);
   const later = at === undefined ? [] : changes.slice(changes.indexOf(at) + 1);
-  const isRewritten = later.some(
-    ({ seen }) => (seen.step === 'write' || seen.step === 'rename') && seen.pid !== crash?.seen.pid,
-  );
-  const isCleanup =
-    at?.seen.step === 'remove' &&
-    crash?.seen.task !== at.seen.task &&
-    later.length === 0 &&
-    (reader ?? at).seen.pid === at.seen.pid;
-  const faults = deeds.filter(
-    (one) => isFault(one) && changes.some((change) => change.seen.task === one.seen.task),
-  );
-  if (at === undefined || isRewritten || isCleanup)
+  const rewrites = later.filter(({ seen }) => seen.step === 'write' || seen.step === 'rename');
+  const isRewritten = rewrites.some(({ seen }) => seen.pid !== crash?.seen.pid);
+  const isRemoval = at?.seen.step === 'remove' && crash?.seen.task !== at.seen.task && later.length === 0;
+  // A worker may remove the files that it has read itself.
+  if (at === undefined || isRewritten || (isRemoval && (reader ?? at).seen.pid === at.seen.pid)) {
+    const tasks = changes.map(({ seen }) => seen.task);
+    const faults = deeds.filter((one) => isFault(one) && tasks.includes(one.seen.task));
     return [...history, { evidence: faults.slice(-2).map(rowOf) }];
-  const summary = say(crash === undefined ? 'data lost' : 'data lost in a crash', {
-    node: at.node,
-    what: at.seen.text,
-  });
+  }
+  const summary = say(crash ? 'data lost in a crash' : 'data lost', { node: at.node, what: at.seen.text });
   const removal = crash ? undefined : removedInput(deeds, changes[changes.indexOf(at) - 1], at);
   const evidence = [crash, removal].map((deed) => deed && rowOf(deed));
   return [{ summary, evidence, wrong: { title: 'a file lost its data', at } }, ...history];
@@ -200,66 +162,30 @@ function fileHistory(run: Run, path: string | undefined, reader?: Deed): Finding
 function removedInput(deeds: readonly Deed[], write: Deed | undefined, loss: Deed): Deed | undefined {
   if (write === undefined) return undefined;
   const own = deeds.filter(({ seen, atMs }) => seen.pid === write.seen.pid && atMs < loss.atMs);
-  const read = new Set(
-    own.filter(({ seen, atMs }) => seen.isRead && atMs < write.atMs).map(({ seen }) => seen.path),
-  );
-  return own.find(({ seen, atMs }) => seen.step === 'remove' && atMs > write.atMs && read.has(seen.path));
+  const read = own.flatMap(({ seen, atMs }) => (seen.isRead && atMs < write.atMs ? seen.path : []));
+  const removals = own.filter(({ seen, atMs }) => seen.step === 'remove' && atMs > write.atMs);
+  return removals.find(({ seen }) => read.includes(seen.path));
 }
 
 function changesOf(deeds: readonly Deed[], path: string): Deed[] {
   return deeds.filter(({ seen }) => (seen.path === path || seen.to === path) && seen.isRead !== true);
 }
 
-function finalName(
-  deeds: readonly Deed[],
-  { seen: { file }, atMs }: Observed<Seen & { kind: 'written' }>,
-): string {
-  return (
-    deeds.find((one) => one.atMs >= atMs && one.seen.path === file && one.seen.to !== undefined)?.seen.to ??
-    file
-  );
-}
-
-/** Prefers a file that lost data, then one that changed after its last reading, and then one with a long history. */
-function likeliest(deeds: readonly Deed[], paths: readonly string[]): string | undefined {
-  const ranked = [...new Set(paths)].slice(0, 40).map((path) => {
-    const changes = changesOf(deeds, path);
-    const readMs = deeds.findLast(({ seen }) => seen.isRead === true && seen.path === path)?.atMs ?? 0;
-    const losses = changes.filter(({ seen }) => seen.isSuspect).length;
-    return { path, rank: 100 * losses + 10 * Number((changes.at(-1)?.atMs ?? 0) > readMs) + changes.length };
-  });
-  return ranked.sort((a, b) => b.rank - a.rank)[0]?.path;
-}
-
 /** Shows what the last worker that was late told the coordinator afterward. */
 function lateReport(run: Run): (Evidence | undefined)[] {
   const deeds = observationsOf(run, 'deed');
   const resumed = deeds.findLast(({ seen }) => seen.step === 'resume');
-  const own = deeds.filter(({ seen }) => seen.pid === resumed?.seen.pid);
-  const stop = own.findLast(({ seen }) => seen.step === 'stop');
-  const endMs = own.find(({ seen }) => seen.step === 'exit' || seen.step === 'crash')?.atMs ?? Infinity;
-  const call = factsOf(run, 'sent').find(
-    ({ node, atMs }) => node === resumed?.node && atMs >= resumed.atMs && atMs <= endMs,
-  );
+  const stop = deeds.findLast(({ seen }) => seen.step === 'stop' && seen.pid === resumed?.seen.pid);
+  const call = factsOf(run, 'sent').find(({ node, atMs }) => node === resumed?.node && atMs >= resumed.atMs);
   return stop && call ? [rowOf(stop), callRow(call)] : [];
 }
 
-/** Shows the workers' last calls, one of each kind, and how those workers ended. */
+/** Shows the replies that the workers kept getting in the second half of the job's time. */
 function lastCalls(run: Run): (Evidence | undefined)[] {
-  const last = groupBy(factsOf(run, 'sent').toReversed(), ({ node }) => node).map(([call]) => call);
-  // The simulator describes the calls that are still open.
-  const kinds = groupBy(
-    last.filter(({ reply }) => reply),
-    ({ method, reply }) => method + shapeOf(reply?.value),
-  );
-  return kinds.slice(0, 3).flatMap(([call]) => {
-    const end = observationsOf(run, 'deed').findLast(({ node }) => node === call.node);
-    return [callRow(call), end?.seen.step === 'exit' ? rowOf(end) : undefined];
-  });
-}
-
-function isTask({ seen }: Deed): boolean {
-  return seen.step === 'Map' || seen.step === 'Reduce';
+  const calls = factsOf(run, 'sent').filter(({ reply }) => reply && !contains(reply.value, CLOSED));
+  const halfwayMs = ((run.facts[0]?.atMs ?? 0) + run.endMs) / 2;
+  const late = calls.filter(({ atMs }) => atMs > halfwayMs);
+  return late.length > 0 ? outcomesOf(run, late) : calls.slice(-2).map(callRow);
 }
 
 function isFault({ seen }: Deed): boolean {
@@ -268,11 +194,8 @@ function isFault({ seen }: Deed): boolean {
 
 /** Shows a deed with its line and that line's callers. */
 function rowOf(at: Deed): Evidence {
-  return stepOf(
-    { facts: [] },
-    { ...at, during: undefined },
-    say('deed', { node: at.node, what: at.seen.text }),
-  );
+  const what = say('deed', { node: at.node, what: at.seen.text });
+  return stepOf({ facts: [] }, { ...at, during: undefined }, what);
 }
 
 /** Shows the RPC that led to a deed, such as the one that assigned a task. */
@@ -285,8 +208,6 @@ function callBefore(run: Run, { node, atMs }: Deed): Evidence | undefined {
 
 function callRow(at: Sent): Evidence {
   const { node, method, reply } = at;
-  return {
-    at,
-    sentence: contains(reply?.value, CLOSED) ? say('call closed', { node, method }) : describeCall(at),
-  };
+  const isClosed = contains(reply?.value, CLOSED);
+  return { at, sentence: isClosed ? say('call closed', { node, method }) : describeCall(at) };
 }

@@ -79,14 +79,12 @@ const ENGLISH = {
   'file/missing': 'fails to {operation} {name}: no such file or directory',
   'file/failed': 'fails to {operation} {name}: {error}',
   'gob/lower case': "RPCs don't carry the field {field}, because its name isn't capitalized.",
-  'gob/kept':
-    "{field} kept its old value, because gob doesn't send a field that is zero. Use a new reply for each call.",
+  'gob/kept': "{field} kept its old value in a reused reply, because gob doesn't send zero values.",
   'call failed': 'A call of {method} returned the error {error}.',
   deed: '{node} {what}',
   'call closed': '{node} called {method}, but the other process had ended.',
   'ended early': 'Before the job is over, {node} {what}.',
-  'never redone':
-    'The test stopped {node} during {name}({argument}), and no worker ever ran that task again.',
+  'never redone': 'The test stopped {node} during {name}({argument}), and nobody made that call again.',
   'data lost': 'A file loses data that is still needed: {node} {what}.',
   'data lost in a crash': '{node} {what}, and is killed before it has written the data again.',
   'wrong name': '{node} called Map with the name {name}, but the coordinator got names such as {example}.',
@@ -95,14 +93,11 @@ const ENGLISH = {
   'no reduces': 'Map was called for every input, but no worker ever called Reduce.',
   'key not reduced': 'Map returned the key {key}, but no worker ever called Reduce for it.',
   'key not written': 'Map returned {key} for {name}, but that task wrote it to no file.',
-  'other values':
-    "Reduce got {count} values for {key}, which aren't the {expected} values that Map returned.",
+  'other values': "Reduce got {count} values for {key}, which aren't the {expected} that Map returned.",
   'value missing': 'Reduce got {count} values for {key} instead of {expected}, without the one from {name}.',
-  'value repeated':
-    'Reduce got {count} values for {key} instead of {expected}, and the one from {name} more than once.',
+  'value repeated': 'Reduce got {count} values for {key} instead of {expected}, with duplicates from {name}.',
   'result not written': 'Reduce got the right values for {key}, but no worker wrote the result to a file.',
-  'result damaged':
-    "Reduce got the right values for {key}, but the output doesn't have its result exactly once.",
+  'result damaged': 'Reduce got the right values for {key}, but the output is wrong for that key.',
 } as const;
 
 /** The sentences about a MapReduce job in Go. */

@@ -1,0 +1,71 @@
+import type { Fact } from '@lockstep/test-harness/explain';
+import { describe, expect, it } from 'vitest';
+import { explainJob } from '../src/labs/mapreduce/explain.ts';
+import type { Deed, Details, Seen } from '../src/labs/mapreduce/steps.ts';
+import { say } from '../src/labs/mapreduce/words.ts';
+
+type Step = Partial<Omit<Deed, 'kind'>> & Details & { readonly step: Deed['kind']; readonly pid?: number };
+
+/** The deeds of one worker, which may be several processes. `written` is what it writes to a file. */
+type Story = readonly (Step | { readonly written: string; readonly file: string })[];
+
+const map = (input: string, contents = 'k'): Step => ({ step: 'Map', subject: input, values: [contents] });
+const reduce = (...values: string[]): Step => ({ step: 'Reduce', subject: 'k', values });
+const write = (path: string): Story => [
+  { step: 'write', path },
+  { written: 'k', file: path },
+];
+const truncate: Step = { step: 'truncate', path: 'mr-a', isSuspect: true };
+const MAPS: Story = [map('a'), ...write('mr-a'), map('b'), ...write('mr-b')];
+
+/** Returns the summaries and rows for a job whose inputs a and b both have the key k, and whose output lacks it. */
+function reportOn(story: Story): string {
+  const all: Seen[] = [{ kind: 'job', inputs: { a: 'k', b: 'k' } }];
+  let task = -1;
+  for (const one of story) {
+    if ('written' in one) all.push({ kind: 'written', file: one.file, data: one.written, task });
+    if (!('step' in one)) continue;
+    if (one.step === 'Map' || one.step === 'Reduce') task = all.filter(({ kind }) => kind === 'deed').length;
+    const text = say('deed', { node: one.step, what: one.path ?? '' });
+    all.push({ kind: 'deed', pid: 1, task, text, ...one });
+  }
+  const facts = all.map((seen, i): Fact<Seen> => ({ kind: 'seen', node: 'w1', atMs: i, event: i, seen }));
+  const group = ['a', 'b'].map((input) => ({ input, value: input }));
+  const lead = { kind: 'key', key: 'k', paths: [], group };
+  const violation = { kind: 'safety', property: 'output', message: '', lead } as const;
+  const rest = { endMs: all.length, timers: [], disks: new Map(), servers: [], settings: {} };
+  return explainJob({ facts, violation, ...rest })
+    .flatMap(({ summary, evidence = [] }) => [summary, ...evidence])
+    .flatMap((row) => (row ? String('sentence' in row ? row.sentence : row) : []))
+    .join('\n');
+}
+
+describe('the report on a wrong key of a MapReduce in Go', () => {
+  it.each<[cause: string, story: Story, report: RegExp]>([
+    ['a failed process', [...MAPS, { step: 'exit', isSuspect: true }], /^Before the job is over, w1 exit/],
+    ['an abandoned task', [map('a'), { step: 'crash' }], /^The test stopped w1 during Map\("a"\)/],
+    ['a wrong name', [map('./a')], /called Map with the name "\.\/a"/],
+    ['wrong contents', [map('a', '')], /with something other than that file's 1 bytes/],
+    ['a missing input', [map('a')], /^No worker ever called Map for the input b/],
+    ['a missing phase', MAPS, /no worker ever called Reduce\./],
+    ['a missing key', [...MAPS, { step: 'Reduce', subject: 'j' }], /no worker ever called Reduce for it/],
+    ['a missing value', [...MAPS, reduce('a')], /write mr-b[^]*without the one from b/],
+    ['a repeated value', [...MAPS, reduce('a', 'b', 'b')], /with duplicates from b/],
+    ['a foreign value', [...MAPS, reduce('a', 'b', 'c')], /which aren't the 2 that Map returned/],
+    ['an unwritten pair', [map('a'), ...write('mr-a'), map('b'), reduce('a')], /wrote it to no file/],
+    ['an unwritten result', [...MAPS, reduce('a', 'b')], /no worker wrote the result/],
+    ['a damaged result', [...MAPS, reduce('a', 'b'), ...write('mr-out')], /mr-out[^]*wrong for that key/],
+    ['a truncation', [...MAPS, truncate, reduce('b')], /^A file loses data that is still needed/],
+    [
+      'a truncation before a crash',
+      [...MAPS, map('a'), truncate, { step: 'crash', subject: 'call' }, reduce('b')],
+      /^w1 truncate mr-a, and is killed/,
+    ],
+  ])('goes back to %s', (_, story, report) => {
+    expect(reportOn(story)).toMatch(report);
+  });
+
+  it("doesn't blame a truncation if the file was written again", () => {
+    expect(reportOn([...MAPS, truncate, ...write('mr-a'), reduce('b')])).not.toContain('loses data');
+  });
+});
