@@ -10,7 +10,7 @@ export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
   'lost/returned': '{node} received {value} in a reply from {from}, but neither stored nor returned it.',
   'lost/never sent': '{value} is on disk on {nodes, }, but no message brought it to {node}.',
   confirmed: 'A client was told that the write of {value} had succeeded.',
-  got: '{node} got {value} in a {method} message from {from}.',
+  got: "{node} got {value} in {from}'s {method} message.",
   booted: '{node} restarted.',
   'no calls since': '{nodes, } sent {node} no request after {at}.',
   // A version that should be gone.

@@ -1,6 +1,7 @@
 /* Goes back from a wrong packet or disk write to the guest that produced it. */
 import { leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
 import type { MachineRecord } from '../judges/record.ts';
+import { sectorsOf } from '../judges/shared-disk.ts';
 import { isAbout } from '../src/words.ts';
 import { hasRoundTrip, lastAcknowledgement, type Decision } from './channel.ts';
 import { copyOf, epochOf, lastCall, machinesOf, row, victoryOf, type Run } from './service.ts';
@@ -85,16 +86,16 @@ export function staleWrite(run: Run): Finding[] {
   const newest = new Map<number, { readonly id: number; readonly atMs: number; readonly node: string }>();
   for (const { atMs, seen } of observationsOf(run, 'disk-done')) {
     const { server: node, request, completion } = seen;
-    const { id, operation, sector } = request;
-    if (operation === 'read' || !completion.ok) continue;
-    const newer = newest.get(sector) ?? { id, atMs, node };
-    newest.set(sector, { id, atMs, node });
-    if (newer.id <= id) continue;
-    const evidence = [
-      lastCall(run, newer.node, 'storage.execute', newer.id, newer.atMs),
-      lastCall(run, node, 'storage.execute', id, atMs),
-    ];
-    return [{ summary: say('stale write', { node, id, sector, newer: newer.id }), evidence }];
+    const { id } = request;
+    for (const [sector] of completion.ok ? sectorsOf(request) : []) {
+      const newer = newest.get(sector) ?? { id, atMs, node };
+      newest.set(sector, { id, atMs, node });
+      if (newer.id <= id) continue;
+      const evidence = [newer, { id, atMs, node }].map((one) =>
+        lastCall(run, one.node, 'storage.execute', one.id, one.atMs),
+      );
+      return [{ summary: say('stale write', { node, id, sector, newer: newer.id }), evidence }];
+    }
   }
   return [];
 }

@@ -36,7 +36,8 @@ export class SharedDisk {
   }
 }
 
-function sectorsOf({ sector, sectors, data }: DiskRequest): [sector: number, data: string][] {
+/** Returns the sectors that a request writes, each with the digest of its data. */
+export function sectorsOf({ sector, sectors, data }: DiskRequest): [sector: number, data: string][] {
   if (data === undefined) return [];
   return Array.from({ length: sectors }, (_, i) => [
     sector + i,

@@ -28,12 +28,13 @@ const won = (server: string, atMs: number, epoch = 2): Facts =>
 const made = (node: string, atMs: number): Facts =>
   see(node, atMs, { kind: 'output-made', count: 50, number: 1, packet: PACKET });
 const word = (value: number): Input => ({ kind: 'entropy', word: value });
+/** Writes two sectors, so that it overlaps the next write. */
 const write = (id: number): DiskRequest => ({
   id,
   operation: 'write',
-  sector: 7,
-  sectors: 1,
-  data: new Uint8Array(512),
+  sector: 5 + id,
+  sectors: 2,
+  data: new Uint8Array(1024),
 });
 
 function use(node: string, atMs: number, name: string, args: unknown, error?: string): Facts {
