@@ -23,7 +23,7 @@ test("a stuck lock is explained and replayed, although the student's Raft doesn'
   expect((await run()).err).toMatch(/raft1\/raft\.go:\d+.*Choose it with --part/s);
   const { status, out } = await run('--test', 'kv/A/lock-in-doubt');
   expect(status).toBe(1);
-  expect(out.replace(/\s+/g, ' ')).toContain('a Put that took effect although it returned ErrMaybe');
+  expect(out.replace(/\s+/g, ' ')).toContain('A Put on the lock took effect although it returned ErrMaybe');
   writeFiles(cwd, await filesOf('src', /lock/));
   const replay = await lockstep(['replay', '.lockstep/failures/kv-A-lock-in-doubt-1.json'], { cwd });
   expect(replay.out).toContain('passes now');

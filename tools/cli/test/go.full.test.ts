@@ -1,3 +1,4 @@
+import { LineIndex, parseFailure } from '@lockstep/test-harness/trace';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -61,12 +62,15 @@ describe('a student who writes Go', { timeout: 300_000 }, () => {
     const cwd = makeFolder(repository({ 'isUpToDate &&': '(isUpToDate || r.me >= 0) &&' }));
     const lines = readFileSync(join(cwd, 'mit/src/raft1/raft.go'), 'utf8').split('\n');
     const call = lines.findIndex((line) => line.includes('.Call(')) + 1;
-    const { out } = await lockstep(['replay', 'raft/B/rejoin', '--impl', 'mit', '--seed', '2'], { cwd });
-    const rows = [...out.matchAll(/→s\d raft\.AppendEntries [^○●]*?raft1\/raft\.go:(\d+)/g)];
-    expect(
-      rows.map(([, line]) => Number(line)),
-      out,
-    ).toContain(call);
+    await lockstep(['test', 'raft', '--test', 'raft/B/rejoin', '--impl', 'mit', '--seed', '2'], { cwd });
+    const file = readFileSync(join(cwd, '.lockstep/failures/raft-B-rejoin-2.json'), 'utf8');
+    const failure = parseFailure(file);
+    const events = failure.trace?.events ?? [];
+    const index = new LineIndex(failure.lines, events);
+    const shown = events
+      .filter(({ kind, text }) => kind === 'deliver' && text.includes('AppendEntries {'))
+      .map(({ sequence }) => index.placeOf(index.lineOf(sequence) ?? 0).line);
+    expect(shown).toContain(call);
   });
 
   test('sees a compile error and then a pass while watching', async () => {

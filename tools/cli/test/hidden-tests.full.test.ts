@@ -45,7 +45,7 @@ labs:
     const { tests, exported } = await gradeWith(`cluster.claimants()[0].trim();`, patient);
     const message = expect.stringMatching(/^the test threw an error .* 'trim'\) \(a\.ts:8\)$/) as string;
     expect(tests[1]).toMatchObject({ status: 'fail', possible: 1, failure: { message } });
-    expect(exported).toContain('the test comes to its end');
+    expect(exported).toContain('the test threw');
     expect(exported).not.toContain('trim');
   });
 });
