@@ -15,7 +15,7 @@ export class RecordedJob {
   #nowMs = 0;
 
   constructor(app: AppName = 'word-count', options: Partial<Job> = {}, lines = ['aa bb', 'bb cc']) {
-    const job = { inputs: ['in/0'], output: 'out', reduceTasks: 1, splitBytes: 6, ...options };
+    const job = { id: 'job', inputs: ['in/0'], output: 'out', reduceTasks: 1, splitBytes: 6, ...options };
     const { reduceTasks, output } = job;
     const results = { expected: [], counters: {}, isTagged: false };
     const records = { 'in/0': lines };
