@@ -55,10 +55,12 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   // If the shard is waiting for an earlier configuration, the slowest groups matter, and not its own entries.
   const slowest = store.shardGroups.filter((group) => reached(group) < needed);
   const shown = behind === undefined ? groups : slowest.sort((a, b) => reached(a) - reached(b)).slice(0, 2);
+  const progressOf = (group: Group): Evidence | undefined => {
+    const { entry } = store.latestOf(group) ?? {};
+    return entry && noteAt(entry, say('last configuration', { id: group.id, number: reached(group) }));
+  };
   const logs = shown.flatMap((group) => [
-    ...(behind
-      ? [describeProgress(store, group)]
-      : describeShardLog(store, group, { key, untilMs }).slice(-2)),
+    ...(behind ? [progressOf(group)] : describeShardLog(store, group, { key, untilMs }).slice(-2)),
     ...describeLeader(store, group),
   ]);
   const summary =
@@ -77,12 +79,6 @@ function explainOutdated(store: ShardRun, { called: { node } }: Operation, key: 
     return undefined;
   const summary = say('old configuration', { node, shard, number: known.number, latest: latest.number });
   return { summary, evidence: asked.slice(-1).map((at) => ({ at, sentence: describeCall(at) })) };
-}
-
-function describeProgress(store: ShardRun, group: Group): Evidence | undefined {
-  const last = store.latestOf(group);
-  const values = { id: group.id, number: last?.configuration.number ?? 0 };
-  return last && noteAt(last.entry, say('last configuration', values));
 }
 
 /** Shows a change of leader, and where the leader's state came from if that wasn't the log. */

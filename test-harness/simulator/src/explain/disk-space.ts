@@ -34,14 +34,11 @@ export function diskSpace(run: FailedRun<unknown>): Finding[] {
   );
   // The measurement took an instant, so the timeline doesn't need the latest calls.
   const now = { atMs: run.endMs };
-  const largestKind = FOLLOW.say('fullest', { node, part });
-  // One large key is a lead, but many similar keys are what any store has.
-  const isOneKey = part !== '' && part.id === 'explain/in a key';
   const evidence = [
-    !isOneKey && largestKind,
+    FOLLOW.say('fullest', { node, part }),
     write && stepOf(run, write, describeBatch(write)),
     parts.length > 0 && FOLLOW.say('also stored', { parts: parts.slice(0, 2) }),
     disks.length > 1 && FOLLOW.say('by node', { nodes: nodes.slice(0, 6) }),
   ];
-  return [{ summary: isOneKey ? largestKind : undefined, evidence, events: [now, now] }];
+  return [{ evidence, events: [now, now] }];
 }

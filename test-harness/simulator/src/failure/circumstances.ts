@@ -1,8 +1,8 @@
 import type { RunResult } from '../suite/run.ts';
+import type { Told } from '../suite/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { upToStory } from '../trace/news.ts';
-import type { Told } from './told.ts';
 
 /** Returns the sizes that the test picked, from its last note of `noteScales`. */
 export function circumstancesOf({ trace = [], phrases = [] }: Pick<RunResult, 'trace' | 'phrases'>): Told[] {

@@ -24,12 +24,10 @@ export {
   type WaitRow,
 } from '../released/failure-sentences.ts';
 export { expectationOf, headline, propertyOf } from '../suite/properties.ts';
-export { describeFailure, firstMistake, MAX_SUMMARY_WORDS } from './report.ts';
+export { describeFailure, firstMistake, MAX_SUMMARY_WORDS, toldBy } from './report.ts';
 export type { FailureReport, Reported, ReportRow } from './report.ts';
 export { allWithShortNames, withShortNames } from './short-names.ts';
-export { toldBy } from './told.ts';
-export type { Told } from './told.ts';
-export { labelOf } from '../suite/verdict.ts';
+export { labelOf, type Told } from '../suite/verdict.ts';
 export { SHARED_DEVICE_SITES } from '../world/chooser.ts';
 export { filmSchema } from './film-schema.ts';
 export { textsOfFilm } from '../picture/film.ts';

@@ -132,6 +132,11 @@ export function describeFailure(
   };
 }
 
+/** Converts a sentence for a file or a page. */
+export function toldBy(sentence: Sentence): Told {
+  return { message: String(sentence), phrase: { id: sentence.id, values: sentence.values } };
+}
+
 function rowOf({ message, phrase }: Told, show: (text: string | Sentence) => string): ReportRow {
   const { atMs, at, what, line: id } = phrase?.values ?? {};
   const line = typeof id === 'number' && id > 0 ? id : undefined;

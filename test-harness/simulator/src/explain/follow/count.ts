@@ -141,6 +141,7 @@ function describeTypical(run: FailedRun<unknown>, calls: readonly Sent[], isBySi
   if (call === undefined) return [];
   const { bytes, value } = call.reply !== undefined && call.reply.bytes > call.bytes ? call.reply : call;
   const size = isBySize ? say('typical size', { bytes, part: largestPart(value) }) : '';
-  const example = say('example', { from: call.node, to: call.to, request: requestOf(call), size });
-  return [stepOf(run, call, example)];
+  return [
+    stepOf(run, call, say('example', { from: call.node, to: call.to, request: requestOf(call), size })),
+  ];
 }

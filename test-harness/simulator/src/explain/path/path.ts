@@ -4,7 +4,7 @@ import type { TraceEvent, WhyStep } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import type { StateChange } from '../../trace/states.ts';
 import type { Work } from '../../trace/works.ts';
-import { causes, roles, values } from './rules/causes.ts';
+import { causes, overlaps, roles, values } from './rules/causes.ts';
 import { crashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
 import { lastRound, network } from './rules/silence.ts';
@@ -24,6 +24,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [9, invariant],
     [9, acknowledgements],
     [8, causes],
+    [4, overlaps],
     [6, values],
   ],
   // Who was leader, and who may have forgotten something.
@@ -45,10 +46,7 @@ export const MAX_STEPS = 15;
 /** A path with fewer steps has room for minor ones. */
 const FEW_STEPS = 6;
 
-/**
- * The maximum number of similar steps in a path. A second such step may show that something happened twice by
- * mistake, but a third adds nothing.
- */
+/** A second step of one kind may show that something happened twice by mistake, but a third adds nothing. */
 const MAX_ALIKE = 2;
 
 /**

@@ -1,4 +1,5 @@
-import { idOf, isJudgedCall, newsOf, type Clue, type Found, type Story } from '../story.ts';
+import { groupBy } from '../../../trace/group-by.ts';
+import { idOf, isJudgedCall, newsOf, triggerOf, type Clue, type Found, type Story } from '../story.ts';
 import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** The maximum length of a chain of causes. */
@@ -13,6 +14,17 @@ export function* causes(story: Story, found: Found): Iterable<Clue> {
     const relevant = chain.filter((work) => messageOf(work) !== undefined || newsOf(story, work).length > 0);
     for (const [distance, work] of relevant.entries())
       yield { work, worth: (isMinor(story, work, work === first) ? 0.1 : 1) / (1 + distance / 4) };
+  }
+}
+
+/** Finds messages that arrived during a write. The node may have acted on them before the write finished. */
+export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
+  for (const write of [...found.keys()].filter(({ opener }) => opener.kind === 'disk-done')) {
+    const begun = works.causeOf(write)?.opener.sequence ?? Infinity;
+    const during = works
+      .ofNode(write.node)
+      .filter(({ opener }) => opener.sequence > begun && opener.sequence < write.opener.sequence);
+    for (const [work] of groupBy(during.filter(messageOf), triggerOf).slice(0, 2)) yield { work };
   }
 }
 
@@ -34,10 +46,14 @@ export function roles({ works, scopes, isCopy }: Story, found: Found): Clue[] {
     changes.some(
       ([, , , name, value, news]) => name.endsWith('/role') && value !== null && news !== undefined,
     );
+  // Under a service, an election before the first step is routine.
+  const isNews = (work: Work): boolean =>
+    !isCopy(work) || acts.some(({ opener }) => opener.atUs < work.opener.atUs);
   // Without a log, the server that took over matters even if it has done nothing since.
-  return (scopes.length > 0 ? [...actors] : works.nodes).map((node) => ({
-    work: works.lastOf(node, hasRole),
-  }));
+  const last = (scopes.length > 0 ? [...actors] : works.nodes).flatMap(
+    (node) => works.lastOf(node, hasRole) ?? [],
+  );
+  return last.filter(isNews).map((work) => ({ work }));
 }
 
 function chainTo(story: Story, found: Found, moment: Work): Work[] {

@@ -53,9 +53,8 @@ export function explainLock(run: FailedRun<KvSeen>): Finding[] {
 export function explainResult(run: FailedRun<KvSeen>): Finding[] {
   const store = new StoreRun(run, [run.servers]);
   const writes = store.operations.filter(({ input }) => input.op !== 'get');
-  const write = writes.find(
-    ({ returned }) => (returned?.atMs ?? Infinity) > (writes.at(-1)?.called.atMs ?? 0),
-  );
+  const lastMs = writes.at(-1)?.called.atMs ?? 0;
+  const write = writes.find(({ returned }) => (returned?.atMs ?? Infinity) > lastMs);
   const calls = store.calls.filter(({ atMs }) => atMs >= (write?.called.atMs ?? 0)).slice(-LISTED);
   return [{ evidence: calls.map((at) => ({ at, sentence: describeCall(at) })) }];
 }
