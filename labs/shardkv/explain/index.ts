@@ -28,7 +28,7 @@ export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   else if (anomaly !== undefined) {
     const { key, operation, missed } = anomaly;
     const [transaction, other] = missed?.input.op === 'transact' ? [missed, operation] : [operation, missed];
-    if (transaction.input.op === 'transact' && other !== undefined && valueOf(transaction, key) !== '')
+    if (transaction.input.op === 'transact' && other && (transaction === missed || valueOf(transaction, key)))
       yield* explainTransaction(store, transaction, key, other);
     else yield* explainHandover(store, anomaly);
     yield* explainAnomaly(store, anomaly);

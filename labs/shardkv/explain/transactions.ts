@@ -31,7 +31,7 @@ export function explainTransaction(
   const calls = store.calls.filter(
     ({ node, to, atMs }) => atMs >= fromMs && atMs <= untilMs && store.groupWith(node) && store.groupWith(to),
   );
-  const first = [...calls, ...store.callsOf(transaction)].find((call) =>
+  const first = [...store.toLeaders(calls), ...store.callsOf(transaction)].find((call) =>
     [key, value].every((text) => hasString(call.value, text)),
   );
   // Later messages name the transaction only by an id, which its first message must have too.
@@ -56,10 +56,8 @@ export function explainTransaction(
     return sentences.map((sentence) => noteAt(snapshot, sentence));
   });
   const facts = calls.filter(({ node, to }) => group.servers.includes(to) || group.servers.includes(node));
-  return [
-    { evidence: [...describeShardLog(store, group, { key, untilMs, only }), ...restores] },
-    ...lastHandover({ facts }, hasId),
-  ];
+  const evidence = [...describeShardLog(store, group, { key, untilMs, only }), ...restores];
+  return [{ evidence, events: first?.received ? [first.received] : [] }, ...lastHandover({ facts }, hasId)];
 }
 
 /** Names the last operation that finished on a key, if it was a transaction. */
