@@ -18,7 +18,8 @@ export const formerOwner = defineTest<Cluster>({
   network: reliable,
   settings: { groups: 1 },
   async run(cluster) {
-    const [client, clerk] = [cluster.client(0), new Kept()];
+    const client = cluster.client(0);
+    const clerk = new Kept();
     const append: Task = async (machine) => {
       await clerk.of(machine).append(keyOf(0), cluster.token());
     };

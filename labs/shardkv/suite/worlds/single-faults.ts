@@ -64,8 +64,10 @@ async function aim(
 async function handovers(cluster: Cluster): Promise<void> {
   await cluster.join(1, 2);
   const shard = cluster.draw.pick(await shardsOf(cluster, 1));
-  const [large, key] = [keyOf(shard), keyOf(shard, 1)];
-  const [client, clerk] = [cluster.client(0), new Kept()];
+  const large = keyOf(shard);
+  const key = keyOf(shard, 1);
+  const client = cluster.client(0);
+  const clerk = new Kept();
   const append = (): Promise<Begun> =>
     cluster.begin(
       client,
@@ -131,7 +133,8 @@ async function transactions(cluster: Cluster): Promise<void> {
   await cluster.join(1, 2);
   const owned = [await shardsOf(cluster, 1), await shardsOf(cluster, 2)];
   const keys = owned.map((shards) => keyOf(cluster.draw.pick(shards)));
-  const [client, clerk] = [cluster.client(0), new Kept()];
+  const client = cluster.client(0);
+  const clerk = new Kept();
   let versions = keys.map(() => 0);
   const look = (): Promise<void> =>
     cluster.run(
