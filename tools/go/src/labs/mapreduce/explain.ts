@@ -17,8 +17,7 @@ export function explainJob(whole: Run): Finding[] {
   const { violation } = run;
   const deeds = observationsOf(run, 'deed');
   const calls = deeds.filter(({ seen }) => seen.step === 'Map' || seen.step === 'Reduce');
-  const kinds = groupBy(observationsOf(run, 'warning'), ({ seen }) => seen.text.id);
-  const warnings = { evidence: kinds.map(([{ seen }]) => seen.text) };
+  const warnings = { evidence: observationsOf(run, 'warning').map(({ seen }) => seen.text) };
   const phase = leadOf(run, 'phase');
   const listed = (some: readonly Deed[]): Finding[] => [{ evidence: some.map(rowOf) }];
   if (phase !== undefined) return listed(calls.filter(({ seen }) => seen.step === phase['name']).slice(0, 4));
