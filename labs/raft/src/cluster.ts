@@ -391,7 +391,7 @@ export class Cluster extends ServerCluster<Driver> {
   }
 
   /** Fails the run, because the event that the test has been waiting for since `from` didn't happen. */
-  notLive(property: Property, awaited: string | Sentence, from: number, needed?: readonly NodeId[]): never {
+  notLive(property: string, awaited: string | Sentence, from: number, needed?: readonly NodeId[]): never {
     return this.world.fail(this.liveness(property, awaited, from, needed));
   }
 
@@ -402,7 +402,7 @@ export class Cluster extends ServerCluster<Driver> {
    * @param needed the servers that the test was waiting for, if it needed all of them to apply a command.
    */
   liveness(
-    property: Property,
+    property: string,
     awaited: string | Sentence,
     from: number,
     needed?: readonly NodeId[],
@@ -412,7 +412,9 @@ export class Cluster extends ServerCluster<Driver> {
       awaited: textOf(awaited),
       servers: this.reports(),
     };
-    const facts = { kind: 'liveness', property, lead: { kind: 'stall', sinceMs: from } } as const;
+    const lead = { kind: 'stall', sinceMs: from };
+    // A teacher's test may name a property of its own.
+    const facts = { kind: 'liveness', property: property as Property, lead } as const;
     const wait = { sinceMs: from, needed };
     const lag = property === 'agreement' ? explainLag(this.#progress(), wait) : undefined;
     if (lag === undefined) return broken('waited', values, facts);
