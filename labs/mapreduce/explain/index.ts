@@ -17,7 +17,8 @@ function explainJob(run: Run): Finding[] {
   const posting = observationsOf(run, 'posting').at(-1);
   if (posting === undefined) return [];
   const job = new JobRecord(run, posting.seen);
-  const [output, counter] = [leadOf<WrongOutput>(run, 'output'), leadOf<WrongCounter>(run, 'counter')];
+  const output = leadOf<WrongOutput>(run, 'output');
+  const counter = leadOf<WrongCounter>(run, 'counter');
   if (output !== undefined) return [wrongOutput(job, output) ?? {}];
   if (counter !== undefined) return [wrongCounter(job, counter)];
   if (isAbout(violation, 'whole records')) return cutLine(job);

@@ -13,7 +13,8 @@ export type Run = FailedRun<Seen>;
 
 /** Returns the machines of all boots, as they were at the first violation. */
 export function machinesOf({ facts, servers, settings }: Run): MachineRecord[] {
-  const [boots, up] = [new Map<NodeId, number>(), new Set<NodeId>()];
+  const boots = new Map<NodeId, number>();
+  const up = new Set<NodeId>();
   const witness = new Witness({ servers, settings, isUp: (node) => up.has(node) });
   for (const fact of facts) {
     const { node, atMs, event: sequence } = fact;
