@@ -129,7 +129,8 @@ function evidenceOf({ evidence = [], sentence, wrong }: Finding): Evidence[] {
 }
 
 function isSame(one: Evidence, other: Evidence): boolean {
-  return one.at?.atMs === other.at?.atMs && String(one.sentence) === String(other.sentence);
+  const isSameLine = one.line !== undefined && one.line.id > 0 && one.line.id === other.line?.id;
+  return one.at?.atMs === other.at?.atMs && (isSameLine || String(one.sentence) === String(other.sentence));
 }
 
 /** Turns evidence into a sentence whose values have its time and its line. */
@@ -161,12 +162,14 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
   const stalled: FailedRun =
     lead === undefined ? run : { ...run, violation: { ...run.violation, kind: 'liveness', lead } };
   const thrown = ask(firstException);
+  // If the test waited for a size to shrink, the calls in that time are just healthy traffic.
+  const general = run.violation.kind === 'budget' ? [lostValue] : [stalledCalls, lostValue];
   const isExplained = hasAdvisory || own.some(({ wrong }) => wrong !== undefined);
   return [
     ...thrown,
     ...[() => splitCount(run, layers), diskSpace].flatMap(ask),
     // A lab knows better which calls and which copies matter.
-    ...(own.length > 0 ? own : [stalledCalls, lostValue].flatMap(ask)),
+    ...(own.length > 0 ? own : general.flatMap(ask)),
     ...ask(stateOfTheWorld),
     // After an exception, the nodes wait for work that it cut short.
     ...(thrown.length > 0 ? [] : ask(() => longestWaits(stalled, layers, isExplained))),

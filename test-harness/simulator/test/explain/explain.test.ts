@@ -194,6 +194,15 @@ describe('a timeout', () => {
     );
   });
 
+  it('leaves out those calls if the test waited for a size to shrink', async () => {
+    const said = await explain(async (world) => {
+      await on(world, 'n1', poll(100));
+      const violation = { kind: 'budget', property: 'size', message: 'too large' } as const;
+      await world.until(() => false, { withinMs: 4000, violation: () => violation });
+    });
+    expect(said).toEqual(['too large.']);
+  });
+
   it.each([
     [100, true],
     [500, false],
