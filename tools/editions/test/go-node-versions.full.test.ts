@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { COMPARED_MAJORS, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
-import { emptyFolder, hashesIn, run, TIMEOUT_MS } from './installed.ts';
+import { emptyFolder, hashesIn, run } from './installed.ts';
 import { hasMicromamba, otherNode } from './other-node.ts';
 
 const hasGo = spawnSync('go', ['version']).status === 0;
@@ -27,7 +27,7 @@ async function hashesOf(node: string, tests: readonly string[]): Promise<Record<
   return hashesIn(join(folder, 'results.json'));
 }
 
-describe('a Raft in Go', { timeout: TIMEOUT_MS }, () => {
+describe('a Raft in Go', () => {
   it('has the same trace hashes on every version of Node, whatever ran before in the process', async (context) => {
     context.skip(!hasGo || !hasMicromamba, 'This needs Go and micromamba');
     const hashes = await hashesOf(process.execPath, TESTS);
