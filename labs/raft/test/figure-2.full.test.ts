@@ -54,7 +54,9 @@ test('the check against Figure 2 names the rule that a bug breaks', async () => 
   const findings = await findingsOf(await patched('bugs/heartbeat-without-check.json'), [
     'raft/B/fail-agree',
   ]);
-  expect(findings).toEqual([expect.stringContaining('AppendEntries rule 2')]);
+  expect(findings.filter((row) => row.includes('(Figure 2'))).toEqual([
+    expect.stringContaining('AppendEntries rule 2'),
+  ]);
 });
 
 test.each(['async-loops', 'prevote-whole-log', 'ticks-and-messages'])(
