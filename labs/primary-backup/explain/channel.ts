@@ -4,7 +4,7 @@ import { describeCall, factsOf, leadOf, noteAt } from '@lockstep/test-harness/ex
 import type { Evidence, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Recorded } from '../judges/record.ts';
-import { epochOf, roleOf, row, type Run } from './service.ts';
+import { roleOf, row, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** Even a reliable network reorders messages by up to this many ms. */
@@ -40,7 +40,8 @@ export function suspicion(run: Run): Finding[] {
   const { node, atMs } = lead;
   // A server may also exchange messages with spares and with former primaries.
   const roles = run.servers.flatMap((server) => (server === node ? [] : (roleOf(run, server, atMs) ?? [])));
-  const peer = roles.find(({ seen }) => seen.role !== 'spare' && seen.epoch >= epochOf(run) - 1)?.node ?? '';
+  const members = roles.filter(({ seen }) => seen.role !== 'spare');
+  const peer = members.toSorted((a, b) => b.seen.epoch - a.seen.epoch)[0]?.node ?? '';
   const last = messagesFrom(run, peer, node, atMs).at(-1);
   if (last === undefined) return [];
   const since = factsOf(run, 'sent').filter(

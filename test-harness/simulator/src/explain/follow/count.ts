@@ -141,7 +141,10 @@ function describeTypical(run: FailedRun<unknown>, calls: readonly Sent[], isBySi
   if (call === undefined) return [];
   const { bytes, value } = call.reply !== undefined && call.reply.bytes > call.bytes ? call.reply : call;
   const size = isBySize ? say('typical size', { bytes, part: largestPart(value) }) : '';
-  return [
-    stepOf(run, call, say('example', { from: call.node, to: call.to, request: requestOf(call), size })),
-  ];
+  const example = say('example', { from: call.node, to: call.to, request: requestOf(call), size });
+  // The receiver's previous reply shows why so much was sent.
+  const at = factsOf(run, 'returned').findLast(
+    (one) => isBySize && one.node === call.node && one.call.to === call.to && one.atMs <= call.atMs,
+  );
+  return [...(at ? [{ at, sentence: describeKind(run, [at.call]) }] : []), stepOf(run, call, example)];
 }
