@@ -105,6 +105,8 @@ describe('documents', () => {
   test.each(isFull ? runnable : [])('%s does what its reader expects', async (_, args, status) => {
     const cwd = makeFolder();
     symlinkSync(join(ROOT, 'labs'), join(cwd, 'labs'));
+    // A sample test joins the work that the reader already has.
+    if (args[0] === 'new' && args.includes('--test')) await lockstep(args.slice(0, 2), { cwd });
     const page = args[0] === 'view' ? ['--out', 'page.html'] : [];
     expect(await lockstep([...args, ...page], { cwd })).toMatchObject({ status });
   });
