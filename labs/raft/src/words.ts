@@ -106,9 +106,9 @@ const ENGLISH = {
     'A leader was elected, but the servers are still in term {term}. A candidate must increment its term first.',
   'leader completeness/lacks': [
     '{node}, leader of term {term}, put {command} at index {index}, but {other} had already applied index ',
-    '{last} in term {before}. The leader is missing committed entries.{cause}',
+    '{last} in term {before}. Either the leader lacks committed entries, or start() returned the wrong index.{cause}',
   ],
-  'missing command': ' One of them is the command {command}.',
+  'missing command': ' The committed commands include {command}.',
   'short log': " The leader's log had ended at index {end}, although index {last} was already committed.",
   'leader append-only/back': [
     '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',

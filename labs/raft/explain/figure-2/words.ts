@@ -105,7 +105,7 @@ export const FIGURE_2 = sentences('figure-2', {
   matches: 'Acknowledged in term {term}: {matches, }.',
   match: '{node} up to index {index}',
   'rule/no majority':
-    'A reply confirms only the entries of its own request, once, and in its own term (Figure 2, leaders).',
+    'Commit an index only after a majority has acknowledged that index in the current term (Figure 2, leaders).',
   'wrong/old term':
     '{node}, the leader of term {term}, committed {entry} before any entry of its own term was on a majority.',
   'rule/old term': 'Count replicas only for an entry of the current term (Figure 2, leaders, and Figure 8).',

@@ -46,7 +46,8 @@ const ENGLISH = {
   'handler stuck':
     "{node}'s handler of {method} hasn't returned for {seconds} s, so {caller} is still waiting in Call.",
   'handler blocks': 'A handler on {node} blocked here, and never woke up.',
-  'Call waits': "As in MIT's labrpc, Call has no timeout while the server is up and connected.",
+  'Call waits':
+    "Every handler must return. As in MIT's labrpc, Call waits for it while the server is up and connected.",
   'both lead': '{other} and {node} both became the leader of term {term}, which is a bug in your Raft.',
   won: '{node} became the leader of term {term}.',
   'test Raft first': 'Run the tests of the raft lab first.',

@@ -66,7 +66,7 @@ export const FIGURE_2: Translation<typeof ENGLISH> = {
   'wrong/no majority': '任期 {term} 内还没有多数派确认索引 {index}，领导者 {node} 就提交了它。',
   matches: '任期 {term} 内的确认：{matches，}。',
   match: '{node} 确认到索引 {index}',
-  'rule/no majority': '一个回复只确认对应请求中的条目，只算一次，且只在该请求的任期内有效（图 2，领导者）。',
+  'rule/no majority': '多数派在当前任期内确认了某个索引之后，才能提交该索引（图 2，领导者）。',
   'wrong/old term': '任期 {term} 的条目还没有一个到达多数派，领导者 {node} 就提交了{entry}。',
   'rule/old term': '只有当前任期的条目才能靠统计副本数来提交（图 2，领导者；图 8）。',
   'wrong/not committed':

@@ -28,7 +28,8 @@ export const GO: Translation<typeof ENGLISH> = {
   'no such key': '{operation} 返回了 ErrNoKey，这算作写入被拒绝。',
   'handler stuck': '{node} 上 {method} 的处理函数已经 {seconds} s 没有返回，所以 {caller} 仍在 Call 中等待。',
   'handler blocks': '{node} 上的一个处理函数阻塞在这里，再也没有被唤醒。',
-  'Call waits': '与 MIT 的 labrpc 一样，只要服务器在运行且网络连通，Call 就不会超时。',
+  'Call waits':
+    '每个处理函数都必须返回。与 MIT 的 labrpc 一样，只要服务器在运行且网络连通，Call 就会一直等它。',
   'speed/slow': '每次 Put 平均耗时 {ms} ms，上限是 {limit} ms。',
   'log size/large':
     '{node} 的 Raft 状态用 gob 编码至少有 {bytes} 字节，上限是 {limit}，maxraftstate 是 {max}。',

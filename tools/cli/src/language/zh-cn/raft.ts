@@ -54,9 +54,9 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'term monotonicity/first': '已经选出了领导者，服务器却仍处于任期 {term}。候选人必须先把任期加一。',
   'leader completeness/lacks': [
     '任期 {term} 的领导者 {node} 把 {command} 放在了索引 {index}，',
-    '但 {other} 在任期 {before} 已经应用了索引 {last}。领导者缺少已提交的条目。{cause}',
+    '但 {other} 在任期 {before} 已经应用了索引 {last}。要么领导者缺少已提交的条目，要么 start() 返回了错误的索引。{cause}',
   ],
-  'missing command': '其中包括命令 {command}。',
+  'missing command': '已提交的命令包括 {command}。',
   'leader append-only/after a snapshot': [
     '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
     '其间，它在 {at} ms 生成了截至索引 {snapshot} 的快照。{cause}',
