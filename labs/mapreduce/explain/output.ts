@@ -71,7 +71,9 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | 
     counts.get(key) ? !app.combine && counts.get(key) !== count : thrown.every((one) => one.argument !== key);
   const emitted = lines.flatMap(({ keys }) => keys ?? []).filter((key) => job.taskOf(key) === task);
   const wrong = groupBy(emitted, (key) => key).filter((same) => isWrong(same[0], same.length));
-  const { 0: key, length: expected = 0 } = wrong.find(([one]) => one === word) ?? wrong[0] ?? [];
+  const copies = wrong.find(([one]) => one === word) ?? wrong[0] ?? [];
+  const [key] = copies;
+  const expected = copies.length;
   const sources = lines.filter(({ keys }) => keys?.includes(key ?? word));
   const cause = unmappedLine(job, sources, toMs) ?? sharedLine(job, sources);
   if (cause !== undefined || key === undefined) return cause;
