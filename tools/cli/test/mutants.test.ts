@@ -16,7 +16,7 @@ describe('lockstep mutants', () => {
     expect(killed.length).toBeGreaterThan(0);
     expect(killed.every(({ killer }) => killer?.test.startsWith('raft/') === true)).toBe(true);
     const open = report.mutants.filter(
-      ({ fate, explanation }) => fate === 'survived' && explanation === undefined,
+      ({ fate, explanation }) => ['survived', 'unreached'].includes(fate) && explanation === undefined,
     );
     for (const { file, line } of open) expect(out).toContain(`${file}:${line}`);
     expect(out).toContain(`${killed.length} of 3 mutants killed`);
