@@ -24,6 +24,8 @@ test(`webkit: ${TITLE}`, async (context) => {
   await page.send('url', { url: site.url + ROUTE });
   await page.upload(sourcesIn(`${RAFTS}/${EXAMPLE}`));
   await page.click('Test this step');
+  // The buttons are replaced while the tests run.
+  await page.text('.summary', ' failed in ');
   await page.click('Show the timeline');
   await page.text('.viewer iframe');
   await page.send('frame', { id: await page.evaluate(`document.querySelector('.viewer iframe')`) });
