@@ -119,7 +119,7 @@ function clientPieces(scene: Scene, store: Store, node: NodeId, { x, y }: Point)
   return [
     { kind: 'machine', id: node, x, y, radius: 22, tone, isClient: true },
     ...(latest
-      ? [{ kind: 'token', id: `request ${node}`, x, y: y + 44, width: 152, ...resultOf(latest) } as const]
+      ? [{ kind: 'token', id: `request ${node}`, x, y: y + 44, width: 158, ...resultOf(latest) } as const]
       : []),
     label(`note ${node}`, note, { x, y: y + 70 }, 152),
     { kind: 'row', id: `row ${node}`, title: node, tone, chips: own.slice(-3).map(resultOf), offers },

@@ -10,8 +10,14 @@ const RADIUS = { detail: 25, caption: 30 };
 /** Shortens a text to a width. SVG can't do that by itself, and measuring would cost a layout in each frame. */
 export function fitted(text: string, width: number, size = 12): string {
   let room = width / (size * CHARACTER);
-  const kept = Array.from(text).filter((character) => (room -= character > '\u2e7f' ? 1.75 : 1) >= 0);
+  const kept = Array.from(text).filter((character) => (room -= widthOf(character)) >= 0);
   return room >= 0 ? text : `${kept.slice(0, -1).join('')}…`;
+}
+
+/** Returns a character's width, in average characters. A value may have a wide `#` for each of its writes. */
+function widthOf(character: string): number {
+  if (character > '\u2e7f') return 1.75;
+  return '#@%→…'.includes(character) ? 1.45 : 1;
 }
 
 /** Returns the attributes that make a shape work like a button. */
