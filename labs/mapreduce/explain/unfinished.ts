@@ -14,7 +14,7 @@ export function unfinished(job: JobRecord): Finding[] {
   const { run, lines, attempts } = job;
   const { state, map, reduce } = observationsOf(run, 'progressed').at(-1)?.seen.progress ?? {};
   if (state !== 'running' || map === undefined || reduce === undefined || attempts.length === 0) return [];
-  // What still happens in the last quarter of the job's time is going round in circles.
+  // A call in the last quarter of the job's time is most likely part of a retry loop.
   const lateMs = ((run.facts[0]?.atMs ?? 0) + 3 * run.endMs) / 4;
   const fetches = factsOf(run, 'sent').filter((call) => isFetch(call) && call.atMs > lateMs);
   const failed = fetches.filter((call) => hasFailed(call, run.endMs));

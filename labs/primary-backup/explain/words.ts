@@ -73,7 +73,7 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'rule/whole log':
     'A backup must stop its guest at each of the inputs, so it may run only as far as its log is complete (§2.1).',
   'rule/copy':
-    'A new backup needs every input after its snapshot, including those that arrive during the copy (§3.1).',
+    'A new backup needs every input after its snapshot, even if the input arrives during the copy (§3.1).',
   'rule/unsent': 'A copy must include every packet that may not have gone out.',
   'rule/keep': [
     'A backup keeps each packet until the primary reports that it has gone out, and sends the rest when ',

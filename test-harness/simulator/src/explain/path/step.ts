@@ -77,7 +77,7 @@ function pickTexts(story: Story, work: Work, said: readonly (string | Sentence)[
     ...[...extra, ...news].filter((text) => tokens.areIn(text)),
     ...news.filter((text) => said.some((one) => isSaid(one, [text]))),
   ];
-  // A client may start many operations at once. Show only those that the violation is about.
+  // A client may start many operations at once. Show only the operations that the violation names.
   const isCall = (text: string): boolean => idOf(phrases.of(text)) === 'trace/calls';
   const others = named.some(isCall) ? news.filter((text) => !isCall(text)) : news;
   const ranked = [...new Set([...named, ...extra, ...others])];
