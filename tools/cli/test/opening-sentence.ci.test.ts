@@ -1,8 +1,10 @@
+import { jobBase } from '@lockstep/grader';
 import { parseBug } from '@lockstep/test-harness/load';
+import { ChildKeeper, runJob } from '@lockstep/test-harness/runner';
 import { describeFailure, MAX_SUMMARY_WORDS, type FailureReport } from '@lockstep/test-harness/trace';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { runRecorded } from '../src/replay/run-again.ts';
 import { engine } from '../src/shared/harness.ts';
 import { loadImplementation } from '../src/shared/load.ts';
@@ -29,12 +31,19 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('the report on a bug of
   // General tests have long runs.
   const sample = bugs.filter(({ caughtBy }) => !general.includes(caughtBy)).slice(0, SAMPLE);
 
+  const keeper = new ChildKeeper();
+  afterAll(() => keeper.close());
+
   /** Returns the report with its evidence, and the one that a run without a recording gets. */
   async function reportsOn({ caughtBy, patch }: (typeof bugs)[number]): Promise<FailureReport[]> {
     const loaded = await loadImplementation(labs, lab, { patch });
     for (const seed of SEEDS) {
-      const { verdict } = (await runRecorded(loaded, { test: caughtBy, seed })) ?? {};
-      if (verdict?.status !== 'fail') continue;
+      const asked = { test: caughtBy, seed };
+      // Recording takes several times as long, so only the run that fails is recorded.
+      const { rows } = await runJob({ ...jobBase(loaded), runs: [asked] }, () => undefined, { keeper });
+      if (rows[0]?.verdict.status === 'pass') continue;
+      const { verdict } = (await runRecorded(loaded, asked)) ?? {};
+      if (verdict?.status !== 'fail') throw new Error(`seed ${seed} doesn't fail when it's recorded`);
       return [verdict, { ...verdict, explanation: undefined }].map((one) =>
         describeFailure({ verdict: one, seed }),
       );
