@@ -1,24 +1,17 @@
 import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 
-/** On a machine that is busy with other things. */
-const PATIENCE_MS = 120_000;
-
 const OWN = ['A/rivals', 'B/restarts', 'B/takeover', 'B/overruled', 'B/repeated', 'B/order', 'E/costs'];
 
 // All others are tests of Raft's own suite; its reference is tried on them there.
-test(
-  'Raft passes the tests that only this suite has',
-  async () => {
-    const labs = await discoverLabs();
-    const [raft, paxos] = ['raft', 'paxos'].map((id) => labs.find((lab) => lab.id === id));
-    if (raft === undefined || paxos === undefined) throw new Error('a lab is missing');
-    const built = await buildReference(raft);
-    if (!built.ok) throw new Error(built.message);
-    const runs = OWN.map((id) => ({ test: `paxos/${id}`, seed: '1' }));
-    const job = { lab: paxos, implementation: built.bundle, layers: {}, runs };
-    const { rows } = await runJob(job, () => undefined);
-    expect(rows.map(({ verdict }) => verdict)).toEqual(OWN.map(() => ({ status: 'pass' })));
-  },
-  PATIENCE_MS,
-);
+test('Raft passes the tests that only this suite has', async () => {
+  const labs = await discoverLabs();
+  const [raft, paxos] = ['raft', 'paxos'].map((id) => labs.find((lab) => lab.id === id));
+  if (raft === undefined || paxos === undefined) throw new Error('a lab is missing');
+  const built = await buildReference(raft);
+  if (!built.ok) throw new Error(built.message);
+  const runs = OWN.map((id) => ({ test: `paxos/${id}`, seed: '1' }));
+  const job = { lab: paxos, implementation: built.bundle, layers: {}, runs };
+  const { rows } = await runJob(job, () => undefined);
+  expect(rows.map(({ verdict }) => verdict)).toEqual(OWN.map(() => ({ status: 'pass' })));
+});

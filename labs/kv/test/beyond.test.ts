@@ -3,8 +3,6 @@ import type { Bundle, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-const PATIENCE_MS = 120_000;
-
 async function bundleOf(lab: LabInfo | undefined): Promise<Bundle> {
   const built = lab === undefined ? undefined : await buildReference(lab);
   if (built?.ok !== true) throw new Error('a reference cannot be built');
@@ -12,7 +10,7 @@ async function bundleOf(lab: LabInfo | undefined): Promise<Bundle> {
 }
 
 describe('clocks beyond their bound', () => {
-  it('break what leases promise within it, and the judges see that', { timeout: PATIENCE_MS }, async () => {
+  it('break what leases promise within it, and the judges see that', async () => {
     const labs = await discoverLabs();
     const [lab, raft] = ['kv', 'raft'].map((wanted) => labs.find(({ id }) => id === wanted));
     if (lab === undefined) throw new Error('the key/value lab is not among the labs');

@@ -7,15 +7,13 @@ import definition from '../lab.ts';
 
 const folder = join(import.meta.dirname, '..');
 const tests = definition.parts.flatMap((part) => part.tests).filter((one) => one.replacedBy === undefined);
-/** For runs of the whole suite, on a machine that is busy with other things. */
-const PATIENCE_MS = 120_000;
 
 let lab: LabInfo;
 beforeAll(async () => {
   const found = (await discoverLabs()).find(({ id }) => id === 'mapreduce');
   if (found === undefined) throw new Error('the MapReduce lab is not among the labs');
   lab = found;
-}, PATIENCE_MS);
+});
 
 async function runStarter(): Promise<readonly Row[]> {
   const built = await buildFolder(join(folder, 'starter'), lab);
@@ -63,13 +61,9 @@ describe('the lab', () => {
 });
 
 describe('the starter', () => {
-  it(
-    'fails every test, for it says itself that it is not written yet',
-    { timeout: PATIENCE_MS },
-    async () => {
-      const rows = await runStarter();
-      expect(rows).toHaveLength(tests.length);
-      for (const { verdict } of rows) expect(verdict).toMatchObject({ status: 'fail', notImplemented: true });
-    },
-  );
+  it('fails every test, for it says itself that it is not written yet', async () => {
+    const rows = await runStarter();
+    expect(rows).toHaveLength(tests.length);
+    for (const { verdict } of rows) expect(verdict).toMatchObject({ status: 'fail', notImplemented: true });
+  });
 });

@@ -4,9 +4,6 @@ import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/run
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
 
-/** All runs together take a few seconds. */
-const PATIENCE_MS = 240_000;
-
 async function run(lab: LabInfo, scenario: string, schedules: readonly Schedule[]): Promise<readonly Row[]> {
   const built = await buildReference(lab);
   if (!built.ok) throw new Error(built.message);
@@ -54,7 +51,7 @@ async function findLab(): Promise<LabInfo> {
   return lab;
 }
 
-describe('a crash after each message, packet and call of a short run', { timeout: PATIENCE_MS }, () => {
+describe('a crash after each message, packet and call of a short run', () => {
   it('of either server is survived by the other', async () => {
     const lab = await findLab();
     const points = await crashPoints(lab, 'failover', ['n1', 'n2']);

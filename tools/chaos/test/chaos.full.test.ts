@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { disturb, TIMEOUT_MS } from './disturb.ts';
+import { disturb } from './disturb.ts';
 
 // These tests mostly wait, so they can run concurrently.
-describe.concurrent('a sound store', { timeout: TIMEOUT_MS }, () => {
+describe.concurrent('a sound store', () => {
   test.each([
     ['kv', 40],
     ['shardkv', 20],

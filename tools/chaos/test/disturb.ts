@@ -5,9 +5,6 @@ import { referenceCode } from '@lockstep/cluster';
 import { DEFAULT_FAULTS, runChaos } from '../src/index.ts';
 import { judge } from './judge.ts';
 
-/** The timeout for these tests. */
-export const TIMEOUT_MS = 3_600_000;
-
 type Chaos = Parameters<typeof runChaos>[0];
 
 interface Disturbance extends Pick<Chaos, 'seed' | 'seconds'>, Partial<Pick<Chaos, 'faults'>> {

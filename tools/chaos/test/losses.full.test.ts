@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { referenceCode } from '@lockstep/cluster';
 import { buildReference, discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
-import { disturb, TIMEOUT_MS } from './disturb.ts';
+import { disturb } from './disturb.ts';
 
 // These stop at the first violation. They run one at a time, because a busy machine rarely produces the right
 // elections.
-describe('a store that loses data', { timeout: TIMEOUT_MS }, () => {
+describe('a store that loses data', () => {
   test.each([
     ['reads that no majority has confirmed', 'labs/kv/bugs/reads-unconfirmed.json', 'index'],
     ['votes that a crash forgets', 'labs/raft/bugs/vote-before-fsync.json', 'log'],

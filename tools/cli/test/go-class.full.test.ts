@@ -37,7 +37,7 @@ function canvasClass(): string {
   return cwd;
 }
 
-describe('a class that writes Go', { timeout: 300_000 }, () => {
+describe('a class that writes Go', () => {
   beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
   test('is graded from a download, with advice, skipped tests, copies and a correction', async () => {

@@ -22,7 +22,7 @@ function repository(edits = {}): Record<string, string> {
   };
 }
 
-describe('a student who writes Go', { timeout: 300_000 }, () => {
+describe('a student who writes Go', () => {
   beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
   test('gets the same run from each form of the repository, and nothing is written into it', async () => {

@@ -5,9 +5,6 @@ import { join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
 
-/** Installing and building are slow on a busy machine. An idle machine needs a tenth of this time. */
-export const TIMEOUT_MS = 600_000;
-
 /** An empty folder outside of the checkout. */
 export function emptyFolder(): string {
   return mkdtempSync(join(tmpdir(), 'lockstep-installed-'));

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { COMPARED_MAJORS, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packLockstep } from '../src/index.ts';
-import { copyExample, emptyFolder, hashesIn, TIMEOUT_MS, projectWith, run } from './installed.ts';
+import { copyExample, emptyFolder, hashesIn, projectWith, run } from './installed.ts';
 import { hasMicromamba, otherNode } from './other-node.ts';
 
 const OTHER_MAJORS = COMPARED_MAJORS.filter((major) => !process.version.startsWith(`v${major}.`));
 const LABS = ['kv', 'mapreduce', 'primary-backup', 'raft', 'shardkv'];
 
-describe('another version of Node', { timeout: TIMEOUT_MS }, () => {
+describe('another version of Node', () => {
   let project = '';
   /** The result of this version. */
   const hashes: object[] = [];
@@ -22,7 +22,7 @@ describe('another version of Node', { timeout: TIMEOUT_MS }, () => {
     await lockstep(process.execPath, 'test', 'raft', '--impl', 'broken', '--part', 'A', '--seeds', '1');
     for (const lab of LABS) hashes.push(await hashesOf(process.execPath, lab));
     graded = await gradedBy(process.execPath);
-  }, TIMEOUT_MS);
+  });
 
   function lockstep(node: string, ...args: readonly string[]): ReturnType<typeof run> {
     return run(project, node, ['node_modules/lockstep/tools/cli/bin/lockstep.mjs', ...args]);

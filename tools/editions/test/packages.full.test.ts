@@ -12,7 +12,6 @@ import {
   hashesIn,
   install,
   lockstep,
-  TIMEOUT_MS,
   projectWith,
   run,
   stateOf,
@@ -31,9 +30,9 @@ let tarball = '';
 
 beforeAll(async () => {
   tarball = await packLockstep(REPO_ROOT, emptyFolder());
-}, TIMEOUT_MS);
+});
 
-describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, () => {
+describe('the package, installed in an empty folder', () => {
   it('creates and tests a work folder and replays a failure, without writing to its own folder', async () => {
     const project = await projectWith(tarball);
     const before = stateOf(join(project, 'node_modules/lockstep'));
@@ -105,7 +104,7 @@ describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, (
   });
 });
 
-describe('the checker', { timeout: TIMEOUT_MS }, () => {
+describe('the checker', () => {
   it('installs alone, with its types', async () => {
     const project = await projectWith(packLinearizability(REPO_ROOT, emptyFolder()), 'typescript@6.0.3');
     writeFileSync(
@@ -127,7 +126,7 @@ console.log(verdict, typeof wrong);`,
   });
 });
 
-describe('a course', { timeout: TIMEOUT_MS }, () => {
+describe('a course', () => {
   it('has no worked solution, in its package or on its site, until the teacher releases a part', async () => {
     const teacher = await projectWith(tarball);
     const course = join(teacher, 'course');

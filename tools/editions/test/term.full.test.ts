@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { suiteWith } from '../../cli/test/own-suite.ts';
 import { packLockstep } from '../src/index.ts';
-import { copyExample, emptyFolder, install, lockstep, projectWith, TIMEOUT_MS } from './installed.ts';
+import { copyExample, emptyFolder, install, lockstep, projectWith } from './installed.ts';
 
 const settings = (weight: number): string => `version: lockstep-grading/1
 seeds: 1
@@ -59,46 +59,42 @@ function historyOf(course: string): string[] {
   });
 }
 
-it(
-  "keeps a teacher's edits through a term, and their private files out of it",
-  { timeout: TIMEOUT_MS },
-  async () => {
-    const teacher = await projectWith(await packLockstep(REPO_ROOT, emptyFolder()));
-    const course = join(teacher, 'course');
-    const [handout, starter] = [join(course, 'labs/raft/README.md'), join(course, 'work/kv/kv.ts')];
-    for (const [name, text] of Object.entries({ ...PRIVATE, 'grading.yaml': settings(100) }))
-      writeFileSync(join(teacher, name), text);
-    expect(await lockstep(teacher, 'course', 'course', '--config', 'grading.yaml')).toMatchObject({
-      status: 0,
-    });
-    git(course, 'init', '-q');
-    appendFileSync(handout, '\n## Our rules\n\nWork alone.\n');
-    appendFileSync(starter, '// Our note.\n');
-    commit(course);
+it("keeps a teacher's edits through a term, and their private files out of it", async () => {
+  const teacher = await projectWith(await packLockstep(REPO_ROOT, emptyFolder()));
+  const course = join(teacher, 'course');
+  const [handout, starter] = [join(course, 'labs/raft/README.md'), join(course, 'work/kv/kv.ts')];
+  for (const [name, text] of Object.entries({ ...PRIVATE, 'grading.yaml': settings(100) }))
+    writeFileSync(join(teacher, name), text);
+  expect(await lockstep(teacher, 'course', 'course', '--config', 'grading.yaml')).toMatchObject({
+    status: 0,
+  });
+  git(course, 'init', '-q');
+  appendFileSync(handout, '\n## Our rules\n\nWork alone.\n');
+  appendFileSync(starter, '// Our note.\n');
+  commit(course);
 
-    writeFileSync(join(teacher, 'grading.yaml'), settings(80));
-    const changed = await lockstep(teacher, 'course', 'course', '--update', '--config', 'grading.yaml');
-    expect(changed.output).toContain('Kept your edits in labs/raft/README.md');
-    commit(course);
-    await lockstep(teacher, 'course', 'course', '--update', '--solutions', 'raft:A');
-    commit(course);
-    expect(readFileSync(handout, 'utf8')).toMatch(/\(60 points\)[^]*Work alone/);
-    expect(readFileSync(starter, 'utf8')).toContain('Our note');
-    const history = historyOf(course);
-    expect(history.filter((text) => text.includes('"hiddenPoints"'))).toHaveLength(3);
-    expect(TRACES.filter((trace) => history.some((text) => text.includes(trace)))).toEqual([]);
+  writeFileSync(join(teacher, 'grading.yaml'), settings(80));
+  const changed = await lockstep(teacher, 'course', 'course', '--update', '--config', 'grading.yaml');
+  expect(changed.output).toContain('Kept your edits in labs/raft/README.md');
+  commit(course);
+  await lockstep(teacher, 'course', 'course', '--update', '--solutions', 'raft:A');
+  commit(course);
+  expect(readFileSync(handout, 'utf8')).toMatch(/\(60 points\)[^]*Work alone/);
+  expect(readFileSync(starter, 'utf8')).toContain('Our note');
+  const history = historyOf(course);
+  expect(history.filter((text) => text.includes('"hiddenPoints"'))).toHaveLength(3);
+  expect(TRACES.filter((trace) => history.some((text) => text.includes(trace)))).toEqual([]);
 
-    await install(course);
-    copyExample('raft/async-loops', join(course, 'work/raft'));
-    copyExample('kv/lanes', join(course, 'work/kv'));
-    const atHome = await lockstep(course, 'test', 'raft', '--seeds', '1');
-    expect(atHome.output).toContain('2 of 2 tests passed, 60 of 60 points');
-    expect(atHome.output).toContain('worth 80 points, including 20 for hidden tests');
-    expect(atHome.output).toContain('due on 2026-10-01 23:59');
-    const onPush = await lockstep(course, 'grade', 'work/kv', '--lab', 'kv', '--seeds', '1');
-    expect(onPush).toMatchObject({ status: 0, output: expect.stringContaining('20 of 20') as string });
-    copyExample('raft/async-loops', join(teacher, 'class/ann'));
-    const graded = await lockstep(teacher, 'grade', 'class', '--config', 'grading.yaml');
-    expect(graded.output).toContain('80 of 80');
-  },
-);
+  await install(course);
+  copyExample('raft/async-loops', join(course, 'work/raft'));
+  copyExample('kv/lanes', join(course, 'work/kv'));
+  const atHome = await lockstep(course, 'test', 'raft', '--seeds', '1');
+  expect(atHome.output).toContain('2 of 2 tests passed, 60 of 60 points');
+  expect(atHome.output).toContain('worth 80 points, including 20 for hidden tests');
+  expect(atHome.output).toContain('due on 2026-10-01 23:59');
+  const onPush = await lockstep(course, 'grade', 'work/kv', '--lab', 'kv', '--seeds', '1');
+  expect(onPush).toMatchObject({ status: 0, output: expect.stringContaining('20 of 20') as string });
+  copyExample('raft/async-loops', join(teacher, 'class/ann'));
+  const graded = await lockstep(teacher, 'grade', 'class', '--config', 'grading.yaml');
+  expect(graded.output).toContain('80 of 80');
+});

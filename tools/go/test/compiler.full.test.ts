@@ -9,15 +9,13 @@ import { go } from '../src/index.ts';
 import { exampleFiles, sourcesOf } from './example-files.ts';
 import { hasGo } from './example.ts';
 
-const FIRST_BUILD = { timeout: 300_000 };
-
 function buildWith(files: Readonly<Record<string, string>>): Promise<BuildOutcome> {
   return go.build(sourcesOf({ ...exampleFiles(), ...files }), { id: 'raft' });
 }
 
 const extra = (text: string): Record<string, string> => ({ 'raft1/extra.go': `package raft\n${text}\n` });
 
-describe('the compiler', FIRST_BUILD, () => {
+describe('the compiler', () => {
   beforeEach((context) => context.skip(!hasGo, "Go isn't installed"));
 
   it.each([

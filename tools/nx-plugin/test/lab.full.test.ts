@@ -8,14 +8,12 @@ const EXAMPLES = `examples/submissions/${LAB}`;
 /** How Nx marks a task whose result came from the cache. */
 const REPLAYED = 'instead of running the command';
 const FOLDERS = [`labs/${LAB}`, `libs/${LAB}`];
-/** Each step starts programs that bundle and type-check; the machine may be busy. */
-const TIMEOUT_MS = 120_000;
 
 /**
  * Generates a new lab in a copy of the working tree, and runs every command on it. These tests fail if a lab has to
  * be registered anywhere outside its own folders.
  */
-describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
+describe('a lab made by the generator', () => {
   let workspace: CopiedWorkspace;
 
   beforeAll(async () => {
@@ -23,7 +21,7 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     const generated = await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB);
     expectSuccess(generated);
     workspace.link();
-  }, TIMEOUT_MS);
+  });
 
   afterAll(() => workspace.delete());
 
