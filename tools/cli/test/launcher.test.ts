@@ -26,6 +26,11 @@ describe('the launcher', () => {
     expect(stdout).toMatch(/^Usage: lockstep /);
   });
 
+  it('builds where the links in node_modules look like folders, as they do under Wine', async () => {
+    const { inputs } = await bundleCommandLine({ preserveSymlinks: true });
+    expect(inputs).toContain('node_modules/@lockstep/site/src/index.ts');
+  });
+
   it('loads only the command that was called', { tags: 'full' }, async () => {
     const files = new Map((await bundleCommandLine()).files);
     const loaded = new Set<string>();

@@ -12,5 +12,5 @@ export { labProgram, SITE_PROGRAMS } from './build/programs.ts';
 export { serveSite } from './build/serve.ts';
 export { diffOf, workedSteps } from './worked-solution.ts';
 export type { WorkedSolution, WorkedStep } from './worked-solution.ts';
-export { playgroundOf, playgroundsOf, type Playground } from './build/playgrounds.ts';
+export { playgroundOf, type Playground } from './build/playgrounds.ts';
 export { playgroundAsset, textsOfGuide } from './playground/guide.ts';

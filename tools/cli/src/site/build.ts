@@ -1,7 +1,9 @@
 import { ReferenceShelf } from '@lockstep/grader/runs/implementation';
-import { assembleSite, playgroundAsset, playgroundsOf, publishedCode } from '@lockstep/site';
+import { assembleSite, playgroundAsset, playgroundOf, publishedCode, type Playground } from '@lockstep/site';
 import { referenceAsset, type Code } from '@lockstep/site/formats';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
+import RAFT_GUIDE from '../../../../labs/raft/picture/playground.json' with { type: 'json' };
+import RAFT_RECORDINGS from '../../../../labs/raft/picture/recordings.json' with { type: 'json' };
 import { LANGUAGES } from '../language/language.ts';
 import { findLab } from '../shared/choose.ts';
 import { engine } from '../shared/harness.ts';
@@ -55,4 +57,10 @@ async function faultyCode(labs: readonly LabInfo[], lab: LabInfo, bug: string): 
   const layers: Record<string, Code> = {};
   for (const [id, { bundle }] of Object.entries(built.layers)) layers[id] = await publishedCode(bundle);
   return { implementation: await publishedCode(built.bundle), layers };
+}
+
+/** Returns the playgrounds of a site. The front page plays Raft's recordings, so every site has those. */
+function playgroundsOf(labs: readonly LabInfo[]): Playground[] {
+  const raft = { lab: 'raft', guide: RAFT_GUIDE, recordings: RAFT_RECORDINGS } as unknown as Playground;
+  return [...labs.map(playgroundOf), ...(labs.some(({ id }) => id === raft.lab) ? [] : [raft])];
 }

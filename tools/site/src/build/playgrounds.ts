@@ -2,8 +2,6 @@ import type { LabInfo } from '@lockstep/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import RAFT_GUIDE from '../../../../labs/raft/picture/playground.json' with { type: 'json' };
-import RAFT_RECORDINGS from '../../../../labs/raft/picture/recordings.json' with { type: 'json' };
 import type { Guide } from '../playground/guide.ts';
 import type { Take } from '../playground/take.ts';
 
@@ -79,10 +77,4 @@ export function playgroundOf({ id: lab, folder }: Pick<LabInfo, 'id' | 'folder'>
     guide: { ...(data as Guide), hasTests },
     recordings: read('recordings.json') as Playground['recordings'],
   };
-}
-
-/** Returns the playgrounds of a site. The front page plays Raft's recordings, so every site has those. */
-export function playgroundsOf(labs: readonly LabInfo[]): Playground[] {
-  const raft = { lab: 'raft', guide: RAFT_GUIDE as unknown as Guide, recordings: RAFT_RECORDINGS as never };
-  return [...labs.map(playgroundOf), ...(labs.some(({ id }) => id === raft.lab) ? [] : [raft])];
 }
