@@ -21,7 +21,10 @@ async function electTwoLeaders(tab: Tab): Promise<void> {
   await press(tab, 'Cut n1–n2', 'n2: Time out');
   await stepUntil(tab, 'n2 is elected');
   await press(tab, 'n3: Crash', 'n3: Restart', 'n1: Time out', 'Play');
-  expect(await tab.text('.rulings', 'election safety')).toContain('Solved');
+  const rulings = await tab.text('.rulings', 'The run ends here');
+  expect(rulings).toContain('Solved');
+  expect(rulings).toContain('conflicting leaders');
+  expect(rulings).toContain('n3 voted for both n2 and n1 in term 1.');
 }
 
 testInBoth(
