@@ -1,6 +1,7 @@
 import { FIRST_RELEASES, RELEASED_SEARCHES, SEARCHES_6D09C285 } from './first-releases.ts';
 import RELEASE_663D50AF from './release-1.0.0.json';
 import RELEASE_56DDA278 from './release-1.1.0.json';
+import RELEASE_5D3E282A from './release-1.2.0.json';
 import TESTS_6D09C285 from './tests-6d09c285.json';
 
 /*
@@ -36,7 +37,11 @@ interface LabRecord extends ReleasedLab {
 }
 
 /** The fifth release and all later ones. The first five all have the version 1.0.0. */
-const RECORDS: readonly Readonly<Record<string, LabRecord>>[] = [RELEASE_663D50AF, RELEASE_56DDA278];
+const RECORDS: readonly Readonly<Record<string, LabRecord>>[] = [
+  RELEASE_663D50AF,
+  RELEASE_56DDA278,
+  RELEASE_5D3E282A,
+];
 
 /** All released versions, oldest first. */
 export const RELEASES: readonly Release[] = [...FIRST_RELEASES, ...RECORDS];
