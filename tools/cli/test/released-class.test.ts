@@ -27,8 +27,8 @@ const NOT_PART_OF_A_GRADE = new Set([
   'secretCheck',
 ]);
 
-function grades(folder: string): unknown {
-  const results = readResults(join(folder, 'out/results.json'));
+function grades(folder: string, out = 'out'): unknown {
+  const results = readResults(join(folder, out, 'results.json'));
   if (results === undefined) throw new Error(`${folder} has no readable results`);
   for (const { tests } of [...results.labs, ...results.submissions.flatMap(({ labs }) => labs)])
     tests.sort((a, b) => (a.id < b.id ? -1 : 1));
@@ -52,6 +52,7 @@ test.each([
   { release: 'eecf59b6', fixture: 'released-class-eecf59b6', students: ['ali', 'jdoe', 'okhan'] },
   { release: '6d09c285', fixture: 'released-class-6d09c285', students: ['ali', 'jdoe', 'okhan'] },
   { release: '56dda278', fixture: 'released-class-56dda278', students: ['ali', 'okhan'] },
+  { release: '5d3e282a', fixture: 'released-class-5d3e282a', students: ['ali', 'jdoe', 'okhan'] },
 ])(
   'a class graded by $release keeps its tests and points, and only corrected failures are run again',
   async ({ fixture, students }) => {
@@ -74,6 +75,34 @@ test.each([
     expect(repeated.filter((id) => !CORRECTED.includes(id))).toEqual([]);
   },
 );
+
+test.each(['class-5d3e282a/out', 'term-5d3e282a/results/second'])(
+  'the results in released-%s open whole',
+  (folder) => {
+    const file = join(FIXTURES, `released-${folder}/results.json`);
+    expect(readResults(file)).toMatchObject(JSON.parse(readFileSync(file, 'utf8')) as Results);
+  },
+);
+
+test('a term that 5d3e282a graded keeps its points and late days, whichever assignment is regraded first', async () => {
+  const [cwd, released] = [makeFolder(), join(FIXTURES, 'released-term-5d3e282a')];
+  cpSync(released, cwd, { recursive: true });
+  for (const name of ['jdoe', 'okhan'])
+    cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
+  for (const assignment of ['second', 'first', 'second']) {
+    const out = `results/${assignment}`;
+    const { status, err } = await lockstep(
+      ['grade', 'class', '--config', `${assignment}.yaml`, '--out', out],
+      { cwd },
+    );
+    expect(status, err).toBe(0);
+    expect(grades(cwd, out)).toEqual(grades(released, out));
+  }
+  expect((grades(cwd, 'results/second') as Results).submissions[1]).toMatchObject({
+    points: 6,
+    late: { days: 3, charged: 2, termDays: 1, termDaysLeft: 0 },
+  });
+});
 
 test("a student of a released class can't be regraded with another secret", async () => {
   const cwd = makeFolder();

@@ -9,6 +9,11 @@ import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 /** Failure files as each release wrote them, and the code that failed. Never regenerate or edit them. */
 const RELEASED = join(ROOT, 'tools/cli/test/fixtures/released-failures');
 
+function pageData(file: string): string {
+  const [, data = ''] = /id="data">(.*?)</.exec(readFileSync(file, 'utf8')) ?? [];
+  return inflateRawSync(Buffer.from(data, 'base64')).toString();
+}
+
 describe.each([
   ['de04aba-primary-backup.json', 'f7a14141923bd624', 'split brain'],
   ['cd46579-raft.json', 'f1afb6f82df03fb0', 'conflicting leaders'],
@@ -22,6 +27,33 @@ describe.each([
     expect(out).toContain(`seed 1: ${name}`);
     expect(out).toContain(`Trace hash: ${hash}, the same`);
     expect(status).toBe(1);
+  });
+});
+
+describe.each([
+  {
+    name: 'a film',
+    file: '5d3e282a-raft-film.json.gz',
+    has: { film: { frames: expect.any(Array) as unknown } },
+  },
+  { name: 'no trace', file: '5d3e282a-raft-no-trace.json', has: { trace: null } },
+])('the failure with $name that 5d3e282a stored', ({ file, has }) => {
+  const bytes = readFileSync(join(RELEASED, file));
+  const text = (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
+
+  test('opens whole', () => {
+    const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
+    expect(stored).toMatchObject(has);
+    expect(parseFailure(text)).toMatchObject(stored);
+  });
+
+  test('replays with its hash, and has a page with a picture', async () => {
+    const cwd = makeFolder({ 'failure.json': text });
+    cpSync(join(RELEASED, 'no-votes'), join(cwd, 'no-votes'), { recursive: true });
+    const { status, out } = await lockstep(['replay', 'failure.json'], { cwd });
+    expect([status, out]).toEqual([1, expect.stringContaining('Trace hash: f1afb6f82df03fb0, the same')]);
+    await lockstep(['view', 'failure.json', '--out', 'page.html'], { cwd });
+    expect(pageData(join(cwd, 'page.html'))).toContain('"frames":[{');
   });
 });
 
@@ -53,8 +85,7 @@ describe.each([
     const cwd = makeFolder({ 'go.json': text });
     const { status, err } = await lockstep(['view', 'go.json', '--out', 'page.html'], { cwd });
     expect(status, err).toBe(0);
-    const [, data = ''] = /id="data">(.*?)</.exec(readFileSync(join(cwd, 'page.html'), 'utf8')) ?? [];
-    expect(inflateRawSync(Buffer.from(data, 'base64')).toString()).toContain(message);
+    expect(pageData(join(cwd, 'page.html'))).toContain(message);
   });
 
   test('finds the same bug in a replay', { tags: 'full' }, async (context) => {
