@@ -13,15 +13,15 @@ const CART = 'cart';
 const ITEMS = ['book', 'lamp'];
 
 /**
- * Draws the servers on a ring, each with its versions of one key. Every design hashes in its own way, so the servers
- * are evenly spaced.
+ * Draws the servers, each with its versions of one key. Every design hashes in its own way, so their places say nothing
+ * about the hash ring.
  */
 export function picture(scene: Scene): Painter<DynamoSeen> {
   const replicas = new Replicas(scene);
   const servers = few(scene, scene.servers, MOST_SERVERS);
   const isSmall = servers.length <= 3;
-  const radius = isSmall ? 132 : 150;
-  const ring = { x: WIDTH / 2, y: isSmall ? 250 : 205, across: radius, down: radius };
+  const radius = isSmall ? 118 : 150;
+  const ring = { x: WIDTH / 2, y: isSmall ? 262 : 205, across: radius, down: radius };
   const { key: blamed, value: culprit } = scene.violation?.phrase?.values ?? {};
   const chipOf = ({ id, isReplaced }: Version, count: number): Chip => ({
     text: nameOf(id),
@@ -31,13 +31,15 @@ export function picture(scene: Scene): Painter<DynamoSeen> {
   });
   return {
     width: WIDTH,
-    height: isSmall ? 438 : 410,
+    height: isSmall ? 466 : 410,
     see: (fact) => replicas.see(fact),
+    label({ value }) {
+      const values = replicas.versionsIn(value).map(({ id }) => say('version', { value: nameOf(id) }));
+      return values.length > 0 ? say('versions', { values }) : undefined;
+    },
     draw() {
       const key = (typeof blamed === 'string' ? blamed : replicas.key) ?? CART;
-      const box = { x: ring.x - radius, y: ring.y - radius, width: 2 * radius, height: 2 * radius };
       return [
-        { kind: 'box', id: 'ring', ...box, isRound: true },
         label(
           'key',
           say('key', { key: key.length > 9 ? `…${key.slice(-8)}` : key }),
@@ -48,21 +50,25 @@ export function picture(scene: Scene): Painter<DynamoSeen> {
         ...servers.flatMap((node, i): Piece[] => {
           const held = replicas.heldBy(node);
           const versions = held.filter((one) => one.key === key);
-          const chips = versions.map((one) => chipOf(one, versions.length));
+          const change = replicas.changes.get(node);
+          const changes: Chip[] =
+            isSmall && change?.key === key ? [{ text: change.text, tone: 'active' }] : [];
+          const chips = [...versions.map((one) => chipOf(one, versions.length)), ...changes];
           const turn = i / servers.length - (servers.length === 2 ? 0.25 : 0);
           const tone = versions.length > 1 ? 'warn' : versions.length === 1 ? 'active' : 'plain';
           const answer = replicas.answers.get(node)?.get(key);
-          const count = countOf(versions.length);
-          // Keys that merge automatically have no versions that we could find on a disk.
-          const note =
-            answer === undefined || scene.isPlayed ? count : say('read', { held: count, values: answer });
+          const note = noteOf(versions.length, answer);
+          const isWrong = replicas.revived.has(node) || (scene.hasFailed && scene.violation?.node === node);
+          const place = onOval(ring, turn);
+          const read = answer === undefined ? [] : [answerOf(node, answer, isWrong, place, chips.length)];
           const offers = scene.isPlayed ? offersOf(node, versions) : undefined;
+          const row = { title: node, tone, note, chips: lastOf(chips, 6), offers } as const;
           return [
-            { kind: 'machine', id: node, ...onOval(ring, turn), radius: isSmall ? 29 : 19, tone },
+            { kind: 'machine', id: node, ...place, radius: isSmall ? 29 : 19, tone },
             ...(isSmall
-              ? stacked(node, chips, onOval(ring, turn), turn === 0)
+              ? [...stacked(node, chips, place, turn === 0), ...read]
               : beside(node, chips, ring, turn)),
-            { kind: 'row', id: `row ${node}`, title: node, tone, note, chips: lastOf(chips, 6), offers },
+            { ...row, kind: 'row', id: `row ${node}`, isInPicture: isSmall },
           ];
         }),
         ...(scene.isPlayed ? [CHECK] : []),
@@ -76,11 +82,15 @@ const CHECK: Row = {
   id: 'replicas',
   title: say('replicas', {}),
   chips: [],
+  isInPicture: true,
   offers: [{ label: say('check', {}), says: say('checks', {}), call: ['compareCarts'] }],
 };
 
-function countOf(count: number): Text {
-  return count > 1 ? say('siblings', { count }) : say(count === 1 ? 'one' : 'nothing', {});
+function noteOf(count: number, values: string | undefined): Text {
+  const held = count > 1 ? say('siblings', { count }) : say(count === 1 ? 'one' : 'nothing', {});
+  if (values === undefined) return held;
+  // Keys that merge automatically have no versions that we could find on a disk.
+  return count === 0 ? say('last read', { values }) : say('read', { held, values });
 }
 
 /** Stacks up to three versions outside the ring. */
@@ -89,6 +99,22 @@ function stacked(node: NodeId, chips: readonly Chip[], { x, y }: Point, isAbove:
   const left = x - 55 + (isAbove ? 0 : Math.sign(x - WIDTH / 2) * 42);
   const loose = chips.map((chip, i) => ({ ...chip, id: `version ${node} ${i}` }));
   return inGrid(loose, { id: `versions ${node}`, x: left, y: top, step: 110, columns: 1, rows: 3 });
+}
+
+/** Shows what a server's latest read returned, beyond its `count` versions. */
+function answerOf(node: NodeId, values: string, isWrong: boolean, { x, y }: Point, count: number): Piece {
+  const side = Math.sign(x - WIDTH / 2);
+  const distance = 27 + TOKEN_STEP * (Math.min(3, count) + 1);
+  return {
+    kind: 'token',
+    id: `answer ${node}`,
+    x: WIDTH / 2 + 121 * side,
+    y: side === 0 ? y - distance : y + distance,
+    width: 234,
+    text: say('last read', { values }),
+    tone: isWrong ? 'bad' : 'plain',
+    look: isWrong ? 'solid' : 'bare',
+  };
 }
 
 /** A large cluster has room for one chip on each server. */

@@ -31,6 +31,10 @@ export class Replicas {
   readonly versions = new Map<string, Version>();
   /** Each server's latest answer, by key. */
   readonly answers = new Map<NodeId, Map<string, string>>();
+  /** The latest change to a set that each server was asked for. */
+  readonly changes = new Map<NodeId, { readonly key: string; readonly text: Text }>();
+  /** The servers whose latest answer has an item that a client had removed. */
+  readonly revived = new Set<NodeId>();
   /** The versions in each disk entry of each server. */
   readonly #disks = new Map<NodeId, Map<string, readonly Version[]>>();
   /** The items whose latest change was a removal. */
@@ -54,6 +58,10 @@ export class Replicas {
     this.key = seen.key;
     if (seen.kind === 'writing') this.#write(seen);
     if (seen.kind === 'read') this.#read(node, seen);
+    if (seen.kind === 'updating' && 'member' in seen.update) {
+      const text = say(seen.update.kind, { item: brief(seen.update.member, 8) });
+      this.changes.set(node, { key: seen.key, text });
+    }
     if (seen.kind === 'data') this.#answer(node, seen.key, showData(seen.data));
     return true;
   }
@@ -70,7 +78,14 @@ export class Replicas {
   }
 
   #read(node: NodeId, { key, values }: Read): void {
-    this.#answer(node, key, values.slice(0, 9).map(nameOf).join(' | ') || '∅');
+    this.#answer(
+      node,
+      key,
+      values
+        .slice(0, 9)
+        .map((id) => `[${itemsOf(id)?.join(', ') ?? String(nameOf(id))}]`)
+        .join(' ') || '∅',
+    );
     if (!this.#scene.isPlayed) return;
     this.#scene.tell(
       say('gets', {
@@ -87,6 +102,7 @@ export class Replicas {
     const item = [...this.#removed].find(
       (one) => carts.some((cart) => cart.includes(one)) && carts.some((cart) => !cart.includes(one)),
     );
+    this.revived[item === undefined ? 'delete' : 'add'](node);
     if (item === undefined) return;
     this.#scene.tell(say('back', { item }), 'bad');
     this.#scene.reach('removed-item');
@@ -102,7 +118,7 @@ export class Replicas {
     const before = this.#scene.isPlayed ? this.heldBy(node) : [];
     let hasChanged = false;
     for (const [name, value] of entries) {
-      const found = this.#versionsIn([name, value === undefined ? [] : value]);
+      const found = this.versionsIn([name, value === undefined ? [] : value]);
       const old = disk.get(name) ?? [];
       hasChanged ||=
         value === undefined || found.length !== old.length || found.some((one, i) => one !== old[i]);
@@ -117,7 +133,8 @@ export class Replicas {
     return hasChanged;
   }
 
-  #versionsIn(data: unknown): Version[] {
+  /** Returns the versions in a message or a disk entry. */
+  versionsIn(data: unknown): Version[] {
     const found: Version[] = [];
     findPart(data, (part, name) => {
       const text = part instanceof Uint8Array ? new TextDecoder().decode(part.subarray(0, SEARCHED)) : part;

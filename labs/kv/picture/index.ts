@@ -1,19 +1,17 @@
 import type { NodeId } from '@lockstep/api';
 import { brief, endOf, few, label, leftOut, nthValue, onOval, wires } from '@lockstep/test-harness/explain';
-import type { Chip, Offer, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
+import type { Chip, Offer, Painter, Piece, Point, Scene, Text } from '@lockstep/test-harness/explain';
 import { tokenOf } from '@lockstep/test-harness/judges';
-import { nameOf, Store, type Operation, type Seen, type Server } from './store.ts';
+import { labelOf, nameOf, Store, type Operation, type Seen, type Server } from './store.ts';
 import { say } from './words.ts';
 
 const WIDTH = 480;
-const SLOTS = 8;
+const SLOTS = 6;
 const MOST_SERVERS = 9;
 const MOST_CLIENTS = 3;
 /** The arc on which the servers stand. */
-const ARC = { x: WIDTH / 2, y: 232, across: 200, down: 128 };
+const ARC = { x: WIDTH / 2, y: 238, across: 188, down: 118 };
 const CLIENTS_Y = 322;
-
-const SIGNS = { get: '', put: '=', append: '+', 'put-if': '?' } as const;
 
 /** Draws the servers above their clients. The table has each server's log and each client's operations. */
 export function picture(scene: Scene): Painter<Seen> {
@@ -27,6 +25,7 @@ export function picture(scene: Scene): Painter<Seen> {
     width: WIDTH,
     height: 410,
     see: (fact) => store.see(fact),
+    label: (message) => store.label(message),
     draw() {
       const { operations } = store;
       const isBlamed = operations.some(({ input }) => input.key === blamed);
@@ -39,11 +38,14 @@ export function picture(scene: Scene): Painter<Seen> {
         ...(isSmall ? [...wires(servers), ...wires(clients, servers)] : []),
         ...states.flatMap(([node, server], i) => {
           const turn = ((i + 0.5) / servers.length - 0.5) / 2;
-          const value = `${brief(key, 6)} = "${endOf(store.valueAt(key, server.applied))}"`;
+          const implied = endOf(store.valueAt(key, server.applied));
+          const value = say('should be', { key: brief(key, 6), value: implied });
+          const wrong = operations.find((one) => one.isWrong === true && one.server === node);
+          const answer = wrong && answerOf(wrong, implied);
           const slots = Array.from({ length: SLOTS }, (_, slot) =>
             slotOf(store, server, last - SLOTS + 1 + slot),
           );
-          const placed = { ...onOval(ARC, turn), value, slots, count: servers.length };
+          const placed = { ...onOval(ARC, turn), value, answer, slots, count: servers.length };
           return serverPieces(node, server, placed).filter(({ kind }) => hasLog || kind === 'machine');
         }),
         ...clients.flatMap((node, i) =>
@@ -55,8 +57,18 @@ export function picture(scene: Scene): Painter<Seen> {
   };
 }
 
+/** A wrong value that agrees with the server's own log comes from a server that is behind. */
+function answerOf({ input, output }: Operation, implied: string): Text {
+  if (typeof output !== 'object') return say('confirmed', { operation: labelOf(input) });
+  const value = endOf(output.value);
+  return say(value === implied ? 'stale' : 'answered', { value });
+}
+
 interface Placed extends Point {
-  readonly value: string;
+  /** We can't see into a store, so this is the value that its log implies. */
+  readonly value: Text;
+  /** Set once it has given a wrong answer. */
+  readonly answer: Text | undefined;
   readonly slots: readonly Chip[];
   /** The number of servers in the picture. */
   readonly count: number;
@@ -65,23 +77,24 @@ interface Placed extends Point {
 function serverPieces(
   node: NodeId,
   { term, isLeader }: Server,
-  { x, y, value, slots, count }: Placed,
+  { x, y, value, answer, slots, count }: Placed,
 ): Piece[] {
   const tone = isLeader ? 'good' : 'active';
   const radius = count <= 3 ? 33 : count <= 7 ? 25 : 19;
   const role =
     term === 0 ? {} : { detail: say('term', { term }), caption: say(isLeader ? 'leader' : 'follower', {}) };
-  const token: Piece = { kind: 'token', id: `value ${node}`, x, y: y - 80, width: 124, text: value };
+  const token = { kind: 'token', id: `value ${node}`, x, y: y - 80, width: 150, text: value } as const;
+  const wrong = { ...token, id: `answer ${node}`, y: y - 106, tone: 'bad', look: 'solid' } as const;
   return [
     { kind: 'machine', id: node, x, y, radius, tone, isSolid: isLeader, isCaptionAbove: true, ...role },
-    ...(count <= 3 ? [token] : []),
+    ...(count <= 3 ? [token, ...(answer ? [{ ...wrong, text: answer }] : [])] : []),
     { kind: 'row', id: `row ${node}`, title: node, note: value, tone, columns: SLOTS, chips: slots },
   ];
 }
 
 function chipOf([write, ...more]: readonly (Operation | undefined)[]): string {
   if (write === undefined || write.input.op === 'get') return '·';
-  return more.length > 0 ? `${more.length + 1}×` : SIGNS[write.input.op] + brief(write.input.value, 3);
+  return more.length > 0 ? `${more.length + 1}×` : labelOf(write.input);
 }
 
 function slotOf({ log }: Store, { applied, proposed }: Server, index: number): Chip {
@@ -89,8 +102,8 @@ function slotOf({ log }: Store, { applied, proposed }: Server, index: number): C
     return proposed.has(index)
       ? { text: chipOf([proposed.get(index)]), look: 'dashed', title: say('pending', { index }) }
       : { text: String(index), look: 'empty' };
-  const { writes = [], isRepeated = false } = log.get(index) ?? {};
-  if (writes[0] === undefined) return { text: '·', tone: 'good', title: say('other', { index }) };
+  const { writes = [], isRepeated = false, kind = '·' } = log.get(index) ?? {};
+  if (writes[0] === undefined) return { text: kind, tone: 'good', title: say('other', { index }) };
   const title = say(isRepeated ? 'repeated' : 'applied', { index, operation: nameOf(writes[0].input) });
   return { text: chipOf(writes), look: 'solid', tone: isRepeated ? 'warn' : 'good', title };
 }
@@ -122,7 +135,15 @@ function clientPieces(scene: Scene, store: Store, node: NodeId, { x, y }: Point)
       ? [{ kind: 'token', id: `request ${node}`, x, y: y + 44, width: 158, ...resultOf(latest) } as const]
       : []),
     label(`note ${node}`, note, { x, y: y + 70 }, 152),
-    { kind: 'row', id: `row ${node}`, title: node, tone, chips: own.slice(-3).map(resultOf), offers },
+    {
+      kind: 'row',
+      id: `row ${node}`,
+      title: node,
+      tone,
+      chips: own.slice(-3).map(resultOf),
+      offers,
+      isInPicture: scene.isPlayed,
+    },
   ];
 }
 

@@ -1,7 +1,16 @@
 import type { NodeId } from '@lockstep/api';
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
-import { brief, contains, endOf, findPart, isWrongResult } from '@lockstep/test-harness/explain';
-import type { Fact, Observed, Scene, Sent } from '@lockstep/test-harness/explain';
+import {
+  brief,
+  contains,
+  endOf,
+  findPart,
+  gistOf,
+  isWrongResult,
+  kindOf,
+  replyTo,
+} from '@lockstep/test-harness/explain';
+import type { Fact, Observed, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { KvSeen } from '../src/seen.ts';
 import { say } from './words.ts';
@@ -20,12 +29,16 @@ export interface Operation {
   /** True if the client sent it again after it was committed. */
   isRetried?: boolean;
   isWrong?: boolean;
+  /** The server whose reply came last. */
+  server?: NodeId;
 }
 
 /** A committed entry. */
 export interface Entry {
   readonly writes: readonly Operation[];
   readonly isRepeated: boolean;
+  /** What the command calls itself. */
+  readonly kind: string | undefined;
 }
 
 /** A server's state. */
@@ -54,6 +67,11 @@ export function nameOf(input: StoreInput): string {
   return `${input.op}(${brief(input.key, 8)}${input.op === 'get' ? '' : `, ${brief(input.value)}`})`;
 }
 
+/** Describes an operation for a message or a log entry, which have no room for both a key and a value. */
+export function labelOf(input: StoreInput): string {
+  return `${input.op} ${brief(input.op === 'get' ? input.key : input.value)}`;
+}
+
 /** Follows the clients' operations through the log. It finds a write in a command by its key and its value. */
 export class Store {
   readonly servers: ReadonlyMap<NodeId, Server>;
@@ -80,7 +98,11 @@ export class Store {
     if (fact.kind === 'seen') this.#observe(fact, server);
     else if (fact.kind === 'crash') this.#crash(fact.node, server);
     else if (fact.kind === 'sent' && server === undefined) this.#send(fact);
-    else if (fact.kind === 'applied' && server !== undefined) this.#apply(server, fact.index, fact.command);
+    else if (fact.kind === 'returned' && server === undefined) {
+      const operation = this.#operationIn(fact.call);
+      if (operation !== undefined) operation.server = fact.call.to;
+      return false;
+    } else if (fact.kind === 'applied' && server !== undefined) this.#apply(server, fact.index, fact.command);
     else if (fact.kind === 'received' && fact.call.scope !== RAFT_SCOPE && server !== undefined) {
       [server.received] = this.#writesIn(fact.call.value);
       // Without Raft, the order of arrival is the log.
@@ -88,6 +110,25 @@ export class Store {
       this.#apply(server, this.log.size + 1, fact.call.value);
     } else return false;
     return true;
+  }
+
+  /** Labels a message with the operations in it. A reply gets its request's operation, and what it answers. */
+  label(message: Sent | Replied): Text | undefined {
+    const call = message.kind === 'sent' ? message : message.call;
+    if (call.scope === RAFT_SCOPE)
+      return this.#writesIn(message.value)
+        .map(({ input }) => labelOf(input))
+        .join(', ');
+    const input = this.#operationIn(call)?.input;
+    if (message.kind === 'sent') return input && labelOf(input);
+    return replyTo(input ? labelOf(input) : gistOf(call), message);
+  }
+
+  #operationIn({ node, value }: Sent): Operation | undefined {
+    const own = [...this.open.values()].filter(({ client }) => client === node);
+    return (
+      this.#writesIn(value)[0] ?? own.find(({ input }) => input.op === 'get' && contains(value, input.key))
+    );
   }
 
   #observe(fact: Observed<Seen>, server: Server | undefined): void {
@@ -125,11 +166,10 @@ export class Store {
     if (this.#scene.settings['isAlone'] !== true) server.applied = 0;
   }
 
-  #send({ node, to, value }: Sent): void {
-    const own = [...this.open.values()].filter(({ client }) => client === node);
-    const [write] = this.#writesIn(value);
-    const operation = write ?? own.find(({ input }) => input.op === 'get' && contains(value, input.key));
-    if (write?.isLogged === true) write.isRetried = true;
+  #send(sent: Sent): void {
+    const { node, to } = sent;
+    const operation = this.#operationIn(sent);
+    if (operation?.isLogged === true) operation.isRetried = true;
     if (operation !== undefined && ++operation.tries > 1)
       this.#scene.tell(say('retries', { node, to, operation: nameOf(operation.input) }));
   }
@@ -139,7 +179,7 @@ export class Store {
     if (this.log.has(index) || command === undefined) return;
     const writes = this.#writesIn(command);
     const isRepeated = writes.some(({ isLogged }) => isLogged);
-    this.log.set(index, { writes, isRepeated });
+    this.log.set(index, { writes, isRepeated, kind: kindOf(command) });
     for (const write of writes) {
       const values = { operation: nameOf(write.input), index };
       this.#scene.tell(

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { few, inGrid, label, lastOf, leftOut, wires } from '@lockstep/test-harness/explain';
+import { few, gistOf, inGrid, label, lastOf, leftOut, wires } from '@lockstep/test-harness/explain';
 import type { Arrow, Chip, Loose, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
 import { COORDINATOR } from '../src/boot.ts';
 import type { Seen } from '../src/seen.ts';
@@ -32,6 +32,7 @@ export function picture(scene: Scene): Painter<Seen | Peeked> {
     width: WIDTH,
     height: HEIGHT,
     see: (fact) => tasks.see(fact),
+    label: (message) => gistOf(message, 'task'),
     draw() {
       const workers = few(scene, scene.servers, MOST_WORKERS, rankOf);
       const placeOf = (node: NodeId): Point => placeAmong(workers, node);
@@ -118,6 +119,7 @@ function coordinatorPieces(scene: Scene, { maps, reduces, progress }: Tasks): Pi
       note,
       tone,
       chips: [],
+      isInPicture: true,
       offers: scene.isPlayed ? offers : undefined,
     },
   ];

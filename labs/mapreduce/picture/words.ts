@@ -30,7 +30,7 @@ export const MAPREDUCE_PICTURE = sentences('mapreduce-picture', {
   'ends again': '{node} finishes {task}, which {first} has already finished.',
   fetches: '{node} fetches from {from}.',
   commits: '{node} commits {path}.',
-  'job has succeeded': 'The job has succeeded.',
+  'job has succeeded': 'The job has succeeded. Press "New job" to run another.',
   'job has failed': 'The job has failed.',
 });
 

@@ -11,8 +11,8 @@ const SERVERS_Y = 132;
 const CLIENTS = { x: 90, y: 2, width: 300, height: 58 };
 const LOG = { x: 4, y: 238, width: 472, height: 114 };
 const STORAGE = { x: 40, y: 362, width: 400, height: 58 };
-const SLOTS = 8;
-const STEP = 58;
+const SLOTS = 6;
+const STEP = 77;
 
 const TONES = { primary: 'good', backup: 'active', spare: 'plain' } as const;
 
@@ -25,6 +25,7 @@ export function picture(scene: Scene): Painter<Seen> {
     width: WIDTH,
     height: 424,
     see: (fact) => machines.see(fact),
+    label: (message) => machines.label(message),
     draw() {
       const nodes = few(scene, scene.servers, MOST_SERVERS, rankOf);
       const xOf = (node: NodeId): number => Math.round((WIDTH * (nodes.indexOf(node) + 0.5)) / nodes.length);
@@ -85,19 +86,21 @@ export function picture(scene: Scene): Painter<Seen> {
   };
 }
 
-function chipOf({ text, isRead, reply }: Request): Chip {
+function chipOf({ text, isRead, reply, isWrong }: Request): Chip {
   if (reply === undefined) return { text, tone: 'warn', look: 'dashed' };
-  return { text: isRead ? `${text} → "${reply}"` : text, tone: 'good' };
+  const answered = isRead ? `${text} → "${reply}"` : text;
+  return isWrong === true ? { text: answered, tone: 'bad', look: 'solid' } : { text: answered, tone: 'good' };
 }
 
 function slotOf({ log, sent }: Machines, i: number, end = log.length): Chip {
   const entry = log[i];
   if (entry === undefined || i >= end) return { text: String(i + 1), look: 'empty' };
-  const { kind, count, number, packet } = entry;
-  const chip = { text: say(kind, {}), title: say('entry', { index: i + 1, count }) };
+  const { kind, count, number, packet, content } = entry;
+  const chip = { text: content ?? say(kind, {}), title: say('entry', { index: i + 1, count }) };
+  const sub = content === undefined ? String(number) : undefined;
   if (number === undefined) return { ...chip, tone: kind === 'packet' ? 'active' : 'plain' };
-  if (!sent.has(number)) return { ...chip, sub: String(number), tone: 'warn', look: 'dashed' };
-  return { ...chip, sub: String(number), tone: sent.get(number) === packet ? 'good' : 'bad', look: 'solid' };
+  if (!sent.has(number)) return { ...chip, sub, tone: 'warn', look: 'dashed' };
+  return { ...chip, sub, tone: sent.get(number) === packet ? 'good' : 'bad', look: 'solid' };
 }
 
 function serverPieces(
@@ -114,14 +117,17 @@ function serverPieces(
     ([id, other]) => id !== node && other.role === role && other.epoch === epoch && !scene.isDown(id),
   );
   const tone = isLive && hasRival ? 'bad' : TONES[role];
-  const outputs = (isLive ? [...held.keys()] : []).map((number): Loose => ({
-    id: `held ${node} ${number}`,
-    text: say('output', {}),
-    sub: String(number),
-    title: say('held', { number }),
-    tone: 'warn',
-    isLocked: true,
-  }));
+  const outputs = (isLive ? [...held.keys()] : []).map((number): Loose => {
+    const content = machines.log.findLast((one) => one.number === number)?.content;
+    return {
+      id: `held ${node} ${number}`,
+      text: content ?? say('output', {}),
+      sub: content === undefined ? String(number) : undefined,
+      title: say('held', { number }),
+      tone: 'warn',
+      isLocked: true,
+    };
+  });
   const columns = machines.servers.size > 3 ? 1 : 2;
   const caption = say(role, {});
   const chips = Array.from({ length: SLOTS }, (_, i) => slotOf(machines, first + i, position));
@@ -140,13 +146,22 @@ function serverPieces(
     },
     ...inGrid(outputs, {
       id: `outputs ${node}`,
-      x: x - 34 * Math.min(columns, outputs.length),
+      x: x - (STEP / 2) * Math.min(columns, outputs.length),
       y: 206,
-      step: 68,
+      step: STEP,
       columns,
       rows: 1,
     }),
-    { kind: 'row', id: `row ${node}`, title: node, note, tone, chips, columns: SLOTS },
+    {
+      kind: 'row',
+      id: `row ${node}`,
+      title: node,
+      note,
+      tone,
+      chips,
+      columns: SLOTS,
+      isInPicture: machines.servers.size <= 2,
+    },
   ];
 }
 
@@ -184,5 +199,12 @@ function clientRow({ requests, writes }: Machines, client: number): Row {
     { label: say('read', {}), says: say('reads', { client }), call: ['kv.get', client, 'x'], isOff },
   ];
   const chips = request === undefined ? [] : [chipOf(request)];
-  return { kind: 'row', id: `client ${client}`, title: say('client', { client }), chips, offers };
+  return {
+    kind: 'row',
+    id: `client ${client}`,
+    title: say('client', { client }),
+    chips,
+    offers,
+    isInPicture: true,
+  };
 }

@@ -1,6 +1,9 @@
 import type { Input, NodeId, ReplicaStatus } from '@lockstep/api';
+import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
 import type { Phrase } from '@lockstep/sentences';
-import { brief, type Fact, type Scene } from '@lockstep/test-harness/explain';
+import { brief, findPart } from '@lockstep/test-harness/explain';
+import type { Fact, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
+import { toHex } from '../src/hex.ts';
 import type { ClientSeen, DeviceSeen, Seen } from '../src/seen.ts';
 import { say } from './words.ts';
 
@@ -12,6 +15,8 @@ export interface Entry {
   /** An output's number, and its bytes in hex. */
   readonly number?: number;
   readonly packet?: string;
+  /** What a packet of the key/value guest says, such as `append a`. */
+  readonly content?: Text | undefined;
 }
 
 /** A server's state. */
@@ -31,10 +36,22 @@ export interface Request {
   readonly text: string;
   readonly isRead: boolean;
   readonly reply?: string;
+  /** The appends that had been confirmed when it was made. A read must return them all. */
+  readonly confirmed: readonly string[];
+  /** An append's value. */
+  readonly appended: string | undefined;
+  readonly isWrong?: boolean;
 }
 
 /** A challenge's packet must be held this long. */
 const LONG_MS = 100;
+
+/** A request and its reply both begin with the client and the request's number. */
+const ID_BYTES = 8;
+
+function requestIdOf(packet: Uint8Array): string {
+  return toHex(packet.subarray(0, ID_BYTES));
+}
 
 /** Follows the machines through one log: the inputs and outputs of whichever server has won the latest epoch. */
 export class Machines {
@@ -49,6 +66,10 @@ export class Machines {
   readonly sent = new Map<number, string>();
   /** The position of each saved state, by its hash. */
   readonly #saved = new Map<string, number>();
+  /** What each request says, by the bytes of its client and its number. */
+  readonly #contents = new Map<string, string>();
+  /** Only the playground keeps this, where all requests are for one key. */
+  #confirmed: readonly string[] = [];
   #hasHeldLong = false;
   readonly #scene: Scene;
 
@@ -68,10 +89,16 @@ export class Machines {
     if (server === undefined) return this.#observeDevice(seen as DeviceSeen | ClientSeen);
     if (seen.kind === 'machine-on') this.#reset(node);
     else if (seen.kind === 'status') this.#report(node, server, seen.text);
-    else if (seen.kind === 'input') this.#run(node, server, { kind: seen.input.kind, count: seen.count });
-    else if (seen.kind === 'output-made') {
+    else if (seen.kind === 'input') {
+      const { input, count } = seen;
+      this.#run(node, server, {
+        kind: input.kind,
+        count,
+        content: input.kind === 'packet' ? this.#contentOf(input.packet) : undefined,
+      });
+    } else if (seen.kind === 'output-made') {
       const { number, count, packet } = seen;
-      this.#run(node, server, { kind: 'output', count, number, packet });
+      this.#run(node, server, { kind: 'output', count, number, packet, content: this.#replyIn(packet) });
       if (!this.sent.has(number)) server.held.set(number, atMs);
       if (server.role === 'primary') this.#scene.tell(say('makes', { node, number }));
     } else if (seen.kind === 'saved') this.#saved.set(seen.hash, server.position);
@@ -79,6 +106,41 @@ export class Machines {
       Object.assign(server, { position: this.#saved.get(seen.hash) ?? 0, hasDiverged: false });
     else return false;
     return true;
+  }
+
+  /** Labels a message with the clients' requests in it. Designs wrap them in any shape, so we look for bytes. */
+  label(message: Sent | Replied): Text | undefined {
+    const requests: string[] = [];
+    findPart(
+      message.value,
+      (part) => part instanceof Uint8Array && requests.push(this.#contentOf(part) ?? '') < 0,
+    );
+    if (requests.some(Boolean)) return [...new Set(requests.filter(Boolean))].join(', ');
+    const { node, to, value } = message.kind === 'sent' ? message : message.call;
+    if (typeof value !== 'object') return undefined;
+    if (this.servers.get(node)?.role !== 'primary' || this.servers.get(to)?.role !== 'backup')
+      return undefined;
+    if (message.kind === 'replied') return message.error ?? say('ack', {});
+    const list = findPart(
+      message.value,
+      (part) => (Array.isArray(part) || part instanceof Uint8Array) && part.length > 0,
+    );
+    return say(list === undefined ? 'heartbeat' : 'entries', {});
+  }
+
+  #contentOf(packet: Uint8Array): string | undefined {
+    return this.#contents.get(requestIdOf(packet));
+  }
+
+  #replyIn(hex: string): Text | undefined {
+    // Other guests' packets are no replies, and may be long.
+    if (!this.#contents.has(hex.slice(0, 2 * ID_BYTES))) return undefined;
+    const reply = decodeKvReply(Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16)));
+    if (reply === undefined) return undefined;
+    const { status, value } = reply;
+    // An entry has room for ten characters.
+    if (value.length > 2) return `"${value.length > 7 ? '…' : ''}${value.slice(value.length > 7 ? -6 : 0)}"`;
+    return say('reply', { value: value === '' ? status : `"${value}"` });
   }
 
   #reset(node: NodeId): void {
@@ -127,21 +189,30 @@ export class Machines {
     } else if (seen.kind === 'called') {
       const { client, operation, key, value } = seen;
       const text = `${operation}(${brief(key, 6)}${operation === 'get' ? '' : `, ${brief(value)}`})`;
-      this.requests.set(client, { text, isRead: operation === 'get' });
+      const appended = operation === 'append' && this.#scene.isPlayed ? value : undefined;
+      this.requests.set(client, { text, isRead: operation === 'get', confirmed: this.#confirmed, appended });
+      this.#contents.set(
+        requestIdOf(encodeKvRequest(seen)),
+        `${operation} ${brief(operation === 'get' ? key : value, 3)}`,
+      );
       if (operation !== 'get') this.writes++;
-    } else if (seen.kind === 'answered') this.#answer(seen.client, seen.value.slice(-8));
+    } else if (seen.kind === 'answered') this.#answer(seen.client, seen.value);
     else return false;
     return true;
   }
 
-  #answer(client: number, value: string): void {
+  #answer(client: number, whole: string): void {
     const request = this.requests.get(client);
     if (request === undefined) return;
-    this.requests.set(client, { ...request, reply: value });
+    const value = whole.slice(-8);
+    const isWrong = request.isRead && request.confirmed.some((one) => !whole.includes(one));
+    if (request.appended !== undefined) this.#confirmed = [...this.#confirmed, request.appended];
+    this.requests.set(client, { ...request, reply: value, isWrong });
     this.#scene.tell(
       request.isRead ? say('answered with', { client, value }) : say('answered', { client }),
-      'good',
+      isWrong ? 'bad' : 'good',
     );
+    if (isWrong) this.#scene.reach('lost-reply');
     if (this.address !== this.winners[0]) this.#scene.reach('failover');
   }
 

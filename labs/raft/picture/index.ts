@@ -1,5 +1,16 @@
-import { brief, circleOf, nthValue } from '@lockstep/test-harness/explain';
-import type { Chip, Machine, Offer, Painter, Row, Scene, Tone } from '@lockstep/test-harness/explain';
+import { brief, circleOf, findPart, hasString, nthValue } from '@lockstep/test-harness/explain';
+import type {
+  Chip,
+  Machine,
+  Offer,
+  Painter,
+  Replied,
+  Row,
+  Scene,
+  Sent,
+  Text,
+  Tone,
+} from '@lockstep/test-harness/explain';
 import { show } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { CHALLENGES } from './challenges.ts';
@@ -24,6 +35,7 @@ export function picture(scene: Scene): Painter<RaftSeen> {
         for (const [id, isMet] of Object.entries(CHALLENGES)) if (isMet(servers)) scene.reach(id);
       return true;
     },
+    label: (message) => labelOf(message, servers),
     draw() {
       const first = firstShown(servers);
       return [
@@ -45,6 +57,16 @@ export function picture(scene: Scene): Painter<RaftSeen> {
       ];
     },
   };
+}
+
+/** Finds entries by their commands. Paxos and Zab use this picture too, and their other messages keep their names. */
+function labelOf(message: Sent | Replied, { accepted }: Servers): Text | undefined {
+  const commands = [...accepted.values()].flat().filter((command) => hasString(message.value, command));
+  if (commands.length > 0) return say('entries', { values: commands.map((one) => `"${operationOf(one)}"`) });
+  if (message.kind === 'replied') return undefined;
+  if (/^(request|ask)?(for)?votes?$/i.test(message.method)) return say('vote for me', {});
+  const hasItems = findPart(message.value, (part) => Array.isArray(part) && part.length > 0) !== undefined;
+  return /append/i.test(message.method) && !hasItems ? say('heartbeat', {}) : undefined;
 }
 
 function toneOf({ role, term }: Server, { winners }: Servers): Tone {
@@ -82,7 +104,7 @@ function slotOf({ log, applied, compacted }: Server, index: number, { committed 
       : { text: String(index), look: 'empty' };
   const { term, command } = entry;
   const facts = { value: show(command), index, term };
-  const chip = { text: brief(operationOf(command), 3), sub: String(term) };
+  const chip = { text: brief(operationOf(command), 5), sub: String(term) };
   if (index > applied) return { ...chip, look: 'dashed', title: say('pending', facts) };
   const other = committed.get(index) ?? command;
   return other === command

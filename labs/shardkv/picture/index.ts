@@ -1,8 +1,8 @@
 import { shardOf, type NodeId } from '@lockstep/api';
 import {
+  brief,
   few,
   inGrid,
-  keysOf,
   label,
   leftOut,
   nthValue,
@@ -12,7 +12,8 @@ import {
 import type { Chip, Loose, Offer, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
 import { tokenOf } from '@lockstep/test-harness/judges';
 import type { Group } from '../src/settings.ts';
-import { nameOf, Shards, type Seen, type Shard } from './shards.ts';
+import { labelOf } from './keys.ts';
+import { Shards, type Seen, type Shard } from './shards.ts';
 import { say } from './words.ts';
 
 const WIDTH = 480;
@@ -36,6 +37,7 @@ export function picture(scene: Scene): Painter<Seen> {
     width: WIDTH,
     height,
     see: (fact) => shards.see(fact),
+    label: (message) => shards.label(message),
     draw() {
       const shown = shownGroups(scene, shards);
       const top = (height - Math.ceil(shown.length / 2) * (BOX.height + BOX.gap) + BOX.gap) / 2;
@@ -55,7 +57,10 @@ export function picture(scene: Scene): Painter<Seen> {
             x: i % 2 === 0 ? 2 : WIDTH - BOX.width - 2,
             y: top + (i >> 1) * (BOX.height + BOX.gap),
           };
-          return groupPieces(scene, shards, group, corner);
+          return [
+            ...groupPieces(scene, shards, group, corner),
+            ...(groups.length <= 2 ? keyPieces(scene, shards, group, corner) : []),
+          ];
         }),
         ...leftOut('more groups', groups.length - shown.length, { x: MIDDLE, y: height / 2 + 70 }),
         ...shownClients.flatMap((node, i) =>
@@ -106,6 +111,7 @@ function controllerPieces(scene: Scene, { topology, leaders, latest }: Shards): 
       title: say('controller', {}),
       note,
       chips: [],
+      isInPicture: true,
     },
   ];
 }
@@ -114,19 +120,51 @@ function roleOf(isLeader: boolean): { readonly tone: 'good' | 'active'; readonly
   return { tone: isLeader ? 'good' : 'active', isSolid: isLeader };
 }
 
+/** A violation names all keys that transactions have tied together. */
+function blamedKeys({ violation }: Scene): string[] {
+  const { key } = violation?.phrase?.values ?? {};
+  return typeof key === 'string' ? key.split(', ') : [];
+}
+
 function chipOf(scene: Scene, shards: Shards, { shard, group: from, move }: Shard): Loose {
-  const { key } = scene.violation?.phrase?.values ?? {};
-  const isBlamed = scene.hasFailed && typeof key === 'string' && shardOf(key) === shard;
+  const isBlamed = scene.hasFailed && blamedKeys(scene).some((key) => shardOf(key) === shard);
   const isLocked = shards.isLocked(shard);
   return {
     id: `shard ${shard}`,
     text: String(shard),
-    sub: scene.isPlayed ? KEYS.find((one) => shardOf(one) === shard) : undefined,
     title: move ? say('moving', { shard, from, to: move.to }) : say(isLocked ? 'locked' : 'held', { shard }),
     tone: isBlamed ? 'bad' : move || isLocked ? 'warn' : 'active',
     look: isBlamed ? 'solid' : move && 'dashed',
     isLocked,
   };
+}
+
+/** Lists a group's keys below it: those of the playground, or those of the violation. */
+function keyPieces(scene: Scene, shards: Shards, { id }: Group, { x, y }: Point): Piece[] {
+  const keys = scene.isPlayed ? KEYS : blamedKeys(scene);
+  const chips = keys
+    .filter((key) => shards.all[shardOf(key)]?.group === id)
+    .map((key): Loose => {
+      const [shard, value] = [shardOf(key), shards.keys.valueOf(key)];
+      const place = say('key', { key: brief(key, 6), shard });
+      const isLocked = shards.isLocked(shard);
+      return {
+        id: `key ${key}`,
+        text: value === undefined ? place : say('should be', { key: brief(key, 6), value }),
+        title: place,
+        tone: isLocked ? 'warn' : 'plain',
+        look: shards.all[shard]?.move && 'dashed',
+        isLocked,
+      };
+    });
+  return inGrid(chips, {
+    id: `keys ${id}`,
+    x,
+    y: y + BOX.height + 3,
+    step: BOX.width - 2,
+    columns: 1,
+    rows: 2,
+  });
 }
 
 function inRow({ text, title, tone, look }: Loose): Chip {
@@ -173,6 +211,7 @@ function groupPieces(scene: Scene, shards: Shards, group: Group, { x, y }: Point
       tone,
       columns: 12,
       chips: chips.map(inRow),
+      isInPicture: true,
       offers: scene.isPlayed ? groupOffers(shards, id) : undefined,
     },
   ];
@@ -213,29 +252,45 @@ function movingPieces(scene: Scene, shards: Shards, middleY: number, hasWire: bo
     ...inRow(chipOf(scene, shards, one)),
     text: `${one.shard}: g${one.group}→g${one.move?.to}`,
   }));
-  return [...tokens, { kind: 'row', id: 'on their way', title: say('on their way', {}), chips: named }];
+  return [
+    ...tokens,
+    {
+      kind: 'row',
+      id: 'on their way',
+      title: say('on their way', {}),
+      chips: named,
+      isInPicture: hasWire || named.length === 0,
+    },
+  ];
 }
 
 function clientPieces(scene: Scene, shards: Shards, node: NodeId, place: Point): Piece[] {
   const open = [...shards.open.values()].filter(({ client }) => client === node);
-  const result = shards.results.get(node);
   const isWronged = shards.wronged === node;
   const tone = isWronged ? 'bad' : open.length > 0 ? 'warn' : 'plain';
   const note = open.length > 0 ? say('waits', { count: open.length }) : say('idle', {});
-  const chips = [
-    ...(result === undefined
-      ? []
-      : [{ text: result, tone: isWronged && scene.hasFailed ? 'bad' : 'good' } as const]),
-    ...open.slice(0, 2).map(({ input }): Chip => {
-      const sub = [...new Set(keysOf(input).map(shardOf))].slice(0, 3).join();
-      return { text: nameOf(input), sub, tone: 'warn', look: 'dashed' };
-    }),
-  ];
+  const asked = open.map(({ input }): Chip => ({ text: labelOf(input), tone: 'warn', look: 'dashed' }));
+  const chips = [...(shards.results.get(node) ?? []), ...(isWronged ? [] : asked)].slice(-2);
+  // More groups take the room beside the clients.
+  const isInPicture = shards.topology.groups.length <= 2;
+  const loose = chips.map((chip, i) => ({
+    ...chip,
+    id: `${i === chips.length - 1 ? 'request' : 'earlier request'} ${node}`,
+  }));
+  const x = place.x + (place.x > MIDDLE ? 36 : -196);
   const offers = scene.isPlayed ? clientOffers(node, nthValue(shards.writes), open.length > 0) : undefined;
   return [
     { kind: 'machine', id: node, ...place, radius: 20, tone, isClient: true },
     label(`note ${node}`, note, { x: place.x, y: place.y + 38 }, 68),
-    { kind: 'row', id: `row ${node}`, title: node, tone, chips, offers },
+    ...inGrid(isInPicture ? loose : [], {
+      id: `requests ${node}`,
+      x,
+      y: place.y - 13,
+      step: 160,
+      columns: 1,
+      rows: 2,
+    }),
+    { kind: 'row', id: `row ${node}`, title: node, tone, chips, offers, isInPicture },
   ];
 }
 

@@ -1,11 +1,21 @@
 import { NO_GROUP, shardOf, SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
 import type { TransactionsInput } from '@lockstep/linearizability';
-import { brief, endOf, findPart, hasString, isWrongResult, keysOf } from '@lockstep/test-harness/explain';
-import type { Applied, Fact, Scene } from '@lockstep/test-harness/explain';
+import {
+  brief,
+  endOf,
+  findPart,
+  gistOf,
+  hasString,
+  isWrongResult,
+  keysOf,
+  replyTo,
+} from '@lockstep/test-harness/explain';
+import type { Applied, Chip, Fact, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import { configurationsIn } from '../explain/configurations.ts';
 import type { Administration, ShardSeen } from '../src/seen.ts';
 import { topologyOf, type Group, type Topology } from '../src/settings.ts';
+import { Keys, labelOf, writesOf } from './keys.ts';
 import { say } from './words.ts';
 
 /** What the painter observes. `RaftBelow` reports each accepted call of `start`. */
@@ -29,6 +39,8 @@ export interface Operation {
   readonly input: TransactionsInput;
   /** When a transaction reached the log of each of its shards. */
   readonly locks: Map<number, number>;
+  /** The index of the first entry that named its keys, in each group's log. */
+  readonly indexes: Map<number, number>;
 }
 
 /** How long a challenge's shard must stay stranded or locked. */
@@ -55,8 +67,9 @@ export class Shards {
   readonly leaders = new Set<NodeId>();
   readonly open = new Map<string, Operation>();
   readonly changes = new Map<string, Administration>();
-  /** Each client's latest result. */
-  readonly results = new Map<NodeId, string>();
+  /** Each client's two latest results. A wrong one stays. */
+  readonly results = new Map<NodeId, readonly Chip[]>();
+  readonly keys = new Keys();
   /** The client that has got a wrong result. */
   wronged: NodeId | undefined;
   writes = 0;
@@ -66,6 +79,8 @@ export class Shards {
   readonly #senders = new Map<NodeId, NodeId>();
   /** The entries that a group proposed for a client, as `GROUP INDEX`. */
   readonly #requests = new Set<string>();
+  /** The shards of transactions that have returned, while their groups haven't logged the decision yet. */
+  readonly #undecided = new Set<number>();
   readonly #told = new Set<string>();
   readonly #scene: Scene;
 
@@ -76,15 +91,29 @@ export class Shards {
   }
 
   isLocked(shard: number): boolean {
-    return [...this.open.values()].some(({ locks }) => locks.has(shard));
+    return this.#undecided.has(shard) || [...this.open.values()].some(({ locks }) => locks.has(shard));
+  }
+
+  /** Labels a client's request with its operation, and the reply with what it answers. */
+  label(message: Sent | Replied): Text {
+    const call = message.kind === 'sent' ? message : message.call;
+    const { input } =
+      [...this.open.values()].find(
+        (one) => one.client === call.node && keysOf(one.input).some((key) => hasString(call.value, key)),
+      ) ?? {};
+    if (input === undefined) return gistOf(message, 'shard');
+    if (message.kind === 'sent') return labelOf(input);
+    return replyTo(input.op === 'transact' ? input.op : labelOf(input), message);
   }
 
   /** Returns true if the state may have changed. */
   see(fact: Fact<Seen>): boolean {
     if (this.#scene.isPlayed) this.#judge(fact.atMs);
     if (fact.kind === 'applied') return this.#apply(fact);
-    if (fact.kind === 'seen' && fact.seen.kind === 'returned' && isWrongResult(this.#scene, fact))
-      this.wronged = fact.node;
+    if (fact.kind === 'seen' && fact.seen.kind === 'returned') {
+      this.#return(fact.node, fact.seen, isWrongResult(this.#scene, fact));
+      return true;
+    }
     if (fact.kind === 'seen') return this.#observe(fact.node, fact.seen);
     if (fact.kind === 'crash') {
       this.leaders.delete(fact.node);
@@ -103,10 +132,10 @@ export class Shards {
   #observe(node: NodeId, seen: Seen): boolean {
     if (seen.kind === 'status') this.leaders[seen.isLeader ? 'add' : 'delete'](node);
     else if (seen.kind === 'called') {
-      this.open.set(seen.id, { client: node, input: seen.input, locks: new Map() });
+      this.open.set(seen.id, { client: node, input: seen.input, locks: new Map(), indexes: new Map() });
+      this.keys.call(seen.input);
       if (seen.input.op !== 'get') this.writes++;
-    } else if (seen.kind === 'returned') this.#return(node, seen);
-    else if (seen.kind === 'asked') this.changes.set(seen.id, seen.input);
+    } else if (seen.kind === 'asked') this.changes.set(seen.id, seen.input);
     else if (seen.kind === 'told') this.#change(seen);
     else {
       if (seen.kind === 'started' && this.topology.clients.includes(this.#senders.get(node) ?? ''))
@@ -131,12 +160,21 @@ export class Shards {
     this.latest = Math.max(this.latest, number);
   }
 
-  #return(node: NodeId, { id, output }: Seen & { kind: 'returned' }): void {
-    const { input } = this.open.get(id) ?? {};
+  #return(node: NodeId, { id, output }: Seen & { kind: 'returned' }, isWrong: boolean): void {
+    const open = this.open.get(id);
     this.open.delete(id);
-    if (input === undefined) return;
+    if (open === undefined) return;
+    const { input } = open;
+    const isAborted = typeof output === 'object' && 'hasCommitted' in output && !output.hasCommitted;
+    this.keys.return(input, output);
+    if (!isAborted) this.#keepLocks(open);
     const value = typeof output === 'object' && 'value' in output ? endOf(output.value) : undefined;
-    this.results.set(node, value === undefined ? nameOf(input) : `${nameOf(input)} → "${value}"`);
+    const text = value === undefined ? labelOf(input) : `${brief(keysOf(input).join(), 6)} → "${value}"`;
+    const result: Chip = isWrong
+      ? { text, tone: 'bad', look: 'solid' }
+      : { text, tone: isAborted ? 'plain' : 'good' };
+    if (this.wronged !== node) this.results.set(node, [...(this.results.get(node) ?? []).slice(-1), result]);
+    if (isWrong) this.wronged = node;
     const operation = nameOf(input);
     this.#scene.tell(
       value === undefined ? say('returns', { node, operation }) : say('returns a value', { node, value }),
@@ -148,10 +186,21 @@ export class Shards {
       this.#arrive(shard);
   }
 
+  /** A client may get its reply before the other groups learn the decision. That takes one more entry in their logs. */
+  #keepLocks({ client, input, indexes }: Operation): void {
+    const replier = this.#groupOf(this.#senders.get(client))?.id;
+    for (const { key } of writesOf(input)) {
+      const { shard, group = NO_GROUP } = this.all[shardOf(key)] ?? {};
+      const isLast = indexes.has(group) && indexes.get(group) === this.#applied.get(group);
+      if (shard !== undefined && group !== replier && isLast) this.#undecided.add(shard);
+    }
+  }
+
   #apply({ node, index, command, atMs }: Applied): boolean {
     const id = this.#groupOf(node)?.id;
     if (id === undefined || index <= (this.#applied.get(id) ?? 0)) return false;
     this.#applied.set(id, index);
+    for (const { shard, group } of this.all) if (group === id) this.#undecided.delete(shard);
     const configurations = configurationsIn(command);
     for (const configuration of configurations) this.#adopt(id, configuration);
     const isTransaction = this.#lock(id, command, atMs);
@@ -212,12 +261,13 @@ export class Shards {
   /** Returns true if the command belongs to an open transaction. */
   #lock(id: number, command: unknown, atMs: number): boolean {
     let isTransaction = false;
-    for (const { input, locks } of this.open.values()) {
+    for (const { input, locks, indexes } of this.open.values()) {
       if (input.op !== 'transact') continue;
       const keys = keysOf(input).filter((key) => hasString(command, key));
       for (const shard of keys
         .map(shardOf)
         .filter((one) => this.all[one]?.group === id && !this.all[one].move)) {
+        if (!indexes.has(id)) indexes.set(id, this.#applied.get(id) ?? 0);
         if (!locks.has(shard)) this.#scene.tell(say('locks', { id, shard }), 'warn');
         locks.set(shard, locks.get(shard) ?? atMs);
         isTransaction = true;

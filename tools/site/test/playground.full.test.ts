@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { textsOf } from '../../viewer/test/browser.ts';
-import { press, seek, SLIDER } from './controls.ts';
+import { pointOn, press, READY, seek, SLIDER } from './controls.ts';
 import { pasteAll, RAFT_STEPS, write } from './student.ts';
 import type { Tab } from './tab.ts';
 import { testIn } from './visit.ts';
@@ -23,6 +23,7 @@ async function electTwoLeaders(tab: Tab): Promise<void> {
   await press(tab, 'n3: Crash', 'n3: Restart', 'n1: Time out', 'Play');
   const rulings = await tab.text('.rulings', 'The run ends here');
   expect(rulings).toContain('Solved');
+  expect(await tab.page.$$('.ruling')).toHaveLength(1);
   expect(rulings).toContain('conflicting leaders');
   expect(rulings).toContain('n3 voted for both n2 and n1 in term 1.');
 }
@@ -32,7 +33,6 @@ testInBoth(
   async ({ open }) => {
     const tab = await open('#/playground');
     await tab.text('.events', 'n1 is elected');
-    await press(tab, 'Pause');
     const picture = () =>
       tab.read<[number, number]>(`[document.querySelector('.cluster .packet').getBoundingClientRect().y,
       parseFloat(document.querySelector('.cluster .timer.tone-active').getAttribute('stroke-dasharray'))]`);
@@ -96,6 +96,67 @@ testInBoth('every move works, and can be undone or replaced after a rewind', asy
   await tab.click('Start again');
   await seek(tab, 1_000);
   expect(await tab.text('.events', 'n2 votes for n1')).not.toContain('term 2');
+});
+
+const isPaused = async (tab: Tab): Promise<boolean> => (await tab.page.$('[aria-label=Play]')) !== null;
+
+testInBoth(
+  'time waits for the first move, and the space bar pauses it also after a click',
+  async ({ open }) => {
+    const tab = await open('#/playground');
+    await tab.text('.stage', 'Paused until your first move');
+    expect(await isPaused(tab)).toBe(true);
+    for (const crash of ['n2: Crash', 'Crash n3']) {
+      await press(tab, crash);
+      await tab.page.waitForSelector('[aria-label=Pause]');
+      await tab.page.keyboard.press(' ');
+      await tab.page.waitForSelector('[aria-label=Play]');
+      await tab.page.keyboard.press(' ');
+    }
+    await press(tab, 'Pause', 'n4: Crash');
+    expect(await tab.text('.events', 'n4 crashes')).not.toContain('restarts');
+    // A control that Tab has reached keeps the space bar.
+    await tab.page.keyboard.press('Tab');
+    await tab.page.keyboard.press(' ');
+    await tab.text('.events', 'n4 times out');
+    expect(await isPaused(tab)).toBe(true);
+  },
+);
+
+test('the scissors appear under the mouse, with the focus, and after a first tap', async ({ open }) => {
+  const tab = await open('#/playground/new-leader');
+  const shown = (): Promise<string[]> =>
+    tab.read(`[...document.querySelectorAll('.scissors')]
+      .filter((one) => getComputedStyle(one).opacity === '1').map((one) => one.parentElement.ariaLabel)`);
+  await tab.page.waitForSelector(READY);
+  expect(await shown()).toEqual([]);
+  await tab.page.mouse.move(...(await pointOn(tab, '[aria-label="Cut n2–n3"]')));
+  expect(await shown()).toEqual(['Cut n2–n3']);
+  await tab.page.mouse.move(0, 0);
+  await tab.read(`document.querySelector('[aria-label="Cut n1–n3"]').focus()`);
+  expect(await shown()).toEqual(['Cut n1–n3']);
+  await tab.page.setViewport({ width: 390, height: 844, hasTouch: true, isMobile: true });
+  await tab.page.waitForSelector(READY);
+  const point = await pointOn(tab, '[aria-label="Cut n2–n3"]');
+  await tab.page.touchscreen.tap(...point);
+  await tab.until(`document.activeElement.ariaLabel === 'Cut n2–n3'`);
+  expect(await shown()).toEqual(['Cut n2–n3']);
+  await tab.page.touchscreen.tap(...point);
+  await tab.text('.events', 'The link between n2 and n3 is cut');
+});
+
+test('a click reaches a message all along its way', async ({ open }) => {
+  const tab = await open('#/playground/kv/executed-twice/recording');
+  for (let atMs = 412; atMs < 450; atMs += 4) {
+    await seek(tab, atMs);
+    expect(
+      await tab.read(`((it) => {
+        const { x, y, width, height } = it.getBoundingClientRect();
+        const hit = document.elementFromPoint(x + width / 2, y + height / 2);
+        return [it.querySelector('text').textContent, it.contains(hit)];
+      })(document.querySelector('[aria-label^="c1 → n1"]'))`),
+    ).toEqual(['append a', true]);
+  }
 });
 
 test('the hints solve all challenges, also offline, and the ticks survive a reload', async ({

@@ -7,10 +7,13 @@ export const SYSTEM_STYLE = `
 .cluster .target { fill: transparent; stroke: transparent; } .wire .line, .timer, .arrow { pointer-events: none; }
 .cluster text { text-anchor: middle; fill: var(--ink); }
 .wire { color: var(--down); } .wire .line { stroke: currentColor; stroke-width: 1.5; }
+.wire > .target { stroke-width: 18; } .scissors { opacity: 0; pointer-events: none; }
+.wire:is(.cut, :focus) .scissors { opacity: 1; pointer-events: auto; }
+@media (hover: hover) { .wire:hover .scissors { opacity: 1; pointer-events: auto; } }
 .wire.cut { color: var(--bad); } .cut .line { stroke-dasharray: 3 6; }
 .scissors { fill: var(--page); stroke: currentColor; } .scissors path { fill: none; stroke: var(--soft); }
 .cut .scissors { fill: var(--bad); } .cut .scissors path { stroke: var(--page); }
-.wire[role]:is(:hover, :focus-visible) :is(.line, .knob) { stroke: var(--bad); stroke-width: 3; }
+.wire[role]:is(:hover, :focus) :is(.line, .knob) { stroke: var(--bad); stroke-width: 3; }
 .machine .track { fill: var(--page); stroke: color-mix(in srgb, var(--tone) 18%, var(--page)); stroke-width: 5; }
 .machine .thin { stroke: color-mix(in srgb, var(--tone) 60%, var(--page)); stroke-width: 2.5; }
 .timer { fill: none; stroke: var(--tone); stroke-width: 5; }
@@ -37,11 +40,16 @@ export const SYSTEM_STYLE = `
 .token .lock { fill: var(--some); fill-rule: evenodd; stroke: var(--page); stroke-width: 2; paint-order: stroke; }
 .packet .shape { fill: var(--tone); stroke: var(--tone); stroke-width: 2; stroke-linejoin: round; }
 .packet.reply .shape { fill: var(--page); } .packet .cross { stroke: var(--bad); stroke-width: 2.5; }
-.packet.minor .shape { scale: .55; }
+.packet.minor:not(:has(.pill)) .shape { scale: .55; } .packet text { font-size: 11px; }
+.packet .pill { fill: color-mix(in srgb, var(--tone) 16%, var(--page)); stroke: var(--tone); }
+.packet:has(.cross) { pointer-events: none; }
+.packet.reply .pill { fill: var(--page); } .packet:has(.cross) text { text-decoration: line-through; }
 .packet[role]:is(.picked, :hover, :focus-visible) .target { stroke: var(--ink); stroke-width: 1.5; }
 @media (prefers-reduced-motion: no-preference) { .token { transition: transform .45s ease-in-out; } }
 
-.logs { font-size: 13px; }
+.logs { position: relative; font-size: 13px; }
+.logs.unseen, .logs .unseen { position: absolute; max-width: 1px; max-height: 1px;
+  overflow: hidden; clip-path: inset(50%); }
 .logs > div { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem; padding: .45rem .7rem; }
 .logs > div + div { border-top: 1px solid var(--line); }
 .logs h3 { flex: 1 1 4rem; margin: 0; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
@@ -49,16 +57,18 @@ export const SYSTEM_STYLE = `
 .logs p { display: flex; flex-wrap: wrap; gap: .25rem; margin: 0; }
 .logs ol { display: flex; flex-wrap: wrap; gap: 3px; width: 100%; min-height: 1.45rem; margin: 0; padding: 0; }
 .logs ol:empty:not(.slots) { display: none; }
-.logs .slots { display: grid; grid-template-columns: repeat(var(--columns), minmax(0, 1fr)); }
+.logs .slots { font-size: 12px; line-height: 1.3rem;
+  display: grid; grid-template-columns: repeat(var(--columns), minmax(0, 1fr)); }
 .logs li { display: block; height: 1.45rem; overflow: hidden; border: 1px solid var(--edge); border-radius: .3rem;
   background: var(--back); color: var(--text); text-align: center; white-space: nowrap; }
 .logs ol:not(.slots) li { padding: 0 .4rem; } .logs .look-dashed { border-style: dashed; }
-.logs .look-solid { font-weight: 600; } .logs .look-empty { opacity: .6; }
+.logs .look-empty { opacity: .6; }
 .logs sub { font-weight: 400; line-height: 0; } .logs .is-down ol { opacity: .5; }
 
 .system { min-width: 0; container-type: inline-size; } .system h2 { margin-top: .5rem; }
-.system > div { display: grid; grid-template: 19rem / minmax(0, 5fr) minmax(0, 4fr); overflow: hidden;
-  border: 1px solid var(--line); border-radius: .6rem; }
+.system > div { position: relative; display: grid; grid-template: 19rem / minmax(0, 5fr) minmax(0, 4fr);
+  overflow: hidden; border: 1px solid var(--line); border-radius: .6rem; }
+.system > div:has(> .unseen) { grid-template-columns: minmax(0, 1fr); }
 .system .cluster { height: 100%; padding: .3rem; }
 .system .logs { overflow: auto; border-left: 1px solid var(--line); font-size: 12px; }
 .system .logs > div { gap: .1rem; padding: .25rem .45rem .35rem; }

@@ -36,7 +36,9 @@ const FIND = `(() => {
   const edge = svg.getBoundingClientRect();
   const isOutside = (box, around) => box.left < around.left - 1 || box.right > around.right + 1;
   return [
-    ...pairs(all('text, .token:not(.look-bare) rect, .knob'), 2),
+    // Messages fly over everything else, on a ground of their own.
+    ...pairs(all('text:not(.packet *), .token:not(.look-bare) rect, .knob'), 2),
+    ...pairs(all('.pill'), 2),
     ...all('text')
       .filter((box) => isOutside(box, edge) || box.top < edge.top - 2 || box.bottom > edge.bottom + 2)
       .map(({ text }) => text + ' | the edge'),

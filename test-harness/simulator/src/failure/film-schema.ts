@@ -58,6 +58,7 @@ const part = z.discriminatedUnion('kind', [
     tone,
     chips: z.array(z.strictObject(chip)),
     columns: z.int().optional(),
+    isInPicture: flag,
     place: z.int().optional(),
   }),
 ]);

@@ -2,7 +2,8 @@ import type { NodeId } from '@lockstep/api';
 import { inVocabulary, Sentence, type Vocabulary } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
 import { Phrases } from '../trace/phrases.ts';
-import type { Fact } from '../trace/record.ts';
+import type { Fact, Replied, Sent } from '../trace/record.ts';
+import { gistOf } from './gist.ts';
 import type { Painter, Picture, Scene } from './painter.ts';
 import type { Film, Frame, Machine, News, Piece, Story, Tone } from './parts.ts';
 
@@ -19,6 +20,8 @@ export interface FilmedRun extends Pick<Scene, 'nodes' | 'servers' | 'settings' 
   readonly vocabulary: Vocabulary | undefined;
   /** Returns the times that need an exact picture, in µs. It's called only for a long run. */
   importantUs(): readonly number[];
+  /** The id of the message that each event sends. Without it, messages get no labels. */
+  readonly messageIds?: ReadonlyMap<number, string | undefined> | undefined;
 }
 
 /** Makes the film of a run, and adds its texts to `phrases`. */
@@ -32,7 +35,16 @@ export function filmOf(run: FilmedRun, picture: Picture<never>, phrases: Phrases
     if (frame !== undefined && frame.parts.length + frame.gone.length > 0) frames.push(frame);
   }
   const { width, height } = studio.painter;
-  return { width, height, frames, isSampled: kept !== undefined, news: studio.news, goals: studio.goals };
+  const { news, goals, labels } = studio;
+  return {
+    width,
+    height,
+    frames,
+    isSampled: kept !== undefined,
+    ...(run.messageIds && { labels }),
+    news,
+    goals,
+  };
 }
 
 function sampleOf(moments: readonly number[], importantUs: readonly number[]): Set<number | undefined> {
@@ -74,7 +86,7 @@ export function textsOfFilm(film: Film | undefined): string[] {
       : typeof value === 'object'
         ? Object.values(value ?? {}).flatMap(textsOf)
         : [];
-  return [...new Set(textsOf(film?.frames))];
+  return [...new Set(textsOf([film?.frames, film?.labels]))];
 }
 
 /** Feeds a painter, and adds what is the same in all labs: crashes, pauses and cuts. */
@@ -82,6 +94,7 @@ class Studio {
   readonly painter: Painter;
   readonly news: News[] = [];
   readonly goals: Record<string, number> = {};
+  readonly labels: Record<string, string> = {};
   readonly #run: FilmedRun;
   readonly #phrases: Phrases;
   readonly #outages = new Map<NodeId, 'down' | 'paused'>();
@@ -120,6 +133,7 @@ class Studio {
       }
       if (this.#note(fact)) hasChanged = true;
       if (this.painter.see(fact)) hasChanged = true;
+      if (fact.kind === 'sent' || fact.kind === 'replied') this.#label(fact);
     }
     if (this.#nowMs < endMs) yield Math.round(this.#nowMs * 1000);
     this.#scene.hasFailed = violation !== undefined;
@@ -142,6 +156,13 @@ class Studio {
       parts: JSON.parse(JSON.stringify(changed, replace)) as Piece<string>[],
       gone: [...before.keys()].filter((id) => !this.#shown.has(id)),
     };
+  }
+
+  #label(message: Sent | Replied): void {
+    const id = this.#run.messageIds?.get(message.event);
+    if (id === undefined) return;
+    const text = this.painter.label?.(message) ?? gistOf(message);
+    if (text !== '') this.labels[id] = this.#textOf(text);
   }
 
   #note(fact: Fact): boolean {

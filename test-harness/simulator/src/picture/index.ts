@@ -1,5 +1,6 @@
 /** Describes a system at a moment as plain data. See "Pictures" in labs/README.md. */
 export { sentences } from '@lockstep/sentences';
+export { gistOf, kindOf, replyTo } from './gist.ts';
 export {
   brief,
   endOf,

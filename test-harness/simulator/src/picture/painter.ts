@@ -2,8 +2,8 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Observation } from '../suite/types.ts';
 import type { Violation } from '../suite/verdict.ts';
-import type { Fact } from '../trace/record.ts';
-import type { Piece, Tone } from './parts.ts';
+import type { Fact, Replied, Sent } from '../trace/record.ts';
+import type { Piece, Text, Tone } from './parts.ts';
 
 /** What a painter knows besides the facts. The getters follow the latest fact. */
 export interface Scene {
@@ -34,6 +34,11 @@ export interface Painter<Seen = Observation> {
   see(fact: Fact<Seen>): boolean;
   /** Returns the current picture. It must not change the painter. */
   draw(): Piece[];
+  /**
+   * Returns a few words for the message that `see` has just taken, such as `append a`. An empty text means no label.
+   * The default is `gistOf(message)`.
+   */
+  label?(message: Sent | Replied): Text | undefined;
 }
 
 /** Creates the painter for one run. */

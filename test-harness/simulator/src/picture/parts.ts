@@ -118,6 +118,8 @@ export interface Row<T = Text> {
   /** Lines the chips up in this many columns, as in a log. */
   readonly columns?: number | undefined;
   readonly offers?: readonly Offer<T>[] | undefined;
+  /** True if the drawing shows the note and the chips too. The table then keeps them only for screen readers. */
+  readonly isInPicture?: boolean | undefined;
   /** The film sets this to the row's position. */
   readonly place?: number | undefined;
 }
@@ -148,6 +150,8 @@ export interface Film {
   readonly frames: readonly Frame[];
   /** True if the run had too many pictures to keep. A moment then shows an earlier one. */
   readonly isSampled: boolean;
+  /** What each message says, by the message's id. Only the playground's films have this. */
+  readonly labels?: Readonly<Record<string, string>> | undefined;
 }
 
 /** What only the playground needs of a run. */

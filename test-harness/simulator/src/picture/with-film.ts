@@ -22,9 +22,12 @@ export function withFilm(result: RunResult, run: Filmable, { traceHints = {} }: 
   const importantUs = (): number[] =>
     violation === undefined ? [] : whyPath(trace, states, undefined, phrases, hints).map(({ atUs }) => atUs);
   const endMs = violation?.atMs ?? result.simulatedMs;
+  const messageIds = run.isPlayed
+    ? new Map(trace.filter(({ kind }) => kind === 'send').map(({ sequence, message }) => [sequence, message]))
+    : undefined;
   try {
     const { news, goals, ...film } = filmOf(
-      { ...run, endMs, violation, vocabulary, importantUs },
+      { ...run, endMs, violation, vocabulary, importantUs, messageIds },
       picture,
       phrases,
     );

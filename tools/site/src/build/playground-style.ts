@@ -66,10 +66,10 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .ruling { --tone: var(--link); margin: .7rem 0 0; padding: .7rem .8rem; border-color: var(--tone);
   background: color-mix(in srgb, var(--tone) 9%, var(--page)); }
 .ruling.solved { --tone: var(--good); } .ruling.failed { --tone: var(--bad); } .ruling h3 { color: var(--tone); }
-.ruling pre { margin: .3rem 0; }
-.logs { order: -1; }
+.ruling details { margin-bottom: .7rem; } .ruling pre { margin: .3rem 0; }
+.logs { order: -1; } .board .logs h3 { flex-basis: 3rem; } .readout > .unseen + .events { margin-top: 0; }
 /* Buttons mustn't move when a row above them changes. */
-.board .logs p:has(button + button) + ol:not(.slots) { display: flex; flex-wrap: nowrap; overflow: hidden; }
+.board .logs p:has(button + button) + ol:not(.slots, .unseen) { display: flex; flex-wrap: nowrap; overflow: hidden; }
 .events { flex: 1 1 0; min-height: 5rem; overflow: auto; margin-top: .7rem; padding: .6rem .7rem; }
 .events ol { list-style: none; margin: 0; padding: 0; } .events li:not(.tone-plain) { color: var(--tone); }
 .events button { display: flex; gap: .6rem; width: 100%; padding: .15rem 0; border: 0; background: none;
@@ -92,9 +92,11 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 @media (max-width: 1100px) {
   .playground { display: block; } .challenges, .glossary { border: 0; } .challenges h2 { display: none; }
   .challenges select { margin: 0 .4rem 0 0; }
-  .challenges { flex-direction: row; overflow-x: auto; padding: .3rem .6rem; white-space: nowrap; }
+  .challenges { flex-flow: row wrap; align-items: center; padding: .3rem .6rem; white-space: nowrap; }
 }
 @media (max-width: 800px) {
+  /* The heading below names the challenge, so the numbers are enough. */
+  .challenges a { gap: 0; padding: .3rem; font-size: 0; } .challenges select { flex: 1 1 6rem; min-width: 0; }
   .brief { padding: .6rem .7rem 0; font-size: 14px; } .brief h1 { font-size: 1.15rem; }
   .board { display: block; padding: .6rem .7rem; } .stage .cluster { flex: none; max-height: 48vh; }
   .stage > header > span { flex-basis: 100%; }

@@ -31,6 +31,6 @@ export const MAPREDUCE_PICTURE: Translation<typeof ENGLISH> = {
   'ends again': '{node} 完成了 {task}，但 {first} 此前已经完成过。',
   fetches: '{node} 从 {from} 取数据。',
   commits: '{node} 提交 {path}。',
-  'job has succeeded': '作业成功。',
+  'job has succeeded': '作业成功。点击“新作业”可以再运行一个。',
   'job has failed': '作业失败。',
 };

@@ -1,7 +1,7 @@
 import type { News } from '@lockstep/simulator/picture';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Playback } from './playback.ts';
 
 const SLOWDOWNS = [100, 30, 10, 3, 1];
@@ -76,22 +76,37 @@ export function Scrubber({ playback, endMs, lines }: Props): VNode {
   );
 }
 
+/** A control that was reached with the keyboard keeps the space bar. One that was clicked doesn't. */
+function useSpaceBar(onPress: () => void): void {
+  const latest = useRef(onPress);
+  latest.current = onPress;
+  useLayoutEffect(() => {
+    // The click may have come before this page, as on the link that leads here.
+    let hasTabbed = document.activeElement?.matches(':focus-visible') === true;
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    const onKey = (event: KeyboardEvent): void => {
+      const target = event.target as HTMLElement;
+      if (event.key === 'Tab') hasTabbed = true;
+      if (event.key !== ' ' || target.closest('dialog, textarea, input:not([type=range])')) return;
+      const isControl = target.closest('button, select, summary, [role=button]') !== null;
+      if (isControl && hasTabbed) return;
+      event.preventDefault();
+      event.stopPropagation();
+      // Some browsers press a button when the key comes up.
+      if (isControl) target.blur();
+      if (!event.repeat) latest.current();
+    };
+    addEventListener('keydown', onKey, options);
+    addEventListener('pointerdown', () => (hasTabbed = false), options);
+    return () => listening.abort();
+  }, []);
+}
+
 /** All controls of time. */
 export function TimeControls({ playback, endMs, lines }: Props): VNode {
   const { nowMs, isPlaying, slowdown, seek, setPlaying, setSlowdown } = playback;
-  useLayoutEffect(() => {
-    const onKey = (event: KeyboardEvent): void => {
-      if (
-        event.key !== ' ' ||
-        (event.target as Element).closest('button, select, summary, dialog, [role=button]')
-      )
-        return;
-      event.preventDefault();
-      setPlaying(!isPlaying);
-    };
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
-  }, [isPlaying]);
+  useSpaceBar(() => setPlaying(!isPlaying));
   const stopAt = (atMs: number): void => (setPlaying(false), seek(atMs));
   const previous = lines.findLast(({ atMs }) => atMs < nowMs)?.atMs ?? 0;
   const next = lines.find(({ atMs }) => atMs > nowMs)?.atMs ?? Math.min(nowMs + 100, endMs);

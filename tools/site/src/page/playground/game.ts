@@ -5,7 +5,7 @@ import type { Move, Opening } from '../../playground/guide.ts';
 import type { Script, Take } from '../../playground/take.ts';
 import { loadTranslator, useSite } from '../context.ts';
 import { Runner, stackOf, type Subject } from '../runner.ts';
-import { usePlayback, type Playback } from './playback.ts';
+import { isMotionReduced, usePlayback, type Playback } from './playback.ts';
 
 /** Each move reruns the whole script, so we limit its length. */
 export const LONGEST_RUN_MS = 60_000;
@@ -27,6 +27,8 @@ export interface Game {
   /** True until the take includes the last move. */
   readonly isBusy: boolean;
   readonly playback: Playback;
+  /** True while time waits for the first move. */
+  readonly isWaiting: boolean;
   /** Makes a move now. After a rewind, this discards the later moves. */
   readonly act: (action: Omit<Move, 'atMs'>) => void;
   /** Takes back the last move, if the player has made one. */
@@ -40,7 +42,11 @@ export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: 
   const { take, moves, error } = useTake(subject, script);
   const isBusy = moves !== script.moves;
   const endMs = take?.endMs ?? 0;
-  const playback = usePlayback(isBusy ? 0 : endMs, { isPlaying: !isPaused, nowMs: startMs });
+  const playback = usePlayback(isBusy ? 0 : endMs, { isPlaying: false, nowMs: startMs });
+  // A player who has used the controls of time keeps them.
+  const [isUntouched, setUntouched] = useState(true);
+  const isWaiting = isUntouched && !isPaused && !isMotionReduced();
+  const setPlaying = (isPlaying: boolean): void => (setUntouched(false), playback.setPlaying(isPlaying));
   const nowMs = isBusy ? playback.nowMs : Math.min(playback.nowMs, endMs);
   const isNearEnd = nowMs > script.untilMs - GROWTH_MS / 6 && script.untilMs < LONGEST_RUN_MS;
   useEffect(() => {
@@ -56,8 +62,10 @@ export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: 
     script,
     error,
     isBusy,
-    playback: { ...playback, nowMs },
+    playback: { ...playback, nowMs, setPlaying },
+    isWaiting,
     act: (action) => {
+      if (isWaiting) setPlaying(true);
       const atMs = Math.floor(nowMs) + 1;
       // A rewind to the very start must not discard the opening.
       const kept = script.moves.filter((move) => move.atMs < atMs || opening.moves.includes(move));
@@ -73,11 +81,12 @@ export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: 
           script.moves.filter((move) => move !== last),
           last.atMs - 1,
         ),
-        playback.setPlaying(false)
+        setPlaying(false)
       )),
     reset: () => {
       change([...opening.moves], startMs, GROWTH_MS);
-      if (isPaused) playback.setPlaying(false);
+      playback.setPlaying(false);
+      setUntouched(true);
     },
   };
 }

@@ -23,7 +23,7 @@ interface LiveProps {
 
 /** A system that runs in the sandbox. */
 export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): VNode {
-  const { take, script, error, isBusy, playback, act, undo, reset } = useGame(setup);
+  const { take, script, error, isBusy, isWaiting, playback, act, undo, reset } = useGame(setup);
   const solvedMs = challenge && take && solvedAt(challenge, take);
   const solved = playback.nowMs >= (solvedMs ?? Infinity) ? challenge : undefined;
   useEffect(() => (solved && !isBusy ? onSolved(solved) : undefined), [solved, isBusy]);
@@ -37,9 +37,18 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
   const { verdict, endMs } = take;
   const hasFailed = verdict.status === 'fail' && playback.nowMs >= endMs;
   const isTooLong = playback.nowMs >= LONGEST_RUN_MS;
+  const failure = hasFailed && take.failure && (
+    <Failure
+      failure={take.failure}
+      isUnwritten={verdict.notImplemented === true}
+      isGoal={solved !== undefined}
+    />
+  );
   const tools = (
     <>
-      <span>{say('Click a server, a message or the scissors.')}</span>
+      <span>
+        {isWaiting ? say('Paused until your first move.') : say('Click a server, a link or a message.')}
+      </span>
       <button type="button" disabled={undo === undefined} onClick={undo}>
         {say('Undo')}
       </button>
@@ -67,12 +76,11 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
         <div class="ruling solved">
           <h3>✓ {say('Solved')}</h3>
           <p>{say(solved.lesson)}</p>
+          {failure}
           {onward}
         </div>
       )}
-      {hasFailed && take.failure && (
-        <Failure failure={take.failure} isUnwritten={verdict.notImplemented === true} />
-      )}
+      {!solved && failure}
       {isTooLong && (
         <p class="ruling">
           {say('A run ends after {1} seconds. Rewind or start again.', LONGEST_RUN_MS / 1000)}
@@ -89,7 +97,10 @@ export function Recorded(props: {
   readonly take: Take;
 }): VNode {
   const { guide, challenge, take } = props;
-  const playback = usePlayback(take.endMs, { nowMs: scriptOf(guide, challenge, 0).startMs ?? 0 });
+  const playback = usePlayback(take.endMs, {
+    isPlaying: false,
+    nowMs: scriptOf(guide, challenge, 0).startMs ?? 0,
+  });
   const hasBodies = take.messages.some(({ body }) => body !== '');
   const tools = (
     <span>
@@ -108,13 +119,23 @@ export function Recorded(props: {
 function Failure({
   failure,
   isUnwritten,
+  isGoal,
 }: {
   readonly failure: WordedFailure;
   readonly isUnwritten: boolean;
+  /** True if the player was asked to cause it. */
+  readonly isGoal: boolean;
 }): VNode {
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
   const report = translator?.report(failure) ?? failure.report;
+  if (isGoal)
+    return (
+      <details class="failed">
+        <summary>{say('The run ends here: {1}', report.name)}</summary>
+        <Report report={report} />
+      </details>
+    );
   return (
     <div class="ruling failed">
       <h3>

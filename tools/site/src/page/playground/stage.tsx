@@ -24,10 +24,11 @@ export function Stage({ guide, take, nowMs, ...rest }: Props): VNode {
   const flights = messages
     .filter((one) => one.atMs <= nowMs && nowMs < one.endMs + (one.isLost ? LOSS_MS : 0))
     .map((message): Flight => {
-      const share = isMotionReduced()
-        ? 0.15
-        : (Math.min(nowMs, message.endMs) - message.atMs) / guide.latencyMs;
-      return { ...message, method: shortMethod(message), share, isLost: nowMs >= message.endMs };
+      // A lost message ends part of the way.
+      const wayMs = message.isLost ? guide.latencyMs : message.endMs - message.atMs;
+      const share = isMotionReduced() ? 0.15 : (Math.min(nowMs, message.endMs) - message.atMs) / wayMs;
+      const label = film.labels?.[message.id];
+      return { ...message, method: shortMethod(message), label, share, isLost: nowMs >= message.endMs };
     });
   // Code doesn't label its timers, so we take the latest long one.
   const timerOf = (node: string): number => {

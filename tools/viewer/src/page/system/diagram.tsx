@@ -1,24 +1,10 @@
-import type { Film, Machine, Tone, Wire } from '@lockstep/simulator/picture';
+import type { Film, Machine, Wire } from '@lockstep/simulator/picture';
 import type { VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { say } from '../words.ts';
+import { Flights, type Flight } from './flights.tsx';
 import { piecesOf, type Still } from './reel.ts';
-import { along, ArrowShape, asButton, BoxShape, MachineShape, reachOf, TokenShape } from './shapes.tsx';
-
-/** A message on its way. */
-export interface Flight {
-  readonly id: string;
-  readonly from: string;
-  readonly to: string;
-  readonly method: string;
-  /** How far it has come, from 0 to 1. */
-  readonly share: number;
-  readonly tone: Tone;
-  readonly isReply: boolean;
-  readonly isLost?: boolean;
-  /** True for a message of a lower layer. */
-  readonly isMinor?: boolean;
-}
+import { ArrowShape, asButton, BoxShape, MachineShape, reachOf, TokenShape } from './shapes.tsx';
 
 /** What a player can do in the picture. */
 export interface Controls {
@@ -40,9 +26,6 @@ interface Props {
   readonly pickedId?: string | undefined;
 }
 
-/** Faulty code can send more messages than a browser can animate. */
-const MAX_FLIGHTS = 80;
-
 /** The drawing of a system at one moment. */
 export function Diagram({
   film,
@@ -55,10 +38,7 @@ export function Diagram({
   pickedId,
 }: Props): VNode {
   const machines = useMemo(() => new Map(piecesOf(still, 'machine').map((one) => [one.id, one])), [still]);
-  const [below, above] = useMemo(
-    () => layersOf(still, machines, blamed, controls),
-    [still, controls, blamed.join()],
-  );
+  const shapes = useMemo(() => shapesOf(still, machines, blamed, controls), [still, controls, blamed.join()]);
   return (
     <svg
       class="cluster"
@@ -66,32 +46,7 @@ export function Diagram({
       role="group"
       aria-label={say('The system')}
     >
-      {below}
-      <g>
-        {flights.slice(0, MAX_FLIGHTS).map((flight) => {
-          const { id, from, to, method } = flight;
-          const transform = placeOf(flight, machines.get(from), machines.get(to));
-          const pick = onPick && (() => onPick(id));
-          const name = `${from} → ${to} ${flight.isReply ? say('reply to {1}', method) : method}`;
-          return (
-            transform && (
-              // A moving message is gone before the click ends.
-              <g
-                key={id}
-                class={classOfFlight(flight, id === pickedId)}
-                transform={transform}
-                onPointerDown={pick}
-                {...asButton(name, pick)}
-              >
-                <title>{name}</title>
-                <circle class="target" r="13" />
-                {flight.isLost === true ? <path class="cross" d="M-5-5 5 5M5-5-5 5" /> : <Packet />}
-              </g>
-            )
-          );
-        })}
-      </g>
-      {above}
+      {shapes}
       {[...machines.values()].map(
         (machine) =>
           timerOf !== undefined &&
@@ -106,50 +61,23 @@ export function Diagram({
             />
           ),
       )}
+      {/* Messages come last, so that a click reaches them whatever they fly over. */}
+      <Flights flights={flights} machines={machines} onPick={onPick} pickedId={pickedId} />
     </svg>
   );
 }
 
-/** The shape of a message that travels to the right. */
-export function Packet(): VNode {
-  return <path class="shape" d="M-8-6H2L9 0 2 6H-8Z" />;
-}
-
-/** Returns the classes of a message. */
-export function classOfFlight(
-  { tone, isReply, isMinor }: Pick<Flight, 'tone' | 'isReply' | 'isMinor'>,
-  isPicked = false,
-): string {
-  return `packet tone-${tone}${isReply ? ' reply' : ''}${isMinor === true ? ' minor' : ''}${isPicked ? ' picked' : ''}`;
-}
-
-/** Messages keep to the right of their link, so that the two directions don't collide. */
-function placeOf(
-  { share }: Flight,
-  from: Machine<string> | undefined,
-  to: Machine<string> | undefined,
-): string | undefined {
-  if (from === undefined || to === undefined || from === to) return undefined;
-  const start = reachOf(from) + 9;
-  const end = Math.hypot(to.x - from.x, to.y - from.y) - reachOf(to) - 9;
-  return `${along(from, to)} translate(${start + share * (end - start)} 9)`;
-}
-
-/** Returns what lies below the messages, and what lies above them. */
-function layersOf(
+/** Returns everything that stands still between two pictures. */
+function shapesOf(
   still: Still,
   machines: ReadonlyMap<string, Machine<string>>,
   blamed: readonly (string | undefined)[],
   controls: Controls | undefined,
-): [VNode, VNode] {
-  const below = (
+): VNode {
+  return (
     <g>
       {piecesOf(still, 'box').map(BoxShape)}
       {piecesOf(still, 'arrow').map(ArrowShape)}
-    </g>
-  );
-  const above = (
-    <g>
       {piecesOf(still, 'wire').map((wire) => {
         const [from, to] = wire.ends.map((end) => machines.get(end));
         return (
@@ -170,7 +98,6 @@ function layersOf(
       ))}
     </g>
   );
-  return [below, above];
 }
 
 interface WireProps {
@@ -180,14 +107,38 @@ interface WireProps {
   readonly onToggle: Controls['onToggleWire'] | undefined;
 }
 
-function WireShape({ wire: { ends, isCut = false }, from, to, onToggle }: WireProps): VNode {
+/** A link shows its scissors under the mouse and with the focus. A finger can't hover, so its first tap shows them. */
+function WireShape({ wire: { id, ends, isCut = false }, from, to, onToggle }: WireProps): VNode {
   const label = isCut ? say('Reconnect {1}–{2}', ...ends) : say('Cut {1}–{2}', ...ends);
+  const scissors = useRef<SVGGElement>(null);
+  const isBlindTap = useRef(false);
+  const onPointerDown = ({ pointerType }: PointerEvent): void => {
+    isBlindTap.current =
+      pointerType === 'touch' &&
+      scissors.current !== null &&
+      getComputedStyle(scissors.current).opacity === '0';
+  };
+  const onClick = ({ currentTarget }: { currentTarget: SVGGElement }): void => {
+    if (isBlindTap.current) return currentTarget.focus();
+    currentTarget.blur();
+    onToggle?.(ends, isCut);
+  };
+  const line = `M${from.x} ${from.y}L${to.x} ${to.y}`;
   return (
-    <g class={isCut ? 'wire cut' : 'wire'} {...asButton(label, onToggle && (() => onToggle(ends, isCut)))}>
+    <g
+      class={isCut ? 'wire cut' : 'wire'}
+      data-id={id}
+      {...(onToggle && { ...asButton(label, () => onToggle(ends, isCut)), onPointerDown, onClick })}
+    >
       {onToggle && <title>{label}</title>}
-      <path class="line" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+      {onToggle && <path class="target" d={line} />}
+      <path class="line" d={line} />
       {(isCut || onToggle) && (
-        <g class="scissors" transform={`translate(${(from.x + to.x) / 2} ${(from.y + to.y) / 2})`}>
+        <g
+          class="scissors"
+          ref={scissors}
+          transform={`translate(${(from.x + to.x) / 2} ${(from.y + to.y) / 2})`}
+        >
           <circle class="target" r="15" />
           <circle class="knob" r="11" />
           <path d="M5.5-4-2 2a2 2 0 1 0 .1.1M5.5 4-2-2a2 2 0 1 1 .1-.1" />

@@ -1,5 +1,6 @@
 /** Draws a lab's picture and a failure's report. A run's page and the site both use them. */
-export { classOfFlight, Diagram, Packet, type Controls, type Flight } from './diagram.tsx';
+export { Diagram, type Controls } from './diagram.tsx';
+export { classOfFlight, Packet, type Flight } from './flights.tsx';
 export { Report } from '../report.tsx';
 export { Reel, type Still } from './reel.ts';
 export { Table } from './table.tsx';

@@ -14,6 +14,11 @@ export function fitted(text: string, width: number, size = 12): string {
   return room >= 0 ? text : `${kept.slice(0, -1).join('')}…`;
 }
 
+/** Estimates the width of a text. */
+export function widthOfText(text: string, size: number): number {
+  return Array.from(text).reduce((sum, character) => sum + widthOf(character), 0) * size * CHARACTER;
+}
+
 /** Returns a character's width, in average characters. A value may have a wide `#` for each of its writes. */
 function widthOf(character: string): number {
   if (character > '\u2e7f') return 1.75;
@@ -80,6 +85,7 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
   return (
     <g
       class={classes.join(' ')}
+      data-id={id}
       transform={`translate(${x} ${y})`}
       {...asButton(label, onToggle && (() => onToggle(id, isDown)))}
     >
@@ -119,9 +125,9 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
 }
 
 /** A titled area. */
-export function BoxShape({ x, y, width, height, title, tone = 'plain', isRound }: Box<string>): VNode {
+export function BoxShape({ id, x, y, width, height, title, tone = 'plain', isRound }: Box<string>): VNode {
   return (
-    <g class={`box tone-${tone} ${isRound === true ? 'is-round' : ''}`}>
+    <g class={`box tone-${tone} ${isRound === true ? 'is-round' : ''}`} data-id={id}>
       <rect x={x} y={y} width={width} height={height} rx={isRound === true ? width / 2 : 10} />
       {title !== undefined && (
         <text x={x + 9} y={y + 18}>
@@ -134,10 +140,10 @@ export function BoxShape({ x, y, width, height, title, tone = 'plain', isRound }
 
 /** A chip in the picture. */
 export function TokenShape({ token }: { readonly token: Token<string> }): VNode {
-  const { x, y, width, text, sub, title, isLocked } = token;
+  const { id, x, y, width, text, sub, title, isLocked } = token;
   const room = width - 2 - (sub === undefined ? 0 : 2 + 5.4 * sub.length);
   return (
-    <g class={`token ${classOf(token)}`} style={{ transform: `translate(${x}px, ${y}px)` }}>
+    <g class={`token ${classOf(token)}`} data-id={id} style={{ transform: `translate(${x}px, ${y}px)` }}>
       <title>{say(title ?? text)}</title>
       <rect x={-width / 2} y="-11" width={width} height="22" rx="6" />
       <text y="4.2">
@@ -162,9 +168,14 @@ export function along(from: Point, to: Point): string {
 }
 
 /** An arrow. */
-export function ArrowShape({ from, to, tone = 'plain' }: Arrow): VNode {
+export function ArrowShape({ id, from, to, tone = 'plain' }: Arrow): VNode {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   return (
-    <path class={`arrow tone-${tone}`} transform={along(from, to)} d={`M0 0H${length}m-7-4.5 7 4.5-7 4.5`} />
+    <path
+      class={`arrow tone-${tone}`}
+      data-id={id}
+      transform={along(from, to)}
+      d={`M0 0H${length}m-7-4.5 7 4.5-7 4.5`}
+    />
   );
 }

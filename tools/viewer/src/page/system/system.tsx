@@ -1,16 +1,20 @@
 import type { Film } from '@lockstep/simulator/picture';
 import type { VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { Cursor } from '../cursor.ts';
 import { formatTime } from '../drawing.ts';
 import { firstStep } from '../first-step.ts';
 import type { Run } from '../run.ts';
 import { say } from '../words.ts';
-import { Diagram, type Flight } from './diagram.tsx';
+import { Diagram } from './diagram.tsx';
+import type { Flight } from './flights.tsx';
 import { Reel } from './reel.ts';
 import { Table } from './table.tsx';
 
-/** The lab's picture at the cursor. It rings the nodes on which something has gone wrong by then. */
+/**
+ * The lab's picture at the cursor. It rings the nodes on which something has gone wrong by then. A page opens at the
+ * first mistake, where nothing may look wrong yet, so the picture shows the failure until the cursor moves.
+ */
 export function System({
   run,
   film,
@@ -20,9 +24,12 @@ export function System({
   readonly film: Film;
   readonly cursor: Cursor;
 }): VNode {
-  const { atUs } = cursor;
-  const still = useMemo(() => new Reel(film), [film]).at(atUs);
   const { failure } = run.view;
+  const [opening] = useState(cursor);
+  const failedAtMs = cursor === opening && failure?.mistake !== undefined ? failure.atMs : undefined;
+  const atUs = failedAtMs === undefined ? cursor.atUs : Math.round(failedAtMs * 1000);
+  const still = useMemo(() => new Reel(film), [film]).at(atUs);
+  const time = formatTime(film.isSampled ? still.atUs : atUs, 1_000);
   const { mistake, node } = failure ?? {};
   // A page opens at the step that decided the failure, which may come just before the verdict.
   const openingUs = useMemo(() => run.steps[firstStep(run)]?.opener.atUs ?? 0, [run]);
@@ -32,7 +39,9 @@ export function System({
     <section class="system" aria-label={say('The system')}>
       <h2>
         {say('The system')}{' '}
-        <span class="soft">{say('at {1}', formatTime(film.isSampled ? still.atUs : atUs, 1_000))}</span>
+        <span class="soft">
+          {failedAtMs === undefined ? say('at {1}', time) : say('when the test fails, at {1}', time)}
+        </span>
       </h2>
       <div>
         <Diagram film={film} still={still} flights={flightsAt(run, atUs)} blamed={blamed} />
@@ -50,6 +59,7 @@ function flightsAt(run: Run, atUs: number): Flight[] {
       from: run.lanes[from] ?? '',
       to: run.lanes[to] ?? '',
       method,
+      label: isReply ? say('reply') : method.slice(method.indexOf('.') + 1),
       share: fate === 'lost' ? 0.3 : 0.2 + (0.8 * (atUs - sentUs)) / Math.max(1, endUs - sentUs),
       tone: fate === 'delivered' ? 'active' : 'warn',
       isReply,

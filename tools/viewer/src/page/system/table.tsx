@@ -12,14 +12,18 @@ interface Props {
     | undefined;
 }
 
-/** The table beside a drawing: logs, attempts, versions and requests. */
+/** The table beside a drawing: logs and buttons. What the drawing shows already is there only for screen readers. */
 export function Table({ still, buttonsOf }: Props): VNode {
   const machines = piecesOf(still, 'machine');
   const rows = piecesOf(still, 'row').sort((a, b) => (a.place ?? 0) - (b.place ?? 0));
+  const isUnseen = ({ id, isInPicture, offers = [] }: Row<string>): boolean =>
+    isInPicture === true &&
+    (buttonsOf === undefined || (offers.length === 0 && !machines.some((one) => id === `row ${one.id}`)));
   return (
-    <section class="logs">
+    <section class={rows.every(isUnseen) ? 'logs unseen' : 'logs'}>
       {rows.map((row) => {
         const { id, title, note, tone = 'plain', chips, columns } = row;
+        const repeated = row.isInPicture === true ? 'unseen' : '';
         const machine = machines.find((one) => id === `row ${one.id}`);
         const isDown = machine?.outage === 'down';
         const remarks = [
@@ -30,15 +34,16 @@ export function Table({ still, buttonsOf }: Props): VNode {
         return (
           <div
             key={id}
-            class={isDown ? 'tone-plain is-down' : `tone-${tone}`}
+            class={`${isDown ? 'tone-plain is-down' : `tone-${tone}`} ${isUnseen(row) ? 'unseen' : ''}`}
+            data-id={id}
             role="group"
             aria-label={say(title)}
           >
             <h3 title={remark}>
-              {say(title)} <span>{remark}</span>
+              {say(title)} <span class={repeated}>{remark}</span>
             </h3>
             {buttonsOf && <p>{buttonsOf(row, machine?.id, isDown)}</p>}
-            <ol class={columns === undefined ? '' : 'slots'} style={{ '--columns': columns }}>
+            <ol class={repeated || (columns === undefined ? '' : 'slots')} style={{ '--columns': columns }}>
               {chips.map((chip) => (
                 <li
                   class={classOf(chip)}
