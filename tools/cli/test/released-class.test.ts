@@ -25,6 +25,7 @@ const NOT_PART_OF_A_GRADE = new Set([
   'notes',
   'laterTests',
   'secretCheck',
+  'similarity',
 ]);
 
 function grades(folder: string, out = 'out'): unknown {

@@ -21,8 +21,9 @@ import type { ResultsFolder } from './output/results-folder.ts';
 import { isClass, Regrade } from './regrade.ts';
 import type { Results, SubmissionResult } from './results.ts';
 import type { ClassCode } from './similarity/compare-class.ts';
-import { ownCode } from './similarity/own-code.ts';
+import { ownCode, readWithJavaScript } from './similarity/own-code.ts';
 import type { Baseline, Similarity } from './similarity/similarity.ts';
+import { keyOf, type StoredCode } from './similarity/stored-code.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 
 /** Options for {@link gradeIntoFolder}. */
@@ -113,7 +114,8 @@ async function update(
   });
   await checkHiddenTests(stored, labs, grading, signal);
   const replacement = await regrade.replacement(engine);
-  const graded = await gradeClass(stored, labs, replacement?.graded ?? regrade.submissions, grading, {
+  const handedIn = replacement?.graded ?? regrade.submissions;
+  const graded = await gradeClass(stored, labs, handedIn, grading, {
     jobs,
     watchJobs,
     walls,
@@ -134,13 +136,15 @@ async function update(
   // Absent students never reach the progress callback, so report their rows here.
   for (const row of short.results.submissions) if (!soFar.has(row)) options.onResult?.(row);
   const rows = mergeRows(regrade.kept, short.results.submissions);
-  const results = { ...short.results, submissions: rows };
   const lost = lostRows(folder.results?.submissions ?? [], rows.filter(hasWork));
   if (signal?.aborted === true && folder.results !== undefined && lost.length > 0)
     return { results: folder.results, updated: new Set(), hasKeptEarlier: true, faults };
-  const similarity = baselines?.size
-    ? await compare({ results, roster: grading.roster, code: folder.code, baselines })
-    : undefined;
+  const merged = { ...short.results, submissions: rows };
+  if (baselines?.size)
+    await keepUnbuilt(folder.code, labs, short.results, signal?.aborted === true ? [] : handedIn);
+  const { results, similarity } = baselines?.size
+    ? await compare({ results: merged, roster: grading.roster, code: folder.code, baselines, handedIn })
+    : { results: merged, similarity: undefined };
   lock.assertHeld();
   if (warning !== undefined || (lost.length > 0 && isClass(folder.results)))
     folder.setAside(regrade.isOfOthers);
@@ -150,10 +154,34 @@ async function update(
   return { results, updated, faults, similarity };
 }
 
+/** Stores the code of the labs that weren't built. An empty entry tells a later regrade that there was none. */
+async function keepUnbuilt(
+  code: StoredCode,
+  labs: readonly LabInfo[],
+  results: Results,
+  handedIn: readonly Submission[],
+): Promise<void> {
+  for (const row of results.submissions) {
+    const unbuilt = row.labs.filter(({ hash }) => hash === undefined);
+    const submission = unbuilt.length > 0 ? handedIn.find(({ name }) => name === row.name) : undefined;
+    const sources = submission && (await readWithJavaScript(submission));
+    for (const result of unbuilt) {
+      const lab = labs.find(({ id }) => id === result.lab);
+      code.keep(
+        row.name,
+        result.lab,
+        keyOf(result),
+        lab && sources ? await ownCode(lab, labs, sources) : new Map(),
+      );
+    }
+  }
+}
+
 /** The comparison needs TypeScript's parser, which is slow to load. */
-async function compare(code: ClassCode): Promise<Similarity> {
+async function compare(code: ClassCode): Promise<{ results: Results; similarity: Similarity }> {
   const { compareClass } = await import('./similarity/compare-class.ts');
-  return compareClass(code);
+  const { coverage, ...similarity } = compareClass(code);
+  return { results: { ...code.results, similarity: coverage }, similarity };
 }
 
 /**

@@ -246,6 +246,33 @@ const submission = score.extend({
     ),
 });
 
+const coverage = z.strictObject({
+  lab: z.string(),
+  compared: z.array(z.string()).describe('The submissions whose code was compared, at least in part.'),
+  known: z.array(z.string()).describe('The other solutions that they were compared with.'),
+  givenPercent: z.int().describe("How much of the class's code was left out because students were given it."),
+  commonPercent: z.int().describe('How much of it was left out between classmates because it is common.'),
+  gaps: z
+    .array(
+      z.strictObject({
+        reason: z.enum([
+          'not-selected',
+          'missing',
+          'unreadable',
+          'not-stored',
+          'given',
+          'too-short',
+          'too-complex',
+          'common',
+          'alone',
+          'known-unusable',
+        ]),
+        names: z.array(z.string()).describe('Submissions, or for `known-unusable` solutions under `with`.'),
+      }),
+    )
+    .describe("What wasn't compared, or only in part. The report explains each reason."),
+});
+
 /** The scores of a class. The same inputs give the same bytes, so timings are in `times.json`. */
 export const resultsSchema = z.strictObject({
   version: z.literal(RESULTS_VERSION),
@@ -291,6 +318,10 @@ export const resultsSchema = z.strictObject({
     }),
   ),
   submissions: z.array(submission).describe('Sorted by name.'),
+  similarity: z
+    .array(coverage)
+    .exactOptional()
+    .describe('What the search for similar code covered in each lab. Only the report has the matches.'),
 });
 
 /** See {@link resultsSchema}. */
@@ -299,6 +330,8 @@ export type Results = z.infer<typeof resultsSchema>;
 export type SubmissionResult = z.infer<typeof submission>;
 /** One submission's scores in one lab. */
 export type LabResult = z.infer<typeof labResult>;
+/** What the search for similar code covered in one lab. */
+export type Coverage = z.infer<typeof coverage>;
 /** One test's score. */
 export type TestResult = z.infer<typeof test>;
 

@@ -99,6 +99,43 @@ export function padded(text: string, isGo: boolean, every = 6): string {
   return [edited(text, edits), ...unused].join('\n');
 }
 
+/** Rewrites each class as a function. `owner` replaces `this.`, and `declare` begins a member. */
+function withoutClasses(
+  text: string,
+  owner: string,
+  declare: (name: string, isMethod: boolean) => string,
+): string {
+  const rewritten = (member: ts.ClassElement): string => {
+    const name = member.name?.getText().replace('#', '') ?? 'init';
+    if (ts.isPropertyDeclaration(member))
+      return `${declare(name, false)} ${member.initializer?.getText() ?? 'null'};`;
+    if (!ts.isFunctionLike(member) || !('body' in member)) return '';
+    const start = declare(name, true);
+    const parameters = member.parameters.map((one) => one.getText()).join();
+    return `${start}(${parameters}) ${start.endsWith('=') ? '=>' : ''} ${member.body?.getText() ?? '{}'};`;
+  };
+  const classes = parse(text).statements.filter(ts.isClassDeclaration);
+  return edited(
+    text,
+    classes.map((one) => [
+      one.getStart(),
+      one.end,
+      `function make() {\n${one.members.map(rewritten).join('\n')}\n}`,
+    ]),
+  ).replace(/\bthis\.#?/g, owner);
+}
+
+/** Other styles for the same TypeScript, by name. */
+export const STYLES: Readonly<Record<string, (text: string) => string>> = {
+  'a closure with functions': (text) =>
+    withoutClasses(text, '', (name, isMethod) => (isMethod ? `function _${name}` : `let _${name} =`)),
+  'a closure with arrow functions': (text) => withoutClasses(text, '', (name) => `let _${name} =`),
+  'a closure over one object': (text) => withoutClasses(text, 'self.', (name) => `self.${name} =`),
+  'a class with one field for its state': (text) => text.replace(/\bthis\.#?(?=\w+\b(?!\())/g, 'this.state.'),
+  'a default export': (text) =>
+    `export default { make() {\n${text.replace(/^export (default )?/gm, '')}\n} };`,
+};
+
 /** The disguises, by name. */
 export const DISGUISES: Readonly<Record<string, Disguise>> = {
   renamed,

@@ -1,12 +1,14 @@
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { strFromU8, unzipSync } from 'fflate';
+import { transformSync } from 'esbuild';
 import fc from 'fast-check';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { copySources, exportResults, findSubmissions, type Baseline } from '../src/index.ts';
 import { fingerprintsOf, scan } from '../src/similarity/fingerprints.ts';
 import { findMatches } from '../src/similarity/matches.ts';
+import { groupsOf, Rings } from '../src/similarity/rings.ts';
 import type { Files } from '../src/similarity/tokens.ts';
 import { disguised, DISGUISES } from './disguises.ts';
 import { makeToyGrading, ScriptedEngine, TOY, ToyClass, type How } from './helpers.ts';
@@ -33,6 +35,23 @@ test.each(Object.entries(DISGUISES))(
     expect(matches.map(({ student, other }) => `${student} ${other}`).sort()).toEqual(['0 4', '1 5']);
   },
 );
+
+test.each(['`', '/*', '{', '}', '(', '"', 'type T struct {'])('a stray %s hides little of a file', (typo) => {
+  const worked = SOLUTIONS.slice(0, 2)
+    .flatMap((files) => [...files])
+    .filter(([path]) => path.startsWith('raft.'));
+  expect(worked).toHaveLength(2);
+  for (const [path, text] of worked) {
+    // Without other comments, none ends the stray one.
+    const plain = text.replace(/\/\*[^]*?\*\//g, '');
+    const whole = [...printsOf(new Map([[path, plain]]))];
+    for (const part of [0.1, 0.3, 0.5]) {
+      const at = plain.indexOf('\n\n', part * plain.length) + 1;
+      const broken = new Set(printsOf(new Map([[path, plain.slice(0, at) + typo + plain.slice(at)]])));
+      expect(whole.filter((hash) => broken.has(hash)).length / whole.length).toBeGreaterThan(0.7);
+    }
+  }
+});
 
 test("the fingerprints haven't changed, or else go-skeleton.json must be made again from MIT's skeletons", () => {
   const code = 'func f(a []int) int { for i := range a { if a[i] > 0 { return i + 1 } }; return len(a) - 1 }';
@@ -77,10 +96,24 @@ describe('code that much of the class shares', () => {
     expect(findMatches(students, [Uint32Array.from(range(0))], () => false).matches).toHaveLength(20);
   });
 
-  test('counts if the solutions are equal', () => {
-    const ring = students.map(() => Uint32Array.from(range(0)));
-    const { matches } = findMatches(ring, [], () => false);
-    expect(new Set(matches.flatMap(({ student, other }) => [student, other])).size).toBe(20);
+  test('counts if it is most of their solutions, so a ring of any size is one group', () => {
+    const sizes = fc.record({
+      copies: fc.integer({ min: 2, max: 60 }),
+      others: fc.nat(60),
+      added: fc.nat(99),
+    });
+    const property = fc.property(sizes, ({ copies, others, added }) => {
+      const all = Array.from({ length: copies + others }, (_, i) => {
+        const own = range(1000 * (i + 1));
+        return Uint32Array.from(i < copies ? [...range(0), ...own.slice(0, added)] : own);
+      });
+      const rings = new Rings<number>();
+      const { matches } = findMatches(all, [], () => false);
+      for (const { student, other } of matches) rings.join(student, other);
+      expect(rings.of(0).toSorted((a, b) => a - b)).toEqual([...Array(copies).keys()]);
+      expect(matches).toHaveLength(copies - 1);
+    });
+    fc.assert(property, { seed: 1, numRuns: 40 });
   });
 });
 
@@ -100,13 +133,24 @@ describe('a graded class', () => {
   const pairsOf = async (toy: ToyClass, how: How): Promise<string[] | undefined> =>
     (await toy.grade(how)).similarity?.pairs.map(({ submission, other }) => `${submission}: ${other}`).sort();
 
-  test('has its matches in the report, as text, and nowhere in the results or the pages', async () => {
+  test('has its matches in the report, as text, and not in the results or the pages', async () => {
     const toy = makeClass();
     expect(await pairsOf(toy, withBaseline())).toEqual(['ann: bob', 'cem: our worked solution']);
     expect(toy.read('out/report.html')).toContain('&lt;/pre>&lt;img src=x>');
     expect(toy.read('out/report.html')).not.toMatch(/<img|\u202e/);
-    const { results } = await toy.grade({ out: 'plain' });
-    expect(toy.read('out/results.json')).toBe(toy.read('plain/results.json'));
+    const { results } = await toy.grade(withBaseline());
+    const { similarity, ...scores } = results;
+    expect(scores).toEqual((await toy.grade({ out: 'plain' })).results);
+    expect(similarity).toEqual([
+      {
+        lab: 'toy',
+        compared: ['ann', 'bob', 'cem'],
+        known: [OURS.title],
+        givenPercent: 0,
+        commonPercent: 0,
+        gaps: [],
+      },
+    ]);
     const pages = unzipSync(exportResults('pages', { results, env: {} }).content as Uint8Array);
     expect(
       Object.values(pages)
@@ -120,7 +164,7 @@ describe('a graded class', () => {
     await toy.grade(withBaseline());
     toy.write('fixed/toy.ts', FIRST);
     const pairs = await pairsOf(toy, { ...withBaseline(), paths: ['fixed'], students: ['cem'] });
-    expect(pairs).toEqual(['ann: bob', 'ann: cem', 'bob: cem']);
+    expect(pairs).toEqual(['ann: bob', 'ann: cem']);
   });
 
   test('has no match for teammates, or for code that was handed out', async () => {
@@ -128,6 +172,123 @@ describe('a graded class', () => {
     toy.write('roster.csv', 'id,group\nann,One\nbob,One\ncem,Two\n');
     const config = { roster: { file: 'roster.csv' } };
     expect(await pairsOf(toy, { ...withBaseline([OURS.files]), config })).toEqual([]);
+  });
+
+  /** Who is in each group, and who is left out for each reason. */
+  const outcomeOf = async (toy: ToyClass, how = withBaseline()): Promise<Record<string, unknown>> => {
+    const { results, similarity } = await toy.grade(how);
+    const groups = groupsOf(similarity?.pairs ?? []).map((pairs) =>
+      [...new Set(pairs.flatMap(({ submission, other }) => [submission, other]))]
+        .sort()
+        .concat(pairs[0].file ?? [])
+        .join(),
+    );
+    const gaps = results.similarity?.[0]?.gaps.map(({ reason, names }) => [reason, names.join()] as const);
+    return { groups, ...Object.fromEntries(gaps ?? []) };
+  };
+  const classOf = (files: Record<string, string>): ToyClass => {
+    const toy = new ToyClass();
+    for (const [path, text] of Object.entries(files)) toy.write(`class/${path}`, text);
+    return toy;
+  };
+  /** Code that resembles no other. */
+  const unlike = (seed: number, length = 400): string =>
+    `f(${fc
+      .sample(fc.constantFrom(...'+-*%&|^,'.split('')), { seed, numRuns: length })
+      .map((sign) => `a ${sign} `)
+      .join('')}1);\n`;
+
+  test.each([
+    ["code that doesn't build", 'broken/toy.ts', `${FIRST}oops(`],
+    ['a misnamed file', 'broken/mine.ts', FIRST],
+    [
+      'JavaScript on one line',
+      'broken/toy.js',
+      transformSync(FIRST, { loader: 'ts', minifyWhitespace: true }).code,
+    ],
+  ])('has a match for %s, also after another student is regraded', async (_, path, text) => {
+    const toy = classOf({ 'ann/toy.ts': FIRST, [path]: text });
+    expect(await outcomeOf(toy)).toEqual({ groups: ['ann,broken'] });
+    expect(await outcomeOf(toy, { ...withBaseline(), students: ['ann'] })).toEqual({
+      groups: ['ann,broken'],
+    });
+  });
+
+  test('has a match for identical code that is short, too complex, or a small part', async () => {
+    const deep = `${'('.repeat(50_000)}1`;
+    const toy = classOf({
+      'a/toy.ts': 'f(1);',
+      'b/toy.ts': 'f( 1 ); // mine',
+      'c/toy.ts': deep,
+      'd/toy.ts': deep,
+      'e/toy.ts': unlike(1, 2000),
+      'e/log.ts': unlike(3),
+      'f/toy.ts': unlike(2, 2000),
+      'f/log.ts': unlike(3),
+    });
+    expect(await outcomeOf(toy)).toEqual({
+      groups: ['a,b', 'c,d', 'e,f,log.ts'],
+      'too-short': 'a,b',
+      'too-complex': 'c,d',
+    });
+  });
+
+  test('names those without code of their own, and earlier solutions without code', async () => {
+    const toy = classOf({
+      'a/toy.ts': FIRST,
+      'b/toy.ts': FIRST,
+      'c.zip': 'junk',
+      'd/README.md': '',
+      'e/toy.ts': unlike(1),
+    });
+    const known = [{ title: 'last-year/x', name: 'x', files: new Map(), isNamed: true as const }];
+    const how = { baselines: new Map([['toy', { known, given: [new Map([['toy.ts', FIRST]])] }]]) };
+    const expected = {
+      groups: [],
+      given: 'a,b',
+      unreadable: 'c',
+      missing: 'd',
+      alone: 'e',
+      'known-unusable': 'last-year/x',
+    };
+    expect(await outcomeOf(toy, how)).toEqual(expected);
+    expect(await outcomeOf(toy, { ...how, students: ['e'] })).toEqual(expected);
+    expect(toy.read('out/report.html')).toContain('No submission could be searched');
+    expect(toy.read('out/report.html')).not.toContain('No similar code');
+  });
+
+  test('names a solution with a file that is too large to read', async () => {
+    const toy = classOf({
+      'a/toy.ts': `import './big.ts';${unlike(1)}`,
+      'a/big.ts': ' '.repeat(2 ** 20 + 1),
+      'b/toy.ts': FIRST,
+    });
+    expect(await outcomeOf(toy)).toEqual({ groups: [], unreadable: 'a', alone: 'b' });
+  });
+
+  test('names those whose code is largely common', async () => {
+    const names = 'abcdefghijk'.split('');
+    const toy = classOf(
+      Object.fromEntries(names.map((name, i) => [`${name}/toy.ts`, unlike(99) + unlike(i, 600)])),
+    );
+    expect(await outcomeOf(toy)).toEqual({ groups: [], common: names.join() });
+  });
+
+  test("names the classmates that a grading of one student can't see", async () => {
+    const toy = makeClass();
+    const one = { ...withBaseline(), students: ['ann'] };
+    expect(await outcomeOf(toy, one)).toEqual({ groups: [], alone: 'ann', 'not-selected': 'bob,cem' });
+    await toy.grade(withBaseline());
+    rmSync(toy.in('out/code'), { recursive: true });
+    expect(await outcomeOf(toy, one)).toEqual({ groups: [], alone: 'ann', 'not-stored': 'bob,cem' });
+  });
+
+  test('has the lines that students were given marked in its passages', async () => {
+    const [before, given, after] = [unlike(1), unlike(2, 30), unlike(3)];
+    const toy = classOf({ 'ann/toy.ts': before + given + after, 'bob/toy.ts': before + given + after });
+    await toy.grade(withBaseline([new Map([['toy.ts', given]])]));
+    const marked = [...toy.read('out/report.html').matchAll(/<i class="soft">([^<]*)/g)];
+    expect(marked.map(([, line]) => line?.replaceAll('&amp;', '&'))).toEqual([given, given]);
   });
 
   test("is copied for other checkers with our solutions, and with the roster's names and times", async () => {

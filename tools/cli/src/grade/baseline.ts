@@ -34,7 +34,7 @@ export async function baselineOf(
   for (const folder of others.map(find)) known.push(...(await submissionsIn(folder, lab, labs)));
   const given = [...stockGiven(lab), ...(course === undefined ? [] : courseGiven(find(course), lab, labs))];
   for (const folder of ignore.map(find)) given.push(await sourcesIn(folder));
-  return { known: known.filter(({ files }) => files.size > 0), given };
+  return { known: known.filter(({ files, isNamed }) => isNamed ?? files.size > 0), given };
 }
 
 async function ourCode(lab: LabInfo, labs: readonly LabInfo[]): Promise<KnownCode[]> {
@@ -66,7 +66,7 @@ async function submissionsIn(folder: string, lab: LabInfo, labs: readonly LabInf
   const known: KnownCode[] = [];
   for (const { name, handin, isNamedAlone } of submissions) {
     const title = isNamedAlone === true ? name : `${basename(folder)}/${name}`;
-    known.push({ title, name: title, files: await codeOf(handin, lab, labs) });
+    known.push({ title, name: title, files: await codeOf(handin, lab, labs), isNamed: true });
   }
   return known;
 }

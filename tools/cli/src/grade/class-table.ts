@@ -12,6 +12,9 @@ import {
 } from '@lockstep/grader';
 import { fit, headline, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
+import type { Coverage } from '../../../grader/src/results.ts';
+import { describeCoverage, describeGroup } from '../../../grader/src/similarity/describe.ts';
+import { groupsOf } from '../../../grader/src/similarity/rings.ts';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
 import { whose } from './preview-table.ts';
@@ -61,7 +64,7 @@ export function showClass(
   if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
   showNotes(io, results.submissions);
   showReviews(io, results.submissions);
-  if (similarity !== undefined) showSimilarity(io, similarity);
+  if (similarity !== undefined) showSimilarity(io, similarity, all.similarity);
   if (rows.length > SCREEN_LINES && warnings.length > 0)
     io.err(['', ...warnings.map((note) => visibleText(said(io, note)))].join('\n'));
   io.out('');
@@ -110,12 +113,8 @@ function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
   for (const { name, notes = [] } of submissions)
     for (const note of notes) names.set(note, [...(names.get(note) ?? []), name]);
   if (names.size > 0) io.out('');
-  const show = (note: string): void => {
-    const all = names.get(note) ?? [];
-    const more = all.length - SHOWN.names;
-    const who = `${all.slice(0, SHOWN.names).join(', ')}${more > 0 ? said(io, ` and ${more} more`) : ''}`;
-    io.out(visibleText(`${who}: ${said(io, note)}`));
-  };
+  const show = (note: string): void =>
+    io.out(visibleText(`${shortList(io, names.get(note) ?? [], SHOWN.names)}: ${said(io, note)}`));
   const routine = [...names.keys()].filter(isRoutineNote);
   routine.slice(0, SHOWN.notes).forEach(show);
   if (routine.length > SHOWN.notes)
@@ -137,25 +136,33 @@ function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
   for (const [reason, all] of names) io.out(visibleText(`${all.join(', ')}: ${said(io, reason)}`));
 }
 
-/** How many similar pairs to print. The report has the rest. */
-const SHOWN_PAIRS = 5;
+/** How many groups to print, and how many of those who weren't compared. The report has the rest. */
+const SIMILAR = { groups: 10, names: 10 };
 
-function showSimilarity(io: Io, { pairs }: Similarity): void {
+function showSimilarity(io: Io, { pairs }: Similarity, coverage: readonly Coverage[] = []): void {
+  const say = (text: string): string => said(io, text);
+  const list = (names: readonly string[]): string => shortList(io, names, SIMILAR.names);
+  const groups = groupsOf(pairs);
   io.out('');
-  if (pairs.length === 0) return io.out(said(io, 'No similar code was found.'));
-  io.out(
-    said(
-      io,
-      `Found ${count(pairs.length, 'similar pair')}, which the report shows side by side. No points were changed.`,
-    ),
-  );
-  for (const { lab, submission, other, isKnown, share } of pairs.slice(0, SHOWN_PAIRS)) {
-    const pair = said(
-      io,
-      `${submission} and ${isKnown ? said(io, other) : other} share ${Math.round(share * 100)} %`,
-    );
-    io.out(visibleText(`  ${lab}: ${pair}`));
+  io.out(say('Similar code'));
+  for (const one of coverage) {
+    const own = groups.filter(([{ lab }]) => lab === one.lab);
+    const lines = own
+      .slice(0, SIMILAR.groups)
+      .map((group) => describeGroup(group, { say, list: (all) => all.join(', ') }));
+    if (own.length > lines.length)
+      lines.push(say(`${count(own.length - lines.length, 'further group')} in the report`));
+    if (own.length === 0 && one.compared.length > 0)
+      lines.push(say('No similar code was found in what was compared.'));
+    for (const line of [...lines, ...describeCoverage(one, { say, list })])
+      io.out(visibleText(coverage.length > 1 ? `  ${one.lab}: ${line}` : `  ${line}`));
   }
+  if (groups.length > 0) io.out(say('The report shows the matches side by side. No points were changed.'));
+}
+
+function shortList(io: Io, names: readonly string[], most: number): string {
+  const more = names.length - most;
+  return `${names.slice(0, most).join(', ')}${more > 0 ? said(io, ` and ${more} more`) : ''}`;
 }
 
 /** Summarizes a submission in one line of the progress log. */

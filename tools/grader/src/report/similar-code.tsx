@@ -1,61 +1,93 @@
 import { visibleText } from '@lockstep/test-harness/trace';
-import type { VNode } from 'preact';
-import { count } from '../count.ts';
+import type { ComponentChildren, VNode } from 'preact';
 import type { Results } from '../results.ts';
+import { describeCoverage, describeGroup, type Wording } from '../similarity/describe.ts';
 import type { Excerpt } from '../similarity/passages.ts';
+import { groupsOf } from '../similarity/rings.ts';
 import type { Similarity, SimilarPair } from '../similarity/similarity.ts';
 import { anchorOf, peopleOf, say } from './language.ts';
 
-/** Lists the closest pairs, each with its longest passages side by side. */
+/** Lists the groups of similar solutions with their passages, and says what was and wasn't compared. */
 export function SimilarCode({
   results,
-  similarity,
+  similarity: { pairs },
 }: {
   readonly results: Results;
   readonly similarity: Similarity;
 }): VNode {
-  const { compared, unread, pairs } = similarity;
   const people = new Map(results.submissions.map((row) => [row.name, peopleOf(row)]));
-  const linkTo = (name: string): VNode => (
-    <a href={`#${anchorOf(name)}`}>{people.get(name) ?? visibleText(name)}</a>
-  );
+  const nameOf = (name: string): string => people.get(name) ?? visibleText(name);
+  const linkTo = (name: string): VNode => <a href={`#${anchorOf(name)}`}>{nameOf(name)}</a>;
+  const wording: Wording = { say, list: (names) => names.map(nameOf).join(', ') };
+  const labOf = (lab: string): VNode | false => results.labs.length > 1 && <code>{lab} </code>;
   return (
     <>
       <h2 id="similar">{say('Similar code')}</h2>
-      <p class="soft">
-        {say(`Compared ${count(compared, 'submission')}, and found ${count(pairs.length, 'similar pair')}.`)}{' '}
-        {pairs.length > 0 &&
-          say(
+      {pairs.length > 0 && (
+        <p class="soft">
+          {say(
             'The figure is how much of the smaller solution the two share. A match changes no points, and students ' +
               "don't see it. It isn't proof, so read the passages and talk to the students.",
-          )}
-      </p>
-      {unread.length > 0 && (
-        <p>
-          {visibleText(
-            say(`These submissions have a file that is too complex to compare: ${unread.join(', ')}.`),
+          )}{' '}
+          {say(
+            'A group lists the closest pairs that connect its members, each with up to five passages. ' +
+              'Lines that students were given are in gray italics.',
           )}
         </p>
       )}
-      {pairs.map((pair) => {
-        const other = pair.isKnown ? visibleText(say(pair.other)) : linkTo(pair.other);
-        const title = (
-          <>
-            <strong>{Math.round(pair.share * 100)} %</strong>{' '}
-            {results.labs.length > 1 && <code>{pair.lab} </code>}
-            {linkTo(pair.submission)} ↔ {other}
-          </>
-        );
-        return pair.passages.length === 0 ? <p class="pair">{title}</p> : <Pair pair={pair} title={title} />;
-      })}
+      {groupsOf(pairs).map((group) => (
+        <div class="group">
+          <p>
+            {labOf(group[0].lab)}
+            <strong>{visibleText(describeGroup(group, wording))}</strong>
+          </p>
+          {group.map((pair) => (
+            <Pair pair={pair}>
+              {Math.round(pair.share * 100)} % {linkTo(pair.submission)} ↔{' '}
+              {pair.isKnown ? visibleText(say(pair.other)) : linkTo(pair.other)}
+            </Pair>
+          ))}
+        </div>
+      ))}
+      {results.similarity?.map((coverage) => (
+        <>
+          {coverage.compared.length > 0 && !pairs.some(({ lab }) => lab === coverage.lab) && (
+            <p>
+              {labOf(coverage.lab)}
+              {say('No similar code was found in what was compared.')}
+            </p>
+          )}
+          {describeCoverage(coverage, wording).map((line) => (
+            <p class="pair">
+              {labOf(coverage.lab)}
+              {line}
+            </p>
+          ))}
+          {coverage.compared.length > 0 && (
+            <details class="pair soft">
+              <summary>{say('What was compared')}</summary>
+              {wording.list([...coverage.compared, ...coverage.known.map(say)])}
+            </details>
+          )}
+        </>
+      ))}
     </>
   );
 }
 
-function Pair({ pair, title }: { readonly pair: SimilarPair; readonly title: VNode }): VNode {
+function Pair({
+  pair,
+  children,
+}: {
+  readonly pair: SimilarPair;
+  readonly children: ComponentChildren;
+}): VNode {
   return (
     <details class="pair">
-      <summary>{title}</summary>
+      <summary>{children}</summary>
+      {pair.passages.length === 0 && (
+        <p>{say('The report has no passages for this pair. To read the code, grade with --sources.')}</p>
+      )}
       {pair.passages.map(([one, other]) => (
         <div class="passage">
           <Code excerpt={one} />
@@ -66,15 +98,18 @@ function Pair({ pair, title }: { readonly pair: SimilarPair; readonly title: VNo
   );
 }
 
-function Code({ excerpt: { path, line, lines, isCut } }: { readonly excerpt: Excerpt }): VNode {
-  const text = lines.map((one) => visibleText(one.replaceAll('\t', '  ').trimEnd())).join('\n');
+function Code({ excerpt: { path, line, lines, isCut, given = [] } }: { readonly excerpt: Excerpt }): VNode {
+  const text = lines.map((one) => `${visibleText(one.replaceAll('\t', '  ').trimEnd())}\n`);
   return (
     <figure>
       <figcaption class="soft">
         {visibleText(path)}:{line}
       </figcaption>
       <pre tabindex={0}>
-        <code>{isCut ? `${text}\n…` : text}</code>
+        <code>
+          {text.map((one, i) => (given.includes(i) ? <i class="soft">{one}</i> : one))}
+          {isCut && '…'}
+        </code>
       </pre>
     </figure>
   );

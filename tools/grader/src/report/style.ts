@@ -83,6 +83,7 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .tests { display: flex; flex-wrap: wrap; gap: .3rem .5rem; margin: .4rem 0 0; padding: 0; list-style: none;
   font-size: .9em; }
 .tests li { background: var(--page); border: 1px solid var(--line); border-radius: .3rem; padding: 0 .45rem; }
+.group { margin: 1rem 0; padding-left: .8rem; border-left: 3px solid var(--some); overflow-wrap: anywhere; }
 .pair { margin: .3rem 0; overflow-wrap: anywhere; } .pair summary { cursor: pointer; }
 .passage { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: .6rem; margin: .6rem 0 1rem; }
 .passage figure { margin: 0; font-size: .9em; }

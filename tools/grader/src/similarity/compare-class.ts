@@ -1,13 +1,14 @@
 import { findInRoster, type Roster } from '../config/roster.ts';
 import { isSameRow } from '../output/merge-rows.ts';
-import type { Results, SubmissionResult } from '../results.ts';
-import { allFingerprintsOf, fingerprintsOf, scan, type ScannedFile } from './fingerprints.ts';
-import SKELETON from './go-skeleton.json' with { type: 'json' };
-import { findMatches, type Prints } from './matches.ts';
+import { sum } from '../points/credit.ts';
+import type { Coverage, Results, SubmissionResult } from '../results.ts';
+import { findMatches, LEAST_FINGERPRINTS, MATCH_SHARE, type Match, type Prints } from './matches.ts';
 import { passagesOf } from './passages.ts';
-import type { Baseline, Similarity, SimilarPair } from './similarity.ts';
-import type { StoredCode } from './stored-code.ts';
+import { groupsOf, Rings } from './rings.ts';
+import type { Baseline, KnownCode, Similarity, SimilarPair } from './similarity.ts';
+import { keyOf, type StoredCode } from './stored-code.ts';
 import type { Files } from './tokens.ts';
+import { GivenCode, type Work } from './work.ts';
 
 /** How many pairs of a lab get their passages. More would make the report too large. */
 const SHOWN_PAIRS = 100;
@@ -18,74 +19,179 @@ export interface ClassCode {
   readonly roster: Roster;
   readonly code: Pick<StoredCode, 'read'>;
   readonly baselines: ReadonlyMap<string, Baseline>;
+  /** All submissions that were found. With `--student`, some may have no row. */
+  readonly handedIn?: readonly { readonly name: string }[];
 }
 
-/** Finds the submissions that are similar to each other or to known code. */
-export function compareClass({ results, roster, code, baselines }: ClassCode): Similarity {
-  const pairs: SimilarPair[] = [];
-  const unread = new Set<string>();
-  const compared = new Set<string>();
-  for (const [lab, { known, given }] of baselines) {
-    const ignored = new Set([...goSkeleton(), ...given.flatMap((files) => [...allFingerprintsOf(files)])]);
-    const printsOf = (files: readonly ScannedFile[]): Prints =>
-      Uint32Array.from(fingerprintsOf(files)).filter((one) => !ignored.has(one));
-    // The code is read again for the passages, so that only the fingerprints of a large class stay in memory.
-    const filesOf = (row: SubmissionResult | undefined): Files | undefined =>
-      row && code.read(row.name, lab, hashIn(row, lab) ?? '');
-    const students = results.submissions.flatMap((row) => {
-      const files = filesOf(row);
-      if (files === undefined) return [];
-      const scanned = scan(files);
-      if (scanned.some(({ isUnread }) => isUnread)) unread.add(row.name);
-      return [{ row, prints: printsOf(scanned), groups: groupsOf(row, roster) }];
-    });
-    for (const { row } of students) compared.add(row.name);
-    const { matches, common } = findMatches(
-      students.map(({ prints }) => prints),
-      known.map(({ files }) => printsOf(scan(files))),
-      (one, other) => areTeammates(students[one], students[other]),
-    );
-    for (const [rank, { student, other, isKnown, share }] of matches.entries()) {
-      const [row, classmate] = [students[student]?.row, students[other]?.row];
-      const counts = (hash: number): boolean => !ignored.has(hash) && (isKnown || !common.has(hash));
-      const [own, theirs] =
-        rank < SHOWN_PAIRS ? [filesOf(row), isKnown ? known[other]?.files : filesOf(classmate)] : [];
-      pairs.push({
-        lab,
-        submission: row?.name ?? '',
-        other: (isKnown ? known[other]?.title : classmate?.name) ?? '',
-        isKnown,
-        share,
-        passages: own && theirs ? passagesOf(own, theirs, counts) : [],
-      });
-    }
-  }
-  return { compared: compared.size, unread: [...unread], pairs: pairs.sort((a, b) => b.share - a.share) };
+/** Finds the submissions that are similar to each other or to known code, and says what it couldn't compare. */
+export function compareClass(task: ClassCode): Similarity & { readonly coverage: Coverage[] } {
+  const labs = [...task.baselines].map(([lab, baseline]) => compareLab(task, lab, baseline));
+  const coverage = labs.map((one) => one.coverage);
+  const gaps = coverage.flatMap((one) => one.gaps);
+  return {
+    compared: new Set(coverage.flatMap(({ compared }) => compared)).size,
+    unread: [...new Set(gaps.flatMap(({ reason, names }) => (reason === 'too-complex' ? names : [])))],
+    pairs: labs.flatMap(({ pairs }) => pairs).sort((a, b) => b.share - a.share),
+    coverage,
+  };
 }
 
-/** Returns the hash of a submission's code, unless that is an untouched starter. */
-function hashIn({ labs }: SubmissionResult, id: string): string | undefined {
-  const own = labs.find(({ lab }) => lab === id);
-  return own?.tests.every(({ failure }) => failure?.notImplemented === true) === true ? undefined : own?.hash;
-}
-
-function groupsOf({ students = [] }: SubmissionResult, roster: Roster): string[] {
-  return students.flatMap(({ id }) => findInRoster(roster, [id])?.group ?? []);
-}
-
-interface Author {
+interface Student extends Work {
   readonly row: SubmissionResult;
-  readonly groups: readonly string[];
+  /** The student's groups in the roster. */
+  readonly teams: readonly string[];
+  /** The code is read again for the passages, so that only the fingerprints of a large class stay in memory. */
+  readonly read: () => Files | undefined;
+  readonly absence: 'missing' | 'unreadable' | 'not-stored' | undefined;
+}
+
+function compareLab(
+  task: ClassCode,
+  lab: string,
+  baseline: Baseline,
+): { pairs: SimilarPair[]; coverage: Coverage } {
+  const given = new GivenCode(baseline.given);
+  const known = baseline.known.map((one) => ({ ...one, ...given.subtractFrom(one.files) }));
+  const students = task.results.submissions.map((row): Student => {
+    const result = row.labs.find((one) => one.lab === lab);
+    const read = (): Files | undefined => result && task.code.read(row.name, lab, keyOf(result));
+    const files = read();
+    const absence = result?.status === 'missing' ? 'missing' : files ? 'unreadable' : 'not-stored';
+    const teams = (row.students ?? []).flatMap(({ id }) => findInRoster(task.roster, [id])?.group ?? []);
+    return {
+      ...given.subtractFrom(files ?? new Map()),
+      row,
+      teams,
+      read,
+      absence: files?.size ? undefined : absence,
+    };
+  });
+  const { matches, uncommon } = findMatches(
+    students.map(({ prints }) => prints),
+    known.map(({ prints }) => prints),
+    (one, other) => areTeammates(students[one], students[other]),
+  );
+  const found = [...matches, ...identicalFiles(students, known, matches)].map(
+    ({ student, other, ...rest }) => ({
+      pair: {
+        lab,
+        submission: students[student]?.row.name ?? '',
+        other: (rest.isKnown ? known[other]?.title : students[other]?.row.name) ?? '',
+        ...rest,
+      },
+      passages: () => {
+        const only = (files: Files = new Map()): Files =>
+          new Map([...files].filter(([path]) => (rest.file ?? path) === path));
+        const counted = new Set(
+          rest.isKnown || 'file' in rest ? students[student]?.prints : uncommon[student],
+        );
+        const theirs = rest.isKnown ? known[other]?.files : students[other]?.read();
+        return passagesOf(
+          only(students[student]?.read()),
+          theirs ?? new Map(),
+          (hash) => counted.has(hash),
+          given.prints,
+        );
+      },
+    }),
+  );
+  // The groups take turns, so that a large ring doesn't use up the passages.
+  const turns = groupsOf(found.map(({ pair }) => pair)).flatMap((group) => [...group.entries()]);
+  const shown = new Set(
+    turns
+      .sort(([a], [b]) => a - b)
+      .slice(0, SHOWN_PAIRS)
+      .map(([, pair]) => pair),
+  );
+  return {
+    pairs: found.map(({ pair, passages }) => ({ ...pair, passages: shown.has(pair) ? passages() : [] })),
+    coverage: coverageOf(lab, students, known, uncommon, task.handedIn),
+  };
+}
+
+/** Finds the identical code that the matches miss, because it is short, common, too complex or a small part. */
+function identicalFiles(
+  students: readonly Student[],
+  known: readonly Work[],
+  matches: readonly Match[],
+): Match[] {
+  const [rings, listed] = [new Rings<number>(), new Rings<string>()];
+  for (const { student, other, isKnown } of matches)
+    rings.join(student, isKnown ? students.length + other : other);
+  const owners = new Map<string, number[]>();
+  for (const [i, { digests }] of [...students, ...known].entries())
+    for (const digest of digests.keys()) owners.set(digest, [...(owners.get(digest) ?? []), i]);
+  return students.flatMap(({ digests }, student) =>
+    [...digests].flatMap(([digest, file]) => {
+      const other = owners.get(digest)?.find((i) => !areTeammates(students[student], students[i]));
+      if (other === undefined || rings.of(student) === rings.of(other)) return [];
+      if (!listed.join(`${digest} ${student}`, `${digest} ${other}`)) return [];
+      // Equal solutions make one group, and not one for each of their files.
+      if (file === undefined) rings.join(student, other);
+      const isKnown = other >= students.length;
+      return {
+        student,
+        other: isKnown ? other - students.length : other,
+        isKnown,
+        share: 1,
+        ...(file && { file }),
+      };
+    }),
+  );
+}
+
+function coverageOf(
+  lab: string,
+  students: readonly Student[],
+  known: readonly (Work & KnownCode)[],
+  uncommon: readonly Prints[],
+  handedIn: ClassCode['handedIn'] = [],
+): Coverage {
+  const isLong = ({ prints }: Work): boolean => prints.length >= LEAST_FINGERPRINTS;
+  const long = students.filter(isLong);
+  const hasPeer = (one: Student): boolean =>
+    long.some((other) => other.isGo === one.isGo && !areTeammates(one, other));
+  const used = known.filter((one) => isLong(one) && long.some(({ isGo }) => isGo === one.isGo));
+  const commonOf = ({ prints }: Work, i: number): number => prints.length - (uncommon[i]?.length ?? 0);
+  const reasonOf = (one: Student, i: number): Coverage['gaps'][number]['reason'] | undefined => {
+    if (one.absence !== undefined || one.isPartial) return one.absence ?? 'too-complex';
+    if (!isLong(one)) return one.size > 2 * one.prints.length ? 'given' : 'too-short';
+    if (!hasPeer(one)) return 'alone';
+    const common = commonOf(one, i);
+    const couldHide =
+      common >= MATCH_SHARE * one.prints.length || one.prints.length - common < LEAST_FINGERPRINTS;
+    return couldHide ? 'common' : undefined;
+  };
+  const reasons = students.map(reasonOf);
+  const names = students.map(({ row }) => row.name);
+  const gaps: Coverage['gaps'] = [
+    { reason: 'not-selected', names: handedIn.flatMap(({ name }) => (names.includes(name) ? [] : name)) },
+    ...[...new Set(reasons)].flatMap((reason) =>
+      reason ? { reason, names: names.filter((_, i) => reasons[i] === reason) } : [],
+    ),
+    {
+      reason: 'known-unusable',
+      names: known.flatMap((one) =>
+        !one.isNamed || used.includes(one) || (isLong(one) && long.length === 0) ? [] : one.title,
+      ),
+    },
+  ];
+  const all = sum(students.map(({ size }) => size));
+  const percentOf = (parts: readonly number[]): number => Math.round((100 * sum(parts)) / Math.max(1, all));
+  return {
+    lab,
+    compared: long
+      .filter((one) => hasPeer(one) || used.some(({ isGo }) => isGo === one.isGo))
+      .map(({ row }) => row.name),
+    known: used.map(({ title }) => title),
+    givenPercent: percentOf(students.map(({ size, prints }) => size - prints.length)),
+    commonPercent: percentOf(students.map(commonOf)),
+    gaps: gaps.filter((gap) => gap.names.length > 0),
+  };
 }
 
 /** Some platforms export a group's work once for each member. */
-function areTeammates(one: Author | undefined, other: Author | undefined): boolean {
+function areTeammates(one: Student | undefined, other: Student | undefined): boolean {
   if (one === undefined || other === undefined) return false;
-  return isSameRow(one.row, other.row) || one.groups.some((group) => other.groups.includes(group));
-}
-
-/** The fingerprints of the code that MIT hands out, for all labs and years. They are stored as gaps in base 36. */
-function goSkeleton(): number[] {
-  let hash = 0;
-  return SKELETON.flatMap((line) => line.split(' ')).map((gap) => (hash += Number.parseInt(gap, 36)));
+  return isSameRow(one.row, other.row) || one.teams.some((team) => other.teams.includes(team));
 }

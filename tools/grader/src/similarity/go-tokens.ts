@@ -13,7 +13,13 @@ const SEPARATORS = new Set(['\n', ';', ',', '(', ')']);
 
 /** Lists a file's tokens, without its imports and types. */
 export function goTokens(text: string): Token[] {
-  return declarationsOf(tokensOf(text))
+  const tokens = tokensOf(withoutOpenEnds(text));
+  // Each function begins anew, so that a type with an unclosed brace doesn't swallow the rest of the file.
+  const starts = tokens.flatMap(({ text: word, at }, i) =>
+    word === 'func' && text[at - 1] === '\n' ? i : [],
+  );
+  return [0, ...starts]
+    .flatMap((from, i) => declarationsOf(tokens.slice(from, starts[i])))
     .filter(([first]) => !['package', 'import', 'type'].includes(first?.text ?? ''))
     .flat()
     .flatMap(({ text: word, at }): Token[] => {
@@ -23,4 +29,11 @@ export function goTokens(text: string): Token[] {
       if (KEYWORDS.has(word) || !/^[\p{L}_]/u.test(word)) return [{ kind: word, at }];
       return [{ kind: 'name', at }];
     });
+}
+
+/** Disarms a comment or a raw string that never ends. Positions stay the same. */
+function withoutOpenEnds(text: string): string {
+  const lastEnd = text.lastIndexOf('*/');
+  const closed = text.replaceAll('/*', (start, at: number) => (at > lastEnd ? '  ' : start));
+  return closed.split('`').length % 2 === 0 ? closed.replaceAll('`', '"') : closed;
 }

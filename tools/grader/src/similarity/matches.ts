@@ -1,15 +1,11 @@
-import { createHash } from 'node:crypto';
+import { Rings } from './rings.ts';
 
 /** Two pieces of work match if they share this much of the smaller one. So added code can't hide a copy. */
 export const MATCH_SHARE = 0.3;
-/** Short pieces of code look alike by chance. This many fingerprints are about twenty lines. */
-const LEAST_FINGERPRINTS = 60;
+/** Short pieces of code look alike by chance. This many fingerprints are about thirty lines. */
+export const LEAST_FINGERPRINTS = 60;
 /** Code is common if more than this share of the class has it, and more than this many students. */
 const COMMON = { share: 0.3, students: 10 };
-/** Bounds the pairs of a large ring of copies. */
-const MATCHES_PER_STUDENT = 5;
-/** Two copies of known code are also listed as a pair if they are this much closer to each other. */
-const CLOSER_THAN_KNOWN = 0.1;
 
 /** Two similar pieces of work, by their positions in the lists. */
 export interface Match {
@@ -19,19 +15,24 @@ export interface Match {
   readonly isKnown: boolean;
   /** From 0 to 1. */
   readonly share: number;
+  /** Present if only this file is identical. */
+  readonly file?: string;
 }
 
 /** The matches of a class, closest first. */
 export interface Matches {
   readonly matches: readonly Match[];
-  /** The fingerprints that don't count between classmates. */
-  readonly common: ReadonlySet<number>;
+  /** Each student's fingerprints that count between classmates. */
+  readonly uncommon: readonly Prints[];
 }
 
 /** The distinct fingerprints of a piece of work. */
 export type Prints = Uint32Array;
 
-/** Compares each student with the known code and with their classmates. */
+/**
+ * Compares each student with the known code and with their classmates. Returns each student's closest known code, and
+ * the closest pairs that connect each ring. So a ring has about as many matches as members.
+ */
 export function findMatches(
   students: readonly Prints[],
   known: readonly Prints[],
@@ -39,40 +40,38 @@ export function findMatches(
 ): Matches {
   // Common code counts here: if half of the class copies our solution, those are still copies.
   const ofKnown = new Index(known);
-  const sources = students.map((prints, student) => ofKnown.matchesOf(prints, student, true)[0]);
-  const common = commonIn(students);
-  const own = students.map((prints) => prints.filter((hash) => !common.has(hash)));
-  const ofClass = new Index(own);
-  const isExplained = ({ student, other, share }: Match): boolean => {
-    const [one, two] = [sources[student], sources[other]];
-    return (
-      one !== undefined &&
-      one.other === two?.other &&
-      share < Math.min(one.share, two.share) + CLOSER_THAN_KNOWN
-    );
-  };
-  const pairs = new Map<string, Match>();
-  for (const [student, prints] of own.entries()) {
-    const closest = ofClass
+  const sources = students.flatMap((prints, student) => ofKnown.matchesOf(prints, student, true)[0] ?? []);
+  const uncommon = withoutCommon(students);
+  const ofClass = new Index(uncommon);
+  const pairs = uncommon.flatMap((prints, student) =>
+    ofClass
       .matchesOf(prints, student, false)
-      .filter(
-        (match) => match.other !== student && !areTeammates(student, match.other) && !isExplained(match),
-      );
-    for (const match of closest.slice(0, MATCHES_PER_STUDENT))
-      if (!pairs.has(`${match.other} ${student}`)) pairs.set(`${student} ${match.other}`, match);
-  }
-  const matches = [...sources.flatMap((match) => match ?? []), ...pairs.values()];
-  return { matches: matches.sort((a, b) => b.share - a.share), common };
+      .filter(({ other }) => other > student && !areTeammates(student, other)),
+  );
+  const rings = new Rings<number>();
+  const matches = [...sources, ...pairs]
+    .sort((a, b) => b.share - a.share)
+    .filter(
+      ({ student, other, isKnown }) =>
+        rings.join(student, isKnown ? students.length + other : other) || isKnown,
+    );
+  return { matches, uncommon };
 }
 
-/** Equal work counts once, so that a large ring of copies doesn't become common code. */
+/** Work that consists mostly of widely shared code may be part of a ring. It stays whole, and makes no code common. */
+function withoutCommon(students: readonly Prints[]): Prints[] {
+  const widespread = commonIn(students);
+  const others = new Set(
+    students.filter((prints) => 2 * prints.filter((hash) => widespread.has(hash)).length <= prints.length),
+  );
+  const common = commonIn([...others]);
+  return students.map((prints) => (others.has(prints) ? prints.filter((hash) => !common.has(hash)) : prints));
+}
+
 function commonIn(students: readonly Prints[]): Set<number> {
-  const digestOf = (prints: Prints): string => createHash('sha256').update(prints.toSorted()).digest('hex');
-  const distinct = new Map(students.map((prints) => [digestOf(prints), prints]));
   const counts = new Map<number, number>();
-  for (const prints of distinct.values())
-    for (const hash of prints) counts.set(hash, (counts.get(hash) ?? 0) + 1);
-  const most = Math.max(COMMON.students, COMMON.share * distinct.size);
+  for (const prints of students) for (const hash of prints) counts.set(hash, (counts.get(hash) ?? 0) + 1);
+  const most = Math.max(COMMON.students, COMMON.share * students.length);
   return new Set([...counts].flatMap(([hash, count]) => (count > most ? hash : [])));
 }
 

@@ -1,5 +1,5 @@
 import { FINGERPRINT_TOKENS, fingerprintsIn, scan, type ScannedFile } from './fingerprints.ts';
-import type { Files } from './tokens.ts';
+import type { Files, Token } from './tokens.ts';
 
 /** Some lines of a file. */
 export interface Excerpt {
@@ -9,6 +9,8 @@ export interface Excerpt {
   readonly lines: readonly string[];
   /** True if the passage goes on after these lines. */
   readonly isCut: boolean;
+  /** The positions in `lines` of code that students were given. */
+  readonly given?: readonly number[];
 }
 
 /** The same tokens in two pieces of work. */
@@ -28,41 +30,71 @@ interface Run {
   readonly length: number;
 }
 
-/** Returns the longest passages that two pieces of work share. Each begins at a fingerprint that counts. */
-export function passagesOf(one: Files, other: Files, counts: (hash: number) => boolean): Passage[] {
+/**
+ * Returns the longest passages that two pieces of work share. Each begins at a fingerprint that counts.
+ *
+ * @param given the fingerprints of the code that students were given.
+ */
+export function passagesOf(
+  one: Files,
+  other: Files,
+  counts: (hash: number) => boolean,
+  given: ReadonlySet<number> = new Set(),
+): Passage[] {
   const places = new Map<number, Place>();
   for (const file of scan(other))
     for (const { hash, start } of fingerprintsIn(file))
       if (!places.has(hash)) places.set(hash, { file, start });
   const runs: Run[] = [];
   for (const file of scan(one)) {
-    let end = 0;
+    // A file with a syntax error has its tokens twice, so this is a position in the text.
+    let end = -1;
     for (const { hash, start } of fingerprintsIn(file)) {
       const there = places.get(hash);
-      if (start < end || there === undefined || !counts(hash)) continue;
+      if ((file.tokens[start]?.at ?? 0) <= end || there === undefined || !counts(hash)) continue;
       let length = 0;
       const isSame = (): boolean =>
         file.tokens[start + length]?.kind === there.file.tokens[there.start + length]?.kind;
       while (start + length < file.tokens.length && isSame()) length++;
       if (length < FINGERPRINT_TOKENS) continue;
       runs.push({ one: { file, start }, other: there, length });
-      end = start + length;
+      end = endOf({ file, start }, length);
     }
   }
   return runs
     .sort((a, b) => b.length - a.length)
     .slice(0, SHOWN.passages)
-    .map((run) => [excerptOf(run.one, run.length), excerptOf(run.other, run.length)]);
+    .map((run) => [excerptOf(run.one, run.length, given), excerptOf(run.other, run.length, given)]);
 }
 
-function excerptOf({ file: { path, text, tokens }, start }: Place, length: number): Excerpt {
-  const [first, last] = [tokens[start]?.at ?? 0, tokens[start + length - 1]?.at ?? 0];
+function endOf({ file, start }: Place, length: number): number {
+  return file.tokens.slice(start, start + length).reduce((last, { at }) => Math.max(last, at), 0);
+}
+
+function excerptOf({ file, start }: Place, length: number, given: ReadonlySet<number>): Excerpt {
+  const { path, text, tokens } = file;
+  const [first, last] = [tokens[start]?.at ?? 0, endOf({ file, start }, length)];
   // Minified code has only one line, so the margins are bounded.
   const from = Math.max(text.lastIndexOf('\n', first) + 1, first - SHOWN.margin);
   const to = Math.min(`${text}\n`.indexOf('\n', last), last + SHOWN.margin);
   const lines = text.slice(from, Math.min(to, from + SHOWN.characters)).split(/\r?\n/);
+  const shown = tokens
+    .slice(start, start + length)
+    .filter(({ at }) => at >= from && at < from + SHOWN.characters);
+  const around = tokens.slice(
+    Math.max(0, start - FINGERPRINT_TOKENS),
+    start + shown.length + FINGERPRINT_TOKENS,
+  );
+  const ofGiven = new Set(
+    fingerprintsIn({ ...file, tokens: around }, 1).flatMap(({ hash, start: i }) =>
+      given.has(hash) ? around.slice(i, i + FINGERPRINT_TOKENS) : [],
+    ),
+  );
+  const lineOf = ({ at }: Token): number => text.slice(from, at).split('\n').length - 1;
+  const written = new Set(shown.filter((token) => !ofGiven.has(token)).map(lineOf));
   return {
     path,
+    given: [...new Set(shown.map(lineOf))].filter((line) => !written.has(line)),
     line: text.slice(0, from).split('\n').length,
     lines: lines.slice(0, SHOWN.lines),
     isCut: lines.length > SHOWN.lines || to - from > SHOWN.characters,

@@ -8,6 +8,8 @@ export interface KnownCode {
   /** Its folder under `--sources`. */
   readonly name: string;
   readonly files: Files;
+  /** The teacher named it under `with`, and must be told if it can't be compared. */
+  readonly isNamed?: true;
 }
 
 /** What a lab's submissions are compared with, besides each other. */
@@ -26,16 +28,18 @@ export interface SimilarPair {
   readonly isKnown: boolean;
   /** How much of the smaller one is shared, from 0 to 1. */
   readonly share: number;
+  /** Present if only this file is identical, and the solutions don't match as a whole. */
+  readonly file?: string;
   /** Empty for all but the closest pairs. */
   readonly passages: readonly Passage[];
 }
 
-/** The outcome of comparing a class. It never affects points, and isn't part of `results.json`. */
+/** The matches of a class. They never affect points, and `results.json` says only what was compared. */
 export interface Similarity {
   /** How many submissions had code to compare. */
   readonly compared: number;
   /** The submissions with a file that couldn't be parsed. */
   readonly unread: readonly string[];
-  /** Closest first. */
+  /** The closest pairs that connect each group, closest first. */
   readonly pairs: readonly SimilarPair[];
 }

@@ -2,10 +2,16 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { safeFolderName, writeWhole } from '../files.ts';
+import type { LabResult } from '../results.ts';
 import type { Files } from './tokens.ts';
 
 const storedSchema = z.object({ hash: z.string(), files: z.array(z.tuple([z.string(), z.string()])) });
 const ENDING = '.code.json';
+
+/** Ties stored code to a result. Code that didn't build has no hash, so the reason stands in for it. */
+export function keyOf({ hash, reason = '' }: LabResult): string {
+  return hash ?? reason.split('\n')[0] ?? '';
+}
 
 /** Keeps the graded code in a results folder, so that a regrade of one student can compare them with the class. */
 export class StoredCode {
@@ -15,7 +21,7 @@ export class StoredCode {
     this.#folder = folder;
   }
 
-  /** @param hash the hash in the submission's result. */
+  /** @param hash see {@link keyOf}. */
   keep(name: string, lab: string, hash: string, files: Files): void {
     writeWhole(this.#fileOf(name, lab), JSON.stringify({ hash, files: [...files] }));
   }
