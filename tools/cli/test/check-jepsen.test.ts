@@ -58,7 +58,11 @@ describe('a Jepsen history', () => {
 
   test.each([
     ['a failed write has no effect', 1, ['0 invoke write 1', '0 fail write 1', ...saw('read', '1')]],
-    ['a failed cas says nothing', 0, [...did('write', '1'), '0 invoke cas [1 2]', '0 fail cas [1 2]']],
+    [
+      'a failed cas says nothing',
+      0,
+      [...did('write', '1'), '0 invoke cas [1 2]', '0 fail cas [1 2]', ...saw('read', '1')],
+    ],
     [
       'info may take effect later',
       0,
@@ -69,7 +73,7 @@ describe('a Jepsen history', () => {
     [
       'the nemesis is no client',
       0,
-      [':nemesis info start {"n1" #{"n2"}}', ':nemesis invoke kill nil', ...did('write', '1')],
+      [':nemesis info start {"n1" #{"n2"}}', ':nemesis invoke kill nil', ...saw('read', 'nil')],
     ],
     [
       'keys are independent',

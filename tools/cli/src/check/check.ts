@@ -17,6 +17,7 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
+import { demandEvidence, gapsIn } from './coverage.ts';
 import { readHistory, type Recorded } from './read-history.ts';
 
 /** The format version of `lockstep check --json`. */
@@ -47,11 +48,7 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
   const model = withInitial(recorded.model, options.initial);
   const skipped = reader.skippedFields.map((name) => JSON.stringify(name)).join(', ');
   if (skipped !== '') io.err(visibleText(said(io, `${file}: skipped unknown fields: ${skipped}`)));
-  if (history.length === 0) {
-    throw reader.failed > 0
-      ? new UsageError(`${file} has only failed operations, so there is nothing to check.`)
-      : new UsageError(`${file} has no operations, so there is nothing to check.`);
-  }
+  demandEvidence(file, recorded);
   const began = performance.now();
   const time =
     options.limitMs === undefined ? {} : { now: () => performance.now(), deadline: began + options.limitMs };
@@ -67,6 +64,8 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
   const found: Found = { ...recorded, file, model, verdict, explanation, milliseconds };
   if (options.json === true) io.out(JSON.stringify(describe(found), null, 2));
   else show(io, found, options);
+  if (verdict.verdict === 'linearizable')
+    for (const gap of gapsIn(recorded)) (options.json === true ? io.err : io.out)(said(io, gap));
   return STATUS[verdict.verdict];
 }
 
