@@ -51,6 +51,10 @@ export interface ChaosOutcome {
   /** The recorded history, as `lockstep check` reads it. */
   readonly history: string;
   readonly operations: number;
+  /** The number of acknowledged writes. Without one, the reads prove nothing. */
+  readonly writes?: number;
+  /** The kinds of faults that were asked for, but never injected. */
+  readonly unused?: readonly FaultKind[];
   /**
    * Set if the run ended early because the store didn't respond even after the faults were healed. It gives the
    * reason.
@@ -114,7 +118,14 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   try {
     if ('redis' in target) await seeThatItAnswers(target.redis, history);
     const stuck = await run.play(began + options.seconds * 1000);
-    return { history: path, operations: history.confirmed, ...(stuck === undefined ? {} : { stuck }) };
+    const { confirmed: operations, writes } = history;
+    return {
+      history: path,
+      operations,
+      writes,
+      unused: [...run.unused],
+      ...(stuck === undefined ? {} : { stuck }),
+    };
   } finally {
     run.end();
     await cluster?.stop();
@@ -153,6 +164,8 @@ interface RoundParts {
 
 /** The rounds of a run. In each round, clients work during one scene, and then read every key. */
 class Rounds {
+  /** The kinds of faults that no scene has used so far. */
+  readonly unused: Set<FaultKind>;
   readonly #options: ChaosOptions;
   readonly #parts: RoundParts;
   readonly #clients: readonly Client[];
@@ -160,6 +173,7 @@ class Rounds {
   constructor(options: ChaosOptions, parts: RoundParts) {
     this.#options = options;
     this.#parts = parts;
+    this.unused = new Set(parts.cluster === undefined ? [] : options.faults);
     const { addresses, history } = parts;
     this.#clients = Array.from({ length: CLIENTS }, (_, n) => {
       const address = addresses[n % addresses.length];
@@ -215,7 +229,9 @@ class Rounds {
     await sleep(CALM_MS);
     const { stage } = cluster;
     stage.nextGroup();
-    await chooseScene(this.#options.faults, scenes)?.play(stage);
+    const scene = chooseScene(this.#options.faults, scenes);
+    for (const kind of scene?.needs ?? []) this.unused.delete(kind);
+    await scene?.play(stage);
     stage.heal();
     await stage.until(() => stage.isWhole || this.#options.signal.aborted, RECOVERY_MS);
     await sleep(CALM_MS);

@@ -24,8 +24,8 @@ describe('lockstep mutants', () => {
     expect(status).toBe(open.length === 0 ? 0 : 1);
 
     const again = await lockstep([...args, '--again', 'mutants.json'], { cwd });
-    expect(again.err).toContain(`${open.length} mutant`);
-    expect(again.out).toContain(`0 of ${open.length} mutant`);
+    const expected = open.length === 0 ? 'nothing to test' : `0 of ${open.length} mutant`;
+    expect(again.out + again.err).toContain(expected);
   });
 
   test("mutates a student's solution, and refuses one that fails", { tags: 'ci' }, async () => {

@@ -13,6 +13,7 @@ export class History {
   readonly #pending = new Set<{ readonly client: number; readonly input: KvInput; readonly call: number }>();
   #operations: KvOperation[] = [];
   #confirmed = 0;
+  #writes = 0;
   #error: Error | undefined;
 
   /**
@@ -30,6 +31,11 @@ export class History {
     return this.#confirmed;
   }
 
+  /** The number of writes among them. */
+  get writes(): number {
+    return this.#writes;
+  }
+
   /** Records a call. Call the returned function with the output, or never if the outcome is unknown. */
   begin(client: number, input: KvInput): (output: KvOutput) => void {
     const pending = { client, input, call: this.#now() };
@@ -37,6 +43,7 @@ export class History {
     return (output) => {
       this.#pending.delete(pending);
       this.#confirmed++;
+      if (input.op !== 'get') this.#writes++;
       this.#add({ ...pending, output, ret: this.#now() });
     };
   }

@@ -39,5 +39,5 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   }
   if (system === undefined) io.out(said(io, 'stopped; no data was received'));
   else io.out(said(io, `stopped; to take over, run ${bold(`lockstep run ${system} --data ${folder}`)}`));
-  return EXIT.ok;
+  return system === undefined ? EXIT.unknown : EXIT.ok;
 }

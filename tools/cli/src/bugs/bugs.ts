@@ -37,10 +37,8 @@ export async function bugs(io: Io, labId: string, options: BugsOptions): Promise
   const labs = await engine.discoverLabs();
   const lab = findLab(labs, labId);
   const catalogue = readCatalogue(lab, options.bug);
-  if (catalogue.length === 0) {
-    io.err(said(io, `${lab.title} has no bugs in its catalogue yet (labs/${lab.id}/bugs).`));
-    return EXIT.ok;
-  }
+  if (catalogue.length === 0)
+    throw new UsageError(`${lab.title} has no bugs in its catalogue yet (labs/${lab.id}/bugs).`);
   if (options.refresh === true) return refreshBugs(io, labs, lab, catalogue);
   const layers = await new ReferenceShelf(engine, labs).layersOf(lab);
   const reports: BugReport[] = [];

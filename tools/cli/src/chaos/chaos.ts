@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { checkHistory } from '../check/check.ts';
 import { readPassword } from '../run/first-line.ts';
-import { codeOf } from '../run/run.ts';
+import { codeOf, describeCode } from '../run/run.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, shortPath } from '../shared/harness.ts';
@@ -42,6 +42,7 @@ export async function chaos(io: Io, labId: string, options: ChaosCommandOptions)
   const { seconds } = options;
   const causes = 'redis' in target ? said(io, 'clients alone') : faults.join(', ');
   io.out(said(io, `${seconds} s of ${causes}; --seed ${seed}`));
+  if ('code' in target) io.out(describeCode(io, target.code));
   let isInterrupted = false;
   let outcome: ChaosOutcome;
   try {
@@ -63,27 +64,38 @@ export async function chaos(io: Io, labId: string, options: ChaosCommandOptions)
   }
   const list = shortPath(join(folder, 'faults.txt'));
   io.out(said(io, `${outcome.operations} operations, ${view.faults || said(io, 'no faults')}: ${list}`));
-  return judge(io, folder, outcome, isInterrupted);
+  const status = await judge(io, folder, outcome);
+  if (status !== EXIT.ok) return status;
+  const gap = gapIn(outcome, 'redis' in target || view.faults !== '');
+  const unused = outcome.unused?.join(', ') ?? '';
+  if (gap !== undefined) io.err(said(io, gap));
+  else if (unused !== '') io.out(said(io, `These faults were never injected: ${unused}.`));
+  if (isInterrupted) return EXIT.interrupted;
+  return gap === undefined ? EXIT.ok : EXIT.unknown;
+}
+
+/** Explains why a linearizable history is no pass, if it isn't. */
+function gapIn({ writes }: ChaosOutcome, hadItsFaults: boolean): string | undefined {
+  if (writes === 0) return 'chaos: no write was acknowledged. This is not a pass.';
+  if (hadItsFaults) return undefined;
+  return 'chaos: no fault was injected. This is not a pass. Note that lying-disk also needs kill.';
 }
 
 async function judge(
   io: Io,
   folder: string,
-  { history, operations, stuck }: ChaosOutcome,
-  isInterrupted: boolean,
+  { history, operations, writes, stuck }: ChaosOutcome,
 ): Promise<number> {
-  if (operations === 0) {
-    if (stuck === undefined) io.err(said(io, 'chaos: no operation got a reply.'));
-    else io.err(said(io, `chaos: no operation got a reply: ${stuck}.`));
+  if (operations === writes) {
+    if (stuck === undefined) io.err(said(io, 'chaos: no read got a reply.'));
+    else io.err(said(io, `chaos: no read got a reply: ${stuck}.`));
     return stuck === undefined ? EXIT.unknown : EXIT.failed;
   }
   const html = join(folder, 'picture.html');
   const status = await checkHistory(io, shortPath(history), { model: 'kv', html, drawsViolationsOnly: true });
   if (stuck !== undefined)
     io.err(said(io, `chaos: the store did not recover after the faults ended: ${stuck}.`));
-  if (status !== EXIT.ok) return status;
-  if (stuck !== undefined) return EXIT.failed;
-  return isInterrupted ? EXIT.interrupted : EXIT.ok;
+  return status === EXIT.ok && stuck !== undefined ? EXIT.failed : status;
 }
 
 function faultsOf({ faults }: ChaosCommandOptions): readonly FaultKind[] {

@@ -117,6 +117,11 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   checkNames(sources, options);
   const all = await findMutants(sources);
   const chosen = choose(all, options, survivors);
+  const known = new Set(all.map(keyOf));
+  const gone = [...(survivors ?? [])].filter((key) => !known.has(key)).length;
+  if (gone > 0) io.err(said(io, `Survivors that the code no longer has, and so weren't tested: ${gone}.`));
+  if (chosen.length === 0)
+    throw new UsageError('No mutant matches these options, so there is nothing to test.');
   const layers = await loadLayers(labs, lab, {});
   const below = Object.fromEntries(Object.entries(layers).map(([id, { bundle }]) => [id, bundle]));
   const inParts = chooseTests(lab, {
@@ -127,7 +132,7 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const seeds = Array.from({ length: options.seeds }, (_, i) => homeSeed(i));
   const progress = new Progress(io, 'mutants', 'mutants');
   progress.line(
-    `${lab.id}: ${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} per ` +
+    `${lab.id} on ${visibleText(impl ?? 'reference')}: ${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} per ` +
       'test',
   );
   progress.planned(chosen.length);
@@ -149,6 +154,8 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   if (options.json !== undefined) writeJson(options.json, lab, seeds, outcomes, result);
   show(io, outcomes, result, shortPath(list));
   if (isInterrupted) return EXIT.interrupted;
+  if (outcomes.every(({ fate }) => fate === 'unbuilt'))
+    throw new UsageError('None of these mutants builds and changes the program, so nothing was tested.');
   return result.unexplained.length + result.refuted.length === 0 ? EXIT.ok : EXIT.failed;
 }
 

@@ -2,6 +2,8 @@ import { ClusterRefused, runCluster } from '@lockstep/cluster';
 import type { Code, Machines, RunClusterOptions } from '@lockstep/cluster';
 import type { Loaded } from '@lockstep/grader';
 import { describeEnding } from '@lockstep/mr';
+import { visibleText } from '@lockstep/test-harness/text';
+import { existsSync } from 'node:fs';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, shortPath } from '../shared/harness.ts';
@@ -67,6 +69,9 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     listenAt: { host: options.host, port: options.port, ...readPassword(options) },
     ...(machines === undefined ? {} : { machines }),
   };
+  io.out(describeCode(io, cluster.code));
+  if (!existsSync(data))
+    io.out(said(io, `${shortPath(data)} is a new folder, so it has no data from earlier runs`));
   const view = new ClusterView(io, shortPath(data), options.host);
   try {
     const outcome = await interruptible((signal) => runCluster({ ...cluster, signal, events: view }));
@@ -99,6 +104,12 @@ function readMachines({ node, peers, secretFile, servers }: RunOptions): Machine
     throw new UsageError('Leave out --servers: --peers already sets the number of servers.');
   const secret = secretFile === undefined ? {} : { secret: readFirstLine('secret', secretFile) };
   return { node, peers, ...secret };
+}
+
+/** Says whose code runs in each layer, because the default is ours even inside a solution's folder. */
+export function describeCode(io: Io, code: Readonly<Record<string, Code>>): string {
+  const layers = Object.entries(code).map(([id, { bundle }]) => `${id} = ${visibleText(bundle.name)}`);
+  return said(io, `code: ${layers.join(', ')}`);
 }
 
 /** Converts an implementation and its lower layers to the format that `runCluster` expects. */
