@@ -1,6 +1,6 @@
 # Copy this to .github/workflows/grade.yml in the students' clone of Lockstep, where `lockstep new raft` creates work/raft.
 # In a folder created by `lockstep course`, run `npm install` once and commit package-lock.json.
-# Every push is graded. The workflow run's page shows the result and has the report as a download.
+# Every push is graded, and gets a green tick only with full points. The run's page has the result and the report.
 name: Grade
 on: [push, workflow_dispatch]
 permissions:
@@ -34,3 +34,10 @@ jobs:
           name: results
           path: results
           include-hidden-files: false
+      # `grade` succeeds with any score, but students read a green tick as "all tests passed".
+      - name: Check for full points
+        run: |
+          node -e '
+            const { submissions } = require("./results/results.json");
+            const isFull = ({ points, possible }) => possible > 0 && points >= possible;
+            process.exit(submissions.length > 0 && submissions.every(isFull) ? 0 : 1);'

@@ -43,6 +43,17 @@ describe('the cache key of nx lab', () => {
     expect(hashCode(join(folder, 'raft.ts'))).toBe(hashCode(folder));
   });
 
+  test.each([
+    ['a Go package that it names imports', 'go.mod', 'parts'],
+    ['a suite imports from outside its folder', 'parts/mine.ts', 'parts/mine.ts'],
+  ])('changes with the code that %s', (_, file, named) => {
+    const folder = makeWork();
+    writeFileSync(join(folder, file), "import '../raft.ts';");
+    const before = hashCode(join(folder, named));
+    writeFileSync(join(folder, 'raft.ts'), '2');
+    expect(hashCode(join(folder, named))).not.toBe(before);
+  });
+
   test('ignores what a run writes, and survives a cycle of links', () => {
     const folder = makeWork();
     symlinkSync(folder, join(folder, 'self'));

@@ -60,6 +60,7 @@ export function testsOfBugs(
     vitest.afterAll(async () => trials.close());
     filesInOrder(vitest, folder, names, bugs);
     vitest.test('fits the reference', async () => {
+      if (bugs.length === 0) throw new Error(`${folder} has no bugs`);
       for (const bug of bugs) trials.changedBy(bug);
     });
     for (const bug of vitest.isSample === true ? sampleOf(lab, bugs) : bugs) {

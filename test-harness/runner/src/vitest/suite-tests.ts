@@ -70,7 +70,10 @@ export async function suiteTests(
       const complaint =
         judge(lab, one, outcome, impl === undefined ? [] : one.avoidable) ??
         (pinned && changedHash(lab, pinned, outcome.rows));
-      if (complaint !== undefined) throw new SuiteFailure(complaint);
+      if (complaint === undefined) return;
+      // Without the folder, the command would test the reference, and pass.
+      const where = impl === undefined ? '' : ` --impl ${JSON.stringify(impl)}`;
+      throw new SuiteFailure(complaint.replace(/\nreplay: .*$/, (line) => line + where));
     };
     test(name, body, STUCK_MS + ownSeeds.length * SEED_TIMEOUT_MS);
   };

@@ -66,6 +66,7 @@ export async function sweepTests(
     for (const point of points) {
       const isSelected = ({ id }: TestInfo): boolean => point.only?.test(id) ?? true;
       if (!all.some(isSelected)) throw new Error(`the point "${point.name}" selects no test of ${lab.id}`);
+      if (!tests.some(isSelected)) continue;
       const body = async (): Promise<void> => {
         const code = { lab, ...(await bundlesOf(labs, lab, point)) };
         const complain = async (one: TestInfo): Promise<string[]> => {

@@ -40,6 +40,10 @@ describe('a catalogue of bugs as vitest tests', () => {
     expect(await complaints({ 'README.md': README, 'throws.json': bug('throws') })).toEqual(new Map());
   });
 
+  it('fails if it has no bugs', async () => {
+    expect((await complaints({ 'README.md': '' })).get('fits the reference')).toMatch('has no bugs');
+  });
+
   it('requires each bug to have its own file with the same name, and a row in the README', async () => {
     const files = {
       'README.md': '| `gone` | It is gone |\n',

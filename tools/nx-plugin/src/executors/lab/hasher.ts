@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Hash, HasherContext, Task } from 'nx/src/devkit-exports';
 import { workspaceRoot } from 'nx/src/utils/workspace-root';
 
 /** Folders that are never part of an implementation. A run writes to `.lockstep`. */
 const SKIPPED = new Set(['node_modules', '.git', '.nx', '.lockstep']);
+const SCRIPT = /\.[cm]?[jt]sx?$/i;
+const OUTER_IMPORT = /\b(?:from|import)\s*['"](\.\.\/[^'"]+)['"]/g;
 
 /**
  * Adds the code under test to a task's cache key. Nx's own inputs can't cover that code, because its folder is named
@@ -39,15 +41,24 @@ export function codePaths(options: Partial<Record<'impl' | 'suite' | 'patch' | '
 
 /**
  * Hashes an archive or a folder. For a single source file, it hashes the whole folder, because the file may import
- * its neighbours.
+ * its neighbours. The same goes for a package in a Go repository.
  */
 export function hashCode(path: string): string {
-  return hashEntry(/\.[cm]?[jt]sx?$/i.test(path) ? dirname(path) : path, new Set());
+  const isPackage = ['go.mod', 'labrpc'].some((name) => existsSync(join(dirname(path), name)));
+  return hashEntry(SCRIPT.test(path) || isPackage ? dirname(path) : path, new Set());
+}
+
+/** A test file may import from outside its folder, so the folders of such imports count too. */
+function hashFile(path: string, visited: Set<string>): string {
+  const content = readFileSync(path);
+  const imports = SCRIPT.test(path) ? [...content.toString().matchAll(OUTER_IMPORT)] : [];
+  const folders = imports.map(([, target = '']) => dirname(resolve(dirname(path), target)));
+  return digest(content) + folders.map((folder) => hashEntry(folder, visited)).join('');
 }
 
 function hashEntry(path: string, visited: Set<string>): string {
   const status = statSync(path, { throwIfNoEntry: false });
-  if (status?.isFile() === true) return digest(readFileSync(path));
+  if (status?.isFile() === true) return hashFile(path, visited);
   // Symbolic links may form a cycle.
   if (status?.isDirectory() !== true || visited.has(realpathSync(path))) return '';
   visited.add(realpathSync(path));
