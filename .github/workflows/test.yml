@@ -33,10 +33,18 @@ jobs:
           cache: false
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server redis-tools
       - run: bash .ci/run
+      - name: Install micromamba, for other versions of Node
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: The weekly full run
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        env:
+          # A skipped test fails the run. The runner's image has Chrome and Firefox.
+          LOCKSTEP_CI: 1
         run: |
-          sudo apt-get install --yes --no-install-recommends wine wine64 webkit2gtk-driver xvfb
+          sudo apt-get install --yes --no-install-recommends wine wine64 binutils webkit2gtk-driver xvfb qemu-user
           npm run test:full
 
   # The grader opens students' archives, so a known hole in a dependency matters.

@@ -74,7 +74,7 @@ const numbered = (count: number): Input[] =>
     packet: Uint8Array.of(1, 0, 0, 0, i, 0, 0, 0),
   }));
 
-describe(`compiled C, next to what ${EMULATOR} makes of it${why}`, () => {
+describe(`compiled C, next to what ${EMULATOR} makes of it${why}`, { tags: 'full' }, () => {
   const cases: [GuestName, readonly Input[]][] = [
     ['echo', numbered(20)],
     ['counter', numbered(20)],

@@ -24,3 +24,4 @@ if (asked.includes('go'))
   execFileSync(process.execPath, [...process.execArgv, join(REPO_ROOT, 'tools/go/test/pin-hashes.ts')], {
     stdio: 'inherit',
   });
+else if (asked.length === 0) console.log('go: not checked; run `npm run hashes -- go`');

@@ -1,7 +1,7 @@
 /**
  * `npm test` has Nx run every check and every package's tests, or reuse cached results. It prints a line for each
  * step, and the output of a step that fails. The last line, `N passed, N failed`, counts all tests including cached
- * ones. A failed check counts as one failure.
+ * ones. A failed check counts as one failure. With LOCKSTEP_CI=1, so does a file with skipped tests.
  *
  *   npm test                      the checks and the quick tests; LOCKSTEP_CI=1 adds the tests of CI
  *   npm test -- boundaries types  only these steps
@@ -49,17 +49,20 @@ async function main(): Promise<number> {
     print(`CI skips no tests, so install these programs: ${missing}.\n0 passed, 1 failed`);
     return 1;
   }
+  // This is an input of the tests, so a cached run that skipped some is repeated once their program is installed.
+  process.env['LOCKSTEP_MISSING'] = missing;
   // Delete old counts, in case this run stops before it writes new ones.
   rmSync(join(ROOT, COUNTS_FOLDER), { recursive: true, force: true });
   // Tests often wait, so the checks run alongside them.
-  const [others, areTestsOk] = await Promise.all([runChecks(checks), hasTests ? runTests() : true]);
+  const [others, areTestsOk] = await Promise.all([runChecks(checks), hasTests ? runTests() : undefined]);
   if (values.full)
     others.push(await step('long checks', 'run-many', '-t', 'test:full', '--outputStyle', 'stream'));
-  const { passed, failed } = addUp(join(ROOT, COUNTS_FOLDER), areTestsOk, others);
+  const { passed, failed, skipped } = addUp(join(ROOT, COUNTS_FOLDER), areTestsOk, others);
   if (values.full && failed === 0) rmSync(join(ROOT, JOURNAL), { force: true });
-  if (missing !== '') print(`Skipped the tests that need these missing programs: ${missing}.`);
+  for (const line of skipped) print(line);
+  if (missing !== '') print(`These programs are missing: ${missing}.`);
   print(`${passed} passed, ${failed} failed`);
-  return failed > 0 || (passed === 0 && hasTests) ? 1 : 0;
+  return failed > 0 || passed === 0 ? 1 : 0;
 }
 
 /** Runs the checks one at a time, since two at once would slow the tests down. */

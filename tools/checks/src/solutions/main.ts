@@ -49,6 +49,7 @@ async function main(): Promise<void> {
       await trials.close();
     }
   }
+  if (process.exitCode === undefined) throw new Error('These arguments leave nothing to check.');
 }
 
 function edit(command: string | undefined, labFolder: string, [path, step]: readonly string[]): void {
@@ -102,7 +103,7 @@ function showProblems(subject: string, problems: readonly string[]): void {
 function show(subject: string, claims: readonly Claim[]): void {
   for (const { holds, text } of claims) {
     console.log(`${holds ? '✓' : '✗'} ${subject}: ${text}`);
-    if (!holds) process.exitCode = 1;
+    if (process.exitCode !== 1) process.exitCode = holds ? 0 : 1;
   }
 }
 

@@ -3,6 +3,8 @@ export interface Counts {
   readonly passed: number;
   /** Failed tests, plus files that failed to load. */
   readonly failed: number;
+  /** A line for each file with skipped tests. The tests of a higher tier don't count. */
+  readonly skipped?: readonly string[];
 }
 
 /** The folder with the packages' counts, relative to the workspace root. */

@@ -4,6 +4,7 @@ import type { ExecutorContext, TaskGraph } from 'nx/src/devkit-exports';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
 import { countsFile, type Counts } from './counts.ts';
 import { resume, testFolderOf, type Resumed } from './resume.ts';
+import { skipsIn } from './skips.ts';
 
 /** Options of the executor. */
 export interface TestOptions {
@@ -62,6 +63,9 @@ async function runVitest(
   const modules = vitest?.state.getTestModules() ?? [];
   const stray = vitest?.state.getUnhandledErrors().map(fileOf) ?? [];
   await vitest?.close();
+  const isEmpty = resumed === undefined && Object.values(count(modules)).every((tests) => tests === 0);
+  // Some tests can't run on other systems.
+  const mustRunAll = process.env['LOCKSTEP_CI'] === '1' && process.platform === 'linux';
   return (name) => {
     // vitest writes paths with `/` on Windows too.
     const own = modules.filter(({ moduleId }) => resolve(moduleId).startsWith(folderOf(name)));
@@ -71,12 +75,18 @@ async function runVitest(
     );
     for (const module of unsound) resumed?.forget(module);
     const now = count(own);
-    const counts = { ...now, passed: now.passed + (resumed?.passedBefore(name) ?? 0) };
+    const skipped = options.testNamePattern === undefined ? skipsIn(own, root) : [];
+    const counts: Counts = {
+      passed: now.passed + (resumed?.passedBefore(name) ?? 0),
+      failed: now.failed + (mustRunAll ? skipped.length : 0),
+      skipped,
+    };
     const file = join(root, countsFile(name));
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, JSON.stringify(counts));
-    const terminalOutput = `${counts.passed} passed, ${counts.failed} failed\n`;
-    return { success: unsound.length === 0 && counts.failed === 0, terminalOutput };
+    const notes = isEmpty ? ['No test ran.'] : skipped;
+    const terminalOutput = [...notes, `${counts.passed} passed, ${counts.failed} failed\n`].join('\n');
+    return { success: !isEmpty && unsound.length === 0 && counts.failed === 0, terminalOutput };
   };
 }
 
