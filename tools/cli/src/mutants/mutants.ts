@@ -131,10 +131,8 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const tests = options.general === true ? generalOf(lab, inParts) : inParts;
   const seeds = Array.from({ length: options.seeds }, (_, i) => homeSeed(i));
   const progress = new Progress(io, 'mutants', 'mutants');
-  progress.line(
-    `${lab.id} on ${visibleText(impl ?? 'reference')}: ${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} per ` +
-      'test',
-  );
+  const size = `${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} per test`;
+  progress.line(`${lab.id} on ${visibleText(impl ?? 'reference')}: ${size}`);
   progress.planned(chosen.length);
   const { found, isInterrupted } = await interruptible(async (signal) => {
     const given = { sources, tests, seeds, jobs: options.jobs ?? defaultJobs(), signal };
