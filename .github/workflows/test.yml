@@ -35,7 +35,7 @@ jobs:
       - run: bash .ci/run
       - name: Install micromamba, for other versions of Node
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: The weekly full run

@@ -63,7 +63,8 @@ async function runVitest(
   const modules = vitest?.state.getTestModules() ?? [];
   const stray = vitest?.state.getUnhandledErrors().map(fileOf) ?? [];
   await vitest?.close();
-  const isEmpty = resumed === undefined && Object.values(count(modules)).every((tests) => tests === 0);
+  // Without arguments, a package may have only tests of a higher tier, or tests that are reported as skipped.
+  const isEmpty = args.length > 0 && Object.values(count(modules)).every((tests) => tests === 0);
   // Some tests can't run on other systems.
   const mustRunAll = process.env['LOCKSTEP_CI'] === '1' && process.platform === 'linux';
   return (name) => {
@@ -84,7 +85,7 @@ async function runVitest(
     const file = join(root, countsFile(name));
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, JSON.stringify(counts));
-    const notes = isEmpty ? ['No test ran.'] : skipped;
+    const notes = isEmpty ? [...skipped, 'No test ran.'] : skipped;
     const terminalOutput = [...notes, `${counts.passed} passed, ${counts.failed} failed\n`].join('\n');
     return { success: !isEmpty && unsound.length === 0 && counts.failed === 0, terminalOutput };
   };
