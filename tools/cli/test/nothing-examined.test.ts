@@ -90,7 +90,7 @@ describe('lockstep chaos', { tags: 'ci' }, () => {
   });
 });
 
-test("a standby that never received data doesn't exit with 0", async () => {
+test("a standby that never received data doesn't exit with 0", { tags: 'ci' }, async () => {
   const address = ['--host', '127.0.0.1', '--port', String(await readOnlyServer())];
   const { status, out } = await lockstep(['standby', ...address, '--data', 'new'], {
     cwd: makeFolder(),
