@@ -1,7 +1,8 @@
+import { sweepTests } from '@lockstep/test-harness/vitest-sweep';
 import { suiteTests } from '@lockstep/test-harness/vitest';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { idleRaft, lockstep, makeFolder, type Outcome } from './run-cli.ts';
 
 const PUT = { client: 1, key: 'x', op: 'put', arg: 'a', call: 1, ret: 2 };
@@ -118,4 +119,15 @@ test("a suite's failure in vitest gives a command that tests the same folder", {
     { impl },
   );
   await expect(bodies.get('initial-election')?.()).rejects.toThrow(`--impl ${JSON.stringify(impl)}`);
+});
+
+test("a point doesn't pass if LOCKSTEP_SWEEP_TESTS leaves it no test", async () => {
+  vi.stubEnv('LOCKSTEP_SWEEP_TESTS', '/A/');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const names: string[] = [];
+  await sweepTests('raft', { describe: (_, body) => body(), test: (name) => names.push(name) }, [
+    { name: 'part A', only: /\/A\// },
+    { name: 'part B', only: /\/B\// },
+  ]);
+  expect(names).toEqual(['the reference with part A']);
 });

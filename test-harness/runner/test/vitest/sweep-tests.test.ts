@@ -1,5 +1,5 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { sweepTests, tune } from '../../src/vitest/sweep-tests.ts';
+import { expect, test } from 'vitest';
+import { tune } from '../../src/vitest/sweep-tests.ts';
 
 const FILES = new Map([
   ['a.ts', 'export const BEAT_MS = 100;\nconst QUICK_BEAT_MS: number = 2 *\n  BEAT_MS;\nconst TWICE = 1;'],
@@ -22,14 +22,3 @@ test.each(['MISSING', 'TWICE'])(
     expect(() => tune(FILES, { constants: { [name]: 1 } })).toThrow(`${name} must be declared exactly once`);
   },
 );
-
-test("a point doesn't pass if LOCKSTEP_SWEEP_TESTS leaves it no test", async () => {
-  vi.stubEnv('LOCKSTEP_SWEEP_TESTS', '/A/');
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const names: string[] = [];
-  await sweepTests('raft', { describe: (_, body) => body(), test: (name) => names.push(name) }, [
-    { name: 'part A', only: /\/A\// },
-    { name: 'part B', only: /\/B\// },
-  ]);
-  expect(names).toEqual(['the reference with part A']);
-});
