@@ -121,7 +121,7 @@ test("a suite's failure in vitest gives a command that tests the same folder", {
   await expect(bodies.get('initial-election')?.()).rejects.toThrow(`--impl ${JSON.stringify(impl)}`);
 });
 
-test("a point doesn't pass if LOCKSTEP_SWEEP_TESTS leaves it no test", async () => {
+test("a point doesn't pass if LOCKSTEP_SWEEP_TESTS leaves it no test", { tags: 'ci' }, async () => {
   vi.stubEnv('LOCKSTEP_SWEEP_TESTS', '/A/');
   onTestFinished(() => void vi.unstubAllEnvs());
   const names: string[] = [];
