@@ -8,4 +8,10 @@ export { expect } from '@lockstep/test-harness/suite';
 export type { Cluster };
 
 /** Declares a test of this lab. */
-export const test = testsOf<Cluster, DynamoSettings>('dynamo');
+export const test = testsOf<Cluster, DynamoSettings>('dynamo', {
+  members: true,
+  copies: true,
+  quorum: true,
+  valueBytes: true,
+  tracesCausality: true,
+});

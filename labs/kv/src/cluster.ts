@@ -2,7 +2,7 @@ import type { KvClerk, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
-import type { Begun as BegunOn, ClerkOptions, RaftBelow } from '@lockstep/test-harness/services';
+import type { Begun as BegunOn, ClerkOptions, Milestone, RaftBelow } from '@lockstep/test-harness/services';
 import { LEADER_MS, SETTLE_MS } from '../suite/shared/limits.ts';
 import { SAVED, Server } from './boot.ts';
 import type { Driver } from './boot.ts';
@@ -68,6 +68,11 @@ export class Cluster extends StoreCluster<Driver, Client> {
       violation: () =>
         broken('leader election/none', { servers: among, limit: LEADER_MS / 1000 }, { kind: 'liveness' }),
     });
+  }
+
+  override milestones(): Milestone[] {
+    const leaders = this.servers.filter((node) => this.below(node)?.status.isLeader === true);
+    return [...leaders.map((node) => ['elected', node] as const), ...super.milestones()];
   }
 
   // Measurements.

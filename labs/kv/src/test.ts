@@ -8,4 +8,14 @@ export { expect } from '@lockstep/test-harness/suite';
 export type { Cluster };
 
 /** Declares a test of this lab. */
-export const test = testsOf<Cluster, KvSettings>('kv');
+export const test = testsOf<Cluster, KvSettings>('kv', {
+  clients: true,
+  maxLogBytes: true,
+  maxClerks: true,
+  reads: true,
+  clockDriftBound: true,
+  isAlone: true,
+  isDrawn: true,
+  checksLockKeys: true,
+  isScaled: true,
+});

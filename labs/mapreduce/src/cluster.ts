@@ -1,6 +1,6 @@
 import { outputPath } from '@lockstep/api';
 import type { Job, JobProgress, NodeId } from '@lockstep/api';
-import { BaseCluster, nodeAt, noteScales } from '@lockstep/test-harness/services';
+import { BaseCluster, nodeAt, noteScales, type Milestone } from '@lockstep/test-harness/services';
 import type { NetworkControl, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
 import { textOf } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
@@ -302,6 +302,20 @@ export class Cluster extends BaseCluster<Driver> {
         return broken('job completion/never', values, { kind: 'liveness' });
       },
     });
+  }
+
+  override milestones(): Milestone[] {
+    const counts = {
+      mappersStarted: this.watch.mappers.size,
+      mapsDone: this.progress?.map.done ?? 0,
+      committed: this.watch.committed.size,
+    };
+    return Object.entries(counts).filter(([, count]) => count > 0);
+  }
+
+  /** Waits until `n` workers have begun to map. */
+  mappersStarted(n: number): Promise<boolean> {
+    return this.when(say('mappers started', { count: n }), () => this.watch.mappers.size >= n);
   }
 
   /** Waits until `n` map tasks are done. */

@@ -128,6 +128,7 @@ const ENGLISH = {
   'job completion/never': 'Timed out after {waited} ms waiting for {what}. {progress}',
   'job completion/lines': 'map was called for {count} of the {total} lines of in/0',
   'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers, }.",
+  'mappers started': '{count} workers to begin mapping',
   'maps done': '{count} finished map tasks',
   'maps undone': 'the coordinator to reset the finished map tasks of a lost machine',
   'outputs committed': '{count} committed outputs',

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { BaseCluster, crashAtWork } from '@lockstep/test-harness/services';
+import { BaseCluster, crashAtWork, type Milestone } from '@lockstep/test-harness/services';
 import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
@@ -26,6 +26,9 @@ export class Cluster extends BaseCluster<Driver> {
   readonly disk: DiskClient;
   /** A client of the guest that counts arriving packets. */
   readonly gauge: GaugeClient;
+
+  /** Set once a link has been cut. A correct primary may then hold a reply that a faulty one sends. */
+  mayHoldReplies = false;
 
   /** @deprecated Reports explain a lagging backup and a stale write by themselves. */
   readonly causes: MachineCauses;
@@ -153,6 +156,17 @@ export class Cluster extends BaseCluster<Driver> {
     if (from.includes('peers')) this.world.network.disconnect(server);
     if (from.includes('clients')) this.network.cut(server);
     if (from.includes('storage')) this.storage.cut(server);
+  }
+
+  override cutLink(a: NodeId, b: NodeId): void {
+    this.mayHoldReplies = true;
+    super.cutLink(a, b);
+  }
+
+  override milestones(): Milestone[] {
+    const [first = ''] = this.world.servers;
+    // After a cut, either server may win the test-and-set.
+    return this.live === first || this.mayHoldReplies ? [] : [['nextLive', first]];
   }
 
   override heal(): void {

@@ -1,11 +1,11 @@
 import type { NodeId, StartResult } from '@lockstep/api';
 import { sizeOf } from '@lockstep/api';
 import type { Sentence, Value } from '@lockstep/sentences';
-import { ServerCluster } from '@lockstep/test-harness/services';
+import { ServerCluster, type Milestone } from '@lockstep/test-harness/services';
 import { Interrupted, textOf } from '@lockstep/test-harness/suite';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { RAFT_SCOPE } from './boot.ts';
-import { asCommand, makeCommand, show } from './commands.ts';
+import { asCommand, makeCommand, operationOf, show } from './commands.ts';
 import type { Command } from './commands.ts';
 import type { Driver } from './driver.ts';
 import { explainLag } from './lag.ts';
@@ -107,6 +107,14 @@ export class Cluster extends ServerCluster<Driver> {
   claimants(): NodeId[] {
     const leading = this.connected.filter((node) => this.world.driver(node)?.status.isLeader === true);
     return leading.sort((a, b) => this.termOf(b) - this.termOf(a));
+  }
+
+  override milestones(): Milestone[] {
+    const commands = this.servers.flatMap((node) => this.world.driver(node)?.service.commands ?? []);
+    return [
+      ...this.claimants().map((node) => ['elected', node] as const),
+      ...[...new Set(commands)].map((command) => ['committed', operationOf(command)] as const),
+    ];
   }
 
   /** Explains which server ended a term although nothing had failed. */

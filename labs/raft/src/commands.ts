@@ -10,10 +10,15 @@ export function makeCommand(operation: string, nonce: string): Command {
   return `${operation}#${nonce}`;
 }
 
+/** Returns a command without its nonce. */
+export function operationOf(command: Command): string {
+  const end = command.lastIndexOf('#');
+  return end < 0 ? command : command.slice(0, end);
+}
+
 /** Formats a command for a message: quoted, shortened, and without its nonce. */
 export function show(command: Command): string {
-  const end = command.lastIndexOf('#');
-  const operation = end < 0 ? command : command.slice(0, end);
+  const operation = operationOf(command);
   return operation.length <= 24
     ? `"${operation}"`
     : `"${operation.slice(0, 12)}…" (${operation.length} characters)`;

@@ -85,6 +85,26 @@ export interface ServiceSettings {
   readonly hasTraffic?: boolean;
 }
 
+/** The names of the settings, so that a test can't mistype one. */
+export const SETTINGS: Readonly<Record<keyof ServiceSettings, true>> = {
+  snapshots: true,
+  repeatsSnapshots: true,
+  snapshotLag: true,
+  changesData: true,
+  startsNoOps: true,
+  isDurable: true,
+  applyMs: true,
+  isRaft: true,
+  keepsLog: true,
+  isStrict: true,
+  leaderMustAccept: true,
+  snapshotDelayMs: true,
+  falsyData: true,
+  omitsOnLeader: true,
+  atBoot: true,
+  hasTraffic: true,
+};
+
 /**
  * The service on top of Raft in this lab's tests. Its state is the list of applied commands. It lives in memory, so
  * after a crash Raft must deliver everything again.

@@ -1,11 +1,11 @@
 // Everything that a file of your own tests imports. See docs/own-tests.md.
 import { testsOf } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
-import type { ServiceSettings } from './service.ts';
+import { SETTINGS, type ServiceSettings } from './service.ts';
 
 export * from '@lockstep/test-harness/faults';
 export { expect } from '@lockstep/test-harness/suite';
 export type { Cluster };
 
 /** Declares a test of this lab. */
-export const test = testsOf<Cluster, ServiceSettings>('raft');
+export const test = testsOf<Cluster, ServiceSettings>('raft', SETTINGS);

@@ -1,13 +1,15 @@
-import type { NodeId, ShardClerk, ShardConfiguration } from '@lockstep/api';
+import { shardOf, type NodeId, type ShardClerk, type ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { crashAtWork, mend, nodeAt, ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
 import type {
   Begun as BegunOn,
   ClerkOptions,
+  Milestone,
   RaftBelow,
   Task as TaskOf,
 } from '@lockstep/test-harness/services';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import { configurationsIn } from '../explain/configurations.ts';
 import { Server } from './boot.ts';
 import type { Driver } from './boot.ts';
 import { Client } from './client.ts';
@@ -23,6 +25,9 @@ export type Task = TaskOf<Client>;
 
 /** A task that has started on a client machine. */
 export type Begun = BegunOn<Client>;
+
+/** The keys that the playground's clients use. */
+const PLAYED_KEYS = ['x', 's'];
 
 /**
  * Lets a test's script drive the controller, groups, clients and administrators. The judges check safety; this class
@@ -123,6 +128,34 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   move(shard: number, group: number): Promise<void> {
     return this.administer(`shard ${shard} moves to ${group}`, (one) => one.move(shard, group));
+  }
+
+  /**
+   * Assigns keys to groups, as in `place({ x: 1 })`, because each controller balances shards in its own way. If a shard
+   * has to move, it gets a second for that.
+   */
+  async place(owners: Readonly<Record<string, number>>): Promise<void> {
+    const { shards } = await this.configuration();
+    const misplaced = Object.entries(owners).filter(([key, group]) => shards[shardOf(key)] !== group);
+    for (const [key, group] of misplaced) await this.move(shardOf(key), group);
+    if (misplaced.length > 0) await this.sleep(1_000);
+  }
+
+  override milestones(): Milestone[] {
+    const [latest, ...earlier] = configurationsIn(this.servers.map((node) => this.below(node)?.recent)).sort(
+      (a, b) => b.number - a.number,
+    );
+    const count = ({ groups }: ShardConfiguration): number => Object.keys(groups).length;
+    const before = earlier.find(({ number }) => number + 1 === latest?.number);
+    // Only a join or a leave lets the controller choose.
+    if (
+      latest === undefined ||
+      count(latest) < 2 ||
+      (before !== undefined && count(before) === count(latest))
+    )
+      return super.milestones();
+    const owners = Object.fromEntries(PLAYED_KEYS.map((key) => [key, latest.shards[shardOf(key)]]));
+    return [['place', owners], ...super.milestones()];
   }
 
   /** Returns the groups' servers in the form that `join` takes. */

@@ -8,4 +8,12 @@ export { expect } from '@lockstep/test-harness/suite';
 export type { Cluster };
 
 /** Declares a test of this lab. */
-export const test = testsOf<Cluster, ShardSettings>('shardkv');
+export const test = testsOf<Cluster, ShardSettings>('shardkv', {
+  groups: true,
+  groupSize: true,
+  clients: true,
+  administrators: true,
+  otherControllers: true,
+  isForgetful: true,
+  maxLogBytes: true,
+});

@@ -26,6 +26,8 @@ export type RaftUse =
 /** How many bytes of snapshots one boot adds to the record. Replicas usually diverge soon after a boot. */
 const RECORDED_BYTES = 200_000;
 
+const RECENT_COMMANDS = 16;
+
 /** The part of a server's boot context that {@link RaftBelow} needs. */
 export type RaftContext = Pick<BootContext<StatusChanged>, 'copy' | 'host' | 'layer' | 'observe' | 'show'> & {
   peek?(seen: Observation): void;
@@ -49,6 +51,8 @@ export class RaftBelow {
    * Their order is kept, and Raft sees them as applied immediately.
    */
   applyLagMs = 0;
+  /** The latest commands that Raft has delivered, in no order. */
+  readonly recent: unknown[] = [];
   #commands = 0;
   #recordedBytes = 0;
   #late = 0;
@@ -136,7 +140,7 @@ export class RaftBelow {
 
   #cameUp(message: ApplyMessage): void {
     if (message.kind === 'command') {
-      this.#commands++;
+      this.recent[this.#commands++ % RECENT_COMMANDS] = message.command;
       this.#states?.applied(message.index, message.command);
       return;
     }

@@ -1,7 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import { disk } from '../faults/disk.ts';
 import { cut, mend } from '../nemesis/cuts.ts';
-import type { AwaitedMessage, HeldMessage, SentMessage } from '../suite/awaited.ts';
+import type { Call } from '../picture/parts.ts';
+import { rejectInOwnTest } from '../suite/check-log.ts';
+import type { AwaitedFault, AwaitedMessage, HeldMessage, SentMessage } from '../suite/awaited.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 
 /**
@@ -32,6 +34,7 @@ export abstract class BaseCluster<Driver> {
 
   /** Runs the bodies concurrently, each one again and again, until `ms` have passed and all have returned. */
   async repeat(ms: number, ...bodies: readonly (() => Promise<unknown>)[]): Promise<void> {
+    if (!(ms > 0) || bodies.length === 0) rejectInOwnTest('repeat() takes a time, and then some functions');
     const endMs = this.world.now + ms;
     const loop = async (body: () => Promise<unknown>): Promise<void> => {
       while (this.world.now < endMs) {
@@ -48,6 +51,12 @@ export abstract class BaseCluster<Driver> {
     this.world.reached(situation);
   }
 
+  /**
+   * Describes how far the run has come, in terms that hold for any design. Each milestone is the call with which a
+   * test waits for it. The playground saves these calls instead of its own times.
+   */
+  milestones?(): Call[];
+
   // Faults.
 
   /** Crashes a machine, unless it's already down. Its disk survives, but unfinished writes may not. */
@@ -63,6 +72,8 @@ export abstract class BaseCluster<Driver> {
   /** Cuts these servers off from the other servers until {@link heal}. Clients still reach both sides. */
   partition(...servers: readonly NodeId[]): void {
     const others = this.peers.filter((node) => !servers.includes(node));
+    if (servers.length === 0 || others.length === 0)
+      rejectInOwnTest('partition() takes the servers of one side');
     cut(this.world.network, servers, others);
   }
 
@@ -110,7 +121,8 @@ export abstract class BaseCluster<Driver> {
 
   /** Crashes the sender of the next such message, right after it has sent it. The message still arrives. */
   async crashSender<Body = unknown>(awaited: AwaitedMessage<Body>): Promise<SentMessage<Body>> {
-    const message = await this.next(awaited);
+    const fault: AwaitedFault<Body> = awaited.withinMs === Infinity ? { ...awaited, isFault: true } : awaited;
+    const message = await this.next(fault);
     this.crash(message.from);
     return message;
   }

@@ -1,4 +1,5 @@
 /** The common parts of the labs' `Cluster` classes. */
+export type { Call as Milestone } from '../picture/parts.ts';
 export { BaseCluster } from './base-cluster.ts';
 export { nodeAt, ServerCluster } from './server-cluster.ts';
 export { StoreCluster } from './store-cluster.ts';

@@ -1,6 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 import type { NetworkControl } from '../suite/types.ts';
+import { broken } from '../suite/words.ts';
 import { BaseCluster } from './base-cluster.ts';
+
+/** How long a script waits for a milestone. */
+const MILESTONE_MS = 10_000;
+const LIVENESS = { kind: 'liveness' } as const;
 
 /** A cluster of equal servers that a script crashes and restarts. */
 export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
@@ -23,6 +28,37 @@ export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
   /** Restarts the machines that are down. */
   override restart(...nodes: readonly NodeId[]): void {
     for (const node of nodes) super.restart(node);
+  }
+
+  /** Waits until one of these servers leads. Returns the same servers, with the leader swapped to the front. */
+  async elected<Among extends NodeId[]>(...among: Among): Promise<{ [Place in keyof Among]: NodeId }> {
+    // This throws for an unknown node.
+    for (const node of among) this.world.isUp(node);
+    const leader = await this.world.until(() => among.find((node) => this.#has('elected', node)), {
+      withinMs: MILESTONE_MS,
+      everyMs: 1,
+      violation: () => broken('not reached/leader', { waited: MILESTONE_MS, servers: among }, LIVENESS),
+    });
+    const swapped = among.map((node, i) => (i === 0 ? leader : node === leader ? among[0] : node));
+    return swapped as { [Place in keyof Among]: NodeId };
+  }
+
+  /** True once a server has applied a write of this value. In a store, the value must look like `<a>`. */
+  hasCommitted(value: string): boolean {
+    return this.#has('committed', value);
+  }
+
+  /** Waits for {@link hasCommitted}. */
+  async committed(value: string): Promise<void> {
+    await this.world.until(() => this.hasCommitted(value), {
+      withinMs: MILESTONE_MS,
+      everyMs: 1,
+      violation: () => broken('not reached/commit', { waited: MILESTONE_MS, value }, LIVENESS),
+    });
+  }
+
+  #has(method: string, argument: string): boolean {
+    return this.milestones?.().some((call) => call[0] === method && call[1] === argument) === true;
   }
 
   protected override get peers(): readonly NodeId[] {

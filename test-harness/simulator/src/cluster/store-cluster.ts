@@ -4,7 +4,9 @@ import type { ClientMachine, Task } from '../clients/client-machine.ts';
 import { ClientTasks, type Begun } from '../clients/client-tasks.ts';
 import { tokenOf } from '../judges/exactly-once.ts';
 import { cut } from '../nemesis/cuts.ts';
+import type { Call } from '../picture/parts.ts';
 import type { ScriptWorld } from '../suite/types.ts';
+import { broken } from '../suite/words.ts';
 import { nodeAt, ServerCluster } from './server-cluster.ts';
 
 /** A cluster of servers that run on Raft, and the client machines that use them. */
@@ -14,6 +16,7 @@ export abstract class StoreCluster<
 > extends ServerCluster<Driver> {
   abstract readonly clients: readonly NodeId[];
   protected readonly tasks: ClientTasks<Driver, Client>;
+  readonly #committed = new Set<string>();
 
   constructor(world: ScriptWorld<Driver>, isClient: (driver: Driver) => driver is Client) {
     super(world);
@@ -59,6 +62,16 @@ export abstract class StoreCluster<
     return this.tasks.stop(this.clients);
   }
 
+  /** Refuses a client's calls until it asks this server, which must still claim to be leader. */
+  async steer(client: NodeId, server: NodeId): Promise<void> {
+    while (this.leader([server]) !== undefined) {
+      const message = await this.hold({ from: client });
+      if (message.to !== server) message.drop(1);
+      else if (this.leader([server]) !== undefined) return message.deliver();
+    }
+    this.world.fail(broken('not reached/stepped down', { server, client }, { kind: 'liveness' }));
+  }
+
   /** Cuts all links between two sets of machines, in both directions. Other links don't change. */
   cut(some: readonly NodeId[], others: readonly NodeId[]): void {
     cut(this.network, some, others);
@@ -75,6 +88,14 @@ export abstract class StoreCluster<
     return best?.node;
   }
 
+  /** A command may have any shape, so we look for tokens in its text. */
+  override milestones(): Call[] {
+    for (const node of this.servers)
+      for (const command of this.below(node)?.recent ?? [])
+        for (const token of tokensIn(command)) this.#committed.add(token);
+    return [...this.#committed].map((token) => ['committed', token]);
+  }
+
   /** The size of the latest snapshot that the service passed to Raft or got from it. */
   snapshotBytes(node: NodeId): number {
     return this.below(node)?.snapshotBytes ?? 0;
@@ -84,4 +105,11 @@ export abstract class StoreCluster<
   logBytes(node: NodeId): number {
     return this.world.diskBytes(node, RAFT_SCOPE) - this.snapshotBytes(node);
   }
+}
+
+function tokensIn(data: unknown): string[] {
+  if (typeof data === 'string') return data.match(/<[^<>]*>/g) ?? [];
+  if (data instanceof Uint8Array)
+    return tokensIn(Array.from(data, (code) => String.fromCharCode(code)).join(''));
+  return typeof data === 'object' && data !== null ? Object.values(data).flatMap(tokensIn) : [];
 }

@@ -6,6 +6,8 @@ export interface AwaitedMessage<Body = unknown> {
   readonly request?: string;
   /** A reply from this method. */
   readonly reply?: string;
+  /** Matches only replies, or only requests, whatever their method is called. */
+  readonly isReply?: boolean;
   /** The sender of this message. A reply comes from the node that handled the request. */
   readonly from?: NodeId;
   readonly to?: NodeId;
@@ -15,7 +17,7 @@ export interface AwaitedMessage<Body = unknown> {
   readonly nth?: number;
   /**
    * The test fails if the message isn't sent within this time, or before the test ends. Default 10,000. With
-   * `Infinity`, the message is optional.
+   * `Infinity`, the message is optional, unless a student's own test has asked for a fault.
    */
   readonly withinMs?: number;
 }
@@ -33,11 +35,17 @@ export interface SentMessage<Body = unknown> {
 export interface HeldMessage<Body = unknown> extends SentMessage<Body> {
   /** Delivers the message now, unless its link is cut or its receiver is down. */
   deliver(): void;
-  drop(): void;
+  /** With `failAfterMs`, the call then fails, as if its connection were refused. Otherwise it times out. */
+  drop(failAfterMs?: number): void;
 }
 
 /** What happens to an awaited message. With `pass`, the network treats it like any other. */
 export type MessageAction = 'pass' | 'hold' | 'drop';
+
+/** A wait that lets its message pass, but causes a fault. */
+export interface AwaitedFault<Body = unknown> extends AwaitedMessage<Body> {
+  readonly isFault?: true;
+}
 
 /** See `ScriptWorld.event`. */
 export interface AwaitedEvent {

@@ -1,4 +1,5 @@
 import type { NetworkModel } from '../faults/network-model.ts';
+import { rejectInOwnTest } from './check-log.ts';
 import type { Part, Test } from './types.ts';
 
 /** The id of the ungraded part that holds a student's own tests. */
@@ -30,6 +31,14 @@ export interface TestOptions<Settings> extends Pick<Test<unknown>, 'timeLimitMs'
   readonly points?: number;
 }
 
+const OPTIONS = ['servers', 'settings', 'network', 'about', 'points', 'timeLimitMs', 'budget'];
+
+/** A test that `test` has declared. */
+export interface DeclaredTest extends Test<unknown> {
+  /** True if its function calls `expect` somewhere. */
+  readonly hasChecks?: boolean;
+}
+
 /** The script of a test. */
 type Body<Script> = (cluster: Script) => Promise<void>;
 
@@ -41,9 +50,10 @@ export interface DeclareTest<Script, Settings> {
 
 const declared = new Map<keyof typeof TITLES, Test<unknown>[]>();
 
-/** Makes a lab's `test` function. */
+/** Makes a lab's `test` function. With `known`, a student's test can have only those settings. */
 export function testsOf<Script, Settings extends object = Record<string, unknown>>(
   lab: string,
+  known?: Readonly<Record<keyof Settings, true>>,
 ): DeclareTest<Script, Settings> {
   return (title: string, ...rest: [Body<Script>] | [TestOptions<Settings>, Body<Script>]) => {
     const options = rest.length === 1 ? {} : rest[0];
@@ -53,7 +63,11 @@ export function testsOf<Script, Settings extends object = Record<string, unknown
       throw new TypeError('test() takes a title, optionally some options, and then a function');
     const { network, settings, ...plain } = options;
     const part = options.points === undefined ? OWN_PART : HIDDEN_PART;
-    const test: Test<unknown> = {
+    rejectInOwnTest("test() inside another test would never run; move it to the file's top level");
+    if (part === OWN_PART) rejectUnknown('option', options, OPTIONS);
+    if (part === OWN_PART && known !== undefined)
+      rejectUnknown('setting', settings ?? {}, Object.keys(known));
+    const test: DeclaredTest = {
       id: `${lab}/${part}/${name}`,
       title,
       about: title,
@@ -62,6 +76,8 @@ export function testsOf<Script, Settings extends object = Record<string, unknown
       ...plain,
       ...(network === undefined ? {} : { network: () => network }),
       settings: { ...settings },
+      // A compiler may turn the call into `expect2(` or `(0, kit.expect)(`.
+      hasChecks: /\bexpect\d*\)?\(/.test(withoutComments(String(run))),
       run: (cluster) => run(cluster as Script),
     };
     declared.set(part, [...(declared.get(part) ?? []), test]);
@@ -73,6 +89,21 @@ export function takeDeclaredParts(): Part<unknown>[] {
   const parts = [...declared].map(([id, tests]) => ({ id, title: TITLES[id], tests }));
   declared.clear();
   return parts;
+}
+
+function rejectUnknown(kind: string, given: object, names: readonly string[]): void {
+  const unknown = Object.keys(given).find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new TypeError(`test() has no ${kind} "${unknown}"; use ${names.join(', ')}`);
+}
+
+/** Reports whether a source file calls `test`. */
+export function declaresTests(source: string): boolean {
+  return /(?<![.\w])test\s*\(|\btest as\b|\* as\b/.test(withoutComments(source));
+}
+
+function withoutComments(source: string): string {
+  return source.replace(/\/\*[^]*?\*\/|\/\/.*/g, '');
 }
 
 /** The name is part of file names, so it's short and in ASCII. A checksum stands for whatever that leaves out. */

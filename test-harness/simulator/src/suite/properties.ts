@@ -32,6 +32,7 @@ const COMMON = {
   'mutual exclusion': { headline: 'lock held twice', expected: 'a lock has at most one holder' },
   'no crash': { headline: 'crash' },
   'not implemented': { headline: 'not implemented' },
+  'not reached': { headline: 'not reached' },
   progress: { headline: 'no progress', expected: 'operations finish in time' },
   'the test comes to its end': { headline: 'the test threw' },
   'yields control': { headline: 'hang' },

@@ -36,6 +36,16 @@ const ENGLISH = {
   'value above': 'a number above {value}',
   'check/threw': 'The test threw {error}',
   'check/no message': "The test waited {waited} ms for the message {awaited}, but it wasn't sent. {instead}",
+  'check/no matcher': 'This expect() checks nothing. Call a matcher on it, such as toBe(true).',
+  'check/not awaited': 'The test ended without waiting for its last operation. Is an `await` missing?',
+  'check/late': 'This expect() ran only after the test had ended. Is an `await` missing?',
+  'not reached/no check':
+    'The test ended before any expect() had run. Is a loop empty, or an `await` missing?',
+  'not reached/nothing': 'The test ended before any time had passed, so the judges saw nothing.',
+  'not reached/leader': 'The test waited {waited} ms for one of {servers, } to become leader, but none did.',
+  'not reached/commit': "The test waited {waited} ms for {value} to commit, but it didn't.",
+  'not reached/stepped down':
+    'The test wanted {client} to ask {server} as a leader, but {server} had stepped down.',
   'no messages': 'No node sent any message in that time.',
   'other messages': 'The messages in that time belonged to {methods, }.',
   'awaited operation': 'the test expected {operation} to return',

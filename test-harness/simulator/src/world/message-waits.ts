@@ -1,4 +1,5 @@
-import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/awaited.ts';
+import { rejectInOwnTest } from '../suite/check-log.ts';
+import type { AwaitedFault, AwaitedMessage, HeldMessage, MessageAction } from '../suite/awaited.ts';
 import { ViolationError } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 import { copyPlain } from './copy.ts';
@@ -6,6 +7,8 @@ import type { Message } from './rpc.ts';
 import type { World } from './world.ts';
 
 const DEFAULT_WITHIN_MS = 10_000;
+
+const FIELDS = ['request', 'reply', 'isReply', 'from', 'to', 'where', 'nth', 'withinMs'];
 
 /** A report lists at most this many of the methods that were called instead. */
 const MAX_METHODS = 10;
@@ -18,7 +21,7 @@ interface Scheduler {
 
 /** A script that waits for a message. */
 interface Wait {
-  readonly awaited: AwaitedMessage;
+  readonly awaited: AwaitedFault;
   readonly action: MessageAction;
   readonly sinceUs: number;
   /** Its stack has the line that began the wait. */
@@ -45,6 +48,9 @@ export class MessageWaits {
     const { request, reply, from, to, withinMs = DEFAULT_WITHIN_MS } = awaited;
     if (typeof awaited !== 'object' || (request !== undefined && reply !== undefined))
       throw new TypeError("describe one message, as in { request: 'name' } or { reply: 'name', to: 'n1' }");
+    // A mistyped field would match any message.
+    const unknown = Object.keys(awaited).find((name) => !FIELDS.includes(name) && name !== 'isFault');
+    if (unknown !== undefined) rejectInOwnTest(`a message has no "${unknown}"; use ${FIELDS.join(', ')}`);
     // This throws for an unknown node.
     for (const node of [from, to]) if (node !== undefined) this.#world.node(node);
     const begun = { awaited, action, sinceUs: this.#world.nowUs, origin: new Error() };
@@ -74,8 +80,11 @@ export class MessageWaits {
   }
 
   /** Called when the script ends. If a fault that it asked for never happened, a pass would mean nothing. */
-  finish(): void {
-    for (const wait of this.#waits) if (wait.awaited.withinMs !== Infinity) this.#expire(wait);
+  finish(isOwn: boolean): void {
+    for (const wait of this.#waits) {
+      const isFault = wait.action !== 'pass' || wait.awaited.isFault === true;
+      if (wait.awaited.withinMs !== Infinity || (isOwn && isFault)) this.#expire(wait);
+    }
   }
 
   #handleOf(message: Message, isHeld: boolean): HeldMessage {
@@ -89,13 +98,14 @@ export class MessageWaits {
       method: message.call.method,
       body: bodyOf(message),
       deliver: once(() => message.deliver()),
-      drop: once(() => message.lose(this.#world, 'lost', undefined)),
+      drop: (ms) =>
+        once(() => message.lose(this.#world, 'lost', typeof ms === 'number' ? ms * 1000 : undefined))(),
     };
   }
 
   #expire(wait: Wait): void {
     if (!this.#waits.delete(wait)) return;
-    const { where: _, withinMs: __, ...named } = wait.awaited;
+    const { where: _, withinMs: __, isFault: ___, ...named } = wait.awaited;
     const fields = Object.entries(named).map(([name, value]) => `${name}: ${value}`);
     const values = {
       awaited: `{ ${[...fields, ...(wait.awaited.where === undefined ? [] : ['where: …'])].join(', ')} }`,
@@ -105,11 +115,14 @@ export class MessageWaits {
           ? say('no messages', {})
           : say('other messages', { methods: [...wait.methods] }),
     };
-    this.#scheduler.failed(new ViolationError(broken('check/no message', values)), wait.origin);
+    // Stored failures have the property `check`, so only the headline can say more.
+    const violation = { ...broken('check/no message', values), declared: { headline: 'not reached' } };
+    this.#scheduler.failed(new ViolationError(violation), wait.origin);
   }
 }
 
-function matches({ request, reply, from, to, where }: AwaitedMessage, message: Message): boolean {
+function matches({ request, reply, isReply, from, to, where }: AwaitedMessage, message: Message): boolean {
+  if (isReply === message.isRequest) return false;
   const method = request ?? reply;
   if (method !== undefined) {
     if (message.isRequest !== (request !== undefined)) return false;

@@ -3,6 +3,7 @@ import { Sentence } from '@lockstep/sentences';
 import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
 import { missedBound, type Bound, type LabWords } from '../suite/bounds.ts';
+import { rejectInOwnTest } from '../suite/check-log.ts';
 import { textOf } from '../suite/words.ts';
 import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/awaited.ts';
 import type { BoundResult } from '../suite/run.ts';
@@ -56,6 +57,9 @@ export class ScriptScheduler {
   readonly #world: World;
   readonly #isCutShort: boolean;
   readonly #isOwn: boolean;
+  /** The event in which the script last began to sleep or called a node, and the time at which its last sleep ends. */
+  begunIn: number | undefined = undefined;
+  busyUntilUs = 0;
 
   /**
    * @param isCutShort whether parts of the script were cut. If so, its errors don't fail the run.
@@ -70,6 +74,13 @@ export class ScriptScheduler {
   /** Runs `resume` as an event of the script. */
   schedule(atUs: number, resume: () => void): void {
     this.#world.schedule(atUs, SCRIPT, new ScriptStep(resume));
+  }
+
+  /** Notes that the script has work until this time. */
+  begin(untilUs: number): number {
+    this.begunIn = this.#world.sequence;
+    this.busyUntilUs = Math.max(this.busyUntilUs, untilUs);
+    return untilUs;
   }
 
   /** Starts a task of the script. An error in the task ends the run. */
@@ -166,8 +177,11 @@ export function makeScriptWorld(
 ): ScriptWorld {
   const nodes = world.nodes.map((node) => node.id);
   let nonces = 0;
-  const sleep = (ms: number): Promise<void> =>
-    new Promise((resolve) => scheduler.schedule(world.nowUs + Math.max(0, Math.round(ms * 1000)), resolve));
+  const sleep = (ms: number): Promise<void> => {
+    if (Number.isNaN(Number(ms))) rejectInOwnTest(`can't sleep for ${ms} ms`);
+    const atUs = scheduler.begin(world.nowUs + Math.max(0, Math.round(ms * 1000)));
+    return new Promise((resolve) => scheduler.schedule(atUs, resolve));
+  };
   return {
     get now() {
       return world.nowUs / 1000;
@@ -362,6 +376,7 @@ function invoke<R>(
   body: (driver: never) => R,
   cuts: Cuts,
 ): Promise<R> {
+  scheduler.begin(world.nowUs);
   return new Promise<R>((resolve, reject) => {
     const { incarnation } = node;
     // Tests expect their clients to be up. If the user has crashed one, the test waits for it.

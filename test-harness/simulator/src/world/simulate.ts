@@ -2,6 +2,7 @@ import { copyOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { worded, type Sentence } from '@lockstep/sentences';
 import type { BootContext, Judge, Lab, Moment, NodeSpec, Observation, Test } from '../suite/types.ts';
+import { CheckLog } from '../suite/check-log.ts';
 import { OWN_PART } from '../suite/declared.ts';
 import { firstStepsOf } from '../suite/define.ts';
 import { propertyOf } from '../suite/properties.ts';
@@ -34,6 +35,7 @@ import { Incarnation, SimNode } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
 import { endedByRejection, mayHideCrash, toVerdict } from './outcome.ts';
+import { OwnTest } from './own-test.ts';
 import { reworded, rewordedViolation } from './reworded.ts';
 import { recordingOf, showState } from './recording.ts';
 import { Rejections } from './rejections.ts';
@@ -101,6 +103,7 @@ class Simulation {
   /** With `explore`: the choices that produced the plan. */
   readonly #drawn: readonly Choice[] = [];
   readonly #servers: readonly NodeId[];
+  readonly #own: OwnTest | undefined;
   #world: World | undefined;
   readonly #rejections = new Rejections();
   #judges: readonly Judge[] = [];
@@ -119,6 +122,7 @@ class Simulation {
     this.#isExplained = isExplained;
     this.#lab = options.lab;
     const test = findTest(options.lab, options.test);
+    this.#own = isOwn(test) && options.isPlayed !== true ? new OwnTest() : undefined;
     const seeded = new SeedChooser(options.seed);
     const chooser =
       options.overrides === undefined ? seeded : new OverridingChooser(seeded, options.overrides);
@@ -145,9 +149,11 @@ class Simulation {
       return false;
     };
     this.#engine.divertRejections(this.#rejections, () => {
+      CheckLog.current = this.#own?.checks;
       if (this.#options.guard === undefined) slice();
       else this.#options.guard(slice, () => this.#position());
     });
+    CheckLog.current = undefined;
     const world = this.#world;
     if (world?.ending === undefined) return true;
     if (this.#result === undefined) {
@@ -156,6 +162,7 @@ class Simulation {
       this.#isVerdictFinal = !mayHideCrash(this.#result.verdict) && this.#rejections.crash === undefined;
     }
     const { verdict } = this.#result;
+    if (verdict.status === 'pass' && this.#own?.isBusy(world) === true) return true;
     const explains = world.facts !== undefined && verdict.status === 'fail' && verdict.kind === 'safety';
     return (mayHideCrash(verdict) || explains) && this.#rejections.areOpen;
   }
@@ -175,6 +182,8 @@ class Simulation {
   result(): RunResult {
     const result = this.#result;
     if (result === undefined) throw new Error('the simulation has not been run');
+    const late = result.verdict.status === 'pass' && this.#world && this.#own?.lateCheck(this.#world);
+    if (late) return endedByRejection(result, late, undefined);
     const { crash } = this.#rejections;
     if (crash === undefined || this.#isVerdictFinal) return result;
     return endedByRejection(result, crash, this.#explanation);
@@ -294,8 +303,7 @@ class Simulation {
       );
     };
     for (const node of world.nodes) boot(node);
-    const isOwn = this.#test.id.split('/')[1] === OWN_PART && this.#test.points === 0;
-    const scheduler = new ScriptScheduler(world, isCutShort(this.#options.overrides), isOwn);
+    const scheduler = new ScriptScheduler(world, isCutShort(this.#options.overrides), isOwn(this.#test));
     // A request that nobody awaits may well end in its client's crash.
     this.#rejections.watch(world, (reason) => reason instanceof Interrupted || scheduler.failed(reason));
     const scriptWorld = makeScriptWorld(world, scheduler, {
@@ -330,7 +338,8 @@ class Simulation {
     scheduler.schedule(SCRIPT_START_US, () => {
       void scheduler.run(async () => {
         await this.#test.run(script, this.#plan);
-        world.messageWaits?.finish();
+        world.messageWaits?.finish(this.#own !== undefined);
+        this.#own?.finish(world, scheduler, this.#test);
         this.#isScriptDone = world.ending === undefined;
         world.finish();
       });
@@ -436,6 +445,10 @@ class Simulation {
     const text = say('broken', { property: textOf(propertyOf(violation).headline), what });
     world.trace('note', violation.node, text);
   }
+}
+
+function isOwn({ id, points }: Test<unknown>): boolean {
+  return id.split('/')[1] === OWN_PART && points === 0;
 }
 
 function momentAt(world: World, incarnation: Incarnation | undefined): Moment {

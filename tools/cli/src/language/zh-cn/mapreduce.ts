@@ -76,6 +76,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'job completion/never': '等待了 {waited} ms 仍未出现：{what}。{progress}',
   'job completion/lines': 'in/0 共 {total} 行，只对其中 {count} 行调用了 map',
   'worker exit/late': '作业已结束 {waited} ms，这些 worker 还没有退出：{workers、}。',
+  'mappers started': '{count} 个 worker 开始执行 map',
   'maps done': '完成 {count} 个 map 任务',
   'maps undone': '机器损坏后，协调者重置它完成过的 map 任务',
   'outputs committed': '{count} 个已提交的输出',
