@@ -31,6 +31,7 @@ function recordingOf(lab: string, take: Take): Take {
   return {
     ...take,
     failure: undefined,
+    happenings: undefined,
     film: { ...film, frames },
     messages: lab === 'raft' ? messages : messages.map((one) => ({ ...one, body: '' })),
     // The page doesn't show a recording's message, so rewording it shouldn't outdate the file.

@@ -1,42 +1,13 @@
-import { runSimulation } from '@lockstep/simulator/node';
-import { defineLab, isOwnTest, OWN_PART, takeDeclaredParts, type RunResult } from '@lockstep/simulator/suite';
+import { isOwnTest, OWN_PART } from '@lockstep/simulator/suite';
 import fc from 'fast-check';
-import { join } from 'node:path';
-import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { archiveOf, readWork } from '../src/archive.ts';
 import { compile, compileTests } from '../src/compiler/compile.ts';
 import { isOwnTestFile, OWN_TESTS } from '../src/formats.ts';
 import { asTest } from '../src/playground/as-test.ts';
-import { codeOf, labOf, optionsOf, Player } from './player.ts';
+import { codeOf, Player, type Click } from './player.ts';
+import { evaluate, outcomesOf, savedTest, workedCode } from './saved.ts';
 import { SOLUTIONS } from './solutions.ts';
-
-/** Evaluates a saved test, which has no types, with these imports. */
-function evaluate(text: string, kit: object): void {
-  (
-    runInThisContext(`(kit) => { ${text.replace(/^import (.*) from .*/, 'const $1 = kit;')} }`) as (
-      kit: object,
-    ) => void
-  )(kit);
-}
-
-async function savedTest(lab: string, id: string): Promise<string> {
-  const [untilMs = 0, ...clicks] = SOLUTIONS[lab]?.[id] ?? [];
-  const player = new Player(lab, id);
-  return asTest(lab, 'Saved', await player.script(clicks, untilMs), player.guide);
-}
-
-async function run(lab: string, text: string, bug?: string): Promise<RunResult> {
-  evaluate(text, (await import(join(labOf(lab).folder, 'src/test.ts'))) as object);
-  const parts = takeDeclaredParts();
-  const options = await optionsOf(lab, await codeOf(lab, bug));
-  return runSimulation({
-    ...options,
-    lab: defineLab({ ...options.lab, parts }),
-    test: `${lab}/T/saved`,
-    seed: '1',
-  });
-}
 
 test('a saved test reads like one written by hand', async () => {
   expect(await savedTest('kv', 'executed-twice')).toMatchInlineSnapshot(`
@@ -44,21 +15,23 @@ test('a saved test reads like one written by hand', async () => {
 
     const options = { servers: 3, settings: { clients: 2 }, network: uniformDelay(40, 40) };
 
-    // The lab's judges check every event. \`void\` starts something without waiting for it.
+    // The lab's judges check every event. If a fault can't happen, the test fails as not reached.
     test('Saved', options, async (cluster) => {
-      await cluster.sleepUntil(20);
+      await cluster.sleep(20);
       cluster.world.timeOut('n1');
-      await cluster.sleepUntil(250);
+      const [leader, follower, follower2] = await cluster.elected('n1', 'n2', 'n3');
+      await cluster.sleep(140);
       const c1 = cluster.clerk('c1', { withinMs: 60000 });
-      void c1.append('x', '<a>');
-      await cluster.sleepUntil(501);
-      void cluster.drop({ reply: 'submit', from: 'n1', to: 'c1', withinMs: Infinity });
-      await cluster.sleepUntil(1350);
-      void c1.get('x');
-      await cluster.sleepUntil(1700);
+      const append = c1.append('x', '<a>');
+      await cluster.drop({ from: leader, to: 'c1', isReply: true, where: () => cluster.hasCommitted('<a>') });
+      await append;
+      await cluster.sleep(202);
+      const get = c1.get('x');
+      await cluster.sleep(350);
 
       // All faults end, and the system must work again.
       cluster.heal();
+      await get;
       const clerk = cluster.clerk();
       await clerk.get('x');
     });
@@ -66,23 +39,93 @@ test('a saved test reads like one written by hand', async () => {
   `);
 });
 
-const CHALLENGES = Object.entries(SOLUTIONS).flatMap(([lab, all]) =>
-  Object.keys(all).map((id) => [lab, id] as const),
-);
+test('a saved test names servers by their roles, and ends each fault where it began', async () => {
+  const clicks: Click[] = [
+    [210, 'Cut n1–n2'],
+    [213, 'Cut n1–n3'],
+    [300, 'n3: Time out'],
+    [450, 'n3: Write'],
+    [600, 'Crash n3'],
+    [610, 'Reconnect n1–n3'],
+  ];
+  expect(await savedTest('raft', 'new-leader', [620, ...clicks])).toMatchInlineSnapshot(`
+    "import { test, uniformDelay } from '@lockstep/lab-raft/test';
 
-test.for(CHALLENGES)(
-  "%s's %s, saved as a test, passes on our code and fails on its bug",
-  { tags: 'ci' },
-  async ([lab, id]) => {
-    const text = await savedTest(lab, id);
-    expect((await run(lab, text)).verdict).toEqual({ status: 'pass' });
-    const { challenge } = new Player(lab, id);
-    if (challenge?.bug === undefined) return;
-    expect((await run(lab, text, challenge.bug)).verdict).toMatchObject({
-      property: expect.toBeOneOf([...(challenge.breaks ?? ['election safety'])]),
+    const options = { servers: 3, network: uniformDelay(40, 40) };
+
+    // The lab's judges check every event. If a fault can't happen, the test fails as not reached.
+    test('Saved', options, async (cluster) => {
+      await cluster.sleep(40);
+      cluster.world.timeOut('n1');
+      const [leader, follower, follower2] = await cluster.elected('n1', 'n2', 'n3');
+      cluster.cutLink(leader, follower);
+      cluster.cutLink(leader, follower2);
+      await cluster.sleep(87);
+      cluster.world.timeOut(follower2);
+      const [leader2, follower3] = await cluster.elected(follower2, follower);
+      await cluster.start(leader2, 'a');
+      await cluster.committed('a');
+      cluster.crash(leader2);
+      await cluster.sleep(10);
+      cluster.mendLink(leader, follower2);
+      await cluster.sleep(10);
+
+      // All faults end, and the system must work again.
+      cluster.heal();
+      cluster.restart(leader2);
+      await cluster.agree('last');
     });
-  },
-);
+    "
+  `);
+});
+
+/** What 5d3e282a saved for kv's `executed-twice`. The worked solution has no method `submit`. */
+const RELEASED = `import { test, uniformDelay } from '@lockstep/lab-kv/test';
+test('Saved', { servers: 3, settings: { clients: 2 }, network: uniformDelay(40, 40) }, async (cluster) => {
+  await cluster.sleepUntil(20);
+  cluster.world.timeOut('n1');
+  await cluster.sleepUntil(250);
+  const c1 = cluster.clerk('c1', { withinMs: 60000 });
+  void c1.append('x', '<a>');
+  await cluster.sleepUntil(501);
+  void cluster.drop({ reply: 'submit', from: 'n1', to: 'c1', withinMs: Infinity });
+  await cluster.sleepUntil(1350);
+  void c1.get('x');
+  await cluster.sleepUntil(1700);
+  cluster.heal();
+  const clerk = cluster.clerk();
+  await clerk.get('x');
+});`;
+
+test('a test that an earlier release saved passes only if its fault happens', { tags: 'ci' }, async () => {
+  expect(await outcomesOf('kv', RELEASED, await codeOf('kv'), 1)).toEqual(['pass']);
+  expect(await outcomesOf('kv', RELEASED, await workedCode('kv'), 1)).toEqual(['not reached']);
+});
+
+test.for([
+  ['a leader', "cluster.partition('n1'); await cluster.elected('n1');"],
+  ['a commit', "await cluster.clerk().put('x', '<a>'); await cluster.committed('<b>');"],
+])('%s that never comes is not reached', { tags: 'ci' }, async ([, body]) => {
+  const text = `import { test } from 'kit';\ntest('Saved', async (cluster) => { ${body} });`;
+  expect(await outcomesOf('kv', text, await codeOf('kv'), 1)).toEqual(['not reached']);
+});
+
+const ONE_PER_LAB = ['two-leaders', 'executed-twice', 'moved-retry', 'diverged', 'lost-work'];
+
+for (const [lab, solutions] of Object.entries(SOLUTIONS))
+  for (const id of Object.keys(solutions)) {
+    const isSample = ONE_PER_LAB.includes(id) || (lab === 'primary-backup' && id === 'lost-reply');
+    const title = `${lab}'s ${id}, saved as a test, passes on two designs and fails on their bugs`;
+    test(title, { tags: isSample ? 'ci' : 'full' }, async () => {
+      const text = await savedTest(lab, id);
+      const { bug, breaks = ['election safety'] } = new Player(lab, id).challenge ?? {};
+      for (const code of [await codeOf(lab), await workedCode(lab)])
+        expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill('pass'));
+      if (bug === undefined) return;
+      for (const code of [await codeOf(lab, bug), await workedCode(lab, bug)])
+        expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill(expect.toBeOneOf([...breaks])));
+    });
+  }
 
 test('any title stays text', () => {
   const script = { servers: 1, latencyMs: 2, messages: [], moves: [], untilMs: 1 };

@@ -1,59 +1,26 @@
 import type { Action, Call } from '@lockstep/simulator/picture';
 import { say } from '@lockstep/viewer/page/words';
 import type { Guide } from './guide.ts';
-import { inOrderOfCalls, type Script } from './take.ts';
+import { stepsOf, type Played, type Step } from './steps.ts';
+import type { Script } from './take.ts';
 
-/** The calls that return nothing. All others go on in the background, so their lines start with `void`. */
-const IMMEDIATE = [
-  'crash',
-  'restart',
-  'cutLink',
-  'mendLink',
-  'world.timeOut',
-  'allowAtLeast',
-  'startJob',
-  'kv.bePatient',
-];
-
-/** Writes the moves of a script as a file of the student's own tests. */
+/** Writes the moves of a script as a file of the student's own tests. `take` is the run that the player saw. */
 export function asTest(
   lab: string,
   title: string,
   script: Script,
   { checks }: Pick<Guide, 'checks'>,
+  take?: Played,
 ): string {
-  const { servers, settings = {}, latencyMs, untilMs } = script;
-  const moves = inOrderOfCalls(script.moves);
-  const names = new Map<string, string>();
-  const statementsOf = ({ call, via }: Action<string>, prefix: string): string[] => {
-    if (via === undefined) return [`${prefix}cluster.${callOf(call)};`];
-    const known = names.get(callOf(via));
-    const name = known ?? (typeof via[1] === 'string' ? via[1] : via[0]);
-    names.set(callOf(via), name);
-    return [
-      ...(known === undefined ? [`const ${name} = cluster.${callOf(via)};`] : []),
-      `${prefix}${name}.${callOf(call)};`,
-    ];
-  };
-  const played = moves.flatMap((move, i) => [
-    ...(move.atMs > (moves[i - 1]?.atMs ?? 0) ? [`await cluster.sleepUntil(${move.atMs});`] : []),
-    ...statementsOf(move, IMMEDIATE.includes(move.call[0]) ? '' : 'void '),
-  ]);
-  const last = new Map(
-    moves
-      .filter(({ call: [method] }) => /^(crash|restart)$/.test(method))
-      .map(({ call }) => [call[1], call[0]]),
-  );
+  const { servers, settings = {}, latencyMs } = script;
+  const writer = new Writer();
   const body = [
-    ...played,
-    `await cluster.sleepUntil(${untilMs});`,
+    ...stepsOf(script, take).flatMap((step) => writer.linesOf(step)),
     '',
     `// ${say('All faults end, and the system must work again.')}`,
     'cluster.heal();',
-    ...[...last]
-      .filter(([, method]) => method === 'crash')
-      .map(([node]) => `cluster.restart(${literal(node)});`),
-    ...checks.flatMap((check) => statementsOf(check, 'await ')),
+    ...writer.ending(),
+    ...checks.flatMap((action) => writer.linesOf({ kind: 'await', action })),
   ];
   const given = Object.keys(settings).length === 0 ? '' : ` settings: ${literal(settings)},`;
   return [
@@ -61,7 +28,7 @@ export function asTest(
     '',
     `const options = { servers: ${servers},${given} network: uniformDelay(${latencyMs}, ${latencyMs}) };`,
     '',
-    `// ${say("The lab's judges check every event. `void` starts something without waiting for it.")}`,
+    `// ${say("The lab's judges check every event. If a fault can't happen, the test fails as not reached.")}`,
     `test(${literal(title)}, options, async (cluster) => {`,
     ...body.map((line) => (line === '' ? '' : `  ${line}`)),
     '});',
@@ -69,8 +36,77 @@ export function asTest(
   ].join('\n');
 }
 
-function callOf([method, ...args]: Call): string {
-  return `${method}(${args.map(literal).join(', ')})`;
+/** Turns steps into statements, and names their clerks, operations and servers. */
+class Writer {
+  readonly #counts = new Map<string, number>();
+  readonly #clerks = new Map<string, string>();
+  readonly #pending = new Map<Action<string>, string>();
+  /** The variable for the server that now has the role that this one had in the playground. */
+  readonly #roles = new Map<unknown, string>();
+  /** The arguments of each crash and cut that still lasts. Roles may have changed since. */
+  readonly #faults = new Map<string, string>();
+
+  linesOf(step: Step): string[] {
+    if (step.kind === 'drop') {
+      const { message, after, isAwaited } = step;
+      const where = after === undefined ? '' : `, where: () => cluster.hasCommitted(${literal(after)})`;
+      const fields = `from: ${this.#value(message.from)}, to: ${this.#value(message.to)}`;
+      return [
+        `${isAwaited ? 'await' : 'void'} cluster.drop({ ${fields}, isReply: ${message.isReply}${where} });`,
+      ];
+    }
+    const { kind, action } = step;
+    const { call, via } = action;
+    const pending = this.#pending.get(action);
+    if (pending !== undefined) return (this.#pending.delete(action), [`await ${pending};`]);
+    const lines: string[] = [];
+    let target = via === undefined ? 'cluster' : this.#clerks.get(literal(via));
+    if (via !== undefined && target === undefined) {
+      target = this.#name(typeof via[1] === 'string' ? via[1] : via[0]);
+      this.#clerks.set(literal(via), target);
+      lines.push(`const ${target} = cluster.${via[0]}(${this.#argumentsOf(via)});`);
+    }
+    const text = `${target}.${call[0]}(${this.#argumentsOf(call)});`;
+    if (call[0] === 'elected') return [`const [${this.#cast(call.slice(1))}] = await ${text}`];
+    if (kind !== 'begin') return [...lines, kind === 'call' ? text : `${kind} ${text}`];
+    this.#pending.set(action, this.#name(call[0].replace(/.*\./, '')));
+    return [...lines, `const ${this.#pending.get(action)} = ${text}`];
+  }
+
+  /** Restarts the machines that are down, and waits for the operations that are still running. */
+  ending(): string[] {
+    return [
+      ...[...this.#faults].flatMap(([key, node]) =>
+        key.startsWith('crash') ? `cluster.restart(${node});` : [],
+      ),
+      ...[...this.#pending.values()].map((name) => `await ${name};`),
+    ];
+  }
+
+  #argumentsOf([method, ...args]: Call): string {
+    const fault = { restart: 'crash', mendLink: 'cutLink' }[method];
+    const key = `${fault ?? method} ${args.map(literal).sort().join()}`;
+    const text = this.#faults.get(key) ?? args.map((one) => this.#value(one)).join(', ');
+    if (method === 'crash' || method === 'cutLink') this.#faults.set(key, text);
+    else this.#faults.delete(key);
+    return text;
+  }
+
+  #cast(nodes: readonly unknown[]): string {
+    for (const [i, node] of nodes.entries())
+      this.#roles.set(node, this.#name(i === 0 ? 'leader' : 'follower'));
+    return nodes.map((node) => this.#value(node)).join(', ');
+  }
+
+  #value(value: unknown): string {
+    return this.#roles.get(value) ?? literal(value);
+  }
+
+  #name(word: string): string {
+    const count = (this.#counts.get(word) ?? 0) + 1;
+    this.#counts.set(word, count);
+    return count === 1 ? word : `${word}${count}`;
+  }
 }
 
 function literal(value: unknown): string {

@@ -1,11 +1,11 @@
 import { textsOfFilm } from '@lockstep/simulator/failure';
 import { uniformDelay } from '@lockstep/simulator/faults';
-import type { Call } from '@lockstep/simulator/picture';
 import { defineLab, OWN_PART } from '@lockstep/simulator/suite';
 import type { Lab, RunOptions, RunResult } from '@lockstep/simulator/suite';
 import { readMessage, type StateChange, type TraceEvent } from '@lockstep/simulator/trace';
 import { wordedFailure } from '@lockstep/viewer/view-of';
-import { inOrderOfCalls, type Countdown, type Message, type Script, type Take } from './take.ts';
+import { perform } from './perform.ts';
+import type { Countdown, Happening, Message, Script, Take } from './take.ts';
 
 /** Several times what correct code needs in the longest run. The page couldn't draw a message storm. */
 const BUDGET = { messages: 15_000, events: 300_000 };
@@ -13,11 +13,6 @@ const BUDGET = { messages: 15_000, events: 300_000 };
 const SHORTEST_COUNTDOWN_MS = 150;
 /** A message on a cut link travels this share of its way. */
 const UP_TO_THE_CUT = 0.3;
-
-/** The part of a lab's `Cluster` that we call ourselves. */
-interface Cluster {
-  sleepUntil(atMs: number): Promise<void>;
-}
 
 /** Returns the options for one run of a lab's playground. It runs as a saved test would, under the lab's judges. */
 export function optionsFor(own: Lab, script: Script): Omit<RunOptions, 'implementation'> {
@@ -31,7 +26,9 @@ export function optionsFor(own: Lab, script: Script): Omit<RunOptions, 'implemen
     settings,
     budget: BUDGET,
     network: () => uniformDelay(latencyMs, latencyMs),
-    run: (cluster: unknown) => play(cluster as Cluster, script),
+    // A result contains the run's plan, so this list comes back with it.
+    plan: (): Happening[] => [],
+    run: (cluster: unknown, plan: unknown) => perform(cluster, script, plan as Happening[]),
   };
   const lab = defineLab({
     ...own,
@@ -49,27 +46,6 @@ export function optionsFor(own: Lab, script: Script): Omit<RunOptions, 'implemen
   return { lab, test: test.id, seed: '1', record: true, inspect: true, isPlayed: true };
 }
 
-async function play(cluster: Cluster, { moves, untilMs }: Script): Promise<void> {
-  const targets = new Map<string, unknown>();
-  let lastMs = 0;
-  for (const { atMs, call, via } of inOrderOfCalls(moves)) {
-    if (atMs > lastMs) await cluster.sleepUntil(atMs);
-    lastMs = atMs;
-    const key = JSON.stringify(via);
-    if (via !== undefined && !targets.has(key)) targets.set(key, invoke(cluster, via));
-    void invoke(via === undefined ? cluster : targets.get(key), call);
-  }
-  await cluster.sleepUntil(untilMs);
-}
-
-function invoke(target: unknown, [method, ...args]: Call): unknown {
-  const path = method.split('.');
-  const holder = path
-    .slice(0, -1)
-    .reduce((object, name) => Reflect.get(object as object, name), target) as object;
-  return Reflect.apply(Reflect.get(holder, path.at(-1) ?? ''), holder, args);
-}
-
 /** Converts the result of a run. One that hangs has no pictures. */
 export function takeOf(result: RunResult, script: Script): Take {
   const { verdict, trace = [], states = [], story = { news: [], goals: {} } } = result;
@@ -82,6 +58,7 @@ export function takeOf(result: RunResult, script: Script): Take {
     ...story,
     endMs: verdict.status === 'fail' ? Math.ceil(failedAtMs(verdict, script)) : script.untilMs,
     moves: script.moves,
+    happenings: Array.isArray(result.plan) ? (result.plan as Happening[]) : [],
     film,
     messages: messagesIn(trace, script),
     timers: hasTimers ? countdownsIn(states) : [],

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Film, Story } from '@lockstep/simulator/picture';
+import type { Call, Film, Story } from '@lockstep/simulator/picture';
 import type { Verdict } from '@lockstep/simulator/suite';
 import type { PhraseOfText } from '@lockstep/simulator/trace';
 import type { Challenge, Guide, MessageKind, Move, Opening } from './guide.ts';
@@ -39,10 +39,23 @@ export interface Countdown {
   endMs: number;
 }
 
+/** A milestone of the run, or news of a move by its index. A move that takes time is `begun`; any other is `made`. */
+export type Happening = { readonly atMs: number } & (
+  | { readonly kind: 'milestone'; readonly call: Call }
+  | {
+      readonly kind: 'made' | 'begun' | 'returned' | 'rejected';
+      readonly move: number;
+      /** The servers that still claim to lead, although another has been elected. */
+      readonly deposed?: readonly unknown[];
+    }
+);
+
 /** One run of the playground. Each list is in the order of time. */
 export interface Take extends Story {
   readonly endMs: number;
   readonly moves: readonly Move[];
+  /** Recordings leave these out. */
+  readonly happenings?: readonly Happening[] | undefined;
   readonly film: Film;
   readonly messages: readonly Message[];
   readonly timers: readonly Countdown[];
@@ -67,7 +80,7 @@ export function solvedAt(
 }
 
 /** Returns the moves in the order in which their calls are made, each with the time of its call. */
-export function inOrderOfCalls(moves: readonly Move[]): Move[] {
+export function inOrderOfCalls<One extends Move>(moves: readonly One[]): One[] {
   return moves
     .map((move) => ({ ...move, atMs: move.message?.sinceMs ?? move.atMs }))
     .sort((a, b) => a.atMs - b.atMs);
@@ -78,16 +91,19 @@ export function shortMethod({ method }: Message): string {
   return method.slice(method.indexOf('.') + 1);
 }
 
-/** A drop begins to watch for its message at most this long before the message is sent. */
-const LEEWAY_MS = 30;
+/** How often a run looks for new milestones. */
+export const LOOK_MS = 10;
 
-/** Returns the move that drops a message. It names the message as a test does, so that it works on other code too. */
+/** A drop begins to watch for its message at most this long before the message is sent. */
+export const LEEWAY_MS = 30;
+
+/** Returns the move that drops a message. */
 export function dropOf(message: Message, { messages }: Take): Omit<Move, 'atMs'> {
   const { id, from, to, atMs, method, isReply } = message;
   const alike = messages.filter(
     (one) => one.from === from && one.to === to && one.method === method && one.isReply === isReply,
   );
-  // Watch from a little earlier, because another seed or a change to the code shifts the message in time.
+  // Watch from a little earlier, because a change to the code shifts the message in time.
   const beforeMs = alike.findLast((one) => one.atMs < atMs)?.atMs ?? 0;
   const sinceMs = Math.max(atMs - LEEWAY_MS, Math.ceil((beforeMs + 1 + atMs) / 2));
   const nth = alike.filter((one) => one.atMs === atMs).indexOf(message) + 1;

@@ -27,7 +27,7 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
   const solvedMs = challenge && take && solvedAt(challenge, take);
   const solved = playback.nowMs >= (solvedMs ?? Infinity) ? challenge : undefined;
   useEffect(() => (solved && !isBusy ? onSolved(solved) : undefined), [solved, isBusy]);
-  const saving = useSaving({ lab: setup.subject.lab, guide, challenge, script, playback });
+  const saving = useSaving({ lab: setup.subject.lab, guide, challenge, script, take, playback });
   if (take === undefined)
     return (
       <div class="board">

@@ -5,7 +5,7 @@ import { messageOf } from '../../channel.ts';
 import type { Files, LabContent } from '../../formats.ts';
 import { asTest } from '../../playground/as-test.ts';
 import type { Challenge, Guide } from '../../playground/guide.ts';
-import type { Script } from '../../playground/take.ts';
+import type { Script, Take } from '../../playground/take.ts';
 import { download, loadJson } from '../assets.ts';
 import { useSite } from '../context.ts';
 import { VERSIONS } from '../work.ts';
@@ -16,6 +16,7 @@ interface Props {
   readonly guide: Guide;
   readonly challenge: Challenge | undefined;
   readonly script: Script;
+  readonly take: Take | undefined;
   readonly playback: Playback;
 }
 
@@ -38,6 +39,7 @@ function SaveTest({
   guide,
   challenge,
   script,
+  take,
   onClose,
 }: Omit<Props, 'playback'> & { readonly onClose: () => void }): VNode {
   const { language } = useSite();
@@ -49,7 +51,7 @@ function SaveTest({
   useLayoutEffect(() => dialog.current?.showModal(), []);
   const title = unusedTitle(/[\p{L}\p{N}]/u.test(typed) ? typed.trim() : untitled, saved);
   const path = pathOf(title);
-  const text = asTest(lab, title, script, guide);
+  const text = asTest(lab, title, script, guide, take);
   const add = async (): Promise<void> => {
     const files = saved ?? (await loadJson<LabContent>(`${language}/${lab}.json`)).starter;
     VERSIONS.save(lab, { ...files, [path]: text }, true);

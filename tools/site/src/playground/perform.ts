@@ -1,0 +1,66 @@
+import type { NodeId } from '@lockstep/api';
+import type { Call } from '@lockstep/simulator/picture';
+import type { ScriptWorld } from '@lockstep/simulator/suite';
+import { inOrderOfCalls, LOOK_MS, type Happening, type Script } from './take.ts';
+
+/** The part of a lab's `Cluster` that we use ourselves. */
+interface Cluster {
+  readonly world: ScriptWorld;
+  readonly mayHoldReplies?: boolean;
+  sleepUntil(atMs: number): Promise<void>;
+  milestones?(): Call[];
+}
+
+/** Makes a script's moves on a lab's cluster, and adds what happens to `happenings`. */
+export async function perform(given: unknown, script: Script, happenings: Happening[]): Promise<void> {
+  const cluster = given as Cluster;
+  const { world } = cluster;
+  let known: string[] = [];
+  /** In the order of their elections. */
+  let leaders: unknown[] = [];
+  const look = (): void => {
+    const all = cluster.milestones?.() ?? [];
+    const claimants = all.flatMap(([method, node]) => (method === 'elected' ? [node] : []));
+    leaders = [...new Set([...leaders, ...claimants])].filter((node) => claimants.includes(node));
+    const isRival = (node: NodeId): boolean => world.isUp(node) && !leaders.includes(node);
+    for (const call of all.filter((one) => !known.includes(JSON.stringify(one)))) {
+      const rivals = call[0] === 'elected' ? world.servers.filter(isRival) : [];
+      happenings.push({ atMs: world.now, kind: 'milestone', call: [...call, ...rivals] });
+    }
+    known = all.map((one) => JSON.stringify(one));
+  };
+  const note = (kind: Exclude<Happening['kind'], 'milestone'>, move: number): void => {
+    look();
+    happenings.push({ atMs: world.now, kind, move, deposed: leaders.slice(0, -1) });
+  };
+  const wait = async (untilMs: number): Promise<void> => {
+    for (; world.now < untilMs; look()) await cluster.sleepUntil(Math.min(untilMs, world.now + LOOK_MS));
+  };
+  const targets = new Map<string, unknown>();
+  for (const { atMs, call, via, move } of inOrderOfCalls(
+    script.moves.map((one, i) => ({ ...one, move: i })),
+  )) {
+    await wait(atMs);
+    const key = JSON.stringify(via);
+    if (via !== undefined && !targets.has(key)) targets.set(key, invoke(cluster, via));
+    const result = invoke(via === undefined ? cluster : targets.get(key), call);
+    note(result instanceof Promise ? 'begun' : 'made', move);
+    if (!(result instanceof Promise)) continue;
+    void result.then(
+      () => (cluster.mayHoldReplies !== true || call[0] === 'drop') && note('returned', move),
+      (error: unknown) => {
+        note('rejected', move);
+        throw error;
+      },
+    );
+  }
+  await wait(script.untilMs);
+}
+
+function invoke(target: unknown, [method, ...args]: Call): unknown {
+  const path = method.split('.');
+  const holder = path
+    .slice(0, -1)
+    .reduce((object, name) => Reflect.get(object as object, name), target) as object;
+  return Reflect.apply(Reflect.get(holder, path.at(-1) ?? ''), holder, args);
+}

@@ -1,0 +1,126 @@
+/* Describes a run by what happened in it, so that a test can repeat it on another design. */
+import type { Action, Call } from '@lockstep/simulator/picture';
+import { LEEWAY_MS, LOOK_MS, type Happening, type Message, type Script, type Take } from './take.ts';
+
+/** A shorter pause after a milestone is the player's reaction time. A longer one is part of the scenario. */
+const REACTION_MS = 100;
+
+/** What a saved test needs of the run that the player saw. */
+export type Played = Pick<Take, 'happenings' | 'messages' | 'verdict'>;
+
+/** A statement of a test. After `begin`, an `await` of the same action waits for its result. */
+export type Step =
+  | { readonly kind: 'call' | 'await' | 'begin' | 'void'; readonly action: Action<string> }
+  | {
+      readonly kind: 'drop';
+      readonly message: Message;
+      /** The write whose commit the message follows. */
+      readonly after: unknown;
+      readonly isAwaited: boolean;
+    };
+
+/** Returns the steps that repeat a script. Each move waits for the milestones and results that came before it. */
+export function stepsOf(script: Script, take: Played | undefined): Step[] {
+  const { moves, untilMs } = script;
+  const all = happeningsOf(script, take);
+  const messageOf = (one: Happening | undefined): Message | undefined =>
+    one?.kind === 'returned'
+      ? take?.messages.find(({ id }) => id === moves[one.move]?.message?.id)
+      : undefined;
+  const isMove = (one: Happening): boolean =>
+    one.kind === 'made' || one.kind === 'begun' || messageOf(one) !== undefined;
+  // In a run that fails, the bug may have caused whatever followed the last move.
+  const shown = take?.verdict.status === 'pass' ? all : all.slice(0, all.findLastIndex(isMove) + 1);
+  const steps: Step[] = [];
+  let before: Happening | undefined;
+  const pauseUntil = (
+    atMs: number,
+    leastMs = before === undefined || isMove(before) ? 1 : REACTION_MS,
+  ): void => {
+    const ms = Math.round(atMs - (before?.atMs ?? 0));
+    if (ms >= leastMs) steps.push({ kind: 'await', action: { call: ['sleep', ms] } });
+  };
+  for (const [i, one] of shown.entries()) {
+    const [message, next, last] = [messageOf(one), shown[i + 1], steps.at(-1)];
+    const action = one.kind === 'milestone' ? one : moves[one.move];
+    if (action === undefined || one.kind === 'rejected') continue;
+    if (message !== undefined) {
+      const sinceMs = (before?.atMs ?? 0) - (before?.kind === 'milestone' ? LOOK_MS : 0);
+      const isFirst = !take?.messages.some((other) => precedes(other, message) && other.atMs >= sinceMs);
+      const [method, value] = before?.kind === 'milestone' && isFirst ? before.call : [];
+      const after = method === 'committed' && typeof value === 'string' ? value : undefined;
+      // The message may be sent in the very event that commits, so the drop must be waiting already.
+      if (after !== undefined) steps.pop();
+      if (!isFirst) pauseUntil(one.atMs - LEEWAY_MS, 1);
+      const isAwaited = messageOf(next) === undefined || (next?.atMs ?? 0) - one.atMs > LEEWAY_MS;
+      steps.push({ kind: 'drop', message, after, isAwaited });
+    } else if (one.kind === 'milestone' || one.kind === 'returned') {
+      const isSuperseded =
+        one.kind === 'milestone' && next?.kind === 'milestone' && next.call[0] === one.call[0];
+      const isInline = last?.kind === 'begin' && last.action === action;
+      if (isInline) steps.pop();
+      if (!isSuperseded) steps.push({ kind: 'await', action });
+      // A call that returns at once is no milestone, so the pause after it counts in full.
+      if (isInline && one.atMs - (before?.atMs ?? 0) < LOOK_MS) continue;
+    } else {
+      const isRepeated = last?.kind === 'call' && last.action.call[0] === action.call[0];
+      pauseUntil(one.atMs, isRepeated ? LOOK_MS : undefined);
+      const isLost = all.some((other) => other.kind === 'rejected' && other.move === one.move);
+      steps.push({ kind: one.kind === 'made' ? 'call' : isLost ? 'void' : 'begin', action });
+      for (const call of steeringOf(one, all[i + 1], moves[one.move]?.via?.[1], take))
+        steps.push({ kind: 'await', action: { call } });
+    }
+    before = one;
+  }
+  pauseUntil(untilMs);
+  return hurried(steps);
+}
+
+/** A drop happens when its message is sent. If the run never got to a move, only the move's time is known. */
+function happeningsOf({ moves, untilMs }: Script, take: Played | undefined): Happening[] {
+  const seen = (take?.happenings ?? []).filter((one) => {
+    if (one.kind === 'milestone') return one.atMs <= untilMs;
+    const move = moves[one.move];
+    return one.atMs <= untilMs && move !== undefined && (move.message === undefined || one.kind !== 'begun');
+  });
+  const missed = moves.flatMap(({ atMs, message }, move) =>
+    seen.some((one) => one.kind !== 'milestone' && one.move === move)
+      ? []
+      : { kind: 'made' as const, move, atMs: message?.sinceMs ?? atMs },
+  );
+  return [...seen, ...missed].sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Returns the call that sends an operation to a deposed leader, if that is where it went. */
+function steeringOf(
+  begun: Happening,
+  next: Happening | undefined,
+  client: unknown,
+  take: Played | undefined,
+): Call[] {
+  // A message's time is rounded down.
+  const isDuring = (atMs: number): boolean => atMs + 1 >= begun.atMs && atMs < (next?.atMs ?? Infinity);
+  const deposed = begun.kind === 'begun' ? (begun.deposed ?? []) : [];
+  const sent = take?.messages.find(
+    ({ from, to, atMs, isLost }) => from === client && deposed.includes(to) && isDuring(atMs) && !isLost,
+  );
+  return sent === undefined ? [] : [['steer', client, sent.to]];
+}
+
+/** A deposed leader may soon step down. So if a step needs one, the election before that step can't wait for a timer. */
+function hurried(steps: readonly Step[]): Step[] {
+  const calls = steps.map((step) => (step.kind === 'drop' ? [] : step.action.call));
+  return steps.flatMap((step, i): Step[] => {
+    const [method, winner] = calls[i] ?? [];
+    const next = calls.slice(i + 1).find(([one]) => one === 'elected' || one === 'steer');
+    const isUrgent = method === 'elected' && next?.[0] === 'steer' && calls[i - 1]?.[0] !== 'world.timeOut';
+    return isUrgent ? [{ kind: 'call', action: { call: ['world.timeOut', winner] } }, step] : [step];
+  });
+}
+
+/** True if a drop of the second message could take the first instead. */
+function precedes(first: Message, { from, to, isReply, atMs }: Message): boolean {
+  return (
+    first.from === from && first.to === to && first.isReply === isReply && first.atMs < atMs && !first.isLost
+  );
+}

@@ -1,0 +1,79 @@
+import type { Implementation } from '@lockstep/runner';
+import { runSimulation } from '@lockstep/simulator/node';
+import { defineLab, takeDeclaredParts } from '@lockstep/simulator/suite';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { runInThisContext } from 'node:vm';
+import { readSolution } from '../../cli/src/solution/stored.ts';
+import { asTest } from '../src/playground/as-test.ts';
+import { workedSteps } from '../src/worked-solution.ts';
+import { codeOf, labOf, optionsOf, Player } from './player.ts';
+import { SOLUTIONS } from './solutions.ts';
+
+/** The challenges' bugs, as changes to the worked solutions. */
+const BUGS: Record<string, readonly [file: string, find: string, replace: string]> = {
+  'vote-not-persisted': ['raft.ts', "this.storage.put('votedFor', votedFor);", ''],
+  'no-duplicate-detection': ['store.ts', 'if (earlier) return earlier.result;', ''],
+  'local-reads': [
+    'kv.ts',
+    "const { reads = 'log' }",
+    "if (args.operation.kind === 'get' && this.replica.raft?.status().isLeader) return this.store.execute(args); $&",
+  ],
+  'sessions-left-behind': ['group.ts', 'delete shards[shard];', '$& Object.assign(data, { sessions: {} });'],
+  'told-once': ['sync.ts', '// The peer is unreachable.', 'pending.clear(); isCompared = true; //'],
+  'output-before-ack': ['primary.ts', '\n    await this.channel?.hold();', ''],
+};
+
+/** Loads the last step of a lab's worked solution, with a bug like the reference's of that name. */
+export async function workedCode(id: string, bug?: string): Promise<Implementation> {
+  const { folder: labFolder, entry } = labOf(id);
+  const files = { ...workedSteps(readSolution(labFolder)).at(-1)?.after };
+  if (bug !== undefined) {
+    const [file = '', find = '', replace = ''] = BUGS[bug] ?? [];
+    if (files[file]?.includes(find) !== true) throw new Error(`${bug} doesn't fit the worked solution`);
+    files[file] = files[file].replace(find, replace);
+  }
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-worked-'));
+  try {
+    for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, path), text);
+    return await codeOf(id, undefined, join(folder, entry));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Evaluates a saved test, which has no types, with these imports. */
+export function evaluate(text: string, kit: object): void {
+  const body = text.replace(/^import (.*) from .*/, 'const $1 = kit;');
+  (runInThisContext(`(kit) => { ${body} }`) as (kit: object) => void)(kit);
+}
+
+/** Plays a challenge, and saves it as a test. */
+export async function savedTest(lab: string, id: string, solution = SOLUTIONS[lab]?.[id]): Promise<string> {
+  const [untilMs = 0, ...clicks] = solution ?? [];
+  const player = new Player(lab, id);
+  const script = await player.script(clicks, untilMs);
+  return asTest(lab, 'Saved', script, player.guide, await player.run(script));
+}
+
+/** Runs a saved test. Returns `pass`, `not reached` or the broken property for each seed. */
+export async function outcomesOf(
+  lab: string,
+  text: string,
+  code: Implementation,
+  seeds: number,
+): Promise<string[]> {
+  evaluate(text, (await import(join(labOf(lab).folder, 'src/test.ts'))) as object);
+  const parts = takeDeclaredParts();
+  const options = await optionsOf(lab, code);
+  const run = { ...options, lab: defineLab({ ...options.lab, parts }), test: `${lab}/T/saved` };
+  const outcomes: string[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    const { verdict } = await runSimulation({ ...run, seed: String(seed) });
+    if (verdict.status === 'pass') outcomes.push('pass');
+    else
+      outcomes.push(verdict.phrase?.values['headline'] === 'not reached' ? 'not reached' : verdict.property);
+  }
+  return outcomes;
+}
