@@ -53,10 +53,12 @@ export function loadOwnTests(code: Code, kit: object, watchdog: Watchdog): OwnTe
   const graded = parts.find(({ id }) => id !== OWN_PART)?.tests[0];
   if (graded !== undefined)
     throw new Error(`Your own tests aren't graded, so remove the points of "${graded.title}".`);
+  const [part] = parts;
+  if (part === undefined) throw new Error('Your test files declare no test. Call test() at their top level.');
   const testFrames: OwnTests['testFrames'] = (error) => {
     const top =
       error instanceof Error ? framesOf(error).find((frame) => /:\d+:\d+\)?$/.test(frame)) : undefined;
     return { stack: stackOf(error), isThrower: top?.includes(`lockstep:${LABEL}/`) === true };
   };
-  return { part: parts[0] ?? { id: OWN_PART, title: '', tests: [] }, testFrames };
+  return { part, testFrames };
 }

@@ -9,9 +9,10 @@ import { Icon, Mark, sayPart, sayPoints, type State } from './marks.tsx';
 import { partsIn, stepPages } from './outline.ts';
 import type { Panes } from './panes.ts';
 
-/** A step keeps its tick, unless one of its tests has failed since. */
+/** A step keeps its tick, unless one of its tests has failed or been void since. */
 export function stateOfStep({ trials }: Bench, { id, tests }: PageStep): State {
   if (tests.some((test) => trials.results[test]?.status === 'fail')) return 'fail';
+  if (tests.some((test) => trials.results[test]?.status === 'void')) return 'void';
   return trials.achieved.steps.includes(id) ? 'pass' : 'unfinished';
 }
 

@@ -28,6 +28,8 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
   const { achieved } = trials;
   const steps = stepPages(content).map(({ step }) => step);
   const next = pageToContinue(content, achieved.steps);
+  const isLabDone =
+    next === undefined && content.parts.every(({ id }) => id === '0' || achieved.parts.includes(id));
   const nextPart = content.parts.find(({ id }) => id === next?.step?.part);
   const points = sumOfPoints(part.tests);
   const figures = [
@@ -42,7 +44,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
         <Mark state="pass" />
         <Confetti count={44} />
       </div>
-      <h1>{next === undefined ? say('You have finished {1}', lab.title) : title}</h1>
+      <h1>{isLabDone ? say('You have finished {1}', lab.title) : title}</h1>
       <p class="soft">
         {part.id === '0' ? say('Your code runs. From here on, the tests earn points.') : part.title}
       </p>
@@ -71,6 +73,11 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
         </button>
       </p>
       <h2>{say('Your code has passed')}</h2>
+      {!part.tests.every(({ id }) => trials.passesNow(id)) && (
+        <p class="notice">
+          {say('That was an earlier run. Run this part again to check your current code.')}
+        </p>
+      )}
       <ul>
         {part.tests.map(({ title: name }) => (
           <li>

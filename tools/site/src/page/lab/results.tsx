@@ -8,7 +8,7 @@ import { useBench } from './bench.ts';
 import { Details, WithPlaces } from './details.tsx';
 import { Mark, type State } from './marks.tsx';
 import { isOwnScope, partsIn, STEP } from './outline.ts';
-import { COUNTING_SEEDS, fingerprint } from './scores.ts';
+import { COUNTING_SEEDS } from './scores.ts';
 import type { Trials } from './trials.ts';
 
 /** The state of a test, or `undefined` if it has never run. */
@@ -57,7 +57,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
 }
 
 function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
-  const { trials, work, run: start, showTimeline } = useBench();
+  const { trials, run: start, showTimeline } = useBench();
   const { run, isConfirming } = trials;
   if (run?.isRunning === true) {
     const [done, all] = [[...run.outcomes.values()].flat().length, testsIn(run.parts).length * run.seeds];
@@ -74,7 +74,8 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   const isLast =
     run?.outcomes.size !== 0 && testsIn(run?.parts ?? []).join() === tests.map(({ id }) => id).join();
   const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
-  const isStale = results.some(({ code }) => code !== fingerprint(work.files()));
+  const isStale = tests.some(({ id }) => trials.isStale(id));
+  const left = tests.length - passed - failed;
   const watched = passed === tests.length ? tests.at(-1)?.id : undefined;
   const isTooFew =
     !isOwnScope(trials.choice.scope) &&
@@ -84,12 +85,13 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
     <p class="summary" role="status">
       {results.length === 0 && run?.error === undefined && <span class="soft">{say('Not run yet.')}</span>}
       {results.length > 0 && (
-        <b class={passed === tests.length ? 'good' : failed > 0 ? 'bad' : ''}>
+        <b class={passed === tests.length && !isStale ? 'good' : failed > 0 ? 'bad' : ''}>
           {isLast
             ? say('{1} passed, {2} failed in {3} s.', passed, failed, seconds)
             : say('{1} passed, {2} failed.', passed, failed)}
         </b>
       )}
+      {results.length > 0 && left > 0 && <span class="some">{say('Without a verdict: {1}.', left)}</span>}
       {isConfirming && isLast && failed > 0 && (
         <span>{say('Your changes have broken an earlier step.')}</span>
       )}
@@ -127,11 +129,11 @@ interface RowProps {
 }
 
 function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
-  const { trials, work } = useBench();
+  const { trials } = useBench();
   const state = stateOfTest(trials, test.id);
   const isWaiting = state === 'running' && trials.run?.outcomes.has(test.id) !== true;
   const result = isWaiting ? undefined : trials.results[test.id];
-  const isStale = result !== undefined && result.code !== fingerprint(work.files());
+  const isStale = result !== undefined && trials.isStale(test.id);
   return (
     <li data-test={test.id} data-hashes={result?.hashes.join(' ') ?? ''} class={isStale ? 'stale' : ''}>
       <button type="button" class="row" aria-expanded={isOpen} onClick={onToggle}>

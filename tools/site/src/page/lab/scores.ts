@@ -3,6 +3,7 @@ import type { BoundResult } from '@lockstep/simulator/suite';
 import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
 import type { Files, LabContent, Outcome, TestSummary } from '../../formats.ts';
 import type { Achieved } from '../progress.ts';
+import type { Subject } from '../runner.ts';
 import type { TestRun } from '../testing.ts';
 import { stepPages } from './outline.ts';
 
@@ -13,6 +14,8 @@ export const COUNTING_SEEDS = 5;
 export interface Result {
   /** The {@link fingerprint} of the code. */
   readonly code: string;
+  /** The fingerprint of the student's own lower layers, if the test ran on them. */
+  readonly layers?: string | undefined;
   /** `void`: nothing broke, but a run missed the situation that the test is about. */
   readonly status: 'pass' | 'fail' | 'void' | 'unfinished';
   readonly passes: number;
@@ -46,6 +49,26 @@ export function fingerprint(files: Files): string {
   return fingerprint(files);
 }
 
+/** The version of the code that a result is about. */
+export type Tested = Pick<Result, 'code' | 'layers'>;
+
+/** Returns the fingerprints of the code and of its own lower layers. */
+export function testedOf({ files = {}, layers }: Subject): Tested {
+  return { code: fingerprint(files), layers: layers && Object.values(layers).map(fingerprint).join() };
+}
+
+/** True if a result is about this very code. */
+export function isAbout(result: Result | undefined, { code, layers }: Tested): boolean {
+  return result?.code === code && result.layers === layers;
+}
+
+/** True if a run has passed all its tests, and counts. A run without tests doesn't. */
+export function isClean(run: TestRun): boolean {
+  const results = resultsOf(run);
+  const tests = run.parts.flatMap((part) => part.tests);
+  return tests.length > 0 && tests.every(({ id }) => counts(results[id], COUNTING_SEEDS));
+}
+
 /** Returns the results of the tests that have at least one outcome. */
 export function resultsOf(run: TestRun): Results {
   const tests = run.parts.flatMap((part) => part.tests).filter(({ id }) => run.outcomes.has(id));
@@ -61,7 +84,7 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
   const shown = failed ?? voided ?? outcomes[0];
   const isAvoided = outcomes.every(({ unreached }) => unreached.length > 0);
   const result: Result = {
-    code: fingerprint(run.subject.files ?? {}),
+    ...testedOf(run.subject),
     status: failed ? 'fail' : outcomes.length < run.seeds ? 'unfinished' : voided ? 'void' : 'pass',
     passes: outcomes.filter((one) => one.verdict.status === 'pass' && missedBy(one) === undefined).length,
     seeds: run.seeds,
@@ -81,13 +104,14 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
 
 /** Lists the parts whose tests have all passed on this code, with at least so many seeds. */
 export function partsPassedOn(
-  code: string,
+  tested: Tested,
   { parts }: LabContent,
   results: Results,
   seeds: number,
 ): string[] {
-  const isPassed = ({ id }: TestSummary): boolean => counts(results[id], seeds) && results[id]?.code === code;
-  return parts.filter(({ tests }) => tests.every(isPassed)).map(({ id }) => id);
+  const isPassed = ({ id }: TestSummary): boolean =>
+    counts(results[id], seeds) && isAbout(results[id], tested);
+  return parts.filter(({ tests }) => tests.length > 0 && tests.every(isPassed)).map(({ id }) => id);
 }
 
 function counts(result: Result | undefined, seeds: number): boolean {

@@ -46,7 +46,9 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
               />
               <b>{title}</b>
               <span class="soft">{points > 0 && sayPoints(points)}</span>
-              <p class="soft">{about}</p>
+              <p class="soft">
+                {about} {trials.isStale(id) && <em>{say('The code has changed since.')}</em>}
+              </p>
             </li>
           ))}
         </ul>
@@ -96,6 +98,7 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
   const isDone = stateOfStep(bench, step) === 'pass' && !isRunning;
   const isNew = isDone && justDone.includes(step.id);
   const tests = testsOfStep(content, step);
+  const isCurrent = tests.every(({ id }) => trials.passesNow(id));
   const failed = tests.filter(({ id }) => stateOfTest(trials, id) === 'fail').length;
   const test = (): void =>
     bench.run({ scope: STEP, seed: undefined, seeds: Math.max(COUNTING_SEEDS, trials.choice.seeds) });
@@ -110,7 +113,8 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
               {isNew && <Confetti count={14} />}
             </span>
             <span>
-              <b>{say('Step passed')}</b> {step.points > 0 && <small>+{sayPoints(step.points)}</small>}
+              <b>{isCurrent ? say('Step passed') : say('Passed earlier')}</b>{' '}
+              {step.points > 0 && <small>+{sayPoints(step.points)}</small>}
             </span>
           </>
         )}

@@ -1,5 +1,5 @@
 import { say } from '@lockstep/viewer/page/words';
-import { useRef, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import {
   referenceAsset,
   type AskedRun,
@@ -13,7 +13,7 @@ import { useSite } from '../context.ts';
 import { achievedIn, saveAchieved, type Achieved } from '../progress.ts';
 import type { Wanted } from '../run-pane.tsx';
 import type { Subject } from '../runner.ts';
-import { passedParts, useTesting, type TestRun } from '../testing.ts';
+import { useTesting, type TestRun } from '../testing.ts';
 import { VERSIONS, type Work } from '../work.ts';
 import { useMemory } from './memory.ts';
 import { isOwnScope, partsIn, STEP, stepOfTest, type Scope } from './outline.ts';
@@ -21,8 +21,11 @@ import { useOwnTests, type OwnTests } from './own-tests.ts';
 import {
   COUNTING_SEEDS,
   fingerprint,
+  isAbout,
+  isClean,
   partsPassedOn,
   resultsOf,
+  testedOf,
   withResults,
   type Result,
   type Results,
@@ -52,6 +55,10 @@ export interface Trials {
   readonly own: OwnTests;
   /** True if the page itself chose to run a whole part, because the last of its steps has passed. */
   readonly isConfirming: boolean;
+  /** True if a test has passed in full on the code as it is now. */
+  passesNow(test: string): boolean;
+  /** True if a test's latest result is about other code. */
+  isStale(test: string): boolean;
   choose(change: Partial<Choice>): void;
   /** Resolves with `undefined` if a newer run replaced this one. */
   start(step: PageStep | undefined): Promise<Finished | undefined>;
@@ -94,7 +101,7 @@ export function useTrials(
     for (const test of run.outcomes.keys()) subjects.current.set(test, subject);
     const files = subject.files ?? {};
     const passedWith = (count: number): string[] =>
-      partsPassedOn(fingerprint(files), content, results.get(), count);
+      partsPassedOn(testedOf(subject), content, results.get(), count);
     if (passedWith(1).length > 0) work.markPassed(files, passedWith(1));
     const steps = scope === STEP && step !== undefined && isClean(run) ? [step.id] : [];
     const now = earn({ parts: passedWith(COUNTING_SEEDS), steps });
@@ -116,7 +123,13 @@ export function useTrials(
     return { run, steps, parts: now.parts.filter((id) => !before.parts.includes(id)) };
   };
   const { run, stop } = testing;
+  const latest = run?.isRunning === true ? { ...results.get(), ...resultsOf(run) } : results.get();
+  // Reading the lower layers from storage is too slow for each keystroke.
+  const { layers } = useMemo(subjectOf, [choice.get().isOnOwn, run?.outcomes]);
+  const tested = testedOf({ lab: lab.id, files: work.files(), layers });
   return {
+    isStale: (test) => latest[test] !== undefined && !isAbout(latest[test], tested),
+    passesNow: (test) => latest[test]?.status === 'pass' && isAbout(latest[test], tested),
     run,
     stop,
     start,
@@ -131,12 +144,8 @@ export function useTrials(
     },
     choice: choice.get(),
     choose: (change) => (choice.set(change), 'scope' in change && setConfirming(false)),
-    results: run?.isRunning === true ? { ...results.get(), ...resultsOf(run) } : results.get(),
+    results: latest,
   };
-}
-
-function isClean(run: TestRun): boolean {
-  return run.seeds >= COUNTING_SEEDS && passedParts(run).length === run.parts.length;
 }
 
 /** Returns a part of this run whose steps have all passed, but never on the same code. */

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import type { LabContent, Outcome, Part } from '../src/formats.ts';
+import { isAbout, isClean, partsPassedOn, resultsOf, testedOf } from '../src/page/lab/scores.ts';
+import type { TestRun } from '../src/page/testing.ts';
+
+const PART: Part = {
+  id: 'A',
+  title: '',
+  tests: [{ id: 'a', title: '', about: '', points: 1, avoidable: [] }],
+};
+const PASS: Outcome = { verdict: { status: 'pass' }, traceHash: '', unreached: [] };
+const passes = (count: number): Outcome[] => Array.from({ length: count }, () => PASS);
+
+function runOf(outcomes: readonly Outcome[], parts = [PART]): TestRun {
+  const subject = { lab: 'kv', files: { 'kv.ts': '1' }, layers: { raft: { 'raft.ts': '1' } } };
+  return {
+    subject,
+    parts,
+    seeds: 5,
+    outcomes: new Map([['a', outcomes]]),
+    explanations: new Map(),
+    isRunning: false,
+  };
+}
+
+test('a run earns no tick if it was stopped, was void, or had no tests', () => {
+  const voided = [...passes(4), { ...PASS, unreached: ['a crash'] }];
+  const runs = [runOf(passes(5)), runOf(passes(4)), runOf(voided), runOf([], [])];
+  expect(runs.map(isClean)).toEqual([true, false, false, false]);
+});
+
+test('a result is stale once the code or its own lower layer has changed', () => {
+  const run = runOf(passes(5));
+  const changes = [
+    {},
+    { files: { 'kv.ts': '2' } },
+    { layers: { raft: { 'raft.ts': '2' } } },
+    { layers: undefined },
+  ];
+  const isCurrent = changes.map((one) => isAbout(resultsOf(run)['a'], testedOf({ ...run.subject, ...one })));
+  expect(isCurrent).toEqual([true, false, false, false]);
+});
+
+test('a part without tests never passes', () => {
+  const run = runOf(passes(5));
+  const content = { parts: [PART, { id: 'B', title: '', tests: [] }] } as unknown as LabContent;
+  expect(partsPassedOn(testedOf(run.subject), content, resultsOf(run), 5)).toEqual(['A']);
+});
