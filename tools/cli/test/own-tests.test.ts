@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { readSubmission } from '@lockstep/test-harness/runner';
+import { discoverLabs, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
+import { loadOwnTests } from '../src/test/own-tests.ts';
 import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
 const MINE = `import { expect, test } from '@lockstep/lab-kv/test';
@@ -74,6 +75,28 @@ describe('tests in a work folder', () => {
       err: expect.stringContaining('a.lockstep.ts:1'),
     });
     expect(await lockstep([...TEST, '--part', '0'], { cwd })).toMatchObject({ status: 0 });
+  });
+
+  test('that will never run are named', { tags: 'ci' }, async () => {
+    const cwd = await storeWith({
+      'a.lockstep (1).ts': MINE,
+      'b.test.ts': MINE,
+      'empty.lockstep.ts': "import './helper.lockstep.ts';",
+      'helper.lockstep.ts': 'export {};',
+    });
+    const said: string[] = [];
+    const [lab] = (await discoverLabs('kv')).filter(({ id }) => id === 'kv') as [LabInfo];
+    await loadOwnTests(lab, join(cwd, 'kv'), {}, (sentence) => said.push(sentence));
+    expect(said).toEqual([
+      expect.stringContaining("a.lockstep (1).ts don't run"),
+      expect.stringContaining("b.test.ts don't run"),
+      expect.stringContaining('empty.lockstep.ts declares no test'),
+    ]);
+  });
+
+  test("can't share a name", { tags: 'ci' }, async () => {
+    const cwd = await storeWith({ 'a.lockstep.ts': MINE, 'b.lockstep.ts': MINE });
+    expect((await lockstep(TEST, { cwd })).err).toContain('two tests are called "kv/T/wrong"');
   });
 
   test("can't have points", { tags: 'ci' }, async () => {

@@ -1,12 +1,14 @@
 import { isIgnored } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
-import { existsSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { visibleText } from '@lockstep/test-harness/text';
+import { declaresTests, isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { testIds, type TestChoice } from '../shared/choose.ts';
 import { BrokenWork, UsageError } from '../shared/exit.ts';
 import { shortPath } from '../shared/harness.ts';
 import { loadSuites } from '../shared/load.ts';
+import { readText } from '../shared/read-files.ts';
 
 /** The tests in a work folder. */
 export interface OwnTests {
@@ -24,9 +26,11 @@ export async function loadOwnTests(
   lab: LabInfo,
   folder: string,
   choice: TestChoice,
+  announce?: (sentence: string) => void,
 ): Promise<OwnTests | undefined> {
   if (!mayChooseOwn(lab, choice) || !existsSync(join(folder, lab.entry))) return undefined;
-  const files = ownTestsIn(resolve(folder));
+  const files = filesIn(resolve(folder)).filter(isOwnTest);
+  for (const sentence of idleTestsIn(resolve(folder), files)) announce?.(visibleText(sentence));
   if (files.length === 0) return undefined;
   const whole = await loadSuites(lab, files).catch((error: unknown): never => {
     throw error instanceof UsageError ? new BrokenWork(error.message) : error;
@@ -46,14 +50,33 @@ function mayChooseOwn(lab: LabInfo, { part, pattern }: TestChoice): boolean {
   return pattern?.split(',').some((one) => !testIds(lab).includes(one)) ?? true;
 }
 
-/** Skips links, `node_modules` and dot files, as the reading of a submission does. */
-function ownTestsIn(folder: string): string[] {
+/** Names the files that look like tests, but from which no test will run. */
+function idleTestsIn(folder: string, loaded: readonly string[]): string[] {
+  const importsOf = (path: string): string[] =>
+    [...readText(path).matchAll(/['"](\.[^'"]*?)(?:\.[jt]s)?['"]/g)].map(([, name]) =>
+      resolve(path, '..', `${name}.ts`),
+    );
+  const imported = loaded.flatMap(importsOf);
+  const isSource = (path: string): boolean => /\.[cm]?[jt]sx?$|\.lockstep\b/i.test(basename(path));
+  return filesIn(folder, true)
+    .filter((path) => isSource(path) && !imported.includes(path))
+    .flatMap((path) => {
+      const [text, shown] = [readText(path), shortPath(path)];
+      if (loaded.includes(path)) return declaresTests(text) ? [] : `${shown} declares no test.`;
+      return /['"]@lockstep\/lab-[\w-]+\/test['"]/.test(text) && declaresTests(text)
+        ? `The tests in ${shown} don't run. They must be in a file named *.lockstep.ts, and not behind a link.`
+        : [];
+    });
+}
+
+/** Skips `node_modules`, dot files and by default links, as the reading of a submission does. */
+function filesIn(folder: string, withLinks = false): string[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter(({ name }) => !isIgnored(name))
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      if (entry.isDirectory()) return ownTestsIn(path);
-      return entry.isFile() && isOwnTest(path) ? [path] : [];
+      if (entry.isDirectory()) return filesIn(path, withLinks);
+      return (withLinks ? statSync(path, { throwIfNoEntry: false }) : entry)?.isFile() === true ? [path] : [];
     })
     .sort();
 }
