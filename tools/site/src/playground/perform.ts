@@ -47,9 +47,9 @@ export async function perform(given: unknown, script: Script, happenings: Happen
     note(result instanceof Promise ? 'begun' : 'made', move);
     if (!(result instanceof Promise)) continue;
     void result.then(
-      () => (cluster.mayHoldReplies !== true || call[0] === 'drop') && note('returned', move),
+      () => note(cluster.mayHoldReplies === true && call[0] !== 'drop' ? 'uncertain' : 'returned', move),
       (error: unknown) => {
-        note('rejected', move);
+        note('uncertain', move);
         throw error;
       },
     );

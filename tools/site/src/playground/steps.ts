@@ -43,7 +43,7 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
   for (const [i, one] of shown.entries()) {
     const [message, next, last] = [messageOf(one), shown[i + 1], steps.at(-1)];
     const action = one.kind === 'milestone' ? one : moves[one.move];
-    if (action === undefined || one.kind === 'rejected') continue;
+    if (action === undefined || one.kind === 'uncertain') continue;
     if (message !== undefined) {
       const sinceMs = (before?.atMs ?? 0) - (before?.kind === 'milestone' ? LOOK_MS : 0);
       const isFirst = !take?.messages.some((other) => precedes(other, message) && other.atMs >= sinceMs);
@@ -65,8 +65,8 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
     } else {
       const isRepeated = last?.kind === 'call' && last.action.call[0] === action.call[0];
       pauseUntil(one.atMs, isRepeated ? LOOK_MS : undefined);
-      const isLost = all.some((other) => other.kind === 'rejected' && other.move === one.move);
-      steps.push({ kind: one.kind === 'made' ? 'call' : isLost ? 'void' : 'begin', action });
+      const isUncertain = all.some((other) => other.kind === 'uncertain' && other.move === one.move);
+      steps.push({ kind: one.kind === 'made' ? 'call' : isUncertain ? 'void' : 'begin', action });
       for (const call of steeringOf(one, all[i + 1], moves[one.move]?.via?.[1], take))
         steps.push({ kind: 'await', action: { call } });
     }

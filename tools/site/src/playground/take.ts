@@ -39,11 +39,14 @@ export interface Countdown {
   endMs: number;
 }
 
-/** A milestone of the run, or news of a move by its index. A move that takes time is `begun`; any other is `made`. */
+/**
+ * A milestone of the run, or news of a move by its index. A move that takes time is `begun`; any other is `made`. A
+ * move is `uncertain` if it was rejected, or if correct code may never answer it.
+ */
 export type Happening = { readonly atMs: number } & (
   | { readonly kind: 'milestone'; readonly call: Call }
   | {
-      readonly kind: 'made' | 'begun' | 'returned' | 'rejected';
+      readonly kind: 'made' | 'begun' | 'returned' | 'uncertain';
       readonly move: number;
       /** The servers that still claim to lead, although another has been elected. */
       readonly deposed?: readonly unknown[];
