@@ -72,7 +72,10 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   override milestones(): Milestone[] {
     const leaders = this.servers.filter((node) => this.below(node)?.status.isLeader === true);
-    return [...leaders.map((node) => ['elected', node] as const), ...super.milestones()];
+    return [
+      ...leaders.map((node) => ['elected', node, this.below(node)?.status.term] as const),
+      ...super.milestones(),
+    ];
   }
 
   // Measurements.

@@ -112,7 +112,7 @@ export class Cluster extends ServerCluster<Driver> {
   override milestones(): Milestone[] {
     const commands = this.servers.flatMap((node) => this.world.driver(node)?.service.commands ?? []);
     return [
-      ...this.claimants().map((node) => ['elected', node] as const),
+      ...this.claimants().map((node) => ['elected', node, this.termOf(node)] as const),
       ...[...new Set(commands)].map((command) => ['committed', operationOf(command)] as const),
     ];
   }

@@ -110,6 +110,11 @@ test.for([
   expect(await outcomesOf('kv', text, await codeOf('kv'), 1)).toEqual(['not reached']);
 });
 
+test('a leader that is about to be replaced is not taken for its successor', { tags: 'ci' }, async () => {
+  const text = await savedTest('raft', 'new-leader', [900, [250, 'n3: Time out'], [600, 'n3: Write']]);
+  expect(await outcomesOf('raft', text, await codeOf('raft'), 3)).toEqual(['pass', 'pass', 'pass']);
+});
+
 const ONE_PER_LAB = ['two-leaders', 'executed-twice', 'moved-retry', 'diverged', 'lost-work'];
 
 for (const [lab, solutions] of Object.entries(SOLUTIONS))

@@ -53,7 +53,8 @@ export abstract class BaseCluster<Driver> {
 
   /**
    * Describes how far the run has come, in terms that hold for any design. Each milestone is the call with which a
-   * test waits for it. The playground saves these calls instead of its own times.
+   * test waits for it. The playground saves these calls instead of its own times. A leader's milestone is
+   * `['elected', node, term]`.
    */
   milestones?(): Call[];
 

@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import type { Call } from '../picture/parts.ts';
 import type { NetworkControl } from '../suite/types.ts';
 import { broken } from '../suite/words.ts';
 import { BaseCluster } from './base-cluster.ts';
@@ -10,6 +11,7 @@ const LIVENESS = { kind: 'liveness' } as const;
 /** A cluster of equal servers that a script crashes and restarts. */
 export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
   abstract readonly servers: readonly NodeId[];
+  #electedTerm = -1;
 
   get network(): NetworkControl {
     return this.world.network;
@@ -30,22 +32,28 @@ export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
     for (const node of nodes) super.restart(node);
   }
 
-  /** Waits until one of these servers leads. Returns the same servers, with the leader swapped to the front. */
+  /**
+   * Waits until one of these servers leads, in a later term than at the last call. Returns the same servers, with the
+   * leader swapped to the front.
+   */
   async elected<Among extends NodeId[]>(...among: Among): Promise<{ [Place in keyof Among]: NodeId }> {
     // This throws for an unknown node.
     for (const node of among) this.world.isUp(node);
-    const leader = await this.world.until(() => among.find((node) => this.#has('elected', node)), {
+    const isNew = ([method, node, term]: Call): boolean =>
+      method === 'elected' && among.includes(node as NodeId) && (term as number) > this.#electedTerm;
+    const [, leader, term] = await this.world.until(() => this.milestones?.().find(isNew), {
       withinMs: MILESTONE_MS,
       everyMs: 1,
       violation: () => broken('not reached/leader', { waited: MILESTONE_MS, servers: among }, LIVENESS),
     });
+    this.#electedTerm = term as number;
     const swapped = among.map((node, i) => (i === 0 ? leader : node === leader ? among[0] : node));
     return swapped as { [Place in keyof Among]: NodeId };
   }
 
   /** True once a server has applied a write of this value. In a store, the value must look like `<a>`. */
   hasCommitted(value: string): boolean {
-    return this.#has('committed', value);
+    return this.milestones?.().some(([method, one]) => method === 'committed' && one === value) === true;
   }
 
   /** Waits for {@link hasCommitted}. */
@@ -55,10 +63,6 @@ export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
       everyMs: 1,
       violation: () => broken('not reached/commit', { waited: MILESTONE_MS, value }, LIVENESS),
     });
-  }
-
-  #has(method: string, argument: string): boolean {
-    return this.milestones?.().some((call) => call[0] === method && call[1] === argument) === true;
   }
 
   protected override get peers(): readonly NodeId[] {

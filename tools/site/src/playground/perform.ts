@@ -24,8 +24,10 @@ export async function perform(given: unknown, script: Script, happenings: Happen
     leaders = [...new Set([...leaders, ...claimants])].filter((node) => claimants.includes(node));
     const isRival = (node: NodeId): boolean => world.isUp(node) && !leaders.includes(node);
     for (const call of all.filter((one) => !known.includes(JSON.stringify(one)))) {
-      const rivals = call[0] === 'elected' ? world.servers.filter(isRival) : [];
-      happenings.push({ atMs: world.now, kind: 'milestone', call: [...call, ...rivals] });
+      // Any of the winner's rivals may win in another run.
+      const wait: Call =
+        call[0] === 'elected' ? ['elected', call[1], ...world.servers.filter(isRival)] : call;
+      happenings.push({ atMs: world.now, kind: 'milestone', call: wait });
     }
     known = all.map((one) => JSON.stringify(one));
   };
