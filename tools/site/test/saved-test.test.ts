@@ -120,16 +120,20 @@ const ONE_PER_LAB = ['two-leaders', 'executed-twice', 'moved-retry', 'diverged',
 for (const [lab, solutions] of Object.entries(SOLUTIONS))
   for (const id of Object.keys(solutions)) {
     const isSample = ONE_PER_LAB.includes(id) || (lab === 'primary-backup' && id === 'lost-reply');
-    const title = `${lab}'s ${id}, saved as a test, passes on two designs and fails on their bugs`;
-    test(title, { tags: isSample ? 'ci' : 'full' }, async () => {
-      const text = await savedTest(lab, id);
-      const { bug, breaks = ['election safety'] } = new Player(lab, id).challenge ?? {};
-      for (const code of [await codeOf(lab), await workedCode(lab)])
-        expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill('pass'));
-      if (bug === undefined) return;
-      for (const code of [await codeOf(lab, bug), await workedCode(lab, bug)])
-        expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill(expect.toBeOneOf([...breaks])));
-    });
+    const tags = isSample ? 'ci' : 'full';
+    test(
+      `${lab}'s ${id}, saved as a test, passes on two designs and fails on their bugs`,
+      { tags },
+      async () => {
+        const text = await savedTest(lab, id);
+        const { bug, breaks = ['election safety'] } = new Player(lab, id).challenge ?? {};
+        for (const code of [await codeOf(lab), await workedCode(lab)])
+          expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill('pass'));
+        if (bug === undefined) return;
+        for (const code of [await codeOf(lab, bug), await workedCode(lab, bug)])
+          expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill(expect.toBeOneOf([...breaks])));
+      },
+    );
   }
 
 test('any title stays text', () => {

@@ -35,7 +35,7 @@ async function outcomeOf(body: Body, points?: number): Promise<string> {
   return verdict.status === 'pass' ? 'pass' : verdict.message;
 }
 
-const expecting = check as (value: unknown) => ReturnType<typeof check<never[] | unknown>>;
+const expecting = check as (value: unknown) => ReturnType<typeof check<unknown>>;
 
 async function checkLater(cluster: Cluster): Promise<void> {
   await cluster.sleep(500);

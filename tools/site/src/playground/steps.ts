@@ -107,7 +107,7 @@ function steeringOf(
   return sent === undefined ? [] : [['steer', client, sent.to]];
 }
 
-/** A deposed leader may soon step down. So if a step needs one, the election before that step can't wait for a timer. */
+/** A deposed leader may soon step down. If a step needs one, the election before it can't wait for a timer. */
 function hurried(steps: readonly Step[]): Step[] {
   const calls = steps.map((step) => (step.kind === 'drop' ? [] : step.action.call));
   return steps.flatMap((step, i): Step[] => {

@@ -123,13 +123,8 @@ export function useTrials(
     return { run, steps, parts: now.parts.filter((id) => !before.parts.includes(id)) };
   };
   const { run, stop } = testing;
-  const latest = run?.isRunning === true ? { ...results.get(), ...resultsOf(run) } : results.get();
-  // Reading the lower layers from storage is too slow for each keystroke.
-  const { layers } = useMemo(subjectOf, [choice.get().isOnOwn, run?.outcomes]);
-  const tested = testedOf({ lab: lab.id, files: work.files(), layers });
   return {
-    isStale: (test) => latest[test] !== undefined && !isAbout(latest[test], tested),
-    passesNow: (test) => latest[test]?.status === 'pass' && isAbout(latest[test], tested),
+    ...useLatest(results.get(), run, subjectOf, work, choice.get()),
     run,
     stop,
     start,
@@ -144,7 +139,25 @@ export function useTrials(
     },
     choice: choice.get(),
     choose: (change) => (choice.set(change), 'scope' in change && setConfirming(false)),
-    results: latest,
+  };
+}
+
+/** Returns the latest results, and whether they are about the code as it is now. */
+function useLatest(
+  saved: Results,
+  run: TestRun | undefined,
+  subjectOf: () => Subject,
+  work: Work,
+  { isOnOwn }: Choice,
+): Pick<Trials, 'results' | 'isStale' | 'passesNow'> {
+  const results = run?.isRunning === true ? { ...saved, ...resultsOf(run) } : saved;
+  // Reading the lower layers from storage is too slow for each keystroke.
+  const subject = useMemo(subjectOf, [isOnOwn, run?.outcomes]);
+  const tested = testedOf({ ...subject, files: work.files() });
+  return {
+    results,
+    isStale: (test) => results[test] !== undefined && !isAbout(results[test], tested),
+    passesNow: (test) => results[test]?.status === 'pass' && isAbout(results[test], tested),
   };
 }
 
