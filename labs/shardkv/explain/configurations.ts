@@ -1,10 +1,13 @@
-import { SHARDS, type NodeId, type ShardConfiguration } from '@lockstep/api';
-import { membersOf, noteAt, StoreRun } from '@lockstep/test-harness/explain';
+import type { NodeId, ShardConfiguration } from '@lockstep/api';
+import { noteAt, StoreRun } from '@lockstep/test-harness/explain';
 import type { Applied, FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
+import { configurationsIn } from '../src/configurations.ts';
 import type { ShardSeen } from '../src/seen.ts';
 import { topologyOf, type Group } from '../src/settings.ts';
 import { say } from './words.ts';
+
+export { configurationsIn };
 
 /** A log entry that contains a configuration. */
 export interface Logged {
@@ -15,16 +18,6 @@ export interface Logged {
 /** Finds a configuration in a message or a command. Its fields are those of the contract. */
 export function configurationIn(data: unknown): ShardConfiguration | undefined {
   return configurationsIn(data).at(-1);
-}
-
-/** Finds all configurations in a message or a command. */
-export function configurationsIn(data: unknown): ShardConfiguration[] {
-  const { number, shards, groups } = (data ?? {}) as Partial<ShardConfiguration>;
-  const isOne =
-    typeof number === 'number' && groups !== undefined && Array.isArray(shards) && shards.length === SHARDS;
-  return isOne
-    ? [{ number, shards, groups }]
-    : membersOf(data).flatMap(([, member]) => configurationsIn(member));
 }
 
 /** A store's run, with its groups and configurations. */

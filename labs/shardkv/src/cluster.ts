@@ -9,7 +9,7 @@ import type {
   Task as TaskOf,
 } from '@lockstep/test-harness/services';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import { configurationsIn } from '../explain/configurations.ts';
+import { configurationsIn } from './configurations.ts';
 import { Server } from './boot.ts';
 import type { Driver } from './boot.ts';
 import { Client } from './client.ts';
