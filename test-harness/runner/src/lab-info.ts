@@ -63,6 +63,21 @@ export interface CourseTerms {
   readonly summary: readonly string[];
   /** Sentences for the handout. */
   readonly rules: readonly string[];
+  /** Absent in the terms of 1.2.0. */
+  readonly scoring?: CourseScoring;
+}
+
+/** The settings that decide how runs become points. `lockstep test` and `submit` follow them, as the grader does. */
+export interface CourseScoring {
+  readonly layers: 'reference' | 'own';
+  readonly credit: 'all-seeds' | 'share' | 'share-confident';
+  readonly safetyCeiling?: number | undefined;
+  readonly raceCeiling?: number | undefined;
+  readonly goEdition?: string | undefined;
+  /** How many runs of a test may hang. Absent for the default of `all-seeds`. */
+  readonly lostRuns?: number | undefined;
+  /** The points of hidden tests in each part. In Go, they affect how the points of skipped tests are shared. */
+  readonly hiddenByPart?: Readonly<Record<string, number>>;
 }
 
 /** A lab as the parent process sees it. `folder`, `reference` and the paths in `libraries` are absolute. */

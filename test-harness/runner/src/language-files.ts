@@ -20,6 +20,21 @@ export interface LanguageFiles {
   readonly defaultLab: string;
 }
 
+/** The lab that each of MIT's packages belongs to, and its parts if the lab has other packages too. */
+export const PACKAGE_LABS: Readonly<Record<string, { readonly id: string; readonly part?: string }>> = {
+  mr: { id: 'mapreduce' },
+  kvsrv: { id: 'kv', part: 'A' },
+  kvsrv1: { id: 'kv', part: 'A' },
+  raft: { id: 'raft' },
+  raft1: { id: 'raft' },
+  kvraft: { id: 'kv', part: 'B,C' },
+  kvraft1: { id: 'kv', part: 'B,C' },
+  shardmaster: { id: 'shardkv', part: 'A' },
+  shardctrler: { id: 'shardkv', part: 'A' },
+  shardkv: { id: 'shardkv' },
+  shardkv1: { id: 'shardkv' },
+};
+
 /** The file names of MIT's labs in Go. */
 export const LANGUAGE_FILES: LanguageFiles = {
   id: 'go',
@@ -28,7 +43,7 @@ export const LANGUAGE_FILES: LanguageFiles = {
   manifest: 'go.mod',
   wanted: /\.go$|(?:^|\/)go\.mod$/,
   entries: ['raft.go', 'coordinator.go', 'master.go'],
-  packages: 'mr kvsrv kvsrv1 raft raft1 kvraft kvraft1 shardmaster shardctrler shardkv shardkv1'.split(' '),
+  packages: Object.keys(PACKAGE_LABS),
   parents: ['.', 'src', 'work'],
   siblings: ['go.mod', 'labrpc'],
   skeleton: new RegExp(

@@ -3,6 +3,7 @@ import { CommanderError } from 'commander';
 import { languageIn, languageOf, type Language } from './language/language.ts';
 import { makeProgram } from './program.ts';
 import { EXIT, UsageError } from './shared/exit.ts';
+import { isStudentEdition, outdatedInstallation } from './shared/installation.ts';
 import { InternalError, writeErrorDetails } from './shared/internal-error.ts';
 import { said, type Io } from './shared/io.ts';
 import { listHint } from './shared/list-hint.ts';
@@ -13,6 +14,15 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
   const language = languageIn(args) ?? ofTerminal;
   const languageOption = language === ofTerminal ? '' : ` --lang ${language}`;
   const io = await withLanguage({ ...given, languageOption }, language);
+  const status = await runProgram(args, io);
+  // A test that ran has said this in place of the due date. A teacher runs other commands in the course's folder.
+  const isSaid = args.includes('test') && status !== EXIT.usage;
+  const outdated = isStudentEdition() || args.includes('submit') ? outdatedInstallation() : undefined;
+  if (outdated !== undefined && !isSaid) io.err(io.errColors.yellow(said(io, outdated)));
+  return status;
+}
+
+async function runProgram(args: readonly string[], io: Io): Promise<number> {
   let status: number = EXIT.ok;
   try {
     const program = makeProgram(io, (result) => {

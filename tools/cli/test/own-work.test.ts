@@ -1,21 +1,159 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
-import { afterEach, expect, test } from 'vitest';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { afterEach, describe, expect, test } from 'vitest';
+import { makeRow } from '../../grader/test/helpers.ts';
+import { showPass } from '../src/replay/show-pass.ts';
+import { findLab } from '../src/shared/choose.ts';
 import { UsageError } from '../src/shared/exit.ts';
-import { withOwnWork, type TestOptions } from '../src/test/prepare.ts';
-import { makeFolder, ROOT } from './run-cli.ts';
+import { withOwnWork } from '../src/shared/load.ts';
+import { placeAmong, workAround } from '../src/shared/own-work.ts';
+import { idleRaft, lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
 
-const TYPED: TestOptions = { seeds: 1, firstSeed: 1, watch: true };
+const labs = await discoverLabs();
+const raft = findLab(labs, 'raft');
+const ONE = ['--test', 'raft/A/initial-election', '--seeds', '1'];
+const lastLine = (text: string) => text.trimEnd().split('\n').at(-1);
 
 afterEach(() => process.chdir(ROOT));
 
-test("in a course without a reference, the student's work is tested and watched", async () => {
-  const [raft] = await discoverLabs('raft');
-  if (raft === undefined) throw new Error('there is no lab raft');
-  expect(withOwnWork(raft, TYPED)).toEqual(TYPED);
+test("in a course without a reference, the student's work is the default", () => {
   const inCourse = { ...raft, reference: 'nowhere/raft.ts' };
   process.chdir(makeFolder({ 'work/raft/raft.ts': '' }));
-  expect(withOwnWork(inCourse, TYPED).impl).toBe('work/raft');
-  expect(withOwnWork(inCourse, { ...TYPED, impl: 'other' }).impl).toBe('other');
+  expect(withOwnWork(raft, {})).toEqual({});
+  expect(withOwnWork(inCourse, {})).toEqual({ impl: 'work/raft' });
+  expect(withOwnWork(inCourse, { impl: 'other' }).impl).toBe('other');
   process.chdir(makeFolder());
-  expect(() => withOwnWork(inCourse, TYPED)).toThrow(UsageError);
+  expect(() => withOwnWork(inCourse, {})).toThrow(UsageError);
+});
+
+describe('the solution around the current folder', () => {
+  const go = (...folders: string[]) =>
+    folders.map((folder) => `${folder}/${folder.includes('raft') ? 'raft' : 'x'}.go`);
+  const files = [
+    ...[
+      'work/raft/raft.ts',
+      'work/raft/tests/deep/x',
+      'work/kv/kv.ts',
+      'repo/src/Raft.ts',
+      'repo/other/.git/x',
+    ],
+    ...['both/raft.ts', 'both/kv.ts', 'mit/src/go.mod', 'mit/docs/x', 'old/src/labrpc/x.go', 'flat/raft.go'],
+    ...go('mit/src/raft1', 'mit/src/kvsrv1/lock', 'mit/src/shardkv1/shardctrler', 'mit/src/main'),
+    ...go('old/src/raft', 'old/src/shardmaster', 'bare/raft', 'bare/kvraft'),
+  ];
+  const root = makeFolder({
+    ...Object.fromEntries(files.map((path) => [path, ''])),
+    'suites/raft.ts': "import { definePart } from '@lockstep/test-harness/suite';",
+  });
+  const fromRoot = (path?: string) => path && relative(root, resolve(path));
+
+  test.each([
+    ['work/raft', 'work/raft', 'raft'],
+    ['work/raft/tests/deep', 'work/raft', 'raft'],
+    ['work/kv', 'work/raft', 'kv'],
+    ['repo', 'repo/src', 'raft'],
+    ['both', 'both', ''],
+    ['mit', 'mit', ''],
+    ['mit/docs', 'mit', ''],
+    ['mit/src/main', 'mit/src', ''],
+    ['mit/src/raft1', 'mit/src', 'raft'],
+    ['mit/src/kvsrv1/lock', 'mit/src', 'kv A'],
+    ['mit/src/shardkv1/shardctrler', 'mit/src', 'shardkv'],
+    ['old/src/shardmaster', 'old/src', 'shardkv A'],
+    ['bare/kvraft', 'bare', 'kv B,C'],
+    ['flat', 'flat', ''],
+  ])('is found from %s', (cwd, folder, lab) => {
+    process.chdir(join(root, cwd));
+    expect(fromRoot(workAround(raft))).toBe(folder);
+    const place = placeAmong(labs);
+    expect([place?.lab, place?.part].join(' ').trim()).toBe(lab);
+  });
+
+  test.each([
+    ...['.', 'work', 'suites', 'repo/other'].map((folder) => join(root, folder)),
+    ...['.', 'libs/raft/src', 'docs'].map((folder) => join(ROOT, folder)),
+  ])("isn't taken for granted in folder %#", (cwd) => {
+    process.chdir(cwd);
+    expect([workAround(raft), placeAmong(labs)]).toEqual([undefined, undefined]);
+  });
+});
+
+describe("inside a solution that doesn't work", () => {
+  const root = makeFolder({
+    'mine/raft.ts': idleRaft(),
+    'mine/notes/x': '',
+    'other/raft.ts': idleRaft('host.log("x");'),
+  });
+  const cwd = join(root, 'mine/notes');
+
+  test.each([
+    [['test', 'raft', ...ONE]],
+    [['test', ...ONE]],
+    [['explore', '--scenario', 'election', '--max-schedules', '1']],
+    [['replay', 'raft/A/initial-election']],
+  ])('%j fails, and passes with --reference, which the last line names', async (args) => {
+    expect(await lockstep(args, { cwd })).toMatchObject({ status: 1 });
+    const { status, out } = await lockstep([...args, '--reference'], { cwd });
+    expect(lastLine(out)).toBe('That was our reference raft. For your own code, use --impl ..');
+    expect(status).toBe(0);
+  });
+
+  test('a failure from elsewhere is replayed on it, but not one that was found here with --impl', async () => {
+    const file = '.lockstep/failures/raft-A-initial-election-1.json';
+    await lockstep(['test', 'raft', '--impl', 'other', ...ONE], { cwd: root });
+    const foreign = await lockstep(['replay', join(root, file)], { cwd });
+    expect(foreign.err).toContain('The failure came from other. This runs the code in ..');
+    await lockstep(['test', 'raft', '--impl', '../../other', ...ONE], { cwd });
+    expect((await lockstep(['replay', file], { cwd })).out).toContain('the same as when it was recorded');
+  });
+});
+
+describe('test never reports what it has not run', () => {
+  test('elsewhere, its last line says that the code was ours', async () => {
+    const cwd = makeFolder({ 'work/raft/raft.ts': idleRaft() });
+    const { out } = await lockstep(['test', 'raft', ...ONE], { cwd });
+    expect(lastLine(out)).toBe('That was our reference raft. For your own code, use --impl work/raft');
+  });
+
+  test('a suite without tests is refused', async () => {
+    const cwd = makeFolder({ 'none.ts': 'export default [];' });
+    const { status, err } = await lockstep(['test', 'raft', '--suite', 'none.ts', ...ONE], { cwd });
+    expect([status, err]).toEqual([2, 'lockstep: There is no test in none.ts.\n']);
+  });
+
+  test("code that doesn't build leaves no earlier report behind", async () => {
+    const cwd = makeFolder({ 'raft.ts': 'oops(', 'report.json': '{}', 'report.xml': '' });
+    await lockstep(['test', ...ONE, '--json', 'report.json', '--junit', 'report.xml'], { cwd });
+    expect(['report.json', 'report.xml'].filter((name) => existsSync(join(cwd, name)))).toEqual([]);
+  });
+
+  test('JUnit lists the runs that never began', async () => {
+    const cwd = makeFolder({ 'raft.ts': idleRaft() });
+    await lockstep(['test', ...ONE, '--seeds', '3', '--bail', '--junit', 'report.xml'], { cwd });
+    expect(readFileSync(join(cwd, 'report.xml'), 'utf8').match(/not run/g)).toHaveLength(2);
+  });
+
+  test("another Lockstep than the course's says so", async () => {
+    const cwd = makeFolder({ 'raft.ts': idleRaft() });
+    expect((await lockstep(['submit'], { cwd })).out).toContain('will accept');
+    writeFiles(cwd, {
+      'package.json': '{"dependencies":{"lockstep":"file:lockstep/lockstep-students-1.tgz"}}',
+    });
+    expect((await lockstep(['test', ...ONE], { cwd })).out).toContain('Run "npm install"');
+    const { out, err } = await lockstep(['submit'], { cwd });
+    expect(out).not.toContain('will accept');
+    expect(err).toContain('Run "npm install"');
+  });
+});
+
+test("a replay that misses its test's situation isn't a pass", () => {
+  const { io, said } = quietIo();
+  const { id = '', situations = {} } =
+    raft.parts
+      .flatMap(({ tests }) => tests)
+      .find((one) => Object.values(one.situations).includes('always') && !one.avoidable?.length) ?? {};
+  expect(showPass(io, raft, makeRow(id, '1', { reached: Object.keys(situations) }), 'passes now.')).toBe(0);
+  expect(showPass(io, raft, makeRow(id, '1', 'pass'), 'passes now.')).toBe(1);
+  expect(said[1]).toContain('void: never reached');
 });

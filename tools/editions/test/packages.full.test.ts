@@ -165,7 +165,7 @@ describe('a course', () => {
     copyExample('kv/lanes', join(course, 'work/kv'));
     const mine = await lockstep(course, 'test', 'raft', ...one);
     expect(mine.output).toContain('Next: npx lockstep test raft --impl work/raft --part B --watch');
-    expect(mine.output).not.toContain('That tested the reference');
+    expect(mine.output).not.toContain('our reference');
     expect(mine).toMatchObject({ status: 0 });
     expect(
       await lockstep(course, 'test', 'kv', '--part', 'B', '--test', 'kv/B/basic', '--seeds', '1'),

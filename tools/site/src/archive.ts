@@ -28,6 +28,21 @@ export function archiveOf(files: ReadonlyMap<string, string>): Uint8Array {
   return zipSync(Object.fromEntries(contents), { mtime: TIME });
 }
 
+/**
+ * Combines a lab's files with those of its lower layers. Each goes into its work folder, where the grader looks first.
+ * A lab without layers stays at the root.
+ */
+export function withLayers(
+  labs: readonly (readonly [folder: string, files: ReadonlyMap<string, string>])[],
+): Map<string, string> {
+  const placed = labs.flatMap(([folder, files]) =>
+    submittedFiles(files).map(
+      ([path, text]) => [labs.length > 1 ? `${folder}/${path}` : path, text] as const,
+    ),
+  );
+  return new Map(placed);
+}
+
 /** A file that the user has picked. */
 export interface Picked {
   readonly path: string;

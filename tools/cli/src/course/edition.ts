@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, sep } from 'node:path';
 import { create } from 'tar';
 import { importedLabs } from '../shared/imported-labs.ts';
+import { TARBALL_NAME } from '../shared/installation.ts';
 import { tarballManifest, type Manifest } from '../shared/manifest.ts';
 
 /** The labs in the students' edition. */
@@ -93,6 +94,8 @@ export async function packEdition(root: string, edition: Edition, target: string
     const hash = createHash('sha256');
     for (const path of contents) hash.update(path).update(readFileSync(join(stage, path)));
     const name = `lockstep-students-${kept.version}-${hash.digest('hex').slice(0, 8)}.tgz`;
+    place(join(stage, 'package', TARBALL_NAME), name);
+    contents.push(`package/${TARBALL_NAME}`);
     mkdirSync(target, { recursive: true });
     await create(
       { gzip: true, cwd: stage, file: join(target, name), portable: true, noMtime: true },

@@ -5,6 +5,7 @@ import { otherLanguage } from '@lockstep/grader/runs/languages';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { ANY_EDITION } from '../../../grader/src/runs/class-edition.ts';
 import { UsageError } from '../shared/exit.ts';
 import { isInside, shortPath } from '../shared/harness.ts';
 import { loadSuites } from '../shared/load.ts';
@@ -41,6 +42,11 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
   const tests = testsOf(plan.lab);
   const hiddenPoints = tests.reduce((sum, { id, points }) => sum + (isPrivate(id) ? points : 0), 0);
   const total = tests.reduce((sum, { points }) => sum + points, 0);
+  const hiddenByPart = plan.lab.parts.flatMap(({ id, tests: own }) => {
+    const hidden = own.filter((test) => isPrivate(test.id));
+    return hidden.length === 0 ? [] : [[id, hidden.reduce((sum, { points }) => sum + points, 0)] as const];
+  });
+  const { lostRuns, lostTests } = grading.limits;
   const late = plan.late ?? grading.late;
   const due = late && `${localTime(late.dueMs, late.zone)} (${late.zone.replace(/^(?:Z|(?=[+-]))/i, 'UTC')})`;
   return {
@@ -59,6 +65,15 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
       ...(due === undefined ? [] : [`The lab is due on ${due}.`]),
     ],
     rules: [...lateRules(plan, grading), ...scoringRules(plan, grading)],
+    scoring: {
+      layers: plan.layers,
+      credit: grading.credit,
+      safetyCeiling: plan.safetyCeiling,
+      raceCeiling: plan.raceCeiling,
+      goEdition: grading.goEdition === ANY_EDITION ? undefined : grading.goEdition,
+      lostRuns: lostTests === Infinity ? lostRuns : undefined,
+      hiddenByPart: Object.fromEntries(hiddenByPart),
+    },
   };
 }
 

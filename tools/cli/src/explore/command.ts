@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Io } from '../shared/io.ts';
-import { collect, envOption, parseCount, parseMinutes } from '../shared/options.ts';
+import { collect, envOption, parseCount, parseMinutes, referenceOption } from '../shared/options.ts';
 import type { ExploreOptions } from './explore.ts';
 
 /** Adds `lockstep explore`. */
@@ -11,7 +11,7 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
       'Look for failures that the tests miss. By default, try every crash point and many message orders in ' +
         'small scenarios. With --minutes, search random runs instead.',
     )
-    .argument('<lab>', 'the lab, e.g. raft')
+    .argument('[lab]', "the lab, e.g. raft (default: the current folder's)")
     .option(
       '--minutes <n>',
       'search random runs for this many minutes; the search builds on runs that show new behavior, and ' +
@@ -20,7 +20,11 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
     )
     .option('--scenario <name>', 'explore only this scenario; may be repeated', collect)
     .option('--max-schedules <n>', 'the maximum number of runs per scenario', parseCount, 1000)
-    .option('--impl <folder>', 'the implementation to explore (default: the reference)')
+    .option(
+      '--impl <folder>',
+      'the code to explore (default: the solution that you are in, or else the reference)',
+    )
+    .addOption(referenceOption())
     .option('--patch <file>', 'explore the reference with this bug file applied')
     .option(
       '--bug <id>',
@@ -31,7 +35,7 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
     .option('--jobs <n>', 'how many processes to run at once (default: one per core)', parseCount)
     .option('--all', 'continue after the first violation')
     .addOption(envOption())
-    .action(async (lab: string, options: ExploreOptions) => {
+    .action(async (lab: string | undefined, options: ExploreOptions) => {
       const { explore } = await import('./explore.ts');
       settle(await explore(io, lab, options));
     });

@@ -1,13 +1,13 @@
 import type { Loaded } from '@lockstep/grader';
 import { describeSchedule, type ExploreReport } from '@lockstep/test-harness/explore';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, ownCommand } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
-import { loadImplementation, type ImplementationOptions } from '../shared/load.ts';
+import { loadImplementation, withOwnWork, type ImplementationOptions } from '../shared/load.ts';
 import { suggest } from '../shared/nearest.ts';
+import { oneLab, showIfOurs } from '../shared/which-code.ts';
 import { exploreBugs } from './explore-bugs.ts';
 import { searchFor } from './search.ts';
 import { showFound } from './show-found.ts';
@@ -23,11 +23,26 @@ export interface ExploreOptions extends ImplementationOptions, ExploringOptions 
 }
 
 /** Explores a lab's scenarios by trying crash points and delivery orders, within a budget. */
-export async function explore(io: Io, labId: string, options: ExploreOptions): Promise<number> {
+export async function explore(io: Io, labId: string | undefined, typed: ExploreOptions): Promise<number> {
   const labs = await engine.discoverLabs();
-  const lab = findLab(labs, labId);
-  if (options.minutes !== undefined)
-    return searchFor(io, labs, lab, { ...options, minutes: options.minutes });
+  const lab = await oneLab(labs, labId, typed.impl);
+  const { minutes, bug } = typed;
+  if (minutes !== undefined && typed.scenario !== undefined)
+    io.err(said(io, '--minutes searches random runs, and ignores --scenario.'));
+  const options = bug === undefined ? withOwnWork(lab, typed) : typed;
+  const status = await (minutes === undefined
+    ? exploreScenarios(io, labs, lab, options)
+    : searchFor(io, labs, lab, { ...options, minutes }));
+  if (bug === undefined) showIfOurs(io, [lab], options);
+  return status;
+}
+
+async function exploreScenarios(
+  io: Io,
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  options: ExploreOptions,
+): Promise<number> {
   const scenarios = chooseScenarios(lab, options.scenario);
   if (options.bug !== undefined)
     return exploreBugs(io, labs, lab, scenarios, { ...options, bug: options.bug });

@@ -1,6 +1,13 @@
 import { Option, type Command } from 'commander';
 import { said, type Io } from '../shared/io.ts';
-import { collect, envOption, parseCount, parseTime, WINDOW_ROWS } from '../shared/options.ts';
+import {
+  collect,
+  envOption,
+  parseCount,
+  parseTime,
+  referenceOption,
+  WINDOW_ROWS,
+} from '../shared/options.ts';
 import type { ReplayOptions } from './replay.ts';
 
 /** Adds `lockstep replay`. */
@@ -17,7 +24,11 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
       '<failure.json>',
       'a failure file from test or grade, a test id, or a file or link shared from the site',
     )
-    .option('--impl <folder>', 'the implementation to run (default: the one that failed)')
+    .option(
+      '--impl <folder>',
+      'the code to run (default: the solution that you are in, or the code that failed)',
+    )
+    .addOption(referenceOption().conflicts('recorded'))
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
     .option('--with <layer=folder>', 'with a test id: use this for a lower layer', collect)
     .option('--suite <file>', 'with a test id: the file that defines the test', collect)

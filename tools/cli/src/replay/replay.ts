@@ -10,9 +10,11 @@ import type { Window } from '../shared/listing.ts';
 import { withRaceVariable } from '../shared/other-language.ts';
 import { whileSaying } from '../shared/progress.ts';
 import { hasKeptCode } from '../shared/recorded-code.ts';
+import { showWhose } from '../shared/which-code.ts';
 import { writeFailures } from '../test/failures.ts';
 import { showEvents, showLogs } from './events.ts';
 import { runAgain, runDebugged, runRecorded, type DebuggerStop } from './run-again.ts';
+import { showPass } from './show-pass.ts';
 import { failureOfShared, readSharedRun } from './shared-run.ts';
 import { shrinkAndShow } from './shrink.ts';
 import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from './wanted-run.ts';
@@ -43,7 +45,12 @@ export async function replay(io: Io, source: string, options: ReplayOptions): Pr
   const window = windowOf(options);
   const env = options.race === true ? { env: withRaceVariable(options.env ?? []) } : {};
   const choice = { ...options, ...env, debug: options.inspectBrk === true };
-  if (isTestId(source, options)) return replayTest(io, await runOfTest(io, source, choice), options, window);
+  if (isTestId(source, options)) {
+    const wanted = await runOfTest(io, source, choice);
+    const status = await replayTest(io, wanted, options, window);
+    showWhose(io, wanted);
+    return status;
+  }
   const shared = readSharedRun(source);
   const file = shared === undefined ? source : await failureOfShared(io, shared, options.impl);
   if (typeof file === 'number') return file;
@@ -54,10 +61,12 @@ export async function replay(io: Io, source: string, options: ReplayOptions): Pr
   const row = await execute(io, wanted, options, (signal) => runAgain(failure, wanted.loaded, { signal }));
   if (row === undefined) return EXIT.interrupted;
   const again = makeFailure(row, wanted.context);
-  if (again === undefined) showPass(io, row, 'passes now.', options, window);
-  else show(io, again, row, file, options, window);
+  if (again !== undefined) show(io, again, row, file, options, window);
+  else showRows(io, row, options, window);
+  const status = again === undefined ? showPass(io, wanted.loaded.lab, row, 'passes now.') : EXIT.failed;
   compare(io, failure, wanted, row);
-  return again === undefined ? EXIT.ok : EXIT.failed;
+  showWhose(io, wanted);
+  return status;
 }
 
 async function replayTest(
@@ -71,8 +80,8 @@ async function replayTest(
   if (row === undefined) return EXIT.interrupted;
   const failure = makeFailure(row, context);
   if (failure === undefined) {
-    showPass(io, row, 'passes.', { last: LAST_ROWS, ...options }, window);
-    return EXIT.ok;
+    showRows(io, row, { last: LAST_ROWS, ...options }, window);
+    return showPass(io, loaded.lab, row, 'passes.');
   }
   const [{ file = wanted.file } = {}] = await writeFailures(io, [failure], loaded);
   if (options.shrink === true)
@@ -119,17 +128,10 @@ function stopOf({ node, from }: ReplayOptions): DebuggerStop {
   return { ...(node === undefined ? {} : { node }), ...(from === undefined ? {} : { fromMs: from }) };
 }
 
-function showPass(
-  io: Io,
-  row: Row,
-  result: 'passes.' | 'passes now.',
-  { logs, last }: ReplayOptions,
-  window: Window | undefined,
-): void {
+function showRows(io: Io, row: Row, { logs, last }: ReplayOptions, window: Window | undefined): void {
   const part = window ?? last;
   if (logs === true) showLogs(io, row, window);
   else if (part !== undefined) showEvents(io, row, part);
-  io.out(io.colors.green(`✓ ${said(io, `${row.test}, seed ${visibleText(row.seed)}: ${result}`)}`));
 }
 
 function show(

@@ -15,6 +15,7 @@ import { loadImplementation } from '../shared/load.ts';
 import { keepCode } from '../shared/recorded-code.ts';
 import { bugFile } from '../site/shown-runs.ts';
 import { runRecorded } from './run-again.ts';
+import { showPass } from './show-pass.ts';
 
 const FOLDER = join('.lockstep', 'shared');
 
@@ -76,10 +77,7 @@ export async function failureOfShared(
     test: { id, title, about },
     overrides,
   });
-  if (failure === undefined) {
-    io.out(io.colors.green(`✓ ${said(io, `${id}, seed ${visibleText(seed)}: passes.`)}`));
-    return EXIT.ok;
-  }
+  if (failure === undefined) return showPass(io, loaded.lab, row, 'passes.');
   const file = join(FOLDER, failureFileName(id, seed));
   writeWhole(resolve(file), toJson(failure));
   keepCode(FOLDER, loaded);

@@ -1,5 +1,5 @@
 import { failureContext, type Loaded } from '@lockstep/grader';
-import type { AskedRun } from '@lockstep/test-harness/runner';
+import type { AskedRun, LabInfo } from '@lockstep/test-harness/runner';
 import {
   failureFileName,
   visibleText,
@@ -10,17 +10,21 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { chooseTests, findLab, labFor, testIds } from '../shared/choose.ts';
 import { UsageError } from '../shared/exit.ts';
-import { whatChanged, whatToLoad } from '../shared/failure-source.ts';
-import { engine } from '../shared/harness.ts';
+import { lookFor, whatChanged, whatToLoad } from '../shared/failure-source.ts';
+import { engine, isInside } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
-import { loadImplementation, ownInCourse, type ImplementationOptions } from '../shared/load.ts';
-import { outputFolder } from '../shared/other-language.ts';
+import { loadImplementation, withOwnWork, type ImplementationOptions } from '../shared/load.ts';
+import { outputFolder, withModule } from '../shared/other-language.ts';
+import { workAround } from '../shared/own-work.ts';
 import { loadRecorded } from '../shared/recorded-code.ts';
 import { loadOwnTests } from '../test/own-tests.ts';
 import { askedRun, contextOf } from './run-again.ts';
 
 /** The options that choose a run and its code. */
-export interface RunChoice extends Pick<ImplementationOptions, 'impl' | 'env' | 'with' | 'suite' | 'debug'> {
+export interface RunChoice extends Pick<
+  ImplementationOptions,
+  'impl' | 'reference' | 'env' | 'with' | 'suite' | 'debug'
+> {
   readonly seed?: string;
   /** Runs the code as it was when it failed. */
   readonly recorded?: true;
@@ -57,7 +61,7 @@ export async function runOfFile(
   const loaded =
     options.recorded === true
       ? await loadRecorded(labs, lab, failure, file)
-      : await loadImplementation(labs, lab, { ...whatToLoad(failure, file, testIds(lab), options), io });
+      : await loadImplementation(labs, lab, { ...codeFor(io, lab, failure, file, options), io });
   chooseTests(loaded.lab, { pattern: failure.test.id });
   const now = await failureContext(engine, loaded);
   for (const line of whatChanged(failure, now, loaded.bundle))
@@ -65,17 +69,44 @@ export async function runOfFile(
   return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file };
 }
 
+/**
+ * Inside a solution, a student's failure runs on that solution. A file that was written here keeps the code that it
+ * names, because the test may have had `--impl`.
+ */
+function codeFor(
+  io: Io,
+  lab: LabInfo,
+  failure: Failure,
+  file: string,
+  options: RunChoice,
+): ImplementationOptions {
+  const load = (source: Failure['source'], impl = options.impl): ImplementationOptions =>
+    whatToLoad({ ...failure, source }, file, testIds(lab), { ...options, ...(impl && { impl }) });
+  if (options.reference === true) return { ...load({ kind: 'reference' }), reference: true };
+  const { source } = failure;
+  const around = options.impl === undefined && source.kind === 'folder' ? workAround(lab) : undefined;
+  if (around === undefined) return load(source);
+  const named = lookFor(source.path ?? '.', file);
+  const isSame = named !== undefined && withModule(named) === withModule(around);
+  if (isSame || (named !== undefined && isInside(around, resolve(file)))) return load(source);
+  io.err(
+    said(io, `The failure came from ${visibleText(source.path ?? '.')}. This runs the code in ${around}.`),
+  );
+  return load(source, around);
+}
+
 /** Loads the code for a test of a lab, or for a test in the work folder. */
 export async function runOfTest(io: Io, pattern: string, options: RunChoice): Promise<WantedRun> {
   const labs = await engine.discoverLabs();
   const lab = labFor(findLab(labs, pattern.split('/')[0] ?? ''), { pattern });
-  const { seed = '1', impl = ownInCourse(lab).impl } = options;
+  const chosen = withOwnWork(lab, options);
+  const { seed = '1', impl } = chosen;
   const own =
     impl === undefined || options.suite !== undefined
       ? undefined
       : await loadOwnTests(lab, impl, { pattern });
   const loaded = await loadImplementation(labs, lab, {
-    ...options,
+    ...chosen,
     ...(own && { suite: own.files }),
     testsIn: (adapted) => chooseTests(adapted, { pattern }).map(({ id }) => id),
     io,

@@ -42,10 +42,21 @@ export function withNamedTests(lab: LabInfo, { pattern }: TestChoice): LabInfo {
   return restoreTests(lab, named ?? []);
 }
 
-/** Lists the ids of all tests and scenarios that the lab can run without extra suites. */
-export function testIds({ parts, firstSteps, scenarios, searched = [], replaced = [] }: LabInfo): string[] {
+/** Lists all tests and scenarios that the lab can run without extra suites. */
+export function allTests({
+  parts,
+  firstSteps,
+  scenarios,
+  searched = [],
+  replaced = [],
+}: LabInfo): TestInfo[] {
   const tests = [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].flatMap((part) => part.tests);
-  return [...tests, ...replaced, ...scenarios, ...searched].map(({ id }) => id);
+  return [...tests, ...replaced, ...scenarios, ...searched];
+}
+
+/** Lists the ids of {@link allTests}. */
+export function testIds(lab: LabInfo): string[] {
+  return allTests(lab).map(({ id }) => id);
 }
 
 /** The tests to run. Both fields accept a comma-separated list. */

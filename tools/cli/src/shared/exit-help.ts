@@ -25,7 +25,11 @@ const OWN: Readonly<Record<string, Meanings>> = {
     usage: 'the command line or the submission is invalid',
     interrupted: 'interrupted',
   },
-  'lockstep replay': { ok: 'the run passes', failed: 'the run fails', interrupted: 'interrupted' },
+  'lockstep replay': {
+    ok: 'the run passes',
+    failed: "the run fails, or doesn't reach its test's situation",
+    interrupted: 'interrupted',
+  },
   'lockstep explore': {
     ok: 'the search found no failure, or it found every bug that it was given',
     failed: 'the search found a failure, or it missed a bug that it was given',

@@ -92,7 +92,7 @@ function findPath(path: string, file: string): string {
 }
 
 /** Resolves a path against the folder where the test ran, then the current folder, then the file's ancestors. */
-function lookFor(path: string, file: string): string | undefined {
+export function lookFor(path: string, file: string): string | undefined {
   const home = OWN_FOLDER.exec(resolve(file))?.[1];
   const written = home === undefined ? undefined : resolve(home, path);
   if (written !== undefined && written !== resolve(path) && existsSync(written)) return written;

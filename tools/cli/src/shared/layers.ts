@@ -1,47 +1,85 @@
+import { workFolder } from '@lockstep/grader/class/entry';
 import { ReferenceShelf, type LoadedLayer } from '@lockstep/grader/runs/implementation';
 import { holdsGo } from '@lockstep/grader/runs/languages';
-import { buildFolder, hasReference, type LabInfo } from '@lockstep/test-harness/runner';
+import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
+import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { buildWork } from './build-work.ts';
 import { findLab } from './choose.ts';
+import { scoringOf } from './course-scoring.ts';
 import { BrokenWork, UsageError } from './exit.ts';
 import { engine, shortPath } from './harness.ts';
+import { withModule } from './other-language.ts';
 import { ownWork } from './own-work.ts';
 
 /** The command-line options that choose a lab's lower layers. */
 export interface LayerOptions {
   /** `LAYER=FOLDER`, `LAYER=reference`, or `LAYER=LAB` to use the reference of another lab with the same contract. */
   readonly with?: readonly string[];
+  /** The code that runs on the layers. The student's own layers are looked for next to it. */
+  readonly impl?: string;
   /** Puts absolute paths in source maps, for a debugger. */
   readonly debug?: boolean;
 }
 
-/** Bundles a lab's lower layers. Each layer uses its reference unless `--with` chooses something else. */
+/** Bundles a lab's lower layers. Without `--with`, they are those that the course's grader uses. */
 export async function loadLayers(
   labs: readonly LabInfo[],
   lab: LabInfo,
   options: LayerOptions,
 ): Promise<Record<string, LoadedLayer>> {
-  const chosen = new Map((options.with ?? []).map((choice) => readChoice(lab, choice)));
+  for (const choice of options.with ?? []) readChoice(lab, choice);
   const shelf = new ReferenceShelf(engine, labs);
   const layers: Record<string, LoadedLayer> = {};
   for (const id of lab.layers) {
     const below = findLab(labs, id);
-    const choice = chosen.get(id) ?? 'reference';
-    layers[id] = await loadLayer(shelf, below, choice, standInsFor(labs, below), options);
+    layers[id] = await loadLayer(
+      shelf,
+      below,
+      choiceFor(lab, below, options),
+      standInsFor(labs, below),
+      options,
+    );
   }
   return layers;
 }
 
 /** Lists the user's folders that {@link loadLayers} reads, for `--watch`. */
 export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: LayerOptions): string[] {
+  if (options.impl !== undefined && holdsGo(withModule(options.impl))) return [];
+  return lab.layers
+    .map((id) => choiceFor(lab, findLab(labs, id), options))
+    .filter((path) => existsSync(path));
+}
+
+/** Returns a folder, a lab or `reference`. */
+function choiceFor(lab: LabInfo, below: LabInfo, { with: choices = [], impl }: LayerOptions): string {
+  const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(below.id);
+  // The student edition has no references, so use the student's own work.
+  if ((chosen ?? 'reference') === 'reference' && !hasReference(below)) return ownLayer(below, impl);
+  const isOwn = impl !== undefined && scoringOf(lab).layers === 'own';
+  return chosen ?? (isOwn ? ownLayer(below, impl) : 'reference');
+}
+
+/** Lists the lower layers that belong in a submission: those of `--with`, or all if the course grades on them. */
+export function layersToHandIn(
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  options: LayerOptions,
+): [LabInfo, string][] {
   const chosen = new Map((options.with ?? []).map((choice) => readChoice(lab, choice)));
-  return lab.layers.flatMap((id) => {
-    const choice = chosen.get(id) ?? 'reference';
-    if (existsSync(resolve(choice))) return [choice];
-    const below = findLab(labs, id);
-    return choice === 'reference' && !hasReference(below) ? [ownWork(below)] : [];
-  });
+  return lab.layers
+    .filter((id) => chosen.has(id) || scoringOf(lab).layers === 'own')
+    .map((id) => [findLab(labs, id), chosen.get(id) ?? ownLayer(findLab(labs, id), options.impl)]);
+}
+
+/** Finds the student's code for a lower layer, where the grader would find it. */
+function ownLayer(below: LabInfo, impl: string | undefined): string {
+  if (impl === undefined) return ownWork(below);
+  if (ARCHIVE_NAME.test(impl)) return impl;
+  const near = [join(impl, workFolder(below)), join(impl, '..', below.id), impl, join(impl, 'src')];
+  return near.find((folder) => existsSync(join(folder, below.entry))) ?? ownWork(below);
 }
 
 /** The error for `--with` if either layer is in Go. */
@@ -82,7 +120,6 @@ async function loadLayer(
     const hasOwn = existsSync(join(resolve(choice), below.entry));
     return loadFolder(shelf, below, hasOwn ? below : (written ?? below), choice, options);
   }
-  // The student edition has no references, so use the student's own work.
   if (!hasReference(lab)) return loadFolder(shelf, below, lab, ownWork(lab), options);
   const bundle = await shelf.bundle(lab.id);
   if (named === undefined) return { bundle };
@@ -98,7 +135,7 @@ async function loadFolder(
   { debug = false }: LayerOptions,
 ): Promise<LoadedLayer> {
   if (holdsGo(path) && !existsSync(join(path, written.entry))) throw mixedLayers();
-  const built = await buildFolder(resolve(path), written, { debug });
+  const built = await buildWork(resolve(path), written, { debug });
   if (!built.ok) throw new BrokenWork(built.message);
   return { bundle: built.bundle, path: shortPath(resolve(path)), ...(await referenceOf(shelf, below)) };
 }

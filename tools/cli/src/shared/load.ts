@@ -3,7 +3,6 @@ import { BadGrading } from '@lockstep/grader/config/bad-grading';
 import type { Loaded, Source } from '@lockstep/grader/runs/implementation';
 import { parseBug } from '@lockstep/test-harness/load';
 import {
-  buildFolder,
   buildReference,
   hasReference,
   withSuites,
@@ -12,17 +11,20 @@ import {
 } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { buildWork } from './build-work.ts';
 import { findLab } from './choose.ts';
 import { BrokenWork, UsageError } from './exit.ts';
 import { shortPath } from './harness.ts';
 import { loadLayers, mixedLayers } from './layers.ts';
 import { loadOtherLanguage, outputFolder, type LanguageOptions } from './other-language.ts';
-import { findOwnWork, ownWork } from './own-work.ts';
+import { findOwnWork, ownWork, workAround } from './own-work.ts';
 
 /** The command-line options that choose the code to run. */
 export interface ImplementationOptions extends LanguageOptions {
   /** A folder. Default: the reference. */
   readonly impl?: string;
+  /** Asks for the reference, even inside a solution's folder. */
+  readonly reference?: true;
   /** A bug file to apply to the reference. */
   readonly patch?: string;
   /** Lower layers: `raft=DIR`, `raft=reference`, or `raft=paxos` to use another lab's reference. */
@@ -48,8 +50,9 @@ export async function loadImplementation(
   }
   const suites = filesOf(options.suite ?? []);
   const whole = await loadSuites(lab, suites);
-  if (options.impl === undefined && options.patch === undefined)
-    options = { ...options, ...ownInCourse(lab) };
+  if (!namesCode(options)) options = { ...options, ...ownInCourse(lab) };
+  if (options.reference === true && !hasReference(lab))
+    throw new UsageError(`Your course's edition has no reference for ${lab.id}.`);
   const { impl, refusal = refusalOf(options) } = options;
   const other =
     impl === undefined ? undefined : await loadOtherLanguage(lab, whole, impl, { ...options, refusal });
@@ -76,6 +79,17 @@ function refusalOf({ debug, reached, with: layers = [] }: ImplementationOptions)
   if (debug === true || reached === true)
     return new UsageError('--inspect-brk and --reached work only with TypeScript.');
   return layers.length === 0 ? undefined : mixedLayers();
+}
+
+function namesCode({ impl, patch, reference }: ImplementationOptions): boolean {
+  return (impl ?? patch ?? reference) !== undefined;
+}
+
+/** Fills in the solution that the current folder is part of, unless the options name other code. */
+export function withOwnWork<Options extends ImplementationOptions>(lab: LabInfo, options: Options): Options {
+  if (namesCode(options)) return options;
+  const { impl = workAround(lab) } = ownInCourse(lab);
+  return impl === undefined ? options : { ...options, impl };
 }
 
 /**
@@ -154,9 +168,9 @@ export async function loadSuites(lab: LabInfo, suites: readonly string[]): Promi
 function buildMain(
   lab: LabInfo,
   { impl, debug = false, reached }: ImplementationOptions,
-): ReturnType<typeof buildFolder> {
+): Promise<BuildOutcome> {
   const options = { debug, ...(reached === undefined ? {} : { isWhole: true }) };
-  if (impl !== undefined) return buildFolder(resolve(impl), lab, options);
+  if (impl !== undefined) return buildWork(resolve(impl), lab, options);
   return buildReference(lab, undefined, options);
 }
 

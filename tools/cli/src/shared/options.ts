@@ -96,6 +96,11 @@ export function parseEncoding(text: string): string {
   }
 }
 
+/** Returns the option `--reference`, which asks for our code where the student's would be the default. */
+export function referenceOption(): Option {
+  return new Option('--reference', "use our reference, even in a solution's folder").conflicts('impl');
+}
+
 /** Returns the option `--env`. As in a shell, the last value for a name counts. */
 export function envOption(): Option {
   const about = 'set an environment variable for code in Go, e.g. VERBOSE=1; may be repeated';

@@ -17,6 +17,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { testIds } from './choose.ts';
+import { scoringOf, withHidden, withoutHidden } from './course-scoring.ts';
 import { BrokenWork, UsageError } from './exit.ts';
 import { isInside } from './harness.ts';
 import type { Io } from './io.ts';
@@ -94,17 +95,24 @@ export async function loadOtherLanguage(
   if (!read.ok || language === undefined) return undefined;
   if (refusal !== undefined) throw refusal;
   try {
-    const dialect = language.recognize(lab, read.sources, edition);
+    const { goEdition, hiddenByPart = {} } = scoringOf(lab);
+    const dialect = language.recognize(lab, read.sources, edition ?? goEdition);
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
+    if (edition === undefined && goEdition !== undefined && dialect.edition !== goEdition)
+      throw new BrokenWork(
+        `The code is for MIT's edition of ${dialect.edition}, but your course grades that of ${goEdition}.`,
+      );
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources, lab)];
     for (const sentence of found) announce?.(visibleText(sentence));
     const own = new Set(testIds(lab));
-    const adapted = inDialect(
-      whole,
-      language,
-      dialect,
-      (id) => !own.has(id),
-      (parts) => inCourse(lab, parts),
+    const adapted = withoutHidden(
+      inDialect(
+        withHidden(whole, hiddenByPart),
+        language,
+        dialect,
+        (id) => !own.has(id),
+        (parts) => inCourse(lab, parts),
+      ),
     );
     const options = { isOwn: !isForGrader, env, tests: testsIn?.(adapted) };
     const building = language.build(read.sources, { ...lab, dialect }, options);

@@ -1,15 +1,99 @@
 import { workFolder } from '@lockstep/grader/class/entry';
 import { holdsGo } from '@lockstep/grader/runs/languages';
-import type { LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { LANGUAGE_FILES, PACKAGE_LABS, type LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from './exit.ts';
-import { ownCommand } from './harness.ts';
+import { ownCommand, REPO_ROOT } from './harness.ts';
 
-/** Looks for the student's work in the same folders as the grader, starting from the current one. */
+type LabNames = Pick<LabInfo, 'id' | 'entry'>;
+
+/** Lockstep's own sources have files with the names of the labs' entries. */
+const OURS = /^(?:libs|labs|test-harness|tools(?!\/go\/example))(?:\/|$)/;
+
+/** Returns the folder of the solution that the current folder is part of, if there is one for this lab. */
+export function workAround(lab: LabNames): string | undefined {
+  const isInGo = Object.values(PACKAGE_LABS).some(({ id }) => id === lab.id);
+  for (const folder of foldersAround()) {
+    // In work/raft, the store is in work/kv.
+    const beside = hasEntry(folder, `${basename(resolve(folder))}.ts`) ? [join(folder, '..', lab.id)] : [];
+    const found = [folder, join(folder, 'src'), ...beside].find((one) => hasEntry(one, lab.entry));
+    if (found !== undefined) return found;
+    if (isInGo && isGoRoot(folder)) return folder;
+  }
+  return undefined;
+}
+
+/** The code that the current folder stands for. */
+export interface Place {
+  readonly impl: string;
+  /** Absent if the code may have several labs. */
+  readonly lab?: string;
+  /** The parts of the lab that a package in Go implements, if it doesn't implement all. */
+  readonly part?: string | undefined;
+}
+
+/** Finds the solution around the current folder, for a command that names no lab. */
+export function placeAmong(labs: readonly LabNames[]): Place | undefined {
+  for (const folder of foldersAround()) {
+    for (const impl of [folder, join(folder, 'src')]) {
+      const [lab, other] = labs.filter(({ entry }) => hasEntry(impl, entry));
+      if (lab !== undefined) return other === undefined ? { impl, lab: lab.id } : { impl };
+    }
+    if (!isGoRoot(folder)) continue;
+    // The outermost name counts, because shardkv1 has a shardctrler of its own.
+    const names = relative(resolve(folder, '..'), '.').split(sep);
+    const isModule = existsSync(join(folder, LANGUAGE_FILES.manifest));
+    const [own] = names.slice(isModule ? 1 : 0).flatMap((name) => PACKAGE_LABS[name] ?? []);
+    return { impl: folder, ...(own && { lab: own.id, part: own.part }) };
+  }
+  return undefined;
+}
+
+/** Lists the current folder and those above it, up to the root of its project. */
+function foldersAround(): string[] {
+  if (OURS.test(relative(REPO_ROOT, '.').replaceAll(sep, '/'))) return [];
+  const folders: string[] = [];
+  for (let folder = '.'; resolve(folder) !== REPO_ROOT; folder = join(folder, '..')) {
+    folders.push(folder);
+    // A stray file in one of these doesn't make a solution of everything below it.
+    const above = dirname(resolve(folder));
+    if (existsSync(join(folder, '.git')) || [homedir(), tmpdir(), dirname(above)].includes(above)) break;
+  }
+  return folders;
+}
+
+/** Ignores the letter case, as the grader does. A teacher's suite may have an entry's name too. */
+function hasEntry(folder: string, entry: string): boolean {
+  try {
+    const name = readdirSync(folder).find((one) => one.toLowerCase() === entry.toLowerCase());
+    return name !== undefined && !readFileSync(join(folder, name), 'utf8').includes('@lockstep/test-harness');
+  } catch {
+    return false;
+  }
+}
+
+/** True for a repository of MIT's labs, its module, or a lab's package that is on its own. */
+function isGoRoot(folder: string): boolean {
+  const { siblings, packages } = LANGUAGE_FILES;
+  const has = (place: string, names: readonly string[]): boolean =>
+    names.some((name) => existsSync(join(folder, place, name)));
+  if (!holdsGo(folder)) return false;
+  if (has('.', siblings) || has('src', siblings)) return true;
+  // A package belongs to the folder above. A `work` folder may have solutions in both languages.
+  const isPackage = has('..', siblings) || packages.includes(basename(resolve(folder)));
+  const above = join(folder, '..');
+  return !(isPackage && foldersAround().includes(above) && holdsGo(above)) && !has('.', ['work']);
+}
+
+/** Looks for the student's work around the current folder, and then in the same folders as the grader. */
 export function findOwnWork(lab: LabInfo): string | undefined {
-  const own = ['.', workFolder(lab), 'src'].find((folder) => existsSync(join(folder, lab.entry)));
-  return own ?? [workFolder(lab), 'src', '.'].find((folder) => holdsGo(folder));
+  const own = [workFolder(lab), lab.id].find((folder) => hasEntry(folder, lab.entry));
+  const around = workAround(lab);
+  // The grader prefers work/raft to src.
+  if (around !== undefined && (around !== 'src' || own === undefined)) return around;
+  return own ?? [workFolder(lab), '.'].find((folder) => holdsGo(folder));
 }
 
 /**

@@ -1,15 +1,21 @@
-import { locateEntry } from '@lockstep/grader';
-import { archiveOf, submittedFiles } from '@lockstep/site/archive';
-import { LANGUAGE_FILES, readSubmission } from '@lockstep/test-harness/runner';
+import { locateEntry, testsOf, workFolder } from '@lockstep/grader';
+import { otherVersions } from '@lockstep/grader/class/other-versions';
+import { otherLanguage } from '@lockstep/grader/runs/languages';
+import { archiveOf, submittedFiles, withLayers } from '@lockstep/site/archive';
+import type { Sources } from '@lockstep/test-harness/load';
+import { LANGUAGE_FILES, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { existsSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
-import { findLab } from '../shared/choose.ts';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join, posix, resolve } from 'node:path';
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { engine, ownCommand, shortPath, shellWord } from '../shared/harness.ts';
+import { outdatedInstallation } from '../shared/installation.ts';
 import { said, type Io } from '../shared/io.ts';
+import { layersToHandIn } from '../shared/layers.ts';
 import { loadOtherLanguage } from '../shared/other-language.ts';
 import { ownWork } from '../shared/own-work.ts';
+import { oneLab } from '../shared/which-code.ts';
+import { isStarter } from '../test/begun.ts';
 
 /** A repository has too many of these to list. */
 const GO_FILES = `*${LANGUAGE_FILES.extension}, ${LANGUAGE_FILES.manifest}`;
@@ -17,56 +23,114 @@ const GO_FILES = `*${LANGUAGE_FILES.extension}, ${LANGUAGE_FILES.manifest}`;
 /** The options of `lockstep submit`. */
 export interface SubmitOptions {
   readonly out?: string;
+  /** Lower layers to hand in too, as `raft=FOLDER`. */
+  readonly with?: readonly string[];
 }
 
-/** Reads and bundles a folder the way the grader does, and writes those files to an archive. */
+/** What goes into the archive. */
+interface Packed {
+  readonly files: ReadonlyMap<string, string>;
+  /** The files, for the user. */
+  readonly listed: string;
+  /** The entry files that were built. */
+  readonly entries: readonly string[];
+  readonly notes: readonly string[];
+  /** Reasons to think that the student meant other code. */
+  readonly doubts: readonly string[];
+}
+
+/** Writes the archive to hand in, and checks it the way the grader will. */
 export async function submit(
   io: Io,
-  labId: string,
+  labId: string | undefined,
   folder: string | undefined,
-  { out }: SubmitOptions,
+  options: SubmitOptions,
 ): Promise<number> {
-  const lab = findLab(await engine.discoverLabs(), labId);
+  const labs = await engine.discoverLabs();
+  const lab = await oneLab(labs, labId);
   const path = resolve(folder ?? ownWork(lab));
-  const other = await loadOtherLanguage(lab, lab, path, { isForGrader: true }).catch((error: unknown) => {
-    if (error instanceof BrokenWork) return error;
-    throw error;
-  });
-  if (other instanceof BrokenWork) return refuse(io, path, other.message);
-  if (other !== undefined) {
-    const archive = resolve(out ?? `${lab.id}-submission.zip`);
-    writeArchive(archive, archiveOf(other.sources.files));
-    for (const line of other.found) io.out(said(io, line));
-    io.out(said(io, `Hand in ${shortPath(archive)}: ${GO_FILES}`));
+  const target = resolve(options.out ?? `${lab.id}-submission.zip`);
+  try {
+    const packed =
+      (await packGo(lab, path)) ??
+      (await packTypeScript([[lab, path], ...layersToHandIn(labs, lab, { ...options, impl: path })]));
+    writeArchive(target, archiveOf(packed.files));
+    const read = await readSubmission({ name: basename(target), path: target });
+    if (!read.ok) rmSync(target);
+    if (!read.ok) throw new BrokenWork(read.message);
+    showPacked(io, lab, packed, existsSync(join(path, lab.entry)) ? path : target, target);
     return EXIT.ok;
+  } catch (error) {
+    if (!(error instanceof BrokenWork)) throw error;
+    const refusal = `The grader would refuse ${shortPath(path)}: ${error.message}`;
+    io.out(`${io.colors.red('✗')} ${said(io, refusal)}`);
+    if (existsSync(target))
+      io.out(said(io, `${shortPath(target)} still has an earlier version of your code.`));
+    return EXIT.failed;
   }
-  const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
-  if (!read.ok) throw new UsageError(read.message);
-  const { sources, folder: within = '', missing } = locateEntry(lab, read.sources);
-  if (sources === undefined) return refuse(io, path, missing ?? '');
-  const built = await engine.buildSources(sources, lab);
-  if (!built.ok) return refuse(io, path, built.message);
-  const target = resolve(out ?? `${lab.id}-submission.zip`);
-  const files = submittedFiles(sources.files);
-  writeArchive(target, archiveOf(sources.files));
-  for (const [name, reason] of sources.unread) io.out(said(io, `Left out: ${visibleText(name)} ${reason}.`));
-  const accepted = said(io, `The grader will accept ${lab.entry} and the files it imports.`);
-  io.out(`${io.colors.green('✓')} ${accepted}`);
-  io.out(said(io, `Hand in ${shortPath(target)}: ${files.map(([path]) => visibleText(path)).join(', ')}`));
-  const place = join(path, within);
-  const own = shellWord(shortPath(existsSync(join(place, lab.entry)) ? place : target));
-  io.out(
-    said(
-      io,
-      `This didn't run any tests. To see your points, run "${ownCommand()} test ${lab.id} --impl ${own}".`,
-    ),
-  );
-  return EXIT.ok;
 }
 
-function refuse(io: Io, path: string, message: string): number {
-  io.out(`${io.colors.red('✗')} ${said(io, `The grader would refuse ${shortPath(path)}: ${message}`)}`);
-  return EXIT.failed;
+async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
+  const testsIn = (adapted: LabInfo): string[] => testsOf(adapted).map(({ id }) => id);
+  const other = await loadOtherLanguage(lab, lab, path, { isForGrader: true, testsIn });
+  if (other === undefined) return undefined;
+  const isBegun = (await otherLanguage()).hasBegun(lab, other.sources);
+  const doubts = isBegun ? [] : [`${shortPath(path)} has only the starter code of ${lab.id}.`];
+  return { files: other.sources.files, listed: GO_FILES, entries: [], notes: other.found, doubts };
+}
+
+async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): Promise<Packed> {
+  const all = await Promise.all(
+    places.map(async ([one, place]) => ({ one, place, ...(await build(one, resolve(place))) })),
+  );
+  const files = withLayers(all.map(({ one, sources }) => [workFolder(one), sources.files]));
+  return {
+    files,
+    listed: submittedFiles(files)
+      .map(([name]) => visibleText(name))
+      .join(', '),
+    entries: all.map(({ one }) => one.entry),
+    notes: all.flatMap(({ sources }) =>
+      [...sources.unread].map(([name, reason]) => `Left out: ${visibleText(name)} ${reason}.`),
+    ),
+    doubts: all.flatMap(({ one, place, sources, versions }) =>
+      isStarter(one, (name) => sources.files.get(name))
+        ? [`${shortPath(place)} has only the starter code of ${one.id}.`]
+        : versions,
+    ),
+  };
+}
+
+/** Finds and builds a lab's code as the grader does. `versions` names other versions of the entry file. */
+async function build(lab: LabInfo, path: string): Promise<{ sources: Sources; versions: readonly string[] }> {
+  const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
+  if (!read.ok) throw new UsageError(read.message);
+  const { sources, folder = '', spelled, missing = '' } = locateEntry(lab, read.sources);
+  if (sources === undefined) throw new BrokenWork(missing);
+  const { problem, notes } = otherVersions(lab, read.sources, spelled ?? posix.join(folder, lab.entry));
+  if (problem !== undefined) throw new BrokenWork(problem);
+  const built = await engine.buildSources(sources, lab);
+  if (!built.ok) throw Object.assign(new BrokenWork(''), { message: built.message });
+  const others =
+    notes.length === 0 ? [] : [`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
+  return { sources, versions: others };
+}
+
+function showPacked(io: Io, lab: LabInfo, packed: Packed, code: string, target: string): void {
+  const { listed, entries, notes, doubts } = packed;
+  for (const note of notes) io.out(said(io, note));
+  for (const doubt of doubts) io.out(io.colors.yellow(`! ${said(io, doubt)}`));
+  if (doubts.length === 0 && outdatedInstallation() === undefined)
+    for (const entry of entries)
+      io.out(
+        `${io.colors.green('✓')} ${said(io, `The grader will accept ${entry} and the files it imports.`)}`,
+      );
+  io.out(said(io, `Hand in ${shortPath(target)}: ${listed}`));
+  // Only a course's terms say what the grader runs the lab on.
+  for (const id of entries.length === 1 && lab.course === undefined ? lab.layers : [])
+    io.out(said(io, `If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
+  const command = `${ownCommand()} test ${lab.id} --impl ${shellWord(shortPath(code))}`;
+  io.out(said(io, `This didn't run any tests. To see your points, run "${command}".`));
 }
 
 function writeArchive(target: string, archive: Uint8Array): void {

@@ -36,17 +36,20 @@ export async function findBegun(
 }
 
 function ownFolder(lab: LabInfo, impl: string): string[] {
+  const textIn = (folder: string, path: string): string | undefined =>
+    existsSync(join(folder, path)) ? readText(join(folder, path)) : undefined;
   return [join(impl, lab.id), join(impl, workFolder(lab)), impl]
-    .filter((folder) => existsSync(join(folder, lab.entry)) && !isStarter(lab, folder))
+    .filter(
+      (folder) => existsSync(join(folder, lab.entry)) && !isStarter(lab, (path) => textIn(folder, path)),
+    )
     .slice(0, 1);
 }
 
-/** Comments don't count, because `lockstep new` translates them. */
-function isStarter(lab: LabInfo, folder: string): boolean {
+/** True if the starter's files are unchanged. Comments don't count, because `lockstep new` translates them. */
+export function isStarter(lab: LabInfo, textOf: (path: string) => string | undefined): boolean {
   const starter = join(lab.folder, 'starter');
   const code = (text: string): string => withoutComments(text).replace(/\s/g, '');
-  const isSame = ([path, text]: [string, string]): boolean =>
-    existsSync(join(folder, path)) && code(readText(join(folder, path))) === code(text);
+  const isSame = ([path, text]: [string, string]): boolean => code(textOf(path) ?? '') === code(text);
   return existsSync(starter) && Object.entries(readFiles(starter)).every(isSame);
 }
 

@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import { UsageError } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
-import { collect, defaultJobs, envOption, join, parseCount } from '../shared/options.ts';
+import { collect, defaultJobs, envOption, join, parseCount, referenceOption } from '../shared/options.ts';
 import type { TestOptions } from './prepare.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom } from './seed-option.ts';
 
@@ -12,13 +12,14 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .description("Run a lab's tests on your code in TypeScript or Go, and explain any failures.")
     .argument(
       '[labs...]',
-      'the lab, e.g. raft; you can name several (default: all that you have begun in --impl)',
+      'the lab, e.g. raft; you can name several (default: all that you have begun in --impl or here)',
     )
     .option(
       '--impl <folder>',
-      'the implementation to test (default: the reference); for several labs, a folder with one subfolder ' +
-        'per lab',
+      'the code to test (default: the solution that you are in, or else the reference); for several labs, a ' +
+        'folder with one subfolder per lab',
     )
+    .addOption(referenceOption())
     .option('--patch <file>', 'test the reference with this bug file applied')
     .option(
       '--with <layer=folder>',
@@ -68,12 +69,19 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
 }
 
 async function runBegun(io: Io, options: TestOptions): Promise<number> {
-  if (options.impl === undefined)
-    throw new UsageError('Name a lab, such as raft, or pass --impl to test all labs in a folder.');
   const { engine } = await import('../shared/harness.ts');
+  const { placeAmong } = await import('../shared/own-work.ts');
+  const all = await engine.discoverLabs();
+  const place = options.impl === undefined ? placeAmong(all) : { impl: options.impl };
+  if (place?.lab !== undefined) {
+    const part = (options.part ?? options.test) === undefined ? place.part : undefined;
+    return run(io, [place.lab], { ...options, ...(part && { part }) });
+  }
+  if (place === undefined || (options.reference ?? options.patch) !== undefined)
+    throw new UsageError('Name a lab, such as raft, or pass --impl to test all labs in a folder.');
   const { findBegun } = await import('./begun.ts');
   const { choiceOf } = await import('./prepare.ts');
-  const folders = await findBegun(await engine.discoverLabs(), options.impl, choiceOf(options));
+  const folders = await findBegun(all, place.impl, choiceOf(options));
   const labs = [...folders.keys()];
   io.err(said(io, `Found work on these labs: ${labs.join(', ')}`));
   const [impl = ''] = folders.values();

@@ -1,12 +1,13 @@
-import { workFolder } from '@lockstep/grader/class/entry';
+import { describeCeiling } from '@lockstep/grader/points/ceiling';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { FIRST_STEPS } from '../shared/choose.ts';
+import { scoringOf } from '../shared/course-scoring.ts';
 import { EXIT } from '../shared/exit.ts';
 import { replayCommand } from '../shared/failure-view.ts';
-import { nextCommand, ownCommand, shellWord, shortPath } from '../shared/harness.ts';
+import { nextCommand, shellWord, shortPath } from '../shared/harness.ts';
+import { outdatedInstallation } from '../shared/installation.ts';
 import { said, type Io } from '../shared/io.ts';
 import { count } from '../shared/table.ts';
 import { showNextStep } from './next-step.ts';
@@ -22,10 +23,13 @@ const GRADER_HAS_MORE = 'The grader uses more seeds and different ones, and may 
 /** Prints a lab's score. */
 export function showTotals(io: Io, { suite, status, report }: Tested): void {
   io.out('');
-  for (const note of notesOf(report)) io.out(said(io, note));
+  const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
+  for (const note of [...notesOf(report), ...notesOnLayers(suite), ...capped]) io.out(said(io, note));
   const line = said(io, summaryLine(report));
-  io.out(io.colors.bold(status === EXIT.ok ? io.colors.green(line) : line));
-  for (const sentence of suite.lab.course?.summary ?? []) io.out(said(io, sentence));
+  io.out(io.colors.bold(status === EXIT.ok && capped.length === 0 ? io.colors.green(line) : line));
+  const outdated = outdatedInstallation();
+  if (outdated !== undefined) io.out(io.colors.yellow(said(io, outdated)));
+  else for (const sentence of suite.lab.course?.summary ?? []) io.out(said(io, sentence));
 }
 
 /** Prints what the scores of these labs leave open, and what to do next. */
@@ -45,7 +49,6 @@ export function showEnd(io: Io, labs: readonly Tested[], range: SeedRange, signa
     showLogHint(io, only.suite);
     showNext(io, loaded.lab.dialect === undefined ? lab : loaded.lab, only.report, options);
   }
-  if (options.impl === undefined && options.patch === undefined) showOwnWork(io, lab);
 }
 
 /** Names the failure whose report was printed, and repeats its command. */
@@ -88,16 +91,17 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOp
   io.out(said(io, `Next: ${nextCommand(io, command)}`));
 }
 
-/** Without --impl, the reference is tested. A student who has started the lab probably meant their own folder. */
-function showOwnWork(io: Io, lab: LabInfo): void {
-  const folder = workFolder(lab);
-  if (!existsSync(join(folder, lab.entry))) return;
-  io.out(
-    said(
-      io,
-      `That tested the reference. To test your own code: ${ownCommand()} test ${lab.id} --impl ${folder}`,
-    ),
-  );
+/** Says if the lower layers aren't those that the grader uses. */
+function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
+  const isOwn = scoringOf(lab).layers === 'own';
+  return Object.entries(loaded.layers).flatMap(([id, { path, lab: other }]) => {
+    if (options.impl === undefined || lab.course === undefined) return [];
+    if (isOwn)
+      return path === undefined ? [`The grader runs this lab on your own ${id}, but this run didn't.`] : [];
+    return (path ?? other) === undefined
+      ? []
+      : [`This ran on ${path ?? other}. The grader uses a correct ${id}.`];
+  });
 }
 
 function notesOf(report: SuiteReport): string[] {

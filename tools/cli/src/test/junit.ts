@@ -5,12 +5,24 @@ import type { SuiteReport, TestReport } from './suite-report.ts';
 export function toJUnit(report: SuiteReport): string {
   const parts = [...new Set(report.tests.map(({ part }) => part))];
   const suites = parts.map((part) => {
-    const cases = report.tests.filter((test) => test.part === part).flatMap(casesOf);
+    const cases = report.tests
+      .filter((test) => test.part === part)
+      .flatMap((test) => [...casesOf(test), ...unrunOf(test, report.seeds)]);
     const failures = cases.filter(({ outcome }) => outcome?.[0] === 'failure').length;
     const name = `${report.lab} part ${part} on ${report.implementation.name}`;
     return { attributes: { name, tests: cases.length, failures }, cases };
   });
   return junitXml(suites);
+}
+
+/** Without these cases, an interrupted run would look like a pass. */
+function unrunOf({ id, title, runs }: TestReport, seeds: readonly string[]): JUnitCase[] {
+  return seeds
+    .filter((seed) => !runs.some((run) => run.seed === seed))
+    .map((seed) => ({
+      attributes: { classname: id, name: `${title}, seed ${seed}`, time: '0.000' },
+      outcome: ['skipped', { message: 'not run' }],
+    }));
 }
 
 function casesOf(test: TestReport): JUnitCase[] {

@@ -2,10 +2,13 @@ import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
 import type { RunRequest } from '@lockstep/grader/runs/run-many';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
-import { chooseTests, labFor, withNamedTests, type TestChoice } from '../shared/choose.ts';
+import { lstatSync, rmSync } from 'node:fs';
+import { chooseTests, labFor, testIds, withNamedTests, type TestChoice } from '../shared/choose.ts';
+import { scoringOf } from '../shared/course-scoring.ts';
+import { UsageError } from '../shared/exit.ts';
 import { nextCommand, shellWord } from '../shared/harness.ts';
 import type { Io } from '../shared/io.ts';
-import { loadImplementation, ownInCourse, type ImplementationOptions } from '../shared/load.ts';
+import { loadImplementation, type ImplementationOptions } from '../shared/load.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { loadOwnTests } from './own-tests.ts';
 import type { LabRuns } from './run-together.ts';
@@ -37,13 +40,6 @@ export interface SuiteRun extends LabRuns {
   readonly own: { readonly loaded: Loaded; readonly requests: readonly RunRequest[] };
 }
 
-/** Fills in the default implementation. In a course package, that's the student's own folder. */
-export function withOwnWork(lab: LabInfo, options: TestOptions): TestOptions {
-  return options.impl === undefined && options.patch === undefined
-    ? { ...options, ...ownInCourse(lab) }
-    : options;
-}
-
 /** Returns the tests that the options select. */
 export function choiceOf({ part, test: pattern }: TestOptions): TestChoice {
   return { ...(part === undefined ? {} : { part }), ...(pattern === undefined ? {} : { pattern }) };
@@ -61,6 +57,9 @@ export async function prepareSuite(
   range: SeedRange,
   together?: readonly LabInfo[],
 ): Promise<SuiteRun> {
+  // If the code doesn't build, an earlier report must not stand in for this one.
+  for (const file of [options.json, options.junit])
+    if (file !== undefined && lstatSync(file, { throwIfNoEntry: false })?.isFile() === true) rmSync(file);
   const choice = choiceOf(options);
   const testsIn = (adapted: LabInfo): string[] => chooseTests(adapted, choice).map(({ id }) => id);
   const implementation = await loadImplementation(labs, labFor(lab, choice), { ...options, testsIn });
@@ -74,6 +73,11 @@ export async function prepareSuite(
     lab: own === undefined ? named : { ...named, parts: [...named.parts, own.part] },
   };
   const tests = chooseTests(loaded.lab, choice);
+  if (tests.length === 0)
+    throw new UsageError(`None of the tests of ${lab.id} that you have applies to this code.`);
+  const added = loaded.suites.length === 0 ? undefined : testIds(implementation.lab);
+  if (added?.every((id) => testIds(lab).includes(id)) === true && loaded.lab.dialect === undefined)
+    throw new UsageError(`There is no test in ${options.suite?.join(', ')}.`);
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
   // Stopping at a later step's test would hide the step that the student is working on.
   const ordered = options.bail === true ? inHandoutOrder(tests, readHandout(lab)) : tests;
@@ -82,7 +86,9 @@ export async function prepareSuite(
   const ownRuns = { loaded: { ...loaded, suites: own?.files ?? [] }, requests: all.filter(isOwn) };
   const requests = all.filter((request) => !isOwn(request));
   const tellPlaces = options.reached === true;
-  const base = { ...jobBase(loaded), tellPlaces, ...(together === undefined ? {} : { together }) };
+  const { lostRuns } = scoringOf(lab);
+  const limits = lostRuns === undefined ? {} : { lostRuns, lostTests: Infinity };
+  const base = { ...jobBase(loaded), tellPlaces, limits, ...(together === undefined ? {} : { together }) };
   return { lab, options, loaded, tests, range, seeds, base, requests, own: ownRuns };
 }
 
@@ -93,5 +99,6 @@ export function replayOfRun(io: Io, options: TestOptions, { test, seed }: RunReq
   const words = Object.entries(given).flatMap(([name, values = []]) =>
     [values].flat().map((value) => `--${name} ${shellWord(value)}`),
   );
+  if (options.reference === true) words.push('--reference');
   return nextCommand(io, `replay ${shellWord(test)} ${words.join(' ')}`);
 }

@@ -3,6 +3,8 @@ import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/run
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import assert from 'node:assert/strict';
+import { oneRunEach } from '../../../grader/src/runs/races.ts';
+import { scoringOf } from '../shared/course-scoring.ts';
 import { engine } from '../shared/harness.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
@@ -24,7 +26,9 @@ export async function findRaces(
   if (loaded.lab.dialect === undefined) return undefined;
   const { race, impl = '.', env = [] } = options;
   if (env.includes(RACE_VARIABLE)) return raceCheckOf(rows);
-  const runs = race === undefined ? sampleForRaces(rows) : rows;
+  // If races cost points, the grader checks every test.
+  const sample = scoringOf(lab).raceCeiling === undefined ? sampleForRaces : oneRunEach;
+  const runs = race === undefined ? sample(rows) : rows;
   if (race === false || signal.aborted || runs.length === 0) return raceCheckOf([]);
   const build = async (): Promise<Bundle> => {
     const built = await loadOtherLanguage(lab, lab, impl, {

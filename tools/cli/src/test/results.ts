@@ -57,13 +57,13 @@ export async function testOnce(
   const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, rows);
   const isShown = ({ id }: { readonly id: string }): boolean =>
     unwritten?.later.every((one) => one.id !== id) ?? true;
-  const scored = makeReport(loaded, tests, seeds, rows);
+  const scored = makeReport(loaded, tests, seeds, rows, raceCheck);
   const ordered = inHandoutOrder(tests.filter(isShown), readHandout(lab));
   const failing = scriptedFirst(shortestFailures(ordered, rows), tests, scored.tests);
   // `--json` names the files for other programs, which can't replay them.
   const isRecorded = options.json !== undefined && !signal.aborted;
   const failures = await saveFailures(io, suite, failing, { isRecorded, signal });
-  const report = withFailures({ ...scored, ...(raceCheck && { raceCheck }) }, failures);
+  const report = withFailures(scored, failures);
   writeReports(report, options);
   const isFolded = options.test === undefined && new Set(report.tests.map(({ part }) => part)).size > 1;
   showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded });

@@ -8,13 +8,15 @@ import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
+import { withOwnWork } from '../shared/load.ts';
 import { withModule } from '../shared/other-language.ts';
 import { formatPoints, outOf, renderTable } from '../shared/table.ts';
+import { showIfOurs } from '../shared/which-code.ts';
 import { showCauses } from './causes.ts';
 import { showEnd, showStart, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
-import { prepareSuite, withOwnWork, type SuiteRun, type TestOptions } from './prepare.ts';
+import { prepareSuite, type SuiteRun, type TestOptions } from './prepare.ts';
 import { testOnce, type Tested } from './results.ts';
 import { runsOf, type AwaitRuns } from './run-suite.ts';
 import { LabQueue, runTogether } from './run-together.ts';
@@ -97,6 +99,8 @@ export async function testSeveral(
     showAll(io, together, results);
     showEnd(io, results, range, signal);
     if (start !== undefined) showStart(io, start);
+    const ours = together.filter((lab) => own.get(lab)?.impl === undefined);
+    showIfOurs(io, ours, {});
     return signal.aborted ? EXIT.interrupted : worst;
   });
 }

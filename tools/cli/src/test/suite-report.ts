@@ -1,4 +1,6 @@
 import { raceCheckSchema } from '@lockstep/grader/results';
+import { findCeiling } from '@lockstep/grader/points/ceiling';
+import { creditFor } from '@lockstep/grader/points/credit';
 import { dividePoints } from '@lockstep/grader/points/shares';
 import { avoidedNote, isAvoidable, isVoid, missedSituations } from '@lockstep/grader/points/situations';
 import { nodeMajor, type Loaded } from '@lockstep/grader/runs/implementation';
@@ -6,6 +8,8 @@ import { keyOf } from '@lockstep/grader/runs/run-many';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { failureVerdictSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
+import { DATA_RACE, type RaceCheck } from '../../../grader/src/runs/races.ts';
+import { scoringOf } from '../shared/course-scoring.ts';
 
 /** The format version of `lockstep test --json`. */
 export const TEST_VERSION = 'lockstep-test/1';
@@ -43,7 +47,7 @@ const testReport = z.strictObject({
   earned: z
     .number()
     .exactOptional()
-    .describe('Partial credit for a general test that failed. If absent, the points follow from `status`.'),
+    .describe('Partial credit for a test that failed. If absent, the points follow from `status`.'),
   note: z
     .string()
     .exactOptional()
@@ -70,6 +74,10 @@ export const suiteReportSchema = z.strictObject({
   layers: z.record(z.string(), implementation),
   seeds: z.array(z.string()),
   points: z.strictObject({ earned: z.number(), possible: z.number() }),
+  ceiling: z
+    .strictObject({ percent: z.number(), test: z.string(), property: z.string(), before: z.number() })
+    .exactOptional()
+    .describe("The course's cap on the lab's points, if a violation or a data race has triggered it."),
   tests: z.array(testReport),
   raceCheck: raceCheckSchema.exactOptional(),
 });
@@ -79,24 +87,32 @@ export type SuiteReport = z.infer<typeof suiteReportSchema>;
 /** One test of a {@link SuiteReport}. */
 export type TestReport = z.infer<typeof testReport>;
 
-/** Builds a report from the rows of a suite's runs. */
+/** Builds a report from the rows of a suite's runs. Points follow the settings of the course. */
 export function makeReport(
   loaded: Loaded,
   tests: readonly TestInfo[],
   seeds: readonly string[],
   rows: readonly Row[],
+  raceCheck?: RaceCheck,
 ): SuiteReport {
+  const { credit } = scoringOf(loaded.lab);
   const byRun = new Map(rows.map((row) => [keyOf(row), row]));
   const scores = tests.map((test) => {
     const runs = seeds.flatMap((seed) => byRun.get(keyOf({ test: test.id, seed })) ?? []);
     const report = makeTestReport(loaded.lab, test, seeds, runs);
-    return { test, runs, report, asked: seeds.length, points: earnedBy(report) };
+    const points = test.points * creditFor(credit, report.passed, seeds.length);
+    return { test, runs, report, asked: seeds.length, points };
   });
-  const divided = dividePoints(scores, loaded.lab.costs ?? [], 'all-seeds');
-  const reports = scores.map(({ report }) => {
+  const divided = dividePoints(scores, loaded.lab.costs ?? [], credit);
+  const reports = scores.map(({ report, points }) => {
     const own = divided.get(report.id);
-    return own === undefined ? report : { ...report, earned: own.points, note: own.note };
+    if (own !== undefined) return { ...report, earned: own.points, note: own.note };
+    return points === earnedBy(report) ? report : { ...report, earned: points };
   });
+  const before = sum(reports.map(earnedBy));
+  const ceiling = ceilingOf(loaded.lab, rows, raceCheck);
+  const { points = {}, hiddenPoints = 0 } = loaded.lab.course ?? {};
+  const worth = sum(Object.values(points)) + hiddenPoints;
   const layers = Object.entries(loaded.layers).map(([id, { bundle }]) => [
     id,
     { name: bundle.name, hash: bundle.hash },
@@ -110,11 +126,34 @@ export function makeReport(
     layers: Object.fromEntries(layers),
     seeds: [...seeds],
     points: {
-      earned: sum(reports.map(earnedBy)),
+      earned: ceiling === undefined ? before : Math.min(before, (worth * ceiling.percent) / 100),
       possible: sum(reports.map(({ points }) => points)),
     },
+    ...(ceiling && { ceiling: { ...ceiling, before } }),
     tests: reports,
+    ...(raceCheck && { raceCheck }),
   };
+}
+
+/** Returns the lowest ceiling that the graded tests have triggered. */
+function ceilingOf(
+  lab: LabInfo,
+  rows: readonly Row[],
+  raceCheck: RaceCheck | undefined,
+): ReturnType<typeof findCeiling> {
+  const { safetyCeiling = 100, raceCeiling = 100 } = scoringOf(lab);
+  const { points = {}, otherSuites = {} } = lab.course ?? {};
+  const graded = [points, ...Object.values(otherSuites)].flatMap((one) => Object.keys(one));
+  const plan = { safetyCeiling, hidden: new Set<string>() };
+  const unsafe = findCeiling(
+    plan,
+    graded.map((id) => ({ id, status: 'fail' })),
+    rows,
+  );
+  const race = raceCheck?.races.find(({ test }) => graded.includes(test));
+  if (race !== undefined && raceCeiling < (unsafe?.percent ?? 100))
+    return { percent: raceCeiling, test: race.test, property: DATA_RACE };
+  return safetyCeiling < 100 ? unsafe : undefined;
 }
 
 /** The points that a test has earned. */

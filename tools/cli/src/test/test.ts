@@ -1,16 +1,19 @@
-import { discoverLabs, type ChildKeeper, type LabInfo } from '@lockstep/test-harness/runner';
+import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
+import { engine } from '../shared/harness.ts';
 import { CODE_CHANGED, interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { layerFolders } from '../shared/layers.ts';
+import { withOwnWork } from '../shared/load.ts';
 import { withModule } from '../shared/other-language.ts';
+import { showIfOurs } from '../shared/which-code.ts';
 import { showCauses } from './causes.ts';
 import { showEnd, showStart, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { LastFailures } from './last-failures.ts';
-import { prepareSuite, withOwnWork, type TestOptions } from './prepare.ts';
+import { prepareSuite, type TestOptions } from './prepare.ts';
 import { testOnce } from './results.ts';
 import { runsOf, type AwaitRuns } from './run-suite.ts';
 import { chooseSeeds } from './seeds.ts';
@@ -53,6 +56,7 @@ export async function test(
     showTotals(io, tested);
     showEnd(io, [tested], range, signal);
     if (tested.failures.length > 1) showStart(io, tested);
+    showIfOurs(io, [lab], options);
     return signal.aborted ? EXIT.interrupted : tested.status;
   };
   if (options.watch !== true) return interruptible(once);
@@ -66,6 +70,6 @@ export async function test(
 /** Loads only the lab under test, to save time. With --with or --patch, any lab may be needed. */
 async function labsFor(labId: string, options: TestOptions): Promise<readonly LabInfo[]> {
   const isPlain = options.with === undefined && options.patch === undefined;
-  const labs = isPlain ? await discoverLabs(labId) : [];
-  return labs.length === 0 ? discoverLabs() : labs;
+  const labs = isPlain ? await engine.discoverLabs(labId) : [];
+  return labs.length === 0 ? engine.discoverLabs() : labs;
 }

@@ -6,13 +6,13 @@ import {
   dependencyFolder,
   PERMISSION_FLAG,
   readFlags,
-  readSubmission,
   WaitingChildren,
   type LabInfo,
 } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { readWork } from '../shared/build-work.ts';
 import { REPO_ROOT } from '../shared/harness.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import type { TypeCheckError, TypeCheckRequest } from './type-check-child.ts';
@@ -38,7 +38,7 @@ const waiting = new WaitingChildren(50, 1);
  * A check takes about as long as the tests of one part, so results are cached.
  */
 export async function typeErrors(folder: string, lab: LabInfo, signal?: AbortSignal): Promise<string[]> {
-  const read = await readSubmission({ name: folder, path: folder });
+  const read = await readWork(folder, lab);
   if (!read.ok) return [];
   const compiler = dependencyFolder('typescript');
   const request = requestFor(compiler, read.sources.files, lab.entry);

@@ -12,7 +12,7 @@ export async function tour(io: Io): Promise<number> {
   const tested = await test(
     io,
     'raft',
-    { part: 'A', seeds: DEFAULT_SEEDS, firstSeed: 1 },
+    { part: 'A', seeds: DEFAULT_SEEDS, firstSeed: 1, reference: true },
     Promise.resolve([]),
   );
   if (tested !== EXIT.ok) return tested;

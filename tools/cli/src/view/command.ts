@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { said, type Io } from '../shared/io.ts';
+import { referenceOption } from '../shared/options.ts';
 import type { ViewOptions } from './view.ts';
 
 /** Adds `lockstep view`. */
@@ -14,7 +15,11 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
     .command('view')
     .description('Replay a failure and show it as a web page that explains what happened and why.')
     .argument('<failure.json>', 'a failure file written by test or grade, or a test id')
-    .option('--impl <folder>', 'the code to run (default: the folder that the failure came from)')
+    .option(
+      '--impl <folder>',
+      'the code to run (default: the solution that you are in, or the code that failed)',
+    )
+    .addOption(referenceOption().conflicts('recorded'))
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
     .option('--out <page.html>', 'write the page to this file instead of opening it')
     .option('--serve', 'serve the page, so that you can experiment with "what if" changes')

@@ -16,6 +16,7 @@ import { said, type Io } from '../shared/io.ts';
 import { inLanguage } from '../shared/page-language.ts';
 import { whileSaying } from '../shared/progress.ts';
 import { hasKeptCode } from '../shared/recorded-code.ts';
+import { showWhose } from '../shared/which-code.ts';
 import { openInBrowser } from './open.ts';
 import { viewFor } from './view-for.ts';
 
@@ -42,9 +43,10 @@ export async function view(io: Io, what: string, options: ViewOptions): Promise<
     );
     if (row === undefined) return EXIT.interrupted;
     const shown = viewOfRow(io, wanted, row, options);
-    return options.serve === true
-      ? serve(io, wanted, shown, options, signal)
-      : write(io, wanted.file, shown, options);
+    if (options.serve === true) return serve(io, wanted, shown, options, signal);
+    const status = await write(io, wanted.file, shown, options);
+    showWhose(io, wanted);
+    return status;
   });
 }
 

@@ -24,7 +24,7 @@ const API_MISUSE = 'contract';
  */
 export function findCeiling(
   { safetyCeiling: percent, hidden }: Pick<LabPlan, 'safetyCeiling' | 'hidden'>,
-  scores: readonly TestScore[],
+  scores: readonly Pick<TestScore, 'id' | 'status'>[],
   rows: readonly Pick<Row, 'test' | 'verdict'>[],
 ): Omit<Ceiling, 'before'> | undefined {
   if (percent === undefined) return undefined;

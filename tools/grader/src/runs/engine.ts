@@ -12,7 +12,8 @@ import type {
 
 /** The harness functions that the grader calls. Tests and the queue provide their own implementations. */
 export interface Engine {
-  discoverLabs(): Promise<readonly LabInfo[]>;
+  /** @param wanted allows the engine to find only this lab and its lower layers. */
+  discoverLabs(wanted?: string): Promise<readonly LabInfo[]>;
   /** Reads a submission's files. */
   readSubmission(handin: Handin): Promise<ReadOutcome>;
   /** Bundles the sources for a lab in a child process. */

@@ -1,0 +1,29 @@
+import { locateEntry } from '@lockstep/grader/class/entry';
+import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
+import {
+  buildSources,
+  readSubmission,
+  type BuildOutcome,
+  type LabInfo,
+  type ReadOutcome,
+} from '@lockstep/test-harness/runner';
+import { basename } from 'node:path';
+
+/** Reads the user's code for a lab. In an archive, or with another letter case, it finds the entry as the grader does. */
+export async function readWork(path: string, lab: LabInfo): Promise<ReadOutcome> {
+  const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
+  if (!read.ok) return read;
+  const { sources, folder } = locateEntry(lab, read.sources);
+  const isFound = sources !== undefined && (folder === undefined || ARCHIVE_NAME.test(path));
+  return isFound ? { ok: true, sources } : read;
+}
+
+/** Reads and bundles the user's own folder or archive. */
+export async function buildWork(
+  path: string,
+  lab: LabInfo,
+  options: Parameters<typeof buildSources>[2],
+): Promise<BuildOutcome> {
+  const read = await readWork(path, lab);
+  return read.ok ? buildSources(read.sources, lab, options) : read;
+}

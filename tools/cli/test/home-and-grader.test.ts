@@ -1,0 +1,171 @@
+import { graderSeed, homeSeed, readGradingConfig, testsOf, toJson } from '@lockstep/grader';
+import { inDialect, otherLanguage } from '@lockstep/grader/runs/languages';
+import { discoverLabs, withCourseTerms, type LabInfo, type Row } from '@lockstep/test-harness/runner';
+import fc from 'fast-check';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { makeRow, makeTest } from '../../grader/test/helpers.ts';
+import { termsOf } from '../src/course/terms.ts';
+import { findLab } from '../src/shared/choose.ts';
+import { scoringOf, withHidden, withoutHidden } from '../src/shared/course-scoring.ts';
+import { engine } from '../src/shared/harness.ts';
+import { idleRaft, lockstep, makeFolder, writeFiles } from './run-cli.ts';
+
+const labs = await discoverLabs();
+const WORK = { 'work/raft/raft.ts': idleRaft(), 'work/kv/kv.ts': 'export default () => ({});\n' };
+const SEEDS = Array.from({ length: 50 }, (_, i) => graderSeed(i));
+
+afterEach(() => vi.restoreAllMocks());
+
+/** Runs a command as a student of the course with this grading.yaml. */
+async function inCourse(cwd: string, args: string[]) {
+  const terms = await termsOf(readGradingConfig(join(cwd, 'grading.yaml')), labs);
+  const own = labs.map((lab) =>
+    terms.has(lab.id) ? withCourseTerms(lab, JSON.parse(toJson(terms.get(lab.id)))) : lab,
+  );
+  const spy = vi.spyOn(engine, 'discoverLabs').mockResolvedValue(own);
+  try {
+    return await lockstep(args, { cwd });
+  } finally {
+    spy.mockRestore();
+  }
+}
+
+/** Draws each verdict from the code, its layers, the test and the seed's number, which home and grader share. */
+function drawVerdicts(salt: number) {
+  vi.spyOn(engine, 'runJob').mockImplementation(async (job, onRow) => {
+    const code = [job.implementation, ...Object.values(job.layers)].map(({ js }) => js).join();
+    const rows = job.runs.map(({ test: id, seed }): Row => {
+      const number = SEEDS.includes(seed) ? homeSeed(SEEDS.indexOf(seed)) : seed;
+      const [draw = 0] = createHash('sha256').update([salt, code, id, number].join()).digest();
+      const { situations = {} } = testsOf(job.lab).find((one) => one.id === id) ?? {};
+      const row = makeRow(id, seed, draw < 64 ? 'fail' : { reached: Object.keys(situations) });
+      if (row.verdict.status === 'pass' || draw < 16) return row;
+      const cost = { kind: 'budget', property: job.lab.costs?.[0]?.[0] ?? '' } as const;
+      return { ...row, verdict: { ...row.verdict, ...(draw < 40 ? { kind: 'liveness' } : cost) } };
+    });
+    rows.forEach(onRow);
+    return { rows, defects: [] };
+  });
+}
+
+const maybe = <T>(arbitrary: fc.Arbitrary<T>) => fc.option(arbitrary, { nil: undefined, freq: 3 });
+const amount = fc.integer({ min: 1, max: 60 });
+
+/** The grader draws extra seeds for a rare situation, so those tests don't have the same seeds. */
+const settings = fc.constantFrom('raft', 'kv').chain((id) => {
+  const ids = testsOf(findLab(labs, id))
+    .filter(({ situations }) => Object.values(situations).every((rule) => rule === 'always'))
+    .map((one) => one.id);
+  const lab = fc.record({
+    tests: fc.subarray(ids, { minLength: 1, maxLength: 8 }),
+    weight: maybe(amount),
+    parts: maybe(fc.record({ B: amount })),
+    points: maybe(fc.dictionary(fc.constantFrom(...ids, `${id}/A/*`), amount, { maxKeys: 2 })),
+    layers: maybe(fc.constantFrom('own', 'reference')),
+    safetyCeiling: maybe(fc.constantFrom(0, 30, 100)),
+  });
+  return fc.record({
+    version: fc.constant('lockstep-grading/1'),
+    labs: fc.record({ [id]: lab }),
+    seeds: fc.integer({ min: 1, max: 4 }),
+    credit: maybe(fc.constantFrom('all-seeds', 'share', 'share-confident')),
+    safetyCeiling: maybe(fc.constantFrom(10, 60)),
+  });
+});
+
+async function agree(config: { labs: object; seeds: number; [setting: string]: unknown }, salt: number) {
+  drawVerdicts(salt);
+  const [id = ''] = Object.keys(config.labs);
+  const cwd = makeFolder({ ...WORK, 'grading.yaml': JSON.stringify(config) });
+  mkdirSync(join(cwd, 'class'));
+  const seeds = ['--seeds', String(config.seeds)];
+  const home = await inCourse(cwd, ['test', id, '--impl', `work/${id}`, ...seeds, '--json', 'home.json']);
+  expect(home.status, home.err).toBeLessThan(2);
+  expect(await inCourse(cwd, ['submit', id, '--out', 'class/ann.zip'])).toMatchObject({ status: 0 });
+  const graded = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
+  expect(graded.status, graded.err).toBe(0);
+  const [ann] = JSON.parse(readFileSync(join(cwd, 'out/results.json'), 'utf8')).submissions;
+  const { points } = JSON.parse(readFileSync(join(cwd, 'home.json'), 'utf8'));
+  expect(ann.points).toBeCloseTo(points.earned, 4);
+  expect(ann.possible).toBeCloseTo(points.possible, 4);
+}
+
+describe('grading what submit wrote gives the points that test showed', () => {
+  const property = fc.asyncProperty(settings, fc.nat(), agree);
+  const options = { endOnFailure: true };
+
+  test('on the own Raft, with partial credit and a ceiling', () => {
+    const kv = { layers: 'own', tests: ['kv/A/basic', 'kv/B/basic'], weight: 30 };
+    return agree(
+      { version: 'lockstep-grading/1', seeds: 4, credit: 'share', safetyCeiling: 60, labs: { kv } },
+      1,
+    );
+  });
+
+  test('for any settings', { tags: 'ci' }, () => fc.assert(property, { ...options, seed: 1, numRuns: 12 }));
+
+  test('for many more', { tags: 'full' }, () => fc.assert(property, { ...options, seed: 2, numRuns: 150 }));
+});
+
+test("in Go, a course's hidden tests get their share of a skipped part at home too", async () => {
+  const [kv, go] = [findLab(labs, 'kv'), await otherLanguage()];
+  const secret = makeTest('kv/H/secret', 40);
+  const whole = { ...kv, parts: [...kv.parts, { id: 'H', title: 'Hidden', tests: [secret] }] };
+  const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
+  const points = (lab: LabInfo) =>
+    testsOf(lab).flatMap(({ id, points }) => (id === secret.id ? [] : [[id, points]]));
+  const graded = inDialect(whole, go, dialect, (id) => id === secret.id);
+  const atHome = withoutHidden(inDialect(withHidden(kv, { H: 40 }), go, dialect, (id) => id === ''));
+  expect(points(atHome)).toEqual(points(graded));
+  expect(points(inDialect(kv, go, dialect, () => false))).not.toEqual(points(graded));
+});
+
+test('the terms that 1.2.0 wrote still give the layers and the ceilings', () => {
+  const rules = [
+    'Code that violates a safety property earns at most 62.5 % of the points.',
+    'The grader runs this lab on your own raft, so hand in both.',
+  ];
+  expect(
+    scoringOf({ course: { rules, points: {}, otherSuites: {}, hiddenPoints: 0, summary: [] } }),
+  ).toMatchObject({ layers: 'own', safetyCeiling: 62.5 });
+  expect(scoringOf({})).toEqual({ layers: 'reference', credit: 'all-seeds' });
+});
+
+describe('submit', () => {
+  const own = JSON.stringify({ version: 'lockstep-grading/1', labs: { kv: { layers: 'own' } } });
+
+  test("refuses a store whose own Raft doesn't build, and says that the archive is an old one", async () => {
+    const cwd = makeFolder({ ...WORK, 'grading.yaml': own });
+    expect((await inCourse(cwd, ['submit', 'kv'])).out).toContain('work/kv/kv.ts, work/raft/raft.ts');
+    writeFiles(cwd, { 'work/raft/raft.ts': 'oops(' });
+    const { status, out } = await inCourse(cwd, ['submit', 'kv']);
+    expect(out).toMatch(/would refuse.*raft\.ts:1[^]*kv-submission\.zip still has an earlier version/);
+    expect(status).toBe(1);
+  });
+
+  test('gives no tick to the starter, and refuses it beside the real work, as the grader does', async () => {
+    const starter = readFileSync(join(findLab(labs, 'raft').folder, 'starter/raft.ts'), 'utf8');
+    const cwd = makeFolder();
+    await lockstep(['new', 'raft', '.'], { cwd });
+    const { out } = await lockstep(['submit'], { cwd });
+    expect(out).toContain('has only the starter code of raft');
+    expect(out).not.toContain('will accept');
+    const both = makeFolder({ 'raft.ts': starter, 'raft-final.ts': idleRaft() });
+    expect(await lockstep(['submit'], { cwd: both })).toMatchObject({ status: 1 });
+    expect(existsSync(join(both, 'raft-submission.zip'))).toBe(false);
+  });
+});
+
+test("a course that grades only Go's tests doesn't pass TypeScript with 0 of 0", async () => {
+  const [parts = []] = (await otherLanguage()).suitesOf?.({ id: 'mapreduce' }) ?? [];
+  const ours = testsOf(findLab(labs, 'mapreduce')).map(({ id }) => id);
+  const tests = parts.flatMap((part) => part.tests.map(({ id }) => id)).filter((id) => !ours.includes(id));
+  const config = { version: 'lockstep-grading/1', labs: { mapreduce: { tests } } };
+  const cwd = makeFolder({ 'mapreduce.ts': 'export default {};', 'grading.yaml': JSON.stringify(config) });
+  const { status, err } = await inCourse(cwd, ['test']);
+  expect(err).toContain('None of the tests of mapreduce');
+  expect(status).toBe(2);
+});
