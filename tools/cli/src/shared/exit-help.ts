@@ -64,10 +64,11 @@ const OWN: Readonly<Record<string, Meanings>> = {
     interrupted: 'interrupted',
   },
   'lockstep run': { ok: 'the cluster was stopped', failed: 'a server keeps crashing' },
+  'lockstep standby': { unknown: 'no data was received' },
   'lockstep chaos': {
     ok: 'the history is linearizable, and the store recovered',
     failed: 'the history is not linearizable, or the store did not start or recover',
-    unknown: 'no operation got a reply, or the check hit a limit',
+    unknown: 'no fault was injected, no read or no write got a reply, or the check hit a limit',
     interrupted: 'interrupted',
   },
   'lockstep check': {

@@ -6,6 +6,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { runRecorded } from '../replay/run-again.ts';
+import { showPass } from '../replay/show-pass.ts';
 import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '../replay/wanted-run.ts';
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { awaitsRecording, readFailure } from '../shared/failure-source.ts';
@@ -44,6 +45,7 @@ export async function view(io: Io, what: string, options: ViewOptions): Promise<
     if (row === undefined) return EXIT.interrupted;
     const shown = viewOfRow(io, wanted, row, options);
     if (options.serve === true) return serve(io, wanted, shown, options, signal);
+    if (shown.failure === undefined) showPass(io, wanted.loaded.lab, row, 'passes.');
     const status = await write(io, wanted.file, shown, options);
     showWhose(io, wanted);
     return status;
@@ -82,7 +84,6 @@ async function write(io: Io, file: string, shown: RunView, { out }: ViewOptions)
   // If the run now passes, use another file name, so that we don't overwrite the page that shows the failure.
   const beside = shown.failure === undefined ? file.replace(/(\.json)?$/, '.passes') : file;
   const path = writePage(out, beside, await renderRunPage(shown));
-  if (shown.failure === undefined) io.out(said(io, 'The run passes.'));
   io.out(said(io, `Wrote the page to ${shortPath(path)}`));
   if (out === undefined && !(await openInBrowser(path)))
     io.out(said(io, "Couldn't start a browser. Open the page yourself."));
