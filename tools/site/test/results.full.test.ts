@@ -34,6 +34,10 @@ test('one seed earns no tick, and a passed test shows its limits', async ({ open
   await tab.text('.details', 'at most');
   await tab.click('make it count');
   await tab.text('.handout footer', 'Step passed');
+  await tab.page.click('.cm-content');
+  await tab.page.keyboard.sendCharacter(' ');
+  await tab.text('.handout footer', 'Passed earlier');
+  await tab.text('.goals', 'The code has changed since.');
 });
 
 test('an exception in a handler is shown with a link to its line', async ({ openLab }) => {
