@@ -199,7 +199,7 @@ test("watching a solution doesn't count, and with reduced motion nothing glides"
   await tab.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
   await tab.click('Watch a solution');
   await tab.text('.stage', 'This is a recording');
-  expect([await now(tab), await tab.page.$('[aria-label=Pause]')]).toEqual([0, null]);
+  expect([await now(tab), await tab.page.$('[aria-label=Pause]')]).toEqual([130, null]);
   const place = `document.querySelector('.cluster .packet').getAttribute('transform')`;
   await seek(tab, 50);
   const before = await tab.read(place);

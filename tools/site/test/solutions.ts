@@ -102,7 +102,7 @@ export const SOLUTIONS: Record<string, Record<string, Solution>> = {
     'held-reply': [400, [100, 'Cut n1–n2'], [120, 'client 1: Append']],
     failover: [700, [100, 'client 1: Append'], [250, 'Crash n1'], [280, 'client 1: Read']],
     'lost-reply': [
-      1_500,
+      500,
       [100, 'Cut n1–n2'],
       [120, 'client 1: Append'],
       [150, 'Crash n1'],

@@ -32,6 +32,7 @@ const challenge = z.strictObject({
   opening: opening.partial().optional(),
   bug: z.string().optional(),
   losesDisks: z.boolean().optional(),
+  ignores: texts.optional(),
   breaks: texts.optional(),
 });
 const kind = z.strictObject({

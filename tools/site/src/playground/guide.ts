@@ -36,6 +36,8 @@ export interface Challenge {
   readonly bug?: string;
   /** True if code without that bug loses its disk in each crash instead. */
   readonly losesDisks?: boolean;
+  /** Replaces the guide's list, for example if a judge would end the run before a client sees the bug. */
+  readonly ignores?: readonly string[];
   /** A violation of one of these properties also solves it. */
   readonly breaks?: readonly string[];
 }

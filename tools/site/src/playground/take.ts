@@ -70,7 +70,8 @@ export interface Take extends Story {
 
 /** Returns the script with which a challenge or free play begins. */
 export function scriptOf(guide: Guide, challenge: Challenge | undefined, untilMs: number): Script & Opening {
-  const { latencyMs, messages, ignores = [] } = guide;
+  const { latencyMs, messages } = guide;
+  const ignores = challenge?.ignores ?? guide.ignores ?? [];
   return { moves: [], ...guide.opening, ...challenge?.opening, latencyMs, messages, ignores, untilMs };
 }
 
