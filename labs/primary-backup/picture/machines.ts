@@ -12,8 +12,9 @@ export interface Entry {
   readonly kind: Input['kind'] | 'output';
   /** The instruction count. */
   readonly count: number;
-  /** An output's number, and its bytes in hex. */
+  /** An output's number. */
   readonly number?: number;
+  /** A packet's bytes in hex. */
   readonly packet?: string;
   /** What a packet of the key/value guest says, such as `append a`. */
   readonly content?: Text | undefined;
@@ -91,11 +92,11 @@ export class Machines {
     else if (seen.kind === 'status') this.#report(node, server, seen.text);
     else if (seen.kind === 'input') {
       const { input, count } = seen;
-      this.#run(node, server, {
-        kind: input.kind,
-        count,
-        content: input.kind === 'packet' ? this.#contentOf(input.packet) : undefined,
-      });
+      const packet = input.kind === 'packet' && {
+        packet: toHex(input.packet),
+        content: this.#contentOf(input.packet),
+      };
+      this.#run(node, server, { kind: input.kind, count, ...packet });
     } else if (seen.kind === 'output-made') {
       const { number, count, packet } = seen;
       this.#run(node, server, { kind: 'output', count, number, packet, content: this.#replyIn(packet) });
@@ -140,7 +141,7 @@ export class Machines {
     const { status, value } = reply;
     // An entry has room for ten characters.
     if (value.length > 2) return `"${value.length > 7 ? '…' : ''}${value.slice(value.length > 7 ? -6 : 0)}"`;
-    return say('reply', { value: value === '' ? status : `"${value}"` });
+    return say('reply', { value: value === '' && status !== 'none' ? status : `"${value}"` });
   }
 
   #reset(node: NodeId): void {

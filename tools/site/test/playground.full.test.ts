@@ -25,7 +25,8 @@ async function electTwoLeaders(tab: Tab): Promise<void> {
   expect(rulings).toContain('Solved');
   expect(await tab.page.$$('.ruling')).toHaveLength(1);
   expect(rulings).toContain('conflicting leaders');
-  expect(rulings).toContain('n3 voted for both n2 and n1 in term 1.');
+  await tab.page.click('.ruling summary');
+  await tab.text('.rulings', 'n3 voted for both n2 and n1 in term 1.');
 }
 
 testInBoth(
@@ -104,7 +105,7 @@ testInBoth(
   'time waits for the first move, and the space bar pauses it also after a click',
   async ({ open }) => {
     const tab = await open('#/playground');
-    await tab.text('.stage', 'Paused until your first move');
+    await tab.text('.stage', 'Paused.');
     expect(await isPaused(tab)).toBe(true);
     for (const crash of ['n2: Crash', 'Crash n3']) {
       await press(tab, crash);
@@ -116,9 +117,10 @@ testInBoth(
     await press(tab, 'Pause', 'n4: Crash');
     expect(await tab.text('.events', 'n4 crashes')).not.toContain('restarts');
     // A control that Tab has reached keeps the space bar.
+    await press(tab, 'n5: Time out');
     await tab.page.keyboard.press('Tab');
     await tab.page.keyboard.press(' ');
-    await tab.text('.events', 'n4 times out');
+    await tab.text('.events', 'writes "a" to n5');
     expect(await isPaused(tab)).toBe(true);
   },
 );

@@ -42,7 +42,7 @@ test.each([
   ['kv', 'stale-read', { 'value n2': 'x should be "a"', 'answer n1': 'stale answer: "" !' }],
   ['shardkv', 'moved-retry', { 'key x': 'x should be "a"', 'request c1': 'x → "a a" !' }],
   ['dynamo', 'removed-item', { 'answer n1': 'read: [] [book, lamp] !' }],
-  ['primary-backup', 'lost-reply', { 'request 1': 'get(x) → "" !' }],
+  ['primary-backup', 'lost-reply', { 'entry 1': 'get x', 'request 1': 'get(x) → "" !' }],
   ['primary-backup', 'failover', { 'entry 1': 'append a', 'entry 2': 'reply ok', 'entry 4': 'reply "a"' }],
 ])("the last picture of %s's %s tells its story", async (lab, challenge, tokens) => {
   expect(tokensAt(await filmOf(lab, challenge))).toMatchObject(tokens);

@@ -8,8 +8,7 @@ export const SYSTEM_STYLE = `
 .cluster text { text-anchor: middle; fill: var(--ink); }
 .wire { color: var(--down); } .wire .line { stroke: currentColor; stroke-width: 1.5; }
 .wire > .target { stroke-width: 18; } .scissors { opacity: 0; pointer-events: none; }
-.wire:is(.cut, :focus) .scissors { opacity: 1; pointer-events: auto; }
-@media (hover: hover) { .wire:hover .scissors { opacity: 1; pointer-events: auto; } }
+.wire:is(.cut, :hover, :focus) .scissors { opacity: 1; pointer-events: auto; }
 .wire.cut { color: var(--bad); } .cut .line { stroke-dasharray: 3 6; }
 .scissors { fill: var(--page); stroke: currentColor; } .scissors path { fill: none; stroke: var(--soft); }
 .cut .scissors { fill: var(--bad); } .cut .scissors path { stroke: var(--page); }

@@ -47,7 +47,9 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
   const tools = (
     <>
       <span>
-        {isWaiting ? say('Paused until your first move.') : say('Click a server, a link or a message.')}
+        {isWaiting
+          ? say('Paused. Click a server, a link or a button.')
+          : say('Click a server, a link or a message.')}
       </span>
       <button type="button" disabled={undo === undefined} onClick={undo}>
         {say('Undo')}
