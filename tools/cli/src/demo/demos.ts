@@ -83,8 +83,8 @@ export const DEMOS: readonly Demo[] = [
     bug: 'answers-at-start',
     isOfClients: true,
     story:
-      'The network splits in two. The old leader accepts a write from client c1 and acknowledges it at ' +
-      'once. When the network heals, the other servers have a different log, and the write is dropped.',
+      "The leader acknowledges client c2's write while only its own log has it, and the test stops there. If " +
+      'the leader were cut off now, the others would elect a leader without that write, and it would be lost.',
     moral: 'Acknowledge a write only after a majority has stored it.',
   },
   {

@@ -32,8 +32,8 @@ export const STORIES: Readonly<Record<string, { readonly story: string; readonly
   },
   'lost-write': {
     story:
-      '网络被分成两半。旧领导者收到客户端 c1 的写入后立即确认。网络恢复后，' +
-      '它的日志与其他服务器的不一致，这次写入被丢弃。',
+      '客户端 c2 的写入还只在领导者自己的日志里，领导者就确认了它，测试到此停止。' +
+      '如果领导者此时断网，其他服务器会选出一个没有这次写入的新领导者，写入就丢失了。',
     moral: '写入保存到多数派之后，才能向客户端确认。',
   },
   'done-twice': {
