@@ -62,6 +62,9 @@ async function fillCache(folder: string, ids: readonly string[] | undefined): Pr
   const labs = (await discoverLabs()).filter(({ id }) => ids?.includes(id) !== false);
   const { sitePrograms } = await import('../../cli/src/site/programs.ts');
   await Promise.all(Object.values(sitePrograms(labs)).map(bundleOf));
+  const { lessonAsset, recordedLessons } = await import('../../site/src/index.ts');
+  for (const lesson of await recordedLessons(await discoverLabs(), labs))
+    writeFileSync(join(folder, lessonAsset(lesson.id)), JSON.stringify(lesson));
   for (const lab of labs) {
     const built = await buildReference(lab);
     if (!built.ok) throw new Error(`can't build the reference of ${lab.id}: ${built.message}`);
@@ -72,7 +75,8 @@ async function fillCache(folder: string, ids: readonly string[] | undefined): Pr
 /** Removes the list of sources from a program's index, because the sources of an installed package never change. */
 function settle(folder: string, name: string): void {
   const path = join(folder, name);
-  if (/^reference-[0-9a-f]{16}\.json$/.test(name)) return rmSync(path);
+  // These were needed only to build the references and the lessons.
+  if (/^(reference-[0-9a-f]{16}\.json$|recorde[dr]-)/.test(name)) return rmSync(path);
   if (!/^\w.*-[0-9a-f]{16}\.json$/.test(name)) return;
   const { output } = JSON.parse(readFileSync(path, 'utf8')) as { output: string };
   writeFileSync(path, JSON.stringify({ inputs: {}, output }));

@@ -142,6 +142,11 @@ describe('a course', () => {
     };
     await lockstep(teacher, 'course', 'course', '--labs', 'mapreduce');
     expect(await namesInCourse()).toEqual([]);
+    expect(
+      readdirSync(join(course, 'public/assets')).flatMap(
+        (name) => /^lesson-(\w+)-\w+\.json/.exec(name)?.[1] ?? [],
+      ),
+    ).toEqual(['course', 'mapreduce']);
     expect((await solution(course, '0.2')).output).toContain('your teacher decides');
 
     await lockstep(teacher, 'course', 'course', '--update', '--solutions', 'mapreduce:A');

@@ -13,4 +13,6 @@ export { serveSite } from './build/serve.ts';
 export { diffOf, workedSteps } from './worked-solution.ts';
 export type { WorkedSolution, WorkedStep } from './worked-solution.ts';
 export { playgroundOf, type Playground } from './build/playgrounds.ts';
+export { recordedLessons } from './build/lessons.ts';
+export { lessonAsset } from './lesson/lesson.ts';
 export { playgroundAsset, textsOfGuide } from './playground/guide.ts';

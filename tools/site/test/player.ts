@@ -8,10 +8,10 @@ import {
 } from '@lockstep/runner';
 import { runSimulation } from '@lockstep/simulator/node';
 import type { Lab, RunOptions } from '@lockstep/simulator/suite';
-import { Reel } from '@lockstep/viewer/page/system';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { playgroundOf } from '../src/build/playgrounds.ts';
+import { commonAction, offeredAction } from '../src/lesson/clicks.ts';
 import type { Challenge, Guide, Move } from '../src/playground/guide.ts';
 import { optionsFor, takeOf } from '../src/playground/play.ts';
 import { dropOf, scriptOf, type Script, type Take } from '../src/playground/take.ts';
@@ -94,19 +94,8 @@ function layerOf(id: string): Promise<Implementation> {
   return layer;
 }
 
-function commonAction(name: string): Omit<Move, 'atMs'> | undefined {
-  const [verb = '', nodes = ''] = name.split(' ');
-  const method = { Crash: 'crash', Restart: 'restart', Cut: 'cutLink', Reconnect: 'mendLink' }[verb];
-  return method === undefined ? undefined : { call: [method, ...nodes.split('–')] };
-}
-
 function actionIn(take: Take, atMs: number, name: string): Omit<Move, 'atMs'> {
   const message = take.messages.find((one) => name === `Drop ${one.from} → ${one.to}` && one.endMs > atMs);
   if (message !== undefined) return dropOf(message, take);
-  const [title, label = ''] = name.split(': ');
-  const rows = new Reel(take.film).at(atMs * 1000).pieces.filter((piece) => piece.kind === 'row');
-  const offer = rows.find((row) => row.title === title)?.offers?.find((one) => one.label.startsWith(label));
-  if (offer === undefined || offer.isOff === true) throw new Error(`"${name}" isn't offered at ${atMs} ms`);
-  const { label: _, isOff: __, ...action } = offer;
-  return action;
+  return offeredAction(take, atMs, name);
 }

@@ -31,6 +31,7 @@ async function checkDictionaries(): Promise<string[]> {
   const commander = filesIn(COMMANDER).flatMap((path) => literalsIn(path, read(path)));
   const english = [...texts, ...commander].map(({ text }) => text.replace(/^error: /, ''));
   const missing = missingTexts(texts, (text, dictionary) => {
+    if (dictionary === 'lesson') return Object.hasOwn(CHINESE.lessons ?? {}, text);
     if (dictionary === 'page')
       return [pageWords(LANGUAGE), CHINESE.site].some((words) => Object.hasOwn(words, text));
     if (CHINESE.texts.has(text)) return true;

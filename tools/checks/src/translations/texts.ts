@@ -6,7 +6,9 @@ import { withComments } from '../../../cli/src/new/comments.ts';
 import { makeProgram } from '../../../cli/src/program.ts';
 import { exitStatuses } from '../../../cli/src/shared/exit-help.ts';
 import { processIo } from '../../../cli/src/shared/io.ts';
+import { lessonsOf } from '../../../site/src/build/lessons.ts';
 import { playgroundOf } from '../../../site/src/build/playgrounds.ts';
+import { textsOfLesson } from '../../../site/src/lesson/lesson.ts';
 import { textsOfGuide } from '../../../site/src/playground/guide.ts';
 import { filesIn } from '../files.ts';
 import { literalsIn } from './literals.ts';
@@ -20,7 +22,7 @@ export interface Text {
    * The dictionary that must contain the text. With `none`, a translation is optional. A comment needs an entry of its
    * own, because a general pattern such as `{1}: {2}` would translate only its punctuation.
    */
-  readonly dictionary: 'program' | 'comment' | 'page' | 'none';
+  readonly dictionary: 'program' | 'comment' | 'page' | 'lesson' | 'none';
 }
 
 /** Patterns that find the fixed texts in a suite that can appear in a verdict. */
@@ -38,7 +40,10 @@ export async function englishTexts(root: string): Promise<Text[]> {
   );
   const help = helpTexts(makeProgram(processIo(), () => undefined));
   const contracts = commentTexts(root, join(root, 'libs/api/src'));
-  return [...sourceTexts(root), ...contracts, ...(await labTexts(root)), ...demos, ...help];
+  const lessons = [...lessonsOf(await discoverLabs())].flatMap(([id, lesson]) =>
+    textsOfLesson(lesson).map((text): Text => ({ text, place: `${id}'s lesson`, dictionary: 'lesson' })),
+  );
+  return [...sourceTexts(root), ...contracts, ...(await labTexts(root)), ...lessons, ...demos, ...help];
 }
 
 function required(place: string, texts: readonly string[]): Text[] {

@@ -18,6 +18,11 @@ export function siteWords(language: Language): Readonly<Record<string, string>> 
   return language === 'en' ? {} : TRANSLATIONS[language].site;
 }
 
+/** Returns the texts of the site's lessons, keyed by the English text. */
+export function lessonWords(language: Language): Readonly<Record<string, string>> {
+  return language === 'en' ? {} : (TRANSLATIONS[language].lessons ?? {});
+}
+
 /** Returns the functions that translate the output of commands and pages. */
 export function speech(language: Language): Speech {
   if (language === 'en') return {};

@@ -24,4 +24,6 @@ export interface Translations {
   readonly page: Readonly<Record<string, string>>;
   /** The texts of the site, keyed by the English text. */
   readonly site: Readonly<Record<string, string>>;
+  /** The texts of the site's lessons, keyed by the English text. */
+  readonly lessons?: Readonly<Record<string, string>>;
 }

@@ -1,13 +1,23 @@
 import { ReferenceShelf } from '@lockstep/grader/runs/implementation';
-import { assembleSite, playgroundAsset, playgroundOf, publishedCode, type Playground } from '@lockstep/site';
+import {
+  assembleSite,
+  lessonAsset,
+  playgroundAsset,
+  playgroundOf,
+  publishedCode,
+  recordedLessons,
+  type Playground,
+} from '@lockstep/site';
 import { referenceAsset, type Code } from '@lockstep/site/formats';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import RAFT_GUIDE from '../../../../labs/raft/picture/playground.json' with { type: 'json' };
 import RAFT_RECORDINGS from '../../../../labs/raft/picture/recordings.json' with { type: 'json' };
 import { LANGUAGES } from '../language/language.ts';
+import { lessonWords, speech } from '../language/translate.ts';
 import { findLab } from '../shared/choose.ts';
 import { engine } from '../shared/harness.ts';
 import { buildWithBug } from '../shared/load.ts';
+import { wordsOf } from '../shared/page-language.ts';
 import { textsIn } from './content.ts';
 import { helpFor } from './help.ts';
 import { sitePrograms } from './programs.ts';
@@ -44,11 +54,28 @@ export async function buildSite(ids: readonly string[]): Promise<Map<string, str
   for (const language of LANGUAGES)
     for (const [name, content] of textsIn(language, labs, shown, help, phrases))
       data.set(`${language}/${name}`, content);
+  for (const [name, content] of await lessonFiles(all, labs)) data.set(name, content);
   for (const { id } of labs.filter(hasReference))
     data.set(referenceAsset(id), await publishedCode(await shelf.bundle(id)));
   for (const [lab, bug] of shown.bugs())
     data.set(referenceAsset(lab.id, bug), await faultyCode(all, lab, bug));
   return assembleSite(sitePrograms(labs), data);
+}
+
+/** Returns the recorded lessons. Each has its own file of translations, so that the front page stays small. */
+async function lessonFiles(all: readonly LabInfo[], labs: readonly LabInfo[]): Promise<Map<string, object>> {
+  const files = new Map<string, object>();
+  for (const { texts, phrases, ...lesson } of await recordedLessons(all, labs)) {
+    files.set(lessonAsset(lesson.id), lesson);
+    for (const language of LANGUAGES.filter((tag) => tag !== 'en')) {
+      const own = Object.entries(lessonWords(language)).filter(([text]) => texts.includes(text));
+      files.set(lessonAsset(lesson.id, language), {
+        ...wordsOf(speech(language), phrases),
+        ...Object.fromEntries(own),
+      });
+    }
+  }
+  return files;
 }
 
 /** Builds a reference with a bug applied. The bug may be in a lower layer. */

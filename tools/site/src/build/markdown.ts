@@ -29,6 +29,9 @@ export interface LabSetting extends Setting {
   include?(path: string): Target | undefined;
 }
 
+/** The manual's section on lessons, in each language. On the site, a link to it opens the document's own lesson. */
+const LESSONS_ANCHORS = ['lessons', '导览'];
+
 /** Matches the page with a lab's limits in a link. Without the page's name, the link leads to that lab's handout. */
 const LIMITS_PAGE = /\blimits(\.[\w-]+)?\.md/;
 
@@ -158,6 +161,8 @@ function targetOf(href: string, path: string, setting: LabSetting): Target | und
   const [file = '', anchor = LIMITS_PAGE.test(href) ? LIMITS_ANCHOR : undefined] = href
     .replace(LIMITS_PAGE, '')
     .split('#');
+  if (/(^|\/)site\.md$/.test(file) && LESSONS_ANCHORS.includes(anchor ?? ''))
+    return { route: route.replace(/^#\/(lab\/)?/, '#/lesson/') };
   const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
   if (contract !== undefined && route.startsWith('#/lab/')) return { file: `${API_FOLDER}/${contract}` };
   const whole = join(dirname(path), file).replaceAll('\\', '/');

@@ -13,9 +13,11 @@ export interface Playground {
 }
 
 const texts = z.array(z.string());
-const call = z.tuple([z.string()], z.unknown());
+/** The schema of a call of a lab's `Cluster`. */
+export const call = z.tuple([z.string()], z.unknown());
 const action = z.strictObject({ call, via: call.optional(), says: z.string().optional() });
-const opening = z.strictObject({
+/** The schema of a run's opening. */
+export const opening = z.strictObject({
   servers: z.int().min(1),
   settings: z.record(z.string(), z.unknown()).optional(),
   moves: z.array(action.extend({ atMs: z.int().min(0) })).optional(),
@@ -59,16 +61,18 @@ const guideSchema = z.strictObject({
   challenges: z.array(challenge).default([]),
 });
 
+/** Reads a JSON file. A missing file counts as an empty object. */
+export function readJson(path: string): unknown {
+  try {
+    return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, '')) : {};
+  } catch (error) {
+    throw new Error(`${path} isn't valid JSON.`, { cause: error });
+  }
+}
+
 /** Reads a lab's playground from its `picture` folder. Throws an error that names the file and the faulty field. */
 export function playgroundOf({ id: lab, folder }: Pick<LabInfo, 'id' | 'folder'>): Playground {
-  const read = (name: string): unknown => {
-    const path = join(folder, 'picture', name);
-    try {
-      return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, '')) : {};
-    } catch (error) {
-      throw new Error(`${path} isn't valid JSON.`, { cause: error });
-    }
-  };
+  const read = (name: string): unknown => readJson(join(folder, 'picture', name));
   const { data, error } = guideSchema.safeParse(read('playground.json'));
   if (error !== undefined)
     throw new Error(`${join(folder, 'picture', 'playground.json')}: ${z.prettifyError(error)}`);

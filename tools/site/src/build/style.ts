@@ -56,7 +56,8 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
 
 @media (max-width: 560px) {
   .top { column-gap: .6rem; font-size: 13px; }
-  .top .brand svg, .top :is([href^="#/playground"], [href^="#/lab/"], [href="#/go"]) { display: none; }
+  .top .brand svg,
+  .top :is([href^="#/playground"], [href^="#/lab/"], [href^="#/lesson"], [href="#/go"]) { display: none; }
 }
 @media (max-width: 900px) {
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }

@@ -6,6 +6,7 @@ import { useLoaded, useSite } from './context.ts';
 import { FamousFailure } from './home/failure.tsx';
 import { LabCard, ProgressBar } from './home/lab-card.tsx';
 import { Method } from './home/method.tsx';
+import { hasOwnLesson } from './lesson/link.ts';
 import { ChallengeName } from './playground/page.tsx';
 import { progressOf } from './progress.ts';
 import { RunDialog } from './reading.tsx';
@@ -23,6 +24,7 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
         <Facts />
       </div>
       <Labs />
+      <Lessons />
       <Method />
       <section>
         <h2>{say('Break Raft before you build it')}</h2>
@@ -71,14 +73,14 @@ function Pitch(): VNode {
         </div>
       ) : (
         <p class="calls">
+          <a class="primary" href="#/lesson/course">
+            {say('Get the idea in five minutes')} →
+          </a>
           {next && (
-            <a class="primary" href={`#/lab/${next.id}/start`}>
-              {say('Start with {1}', next.title)} →
+            <a class="secondary" href={`#/lab/${next.id}/start`}>
+              {say('Start with {1}', next.title)}
             </a>
           )}
-          <a class="secondary" href="#/playground">
-            {say('Playground')}
-          </a>
         </p>
       )}
     </div>
@@ -130,6 +132,23 @@ function Labs(): VNode {
       <div class="tiles">
         {labs.map((lab) => (
           <LabCard lab={lab} number={main.includes(lab) ? main.indexOf(lab) + 1 : undefined} />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function Lessons(): VNode | null {
+  const taught = useSite().labs.filter(hasOwnLesson);
+  return taught.length === 0 ? null : (
+    <section>
+      <h2>{say('Understand each system before you write it')}</h2>
+      <p class="soft">{say('In a five-minute lesson, you break the naive design and see what fixes it.')}</p>
+      <div class="tiles">
+        {taught.map(({ id, title }) => (
+          <a class="tile" href={`#/lesson/${id}`}>
+            {title} →
+          </a>
         ))}
       </div>
     </section>

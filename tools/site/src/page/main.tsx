@@ -1,10 +1,12 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Catalogue, Document, ShownRun } from '../formats.ts';
+import { COURSE_LESSON } from '../lesson/lesson.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';
 import { Home } from './home.tsx';
-import { LabPage } from './lab.tsx';
+import { hasLesson } from './lesson/link.ts';
+import { Mounted } from './mounted.tsx';
 import { PlaygroundPage } from './playground/page.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
@@ -65,7 +67,10 @@ function App(): VNode {
 }
 
 function Links({ hash }: { readonly hash: string }): VNode {
-  const lab = useSite().labs.find(({ id }) => id === /^#\/(?:lab|playground)\/([^/]*)/.exec(hash)?.[1]);
+  const lab = useSite().labs.find(
+    ({ id }) => id === /^#\/(?:lab|lesson|playground)\/([^/]*)/.exec(hash)?.[1],
+  );
+  const lesson = lab?.id ?? COURSE_LESSON;
   const link = (href: string, label: string): VNode => (
     <a href={href} aria-current={`${hash}/`.startsWith(`${href}/`) ? 'page' : undefined}>
       {label}
@@ -83,6 +88,7 @@ function Links({ hash }: { readonly hash: string }): VNode {
       </a>
       {hasAsset('en/course.json') && link('#/course', say('Course'))}
       {lab && link(`#/lab/${lab.id}`, lab.title)}
+      {hasLesson(lesson) && link(`#/lesson/${lesson}`, say('Lesson'))}
       {link(lab ? `#/playground/${lab.id}` : '#/playground', say('Playground'))}
       {hasAsset('en/go.json') && link('#/go', say('In Go'))}
     </>
@@ -91,12 +97,33 @@ function Links({ hash }: { readonly hash: string }): VNode {
 
 /** Routes are in the URL's fragment, so any static server can host the site at any path. */
 function Route({ hash, file }: { readonly hash: string; readonly file: File | undefined }): VNode {
-  const { labs } = useSite();
+  const site = useSite();
+  const { labs } = site;
   const [, page, ...path] = hash.split('/').map((piece) => new URLSearchParams(`x=${piece}`).get('x') ?? '');
   const [name, anchor] = path;
   const lab = page === 'lab' ? labs.find(({ id }) => id === name) : undefined;
   useEffect(() => void (document.title = lab === undefined ? 'Lockstep' : `${lab.title} · Lockstep`), [lab]);
-  if (lab !== undefined) return <LabPage key={lab.id} lab={lab} anchor={anchor} />;
+  if (lab !== undefined)
+    return (
+      <Mounted<typeof import('./lab/main.tsx')>
+        key={lab.id}
+        name="lab-page.js"
+        place={anchor}
+        show={(module, root) => module.showLab(root, site, lab, anchor)}
+        close={(module, root) => module.closeLab(root)}
+      />
+    );
+  const lesson = name || COURSE_LESSON;
+  if (page === 'lesson' && hasLesson(lesson))
+    return (
+      <Mounted<typeof import('./lesson/main.tsx')>
+        key={page}
+        name="lesson-page.js"
+        place={hash}
+        show={(module, root) => module.show(root, site, lesson, anchor)}
+        close={(module, root) => module.close(root)}
+      />
+    );
   if (page === 'course' || page === 'go') return <DocumentPage key={page} name={page} anchor={name} />;
   if (page === 'playground') return <PlaygroundPage path={path} />;
   if (page === 'run') return <SharedPage key={hash} source={hash} />;

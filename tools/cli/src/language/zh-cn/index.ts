@@ -15,6 +15,7 @@ import contracts from './contracts.json';
 import counted from './counted.json';
 import faults from './faults.json';
 import help from './help.json';
+import lessons from './lessons.json';
 import measures from './measures.json';
 import notes from './notes.json';
 import page from './page.json';
@@ -155,4 +156,5 @@ export const CHINESE: Translations = {
   }),
   page,
   site,
+  lessons,
 };

@@ -6,6 +6,7 @@ import { playgroundAsset, type Challenge, type Guide } from '../../playground/gu
 import { scriptOf, type Take } from '../../playground/take.ts';
 import { hasAsset, loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
+import { hasLesson } from '../lesson/link.ts';
 import { Waiting } from '../run-pane.tsx';
 import { VERSIONS } from '../work.ts';
 import type { Setup } from './game.ts';
@@ -211,6 +212,14 @@ function Challenges(current: Place): VNode {
           <option value={id}>{title}</option>
         ))}
       </select>
+      {hasLesson(lab) && (
+        <a href={`#/lesson/${lab}`}>
+          <span class="badge" aria-hidden="true">
+            ?
+          </span>
+          {say('Lesson')}
+        </a>
+      )}
       {source !== 'recording' && (
         <a href={hrefOf({ ...current, challenge: undefined, source })} aria-current={challenge === undefined}>
           <span class="badge" aria-hidden="true">

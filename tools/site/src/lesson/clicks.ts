@@ -1,0 +1,27 @@
+import { Reel } from '@lockstep/viewer/page/system';
+import type { Move } from '../playground/guide.ts';
+import type { Take } from '../playground/take.ts';
+
+const METHODS: Readonly<Record<string, string>> = {
+  Crash: 'crash',
+  Restart: 'restart',
+  Cut: 'cutLink',
+  Reconnect: 'mendLink',
+};
+
+/** Returns the action of a click in the picture, by the control's name: `Crash n1` or `Cut n1–n2`. */
+export function commonAction(name: string): Omit<Move, 'atMs'> | undefined {
+  const [verb = '', nodes = ''] = name.split(' ');
+  const method = METHODS[verb];
+  return method === undefined ? undefined : { call: [method, ...nodes.split('–')] };
+}
+
+/** Returns the action of a button, by its row and the start of its label: `n1: Write`. */
+export function offeredAction(take: Take, atMs: number, name: string): Omit<Move, 'atMs'> {
+  const [title, label = ''] = name.split(': ');
+  const rows = new Reel(take.film).at(atMs * 1000).pieces.filter((piece) => piece.kind === 'row');
+  const offer = rows.find((row) => row.title === title)?.offers?.find((one) => one.label.startsWith(label));
+  if (offer === undefined || offer.isOff === true) throw new Error(`"${name}" isn't offered at ${atMs} ms`);
+  const { label: _, isOff: __, ...action } = offer;
+  return action;
+}

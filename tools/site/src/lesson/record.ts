@@ -1,0 +1,154 @@
+import * as api from '@lockstep/api';
+import { runSimulation } from '@lockstep/simulator/node';
+import type { Row } from '@lockstep/simulator/picture';
+import type { Implementation, Lab, RunResult } from '@lockstep/simulator/suite';
+import { runInThisContext } from 'node:vm';
+import type { Guide, Move } from '../playground/guide.ts';
+import { optionsFor, takeOf } from '../playground/play.ts';
+import { dropOf, scriptOf, type Message, type Script, type Take } from '../playground/take.ts';
+import { commonAction, offeredAction } from './clicks.ts';
+import { cutOut, paceOf } from './clip.ts';
+import type { Clip, Lesson, Look, Start, Step } from './lesson.ts';
+import { find, firstTime, thingsAt } from './look.ts';
+
+/** A wait looks this far ahead, and then further. */
+const HORIZONS_MS = [0, 800, 2_400, 8_000];
+/** The time that a move takes to show in the picture. */
+const MOVE_MS = 3;
+
+/** What a lesson needs besides its lab. */
+export interface Production {
+  readonly lesson: Lesson;
+  readonly guide: Guide;
+  /** The code of each scene that starts a run, and of the lower layers, as CommonJS modules. */
+  readonly codes: readonly (string | undefined)[];
+  readonly layers: Readonly<Record<string, string>>;
+}
+
+/** One run, which grows step by step. A run depends only on its script, so a longer one has the same past. */
+class Run {
+  nowMs = 0;
+  #script: Script;
+  #take: Take | undefined;
+  readonly #simulate: (script: Script) => Promise<Take>;
+
+  constructor(script: Script, simulate: (script: Script) => Promise<Take>) {
+    this.#script = script;
+    this.#simulate = simulate;
+  }
+
+  /** Returns a take that reaches at least this far beyond now, unless the run fails. */
+  async take(aheadMs = MOVE_MS): Promise<Take> {
+    if (this.#take !== undefined && this.#script.untilMs >= this.nowMs + aheadMs) return this.#take;
+    this.#script = { ...this.#script, untilMs: this.nowMs + Math.max(aheadMs, HORIZONS_MS[1] ?? 0) };
+    return (this.#take = await this.#simulate(this.#script));
+  }
+
+  async step(step: Step): Promise<void> {
+    if (typeof step === 'string')
+      return this.#move(commonAction(step) ?? offeredAction(await this.take(), this.nowMs, step));
+    if ('until' in step) return this.#wait(step.until);
+    if (!('drop' in step)) return this.#move({ call: step });
+    const take = await this.take();
+    const [message] = find(step.drop, thingsAt(take, this.nowMs));
+    if (message === undefined) throw new Error(`No message fits ${JSON.stringify(step.drop)}.`);
+    this.#move(dropOf(take.messages.find(({ id }) => id === message.id) as Message, take));
+  }
+
+  #move(action: Omit<Move, 'atMs'>): void {
+    this.#script = { ...this.#script, moves: [...this.#script.moves, { ...action, atMs: this.nowMs + 1 }] };
+    this.#take = undefined;
+    this.nowMs += MOVE_MS;
+  }
+
+  async #wait(look: Look): Promise<void> {
+    for (const aheadMs of HORIZONS_MS) {
+      const take = await this.take(aheadMs);
+      const atMs = firstTime(take, look, this.nowMs);
+      if (atMs !== undefined) return void (this.nowMs = atMs);
+    }
+    const { verdict } = await this.take();
+    const why =
+      verdict.status === 'fail' ? ` The run failed first: ${verdict.property}: ${verdict.message}` : '';
+    throw new Error(`${JSON.stringify(look)} never happens.${why}`);
+  }
+}
+
+function implementationOf(source: string): Implementation {
+  const make = runInThisContext(`(module) => { ${source} return module.exports; }`)({});
+  return { name: 'reference', instantiate: () => make(api), describeStack: () => '' };
+}
+
+/** In a playground, all messages take the same time. In a lesson, they may not. */
+function withArrivals(result: RunResult, script: Script): Take {
+  const take = takeOf(result, script);
+  const delivered = (result.trace ?? []).filter(({ kind }) => kind === 'deliver');
+  const arrivals = new Map(delivered.map(({ message, atUs }) => [message, Math.floor(atUs / 1000)]));
+  return {
+    ...take,
+    messages: take.messages.map((one) => ({ ...one, endMs: arrivals.get(one.id) ?? one.endMs })),
+  };
+}
+
+function startRun(lab: Lab, { guide, layers }: Production, start: Start, code: string): Run {
+  const { servers, settings, moves, ignores } = { ...scriptOf(guide, undefined, 0), ...start };
+  const script = { ...scriptOf(guide, undefined, 0), servers, moves, ...(settings && { settings }) };
+  const implementation = implementationOf(code);
+  const below = Object.fromEntries(Object.entries(layers).map(([id, one]) => [id, implementationOf(one)]));
+  return new Run({ ...script, ignores: [...(guide.ignores ?? []), ...(ignores ?? [])] }, async (now) =>
+    withArrivals(await runSimulation({ ...optionsFor(lab, now), implementation, layers: below }), now),
+  );
+}
+
+/** Plays a lesson in the simulator, and cuts out each scene. */
+export async function record(lab: Lab, production: Production): Promise<Clip[]> {
+  const { lesson, guide, codes } = production;
+  const clips: Clip[] = [];
+  const shows: string[] = [];
+  let run: Run | undefined;
+  for (const [i, scene] of lesson.scenes.entries()) {
+    const {
+      start,
+      skip = [],
+      play = [],
+      clicks,
+      points = clicks,
+      caption,
+      move,
+      heading = clips.at(-1)?.heading ?? '',
+    } = scene;
+    try {
+      run =
+        start === undefined && run !== undefined
+          ? run
+          : startRun(lab, production, start ?? {}, codes[i] ?? '');
+      for (const step of skip) await run.step(step);
+      const beganMs = run.nowMs;
+      for (const step of play) await run.step(step);
+      const fromMs = Math.max(beganMs, run.nowMs - (lesson.longestMs ?? Infinity));
+      const whole = await run.take();
+      const isNaive = start === undefined ? clips.at(-1)?.isNaive === true : start.bug !== undefined;
+      if (!isNaive && whole.verdict.status === 'fail') throw new Error(whole.verdict.message);
+      shows.push(...(scene.shows ?? []));
+      const take = cutOut(whole, fromMs, run.nowMs, shows);
+      const things = thingsAt(take, take.endMs);
+      clips.push({
+        heading,
+        caption,
+        ...(move !== undefined && { move }),
+        ...(scene.lab !== undefined && { lab: scene.lab }),
+        isNaive,
+        isClickable: clicks !== undefined,
+        take,
+        pace: paceOf(take, fromMs, guide.latencyMs),
+        targets: points === undefined ? [] : find(points, things).map(({ id }) => id),
+        figures: (find({ kind: 'row' }, things) as Row<string>[]).sort(
+          (a, b) => (a.place ?? 0) - (b.place ?? 0),
+        ),
+      });
+    } catch (error) {
+      throw new Error(`Scene ${i + 1} of "${lesson.title}": ${(error as Error).message}`, { cause: error });
+    }
+  }
+  return clips;
+}

@@ -1,0 +1,49 @@
+import { expect } from 'vitest';
+import { lessonsOf } from '../src/build/lessons.ts';
+import { LABS } from './player.ts';
+import { testIn } from './visit.ts';
+
+const test = testIn('chromium');
+
+const FITS = `((main) => main.scrollHeight <= main.clientHeight && main.scrollWidth <= main.clientWidth)(
+  document.querySelector('.lesson'))`;
+
+for (const [id, { scenes }] of lessonsOf(LABS))
+  test(`the lesson of ${id} works with Enter alone and reduced motion, and fits on a phone`, async ({
+    open,
+  }) => {
+    const tab = await open(`#/lesson/${id}`);
+    await tab.page.setViewport({ width: 390, height: 844 });
+    await tab.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+    for (const { caption, clicks, points = clicks } of scenes) {
+      await tab.text('.telling .caption', caption.replaceAll('*', ''));
+      if (points !== undefined) await tab.page.waitForSelector('.pointer i');
+      await tab.page.waitForSelector('.onward:focus');
+      expect(await tab.read(FITS), caption).toBe(true);
+      await tab.page.keyboard.press('Enter');
+    }
+    await tab.until(
+      id === 'course'
+        ? `location.hash === '#/lesson/mapreduce'`
+        : `location.hash.startsWith('#/playground/${id}/')`,
+    );
+  });
+
+test('a click on the ring makes the move, the scene plays to its end, and the language can change', async ({
+  open,
+}) => {
+  const tab = await open('#/lesson/kv/5');
+  await (await tab.page.waitForSelector('.is-move i'))?.click();
+  await tab.text('.telling .caption', 'The client gets no reply');
+  await tab.click('简体中文');
+  await tab.text('.telling .caption', '客户端没有收到回复');
+  await tab.page.keyboard.press('ArrowLeft');
+  await tab.text('.onward', '丢掉这条回复');
+});
+
+test("Paxos borrows Raft's lesson, which then leads to Paxos", async ({ open }) => {
+  const tab = await open('#/lesson/paxos/99');
+  await tab.text('.lesson h1', 'Raft');
+  await tab.click('Start the lab');
+  await tab.until(`location.hash.startsWith('#/lab/paxos')`);
+});
