@@ -43,7 +43,7 @@ test('a famous failure has its own address, and Back returns to the same place',
   await tab.click('Close');
   await tab.page.waitForSelector('dialog:not([open]), .front:not(:has(dialog))');
   await tab.click('A write is acknowledged');
-  await tab.text('dialog', 'The network splits');
+  await tab.text('dialog', 'The leader acknowledges');
   expect(tab.page.url()).toMatch(/#\/failure\/lost-write$/);
   await tab.page.goBack();
   await tab.page.waitForSelector('dialog', { hidden: true });
