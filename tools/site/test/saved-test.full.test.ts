@@ -1,5 +1,6 @@
 import { unzipSync } from 'fflate';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import { overlapsIn } from '../../viewer/test/overlaps.ts';
@@ -65,12 +66,19 @@ for (const [lab, id, bug] of JOURNEYS)
     const [file = ''] = await tab.read<string[]>(
       `[...document.querySelectorAll('.file-tabs [aria-pressed=true]')].map((one) => one.title)`,
     );
-    const run = (...more: string[]) => lockstep(folder, 'test', lab, '--part', 'T', '--seeds', '1', ...more);
-    expect(await run('--impl', '.')).toMatchObject({ status: 1, out: expect.stringContaining(`${lab}/T/`) });
-    expect(
-      await run('--suite', file, '--patch', join(labOf(lab).folder, 'bugs', `${bug}.json`)),
-    ).toMatchObject({ status: 1 });
-    expect(await run('--suite', file)).toMatchObject({ status: 0 });
+    const run = (cwd: string, ...more: string[]) =>
+      lockstep(cwd, 'test', lab, '--part', 'T', '--seeds', '1', ...more);
+    expect(await run(folder, '--impl', '.')).toMatchObject({
+      status: 1,
+      out: expect.stringContaining(`${lab}/T/`),
+    });
+    // Inside the student's folder, the command would test the student's code.
+    const onReference = (...more: string[]) =>
+      run(mkdtempSync(join(tmpdir(), 'lockstep-elsewhere-')), '--suite', join(folder, file), ...more);
+    expect(await onReference('--patch', join(labOf(lab).folder, 'bugs', `${bug}.json`))).toMatchObject({
+      status: 1,
+    });
+    expect(await onReference()).toMatchObject({ status: 0 });
   });
 
 const OWN = `import { expect, test } from '@lockstep/lab-raft/test';
