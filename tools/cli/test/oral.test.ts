@@ -1,13 +1,13 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { removalsIn } from '../src/results/removals.ts';
+import { codeWithoutComments, removalsIn } from '../src/results/removals.ts';
 import { idleRaft, lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 const SETTINGS =
   'version: lockstep-grading/1\nseeds: 1\nlabs: { raft: { tests: [raft/A/initial-election] } }\n';
 
-test('a question is about whole lines that hold one statement, outside of loops that could hang', () => {
+test('a question is about whole lines that hold one statement, unless a loop could hang without it', () => {
   const code = `async function f(a: number) {
   const b = a + 1;
   g(a); g(b);
@@ -19,10 +19,20 @@ test('a question is about whole lines that hold one statement, outside of loops 
   await g(a);
   while (a) {
     await g(a);
+    if (b) return;
+  }
+  while (b) {
+    b--;
   }
 }`;
   const found = removalsIn(new Map([['a.ts', code]])).map(({ line, lastLine }) => `${line}-${lastLine}`);
-  expect(found.sort()).toEqual(['4-4', '6-7', '9-9']);
+  expect(found.sort()).toEqual(['12-12', '4-4', '6-7', '9-9']);
+});
+
+test('a sheet shows the code without comments, with the same strings and line numbers', () => {
+  const code =
+    '/** why\r\n */\r\nf("// a", /\\/*/, `${a /* why */}/* b */`); // why\r\nif (a) {\n  // why\n}\n// why';
+  expect(codeWithoutComments(code)).toBe('\n\nf("// a", /\\/*/, `${a }/* b */`);\nif (a) {\n\n}\n');
 });
 
 test("a workflow on a student's push doesn't mention a match", { tags: 'ci' }, async () => {
@@ -48,16 +58,20 @@ test("a sheet has three questions, and only the teacher's copy has the answers",
   const graded = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
   expect(graded.out).toContain('ann and our solution in the example async-loops share 100 %');
   const { status, out } = await lockstep(
-    ['results', 'oral', '--from', 'out', '--runs', '50', '--jobs', '1'],
+    ['results', 'oral', '--from', 'out', '--runs', '150', '--jobs', '1'],
     { cwd },
   );
   expect(status).toBe(0);
-  expect(Number(/ann, raft: 3 questions from (\d+) runs/.exec(out)?.[1])).toBeLessThanOrEqual(50);
+  expect(Number(/ann, raft: 3 questions from (\d+) runs/.exec(out)?.[1])).toBeLessThanOrEqual(150);
   expect(out).toContain('bob, raft: no questions');
   const read = (path: string): string => readFileSync(join(cwd, 'out/oral', path), 'utf8');
   expect(readdirSync(join(cwd, 'out/oral/sheets'))).toEqual(['ann.html']);
-  expect(read('sheets/ann.html').match(/were missing, what could go wrong/g)).toHaveLength(3);
+  expect(read('sheets/ann.html').match(/Which sequence of events/g)).toHaveLength(3);
   expect(read('sheets/ann.html')).not.toMatch(/class="failure"|href=/);
   const pages = read('report.html').match(/(?<=href=")failures[^"]+/g) ?? [];
-  expect(pages.map((page) => read(page).includes('raft/A/initial-election'))).toEqual([true, true, true]);
+  expect(pages.map((page) => /raft\/[AB]\/(?!initial-election)/.test(read(page)))).toEqual([
+    true,
+    true,
+    true,
+  ]);
 });

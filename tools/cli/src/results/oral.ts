@@ -1,18 +1,6 @@
-import {
-  ReferenceShelf,
-  renderAnswers,
-  renderSheet,
-  safeFolderName,
-  testsOf,
-  writeWhole,
-  type LabResult,
-  type Question,
-  type Sheet,
-  type SubmissionResult,
-} from '@lockstep/grader';
-import { pageOf, REPORT, writeFailure } from '@lockstep/grader/output/failure-pages';
+import { ReferenceShelf, safeFolderName, testsOf, type LabResult, type Question } from '@lockstep/grader';
+import { pageOf } from '@lockstep/grader/output/failure-pages';
 import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT } from '../shared/exit.ts';
 import { engine, shortPath } from '../shared/harness.ts';
@@ -21,7 +9,9 @@ import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { speechOf } from '../shared/page-language.ts';
 import { count } from '../shared/table.ts';
+import { OralFolder } from './oral-folder.ts';
 import { findQuestions, type Work } from './questions.ts';
+import { codeWithoutComments } from './removals.ts';
 import { readRows, type Rows } from './rows.ts';
 
 /** The options of `lockstep results oral`. */
@@ -35,7 +25,6 @@ export interface OralOptions {
 interface Task extends Rows {
   readonly io: Io;
   readonly shelf: ReferenceShelf;
-  readonly out: string;
   readonly runs: number;
   readonly signal: AbortSignal;
 }
@@ -44,78 +33,80 @@ interface Task extends Rows {
 export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: OralOptions): Promise<number> {
   const rows = readRows(from, student);
   const { submissions } = rows.results;
-  const { speech } = speechOf(io);
-  const out = join(rows.folder.path, 'oral');
-  // One student's sheet mustn't replace the answers for the class.
-  const names = submissions.map(({ name }) => safeFolderName(name));
-  const report = rows.isExcerpt ? `${names[0]}-${REPORT}` : REPORT;
+  const folder = new OralFolder(join(rows.folder.path, 'oral'), speechOf(io).speech);
+  const aside = folder.keepEarlierReport();
+  if (aside !== undefined)
+    io.out(said(io, `The answers to the earlier sheets are now in ${shortPath(aside)}.`));
   return interruptible(async (signal) => {
     const task = {
       ...rows,
       io,
       shelf: new ReferenceShelf(engine, await engine.discoverLabs()),
-      out,
       runs,
       signal,
     };
-    const sheets = new Map<SubmissionResult, Sheet>();
+    const without = new Set(submissions.map(({ name }) => name));
     const waiting = submissions.values();
     const work = async (): Promise<void> => {
       for (const row of waiting) {
-        const file = join(out, 'sheets', `${safeFolderName(row.name)}.html`);
-        const questions: Question[] = [];
-        for (const lab of row.labs) questions.push(...(await questionsOn(task, row.name, lab, report)));
+        const found: (Asked[] | undefined)[] = [];
+        for (const lab of row.labs) found.push(await questionsOn(task, row.name, lab));
         if (signal.aborted) return;
-        rmSync(file, { force: true });
-        if (questions.length === 0) continue;
-        sheets.set(row, { row, questions });
-        writeWhole(file, renderSheet({ row, questions }, speech));
+        const asked = found.flatMap((some) => some ?? []);
+        // An error is no reason to delete a sheet that the student may already have.
+        if (asked.length === 0 && found.includes(undefined)) continue;
+        const failures = new Map(asked.map(({ path, failure }) => [path, failure]));
+        await folder.replace({ row, questions: asked.map(({ question }) => question) }, failures);
+        if (asked.length > 0) without.delete(row.name);
       }
     };
     await Promise.all(Array.from({ length: jobs }, work));
-    writeWhole(
-      join(out, report),
-      renderAnswers(
-        submissions.flatMap((row) => sheets.get(row) ?? []),
-        speech,
-      ),
-    );
+    const written = submissions.length - without.size;
     io.out('');
-    io.out(
-      said(io, `Wrote ${count(sheets.size, 'sheet')} for the students to ${shortPath(join(out, 'sheets'))}.`),
-    );
-    io.out(said(io, `Your copy, with the answers: ${shortPath(join(out, report))}`));
+    io.out(said(io, `Wrote ${count(written, 'sheet')} for the students to ${shortPath(folder.sheets)}.`));
+    if (without.size > 0) io.out(visibleText(said(io, `No new sheet for: ${[...without].join(', ')}.`)));
+    if (written > 0) io.out(said(io, `Your copy, with the answers: ${shortPath(folder.report)}`));
     return signal.aborted ? EXIT.interrupted : EXIT.ok;
   });
 }
 
-/** Prints one line about the outcome. One student's code can't stop the others' sheets. */
-async function questionsOn(task: Task, name: string, result: LabResult, report: string): Promise<Question[]> {
-  const { io, out, runs: budget, signal } = task;
+interface Asked {
+  readonly question: Question;
+  readonly failure: Failure;
+  readonly path: string;
+}
+
+/** Prints one line about the outcome. Returns `undefined` after an error, which mustn't stop the others' sheets. */
+async function questionsOn(task: Task, name: string, result: LabResult): Promise<Asked[] | undefined> {
+  const { io, runs: budget, signal } = task;
   const say = (text: string): void => io.out(visibleText(`${name}, ${result.lab}: ${said(io, text)}`));
   try {
     const work = await workOf(task, name, result);
     if (typeof work === 'string') {
       say(work);
-      return [];
+      return work === NO_CODE ? undefined : [];
     }
     const { findings, runs } = await findQuestions(work, budget, signal);
-    if (signal.aborted) return [];
-    say(`${count(findings.length, 'question')} from ${count(runs, 'run')}`);
-    const questions: Question[] = [];
-    for (const [i, { removal, failure }] of findings.entries()) {
-      const { file, line: from, lastLine: to } = removal;
+    if (signal.aborted) return undefined;
+    say(
+      findings.length > 0
+        ? `${count(findings.length, 'question')} from ${count(runs, 'run')}`
+        : `no questions, because ${count(runs, 'run')} found no line that matters only under a fault`,
+    );
+    return findings.map(({ removal: { file, line: from, lastLine: to }, failure, passed, tried }, i) => {
       const path = `failures/${safeFolderName(name)}/${result.lab}-${i + 1}.json`;
-      await writeFailure(out, path, failure, speechOf(io).speech, report);
+      const text = codeWithoutComments(work.files.get(file) ?? '');
       const answer = { answer: answerOf(io, failure), test: failure.test.id, page: pageOf(path) };
-      questions.push({ lab: result.lab, file, text: work.files.get(file) ?? '', from, to, ...answer });
-    }
-    return questions;
+      const evidence = { about: said(io, failure.test.about), passed, tried };
+      return { question: { lab: result.lab, file, text, from, to, ...answer, evidence }, failure, path };
+    });
   } catch (error) {
     if (!signal.aborted) say(`no questions, because of an error: ${(error as Error).message.split('\n')[0]}`);
-    return [];
+    return undefined;
   }
 }
+
+const NO_CODE = "no questions, because the results don't have the code. Grade the class again";
 
 /** Returns a student's work, or the reason why there are no questions about it. */
 async function workOf({ folder, shelf }: Task, name: string, result: LabResult): Promise<Work | string> {
@@ -125,9 +116,9 @@ async function workOf({ folder, shelf }: Task, name: string, result: LabResult):
   const tests = [...testsOf(lab), ...(lab.replaced ?? [])].filter(({ id }) => passed.has(id));
   if (tests.length === 0) return 'no questions, because no public test passed';
   const files = folder.code.read(name, lab.id, result.hash ?? '');
-  if (files === undefined)
-    return "no questions, because the results don't have the code. Grade the class again";
-  return { name, lab, files, tests, layers: await shelf.layersOf(lab) };
+  if (files === undefined) return NO_CODE;
+  const others = testsOf(lab).filter((test) => !result.tests.some(({ id }) => id === test.id));
+  return { name, lab, files, tests, others, layers: await shelf.layersOf(lab) };
 }
 
 /** The first sentence of the failure's report. */

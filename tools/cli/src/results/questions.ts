@@ -1,22 +1,35 @@
+/*
+ * A line that every run needs can be explained from the line alone. So a question is about a line that most tests
+ * pass without, and that matters only under some fault.
+ */
 import { homeSeed, jobBase, recordFailures, runMany, type Loaded } from '@lockstep/grader';
-import { hunt, solutionSources, UnfitSuite, type Killer, type Outcome } from '@lockstep/mutants';
-import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { solutionSources } from '@lockstep/mutants';
+import {
+  changedPlaces,
+  ChildKeeper,
+  type LabInfo,
+  type Row,
+  type TestInfo,
+} from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { engine } from '../shared/harness.ts';
 import { removalsIn, type Removal } from './removals.ts';
 
 /** The questions for each student and lab. */
 export const QUESTIONS = 3;
-/** The part of the budget that one mutant may use, and so the number of tests. */
-const SHARE_OF_MUTANT = 1 / 20;
+/** How many tests the search takes from the graded ones, and then from the others. */
+const TESTS = { least: 4, most: 16, shareOfBudget: 1 / 20 };
 /** Questions about neighbouring lines would have the same answer. */
 const LINES_APART = 8;
-/** The kinds of failure that make a question, starting with the best. */
-const KINDS = ['safety', 'liveness', 'contract', 'budget', 'crash'];
+/** The kinds of failure that make a question, starting with the best. An exception or a cost shows in the line. */
+const KINDS = ['safety', 'liveness', 'contract'];
 /** A mutant that hangs or floods the network takes seconds, so the search ends after this many. */
 const MAX_RUNAWAYS = 5;
+/** A longer run takes too long to repeat for every removal, and is hard to explain. */
+const MAX_EVENTS = 10_000;
 /** Some mutants loop forever, and the grader's limits would spend most of the time on those. */
 const IMPATIENT = { tellLoops: true, limits: { eventSteps: 5_000_000 } };
+const SEED = homeSeed(0);
 
 /** A student's solution to one lab. */
 export interface Work {
@@ -24,14 +37,19 @@ export interface Work {
   readonly lab: LabInfo;
   readonly files: ReadonlyMap<string, string>;
   readonly layers: Loaded['layers'];
-  /** The tests that it passed. */
+  /** The graded tests that it passed. */
   readonly tests: readonly TestInfo[];
+  /** The lab's tests that weren't graded. */
+  readonly others: readonly TestInfo[];
 }
 
 /** A statement, and a run that fails without it. */
 export interface Finding {
   readonly removal: Removal;
   readonly failure: Failure;
+  /** How many tests pass without the statement, of those that were tried. */
+  readonly passed: number;
+  readonly tried: number;
 }
 
 /** The findings in one solution, and the runs that they took. */
@@ -40,76 +58,192 @@ export interface Findings {
   readonly runs: number;
 }
 
-interface Killed {
-  readonly removal: Removal;
-  readonly killer: Killer;
+interface Candidate extends Omit<Finding, 'failure'> {
+  /** The test that shows the failure best, and its verdict. */
+  readonly test: string;
+  readonly rank: number;
+  readonly property: string;
 }
 
-/** Finds statements that a test depends on. The same code and budget always give the same findings. */
+/** Finds statements that only a fault makes necessary. The same code and budget always give the same findings. */
 export async function findQuestions(work: Work, budget: number, signal: AbortSignal): Promise<Findings> {
-  const { name, lab, files, layers } = work;
-  const sources = solutionSources({ name, root: name, files, unread: new Map() }, lab);
-  const load = async (changed: ReadonlyMap<string, string>): Promise<Loaded> => {
-    const built = await sources.bundleWith(name, changed);
-    if (!built.ok) throw new UnfitSuite(built.message);
-    return { lab, source: { kind: 'folder', path: name }, bundle: built.bundle, layers, suites: [] };
-  };
-  const removals = removalsIn(files);
-  const seed = homeSeed(0);
-  const original = { ...jobBase(await load(new Map())), ...IMPATIENT };
-  const tried = spread(work.tests, Math.ceil(budget * SHARE_OF_MUTANT));
-  // The grader used other seeds, so a test that passed there may fail here.
-  const { rows } = await runMany(
-    engine,
-    original,
-    tried.map(({ id }) => ({ test: id, seed })),
-    { signal },
-  );
-  const tests = tried.filter(({ id }) =>
-    rows.some(({ test, verdict }) => test === id && verdict.status === 'pass'),
-  );
-  // The hunt repeats these runs, and each answer takes one run to repeat and one to record.
-  let runs = tried.length + tests.length + 2 * QUESTIONS;
-  let runaways = 0;
-  const killed: Killed[] = [];
-  const enough = new AbortController();
-  const isSpent = (): boolean => runs + tests.length > budget;
-  const onOutcome = ({ mutant, killer, runs: own }: Outcome): void => {
-    // A mutant that needs no run still needs a build.
-    runs += Math.max(1, own);
-    if (killer !== undefined && (killer.kind === 'hang' || killer.property.startsWith('bounded'))) runaways++;
-    const removal = removals.find((one) => one === mutant);
-    if (removal !== undefined && killer?.seed !== undefined && KINDS.includes(killer.kind))
-      killed.push({ removal, killer });
-    const isIdeal = new Set(
-      choose(killed).flatMap((one) => (kindOf(one.killer) === 'safety' ? one.killer.property : [])),
-    );
-    if (isSpent() || runaways === MAX_RUNAWAYS || isIdeal.size === QUESTIONS) enough.abort();
-  };
-  if (tests.length === 0 || isSpent()) return { findings: [], runs: tried.length };
-  const { implementation: _, ...base } = original;
-  const stop = AbortSignal.any([signal, enough.signal]);
-  await hunt(removals, { sources, base, tests, seeds: [seed], jobs: 1, signal: stop, onOutcome });
-  const findings: Finding[] = [];
-  for (const { removal, killer } of choose(killed)) {
-    const { file, edit } = removal;
-    const text = files.get(file) ?? '';
-    const loaded = await load(
-      new Map([[file, text.slice(0, edit.start) + edit.text + text.slice(edit.end)]]),
-    );
-    const again = await runMany(engine, jobBase(loaded), [{ test: killer.test, seed }], { signal });
-    const { failures } = await recordFailures(engine, loaded, tests, again.rows, { signal });
-    findings.push(...failures.map((failure) => ({ removal, failure })));
+  const size = Math.min(TESTS.most, Math.max(TESTS.least, Math.ceil(budget * TESTS.shareOfBudget)));
+  const search = new Search(work, budget, signal);
+  try {
+    await search.addTests(spread(work.tests, size), size);
+    await search.tryRemovals();
+    if (search.chosen.length < QUESTIONS) {
+      await search.addTests(work.others, size);
+      await search.tryRemovals();
+    }
+    return { findings: await search.record(), runs: search.runs };
+  } finally {
+    await search.keeper.close();
   }
-  return { findings, runs };
 }
 
-/** A misuse of the lab's API says little about the algorithm. */
-function kindOf({ kind, property }: Killer): string {
-  return property === 'contract' ? property : kind;
+class Search {
+  readonly keeper = new ChildKeeper();
+  runs = 0;
+  readonly #work: Work;
+  readonly #budget: number;
+  readonly #signal: AbortSignal;
+  /** The passing runs of the unchanged code, starting with the fewest faults. */
+  readonly #baseline: Row[] = [];
+  /** The removals that no test has failed yet, each with the tests that it has passed. */
+  readonly #open: Map<Removal, Set<string>>;
+  readonly #built = new Map<Removal | undefined, Loaded | undefined>();
+  readonly #candidates: Candidate[] = [];
+  #runaways = 0;
+
+  constructor(work: Work, budget: number, signal: AbortSignal) {
+    this.#work = work;
+    this.#budget = budget;
+    this.#signal = signal;
+    this.#open = new Map(removalsIn(work.files).map((removal) => [removal, new Set()]));
+  }
+
+  get chosen(): Candidate[] {
+    return choose(this.#candidates);
+  }
+
+  /** Each answer takes one run to repeat and one to record. */
+  #canAfford(runs: number): boolean {
+    const cost = this.runs + runs + 2 * Math.min(QUESTIONS, this.#candidates.length + 1);
+    return cost <= this.#budget && this.#runaways < MAX_RUNAWAYS && !this.#signal.aborted;
+  }
+
+  /** The grader used other seeds, so a test that passed there may fail here. */
+  async addTests(tests: readonly TestInfo[], most: number): Promise<void> {
+    const original = await this.#load();
+    let [passed, failed] = [0, 0];
+    for (const { id } of tests) {
+      if (original === undefined || Math.max(passed, failed) === most || !this.#canAfford(1)) break;
+      const row = await this.#run(original, id, true);
+      if (row?.verdict.status === 'pass' && row.counters.events <= MAX_EVENTS) {
+        this.#baseline.push(row);
+        passed++;
+      } else failed++;
+    }
+    this.#baseline.sort((a, b) => faultsIn(a) - faultsIn(b) || a.counters.events - b.counters.events);
+  }
+
+  /** Tries one test on all removals before the next. Graded tests come first, and then those with the most faults. */
+  async tryRemovals(): Promise<void> {
+    const original = await this.#load();
+    if (original === undefined || this.#baseline.length < 3) return;
+    const placesOf = changedPlaces(original.bundle);
+    const isGraded = ({ test }: Row): number => Number(this.#work.tests.some(({ id }) => id === test));
+    const probes = this.#baseline.filter((row) => faultsIn(row) > 0).reverse();
+    for (const probe of probes.sort((a, b) => isGraded(b) - isGraded(a))) {
+      for (const [removal, passed] of this.#open) {
+        if (!this.#canAfford(1)) return;
+        const loaded = passed.has(probe.test) ? undefined : await this.#load(removal);
+        if (loaded === undefined) continue;
+        const places = placesOf(loaded.bundle);
+        const isAffected = (row: Row): boolean => places?.some((one) => row.places?.includes(one)) ?? true;
+        if (!isAffected(probe)) continue;
+        const row = await this.#run(loaded, probe.test);
+        if (row?.verdict.status === 'pass') {
+          passed.add(probe.test);
+          continue;
+        }
+        this.#open.delete(removal);
+        const rest = this.#baseline.filter(
+          (one) => one !== probe && !passed.has(one.test) && isAffected(one),
+        );
+        if (row !== undefined && rankOf(row) !== -1) await this.#confirm(removal, loaded, row, rest);
+      }
+      if (this.chosen.filter(({ rank }) => rank === 0).length === QUESTIONS) return;
+    }
+  }
+
+  /** Keeps a removal if it passes every test without faults, and most of the others. */
+  async #confirm(removal: Removal, loaded: Loaded, first: Row, rest: readonly Row[]): Promise<void> {
+    const failed = [first];
+    const tried = this.#baseline.length;
+    for (const original of rest) {
+      if (!this.#canAfford(1)) return;
+      const row = await this.#run(loaded, original.test);
+      if (row?.verdict.status === 'pass') continue;
+      if (row === undefined || faultsIn(original) === 0 || 2 * failed.push(row) >= tried) return;
+    }
+    const [best = first] = failed
+      .filter((row) => rankOf(row) !== -1)
+      .sort((a, b) => rankOf(a) - rankOf(b) || faultsIn(a) - faultsIn(b));
+    const property = best.verdict.status === 'fail' ? best.verdict.property : '';
+    this.#candidates.push({
+      removal,
+      test: best.test,
+      rank: rankOf(best),
+      property,
+      passed: tried - failed.length,
+      tried,
+    });
+  }
+
+  async record(): Promise<Finding[]> {
+    const findings: Finding[] = [];
+    const [tests, options] = [[...this.#work.tests, ...this.#work.others], { signal: this.#signal }];
+    for (const { removal, test, passed, tried } of this.chosen) {
+      const loaded = await this.#load(removal);
+      if (loaded === undefined) continue;
+      const { rows } = await runMany(engine, jobBase(loaded), [{ test, seed: SEED }], options);
+      const { failures } = await recordFailures(engine, loaded, tests, rows, options);
+      findings.push(...failures.map((failure) => ({ removal, failure, passed, tried })));
+      this.runs += 2;
+    }
+    return findings;
+  }
+
+  async #run(loaded: Loaded, test: string, tellPlaces = false): Promise<Row | undefined> {
+    const base = { ...jobBase(loaded), ...IMPATIENT, tellPlaces };
+    const options = { signal: this.#signal, keepers: [this.keeper] };
+    const [row] = (await runMany(engine, base, [{ test, seed: SEED }], options)).rows;
+    this.runs++;
+    if (
+      row?.verdict.status === 'fail' &&
+      (row.verdict.kind === 'hang' || row.verdict.property.startsWith('bounded'))
+    )
+      this.#runaways++;
+    return row;
+  }
+
+  /** Builds the code without a statement, or unchanged. */
+  async #load(removal?: Removal): Promise<Loaded | undefined> {
+    if (this.#built.has(removal)) return this.#built.get(removal);
+    const { name, lab, files, layers } = this.#work;
+    const changed = new Map<string, string>();
+    if (removal !== undefined) {
+      const [text = '', { start, end, text: gap }] = [files.get(removal.file), removal.edit];
+      changed.set(removal.file, text.slice(0, start) + gap + text.slice(end));
+    }
+    const built = await solutionSources({ name, root: name, files, unread: new Map() }, lab).bundleWith(
+      name,
+      changed,
+    );
+    if (!built.ok && removal === undefined) throw new Error(built.message);
+    const source = { kind: 'folder', path: name } as const;
+    this.#built.set(
+      removal,
+      built.ok ? { lab, source, bundle: built.bundle, layers, suites: [] } : undefined,
+    );
+    return this.#built.get(removal);
+  }
 }
 
-/** Picks tests from all parts. General tests come last, because their runs are long and hard to explain. */
+/** Counts the kinds of faults in a run. */
+function faultsIn({ faults }: Row): number {
+  return Object.keys(faults).length;
+}
+
+/** The place of a run's failure in {@link KINDS}, or -1. */
+function rankOf({ verdict }: Row): number {
+  if (verdict.status !== 'fail') return -1;
+  return KINDS.indexOf(verdict.property === 'contract' ? verdict.property : verdict.kind);
+}
+
+/** Picks tests from all parts. General tests come last, because their runs are long. */
 function spread(tests: readonly TestInfo[], most: number): TestInfo[] {
   const targeted = tests.filter(({ general }) => general !== true);
   const among = targeted.length >= most ? targeted : tests;
@@ -117,20 +251,19 @@ function spread(tests: readonly TestInfo[], most: number): TestInfo[] {
   return Array.from({ length: size }, (_, i) => among[Math.floor((i * among.length) / size)] ?? []).flat();
 }
 
-/** Prefers serious failures, and then different properties. */
-function choose(killed: readonly Killed[]): Killed[] {
-  const chosen: Killed[] = [];
-  const rankOf = ({ killer }: Killed): number =>
-    2 * KINDS.indexOf(kindOf(killer)) +
-    (chosen.some((one) => one.killer.property === killer.property) ? 1 : 0);
-  const isApart = ({ removal }: Killed): boolean =>
+/** Prefers serious failures, then different properties, and then lines that fewer tests need. */
+function choose(candidates: readonly Candidate[]): Candidate[] {
+  const chosen: Candidate[] = [];
+  const costOf = ({ rank, property, passed, tried }: Candidate): number =>
+    2 * rank + (chosen.some((one) => one.property === property) ? 1 : 0) - passed / tried;
+  const isApart = ({ removal }: Candidate): boolean =>
     chosen.every(
       ({ removal: other }) =>
         other.before !== removal.before &&
         (other.file !== removal.file || Math.abs(other.line - removal.line) >= LINES_APART),
     );
   while (chosen.length < QUESTIONS) {
-    const [best] = killed.filter(isApart).sort((a, b) => rankOf(a) - rankOf(b));
+    const [best] = candidates.filter(isApart).sort((a, b) => costOf(a) - costOf(b));
     if (best === undefined) break;
     chosen.push(best);
   }

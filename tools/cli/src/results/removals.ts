@@ -13,6 +13,8 @@ export interface Removal extends Mutant {
 const MAX_LINES = 3;
 /** How much likelier a guard is to come early than another statement. */
 const GUARD_WEIGHT = 4;
+const WAITS = /\bawait\b/;
+const EXITS = /\b(?:return|continue|break)\b/;
 
 /**
  * Lists the statements that a question can ask about, in an order that depends on the code. Guards and waits tend to
@@ -29,14 +31,37 @@ export function removalsIn(files: ReadonlyMap<string, string>): Removal[] {
     .map(({ removal }) => removal);
 }
 
+/** Removes the comments, which may explain the very line that a question is about. Each line keeps its number. */
+export function codeWithoutComments(text: string): string {
+  const source = parseTypeScript(text);
+  const parts: string[] = [];
+  const open: ts.Node[] = [source];
+  for (let node = open.pop(); node !== undefined; node = open.pop()) {
+    const children = node.getChildren(source);
+    for (const child of children.toReversed()) open.push(child);
+    if (children.length > 0 || node.pos === node.end) continue;
+    const gap = text.slice(node.pos, node.getStart(source));
+    parts.push(
+      gap.replace(/\/\/.*|\/\*[^]*?\*\//g, (one) => one.replace(/[^\n]/g, '')),
+      node.getText(source),
+    );
+  }
+  return parts.join('').replace(/[ \t\r]+$/gm, '');
+}
+
 function removalsOf(file: string, text: string): Removal[] {
   const source = parseTypeScript(text);
   const lines = text.split('\n');
   const removals: Removal[] = [];
   const open: ts.Node[] = [source];
+  const looping = new Set<ts.Node>();
   for (const node of open) {
-    if (mayLoopForever(node)) continue;
-    ts.forEachChild(node, (child) => void open.push(child));
+    const isLooping = looping.has(node) || mayLoopForever(node);
+    if (mayLoopForever(node) && !WAITS.test(node.getText(source))) continue;
+    ts.forEachChild(node, (child) => {
+      open.push(child);
+      if (isLooping) looping.add(child);
+    });
     if (!ts.isBlock(node) && !ts.isCaseClause(node)) continue;
     for (const statement of node.statements.filter((one) => ts.isExpressionStatement(one) || isGuard(one))) {
       const [start, end] = [statement.getStart(source), statement.end];
@@ -46,6 +71,7 @@ function removalsOf(file: string, text: string): Removal[] {
       const before = text.slice(start, end);
       if (
         last.line - first.line >= MAX_LINES ||
+        (isLooping && WAITS.test(before)) ||
         !/^\s*(?:\/\/.*)?\s*$/.test(around) ||
         /\blog\.\w+\(['"`]/.test(before)
       )
@@ -54,7 +80,7 @@ function removalsOf(file: string, text: string): Removal[] {
         file,
         line: first.line + 1,
         lastLine: last.line + 1,
-        operator: isGuard(statement) || /^await\b/.test(before) ? 'guard' : 'removal',
+        operator: (isGuard(statement) ? EXITS : WAITS).test(before) ? 'guard' : 'removal',
         before,
         after: '',
         occurrence: first.line + 1,
@@ -66,7 +92,7 @@ function removalsOf(file: string, text: string): Removal[] {
   return removals;
 }
 
-/** Without its wait or its exit, such a loop hangs. That takes seconds to detect, and makes a poor question. */
+/** Without a wait, such a loop may hang. That takes seconds to detect, and makes a poor question. */
 function mayLoopForever(node: ts.Node): boolean {
   return (
     ts.isWhileStatement(node) || ts.isDoStatement(node) || (ts.isForStatement(node) && !node.incrementor)

@@ -18,6 +18,8 @@ export interface Question {
   readonly test: string;
   /** The path of the failing run's page, relative to the teacher's copy. */
   readonly page: string;
+  /** What that test does, and how many tests pass without the statement. */
+  readonly evidence?: { readonly about: string; readonly passed: number; readonly tried: number };
 }
 
 /** The questions for one submission. */
@@ -64,9 +66,12 @@ export function renderAnswers(sheets: readonly Sheet[], speech?: PageSpeech): st
               <>
                 <Asked question={question} number={i + 1} />
                 <div class="failure">
+                  {question.evidence && <p>{visibleText(question.evidence.about)}</p>}
                   <p>{visibleText(question.answer)}</p>
                   <p class="soft">
                     <a href={encodeURI(question.page)}>{say(`The failing run of ${question.test}`)}</a>
+                    {question.evidence &&
+                      ` · ${say(`${question.evidence.passed} of ${question.evidence.tried} tests still pass`)}`}
                   </p>
                 </div>
               </>
@@ -87,14 +92,15 @@ function Asked({ question, number }: { readonly question: Question; readonly num
       <h3>
         {number}.{' '}
         {from === to
-          ? say(`If line ${from} were missing, what could go wrong?`)
-          : say(`If lines ${from} to ${to} were missing, what could go wrong?`)}
+          ? say(`Most tests pass without line ${from}. Which sequence of events would go wrong?`)
+          : say(`Most tests pass without lines ${from} to ${to}. Which sequence of events would go wrong?`)}
       </h3>
       <p class="soft">
         {lab}: {visibleText(file)}
       </p>
       <pre>
         {lines.map((line, i) => {
+          if (line.trim() === '') return null;
           const code = visibleText(line.replaceAll('\t', '  ').slice(0, CONTEXT.characters));
           const numbered = <code>{`${String(first + i).padStart(4)}  ${code}`}</code>;
           return first + i >= from && first + i <= to ? <mark>{numbered}</mark> : <span>{numbered}</span>;
