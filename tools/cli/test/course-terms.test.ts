@@ -85,8 +85,9 @@ describe("a students' edition", () => {
     "has nothing in the handout of %s that it can't do",
     (_, lab) => {
       const text = handout(lab);
-      expect(text).not.toMatch(/`npx lockstep (demo|bugs|compare|mr|[^`]*--patch)\b/);
-      if (lab.layers.length > 0) expect(text).not.toMatch(/reference Raft|\bour Raft|\bours\b/);
+      const both = text + handout(lab, undefined, [], 'README.zh-CN.md');
+      expect(both).not.toMatch(/`npx lockstep (demo|bugs|compare|mr|[^`]*--patch)\b|<!-- \/?needs/);
+      if (lab.layers.length > 0) expect(both).not.toMatch(/reference Raft|\bour Raft|\bours\b|参考实现/);
       expect(stepsOf(text, lab.parts).map(({ id, tests }) => [id, tests])).toEqual(
         stepsOf(readFileSync(join(lab.folder, 'README.md'), 'utf8'), lab.parts).map(({ id, tests }) => [
           id,

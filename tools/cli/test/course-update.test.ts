@@ -1,9 +1,14 @@
 import fc from 'fast-check';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { create } from 'tar';
 import { describe, expect, test } from 'vitest';
+import { makeLab } from '../../grader/test/helpers.ts';
 import { planUpdate, type Update } from '../src/course/merge.ts';
-import { makeFolder } from './run-cli.ts';
+import { readPrevious } from '../src/course/previous.ts';
+import { SITE_WORKFLOW_PATH } from '../src/course/texts.ts';
+import { COURSE_STARTER, editedStarter, starterFiles } from '../src/new/starter.ts';
+import { makeFolder, writeFiles } from './run-cli.ts';
 
 const BASE = 'title\n\npoints: 14\n\nsteps\n';
 const NEXT = BASE.replace('14', '20');
@@ -27,20 +32,36 @@ describe('an update of a file that the teacher has edited', () => {
     expect(update(saved(BASE)).writes.get('a.md')).toEqual(saved(NEXT));
   });
 
-  test('leaves the file alone if both changed a line, and shows both versions beside it', () => {
-    const { writes, conflicts } = update(BASE.replace('14', '10'));
-    expect([...writes.keys()]).toEqual(['a.md.conflict']);
+  test('keeps their line if both changed it, shows both versions beside it, and has our other changes', () => {
+    const later = NEXT.replace('steps', 'more steps');
+    const { writes, conflicts } = update(BASE.replace('14', '10'), BASE, later);
+    expect([...writes.keys()]).toEqual(['a.md', 'a.md.conflict']);
+    expect(String(writes.get('a.md'))).toBe(later.replace('20', '10'));
     expect(conflicts.get('a.md')).toBe('<<<<<<< yours\npoints: 10\n=======\npoints: 20\n>>>>>>> Lockstep');
   });
 
-  test('waits for an open conflict, and applies our later change once that is resolved', () => {
-    const own = makeFolder({ 'a.md.conflict': 'half resolved' });
-    const [theirs, later] = [BASE.replace('14', '10'), NEXT.replace('steps', 'more steps')];
-    const waiting = update(theirs, NEXT, later, own);
-    expect([waiting.writes.size, waiting.conflicts.size]).toEqual([0, 1]);
-    rmSync(join(own, 'a.md.conflict'));
-    const { writes } = update(theirs, waiting.bases.get('a.md'), later, own);
-    expect(String(writes.get('a.md'))).toBe(later.replace('20', '10'));
+  test('changes the rows of a table next to the row that they reworded', () => {
+    const [before, after] = ['| A | 1 |\n| B | 2 |\n', '| A | 1 |\n| B | 20 |\n| hidden | 5 |\n'];
+    const { writes, conflicts } = update(before.replace('A', 'A, alone'), before, after);
+    expect([String(writes.get('a.md')), conflicts.size]).toEqual([after.replace('A', 'A, alone'), 0]);
+  });
+
+  test('changes both the file and its open conflict', () => {
+    const theirs = BASE.replace('14', '10');
+    const both = String(update(theirs).writes.get('a.md.conflict'));
+    const own = makeFolder({ 'a.md.conflict': both });
+    const { writes, conflicts } = update(theirs, NEXT, NEXT.replace('steps', 'more steps'), own);
+    expect(conflicts.size).toBe(1);
+    expect([writes.get('a.md'), writes.get('a.md.conflict')].map(String)).toEqual(
+      [theirs, both].map((text) => text.replace('steps', 'more steps')),
+    );
+  });
+
+  test('names points that differ from the settings, and markers that are left', () => {
+    const ours = '## Part B (20 points)';
+    const theirs = ours.replace('20', '15');
+    expect(update(theirs, ours, ours).misstated).toEqual([{ path: 'a.md', theirs, ours }]);
+    expect(update(`<<<<<<< yours\n${BASE}`, BASE, BASE).conflicts.size).toBe(1);
   });
 
   test("doesn't bring back a deleted file, or replace their file with a new one of ours", () => {
@@ -66,4 +87,33 @@ describe('an update of a file that the teacher has edited', () => {
     );
     fc.assert(property, { seed: 1, numRuns: 300 });
   });
+});
+
+test.each([
+  [`place('${SITE_WORKFLOW_PATH}')`, []],
+  ['a release without that workflow', [SITE_WORKFLOW_PATH]],
+])(
+  'a course without originals, whose program has "%s", gets only the files that it never had',
+  async (program, added) => {
+    const cwd = makeFolder({ 'package/labs/toy/README.md': BASE, 'package/main.mjs': program });
+    const course = makeFolder({ 'lockstep/.keep': '', 'labs/.keep': '', 'work/toy/toy.ts': '' });
+    await create({ cwd, file: join(course, 'lockstep/lockstep-students-1.tgz') }, ['package']);
+    const { texts } = await readPrevious(course, [makeLab([])]);
+    const after = new Map(
+      ['README.md', 'labs/toy/README.md', SITE_WORKFLOW_PATH].map((path) => [path, NEXT]),
+    );
+    expect([...planUpdate(course, texts, after).writes.keys()]).toEqual(added);
+  },
+);
+
+test("the starter is the teacher's once it has been edited in a course", () => {
+  const lab = { ...makeLab([]), folder: makeFolder({ 'starter/toy.ts': 'ours\n' }) };
+  const course = makeFolder({ 'work/toy/toy.ts': 'theirs\n', 'work/toy/.lockstep-api/index.ts': '' });
+  expect(editedStarter(course, lab), 'outside a course').toBeUndefined();
+  writeFiles(course, { 'lockstep/.keep': '', 'labs/.keep': '' });
+  expect(editedStarter(course, lab)).toEqual({ 'toy.ts': 'theirs\n' });
+  writeFiles(course, { 'work/toy/toy.ts': 'ours\r\n' });
+  expect(editedStarter(course, lab)).toBeUndefined();
+  writeFiles(lab.folder, { [COURSE_STARTER]: '{ "toy.ts": "theirs" }' });
+  expect(starterFiles({}, lab)).toEqual({ 'toy.ts': 'theirs' });
 });

@@ -1,4 +1,4 @@
-import { readGradingConfig, toJson, writeWhole, type ReadConfig } from '@lockstep/grader';
+import { readGradingConfig, toJson, type ReadConfig } from '@lockstep/grader';
 import {
   COURSE_TERMS,
   IS_CHECKOUT,
@@ -7,11 +7,12 @@ import {
   type LabInfo,
 } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { languageNamed } from '../language/language.ts';
 import { translate } from '../language/translate.ts';
-import { refreshTypes, writeWork } from '../new/new.ts';
+import { refreshTypes, withSettings } from '../new/new.ts';
+import { COURSE_STARTER, editedStarter, starterFiles } from '../new/starter.ts';
 import { findLab } from '../shared/choose.ts';
 import { LACKING_COMMANDS } from '../shared/edition.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
@@ -21,11 +22,12 @@ import { said, type Io } from '../shared/io.ts';
 import { wordsOf } from '../shared/options.ts';
 import { readText } from '../shared/read-files.ts';
 import { withUsageErrors } from '../shared/usage-errors.ts';
-import { commandsLackingIn, packEdition, place, type Edition } from './edition.ts';
+import { commandsLackingIn, packEdition, type Edition } from './edition.ts';
+import { finishWrites, writeTogether } from './journal.ts';
 import { courseHandout, isLimitsPage, isOfHandout, STUDENT_PAGES, studentPage } from './handouts.ts';
 import { planUpdate, type Texts } from './merge.ts';
 import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
-import { reportCourse, reportUpdate, warnOfReferences } from './report.ts';
+import { reportCourse, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
 import { chooseParts, releasedDiffs, releasedIn, type ReleasedParts } from './solutions.ts';
 import { refusePrivateFiles, termsOf } from './terms.ts';
 import { manifestText, projectTexts } from './texts.ts';
@@ -48,14 +50,18 @@ export function makeCourse(io: Io, folder: string, options: CourseOptions): Prom
 async function writeCourse(io: Io, target: string, options: CourseOptions): Promise<number> {
   const all = await engine.discoverLabs();
   const read = readConfig(target, options);
-  checkFolder(target, options.update === true);
+  const finished = finishWrites(target);
+  if (finished !== undefined && finished.length > 0)
+    io.out(said(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
+  if (finished === undefined || options.update === true) checkFolder(target, options.update === true);
   const manifest = readManifest(target);
   const previous = await readPrevious(target, all, manifest.dependencies?.['lockstep']);
   const labs = chooseLabs(all, previous, options, read);
   const given = givenReferences(target, options).map((id) => findLab(all, id));
   const own = labs.filter((lab) => !given.includes(lab));
   const layers = labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)));
-  const solutions = { ...releasedIn(target), ...chooseParts(all, labs, options.solutions ?? '') };
+  const released = Object.entries(releasedIn(target)).filter(([id]) => labs.some((lab) => lab.id === id));
+  const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
   const terms = new Map([...previous.terms, ...(read === undefined ? [] : await termsOf(read, labs))]);
   const edition = {
     own,
@@ -67,28 +73,51 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const update = planUpdate(target, previous.texts, new Map([...projectTexts(labs), ...handouts]));
   const texts = new Map([
     ...handouts,
+    ...startersOf(io, target, labs, previous),
     ...[...update.bases].map(([path, text]) => [ORIGINALS + path, text] as const),
     ...[...terms].map(([id, one]) => [`labs/${id}/${COURSE_TERMS}`, toJson(one)] as const),
     [LACKING_COMMANDS, toJson(commandsLackingIn(edition))],
   ]);
   if (IS_CHECKOUT) makePrograms(io);
   const tarball = await packEdition(REPO_ROOT, { ...edition, texts }, join(target, 'lockstep'));
-  for (const [path, content] of update.writes) writeWhole(join(target, path), content);
-  for (const lab of labs) {
-    const work = join(target, 'work', lab.id);
-    if (!previous.labs.includes(lab)) writeWork(io, work, lab);
-    else if (existsSync(work)) refreshTypes(io, work);
-  }
-  // The old tarball goes last, so that an interrupted update can be repeated.
-  writeManifest(target, tarball, given, solutions);
+  const writes = new Map(update.writes);
+  for (const lab of labs.filter((one) => !previous.labs.includes(one)))
+    for (const [name, text] of Object.entries(withSettings(starterFiles(io, lab))))
+      if (!existsSync(join(target, 'work', lab.id, name)))
+        writes.set(`work/${lab.id}/${name}`, Buffer.from(text));
+  writeTogether(
+    target,
+    writes.set('package.json', Buffer.from(newManifest(target, tarball, given, solutions))),
+  );
+  for (const work of labs.map(({ id }) => join(target, 'work', id)))
+    if (existsSync(work)) refreshTypes(io, work);
   for (const name of previous.tarballs) if (name !== tarball) rmSync(join(target, 'lockstep', name));
   for (const [id, part] of Object.entries(solutions))
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
-  if (read === undefined && terms.size > 0)
-    io.out(said(io, 'The graded tests, points and due dates are unchanged. To change them, use --config.'));
+  reportTerms(io, labs, terms, read, options.update === true);
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
   else reportCourse(io, target, edition, labs, options.config);
   return EXIT.ok;
+}
+
+/** Returns the teacher's starters for the edition, by path. In a student's copy, `work` holds their solutions. */
+function startersOf(io: Io, target: string, labs: readonly LabInfo[], previous: Previous): Texts {
+  const texts = new Map<string, string>();
+  for (const lab of labs) {
+    const path = `labs/${lab.id}/${COURSE_STARTER}`;
+    const [edited, before] = [editedStarter(target, lab), previous.files.get(path)];
+    const text = existsSync(join(target, 'work', lab.id)) ? edited && toJson(edited) : before;
+    if (text === undefined) continue;
+    texts.set(path, text);
+    if (text !== before)
+      io.out(
+        said(
+          io,
+          `The site and "lockstep new" now give students the code in work/${lab.id} as their starter.`,
+        ),
+      );
+  }
+  return texts;
 }
 
 function readConfig(target: string, { config }: CourseOptions): ReadConfig | undefined {
@@ -104,9 +133,9 @@ interface CourseManifest {
   readonly lockstep?: { readonly references?: readonly string[]; readonly solutions?: ReleasedParts };
 }
 
-function readManifest(target: string): CourseManifest {
+function readManifest(target: string, otherwise = '{}'): CourseManifest {
   const path = join(target, 'package.json');
-  return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as CourseManifest) : {};
+  return JSON.parse(existsSync(path) ? readText(path) : otherwise) as CourseManifest;
 }
 
 /** Lists the labs whose references are given to students, including those added by earlier commands. */
@@ -114,24 +143,26 @@ function givenReferences(target: string, { reference }: CourseOptions): string[]
   return [...new Set([...(readManifest(target).lockstep?.references ?? []), ...wordsOf(reference ?? '')])];
 }
 
-function writeManifest(
+function newManifest(
   target: string,
   tarball: string,
   given: readonly LabInfo[],
   solutions: ReleasedParts,
-): void {
-  const path = join(target, 'package.json');
-  if (!existsSync(path)) place(path, manifestText(tarball, '>=20.20'));
-  const manifest = readManifest(target);
+): string {
+  const manifest = readManifest(target, manifestText(tarball, '>=20.20'));
   const dependencies = { ...manifest.dependencies, lockstep: `file:lockstep/${tarball}` };
   const references = given.map(({ id }) => id);
-  const released = {
+  const { references: _, solutions: __, ...others } = manifest.lockstep ?? {};
+  const lockstep = {
+    ...others,
     ...(references.length > 0 && { references }),
     ...(Object.keys(solutions).length > 0 && { solutions }),
   };
-  const lockstep =
-    Object.keys(released).length === 0 ? {} : { lockstep: { ...manifest.lockstep, ...released } };
-  place(path, toJson({ ...manifest, dependencies, ...lockstep }));
+  return toJson({
+    ...manifest,
+    dependencies,
+    lockstep: Object.keys(lockstep).length > 0 ? lockstep : undefined,
+  });
 }
 
 /** Returns the handouts with their pictures and the pages that they link to, by path. */
@@ -163,7 +194,7 @@ function handoutsOf(
 
 /**
  * Returns the named labs, or all labs. An update keeps the course's existing labs, because dropping one could publish
- * its reference.
+ * its reference. It adds only those of `--labs`, because the settings may have labs for later in the term.
  */
 function chooseLabs(
   all: readonly LabInfo[],
@@ -172,8 +203,9 @@ function chooseLabs(
   read: ReadConfig | undefined,
 ): LabInfo[] {
   const configured = Object.keys(read?.config.labs ?? {}).map((id) => findLab(all, id));
-  const named = labs === undefined ? configured : wordsOf(labs).map((id) => findLab(all, id));
-  if (update !== true && named.length === 0) return [...all];
+  const isNew = update !== true && previous.labs.length === 0;
+  const named = labs === undefined && isNew ? configured : wordsOf(labs ?? '').map((id) => findLab(all, id));
+  if (isNew && named.length === 0) return [...all];
   // The order stays the same, so that an update only appends to the README's table.
   const order = [...(previous.texts.get('README.md') ?? '').matchAll(/\(labs\/([\w-]+)\/README/g)];
   const listed = order.flatMap(([, id]) => previous.labs.filter((lab) => lab.id === id));
@@ -189,7 +221,11 @@ function checkFolder(target: string, isUpdate: boolean): void {
   if (!isUpdate && isCourse) {
     throw new UsageError(`${shortPath(target)} already contains a course. Use --update to update it.`);
   }
-  if (!isUpdate && names.length > 0) {
+  // An interrupted command may have left only its tarball.
+  const isStarted =
+    names.join() === 'lockstep' &&
+    readdirSync(join(target, 'lockstep')).every((name) => /^(lockstep-students-|unfinished-)/.test(name));
+  if (!isUpdate && names.length > 0 && !isStarted) {
     throw new UsageError(`${shortPath(target)} is not empty. Choose a new or empty folder for the course.`);
   }
 }

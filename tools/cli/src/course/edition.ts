@@ -1,3 +1,4 @@
+import { writeWhole } from '@lockstep/grader';
 import { prebuiltReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -96,11 +97,12 @@ export async function packEdition(root: string, edition: Edition, target: string
     const name = `lockstep-students-${kept.version}-${hash.digest('hex').slice(0, 8)}.tgz`;
     place(join(stage, 'package', TARBALL_NAME), name);
     contents.push(`package/${TARBALL_NAME}`);
-    mkdirSync(target, { recursive: true });
     await create(
-      { gzip: true, cwd: stage, file: join(target, name), portable: true, noMtime: true },
+      { gzip: true, cwd: stage, file: join(stage, name), portable: true, noMtime: true },
       contents,
     );
+    // The name may be that of the course's current tarball, which an interruption mustn't damage.
+    writeWhole(join(target, name), readFileSync(join(stage, name)));
     return name;
   } finally {
     rmSync(stage, { recursive: true, force: true });
@@ -140,7 +142,7 @@ function filesBelow(root: string, folder: string): string[] {
 }
 
 /** Writes a file, creating its folders if needed. */
-export function place(path: string, content: string | Uint8Array): void {
+function place(path: string, content: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, content);
 }

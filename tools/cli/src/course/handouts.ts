@@ -1,5 +1,4 @@
 /* Makes a handout true for one course: its links, commands, parts and points. */
-import { withoutSentences } from './sentences.ts';
 import {
   withCourseTerms,
   type CourseTerms,
@@ -40,28 +39,20 @@ export function studentPage(text: string): string {
   return text.slice(0, text.lastIndexOf('\n## '));
 }
 
-/** The questions at the end of a handout need our references, which a course doesn't have. */
-const QUESTIONS = /^## (Questions|问题)\n[^]*/m;
-
 /** Adapts a handout to a course's files. Links to files that the course lacks become plain text. */
 export function handoutText(text: string, lab: LabInfo, labs: readonly LabInfo[]): string {
-  return text
-    .replace(QUESTIONS, '')
-    .replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
-      if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
-      if (STUDENT_PAGES.some((page) => target.replace(/#.*/, '').endsWith(page))) return whole;
-      const api = /^\.\.\/\.\.\/libs\/api\/src\/(.*)$/.exec(target);
-      if (api !== null) return `[${label}](../../work/${lab.id}/.lockstep-api/${api[1] ?? ''})`;
-      const other = /^\.\.\/([^/]+)\/README(\.[\w-]+)?\.md/.exec(target);
-      return other !== null && labs.some(({ id }) => id === other[1]) ? whole : label;
-    });
+  return text.replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
+    if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
+    if (STUDENT_PAGES.some((page) => target.replace(/#.*/, '').endsWith(page))) return whole;
+    const api = /^\.\.\/\.\.\/libs\/api\/src\/(.*)$/.exec(target);
+    if (api !== null) return `[${label}](../../work/${lab.id}/.lockstep-api/${api[1] ?? ''})`;
+    const other = /^\.\.\/([^/]+)\/README(\.[\w-]+)?\.md/.exec(target);
+    return other !== null && labs.some(({ id }) => id === other[1]) ? whole : label;
+  });
 }
 
-/** Paragraphs about which Raft the grader uses. The course's own rules replace them. */
-const ON_GRADERS_LAYER = /^(?:.+\n)*?.*(?:--below own|<!-- site:.*(?:\bour Raft|参考实现)).*\n(?:.+\n)*\n/gm;
-const OFFERS_OUR_LAYER = /, or use ours| instead of ours|，也可以使用参考实现/g;
-/** The sentence after such a claim often continues it. */
-const ON_OUR_LAYER = /reference Raft|\bour Raft|\bours\b|passes there|参考实现|这次通过了/;
+/** A passage that only some courses get. A marker on a line of its own takes that line with it. */
+const PASSAGE = /<!-- needs (\S+) -->\n{0,2}([^]*?)(?:\n<!-- \/needs -->\n(\n?)|<!-- \/needs -->)/g;
 /** The second table of a handout lists its parts. */
 const PARTS_TABLE = /(?:^\|.*\n)*^\| A \|.*\n(?:\|.*\n)*/m;
 
@@ -69,10 +60,14 @@ const PARTS_TABLE = /(?:^\|.*\n)*^\| A \|.*\n(?:\|.*\n)*/m;
 export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetting): string {
   const { labs, references, lacks, terms, say } = setting;
   const ownLayers = lab.layers.filter((id) => !references.includes(id));
-  const needsMore = new RegExp(`\`npx lockstep (?:${[...lacks, '[^`]*--patch'].join('|')})[ \`]`);
-  let text = withoutSentences(handoutText(stock, lab, labs), needsMore);
-  if (ownLayers.length > 0 || terms !== undefined) text = text.replace(ON_GRADERS_LAYER, '');
-  if (ownLayers.length > 0) text = withoutSentences(text.replace(OFFERS_OUR_LAYER, ''), ON_OUR_LAYER);
+  const lacking = [
+    ...lacks,
+    ...(ownLayers.length > 0 ? ['our-layers'] : []),
+    ...(ownLayers.length > 0 || terms !== undefined ? ['default-grading'] : []),
+  ];
+  let text = handoutText(stock, lab, labs).replace(PASSAGE, (_, need: string, passage: string, gap = '') =>
+    lacking.includes(need) ? '' : `${passage}${gap}`,
+  );
   const graded = terms === undefined ? lab.parts : withCourseTerms(lab, terms).parts;
   const kept = new Set(graded.flatMap(({ tests }) => tests.map(({ id }) => id)));
   const dropped = lab.parts.flatMap(({ tests }) => tests.flatMap(({ id }) => (kept.has(id) ? [] : [id])));

@@ -1,12 +1,12 @@
 /* Updates the files that a teacher may have edited, with a three-way merge. */
-import { diff3Merge } from 'node-diff3';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mergeLines, withoutNumbers, YOURS } from './merge-lines.ts';
 
 /** Texts by their paths in a course. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** The ending of a file that shows a conflict. While it exists, the file itself gets no updates. */
+/** The ending of a copy of a file that shows both sides of its conflicts. */
 export const CONFLICT = '.conflict';
 
 /** What an update does to the teacher's files. */
@@ -15,11 +15,20 @@ export interface Update {
   readonly writes: ReadonlyMap<string, Buffer>;
   /** Our texts that the next update compares with. */
   readonly bases: Texts;
+  /** The files that are new in the course. */
+  readonly added: readonly string[];
+  /** The files that we have changed, but the teacher has deleted. */
+  readonly deleted: readonly string[];
   /** The files that have both the teacher's edits and our changes. */
   readonly merged: readonly string[];
-  /** The files that stay as they are, each with its conflicting passages. Those of an earlier update are empty. */
+  /** The conflicting passages of each file. Those of an earlier update are empty. */
   readonly conflicts: Texts;
+  /** The lines of other files that state points or a date that aren't those of the settings. */
+  readonly misstated: readonly { readonly path: string; readonly theirs: string; readonly ours: string }[];
 }
+
+/** A heading, a row in the table of parts, or a date. */
+const OF_TERMS = /^(?:## |\| [A-Z]? ?\| )|\d{4}-\d\d-\d\d/;
 
 /**
  * Plans an update, without writing anything.
@@ -29,54 +38,49 @@ export interface Update {
  */
 export function planUpdate(folder: string, before: Texts, after: Texts): Update {
   const writes = new Map<string, Buffer>();
-  const bases = new Map([...before, ...after]);
-  const merged: string[] = [];
   const conflicts = new Map<string, string>();
+  const [added, deleted, merged]: [string[], string[], string[]] = [[], [], []];
+  const misstated: Update['misstated'][number][] = [];
   for (const [path, text] of after) {
-    const base = before.get(path);
-    const file = join(folder, path);
-    if (existsSync(file + CONFLICT)) {
-      conflicts.set(path, '');
-      bases.set(path, base ?? '');
-    } else if (!existsSync(file)) {
-      // If we wrote it before, the teacher has deleted it.
-      if (base === undefined) writes.set(path, Buffer.from(text));
-    } else if (base !== text) {
-      const { content, passages, isEdited } = merge(readFileSync(file), base ?? '', text);
-      writes.set(passages === '' ? path : path + CONFLICT, content);
+    const old = before.get(path);
+    const [base, next] = [old === undefined ? old : Buffer.from(old), Buffer.from(text)];
+    const [file, open] = [readIfThere(join(folder, path)), readIfThere(join(folder, path + CONFLICT))];
+    if (open !== undefined || file?.includes(YOURS) === true) conflicts.set(path, '');
+    // The teacher may still rename this copy, so it gets our changes too.
+    if (open !== undefined && old !== text) writes.set(path + CONFLICT, mergeLines(open, base, next).marked);
+    if (file === undefined) {
+      if (old === undefined) writes.set(path, next);
+      if (old !== text) (old === undefined ? added : deleted).push(path);
+      continue;
+    }
+    if (old !== text) {
+      const { kept, marked, passages, isEdited } = mergeLines(file, base, next);
+      if (!kept.equals(file)) writes.set(path, kept);
+      if (passages !== '' && open === undefined) writes.set(path + CONFLICT, marked);
       if (passages !== '') conflicts.set(path, passages);
       else if (isEdited) merged.push(path);
     }
+    if (!conflicts.has(path) && !file.equals(next))
+      misstated.push(
+        ...otherNumbers(String(writes.get(path) ?? file), text).map((one) => ({ path, ...one })),
+      );
   }
-  return { writes, bases, merged, conflicts };
+  return { writes, bases: new Map([...before, ...after]), added, deleted, merged, conflicts, misstated };
 }
 
-interface Merge {
-  /** With Git's markers around each conflict. */
-  readonly content: Buffer;
-  readonly passages: string;
-  readonly isEdited: boolean;
+function otherNumbers(file: string, text: string): { theirs: string; ours: string }[] {
+  const [lines, stock] = [file.split(/\r?\n/), text.split('\n')];
+  return stock
+    .filter((ours) => OF_TERMS.test(ours) && !lines.includes(ours))
+    .flatMap((ours) => {
+      const theirs = lines.find(
+        (one) => withoutNumbers(one) === withoutNumbers(ours) && !stock.includes(one),
+      );
+      return theirs === undefined ? [] : { theirs, ours };
+    });
 }
 
-/** Latin-1 maps each byte to a character, so the teacher's lines survive in any encoding. */
-const BYTES = 'latin1';
-
-function merge(file: Buffer, base: string, next: string): Merge {
-  const linesOf = (content: Buffer): string[] => content.toString(BYTES).split(/\r?\n/);
-  const theirs = linesOf(file);
-  const old = linesOf(Buffer.from(base));
-  const regions = diff3Merge(theirs, old, linesOf(Buffer.from(next))).map(({ ok = [], conflict }) => ({
-    isConflict: conflict !== undefined,
-    lines: conflict ? ['<<<<<<< yours', ...conflict.a, '=======', ...conflict.b, '>>>>>>> Lockstep'] : ok,
-  }));
-  const bytesOf = (some: typeof regions, end: string): Buffer =>
-    Buffer.from(some.flatMap(({ lines }) => lines).join(end), BYTES);
-  return {
-    content: bytesOf(regions, file.includes('\r\n') ? '\r\n' : '\n'),
-    passages: bytesOf(
-      regions.filter(({ isConflict }) => isConflict),
-      '\n',
-    ).toString(),
-    isEdited: theirs.join('\n') !== old.join('\n'),
-  };
+/** Reads a file that may not exist. */
+export function readIfThere(path: string): Buffer | undefined {
+  return existsSync(path) ? readFileSync(path) : undefined;
 }

@@ -1,5 +1,7 @@
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import type { ReadConfig } from '@lockstep/grader';
+import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { visibleLines } from '@lockstep/test-harness/text';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ownCommand, shellWord, shortPath } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
@@ -43,30 +45,75 @@ function sharesCode(one: LabInfo, other: LabInfo): boolean {
   return foldersOf(one).some((folder) => foldersOf(other).includes(folder));
 }
 
+/** Names the labs that the settings didn't apply to, and those of the settings that students don't get. */
+export function reportTerms(
+  io: Io,
+  labs: readonly LabInfo[],
+  terms: ReadonlyMap<string, CourseTerms>,
+  read: ReadConfig | undefined,
+  isUpdate: boolean,
+): void {
+  const say = (text: string): void => io.out(said(io, text));
+  const listed = read?.config.labs;
+  if (read === undefined && terms.size > 0)
+    say('The graded tests, points and due dates are unchanged. To change them, use --config.');
+  for (const { id } of labs) {
+    if (!terms.has(id) && (terms.size > 0 || read !== undefined))
+      say(`${id} has our points and no due date. To set yours, list it in grading.yaml and use --config.`);
+    else if (listed !== undefined && !(id in listed))
+      say(
+        `The settings don't list ${id}, so it keeps its points and due date. To remove it, delete labs/${id} ` +
+          `and work/${id}, and update again.`,
+      );
+  }
+  for (const id of Object.keys(listed ?? {}).filter((one) => isUpdate && !labs.some((lab) => lab.id === one)))
+    say(`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
+}
+
 /** Says what an update did, and shows its conflicts. */
 export function reportUpdate(
   io: Io,
   target: string,
   labs: readonly LabInfo[],
   previous: Previous,
-  { merged, conflicts }: Update,
+  { added, deleted, merged, conflicts, misstated }: Update,
 ): void {
   const say = (text: string): void => io.out(said(io, text));
   say(`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
   if (merged.length > 0) say(`Kept your edits in ${merged.join(', ')}.`);
+  if (deleted.length > 0) say(`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
+  const isOfNewLab = (path: string): boolean =>
+    labs.some((lab) => !previous.labs.includes(lab) && path.startsWith(`labs/${lab.id}/`));
+  const others = added.filter((path) => !isOfNewLab(path));
+  if (others.length > 0) say(`Added these files: ${others.join(', ')}.`);
+  for (const { id } of previous.removed.filter((lab) => !labs.includes(lab)))
+    say(`Removed ${id} from the course, because you deleted its folders.`);
   for (const lab of labs) {
     if (!previous.labs.includes(lab)) say(`Added ${lab.title}, with its starter in work/${lab.id}.`);
+    else if (!existsSync(join(target, 'labs', lab.id, 'README.md')))
+      say(
+        `labs/${lab.id}/README.md is deleted, but the course still has that lab, so its site shows our handout.`,
+      );
     else if (hasNewStarter(lab, previous))
       say(
         `Our starter of ${lab.id} has changed, but work/${lab.id} is unchanged. "lockstep new" writes the new one.`,
       );
   }
+  for (const { path, theirs, ours } of misstated)
+    say(visibleLines(`${path} says "${theirs}", but the grader goes by "${ours}".`));
   for (const [path, passages] of conflicts) {
     io.out('');
-    say(`Conflict: you and this update changed the same lines of ${path}, so that file is unchanged.`);
+    if (!existsSync(join(target, path + CONFLICT))) {
+      say(`${path} still has the markers of a conflict.`);
+      continue;
+    }
+    say(
+      `Conflict: you and an update changed the same lines of ${path}. It has your version of those lines, ` +
+        'and all other changes.',
+    );
     if (passages !== '') io.out(visibleLines(passages));
     say(
-      `${path}${CONFLICT} has both versions. Edit it and rename it to ${path}, or delete it to keep your version.`,
+      `${path}${CONFLICT} shows both versions. Correct ${path} if you need to, and then delete ${path}${CONFLICT}.`,
     );
   }
   if (conflicts.size > 0) io.out('');

@@ -1,13 +1,16 @@
 import { toJson } from '@lockstep/grader';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 
+/** Where a course has its {@link SITE_WORKFLOW}. */
+export const SITE_WORKFLOW_PATH = '.github/workflows/site.yml';
+
 /** Returns the course's texts besides the handouts, by path. */
 export function projectTexts(labs: readonly LabInfo[]): Map<string, string> {
   return new Map([
     ['README.md', readmeText(labs)],
     ['.gitignore', GIT_IGNORE],
     ['.github/workflows/labs.yml', workflowText(labs)],
-    ['.github/workflows/site.yml', SITE_WORKFLOW],
+    [SITE_WORKFLOW_PATH, SITE_WORKFLOW],
   ]);
 }
 

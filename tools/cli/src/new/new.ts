@@ -8,10 +8,10 @@ import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, isInside, nextCommand, REPO_ROOT, shortPath, shellWord } from '../shared/harness.ts';
 import { said, type Io, type Speech } from '../shared/io.ts';
-import { readFiles } from '../shared/read-files.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import { showStep } from '../test/next-step.ts';
 import { withComments } from './comments.ts';
+import { editedStarter, starterFiles, translatedFiles } from './starter.ts';
 import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
 
 /** Creates a work folder for a lab. */
@@ -20,6 +20,14 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
   const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
   refuseFile(target);
   showWritten(io, target, writeWork(io, target, lab));
+  // That folder may hold a student's solution, so it can't serve as the starter.
+  if (target !== resolve(workFolder(lab)) && editedStarter('.', lab) !== undefined)
+    io.out(
+      said(
+        io,
+        `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
+      ),
+    );
   showNext(io, lab, target);
   return EXIT.ok;
 }
@@ -124,37 +132,28 @@ export function writeWork(
   lab: LabInfo,
   code: Files = starterFiles(io, lab),
 ): Written {
-  const copies = Object.entries(code).map(([path, text]) => [
+  const copies = Object.entries(withSettings(code)).map(([path, text]) => [
     path,
     (file: string) => writeFileSync(file, text),
   ]);
-  const written = addFiles(target, {
-    ...(Object.fromEntries(copies) as Makers),
-    'tsconfig.json': (file) => writeFileSync(file, toJson(SETTINGS)),
-    '.vscode/launch.json': (file) => writeFileSync(file, toJson(launchSettings())),
-    [VITEST_FILE]: (file) => writeFileSync(file, VITEST_SETTINGS),
-  });
+  const written = addFiles(target, Object.fromEntries(copies) as Makers);
   refreshTypes(io, target);
   return written;
 }
 
-/** The files of a lab's starter, with comments in the user's language. */
-export function starterFiles(io: Speech, lab: LabInfo): Files {
-  const starter = join(lab.folder, 'starter');
-  if (!existsSync(starter)) throw new UsageError(`${lab.title} has no starter.`);
-  return translatedFiles(io, starter);
+/** Adds the settings for editors and vitest to the code of a work folder. */
+export function withSettings(code: Files): Files {
+  return {
+    ...code,
+    'tsconfig.json': toJson(SETTINGS),
+    '.vscode/launch.json': toJson(launchSettings()),
+    [VITEST_FILE]: VITEST_SETTINGS,
+  };
 }
 
 /** The sources of `@lockstep/api`, with comments in the user's language. */
 export function contractFiles(io: Speech): Files {
   return translatedFiles(io, join(REPO_ROOT, 'libs/api/src'));
-}
-
-function translatedFiles(io: Speech, folder: string): Files {
-  const translated = (source: string): string => withComments(source, (text) => said(io, text));
-  return Object.fromEntries(
-    Object.entries(readFiles(folder)).map(([path, source]) => [path, translated(source)]),
-  );
 }
 
 /** For each path, a function that writes the file. */

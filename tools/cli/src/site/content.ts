@@ -4,6 +4,7 @@ import {
   API_FOLDER,
   type Catalogue,
   type Document,
+  type Files,
   type LabContent,
   type Part,
   type StepSummary,
@@ -15,7 +16,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Language } from '../language/language.ts';
 import { siteWords, speech } from '../language/translate.ts';
-import { contractFiles, starterFiles } from '../new/new.ts';
+import { contractFiles } from '../new/new.ts';
+import { starterFiles } from '../new/starter.ts';
 import { said } from '../shared/io.ts';
 import { wordsOf } from '../shared/page-language.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
@@ -29,6 +31,7 @@ import type { ShownRuns } from './shown-runs.ts';
  *
  * @param help the site's lists of mistakes and its solutions, by asset name.
  * @param phrases the texts of the playgrounds' recordings.
+ * @param starters the code that takes the place of a lab's starter, by lab.
  */
 export function textsIn(
   language: Language,
@@ -36,6 +39,7 @@ export function textsIn(
   shown: ShownRuns,
   help: ReadonlyMap<string, unknown> = new Map(),
   phrases: readonly PhraseOfText[] = [],
+  starters: ReadonlyMap<string, Files> = new Map(),
 ): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
@@ -53,7 +57,7 @@ export function textsIn(
     hasAsset: (asset) => help.has(asset),
   });
   const contentOf = (lab: LabInfo): LabContent => {
-    const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
+    const [parts, starter] = [partsOf(lab, say), starters.get(lab.id) ?? starterFiles(io, lab)];
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
     const handout = { title: say(lab.title), path, original, parts, starter };
     return { ...renderHandout(handout, settingOf(lab.id)), parts, starter, solved: storedSteps(lab.folder) };

@@ -1,10 +1,12 @@
 import { writeWhole } from '@lockstep/grader/files';
 import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
+import type { Files } from '@lockstep/site/formats';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { editedStarter } from '../new/starter.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { shortPath } from '../shared/harness.ts';
+import { engine, shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { wordsOf } from '../shared/options.ts';
@@ -22,7 +24,7 @@ export interface SiteOptions {
 export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promise<number> {
   if (out !== undefined) checkFolder(resolve(out));
   io.err(`lockstep: ${said(io, 'building the site')}`);
-  const files = await buildSite(wordsOf(labs));
+  const files = await buildSite(wordsOf(labs), await startersFor(io, wordsOf(labs), out !== undefined));
   if (out !== undefined) {
     write(resolve(out), files);
     io.out(
@@ -43,6 +45,26 @@ export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promi
   server.closeAllConnections();
   server.close();
   return EXIT.ok;
+}
+
+/** Teachers publish a course's site. Students serve it too, and their `work` folders hold solutions. */
+async function startersFor(
+  io: Io,
+  ids: readonly string[],
+  isPublished: boolean,
+): Promise<Map<string, Files>> {
+  const starters = new Map<string, Files>();
+  for (const lab of await engine.discoverLabs()) {
+    const edited = editedStarter('.', lab);
+    if (edited === undefined) continue;
+    if (isPublished) starters.set(lab.id, edited);
+    if (ids.length > 0 && !ids.includes(lab.id)) continue;
+    const text = isPublished
+      ? `The site's editor starts from the code in work/${lab.id}, so every visitor can read that code.`
+      : `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`;
+    io.err(said(io, text));
+  }
+  return starters;
 }
 
 /** Refuses to overwrite somebody else's files. */
