@@ -26,6 +26,8 @@ const NOT_PART_OF_A_GRADE = new Set([
   'laterTests',
   'secretCheck',
   'similarity',
+  'latePolicy',
+  'termLateDays',
 ]);
 
 function grades(folder: string, out = 'out'): unknown {

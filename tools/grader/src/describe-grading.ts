@@ -7,6 +7,7 @@ import { lockstepVersion } from './version.ts';
 
 /** The header of the results, which records the grading's settings. */
 export function describeGrading(grading: Grading): Omit<Results, 'submissions'> {
+  const term = grading.termDays;
   return {
     version: RESULTS_VERSION,
     lockstepVersion: lockstepVersion(),
@@ -16,20 +17,28 @@ export function describeGrading(grading: Grading): Omit<Results, 'submissions'> 
     hasSecretSeeds: grading.hasSecret,
     ...(grading.secretCheck === undefined ? {} : { secretCheck: grading.secretCheck }),
     ...(grading.untilDecided ? { untilDecided: true as const } : {}),
-    labs: grading.plans.map((plan) => describeLab(plan, grading.seeds)),
+    ...(term && {
+      termLateDays: { days: term.days, extra: [...(term.extra ?? [])], earlier: [...(term.earlier ?? [])] },
+    }),
+    labs: grading.plans.map((plan) => describeLab(plan, grading)),
   };
 }
 
-function describeLab(plan: LabPlan, usual: number): Results['labs'][number] {
-  const { lab, edition, laterTests, safetyCeiling, raceCeiling } = plan;
+function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
+  const { lab, edition, laterTests, safetyCeiling, raceCeiling, late = grading.late } = plan;
   return {
     id: lab.id,
     title: lab.title,
     contract: lab.contract,
     possible: roundPoints(sum(testsOf(lab).map(({ points }) => points))),
-    tests: describeTests(plan, usual),
+    tests: describeTests(plan, grading.seeds),
     ...(safetyCeiling === undefined ? {} : { safetyCeiling }),
     ...(raceCeiling === undefined ? {} : { raceCeiling }),
+    ...(late && {
+      latePolicy: Object.entries(late)
+        .map((entry) => entry.join(' '))
+        .join(', '),
+    }),
     ...(edition === 1 ? {} : { edition }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
   };

@@ -19,7 +19,7 @@ export type { Grading, GradingInput } from './config/grading.ts';
 export type { Override } from './config/overrides.ts';
 export type { LabPlan } from './config/plan.ts';
 export { readGradingConfig } from './config/read.ts';
-export { notesOnTermDays } from './config/term-days.ts';
+export { checkTermDays, notesOnOutdatedTerm, notesOnTermDays } from './config/term-days.ts';
 export { plainKey } from './config/tables.ts';
 export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';

@@ -225,6 +225,15 @@ const score = z.strictObject({
     .exactOptional()
     .describe("The platform's name for the submission or its first file. A folder ends with `/`."),
   late: late.exactOptional(),
+  termLateDays: z
+    .strictObject({
+      left: z.record(z.string(), z.number()).describe("Each student's days after this assignment, by id."),
+      needs: z
+        .array(z.strictObject({ due: z.string(), above: z.number(), upTo: z.number() }))
+        .exactOptional()
+        .describe('For each late lab, the days that save points: more than `above`, and at most `upTo`.'),
+    })
+    .exactOptional(),
   override: override.exactOptional(),
   notes: z.array(z.string()).exactOptional().describe('Notes for the teacher.'),
   points: z
@@ -295,6 +304,14 @@ export const resultsSchema = z.strictObject({
       'True if each test stopped as soon as more runs could no longer change its points. The run counts ' +
         'are lower, but the points are the same.',
     ),
+  termLateDays: z
+    .strictObject({
+      days: z.number(),
+      extra: z.array(person.extend({ days: z.number() })),
+      earlier: z.array(z.string()).describe("The earlier assignments' folders, relative to results.json."),
+    })
+    .exactOptional()
+    .describe('As set in `grading.yaml`.'),
   labs: z.array(
     z.strictObject({
       id: z.string(),
@@ -304,6 +321,10 @@ export const resultsSchema = z.strictObject({
       tests: z.array(gradedTest),
       safetyCeiling: z.number().exactOptional().describe('As set in `grading.yaml`.'),
       raceCeiling: z.number().exactOptional().describe('As set in `grading.yaml`.'),
+      latePolicy: z
+        .string()
+        .exactOptional()
+        .describe('The due date and penalty, so that a regrade can detect a change.'),
       edition: z
         .int()
         .exactOptional()

@@ -111,6 +111,25 @@ describe("the term's late days", () => {
     expect(rowOf({ results }, 'ann').late).toEqual({ days: 2, charged: 2, factor: 0, before: 15 });
   });
 
+  test('are shown to each student, with the extra days that one of them has', async () => {
+    const more = { ...config, termLateDays: { ...termLateDays, extra: { ANN: 2 } } };
+    const results = await grade('', { out: 'first', config: more }, '2026-10-01 11:00');
+    const content = (format: 'csv' | 'pages'): string | Uint8Array =>
+      exportResults(format, { results, env: {} }).content;
+    expect(String(content('csv')).match(/[^,\n]+(?=\n)/g)).toEqual(['late days left', '3', '3', '3', '5']);
+    const pages = Object.values(unzipSync(content('pages') as Uint8Array)).map((page) => strFromU8(page));
+    expect(pages.map((page) => /left for the term: (\d)/.exec(page)?.[1]).sort()).toEqual(['3', '5']);
+  });
+
+  test('cover two labs with one due date, although one of them has free days', async () => {
+    const other = makeLab([makeTest('other/A/one', 10)], 'other');
+    toy.write('class/ann/other.ts');
+    const labs = { toy: { late: { ...LATE, freeDays: 2 } } };
+    const how = { labs: [TOY, other], gradesAll: true, out: 'first', config: { ...config, labs } } as const;
+    const row = rowOf({ results: await grade('', how, '2026-10-03 11:00') }, 'ann');
+    expect([row.points, row.late?.termDays]).toEqual([25, 2]);
+  });
+
   test("can't be counted without the earlier results", async () => {
     await expect(second()).rejects.toThrow(/can't read the results in .*first/);
   });

@@ -9,9 +9,19 @@ const SHOWN = 3;
 /** Lists the students whose points differ from an earlier grading, with the reasons. */
 export function showChanges(io: Io, before: Results, after: Results): void {
   const changes = comparePoints(before, after);
+  const [old, own] = [before, after].map(({ labs }) =>
+    labs
+      .map(({ id }) => id)
+      .sort()
+      .join(', '),
+  );
+  const ungraded = after.submissions.filter(({ status }) => status !== 'graded').map(({ name }) => name);
   io.out('');
+  if (old !== own) io.out(said(io, `The earlier results are for ${old}, but these are for ${own}.`));
+  if (ungraded.length > 0)
+    io.out(visibleText(said(io, `These students have no points to compare: ${ungraded.join(', ')}.`)));
   if (changes.length === 0) {
-    io.out(said(io, 'No points changed.'));
+    if (old === own && ungraded.length < after.submissions.length) io.out(said(io, 'No points changed.'));
     return;
   }
   const points = (value: number | undefined): string => (value === undefined ? '–' : formatPoints(value));

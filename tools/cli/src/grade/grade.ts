@@ -10,6 +10,7 @@ import {
   makeGrading,
   matchClass,
   NO_CONFIG,
+  notesOnOutdatedTerm,
   notesOnTermDays,
   notesOnUnnamedConfigs,
   notesOnUnnamedLists,
@@ -78,6 +79,8 @@ export interface GradeOptions {
 
 /** Grades a class. */
 export async function grade(io: Io, paths: readonly string[], options: GradeOptions): Promise<number> {
+  if (options.dryRun === true && (options.expect ?? options.compare) !== undefined)
+    throw new UsageError("A dry run gives no points, so it can't check --expect or --compare.");
   const labs = await engine.discoverLabs();
   const expected = options.expect === undefined ? undefined : readExpected(options.expect);
   // Read this first, because this grading may overwrite the same file.
@@ -112,7 +115,13 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
   const isForPrograms = options.json === true || options.ndjson === true;
   if (options.json === true) io.out(JSON.stringify(graded.results, null, 2));
   else if (!isForPrograms) showClass(io, graded, options.out, grading.notes);
-  if (before !== undefined) showChanges(isForPrograms ? toErrors(io) : io, before, graded.results);
+  const kept = graded.results.submissions.length - graded.updated.size;
+  if (before !== undefined && !isInterrupted)
+    showChanges(isForPrograms ? toErrors(io) : io, before, graded.results);
+  if ((before ?? expected) !== undefined && kept > 0 && !isInterrupted)
+    io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
+  for (const note of grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : [])
+    io.err(io.errColors.yellow(visibleText(said(io, note))));
   return settle(io, graded, expected, isInterrupted);
 }
 
@@ -132,6 +141,7 @@ function previewOf(
 }
 
 interface Prepared {
+  readonly read: ReadConfig;
   readonly list: ClassList;
   readonly grading: Grading;
   readonly baselines: ReadonlyMap<string, Baseline>;
@@ -168,6 +178,8 @@ async function prepare(
     before: classBefore(folder, list.submissions),
     expected,
     out: folder.path,
+    submissions: list.submissions,
+    isDryRun: options.dryRun === true,
     withSuites: loadSuites,
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
@@ -189,7 +201,7 @@ async function prepare(
   const baselines = new Map<string, Baseline>();
   for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
     baselines.set(lab.id, await baselineOf(lab, labs, read));
-  return { list: graded, grading: { ...grading, notes }, baselines };
+  return { read, list: graded, grading: { ...grading, notes }, baselines };
 }
 
 /** A student reads the output of a workflow on their push, and of their course's edition. It mustn't name a match. */

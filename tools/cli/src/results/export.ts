@@ -1,5 +1,6 @@
 import {
   BadGrading,
+  checkTermDays,
   EXPORT_FORMATS,
   exportResults,
   writeWhole,
@@ -7,7 +8,8 @@ import {
   type ExportFormat,
 } from '@lockstep/grader';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
-import { resolve } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
 import { speechOf } from '../shared/page-language.ts';
@@ -38,6 +40,7 @@ export function exportCommand(io: Io, format: string | undefined, options: Expor
       `There is no format ${format}. Choose one of ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
     );
   }
+  refuseOverwriting(options);
   const { content, notes, changes } = make(format, { ...options, ...speechOf(io) });
   if (changes !== undefined) showChanges(io, changes);
   for (const note of notes) io.err(visibleText(said(io, note)));
@@ -45,6 +48,13 @@ export function exportCommand(io: Io, format: string | undefined, options: Expor
   else if (typeof content === 'string') io.out(forTerminal(content));
   else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
   return EXIT.ok;
+}
+
+/** An export leaves out most of a gradebook's columns and some of its rows. */
+function refuseOverwriting({ to, roster, from }: ExportOptions): void {
+  const inputs = [roster ?? [], join(from, 'results.json')].flat().filter(existsSync);
+  if (to !== undefined && existsSync(to) && inputs.some((file) => realpathSync(file) === realpathSync(to)))
+    throw new UsageError(`The export reads ${to}, so it can't write to it. Choose another file with --to.`);
 }
 
 /** Keeps the byte order mark. The output may be redirected to a file, and spreadsheets need the mark. */
@@ -64,7 +74,10 @@ function make(
   const { folder, results, isExcerpt } = readRows(from, student);
   const { roster, column, lab, encoding } = options;
   try {
-    return exportResults(format, {
+    const doubts = checkTermDays(results, folder.path);
+    if (existsSync(folder.unfinished.path))
+      doubts.push(`A grading in ${from} hasn't finished, so this export has the results from before it.`);
+    const exported = exportResults(format, {
       results,
       times: folder.times,
       env: process.env,
@@ -75,6 +88,7 @@ function make(
       ...(column === undefined ? {} : { column }),
       ...(encoding === undefined ? {} : { encoding }),
     });
+    return { ...exported, notes: [...exported.notes, ...doubts] };
   } catch (error) {
     if (error instanceof BadGrading) throw new UsageError(error.message);
     throw error;

@@ -3,6 +3,7 @@ import { otherLanguage } from '../runs/languages.ts';
 import { ANY_EDITION } from '../runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
+import type { Submission } from '../class/submissions.ts';
 import type { Credit } from '../points/credit.ts';
 import { testsNamedIn, type Expected } from '../points/expected.ts';
 import { testsOf } from '../runs/implementation.ts';
@@ -18,6 +19,7 @@ import { readSecret, type ReadConfig } from './read.ts';
 import { suiteFiles } from './suite-files.ts';
 import { readClassLists } from './class-lists.ts';
 import { notesOnDeadlines } from './deadlines.ts';
+import { isSameAssignment } from './same-assignment.ts';
 import { readTermDays, type TermDays } from './term-days.ts';
 import type { Roster } from './roster.ts';
 import { GRADING_VERSION, type GradingConfig } from './schema.ts';
@@ -68,6 +70,9 @@ export interface GradingInput {
   readonly expected?: Expected | undefined;
   /** The folder for this grading's results. */
   readonly out?: string;
+  /** If `termLateDays` doesn't list that folder, the submissions show which assignment this is. */
+  readonly submissions?: readonly Submission[];
+  readonly isDryRun?: boolean;
   /** Loads a lab with additional suite files. */
   readonly withSuites: (lab: LabInfo, suites: readonly string[]) => Promise<LabInfo>;
 }
@@ -86,7 +91,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
   const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
-  const { roster, overrides, notes } = readLists(read);
+  const { roster, overrides, notes } = readLists(read, labs);
   const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
   const zone = config.late?.zone === undefined ? {} : { zone: config.late.zone };
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
@@ -117,7 +122,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));
   }
   const late = latePolicy(config.late);
-  return {
+  return withTermDays(input, {
     plans,
     credit,
     seeds,
@@ -145,8 +150,13 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     ],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
     ...(late === undefined ? {} : { late }),
-    termDays: readTermDays(read, input.out),
-  };
+  });
+}
+
+function withTermDays({ read, out, submissions = [], isDryRun }: GradingInput, grading: Grading): Grading {
+  const isOwn = (results: Results): boolean => isSameAssignment(results, grading, submissions);
+  const termDays = readTermDays(read, out, { roster: grading.roster, isOwn, isDryRun });
+  return { ...grading, termDays, notes: [...grading.notes, ...(termDays?.notes ?? [])] };
 }
 
 /** True if a test's failing seed may be shown, because it is public anyway or the teacher allows it. */
@@ -239,16 +249,26 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
   };
 }
 
-function readLists({ config, folder }: ReadConfig): Pick<Grading, 'roster' | 'overrides' | 'notes'> {
+function readLists(
+  { config, folder }: ReadConfig,
+  labs: readonly LabInfo[],
+): Pick<Grading, 'roster' | 'overrides' | 'notes'> {
   const { roster, notes: ofRoster } = readClassLists(config, folder);
   if (config.overrides === undefined) return { roster, overrides: [], notes: ofRoster };
   const notes = [...ofRoster];
   const options = { roster, id: config.roster?.columns?.id, onNote: (note: string) => void notes.push(note) };
-  return {
-    roster,
-    overrides: readOverrides(resolve(folder, config.overrides), config.encoding, options),
-    notes,
-  };
+  // With `--lab`, one file serves all assignments of a term.
+  const others = Object.keys(config.labs ?? {}).filter((id) => !labs.some((lab) => lab.id === id));
+  const overrides = readOverrides(resolve(folder, config.overrides), config.encoding, options).filter(
+    ({ target }) => !others.includes(target.toLowerCase().split('/')[0] ?? ''),
+  );
+  const totals = overrides.filter(({ target }) => others.length > 0 && target.toLowerCase() === 'total');
+  if (totals.length > 0)
+    notes.push(
+      'An override of the total applies to every assignment that you grade with these settings: ' +
+        `${totals.map(({ student }) => student).join(', ')}. For one assignment, override its lab instead.`,
+    );
+  return { roster, overrides, notes };
 }
 
 async function readEdition(given: string): Promise<string> {

@@ -171,6 +171,10 @@ export const gradingSchema = z.strictObject({
   termLateDays: z
     .strictObject({
       days: amount.describe('The late days without a penalty that each student has for the whole term.'),
+      extra: z
+        .record(z.string(), amount)
+        .exactOptional()
+        .describe('More days for single students, by id or email.'),
       results: z
         .array(z.string())
         .exactOptional()

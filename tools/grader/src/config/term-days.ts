@@ -1,47 +1,148 @@
-import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+/*
+ * The term's late days. Each result records which days would save it points, so the balance can be worked out anew
+ * from the first assignment on, whatever was graded last.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
 import type { MatchedClass } from '../class/match.ts';
 import type { Person } from '../class/submission.ts';
-import { resultsSchema, type Results } from '../results.ts';
+import { sum } from '../points/credit.ts';
+import { needsOf, spendDays } from '../points/term-needs.ts';
+import { resultsSchema, type Results, type SubmissionResult } from '../results.ts';
 import { BadGrading } from './bad-grading.ts';
 import type { ReadConfig } from './read.ts';
+import { findInRoster, type Roster } from './roster.ts';
 import { plainKey } from './tables.ts';
+
+type Days = Person & { readonly days: number };
 
 /** The late days that each student has for the whole term. */
 export interface TermDays {
   readonly days: number;
+  /** The students who get more. */
+  readonly extra?: readonly Days[];
   /** For each earlier assignment, the students who used some. */
-  readonly used: readonly (readonly (Person & { readonly days: number })[])[];
+  readonly used: readonly (readonly Days[])[];
+  /** The folders of those assignments, relative to this grading's. */
+  readonly earlier?: readonly string[];
+  /** What the balance leaves out or assumes. */
+  readonly notes?: readonly string[];
+}
+
+/** What {@link readTermDays} knows about the grading. */
+export interface TermContext {
+  readonly roster?: Roster;
+  /** Recognizes this assignment's results, for a grading into a folder that isn't listed. */
+  readonly isOwn?: (results: Results) => boolean;
+  readonly isDryRun?: boolean | undefined;
 }
 
 /**
- * Reads how many late days the earlier assignments have used. Throws {@link BadGrading}.
+ * Works out how many late days the earlier assignments use. Throws {@link BadGrading}.
  *
  * @param out this grading's folder. It and the later folders don't count, so a regrade gives the same points.
  */
-export function readTermDays({ config, folder }: ReadConfig, out?: string): TermDays | undefined {
-  if (config.termLateDays === undefined) return undefined;
-  const { days, results = [] } = config.termLateDays;
-  const paths = [...new Set(results.map((path) => resolve(folder, path.replace(/results\.json$/, ''))))];
-  const own = out === undefined ? -1 : paths.indexOf(resolve(out));
-  return { days, used: paths.slice(0, own === -1 ? undefined : own).map(usedIn) };
+export function readTermDays(
+  read: ReadConfig,
+  out?: string,
+  context: TermContext = {},
+): TermDays | undefined {
+  if (read.config.termLateDays === undefined) return undefined;
+  const { days, extra = {} } = read.config.termLateDays;
+  const { earlier, notes } = placeInTerm(foldersOf(read), resolve(out ?? '.'), context);
+  const people = Object.entries(extra).map(([key, more]) => {
+    const { id = key, email = key.includes('@') ? key : undefined } =
+      findInRoster(context.roster ?? [], [key]) ?? {};
+    return { id, ...(email !== undefined && { email }), days: more };
+  });
+  let term: TermDays = { days, extra: people, used: [] };
+  for (const folder of earlier) {
+    const results = resultsIn(folder);
+    if (results === undefined)
+      throw new BadGrading(
+        `termLateDays: can't read the results in ${folder}. Grade the assignments in the listed order, each with ` +
+          'its folder as --out.',
+      );
+    const open = results.submissions.filter(({ status, late }) => status !== 'graded' && late !== undefined);
+    if (open.length > 0)
+      notes.push(
+        `Late work in ${shown(folder)} isn't graded yet, so these students may have fewer late days: ` +
+          `${open.map(({ name }) => name).join(', ')}.`,
+      );
+    term = withAssignment(term, results);
+  }
+  return {
+    ...term,
+    notes,
+    earlier: earlier.map((path) =>
+      relative(out ?? '.', path)
+        .split(sep)
+        .join('/'),
+    ),
+  };
 }
 
-function usedIn(folder: string): TermDays['used'][number] {
-  let results: Results;
+function foldersOf({ config, folder }: ReadConfig): string[] {
+  const paths = config.termLateDays?.results ?? [];
+  return [...new Set(paths.map((path) => resolve(folder, path.replace(/results\.json$/, ''))))];
+}
+
+function placeInTerm(
+  folders: readonly string[],
+  out: string,
+  { isOwn, isDryRun }: TermContext,
+): { earlier: readonly string[]; notes: string[] } {
+  const before = (folder: string): string[] => folders.slice(0, folders.indexOf(folder));
+  if (folders.includes(out) || folders.length === 0) return { earlier: before(out), notes: [] };
+  const all = folders.map((folder) => ({ folder, results: resultsIn(folder) }));
+  const { folder } =
+    all.find(({ results }) => results !== undefined && isOwn?.(results) === true) ??
+    all.find(({ results }) => results === undefined && isDryRun === true) ??
+    {};
+  if (folder === undefined)
+    return {
+      earlier: folders,
+      notes: [`termLateDays doesn't list ${shown(out)}, so this assignment counts as the last of the term.`],
+    };
+  return {
+    earlier: before(folder),
+    notes: [
+      `For late days, this is the assignment of ${shown(folder)}. Only results in that folder count for later ones.`,
+      ...(existsSync(join(folder, 'replacements'))
+        ? [`The corrected submissions in ${shown(folder)} don't apply here.`]
+        : []),
+    ],
+  };
+}
+
+function resultsIn(folder: string): Results | undefined {
   try {
-    results = resultsSchema.parse(JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8')));
+    return resultsSchema.parse(JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8')));
   } catch {
-    throw new BadGrading(
-      `termLateDays: can't read the results in ${folder}. Grade the assignments in the listed order, each with ` +
-        'its folder as --out.',
-    );
+    return undefined;
   }
-  return results.submissions
-    .flatMap((row) => row.members ?? [row])
-    .flatMap(({ name, students = [{ id: name }], late: { termDays = 0 } = {} }) =>
-      termDays === 0 ? [] : students.map((student) => ({ ...student, days: termDays })),
-    );
+}
+
+function shown(folder: string): string {
+  return relative(process.cwd(), folder) || '.';
+}
+
+function studentsOf({ submissions }: Results): { student: Person; row: SubmissionResult }[] {
+  return submissions
+    .flatMap((row): SubmissionResult[] => row.members ?? [row])
+    .flatMap((row) => (row.students ?? [{ id: row.name }]).map((student) => ({ student, row })));
+}
+
+function usedBy(term: TermDays, student: Person, row: SubmissionResult): number {
+  return sum([...spendDays(needsOf(row), daysLeft(term, student)).values()]);
+}
+
+function withAssignment(term: TermDays, results: Results): TermDays {
+  const used = studentsOf(results).map(({ student, row }) => ({
+    ...student,
+    days: usedBy(term, student, row),
+  }));
+  return { ...term, used: [...term.used, used.filter(({ days }) => days > 0)] };
 }
 
 /** Moodle numbers its participants anew for each assignment, so an email takes precedence over an id. */
@@ -52,17 +153,59 @@ function isSamePerson(one: Person, other: Person): boolean {
 }
 
 /** Returns the late days that a student has left before this assignment. */
-export function daysLeft({ days, used }: TermDays, student: Person): number {
-  const own = used.map((all) =>
-    Math.max(0, ...all.flatMap((one) => (isSamePerson(one, student) ? one.days : []))),
-  );
-  return Math.max(
-    0,
-    own.reduce((left, one) => left - one, days),
-  );
+export function daysLeft({ days, extra = [], used }: TermDays, student: Person): number {
+  const own = (all: readonly Days[]): number =>
+    Math.max(0, ...all.flatMap((one) => (isSamePerson(one, student) ? one.days : [])));
+  return Math.max(0, days + own(extra) - sum(used.map(own)));
 }
 
-/** Names the students who used late days, but aren't in the class. With a changed id, they would get them back. */
+/** Compares results with the balance before them. Names whose penalty is wrong, and whose days left are. */
+function outdatedIn(results: Results, term: TermDays): { points: string[]; left: string[] } {
+  const [points, left] = [new Set<string>(), new Set<string>()];
+  for (const { student, row } of studentsOf(results)) {
+    const used = usedBy(term, student, row);
+    const stated = row.termLateDays?.left[student.id];
+    if (used !== (row.late?.termDays ?? 0)) points.add(student.id);
+    else if (stated !== undefined && stated !== daysLeft(term, student) - used) left.add(student.id);
+  }
+  return { points: [...points], left: [...left] };
+}
+
+function outdatedNote(folder: string, ids: readonly string[]): string {
+  return `The late days in ${shown(folder)} are out of date for ${ids.join(', ')}. Grade that assignment again.`;
+}
+
+/** Names the term's results that no longer agree with the assignments before them, or with the settings. */
+export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: TermDays): string[] {
+  let term: TermDays = { days, extra, used: [] };
+  const notes: string[] = [];
+  for (const folder of foldersOf(read)) {
+    const results = resultsIn(folder);
+    if (results === undefined) break;
+    const { points, left } = outdatedIn(results, term);
+    if (points.length + left.length > 0) notes.push(outdatedNote(folder, [...points, ...left]));
+    term = withAssignment(term, results);
+  }
+  return notes;
+}
+
+/** Checks results against the earlier assignments. Returns notes, and throws {@link BadGrading} if points are wrong. */
+export function checkTermDays(results: Results, folder: string): string[] {
+  if (results.termLateDays === undefined) return [];
+  const { earlier, ...allowance } = results.termLateDays;
+  let term: TermDays = { ...allowance, used: [] };
+  for (const path of earlier.map((one) => resolve(folder, one))) {
+    const before = resultsIn(path);
+    if (before === undefined)
+      return [`Can't read the results in ${shown(path)}, so the late days weren't checked.`];
+    term = withAssignment(term, before);
+  }
+  const { points, left } = outdatedIn(results, term);
+  if (points.length > 0) throw new BadGrading(outdatedNote(folder, points));
+  return left.length > 0 ? [outdatedNote(folder, left)] : [];
+}
+
+/** Names the students who used or were given late days, but aren't in the class. Their id may have changed. */
 export function notesOnTermDays(term: TermDays | undefined, { identities, absent }: MatchedClass): string[] {
   const people = [
     ...[...identities].flatMap(([{ name }, { students }]) =>
@@ -70,8 +213,17 @@ export function notesOnTermDays(term: TermDays | undefined, { identities, absent
     ),
     ...absent.flatMap(({ identity }) => identity.students),
   ];
-  const unknown = (term?.used.flat() ?? []).filter((one) => !people.some((own) => isSamePerson(one, own)));
-  if (unknown.length === 0) return [];
-  const ids = [...new Set(unknown.map(({ id }) => id))].join(', ');
-  return [`These students used late days earlier, but nobody in this class has their id or email: ${ids}.`];
+  const unknown = (some: readonly Days[] = []): string =>
+    [...new Set(some.flatMap((one) => (people.some((own) => isSamePerson(one, own)) ? [] : one.id)))].join(
+      ', ',
+    );
+  const [users, favored] = [unknown(term?.used.flat()), unknown(term?.extra)];
+  return [
+    ...(users === ''
+      ? []
+      : [`These students used late days earlier, but nobody in this class has their id or email: ${users}.`]),
+    ...(favored === ''
+      ? []
+      : [`termLateDays gives extra days to students who aren't in this class: ${favored}.`]),
+  ];
 }

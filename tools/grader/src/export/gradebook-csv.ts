@@ -31,6 +31,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
     'days late',
     'handed in',
     ...(hasCeiling ? ['capped for safety'] : []),
+    ...(results.termLateDays ? ['late days left'] : []),
   ];
   const lines = byMember(results).submissions.flatMap((row) => {
     const people = row.students ?? [{ id: row.name }];
@@ -45,6 +46,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
       row.late?.days ?? '',
       row.handedInAt ?? '',
       ...(hasCeiling ? [row.labs.flatMap(({ lab, ceiling }) => (ceiling ? lab : [])).join(' ')] : []),
+      ...(results.termLateDays ? [row.termLateDays?.left[person.id] ?? ''] : []),
     ]);
   });
   return MARK + stringify([header, ...lines]);

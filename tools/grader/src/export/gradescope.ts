@@ -1,6 +1,7 @@
 import { visibleLines } from '@lockstep/test-harness/trace';
 import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
 import { shortPoints } from '../points/credit.ts';
+import { describeDaysLeft } from '../points/term-needs.ts';
 import { count } from '../count.ts';
 import { toJson } from '../files.ts';
 import type { SubmissionResult } from '../results.ts';
@@ -68,7 +69,8 @@ export function summaryOf(row: SubmissionResult): string {
 }
 
 /** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */
-function circumstancesOf({ labs, late, override, members }: SubmissionResult, withPoints = false): string[] {
+function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
+  const { labs, late, override, members } = row;
   return [
     ...labs.flatMap(({ lab, status, reason }) => {
       if (status === 'not-graded') return [`${lab}: ${NOT_GRADED}`];
@@ -88,6 +90,7 @@ function circumstancesOf({ labs, late, override, members }: SubmissionResult, wi
       : [
           `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
         ]),
+    ...describeDaysLeft(row),
     ...(members === undefined
       ? []
       : ["These are your group's points. Your own may differ; see the gradebook."]),

@@ -351,6 +351,11 @@ class ClassList {
       notes.push(
         `These students aren't in ${this.file}, so they get no points there: ${unknown.join(', ')}.`,
       );
+    const without = this.#roster.filter((entry) => !entry.rows.some((row) => byRow.has(row)));
+    if (without.length > 0 && this.#input.isExcerpt !== true)
+      notes.push(
+        `Left unchanged, because the results don't have them: ${without.map(({ id, name = id }) => name).join(', ')}.`,
+      );
     if (contradicted.length > 0) {
       notes.push(
         `Left unchanged: ${contradicted.join(', ')}. The grader found no work from them, but the gradebook ` +

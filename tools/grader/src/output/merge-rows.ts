@@ -27,6 +27,12 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
     return 'were graded with another "safetyCeiling"';
   if (before.labs.some(({ raceCeiling }, i) => raceCeiling !== now.labs[i]?.raceCeiling))
     return 'were graded with another "raceCeiling"';
+  if (
+    before.labs.some(
+      ({ latePolicy }, i) => latePolicy !== undefined && latePolicy !== now.labs[i]?.latePolicy,
+    )
+  )
+    return 'were graded with another due date or late penalty';
   const worth = ({ labs }: ResultsHeader): Map<string, string> =>
     new Map(
       labs.flatMap(({ tests }) => tests.map(({ id, points, seeds: n }) => [id, `${points} ${n ?? ''}`])),

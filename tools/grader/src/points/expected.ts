@@ -100,7 +100,8 @@ function differencesIn(result: LabResult, expectation: Expectation): [wanted: st
   }
   const text = expectation.reason;
   if (text !== undefined) {
-    const wrong = reasonsOf(result).find((reason) => !reason.includes(text));
+    const reasons = reasonsOf(result);
+    const wrong = reasons.length === 0 ? 'nothing failed' : reasons.find((reason) => !reason.includes(text));
     if (wrong !== undefined) found.push([`a reason with "${text}"`, wrong]);
   }
   return found;

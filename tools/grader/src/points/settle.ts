@@ -22,6 +22,7 @@ import {
 } from './late.ts';
 import { divideOverrides } from './members.ts';
 import { parseMoment } from './moments.ts';
+import { spendDays, type Need } from './term-needs.ts';
 import { DAY_MS } from './zones.ts';
 
 /** What we know about a submission besides its code. */
@@ -51,15 +52,24 @@ export function settle(
   const { shared, own } = divideOverrides(identity, overridesOf(identity, grading));
   const leftTo = (student: Person): number => (grading.termDays ? daysLeft(grading.termDays, student) : 0);
   const people = identity.students.length > 0 ? identity.students : [{ id: result.name }];
-  const settleWith = (overrides: readonly Override[], termDays: number): SubmissionResult =>
-    new Settlement(identity, handin, grading, { overrides, termDays }).settle(result);
+  const settleWith = (overrides: readonly Override[], students: readonly Person[]): SubmissionResult => {
+    const termDays = Math.min(...students.map(leftTo));
+    const settlement = new Settlement(identity, handin, grading, { overrides, termDays });
+    const row = settlement.settle(result);
+    if (grading.termDays === undefined) return row;
+    const { needs } = settlement;
+    const left = Object.fromEntries(
+      students.map((one) => [one.id, leftTo(one) - sum([...spendDays(needs, leftTo(one)).values()])]),
+    );
+    return { ...row, termLateDays: { left, ...(needs.length > 0 && { needs }) } };
+  };
   const least = Math.min(...people.map(leftTo));
-  const group = settleWith(shared, least);
+  const group = settleWith(shared, people);
   const isApart = ([student, overrides]: readonly [Person, readonly Override[]]): boolean =>
     overrides.length > 0 || (group.late !== undefined && leftTo(student) !== least);
   if (![...own].some(isApart)) return group;
   const members = [...own].map(([student, overrides]) => {
-    const { notes: _, ...row } = settleWith([...overrides, ...besides(overrides, shared)], leftTo(student));
+    const { notes: _, ...row } = settleWith([...overrides, ...besides(overrides, shared)], [student]);
     return { ...row, students: [student] };
   });
   return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
@@ -94,6 +104,8 @@ interface Allowance {
 }
 
 class Settlement {
+  /** Where the term's late days would save points. */
+  readonly needs: Need[] = [];
   readonly #identity: Identity;
   readonly #handin: HandedIn;
   readonly #grading: Grading;
@@ -209,20 +221,25 @@ class Settlement {
     return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
   }
 
-  /** Uses the term's late days in the order of the due dates, but only where they save points. */
   #useTermDays(labs: readonly LabResult[]): Pick<Lateness, 'termDays' | 'termDaysLeft'> {
-    const policies = labs.flatMap((lab) =>
-      lab.points > 0 ? (this.#policyOf(lab) ?? this.#grading.late ?? []) : [],
-    );
-    let left = this.#termDays;
-    for (const policy of policies.toSorted((a, b) => a.dueMs - b.dueMs)) {
+    if (this.#overrideOf('total') !== undefined) return {};
+    for (const lab of labs.filter(({ points }) => points > 0)) {
+      const policy = this.#policyOf(lab) ?? this.#grading.late;
       const { days = 0, charged = 0 } = this.#latenessBy(policy) ?? {};
-      if (this.#covered.has(policy.dueMs) || policy.penaltyPerDay === 0 || days > (policy.lastDay ?? days))
+      if (
+        policy === undefined ||
+        charged === 0 ||
+        policy.penaltyPerDay === 0 ||
+        days > (policy.lastDay ?? days)
+      )
         continue;
-      this.#covered.set(policy.dueMs, Math.min(left, charged));
-      left -= Math.min(left, charged);
+      // Until the penalty is below 100 %, a day saves nothing.
+      const above = Math.max(0, charged - 100 / policy.penaltyPerDay);
+      this.needs.push({ due: new Date(policy.dueMs).toISOString(), above, upTo: charged });
     }
-    return left === this.#termDays ? {} : { termDays: this.#termDays - left, termDaysLeft: left };
+    for (const [due, days] of spendDays(this.needs, this.#termDays)) this.#covered.set(Date.parse(due), days);
+    const termDays = sum([...this.#covered.values()]);
+    return termDays === 0 ? {} : { termDays, termDaysLeft: this.#termDays - termDays };
   }
 
   /** If the labs have different due dates, each lab records its own lateness. */

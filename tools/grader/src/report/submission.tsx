@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
 import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
+import { describeDaysLeft } from '../points/term-needs.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
 import { FailureText } from './failure-text.tsx';
 import { LabRemarks } from './lab-remarks.tsx';
@@ -66,6 +67,7 @@ function Remarks({ submission }: { readonly submission: SubmissionResult }): VNo
     ...(late?.termDays === undefined
       ? []
       : [`This used ${late.termDays} of the term's late days, which leaves ${late.termDaysLeft ?? 0}.`]),
+    ...describeDaysLeft(submission),
     ...(override === undefined ? [] : [describeOverride('the total', submission.points, override)]),
     ...notes,
   ];

@@ -1,0 +1,32 @@
+import type { SubmissionResult } from '../results.ts';
+
+/** The term's late days that would save points in one lab: more than `above`, and at most `upTo`. */
+export type Need = NonNullable<NonNullable<SubmissionResult['termLateDays']>['needs']>[number];
+
+/** Spends days in the order of the due dates, but only where they save points. Returns the days for each date. */
+export function spendDays(needs: readonly Need[], days: number): Map<string, number> {
+  const spent = new Map<string, number>();
+  let left = days;
+  for (const date of [...new Set(needs.map(({ due }) => due))].sort()) {
+    const useful = needs.filter(({ due, above }) => due === date && left > above);
+    const most = Math.min(left, Math.max(0, ...useful.map(({ upTo }) => upTo)));
+    spent.set(date, most);
+    left -= most;
+  }
+  return spent;
+}
+
+/** Returns a row's needs. If an earlier release wrote it, or a grading without the setting, its penalty shows them. */
+export function needsOf({ termLateDays, late, override }: SubmissionResult): readonly Need[] {
+  if (termLateDays !== undefined) return termLateDays.needs ?? [];
+  if (late === undefined || override !== undefined || late.before === 0) return [];
+  const { termDays = 0, charged, factor } = late;
+  return [{ due: '', above: 0, upTo: factor === 0 ? 0 : termDays + (factor < 1 ? charged : 0) }];
+}
+
+/** Says how many late days are left. A group shares this text, so it's empty if the members' days differ. */
+export function describeDaysLeft({ termLateDays, late }: SubmissionResult): string[] {
+  const [left, ...others] = new Set(Object.values(termLateDays?.left ?? {}));
+  const isKnown = left !== undefined && others.length === 0 && late?.termDays === undefined;
+  return isKnown ? [`Late days left for the term: ${left}.`] : [];
+}
