@@ -1,0 +1,179 @@
+/* The teacher's actions around grades, each with what must hold after it. */
+import type { Results } from '@lockstep/grader';
+import { expect } from 'vitest';
+import { grade } from '../../src/grade/grade.ts';
+import { exportCommand } from '../../src/results/export.ts';
+import { oral } from '../../src/results/oral.ts';
+import { EXIT } from '../../src/shared/exit.ts';
+import type { Desk, Seen } from './desk.ts';
+import type { Stop } from './interruption.ts';
+import type { Facts, Grade } from './model.ts';
+import { LABS, STUDENTS, type Lab, type Student } from './world.ts';
+
+export class Grading {
+  readonly #desk: Desk;
+
+  constructor(desk: Desk) {
+    this.#desk = desk;
+  }
+
+  /** Grades an assignment into its own folder. */
+  async grade(lab: Lab, only: Student | undefined, stop: Stop | undefined): Promise<void> {
+    const { model } = this.#desk;
+    const out = `results/${lab}`;
+    const [before, then] = [this.#desk.read(out, 'results.json'), model.graded.get(lab)];
+    const student = then === undefined ? undefined : only;
+    const seen = await this.#run(lab, { out, ...(student && { student: [student] }) }, stop);
+    const after = this.#desk.read(out, 'results.json');
+    const rulesOf = ({ due, points, penalty, ceiling }: Facts): string =>
+      [due, points, penalty, ceiling].join();
+    const isMixed = student && rulesOf(then?.get(student) as Facts) !== rulesOf(model.factsOf(lab, student));
+    if (!this.#canGrade(lab) || isMixed === true) {
+      expect([seen.status ?? EXIT.usage, after], seen.text).toEqual([EXIT.usage, before]);
+      return;
+    }
+    if (stop === undefined)
+      expect([EXIT.ok, ...(student ? [EXIT.fault] : [])], seen.text).toContain(seen.status);
+    if (after === undefined) {
+      if (before !== undefined) expect(this.#desk.read(out, 'earlier/1/results.json')).toBeDefined();
+      model.graded.delete(lab);
+      return;
+    }
+
+    if (after === before && stop !== undefined && !this.#hasFinished(seen, out)) return;
+    const rows = this.#resultsIn(out)?.submissions ?? [];
+    const facts = new Map(then);
+    for (const name of student === undefined ? STUDENTS : [student]) {
+      const hasRun = rows.find((row) => row.name === name)?.labs[0]?.status === 'graded';
+      expect(hasRun || stop !== undefined).toBe(true);
+      const own = { ...model.factsOf(lab, name), ...(!hasRun && { share: 0 }) };
+      facts.set(name, own);
+      expect(this.#gradeIn(out, name), `${name} in ${lab}`).toEqual(model.gradeOf(lab, name, own));
+    }
+    model.graded.set(lab, facts);
+    if (seen.status !== undefined) this.#expectOutdatedNamed(seen);
+  }
+
+  /** Grades an assignment into a folder that the settings don't list. */
+  async tryOut(lab: Lab): Promise<void> {
+    const { model } = this.#desk;
+    const { status, text } = await this.#run(lab, { out: `try-${lab}` });
+    if (!model.graded.has(lab) || !this.#canGrade(lab)) return expect(status, text).toBe(EXIT.usage);
+    for (const name of STUDENTS)
+      expect(this.#gradeIn(`try-${lab}`, name), text).toEqual(
+        model.gradeOf(lab, name, model.factsOf(lab, name)),
+      );
+  }
+
+  async dryRun(lab: Lab): Promise<void> {
+    const before = LABS.map((one) => this.#desk.read('results', one, 'results.json'));
+    const { status, text } = await this.#run(lab, { out: '.lockstep/grade', dryRun: true });
+    if (this.#canGrade(lab))
+      expect([status, STUDENTS.filter((name) => text.includes(name))], text).toEqual([EXIT.ok, STUDENTS]);
+    expect(LABS.map((one) => this.#desk.read('results', one, 'results.json'))).toEqual(before);
+  }
+
+  /** An export has the right points, or there is none. */
+  async export(lab: Lab, stop: Stop | undefined): Promise<void> {
+    const desk = this.#desk;
+    const [file, results] = [`${lab}.csv`, this.#resultsIn(`results/${lab}`)];
+    const before = desk.read(file);
+    const options = { from: desk.in('results', lab), to: desk.in(file) };
+    const { status, text } = await desk.run((io) => exportCommand(io, 'csv', options), stop);
+    if (status !== EXIT.ok) expect(desk.read(file)).toBe(before);
+    if (results === undefined || status === undefined || !this.#canGrade(lab)) return;
+    const { days = 0, extra = [] } = results.termLateDays ?? {};
+    const right = STUDENTS.map((name) =>
+      this.#rightGrade(lab, name, days + (extra.find(({ id }) => id === name)?.days ?? 0)),
+    );
+    const isRight = STUDENTS.every(
+      (name, i) => this.#gradeIn(`results/${lab}`, name).used === right[i]?.used,
+    );
+    expect(status, text).toBe(isRight ? EXIT.ok : EXIT.usage);
+    if (!isRight || text.includes('out of date')) return;
+    const lines = desk.read(file)?.trim().split('\n').slice(1) ?? [];
+    expect(lines.map((line) => line.split(',')).map((cells) => [cells[4], cells.at(-1)])).toEqual(
+      right.map(({ points, left }, i) => [
+        results.submissions[i]?.status === 'graded' ? `${points}` : '',
+        `${left}`,
+      ]),
+    );
+  }
+
+  /** The teacher's copy has the answer to every sheet that a student may have. */
+  async oral(lab: Lab, student: Student | undefined, runs: number, stop: Stop | undefined): Promise<void> {
+    const desk = this.#desk;
+    if (!desk.model.graded.has(lab)) return;
+    const sheetOf = (name: Student): string | undefined =>
+      desk.read('results', lab, `oral/sheets/${name}.html`);
+    const options = { from: desk.in('results', lab), runs, jobs: 1, ...(student && { student: [student] }) };
+    const { status } = await desk.run((io) => oral(io, options), stop);
+    const sections = desk.read('results', lab, 'oral/report.html')?.split('<h2>') ?? [];
+    for (const name of STUDENTS) {
+      const [question] = /without line \d+\./.exec(sheetOf(name) ?? '') ?? [];
+      if (question !== undefined)
+        expect(sections.find((one) => one.includes(`failures/${name}/`)) ?? '').toContain(question);
+    }
+    if (
+      status === EXIT.ok &&
+      (student ?? 'ann') === 'ann' &&
+      desk.model.graded.get(lab)?.get('ann')?.share === 1
+    )
+      expect(sheetOf('ann')).toContain(`without line ${runs}.`);
+  }
+
+  #run(lab: Lab, options: { out: string; student?: string[]; dryRun?: true }, stop?: Stop): Promise<Seen> {
+    const desk = this.#desk;
+    desk.write('roster.csv', desk.model.rosterOf(lab));
+    desk.write('overrides.csv', desk.model.overridesOf(lab));
+    const all = {
+      ...options,
+      lab: [lab],
+      jobs: 1,
+      config: desk.in('grading.yaml'),
+      out: desk.in(options.out),
+    };
+    return desk.run((io) => grade(io, [desk.in('class')], all), stop);
+  }
+
+  #hasFinished({ status, text }: Seen, out: string): boolean {
+    return (
+      status !== undefined &&
+      !text.includes('earlier results are unchanged') &&
+      this.#resultsIn(out) !== undefined
+    );
+  }
+
+  #canGrade(lab: Lab): boolean {
+    return LABS.slice(0, LABS.indexOf(lab)).every((earlier) => this.#desk.model.graded.has(earlier));
+  }
+
+  #expectOutdatedNamed({ text }: Seen): void {
+    for (const lab of LABS.filter((one) => this.#desk.model.graded.has(one) && this.#canGrade(one))) {
+      const isRight = (name: Student): boolean =>
+        JSON.stringify(this.#gradeIn(`results/${lab}`, name)) === JSON.stringify(this.#rightGrade(lab, name));
+      expect(text.includes(`results/${lab} are out of date`), `${lab}\n${text}`).toBe(
+        !STUDENTS.every(isRight),
+      );
+    }
+  }
+
+  #rightGrade(lab: Lab, name: Student, allowance?: number): Grade {
+    const { model } = this.#desk;
+    return model.gradeOf(lab, name, model.graded.get(lab)?.get(name) as Facts, allowance);
+  }
+
+  #resultsIn(out: string): Results | undefined {
+    const text = this.#desk.read(out, 'results.json');
+    return text === undefined ? undefined : (JSON.parse(text) as Results);
+  }
+
+  #gradeIn(out: string, name: Student): Grade {
+    const row = this.#resultsIn(out)?.submissions.find((one) => one.name === name);
+    return {
+      points: row?.points ?? NaN,
+      used: row?.late?.termDays ?? 0,
+      left: row?.termLateDays?.left[name] ?? NaN,
+    };
+  }
+}

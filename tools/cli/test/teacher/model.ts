@@ -1,0 +1,131 @@
+/* What a teacher has decided, and the grades that follow from it. It shares no code with the grader. */
+import { LABS, STUDENTS, type Lab, type Student } from './world.ts';
+
+export interface LabSettings {
+  /** The day of the month. */
+  readonly due: number;
+  /** The points of each part. */
+  readonly points: number;
+  readonly penalty: number;
+  readonly ceiling: number;
+}
+
+/** Everything that a student's grade in one assignment depends on, besides the term's late days. */
+export interface Facts extends LabSettings {
+  readonly handedIn: number;
+  readonly extension: number;
+  readonly override: { readonly of: 'total' | 'lab'; readonly points: number } | undefined;
+  /** The share of the tests that the code passes. */
+  readonly share: number;
+}
+
+export interface Grade {
+  readonly points: number;
+  readonly used: number;
+  readonly left: number;
+}
+
+const LAST_DAY = 5;
+
+export class Model {
+  days = 3;
+  readonly extra = new Map<Student, number>();
+  readonly labs = new Map<Lab, LabSettings>(
+    LABS.map((lab) => [lab, { due: 10, points: 10, penalty: 10, ceiling: 100 }]),
+  );
+  /** These two are keyed by lab and student. */
+  readonly extensions = new Map<string, number>();
+  readonly overrides = new Map<string, Facts['override']>();
+  /** The facts that each listed folder was last graded with. */
+  readonly graded = new Map<Lab, Map<Student, Facts>>();
+
+  settingsOf(lab: Lab): LabSettings {
+    return this.labs.get(lab) as LabSettings;
+  }
+
+  factsOf(lab: Lab, student: Student): Facts {
+    return {
+      ...this.settingsOf(lab),
+      handedIn: 11 + ((LABS.indexOf(lab) + STUDENTS.indexOf(student) + 1) % 3),
+      extension: this.extensions.get(`${lab} ${student}`) ?? 0,
+      override: this.overrides.get(`${lab} ${student}`),
+      share: student === 'cyd' ? 0.5 : student === 'bob' && lab === 'two' ? 0 : 1,
+    };
+  }
+
+  allowanceOf(student: Student): number {
+    return this.days + (this.extra.get(student) ?? 0);
+  }
+
+  /** Goes through the term up to a lab, and spends the fewest days that give the most points. */
+  gradeOf(lab: Lab, student: Student, facts: Facts, allowance = this.allowanceOf(student)): Grade {
+    let left = allowance;
+    for (const earlier of LABS.slice(0, LABS.indexOf(lab))) {
+      const then = this.graded.get(earlier)?.get(student);
+      if (then !== undefined) left = best(then, left).left;
+    }
+    return best(facts, left);
+  }
+
+  /** The same file serves the whole term. */
+  get settings(): string {
+    const labs = [...this.labs].map(([id, { due, points, penalty, ceiling }]) => {
+      const late = { due: `${dateOf(id, due)}T12:00:00Z`, penaltyPerDay: penalty, lastDay: LAST_DAY };
+      return [id, { parts: { A: points, B: points }, safetyCeiling: ceiling, late }];
+    });
+    return JSON.stringify({
+      version: 'lockstep-grading/1',
+      seeds: 1,
+      labs: Object.fromEntries(labs),
+      roster: { file: 'roster.csv' },
+      overrides: 'overrides.csv',
+      termLateDays: {
+        days: this.days,
+        extra: Object.fromEntries(this.extra),
+        results: LABS.map((lab) => `results/${lab}`),
+      },
+    });
+  }
+
+  rosterOf(lab: Lab): string {
+    const lines = STUDENTS.map((student) => {
+      const { handedIn, extension } = this.factsOf(lab, student);
+      return `${student},${dateOf(lab, handedIn)} 11:00,${extension}\n`;
+    });
+    return `id,handed in,extra days\n${lines.join('')}`;
+  }
+
+  /** The file keeps the overrides of other labs, except those of a total, which names no lab. */
+  overridesOf(graded: Lab): string {
+    const lines = [...this.overrides].flatMap(([key, override]) => {
+      const [lab, student] = key.split(' ');
+      if (override === undefined || (override.of === 'total' && lab !== graded)) return [];
+      return `${student},${override.of === 'total' ? 'total' : lab},${override.points},ill\n`;
+    });
+    return `student,test,points,reason\n${lines.join('')}`;
+  }
+}
+
+export function dateOf(lab: Lab, day: number): string {
+  return `2026-0${LABS.indexOf(lab) + 1}-${String(day).padStart(2, '0')}`;
+}
+
+function best(facts: Facts, left: number): Grade {
+  const choices = Array.from({ length: left + 1 }, (_, used) => ({
+    points: pointsOf(facts, used),
+    used,
+    left: left - used,
+  }));
+  return choices.reduce((one, other) => (other.points > one.points ? other : one));
+}
+
+function pointsOf(
+  { due, points, penalty, ceiling, handedIn, extension, override, share }: Facts,
+  free: number,
+): number {
+  if (override?.of === 'total') return override.points;
+  const earned = override?.points ?? 2 * points * (share === 0.5 ? Math.min(share, ceiling / 100) : share);
+  const late = handedIn - due - extension;
+  const kept = late > LAST_DAY ? 0 : Math.max(0, 100 - penalty * Math.max(0, late - free));
+  return Math.round(earned * kept) / 100;
+}

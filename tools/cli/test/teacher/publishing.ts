@@ -1,0 +1,191 @@
+/* The teacher's actions around the students' repository, each with what must hold after it. */
+import { COURSE_TERMS } from '@lockstep/test-harness/runner';
+import { existsSync, rmSync } from 'node:fs';
+import { list } from 'tar';
+import { expect } from 'vitest';
+import { makeCourse } from '../../src/course/course.ts';
+import { COURSE_STARTER } from '../../src/new/starter.ts';
+import { EXIT } from '../../src/shared/exit.ts';
+import type { Desk } from './desk.ts';
+import type { Stop } from './interruption.ts';
+import { dateOf, type LabSettings } from './model.ts';
+import { LABS, type Lab } from './world.ts';
+
+/** The start of each line of a handout that states points or a date. */
+export const LINES = ['| due |', '| A |', '| B |', '## Part A', '## Part B'] as const;
+/** The files that a teacher may edit or delete. */
+export const FILES = [
+  'README.md',
+  '.github/workflows/site.yml',
+  ...LABS.flatMap((lab) => [handoutOf(lab), starterOf(lab)]),
+];
+
+const EDIT = /\(edit [a-z]+\)/g;
+
+function handoutOf(lab: Lab): string {
+  return `labs/${lab}/README.md`;
+}
+
+function starterOf(lab: Lab): string {
+  return `work/${lab}/${lab}.ts`;
+}
+
+export class Publishing {
+  readonly #desk: Desk;
+  /** The released labs, with the settings that they were last given. */
+  readonly #released = new Map<Lab, LabSettings | undefined>();
+  readonly #deleted = new Set<string>();
+  #edits = 0;
+
+  constructor(desk: Desk) {
+    this.#desk = desk;
+  }
+
+  /** Creates the course with its first lab, or updates it. */
+  async update(added: Lab | undefined, withSettings: boolean, stop: Stop | undefined): Promise<void> {
+    const desk = this.#desk;
+    const isNew = this.#released.size === 0;
+    const lab = isNew ? 'one' : added;
+    const edits = FILES.map((path) => this.#read(path)?.match(EDIT));
+    const logged = this.#log;
+    const options = {
+      ...(!isNew && { update: true as const }),
+      ...(lab && { labs: lab }),
+      ...(withSettings && { config: desk.in('grading.yaml') }),
+    };
+    const { status, text } = await desk.run((io) => makeCourse(io, desk.in('course'), options), stop);
+    if (status !== undefined) expect(status, text).toBe(EXIT.ok);
+    expect(FILES.map((path) => this.#read(path)?.match(EDIT) ?? [])).toEqual(edits.map((some) => some ?? []));
+    if (status === undefined) {
+      // A killed update counts once it's in the log. If the log is gone, repeating the command is harmless.
+      if (this.#log === undefined) return this.update(added, withSettings, undefined);
+      if (this.#log === logged) return;
+    }
+    if (lab !== undefined && !this.#released.has(lab)) {
+      this.#released.set(lab, undefined);
+      for (const path of [handoutOf(lab), starterOf(lab)]) this.#deleted.delete(path);
+    }
+    if (withSettings)
+      for (const one of this.#released.keys()) this.#released.set(one, desk.model.settingsOf(one));
+    for (const path of this.#deleted)
+      if (
+        this.#read(path) !== undefined &&
+        logged !== undefined &&
+        (status === undefined || text.includes(path))
+      )
+        this.#deleted.delete(path);
+    expect(
+      [...this.#deleted].filter((path) => this.#read(path) !== undefined),
+      text,
+    ).toEqual([]);
+    if (status !== undefined) this.#expectStudentsView(text);
+  }
+
+  /** Rewords a line of a handout, or adds one below it. */
+  editHandout(lab: Lab, start: string, isAdded: boolean): void {
+    const lines = this.#read(handoutOf(lab))?.split('\n') ?? [];
+    const at = lines.findIndex((line) => line.startsWith(start));
+    if (at === -1) return;
+    if (isAdded) lines.splice(at + 1, 0, this.#mark());
+    else lines[at] = `${start} ${this.#mark()}${lines[at]?.slice(start.length)}`;
+    this.#desk.write(`course/${handoutOf(lab)}`, lines.join('\n'));
+  }
+
+  append(path: string): void {
+    const text = this.#read(path);
+    if (text !== undefined) this.#desk.write(`course/${path}`, `${text}// ${this.#mark()}\n`);
+  }
+
+  delete(path: string): void {
+    if (this.#read(path) === undefined) return;
+    rmSync(this.#desk.in('course', path));
+    this.#deleted.add(path);
+  }
+
+  async removeLab(lab: Lab): Promise<void> {
+    if (this.#released.size < 2 || this.#log !== undefined || !this.#released.delete(lab)) return;
+    for (const top of ['labs', 'work']) rmSync(this.#desk.in('course', top, lab), { recursive: true });
+    await this.update(undefined, false, undefined);
+  }
+
+  /** Keeps the teacher's side of each conflict, or takes ours. */
+  resolve(takesOurs: boolean): void {
+    for (const path of this.#log === undefined ? FILES : []) {
+      const both = this.#read(`${path}.conflict`);
+      if (both === undefined) continue;
+      if (takesOurs && !this.#deleted.has(path))
+        this.#desk.write(`course/${path}`, both.replace(/^<{7}[^]*?^={7}\n|^>{7}.*\n/gm, ''));
+      rmSync(this.#desk.in('course', `${path}.conflict`));
+    }
+  }
+
+  #expectStudentsView(said: string): void {
+    const edition = this.#edition();
+    const released = LABS.filter((lab) => this.#released.has(lab));
+    expect(
+      LABS.filter((lab) => edition.has(handoutOf(lab))),
+      said,
+    ).toEqual(released);
+    for (const top of ['labs', 'work'])
+      expect(LABS.filter((lab) => existsSync(this.#desk.in('course', top, lab)))).toEqual(released);
+    for (const [lab, settings] of this.#released) {
+      const [handout, starter] = [handoutOf(lab), starterOf(lab)].map((path) => {
+        expect(this.#read(path) === undefined, path).toBe(this.#deleted.has(path));
+        return this.#read(path);
+      });
+      expect(edition.get(`labs/${lab}/${COURSE_STARTER}`)?.match(EDIT) ?? []).toEqual(
+        starter?.match(EDIT) ?? [],
+      );
+      const { points = 5, due } = settings ?? {};
+      const terms = edition.get(`labs/${lab}/${COURSE_TERMS}`);
+      const values = [
+        due && dateOf(lab, due),
+        `| ${points} |`,
+        `| ${points} |`,
+        `(${points} points)`,
+        `(${points} points)`,
+      ];
+      expect(terms && JSON.parse(terms)).toEqual(
+        due &&
+          expect.objectContaining({
+            due: `${dateOf(lab, due)} 12:00 (UTC)`,
+            points: { [`${lab}/A/test`]: points, [`${lab}/B/test`]: points },
+          }),
+      );
+      for (const [i, start] of handout === undefined ? [] : LINES.entries()) {
+        const line = handout?.split('\n').find((one) => one.startsWith(start)) ?? '';
+        if (!line.includes('(edit')) expect(line, handout).toContain(values[i] ?? '');
+      }
+      expect(said.includes(`${handoutOf(lab)}.conflict shows`)).toBe(
+        this.#read(`${handoutOf(lab)}.conflict`) !== undefined,
+      );
+    }
+  }
+
+  /** The files that a student installs. */
+  #edition(): Map<string, string> {
+    const files = new Map<string, string>();
+    const [tarball = ''] = /lockstep\/[^"]*\.tgz/.exec(this.#read('package.json') ?? '') ?? [];
+    list({
+      file: this.#desk.in('course', tarball),
+      sync: true,
+      onReadEntry(entry) {
+        const path = entry.path.replace('package/', '');
+        entry.on('data', (chunk) => files.set(path, (files.get(path) ?? '') + String(chunk)));
+      },
+    });
+    return files;
+  }
+
+  get #log(): string | undefined {
+    return this.#read('lockstep/unfinished-update.json');
+  }
+
+  #read(path: string): string | undefined {
+    return this.#desk.read('course', path);
+  }
+
+  #mark(): string {
+    return `(edit ${'x'.repeat(++this.#edits)})`;
+  }
+}
