@@ -37,6 +37,12 @@ export type { RunJobOptions } from './run/attempt.ts';
 export { COMPARED_MAJORS, PERMISSION_FLAG, readFlags } from './process/node-version.ts';
 export { cacheFolderHere, dependencyFolder, IS_CHECKOUT, REPO_ROOT } from './repo.ts';
 export type { BoundResult, Implementation, RunOptions, RunResult } from '@lockstep/simulator/suite';
-export { isOtherEntry, isOtherSource, LANGUAGE_FILES, PACKAGE_LABS } from './language-files.ts';
+export {
+  isOtherEntry,
+  isOtherSource,
+  LANGUAGE_FILES,
+  PACKAGE_LABS,
+  type CoursePackage,
+} from './language-files.ts';
 export { MissingCompiler, RACE_VARIABLE } from './language.ts';
-export type { Dialect, Language } from './language.ts';
+export type { CourseTest, Dialect, Language } from './language.ts';

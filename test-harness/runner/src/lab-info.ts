@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { Dialect } from './language.ts';
+import type { CourseTest, Dialect } from './language.ts';
 import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
 
 const count = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
@@ -87,6 +87,8 @@ export interface LabInfo extends LabDescription {
   readonly course?: CourseTerms;
   /** Set if the lab is adapted to a submission in another language. */
   readonly dialect?: Dialect;
+  /** The tests of that submission's own course. */
+  readonly courseTests?: readonly CourseTest[] | undefined;
   /** The tests that don't apply to that submission. They aren't in `parts`. */
   readonly skipped?: readonly { readonly id: string; readonly reason: string }[];
 }

@@ -20,20 +20,38 @@ export interface LanguageFiles {
   readonly defaultLab: string;
 }
 
-/** The lab that each of MIT's packages belongs to, and its parts if the lab has other packages too. */
-export const PACKAGE_LABS: Readonly<Record<string, { readonly id: string; readonly part?: string }>> = {
-  mr: { id: 'mapreduce' },
-  kvsrv: { id: 'kv', part: 'A' },
-  kvsrv1: { id: 'kv', part: 'A' },
-  raft: { id: 'raft' },
-  raft1: { id: 'raft' },
-  kvraft: { id: 'kv', part: 'B,C' },
-  kvraft1: { id: 'kv', part: 'B,C' },
-  shardmaster: { id: 'shardkv', part: 'A' },
-  shardctrler: { id: 'shardkv', part: 'A' },
-  shardkv: { id: 'shardkv' },
-  shardkv1: { id: 'shardkv' },
-};
+/** One of MIT's packages. */
+export interface CoursePackage {
+  /** The id of our lab. */
+  readonly id: string;
+  /** Its name in every year; see `CourseTest.package`. */
+  readonly name: string;
+  /** The parts that test it, if the lab has other packages too. */
+  readonly part?: string;
+  /** It lies inside another package. */
+  readonly isNested?: true;
+}
+
+const KVSRV: CoursePackage = { id: 'kv', name: 'kvsrv', part: 'A' };
+const KVRAFT: CoursePackage = { id: 'kv', name: 'kvraft', part: 'B,C' };
+const CONTROLLER: CoursePackage = { id: 'shardkv', name: 'shardctrler', part: 'A' };
+
+/** MIT's packages, by the names of their folders. */
+export const PACKAGE_LABS: ReadonlyMap<string, CoursePackage> = new Map<string, CoursePackage>([
+  ['mr', { id: 'mapreduce', name: 'mr' }],
+  ['kvsrv', KVSRV],
+  ['kvsrv1', KVSRV],
+  ['lock', { id: 'kv', name: 'lock', isNested: true }],
+  ['raft', { id: 'raft', name: 'raft' }],
+  ['raft1', { id: 'raft', name: 'raft' }],
+  ['kvraft', KVRAFT],
+  ['kvraft1', KVRAFT],
+  ['rsm', { ...KVRAFT, name: 'rsm', isNested: true }],
+  ['shardmaster', CONTROLLER],
+  ['shardctrler', CONTROLLER],
+  ['shardkv', { id: 'shardkv', name: 'shardkv' }],
+  ['shardkv1', { id: 'shardkv', name: 'shardkv' }],
+]);
 
 /** The file names of MIT's labs in Go. */
 export const LANGUAGE_FILES: LanguageFiles = {
@@ -43,7 +61,7 @@ export const LANGUAGE_FILES: LanguageFiles = {
   manifest: 'go.mod',
   wanted: /\.go$|(?:^|\/)go\.mod$/,
   entries: ['raft.go', 'coordinator.go', 'master.go'],
-  packages: Object.keys(PACKAGE_LABS),
+  packages: [...PACKAGE_LABS].flatMap(([folder, { isNested }]) => (isNested ? [] : folder)),
   parents: ['.', 'src', 'work'],
   siblings: ['go.mod', 'labrpc'],
   skeleton: new RegExp(

@@ -12,6 +12,19 @@ export interface Dialect {
   readonly compiler: string;
 }
 
+/** A test of the course that a language's students take, such as MIT's. */
+export interface CourseTest {
+  readonly name: string;
+  /** Names are unique only within their package. */
+  readonly package: string;
+  /** The course's part, such as `3A`. */
+  readonly part: string;
+  /** The ids of our counterparts. */
+  readonly tests: readonly string[];
+  /** Why there is no counterpart, or how it differs. */
+  readonly note?: string | undefined;
+}
+
 /** What the commands need from a language other than TypeScript. */
 export interface Language {
   /** Returns the name of the edition that a teacher means by a year or a name, if there is one. */
@@ -43,6 +56,10 @@ export interface Language {
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Describes a test that has another script in this language. */
   textOf?(test: string, dialect: Dialect): { readonly title: string; readonly about: string } | undefined;
+  /** Adds the libraries that the code imports from the user's own cache, because a grader has no such cache. */
+  vendored?(sources: Sources): Sources;
+  /** Lists the tests of the language's own course. It needs no compiler. */
+  courseTests?(lab: Pick<LabInfo, 'id'>, dialect: Dialect, sources: Sources): readonly CourseTest[];
   /** Says what to change after a run has missed a demand that costs no points, if its test can tell. */
   adviceFor?(test: string, demand: string): string | undefined;
   /** False if the adapted lab can't observe this test's situations. */
@@ -59,6 +76,8 @@ export interface Language {
     lab: Pick<LabInfo, 'id' | 'dialect'>,
     options?: {
       readonly isOwn?: boolean;
+      /** Called before a step that takes long, such as the first compilation. */
+      readonly announce?: ((sentence: string) => void) | undefined;
       readonly env?: readonly string[];
       readonly tests?: readonly string[] | undefined;
     },

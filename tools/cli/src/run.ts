@@ -7,6 +7,7 @@ import { isStudentEdition, outdatedInstallation } from './shared/installation.ts
 import { InternalError, writeErrorDetails } from './shared/internal-error.ts';
 import { said, type Io } from './shared/io.ts';
 import { listHint } from './shared/list-hint.ts';
+import { withGoFlags } from './test/go-flags.ts';
 
 /** Runs one command and returns its exit status. Never rejects, and never prints a stack trace of Lockstep. */
 export async function run(args: readonly string[], given: Io): Promise<number> {
@@ -28,7 +29,7 @@ async function runProgram(args: readonly string[], io: Io): Promise<number> {
     const program = makeProgram(io, (result) => {
       status = result;
     });
-    await program.parseAsync([...args], { from: 'user' });
+    await program.parseAsync(withGoFlags(args), { from: 'user' });
     return status;
   } catch (error) {
     const failed = statusFor(error, io);

@@ -107,7 +107,7 @@ describe('replay with a test id', () => {
     const code = readFileSync(join(cwd, 'own/raft.ts'), 'utf8');
     writeFiles(cwd, { 'own/raft.ts': `${code}\n${PRINTING}` });
     const { out } = await lockstep(['test', 'raft', '--impl', 'own', '--part', '0', '--seed', '1'], { cwd });
-    const command = /To see what your code prints: .* (replay .*)/.exec(out)?.[1] ?? '';
+    const command = /To see what your code prints:\n.* (replay .*)/.exec(out)?.[1] ?? '';
     const logs = await lockstep(command.split(' '), { cwd });
     expect(logs.out.match(/^ +0\.00 {2}n1 {2}line \d+$/gm)).toHaveLength(20);
     expect(logs.status).toBe(0);

@@ -31,14 +31,17 @@ describe('the solution around the current folder', () => {
   const go = (...folders: string[]) =>
     folders.map((folder) => `${folder}/${folder.includes('raft') ? 'raft' : 'x'}.go`);
   const files = [
-    ...[
-      'work/raft/raft.ts',
-      'work/raft/tests/deep/x',
-      'work/kv/kv.ts',
-      'repo/src/Raft.ts',
-      'repo/other/.git/x',
-    ],
-    ...['both/raft.ts', 'both/kv.ts', 'mit/src/go.mod', 'mit/docs/x', 'old/src/labrpc/x.go', 'flat/raft.go'],
+    'work/raft/raft.ts',
+    'work/raft/tests/deep/x',
+    'work/kv/kv.ts',
+    'repo/src/Raft.ts',
+    'repo/other/.git/x',
+    'both/raft.ts',
+    'both/kv.ts',
+    'mit/src/go.mod',
+    'mit/docs/x',
+    'old/src/labrpc/x.go',
+    'flat/raft.go',
     ...go('mit/src/raft1', 'mit/src/kvsrv1/lock', 'mit/src/shardkv1/shardctrler', 'mit/src/main'),
     ...go('old/src/raft', 'old/src/shardmaster', 'bare/raft', 'bare/kvraft'),
   ];
@@ -58,7 +61,7 @@ describe('the solution around the current folder', () => {
     ['mit/docs', 'mit', ''],
     ['mit/src/main', 'mit/src', ''],
     ['mit/src/raft1', 'mit/src', 'raft'],
-    ['mit/src/kvsrv1/lock', 'mit/src', 'kv A'],
+    ['mit/src/kvsrv1', 'mit/src', 'kv A'],
     ['mit/src/shardkv1/shardctrler', 'mit/src', 'shardkv'],
     ['old/src/shardmaster', 'old/src', 'shardkv A'],
     ['bare/kvraft', 'bare', 'kv B,C'],
@@ -67,7 +70,7 @@ describe('the solution around the current folder', () => {
     process.chdir(join(root, cwd));
     expect(fromRoot(workAround(raft))).toBe(folder);
     const place = placeAmong(labs);
-    expect([place?.lab, place?.part].join(' ').trim()).toBe(lab);
+    expect([place?.lab, place?.within?.part].join(' ').trim()).toBe(lab);
   });
 
   test.each([

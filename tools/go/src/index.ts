@@ -4,10 +4,12 @@
  *
  * @packageDocumentation
  */
+import type { Sources } from '@lockstep/test-harness/load';
 import type { Language } from '@lockstep/test-harness/runner';
 import { adviceFor } from './advice.ts';
 import { buildBundle } from './build/bundle.ts';
 import { findToolchain } from './build/toolchain.ts';
+import { courseTests } from './course-tests.ts';
 import { editionNamed, EDITIONS, findEdition, type Edition } from './editions.ts';
 import { LABS, solutionFor } from './labs/index.ts';
 import { UNLISTED, type Rule } from './rules.ts';
@@ -43,6 +45,8 @@ export const go: Language = {
     const rule = ruleOf(test, edition);
     return 'text' in rule ? rule.text : undefined;
   },
+  courseTests: ({ id }, { edition }, { files }) => courseTests(id, editionNamed(edition), files),
+  vendored,
   adviceFor,
   seesSituations: (test, { edition }) => !('hidesSituations' in ruleOf(test, edition)),
   describe: ({ edition, compiler }) => [
@@ -61,12 +65,15 @@ export const go: Language = {
   async build(sources, lab, { isOwn = false, env = [], tests } = {}) {
     const solution = solutionFor(lab.id, sources.files);
     if (typeof solution === 'string') return { ok: false, code: 'syntax', message: solution };
-    const { moduleCache } = findToolchain();
-    const files = isOwn && moduleCache !== '' ? withCachedModules(sources.files, moduleCache) : sources.files;
     const edition = editionFor(solution, lab.dialect?.edition);
-    return buildBundle({ ...sources, files }, solution, { edition, env, tests });
+    return buildBundle(isOwn ? vendored(sources) : sources, solution, { edition, env, tests });
   },
 };
+
+function vendored(sources: Sources): Sources {
+  const { moduleCache } = findToolchain();
+  return moduleCache === '' ? sources : { ...sources, files: withCachedModules(sources.files, moduleCache) };
+}
 
 function editionFor({ buildable, editions }: Solution, wanted: string | undefined): Edition {
   return buildable.find(({ name }) => name === wanted) ?? editionNamed(editions[0]?.name);

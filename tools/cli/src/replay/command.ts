@@ -49,6 +49,12 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
       new Option('--logs', 'list only what your code prints, and all of it').conflicts(['last', 'shrink']),
     )
     .addOption(
+      new Option('--raw', 'like --logs, but print the lines unchanged, for your own scripts').conflicts([
+        'last',
+        'shrink',
+      ]),
+    )
+    .addOption(
       new Option('--shrink', 'look for a smaller run that violates the same property').conflicts(
         'inspectBrk',
       ),

@@ -21,14 +21,19 @@ export function showEvents(given: Io, { trace = [], phrases, seed }: Row, part: 
   else showWindow(io, trace, part, options);
 }
 
-/** Prints every line that the code has logged, neither cut nor folded. */
-export function showLogs(io: Io, { trace = [] }: Row, window = WHOLE_RUN): void {
+/**
+ * Prints every line that the code has logged, neither cut nor folded.
+ *
+ * @param raw gets the lines without their time and node, and nothing else.
+ */
+export function showLogs(io: Io, { trace = [] }: Row, window = WHOLE_RUN, raw?: Io['out']): void {
   const logs = eventsIn(trace, window).filter(({ kind }) => kind === 'log');
   showMissingStart(io, trace, window);
   if (logs.length === 0) io.out(said(io, 'The code printed nothing.'));
   for (const { atUs, node = '', text, phrase } of logs) {
     const time = (atUs / 1000).toFixed(2).padStart(TIME_COLUMNS);
     const line = phrase === undefined ? text : said(io, worded(text, phrase));
-    io.out(`${io.colors.dim(time)}  ${visibleText(node)}  ${visibleText(line)}`);
+    if (raw !== undefined) raw(text);
+    else io.out(`${io.colors.dim(time)}  ${visibleText(node)}  ${visibleText(line)}`);
   }
 }

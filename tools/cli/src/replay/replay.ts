@@ -3,6 +3,7 @@ import { headline, makeFailure, visibleText, type Failure } from '@lockstep/test
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { readFailure, whatChanged } from '../shared/failure-source.ts';
 import { replayCommand, showFailure } from '../shared/failure-view.ts';
+import { findFailure } from '../shared/failures-here.ts';
 import { asInternalError } from '../shared/internal-error.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
@@ -25,6 +26,10 @@ export interface ReplayOptions extends RunChoice {
   readonly last?: number;
   /** Prints only what the code has logged. */
   readonly logs?: true;
+  /** With `logs`, standard output gets only the code's own lines. */
+  readonly raw?: true;
+  /** Set from `raw`. */
+  readonly printRaw?: Io['out'];
   readonly shrink?: true;
   readonly race?: true;
   readonly inspectBrk?: true;
@@ -41,7 +46,14 @@ const LAST_ROWS = 80;
 const NOT_COMPARED = 'Not compared with the recording: a run that kills its process has no hash.';
 
 /** Replays a failure's file, or runs a test with one seed. */
-export async function replay(io: Io, source: string, options: ReplayOptions): Promise<number> {
+export function replay(io: Io, source: string, options: ReplayOptions): Promise<number> {
+  if (options.raw !== true) return replayAny(io, findFailure(source), options);
+  const printRaw = (text: string): void => io.out(text);
+  const aside = { ...io, out: (text: string) => io.err(text), colors: io.errColors };
+  return replayAny(aside, findFailure(source), { ...options, logs: true, printRaw });
+}
+
+async function replayAny(io: Io, source: string, options: ReplayOptions): Promise<number> {
   const window = windowOf(options);
   const env = options.race === true ? { env: withRaceVariable(options.env ?? []) } : {};
   const choice = { ...options, ...env, debug: options.inspectBrk === true };
@@ -128,9 +140,14 @@ function stopOf({ node, from }: ReplayOptions): DebuggerStop {
   return { ...(node === undefined ? {} : { node }), ...(from === undefined ? {} : { fromMs: from }) };
 }
 
-function showRows(io: Io, row: Row, { logs, last }: ReplayOptions, window: Window | undefined): void {
+function showRows(
+  io: Io,
+  row: Row,
+  { logs, last, printRaw }: ReplayOptions,
+  window: Window | undefined,
+): void {
   const part = window ?? last;
-  if (logs === true) showLogs(io, row, window);
+  if (logs === true) showLogs(io, row, window, printRaw);
   else if (part !== undefined) showEvents(io, row, part);
 }
 
@@ -143,7 +160,7 @@ function show(
   window: Window | undefined,
 ): void {
   if (options.logs === true) {
-    showLogs(io, row, window);
+    showLogs(io, row, window, options.printRaw);
     io.out(
       io.colors.red(
         `✗ ${said(io, `${row.test}, seed ${visibleText(row.seed)}: `)}${said(io, headline(failure.verdict))}`,

@@ -9,7 +9,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { basename } from 'node:path';
 
-/** Reads the user's code for a lab. In an archive, or with another letter case, it finds the entry as the grader does. */
+/** Reads the user's code for a lab. Like the grader, it searches an archive and ignores the entry's letter case. */
 export async function readWork(path: string, lab: LabInfo): Promise<ReadOutcome> {
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
   if (!read.ok) return read;

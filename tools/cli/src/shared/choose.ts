@@ -1,13 +1,14 @@
 import { replacedTestsMatching, restoreTests } from '@lockstep/grader/released/index';
 import { testsOf } from '@lockstep/grader/runs/implementation';
 import { describeSkipped } from '@lockstep/grader/runs/languages';
-import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { PACKAGE_LABS, type CoursePackage, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
+import { inOurNames } from './course-tests.ts';
 import { UsageError } from './exit.ts';
 import { suggest } from './nearest.ts';
 
-/** Finds a lab by its id. Throws a {@link UsageError} with suggestions if there is none. */
+/** Finds a lab by its id or MIT's name. Throws a {@link UsageError} with suggestions if there is none. */
 export function findLab(labs: readonly LabInfo[], name: string): LabInfo {
-  const lab = labs.find(({ id }) => id === name);
+  const lab = labs.find(({ id }) => id === name) ?? labs.find(({ id }) => id === PACKAGE_LABS.get(name)?.id);
   if (lab !== undefined) return lab;
   const ids = labs.map(({ id }) => id);
   throw new UsageError(`There is no lab "${name}". ${suggest(name, ids)}`);
@@ -64,10 +65,15 @@ export interface TestChoice {
   readonly part?: string;
   /** An id, a substring of an id, or a pattern with `*`. */
   readonly pattern?: string;
+  /** A pattern of `go test -run` for the names of MIT's tests. */
+  readonly run?: string;
+  /** The package of MIT's that the user has named or is in. */
+  readonly within?: CoursePackage;
 }
 
 /** Returns the chosen tests, in the lab's order. */
-export function chooseTests(given: LabInfo, choice: TestChoice): TestInfo[] {
+export function chooseTests(given: LabInfo, typed: TestChoice): TestInfo[] {
+  const { choice } = inOurNames(given, typed);
   const { part, pattern } = choice;
   const lab = withNamedTests(given, choice);
   const skipped = skippedOf(lab, choice);

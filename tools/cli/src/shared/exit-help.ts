@@ -23,6 +23,7 @@ const OWN: Readonly<Record<string, Meanings>> = {
     ok: 'all tests passed',
     failed: 'a test failed',
     usage: 'the command line or the submission is invalid',
+    unknown: "the tests passed, but a chosen test of MIT's has no counterpart",
     interrupted: 'interrupted',
   },
   'lockstep replay': {

@@ -14,6 +14,7 @@ import {
   type ReportRow,
 } from '@lockstep/test-harness/trace';
 import { codeRow, showCodeFrame } from './code-frame.ts';
+import { shortFailure } from './failures-here.ts';
 import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
 import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
@@ -153,7 +154,7 @@ export function viewCommands(
 /** Returns the command that replays this run. */
 export function replayCommand(io: Io, file: string, impl?: string): string {
   const code = impl === undefined ? '' : ` --impl ${shellWord(impl)}`;
-  return nextCommand(io, `replay ${shellWord(file)}${code}`);
+  return nextCommand(io, `replay ${shellWord(shortFailure(file))}${code}`);
 }
 
 /** Returns the command that stops in a debugger just before the failing event. */

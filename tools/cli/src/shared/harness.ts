@@ -9,7 +9,8 @@ import {
   runIdentity,
   runJob,
 } from '@lockstep/test-harness/runner';
-import { isAbsolute, join, relative, resolve } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, delimiter, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Io } from './io.ts';
 
 /** The engine that builds and runs code on this machine. */
@@ -25,12 +26,26 @@ export const engine: Engine = {
 /** The root of the repository or of the installed package. */
 export { REPO_ROOT };
 
+const LAUNCHER = 'tools/cli/bin/lockstep.mjs';
+
 /** Returns the command that starts Lockstep from the current folder. */
 export function ownCommand(): string {
+  if (isOnPath(process.env['PATH'])) return 'lockstep';
   // `npx` finds an installed package only from inside the project that has it in `node_modules`.
   const project = IS_CHECKOUT ? REPO_ROOT : resolve(REPO_ROOT, '../..');
   if (isInside(project, process.cwd())) return 'npx lockstep';
-  return `node ${shellWord(join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'))}`;
+  return `node ${shellWord(join(REPO_ROOT, LAUNCHER))}`;
+}
+
+/** True if the shell's `lockstep` is this one. The folders that npm adds to the PATH last only for one command. */
+function isOnPath(path = ''): boolean {
+  const folders = path.split(delimiter).filter((folder) => isAbsolute(folder) && basename(folder) !== '.bin');
+  const folder = folders.find((one) => existsSync(join(one, 'lockstep')));
+  if (folder === undefined) return false;
+  // On Windows, npm writes a script beside its node_modules instead of a link.
+  const targets = [join(folder, 'lockstep'), join(folder, 'node_modules/lockstep', LAUNCHER)];
+  const own = realpathSync(join(REPO_ROOT, LAUNCHER));
+  return targets.some((target) => existsSync(target) && realpathSync(target) === own);
 }
 
 /** Formats a command to suggest to the user, with the current `--lang` option. */

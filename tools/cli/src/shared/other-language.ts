@@ -36,7 +36,7 @@ export interface LanguageOptions {
   readonly announce?: (sentence: string) => void;
   /** Shows the compiler's progress. */
   readonly io?: Io;
-  /** Builds only from the submission's files, as the grader does. */
+  /** Vendors other modules, and then builds only from the submission's files, as the grader does. */
   readonly isForGrader?: boolean;
   /** The program's environment variables, as `NAME=value`. */
   readonly env?: readonly string[];
@@ -61,8 +61,14 @@ export function withRaceVariable(env: readonly string[]): string[] {
 /** Returns the folder for a command's own files. That is never inside a submission in another language. */
 export function outputFolder({ lab, source }: Pick<Loaded, 'lab' | 'source'>): string {
   const own = lab.dialect === undefined ? undefined : withModule(source.path ?? '.');
-  if (own === undefined || !isInside(own, process.cwd())) return '.lockstep';
-  return join(cacheFolderHere(), `work-${createHash('sha256').update(own).digest('hex').slice(0, 8)}`);
+  return own === undefined || !isInside(own, process.cwd()) ? '.lockstep' : cacheFolderOf(own);
+}
+
+/** Returns the folder in the cache that belongs to a repository in Go, from whichever of its folders. */
+export function cacheFolderOf(impl: string): string {
+  const own = withModule(impl);
+  const module = holdsGo(join(own, 'src')) ? join(own, 'src') : own;
+  return join(cacheFolderHere(), `work-${createHash('sha256').update(module).digest('hex').slice(0, 8)}`);
 }
 
 /** A Go package needs its module, so `src/raft` stands for `src`. */
@@ -105,23 +111,25 @@ export async function loadOtherLanguage(
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources, lab)];
     for (const sentence of found) announce?.(visibleText(sentence));
     const own = new Set(testIds(lab));
+    const courseTests = language.courseTests?.(lab, dialect, read.sources);
     const adapted = withoutHidden(
       inDialect(
-        withHidden(whole, hiddenByPart),
+        withHidden({ ...whole, courseTests }, hiddenByPart),
         language,
         dialect,
         (id) => !own.has(id),
         (parts) => inCourse(lab, parts),
       ),
     );
-    const options = { isOwn: !isForGrader, env, tests: testsIn?.(adapted) };
-    const building = language.build(read.sources, { ...lab, dialect }, options);
+    const options = { isOwn: !isForGrader, env, announce, tests: testsIn?.(adapted) };
+    const sources = (isForGrader && language.vendored?.(read.sources)) || read.sources;
+    const building = language.build(sources, { ...lab, dialect }, options);
     const built = await (io === undefined ? building : whileSaying(io, 'compiling', building));
     if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
     return {
       lab: adapted,
       bundle: built.bundle,
-      sources: read.sources,
+      sources,
       found: announce === undefined ? found.map((sentence) => visibleText(sentence)) : [],
     };
   } catch (error) {

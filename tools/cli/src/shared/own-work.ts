@@ -1,6 +1,11 @@
 import { workFolder } from '@lockstep/grader/class/entry';
 import { holdsGo } from '@lockstep/grader/runs/languages';
-import { LANGUAGE_FILES, PACKAGE_LABS, type LabInfo } from '@lockstep/test-harness/runner';
+import {
+  LANGUAGE_FILES,
+  PACKAGE_LABS,
+  type CoursePackage,
+  type LabInfo,
+} from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
@@ -14,7 +19,7 @@ const OURS = /^(?:libs|labs|test-harness|tools(?!\/go\/example))(?:\/|$)/;
 
 /** Returns the folder of the solution that the current folder is part of, if there is one for this lab. */
 export function workAround(lab: LabNames): string | undefined {
-  const isInGo = Object.values(PACKAGE_LABS).some(({ id }) => id === lab.id);
+  const isInGo = [...PACKAGE_LABS.values()].some(({ id }) => id === lab.id);
   for (const folder of foldersAround()) {
     // In work/raft, the store is in work/kv.
     const beside = hasEntry(folder, `${basename(resolve(folder))}.ts`) ? [join(folder, '..', lab.id)] : [];
@@ -25,13 +30,19 @@ export function workAround(lab: LabNames): string | undefined {
   return undefined;
 }
 
+/** Returns the folder for a command's `--impl`, unless that is the default here. */
+export function unlessAround(lab: LabNames, impl: string | undefined): string | undefined {
+  const around = workAround(lab);
+  return impl !== undefined && around !== undefined && resolve(impl) === resolve(around) ? undefined : impl;
+}
+
 /** The code that the current folder stands for. */
 export interface Place {
   readonly impl: string;
   /** Absent if the code may have several labs. */
   readonly lab?: string;
-  /** The parts of the lab that a package in Go implements, if it doesn't implement all. */
-  readonly part?: string | undefined;
+  /** The package in Go that the current folder is in. */
+  readonly within?: CoursePackage;
 }
 
 /** Finds the solution around the current folder, for a command that names no lab. */
@@ -42,11 +53,12 @@ export function placeAmong(labs: readonly LabNames[]): Place | undefined {
       if (lab !== undefined) return other === undefined ? { impl, lab: lab.id } : { impl };
     }
     if (!isGoRoot(folder)) continue;
-    // The outermost name counts, because shardkv1 has a shardctrler of its own.
     const names = relative(resolve(folder, '..'), '.').split(sep);
     const isModule = existsSync(join(folder, LANGUAGE_FILES.manifest));
-    const [own] = names.slice(isModule ? 1 : 0).flatMap((name) => PACKAGE_LABS[name] ?? []);
-    return { impl: folder, ...(own && { lab: own.id, part: own.part }) };
+    const packages = names.slice(isModule ? 1 : 0).flatMap((name) => PACKAGE_LABS.get(name) ?? []);
+    // The shardctrler inside shardkv1 has no tests of its own.
+    const within = packages.find(({ isNested }) => isNested) ?? packages[0];
+    return { impl: folder, ...(within && { lab: within.id, within }) };
   }
   return undefined;
 }

@@ -71,9 +71,15 @@ async function begunInWhole(labs: readonly LabInfo[], impl: string): Promise<Lab
 /** A lab has other tests in another language. If its code can't be run, its turn will say why. */
 function adapted(lab: LabInfo, language: Language, sources: Sources): LabInfo {
   const [edition] = language.editionsOf(lab, sources);
+  const dialect = { id: 'go', edition: edition ?? '', compiler: '' } as const;
   return edition === undefined
     ? lab
-    : inDialect(lab, language, { id: 'go', edition, compiler: '' }, () => false);
+    : inDialect(
+        { ...lab, courseTests: language.courseTests?.(lab, dialect, sources) },
+        language,
+        dialect,
+        () => false,
+      );
 }
 
 function hasChosenTest(lab: LabInfo, choice: TestChoice): boolean {

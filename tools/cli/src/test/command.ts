@@ -29,7 +29,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--suite <file>', 'also run the tests in this file; may be repeated', collect)
     .option(
       '--part <letter>',
-      'run only these parts, e.g. A or A,B; part 0 has the first steps, if the lab has any',
+      "run only these parts, e.g. A, A,B or MIT's 3A; part 0 has the first steps, if the lab has any",
       join,
     )
     .option(
@@ -38,6 +38,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
         'commas',
       join,
     )
+    .option('--run <pattern>', "run the counterparts of MIT's tests that match this, as with go test -run")
     .addOption(
       new Option('--seeds <n>', 'run each test with n seeds; "random" draws 5 new ones each time')
         .default(DEFAULT_SEEDS)
@@ -55,6 +56,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
     .option('--junit <file>', 'write the results as JUnit XML')
     .option('--reached', 'also list the lines of the implementation that no run executed')
+    .option('--logs', 'print what your code logs in one run of each test: one that failed, or else the first')
     .option('--bail', 'stop at the first failure')
     .option('--watch', 'run again whenever your code changes')
     .option(
@@ -63,6 +65,10 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     )
     .option('--no-race', "for Go: don't check for data races")
     .addOption(envOption())
+    .addHelpText(
+      'after',
+      `\n${said(io, 'The flags of go test work too: -run, -race, -count, -failfast and -v.')}`,
+    )
     .action(async (given: readonly string[], options: TestOptions) =>
       settle(await (given.length === 0 ? runBegun(io, options) : run(io, given, options))),
     );
@@ -73,10 +79,8 @@ async function runBegun(io: Io, options: TestOptions): Promise<number> {
   const { placeAmong } = await import('../shared/own-work.ts');
   const all = await engine.discoverLabs();
   const place = options.impl === undefined ? placeAmong(all) : { impl: options.impl };
-  if (place?.lab !== undefined) {
-    const part = (options.part ?? options.test) === undefined ? place.part : undefined;
-    return run(io, [place.lab], { ...options, ...(part && { part }) });
-  }
+  if (place?.lab !== undefined)
+    return run(io, [place.lab], { ...options, ...(place.within && { within: place.within }) });
   if (place === undefined || (options.reference ?? options.patch) !== undefined)
     throw new UsageError('Name a lab, such as raft, or pass --impl to test all labs in a folder.');
   const { findBegun } = await import('./begun.ts');
@@ -96,9 +100,12 @@ async function run(
   folders?: ReadonlyMap<string, string>,
 ): Promise<number> {
   const { startEarly } = await import('@lockstep/test-harness/early');
-  const labs = [...new Set(given)];
+  const { PACKAGE_LABS } = await import('../../../../test-harness/runner/src/language-files.ts');
+  const labs = [...new Set(given.map((name) => PACKAGE_LABS.get(name)?.id ?? name))];
   const [lab = ''] = labs;
   const areSeveral = given.length > 1 || folders !== undefined;
+  const within = areSeveral || given[0] === lab ? undefined : PACKAGE_LABS.get(given[0] ?? '');
+  options = { ...options, ...(within && { within }) };
   // Reusing children between changes or labs keeps their code optimized.
   const isKept = options.watch === true || areSeveral;
   // A single test may be a single run, which needs only one child process.

@@ -9,6 +9,7 @@ import { replayCommand } from '../shared/failure-view.ts';
 import { nextCommand, shellWord, shortPath } from '../shared/harness.ts';
 import { outdatedInstallation } from '../shared/installation.ts';
 import { said, type Io } from '../shared/io.ts';
+import { unlessAround } from '../shared/own-work.ts';
 import { count } from '../shared/table.ts';
 import { showNextStep } from './next-step.ts';
 import { replayOfRun, type SuiteRun, type TestOptions } from './prepare.ts';
@@ -21,12 +22,13 @@ import { summaryLine } from './suite-table.ts';
 const GRADER_HAS_MORE = 'The grader uses more seeds and different ones, and may have extra tests.';
 
 /** Prints a lab's score. */
-export function showTotals(io: Io, { suite, status, report }: Tested): void {
+export function showTotals(io: Io, { suite, status, report, unrun }: Tested): void {
   io.out('');
   const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
   for (const note of [...notesOf(report), ...notesOnLayers(suite), ...capped]) io.out(said(io, note));
   const line = said(io, summaryLine(report));
   io.out(io.colors.bold(status === EXIT.ok && capped.length === 0 ? io.colors.green(line) : line));
+  if (unrun.length > 0) io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${unrun.join(', ')}`)));
   const outdated = outdatedInstallation();
   if (outdated !== undefined) io.out(io.colors.yellow(said(io, outdated)));
   else for (const sentence of suite.lab.course?.summary ?? []) io.out(said(io, sentence));
@@ -40,7 +42,12 @@ export function showEnd(io: Io, labs: readonly Tested[], range: SeedRange, signa
   const failed =
     labs.find(({ failures }) => failures.length > 0) ?? labs.find(({ status }) => status !== EXIT.ok);
   if (failed === undefined && labs.some(looksFinal)) io.out(said(io, GRADER_HAS_MORE));
-  if (failed !== undefined && failed.suite.options.impl !== undefined && !failed.suite.loaded.lab.dialect)
+  if (
+    failed !== undefined &&
+    failed.status === EXIT.failed &&
+    failed.suite.options.impl !== undefined &&
+    !failed.suite.loaded.lab.dialect
+  )
     showNextStep(io, failed.suite.lab, failed.report.tests, failed.failing[0]?.test);
   const [only] = labs;
   if (only === undefined || only.suite.base.together !== undefined) return;
@@ -67,12 +74,13 @@ function looksFinal({ suite, report }: Tested): boolean {
 }
 
 /** A student who picks a test, or whose code logs, may be looking for that output. */
-function showLogHint(io: Io, { options, loaded, requests, own }: SuiteRun): void {
+function showLogHint(io: Io, suite: SuiteRun): void {
+  const { options, loaded, requests, own } = suite;
   const [run] = [...requests, ...own.requests];
   const isWanted = options.test !== undefined || loaded.bundle.js.includes('console.');
-  const command = run === undefined ? undefined : replayOfRun(io, options, run);
-  if (isWanted && options.impl !== undefined && command !== undefined)
-    io.out(said(io, `To see what your code prints: ${command} --logs`));
+  const command = run === undefined ? undefined : replayOfRun(io, suite, run);
+  if (!isWanted || options.logs === true || options.impl === undefined || command === undefined) return;
+  io.out(`${said(io, 'To see what your code prints:')}\n  ${command} --logs`);
 }
 
 /** If a whole part passed, suggests the next part, or `submit` after the last one. */
@@ -82,12 +90,12 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOp
   const isWhole =
     tests.length === parts[at]?.tests.length && tests.every(({ part }) => part === parts[at]?.id);
   if (impl === undefined || !isWhole) return;
-  const folder = shellWord(shortPath(resolve(impl)));
+  const folder = unlessAround(lab, impl) === undefined ? '' : ` ${shellWord(shortPath(resolve(impl)))}`;
   const next = parts[at + 1];
   const command =
     next === undefined
-      ? `submit ${lab.id} ${folder}`
-      : `test ${lab.id} --impl ${folder} --part ${next.id} --watch`;
+      ? `submit ${lab.id}${folder}`
+      : `test ${lab.id}${folder && ` --impl${folder}`} --part ${next.id} --watch`;
   io.out(said(io, `Next: ${nextCommand(io, command)}`));
 }
 

@@ -1,6 +1,6 @@
 import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
 import type { RunRequest } from '@lockstep/grader/runs/run-many';
-import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import type { CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { lstatSync, rmSync } from 'node:fs';
 import { chooseTests, labFor, testIds, withNamedTests, type TestChoice } from '../shared/choose.ts';
@@ -9,6 +9,7 @@ import { UsageError } from '../shared/exit.ts';
 import { nextCommand, shellWord } from '../shared/harness.ts';
 import type { Io } from '../shared/io.ts';
 import { loadImplementation, type ImplementationOptions } from '../shared/load.ts';
+import { unlessAround } from '../shared/own-work.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { loadOwnTests } from './own-tests.ts';
 import type { LabRuns } from './run-together.ts';
@@ -18,6 +19,11 @@ import { seedsOf, type SeedOptions, type SeedRange } from './seeds.ts';
 export interface TestOptions extends ImplementationOptions, SeedOptions {
   readonly part?: string;
   readonly test?: string;
+  readonly run?: string;
+  /** The package of MIT's that the user has named or is in. */
+  readonly within?: CoursePackage;
+  /** Prints what the code has logged. */
+  readonly logs?: true;
   readonly seed?: string;
   readonly jobs?: number;
   readonly json?: string;
@@ -41,8 +47,18 @@ export interface SuiteRun extends LabRuns {
 }
 
 /** Returns the tests that the options select. */
-export function choiceOf({ part, test: pattern }: TestOptions): TestChoice {
-  return { ...(part === undefined ? {} : { part }), ...(pattern === undefined ? {} : { pattern }) };
+export function choiceOf({ part, test: pattern, run, within }: TestOptions): TestChoice {
+  return {
+    ...(part === undefined ? {} : { part }),
+    ...(pattern === undefined ? {} : { pattern }),
+    ...(run === undefined ? {} : { run }),
+    ...(within && { within }),
+  };
+}
+
+/** True if the user has picked tests by name, and so wants to see each. */
+export function namesTests({ test, run }: TestOptions): boolean {
+  return (test ?? run) !== undefined;
 }
 
 /**
@@ -67,7 +83,9 @@ export async function prepareSuite(
   // The user may have passed the same files with --suite.
   const hasOwnPart = named.parts.some(({ id }) => id === OWN_PART);
   const own =
-    options.impl === undefined || hasOwnPart ? undefined : await loadOwnTests(lab, options.impl, choice);
+    options.impl === undefined || hasOwnPart || options.run !== undefined
+      ? undefined
+      : await loadOwnTests(lab, options.impl, choice);
   const loaded = {
     ...implementation,
     lab: own === undefined ? named : { ...named, parts: [...named.parts, own.part] },
@@ -93,9 +111,19 @@ export async function prepareSuite(
 }
 
 /** Returns the command that replays one run of this code without a failure file. There is none for `--patch`. */
-export function replayOfRun(io: Io, options: TestOptions, { test, seed }: RunRequest): string | undefined {
+export function replayOfRun(
+  io: Io,
+  { lab, options }: Pick<SuiteRun, 'lab' | 'options'>,
+  { test, seed }: RunRequest,
+): string | undefined {
   if (options.patch !== undefined) return undefined;
-  const given = { seed, impl: options.impl, with: options.with, suite: options.suite, env: options.env };
+  const given = {
+    seed,
+    impl: unlessAround(lab, options.impl),
+    with: options.with,
+    suite: options.suite,
+    env: options.env,
+  };
   const words = Object.entries(given).flatMap(([name, values = []]) =>
     [values].flat().map((value) => `--${name} ${shellWord(value)}`),
   );

@@ -50,13 +50,13 @@ export async function findRaces(
 }
 
 /** Lists the races, each with the command that replays it. */
-export function showRaces(io: Io, { options }: SuiteRun, { races }: RaceCheck): void {
+export function showRaces(io: Io, suite: SuiteRun, { races }: RaceCheck): void {
   if (races.length === 0) return;
   io.out('');
   io.out(io.colors.bold(io.colors.yellow(said(io, TITLE))));
   for (const race of races.slice(0, MOST_SHOWN)) {
     for (const line of wrap(visibleText(saidVerdict(io, race)), io.columns - 2)) io.out(`  ${line}`);
-    io.out(`    ${replayOfRun(io, options, { test: race.test, seed: race.seed ?? '' })} --race`);
+    io.out(`    ${replayOfRun(io, suite, { test: race.test, seed: race.seed ?? '' })} --race`);
   }
   if (races.length > MOST_SHOWN) io.out(said(io, `  … and ${races.length - MOST_SHOWN} more`));
 }

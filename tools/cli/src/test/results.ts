@@ -2,6 +2,7 @@ import { toJson, writeWhole } from '@lockstep/grader/files';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { resolve } from 'node:path';
+import { inOurNames } from '../shared/course-tests.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { shortPath } from '../shared/harness.ts';
 import { faultOf } from '../shared/internal-error.ts';
@@ -9,12 +10,13 @@ import { CODE_CHANGED } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { whileSaying } from '../shared/progress.ts';
 import { count } from '../shared/table.ts';
-import { showAdvice, showSkipped } from './advice.ts';
+import { showAdvice, showCourseNotes, showSkipped } from './advice.ts';
 import { saveFailures, type WrittenFailure } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
+import { showAllLogs } from './logs.ts';
 import { scriptedFirst, shortestFailures } from './pick-failure.ts';
-import { choiceOf, type SuiteRun, type TestOptions } from './prepare.ts';
+import { choiceOf, namesTests, type SuiteRun, type TestOptions } from './prepare.ts';
 import { findRaces, showRaces } from './races.ts';
 import { runSuite, type AwaitRuns } from './run-suite.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
@@ -33,6 +35,9 @@ export interface Tested {
   readonly failing: readonly Row[];
   /** The files of those runs, in the same order. */
   readonly failures: readonly WrittenFailure[];
+  readonly rows: readonly Row[];
+  /** The chosen tests of MIT's that have no counterpart. */
+  readonly unrun: readonly string[];
 }
 
 const MAX_TYPE_ERRORS = 10;
@@ -52,12 +57,11 @@ export async function testOnce(
   const { rows, internalError, defects } = await runSuite(io, suite, awaitRuns, signal);
   const errors = await whileSaying(io, 'checking types', checking);
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
-  const raceCheck = await findRaces(io, suite, rows, signal);
   if (signal.reason === CODE_CHANGED) return undefined;
   const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, rows);
   const isShown = ({ id }: { readonly id: string }): boolean =>
     unwritten?.later.every((one) => one.id !== id) ?? true;
-  const scored = makeReport(loaded, tests, seeds, rows, raceCheck);
+  const scored = makeReport(loaded, tests, seeds, rows);
   const ordered = inHandoutOrder(tests.filter(isShown), readHandout(lab));
   const failing = scriptedFirst(shortestFailures(ordered, rows), tests, scored.tests);
   // `--json` names the files for other programs, which can't replay them.
@@ -65,21 +69,36 @@ export async function testOnce(
   const failures = await saveFailures(io, suite, failing, { isRecorded, signal });
   const report = withFailures(scored, failures);
   writeReports(report, options);
-  const isFolded = options.test === undefined && new Set(report.tests.map(({ part }) => part)).size > 1;
-  showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded });
+  const isFolded = !namesTests(options) && new Set(report.tests.map(({ part }) => part)).size > 1;
+  const { named } = inOurNames(loaded.lab, choiceOf(options));
+  if (options.logs === true) await showAllLogs(io, suite, rows, failing, signal);
+  showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded, named });
   await showAdvice(io, suite, rows);
-  if (raceCheck !== undefined) showRaces(io, suite, raceCheck);
   showSkipped(io, loaded.lab, choiceOf(options));
+  showCourseNotes(io, named);
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);
   showTypeErrors(io, options, errors);
   const isPass = report.tests.every(({ status }) => status === 'pass');
-  return { suite, status: isPass ? EXIT.ok : EXIT.failed, report, failing, failures };
+  const unrun = named.flatMap(({ name, tests: ours }) => (ours.length === 0 ? name : []));
+  const status = isPass ? (unrun.length === 0 ? EXIT.ok : EXIT.unknown) : EXIT.failed;
+  return { suite, status, report, failing, failures, rows, unrun };
+}
+
+/** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */
+export async function withRaces(io: Io, tested: Tested, signal: AbortSignal): Promise<Tested> {
+  const { suite, rows, failures } = tested;
+  const check = tested.report.raceCheck === undefined ? await findRaces(io, suite, rows, signal) : undefined;
+  if (check === undefined || signal.reason === CODE_CHANGED) return tested;
+  const report = withFailures(makeReport(suite.loaded, suite.tests, suite.seeds, rows, check), failures);
+  writeReports(report, suite.options);
+  showRaces(io, suite, check);
+  return { ...tested, report };
 }
 
 /** Machine-readable reports always cover every test, and so does an explicit choice of tests. */
-function showsEveryPart({ json, junit, part, test: pattern }: TestOptions): boolean {
-  return [json, junit, part, pattern].some((given) => given !== undefined);
+function showsEveryPart({ json, junit, part, test: pattern, run }: TestOptions): boolean {
+  return [json, junit, part, pattern, run].some((given) => given !== undefined);
 }
 
 function showUnwritten(io: Io, { part, later }: Unwritten): void {

@@ -51,7 +51,7 @@ export async function runSuite(
   };
   const onRow = (row: Row): void => {
     running.delete(keyOf(row));
-    if (report.length === 0) report = earlyReport(io, row, replayOfRun(io, options, row));
+    if (report.length === 0) report = earlyReport(io, row, replayOfRun(io, suite, row));
     // In a short run, the full report follows at once.
     if (isFailureDue && report.length > 0 && (isUrgent || progress.hasLongToGo)) {
       isFailureDue = false;

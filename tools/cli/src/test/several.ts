@@ -4,6 +4,7 @@ import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import { findLab } from '../shared/choose.ts';
+import { scoringOf } from '../shared/course-scoring.ts';
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
@@ -17,10 +18,10 @@ import { showEnd, showStart, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { prepareSuite, type SuiteRun, type TestOptions } from './prepare.ts';
-import { testOnce, type Tested } from './results.ts';
+import { testOnce, withRaces, type Tested } from './results.ts';
 import { runsOf, type AwaitRuns } from './run-suite.ts';
 import { LabQueue, runTogether } from './run-together.ts';
-import { chooseSeeds } from './seeds.ts';
+import { chooseSeeds, type SeedRange } from './seeds.ts';
 
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch'] as const;
@@ -44,7 +45,7 @@ export async function testSeveral(
   for (const name of FOR_ONE)
     if (options[name] !== undefined) throw new UsageError(`--${name} works with only one lab at a time.`);
   const labs = await engine.discoverLabs();
-  const together = labIds.map((id) => findLab(labs, id));
+  const together = [...new Set(labIds.map((id) => findLab(labs, id)))];
   const own = new Map(
     together.map((lab) => [lab, withOwnWork(lab, optionsFor(lab, together, options, folders?.get(lab.id)))]),
   );
@@ -87,22 +88,40 @@ export async function testSeveral(
         const step = queued.get(lab) ?? (await prepare(lab, (suite) => runsOf(suite, keepers, signal)));
         const tested = await showStep(io, lab, step, results, signal);
         if (tested !== undefined) results.push(tested);
-        worst = Math.max(worst, tested?.status ?? EXIT.usage);
+        worst = worseOf(worst, tested?.status ?? EXIT.usage);
         if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
       }
     } finally {
       for (const queue of queues) queue.stop();
       await running;
     }
-    const start = results.find(({ failures }) => failures.length > 0);
-    if (start !== undefined) await explainFirst(io, start, signal);
-    showAll(io, together, results);
-    showEnd(io, results, range, signal);
-    if (start !== undefined) showStart(io, start);
-    const ours = together.filter((lab) => own.get(lab)?.impl === undefined);
-    showIfOurs(io, ours, {});
+    await showLast(io, own, results, range, signal);
     return signal.aborted ? EXIT.interrupted : worst;
   });
+}
+
+/** Explains the first failure, checks for races, and sums up all labs. */
+async function showLast(
+  io: Io,
+  labs: ReadonlyMap<LabInfo, TestOptions>,
+  ran: readonly Tested[],
+  range: SeedRange,
+  signal: AbortSignal,
+): Promise<void> {
+  const start = ran.find(({ failures }) => failures.length > 0);
+  if (start !== undefined) await explainFirst(io, start, signal);
+  const results: Tested[] = [];
+  for (const tested of ran) results.push(await withRaces(io, tested, signal));
+  showAll(io, [...labs.keys()], results);
+  showEnd(io, results, range, signal);
+  if (start !== undefined) showStart(io, start);
+  const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
+  showIfOurs(io, ours, {});
+}
+
+/** A failure matters more than a test that wasn't run. */
+function worseOf(a: number, b: number): number {
+  return [EXIT.usage, EXIT.failed, EXIT.unknown].find((status) => status === a || status === b) ?? EXIT.ok;
 }
 
 async function showStep(
@@ -120,8 +139,10 @@ async function showStep(
   if (tested === undefined) return undefined;
   const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);
   showCauses(io, tested.failures, isFirstToFail);
-  showTotals(io, tested);
-  return tested;
+  // The totals have to wait for a check that may cost points.
+  const scored = scoringOf(lab).raceCeiling === undefined ? tested : await withRaces(io, tested, signal);
+  showTotals(io, scored);
+  return scored;
 }
 
 function isInGo(lab: LabInfo, impl: string): boolean {

@@ -1,4 +1,4 @@
-import type { LabInfo, Row } from '@lockstep/test-harness/runner';
+import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { plainName } from '@lockstep/test-harness/text';
 import { displayWidth, headline, visibleText, wrap } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
@@ -23,13 +23,14 @@ const VOID =
  * @param failing the runs that have failure files. A test's other seeds may violate other properties, so its row must
  *   describe the same run.
  * @param isFolded counts the tests that pass or aren't implemented, instead of listing them.
+ * @param named the tests of MIT's that the user chose. By default, a row names all that it stands for.
  */
 export function showSuite(
   io: Io,
   lab: LabInfo,
   results: readonly TestReport[],
   failing: readonly Row[],
-  { isFolded = false } = {},
+  { isFolded = false, named = [] }: { isFolded?: boolean; named?: readonly CourseTest[] } = {},
 ): void {
   const heads = ['test', 'seeds', 'points', 'result'].map((title) => said(io, title));
   const lines = lab.parts.flatMap((part) =>
@@ -56,7 +57,17 @@ export function showSuite(
     return [name, ...[...cells, text].map((cell) => (isPass && cell !== '' ? io.colors.dim(cell) : cell))];
   });
   const columns = heads.map((title, i): Column => ({ title, align: i === 1 || i === 2 ? 'right' : 'left' }));
-  io.out(renderTable(io, columns, rows));
+  const known = named.length > 0 ? named : (lab.courseTests ?? []);
+  // MIT's names are too long for a column, so each gets a line below its counterpart.
+  const namesAfter = ({ test }: Line): string[] =>
+    known.flatMap(({ name, tests }) =>
+      tests.includes(test?.id ?? '') ? io.colors.dim(`      ${name}`) : [],
+    );
+  const table = renderTable(io, columns, rows).split('\n');
+  const heights = rows.map((cells) => cells.at(-1)?.split('\n').length ?? 1);
+  io.out(table.splice(0, 1).join());
+  for (const [i, line] of lines.entries())
+    io.out([...table.splice(0, heights[i]), ...new Set(namesAfter(line))].join('\n'));
   const remarks = [
     ...(hasRoom ? [] : unwritten),
     ...(results.some(({ status }) => status === 'void') ? [said(io, VOID)] : []),

@@ -11,6 +11,7 @@ import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { awaitsRecording, readFailure } from '../shared/failure-source.ts';
 import { replayCommand, viewCommands } from '../shared/failure-view.ts';
+import { findFailure } from '../shared/failures-here.ts';
 import { shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
@@ -29,7 +30,8 @@ export interface ViewOptions extends RunChoice {
 }
 
 /** Writes the page of a run, and opens it. */
-export async function view(io: Io, what: string, options: ViewOptions): Promise<number> {
+export async function view(io: Io, typed: string, options: ViewOptions): Promise<number> {
+  const what = findFailure(typed);
   if (options.serve === true && options.out !== undefined)
     throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
   const wanted = isTestId(what, options)

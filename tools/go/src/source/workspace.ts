@@ -170,7 +170,8 @@ function describeMissing(file: string, path: string): string {
   if (path === 'C') return `${file} uses cgo, which Lockstep doesn't allow.`;
   return (
     `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no "replace" out ` +
-    'of the folder. If the package comes from another module, run "go mod vendor" first.'
+    'of the folder. If the package comes from another module, run "go mod download", and hand it in with ' +
+    '"lockstep submit".'
   );
 }
 

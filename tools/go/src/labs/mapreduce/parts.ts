@@ -7,7 +7,6 @@ import type { PartInfo } from '@lockstep/test-harness/runner';
 const TESTS = {
   'A/word-count': {
     points: 10,
-    course: ['TestWc'],
     title: 'Word count',
     about:
       'Three workers count the words of eight files. Together, the files mr-out-X must have the same lines ' +
@@ -15,7 +14,6 @@ const TESTS = {
   },
   'A/indexer': {
     points: 10,
-    course: ['TestIndexer'],
     title: 'Indexer',
     about:
       "Two workers list the files in which each word occurs. Map must get each file's name exactly as the " +
@@ -23,19 +21,16 @@ const TESTS = {
   },
   'A/map-parallelism': {
     points: 7,
-    course: ['TestMapParallel'],
     title: 'Map tasks run in parallel',
     about: 'Each call of Map takes a second. Two workers must be inside Map at the same time.',
   },
   'A/reduce-parallelism': {
     points: 7,
-    course: ['TestReduceParallel'],
     title: 'Reduce tasks run in parallel',
     about: 'Each call of Reduce takes a second. Two workers must be inside Reduce at the same time.',
   },
   'A/job-count': {
     points: 6,
-    course: ['TestJobCount'],
     title: 'Nothing is done twice',
     about:
       'Each call of Map takes 2 to 5 s, and no worker fails. Map must run only once for each input. The ' +
@@ -43,7 +38,6 @@ const TESTS = {
   },
   'A/early-exit': {
     points: 8,
-    course: ['TestEarlyExit'],
     title: 'No worker exits early',
     about:
       'Two calls of Reduce take 3 s. The output must be complete before any process exits, and Done() must ' +
@@ -51,7 +45,6 @@ const TESTS = {
   },
   'A/crash': {
     points: 12,
-    course: ['TestCrashWorker'],
     title: 'Workers crash and restart',
     about:
       "Workers crash inside Map and Reduce, or take up to 10 s there. If a task isn't finished after 10 s, " +

@@ -28,7 +28,6 @@ export const configurations: ShardTest[] = [
       'Groups join and leave, alone and together. Each change must create a configuration that divides the ' +
       'shards evenly.',
     points: 7,
-    course: ['TestBasic', 'TestMulti'],
     async run(cluster) {
       const admin = await setUp(cluster, 1, 2);
       await admin.leave(1);
@@ -48,7 +47,6 @@ export const configurations: ShardTest[] = [
     about:
       'The servers restart one by one. Old configurations must never change, so each needs its own map of groups.',
     points: 5,
-    course: ['TestBasic'],
     async run(cluster) {
       const admin = await setUp(cluster, 1, 2);
       await admin.leave(1);
@@ -66,7 +64,6 @@ export const configurations: ShardTest[] = [
       'Move must create a configuration in which that group owns the shard. Two groups trade shards, and ' +
       'each shard must end up where it was moved.',
     points: 4,
-    course: ['TestBasic'],
     async run(cluster) {
       const admin = await setUp(cluster, 7, 8);
       const before = admin.config;
@@ -93,7 +90,6 @@ export const configurations: ShardTest[] = [
     about:
       'Six clerks add and remove groups at the same time. There are more groups than shards, so some get none.',
     points: 6,
-    course: ['TestBasic', 'TestMulti'],
     async run(cluster) {
       const admin = await setUp(cluster);
       const gids = upTo(6).map((i) => 10 * (i + 1));
@@ -115,7 +111,6 @@ export const configurations: ShardTest[] = [
       'When a third group joins or leaves, no shard may move between the other two. With more groups, ' +
       'needless moves are advice.',
     points: 4,
-    course: ['TestMinimalAgain'],
     async run(cluster) {
       const admin = await setUp(cluster, 1, 2);
       const toggle = async (gid: number, isStrict: boolean): Promise<void> => {
@@ -146,7 +141,6 @@ export const configurations: ShardTest[] = [
       'A new leader must have the same configurations as the old one. Go iterates over a map in random ' +
       'order, so sort the groups before you rebalance.',
     points: 5,
-    course: ['TestMulti'],
     async run(cluster) {
       const admin = await setUp(cluster, 1, 2, 3);
       await admin.join(4, 5, 6, 7);

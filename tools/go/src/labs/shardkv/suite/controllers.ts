@@ -101,7 +101,6 @@ export const recovery: ShardTest[] = [
       'A change needs a group that is down. ChangeConfigTo must keep trying, and finish within 3 s once ' +
       'the group is back.',
     points: 4,
-    course: ['TestJoinLeave5B'],
     isTimed: true,
     gids: [1, 2],
     run: withStore(async ({ cluster, admin, load }) => {
@@ -131,7 +130,6 @@ export const recovery: ShardTest[] = [
       "A controller is disconnected during a join, and another during a leave. The next controller's " +
       'InitController must finish each change.',
     points: 7,
-    course: ['TestRecoverCtrler5B'],
     gids: [1, 2],
     clients,
     run: withStore(async ({ cluster, load }) => {
@@ -180,7 +178,6 @@ export const competition: ShardTest[] = [
       'Two controllers propose different configurations with the same number. Only one of them may move ' +
       'shards, and both must return.',
     points: 6,
-    course: ['TestConcurrentReliable5C'],
     gids: [1, 2, 3],
     clients,
     run: withStore((stage) => race(stage, upTo(6), false)),
@@ -192,7 +189,6 @@ export const competition: ShardTest[] = [
       'Two controllers propose the same number, and replies from the kvsrv are lost. After ErrMaybe, a ' +
       "controller can't assume that it has won.",
     points: 4,
-    course: ['TestAcquireLockConcurrentUnreliable5C'],
     gids: [1, 2, 3],
     clients,
     run: withStore((stage) => race(stage, [0, 0, 1, 2], true)),
@@ -204,7 +200,6 @@ export const competition: ShardTest[] = [
       'A controller is disconnected during a join, which another one finishes. When it reconnects, it must ' +
       'return without doing any harm.',
     points: 5,
-    course: ['TestPartitionControllerJoin5C'],
     gids: [1, 2],
     clients,
     run: withStore(async ({ cluster, admin, load }) => {
@@ -262,7 +257,6 @@ export const competition: ShardTest[] = [
       'Controllers are disconnected, replaced and reconnected, while clerks compete for a few keys and ' +
       'messages are lost.',
     points: 5,
-    course: ['TestPartitionRecoveryReliableClerks5C', 'TestPartitionRecoveryUnreliableClerks5C'],
     gids: [1, 2],
     clients,
     isUnreliable: true,

@@ -76,7 +76,6 @@ export const groups: ShardTest[] = [
     about:
       "Two groups join before any key exists. While one of them is down, only the other's keys are available.",
     points: 6,
-    course: ['TestStaticShards'],
     clerks: 1,
     gids: [A, B],
     run: withGroups([A, B], async ({ cluster, admin, load }) => {
@@ -93,7 +92,6 @@ export const groups: ShardTest[] = [
       'A second controller tells some clerks that one group has all shards. That group must reject the ' +
       "keys that it doesn't own.",
     points: 3,
-    course: ['TestRejection5A'],
     clerks: 1,
     gids: [OTHER_CONFIGURATIONS, A, B],
     clients: WITH_C2,
@@ -126,7 +124,6 @@ export const groups: ShardTest[] = [
     about:
       'A second group joins, and the first one leaves and is shut down. The data must move with the shards.',
     points: 8,
-    course: ['TestJoinLeave'],
     clerks: 1,
     gids: [A, B],
     run: withGroups([A], async ({ cluster, admin, load }) => {
@@ -147,7 +144,6 @@ export const groups: ShardTest[] = [
       'Shards move, the groups trim their logs, and all of them restart. A snapshot must include the ' +
       'configuration and the state of each shard.',
     points: 8,
-    course: ['TestSnapshot'],
     gids: ALL,
     hasSnapshots: true,
     run: withGroups([A], async ({ cluster, admin, load }) => {
@@ -171,7 +167,6 @@ export const groups: ShardTest[] = [
     about:
       'One server of each group is down during several changes. It must catch up, because another server fails next.',
     points: 8,
-    course: ['TestMissChange'],
     gids: ALL,
     hasSnapshots: true,
     run: withGroups([A], async ({ cluster, admin, load }) => {
@@ -193,7 +188,6 @@ export const groups: ShardTest[] = [
       'Clerks append while shards move back and forth, faster than the groups can follow. Then two groups ' +
       'restart and replay their logs.',
     points: 8,
-    course: ['TestConcurrent2'],
     gids: ALL,
     run: withGroups([B, A], async ({ cluster, admin, load }) => {
       await load.during(async () => {
@@ -210,7 +204,6 @@ export const groups: ShardTest[] = [
       'Clerks append while groups join and leave. All groups crash while shards are moving, and must ' +
       'finish the moves from their disks.',
     points: 6,
-    course: ['TestConcurrent1', 'TestConcurrent3'],
     gids: ALL,
     hasSnapshots: true,
     run: withGroups([A], async ({ cluster, admin, load }) => {
@@ -232,7 +225,6 @@ export const groups: ShardTest[] = [
       "A move can't finish, because one of its two groups is down. The other one restarts. It must finish " +
       'the move, although its partner has left the latest configuration.',
     points: 3,
-    course: ['TestConcurrent1'],
     clerks: 1,
     gids: [A, B],
     hasSnapshots: true,
@@ -260,7 +252,6 @@ export const groups: ShardTest[] = [
       'Clerks append while groups join and leave, and messages are lost or delayed. Each append must take ' +
       'effect exactly once.',
     points: 9,
-    course: ['TestUnreliable1', 'TestUnreliable2', 'TestUnreliable3'],
     gids: ALL,
     hasSnapshots: true,
     isUnreliable: true,
@@ -322,7 +313,6 @@ export const groups: ShardTest[] = [
     title: 'Challenge: delete old shards',
     about: 'A group should delete the shards that it has handed over. This is only advice.',
     points: 0,
-    course: ['TestChallenge1Delete'],
     gids: [A, B],
     hasSnapshots: true,
     run: withGroups([A], async ({ cluster, admin, load }) => {
@@ -336,7 +326,6 @@ export const groups: ShardTest[] = [
       'Two groups leave, and one of them is down. The remaining group should serve every shard that it ' +
       'already has. This is only advice.',
     points: 0,
-    course: ['TestChallenge2Unaffected', 'TestChallenge2Partial'],
     gids: ALL,
     run: withGroups(ALL, async ({ cluster, admin, load }) => {
       const keys = [B, C].flatMap((gid) => load.keysIn(admin.config, gid).slice(0, 2));

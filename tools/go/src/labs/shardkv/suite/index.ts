@@ -45,6 +45,6 @@ export function describeParts({ hasVersions }: Edition): PartInfo[] {
 }
 
 /** Returns a test without its script and its settings. */
-export function infoOf({ id, title, about, points, course = [] }: ShardTest, servers: number): TestInfo {
-  return { id, title, about, points, course, servers, situations: {} };
+export function infoOf({ id, title, about, points }: ShardTest, servers: number): TestInfo {
+  return { id, title, about, points, course: [], servers, situations: {} };
 }

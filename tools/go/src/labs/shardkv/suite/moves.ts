@@ -40,7 +40,6 @@ export const moves: ShardTest[] = [
       'One controller stores the first configuration in the kvsrv, which runs on cfg0. Another ' +
       "controller's Query must return it.",
     points: 3,
-    course: ['TestInitQuery5A'],
     async run(cluster) {
       const first = await Controller.first(cluster);
       await new Controller(cluster, 'c1').expect('InitConfig', await first.query());
@@ -51,7 +50,6 @@ export const moves: ShardTest[] = [
     title: 'One group',
     about: 'Group 1 starts with all shards. Its keys must stay available after its leader crashes.',
     points: 5,
-    course: ['TestStaticOneShardGroup5A'],
     gids: [1],
     run: withStore(async ({ cluster, load }) => {
       await load.update();
@@ -65,7 +63,6 @@ export const moves: ShardTest[] = [
     about:
       "Half of the shards move to a second group. While either group is down, only the other's keys are available.",
     points: 7,
-    course: ['TestJoinBasic5A'],
     gids: [1, 2],
     run: withStore(async ({ admin, load }) => {
       const config = await admin.join(2);
@@ -78,7 +75,6 @@ export const moves: ShardTest[] = [
     title: 'Moved shards are deleted',
     about: "After half of a group's shards have moved away, its next snapshot must be smaller.",
     points: 4,
-    course: ['TestDeleteBasic5A'],
     gids: [1, 2],
     hasSnapshots: true,
     run: withStore(async ({ admin, load }) => {
@@ -91,7 +87,6 @@ export const moves: ShardTest[] = [
     about:
       'Group 1 leaves and is shut down. Then it restarts and joins again, and must get the current data.',
     points: 6,
-    course: ['TestJoinLeaveBasic5A'],
     gids: [1, 2],
     run: withStore(async ({ cluster, admin, load }) => {
       await admin.join(2);
@@ -110,7 +105,6 @@ export const moves: ShardTest[] = [
       'Groups join and leave while messages are lost. Every ChangeConfigTo must succeed, even if a Put to ' +
       'the kvsrv returns ErrMaybe.',
     points: 7,
-    course: ['TestManyJoinLeaveReliable5A', 'TestManyJoinLeaveUnreliable5A'],
     gids: [1, 2, 3, 4],
     isUnreliable: true,
     run: withStore(async ({ admin, load }) => {
@@ -126,7 +120,6 @@ export const moves: ShardTest[] = [
     about:
       'While one group is down, the others must serve their shards. Then all groups restart and replay their logs.',
     points: 5,
-    course: ['TestShutdown5A', 'TestProgressShutdown5A'],
     gids: [1, 2, 3],
     run: withStore(async ({ cluster, admin, load }) => {
       await admin.join(2);
@@ -162,7 +155,6 @@ export const moves: ShardTest[] = [
       "A group joins, leaves, and joins again with empty disks. Meanwhile, a Get on a shard that doesn't " +
       'move may take 50 ms on average.',
     points: 4,
-    course: ['TestProgressJoin5A'],
     gids: [1, 2],
     isTimed: true,
     run: withStore(async ({ cluster, world, admin, load }) => {
@@ -205,7 +197,6 @@ export const moves: ShardTest[] = [
       'Clerks compete for a few keys while groups join and leave. A group that has left never answers ' +
       'again, so a clerk must look for a newer configuration.',
     points: 7,
-    course: ['TestOneConcurrentClerkReliable5A', 'TestManyConcurrentClerkReliable5A'],
     gids: [1, 2, 3],
     run: withStore(comeAndGo),
   },
@@ -214,7 +205,6 @@ export const moves: ShardTest[] = [
     title: 'Clerks, changes and lost messages',
     about: 'Clerks compete for a few keys while groups join and leave, and messages are lost or delayed.',
     points: 6,
-    course: ['TestOneConcurrentClerkUnreliable5A', 'TestManyConcurrentClerkUnreliable5A'],
     gids: [1, 2, 3],
     isUnreliable: true,
     run: withStore(comeAndGo),

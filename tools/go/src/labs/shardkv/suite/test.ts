@@ -19,8 +19,6 @@ export interface ShardTest extends Settings {
   readonly title: string;
   readonly about: string;
   readonly points: number;
-  /** MIT's tests with the same faults. Without any, the test checks a demand of MIT's handout. */
-  readonly course?: readonly string[];
   readonly isUnreliable?: true;
   readonly run: (cluster: Cluster) => Promise<void>;
 }
