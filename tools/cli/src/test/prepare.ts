@@ -85,7 +85,7 @@ export async function prepareSuite(
   const own =
     options.impl === undefined || hasOwnPart || options.run !== undefined
       ? undefined
-      : await loadOwnTests(lab, options.impl, choice);
+      : await loadOwnTests(lab, options.impl, choice, options.announce);
   const loaded = {
     ...implementation,
     lab: own === undefined ? named : { ...named, parts: [...named.parts, own.part] },
