@@ -105,7 +105,9 @@ describe("in a Go student's package", { tags: 'ci' }, () => {
   test('a failure has a short command, its own lines come unchanged, and submit vendors', async (context) => {
     needGo(context);
     const cwd = await repository((raft) =>
-      raft.replace('\tgo r.tick()', '\thello.Say()').replace('import (', '$&\n\t"example.org/hello"'),
+      raft
+        .replace('\tgo r.tick()', '\thello.Say()\n\ttime.AfterFunc(time.Second, func() { panic("stop") })')
+        .replace('import (', '$&\n\t"example.org/hello"'),
     );
     const manifest = readFileSync(join(cwd, '../go.mod'), 'utf8');
     writeFiles(cwd, { '../go.mod': `${manifest}\nrequire example.org/hello v1.0.0\n` });
@@ -113,10 +115,11 @@ describe("in a Go student's package", { tags: 'ci' }, () => {
     const env = { GOMODCACHE: makeFolder({ 'example.org/hello@v1.0.0/hello.go': hello }) };
     const args = ['-run', 'InitialElection', '-count', '1', '--no-race'];
     const { status, out } = await lockstepProcess(['test', '-v', ...args], { cwd, env });
-    expect([status, out]).toEqual([1, expect.stringMatching(/s0 +000123 TIMR/)]);
+    expect([status, out]).toEqual([1, expect.stringMatching(/ s\d .*000123 TIMR/)]);
     const [, file = ''] = / replay (raft-A-initial-election-1\.json)$/m.exec(out) ?? [];
     const raw = await lockstepProcess(['replay', file, '--raw'], { cwd, env });
-    expect(raw.out).toBe('000123 TIMR\tS0\n'.repeat(3));
+    expect(raw.out).toMatch(/^000123 TIMR\tS0\n/);
+    expect(raw.out).not.toContain('initial-election');
     const zip = join(makeFolder(), 'ann.zip');
     expect(await lockstepProcess(['submit', '--out', zip], { cwd, env })).toMatchObject({ status: 0 });
     expect(readFileSync(zip, 'latin1')).toContain('vendor/example.org/hello/hello.go');

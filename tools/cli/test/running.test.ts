@@ -30,7 +30,7 @@ describe('lockstep --help', () => {
   test.each([
     ['', '0 1 2 3 4 130', 'see its own help'],
     ['labs', '0 2 3', 'success'],
-    ['test', '0 1 2 3 130', 'a test failed'],
+    ['test', '0 1 2 3 4 130', 'a test failed'],
     ['grade', '0 1 2 3 130', 'a score differs from --expect'],
     ['check', '0 1 2 3 4', 'the history is not linearizable'],
     ['mr run', '0 1 2 3 130', 'the job failed'],

@@ -164,7 +164,8 @@ function testsOf({ lab, name, partOf, hasSuffix, rows, note }: Package, year: nu
  * add tests during the year, and so do students.
  */
 export function courseTests(lab: string, { name, years }: Edition, files: Files): CourseTest[] {
-  const own = name === '2023-2024' ? [2024, 2023] : years.slice(-1);
+  // Without its test files, a Raft of 2024 looks like one of 2023.
+  const own = name === '2023-2024' && lab === 'raft' ? [2024, 2023] : years.slice(-1);
   return PACKAGES.filter((one) => one.lab === lab).flatMap((one) => {
     const declared = declaredIn(files, one);
     const listed = own.flatMap((year) => testsOf(one, year));

@@ -11,6 +11,8 @@ import {
 } from '../shared/listing.ts';
 
 const WHOLE_RUN: Window = { fromMs: 0, toMs: Infinity };
+/** The simulator names the layer that logged a line, if the machine has layers. */
+const SCOPE = /^\[(?:raft|kv|shardkv)\] /;
 const TIME_COLUMNS = 9;
 
 /** Prints a window of a recorded run, or a number of rows from its end. */
@@ -33,7 +35,7 @@ export function showLogs(io: Io, { trace = [] }: Row, window = WHOLE_RUN, raw?: 
   for (const { atUs, node = '', text, phrase } of logs) {
     const time = (atUs / 1000).toFixed(2).padStart(TIME_COLUMNS);
     const line = phrase === undefined ? text : said(io, worded(text, phrase));
-    if (raw !== undefined) raw(text);
+    if (raw !== undefined && phrase === undefined) raw(text.replace(SCOPE, ''));
     else io.out(`${io.colors.dim(time)}  ${visibleText(node)}  ${visibleText(line)}`);
   }
 }
