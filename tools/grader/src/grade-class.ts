@@ -381,8 +381,9 @@ class SubmissionGrader {
           ? misplacedWork(below, everything, allLabs)
           : otherVersions(below, everything, spelled ?? posix.join(folder, below.entry)).problem;
       const why = `${plan.lab.title} is graded on top of the student's own implementation.`;
-      if (doubt !== undefined) return { refused: forReview(plan.lab, 'refused', `${doubt} ${why}`) };
-      if (sources === undefined) return { refused: unscored(plan.lab, 'refused', `${missing} ${why}`) };
+      // The `submit` of 1.2.0 left the layer out, so its absence may not be the student's fault.
+      if (doubt !== undefined || sources === undefined)
+        return { refused: forReview(plan.lab, 'refused', `${doubt ?? missing} ${why}`) };
       const built = await engine.buildSources(sources, below);
       if (!built.ok) return { refused: refusal(plan.lab, below, sources, built) };
       const reference = await references.bundleIfThere(id);

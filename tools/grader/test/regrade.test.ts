@@ -134,6 +134,7 @@ describe('a lower layer', () => {
     expect(rowOf(onOwn, 'ann').points).toBe(15);
     expect(rowOf(onOwn, 'bob').labs[0]).toMatchObject({
       status: 'refused',
+      needsReview: true,
       reason:
         'There is no base.ts; there is only "toy.ts". ' +
         "The toy lab is graded on top of the student's own implementation.",

@@ -86,6 +86,8 @@ export interface LabSummary {
   readonly title: string;
   readonly entry: string;
   readonly layers: readonly string[];
+  /** The course grades the lab on the student's own lower layers. */
+  readonly isGradedOnOwn?: boolean;
   /** The steps of the handout, in order. */
   readonly steps?: readonly StepSummary[];
   /** The handout's estimate. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { archiveOf, readWork } from '../src/archive.ts';
+import { archiveOf, readWork, withLayers } from '../src/archive.ts';
 import { linkTo, parseLink, parseSharedRun, type SharedRun } from '../src/shared-run.ts';
 
 const picked = (path: string, bytes: Uint8Array) => ({
@@ -20,6 +20,13 @@ describe('work that is opened', () => {
     const files = { 'log/entries.ts': '// 日志', 'raft.ts': 'export {};\n' };
     const archive = archiveOf(new Map(Object.entries(files)));
     expect(await readWork([picked('raft-submission.zip', archive)], 'raft.ts')).toEqual(files);
+  });
+
+  test('is only the lab, if the download has its lower layer too', async () => {
+    const labs = ['kv', 'raft'].map((id) => [`work/${id}`, new Map([[`${id}.ts`, id]])] as const);
+    const archive = picked('kv-submission.zip', archiveOf(withLayers(labs)));
+    expect(await readWork([archive], 'kv.ts')).toEqual({ 'kv.ts': 'kv' });
+    expect(await readWork([archive], 'raft.ts')).toEqual({ 'raft.ts': 'raft' });
   });
 
   test("is the lab's folder of a repository, without settings and tools", async () => {

@@ -18,6 +18,7 @@ import type { Language } from '../language/language.ts';
 import { siteWords, speech } from '../language/translate.ts';
 import { contractFiles } from '../new/new.ts';
 import { starterFiles } from '../new/starter.ts';
+import { scoringOf } from '../shared/course-scoring.ts';
 import { said } from '../shared/io.ts';
 import { wordsOf } from '../shared/page-language.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
@@ -69,6 +70,7 @@ export function textsIn(
       title: say(lab.title),
       entry: lab.entry,
       layers: lab.layers,
+      ...(scoringOf(lab).layers === 'own' && { isGradedOnOwn: true }),
       steps: stepSummaries(contents.get(lab.id)),
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),

@@ -42,9 +42,15 @@ export function Picker(props: {
 }
 
 /** Offers the work as the archive that `lockstep submit` makes. */
-export async function downloadWork(work: Work): Promise<void> {
-  const { archiveOf } = await loadFormats();
-  download(`${work.lab}-submission.zip`, archiveOf(new Map(Object.entries(work.files()))));
+export async function downloadWork(lab: LabSummary, work: Work): Promise<void> {
+  const { archiveOf, withLayers } = await loadFormats();
+  const layers = lab.isGradedOnOwn === true ? lab.layers : [];
+  const labs = [
+    [lab.id, work.files()],
+    ...layers.map((id) => [id, VERSIONS.list(id)[0]?.files ?? {}] as const),
+  ] as const;
+  const files = withLayers(labs.map(([id, own]) => [`work/${id}`, new Map(Object.entries(own))]));
+  download(`${work.lab}-submission.zip`, archiveOf(files));
   postponeBackup(work.lab);
 }
 
@@ -72,7 +78,7 @@ export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
       () => setOutcome({}),
       (thrown: unknown) => setOutcome({ error: messageOf(thrown) }),
     );
-  const save = (): void => attempt(downloadWork(work));
+  const save = (): void => attempt(downloadWork(lab, work));
   const open = (files: File[]): void => attempt(openWork(work, lab.entry, files));
   const safety = VERSIONS.safety(lab.id);
   return (

@@ -15,7 +15,7 @@ export function Controls(): VNode {
   const { choice } = trials;
   const { content } = trials.own;
   const isRunning = trials.run?.isRunning === true;
-  const hasReferences = lab.layers.every((id) => hasAsset(referenceAsset(id)));
+  const hasChoice = lab.isGradedOnOwn !== true && lab.layers.every((id) => hasAsset(referenceAsset(id)));
   return (
     <div class="bar controls">
       <button type="button" class="primary" onClick={() => (isRunning ? trials.stop() : run())}>
@@ -40,8 +40,8 @@ export function Controls(): VNode {
         <label>
           <input
             type="checkbox"
-            disabled={!hasReferences}
-            checked={choice.isOnOwn || !hasReferences}
+            disabled={!hasChoice}
+            checked={choice.isOnOwn || !hasChoice}
             onChange={({ currentTarget }) => trials.choose({ isOnOwn: currentTarget.checked })}
           />{' '}
           {say('On my own {1}', lab.layers.join(', '))}

@@ -68,7 +68,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
             {say('Play with your code')}
           </a>
         )}
-        <button type="button" class="button" onClick={() => void downloadWork(work)}>
+        <button type="button" class="button" onClick={() => void downloadWork(lab, work)}>
           {say('Download your work')}
         </button>
       </p>

@@ -179,7 +179,7 @@ function savedCode({ id }: LabSummary, result: Result | undefined): Files | unde
   return VERSIONS.list(id).find(({ files }) => fingerprint(files) === result?.code)?.files;
 }
 
-/** Adds the student's code for the lower layers, if they chose it or if the site has no reference. */
+/** Adds the student's code for the lower layers, unless the reference is there, allowed and chosen. */
 function subjectWith(
   lab: LabSummary,
   files: Files,
@@ -188,6 +188,6 @@ function subjectWith(
 ): Subject {
   const own = lab.layers
     .map((id, i) => [id, VERSIONS.list(id)[0]?.files ?? below[i]?.starter ?? {}] as const)
-    .filter(([id]) => isOnOwn || !hasAsset(referenceAsset(id)));
+    .filter(([id]) => isOnOwn || lab.isGradedOnOwn === true || !hasAsset(referenceAsset(id)));
   return { lab: lab.id, files, layers: own.length === 0 ? undefined : Object.fromEntries(own) };
 }
