@@ -26,9 +26,11 @@ const KINDS = ['safety', 'liveness', 'contract'];
 /** A mutant that hangs or floods the network takes seconds, so the search ends after this many. */
 const MAX_RUNAWAYS = 5;
 /** A longer run takes too long to repeat for every removal, and is hard to explain. */
-const MAX_EVENTS = 10_000;
+const MAX_EVENTS = 5000;
 /** Some mutants loop forever, and the grader's limits would spend most of the time on those. */
 const IMPATIENT = { tellLoops: true, limits: { eventSteps: 5_000_000 } };
+/** The search goes on for this many runs while it has no question, because most removals make none. */
+const RUNS_FOR_FIRST = 150;
 const SEED = homeSeed(0);
 
 /** A student's solution to one lab. */
@@ -110,7 +112,8 @@ class Search {
   /** Each answer takes one run to repeat and one to record. */
   #canAfford(runs: number): boolean {
     const cost = this.runs + runs + 2 * Math.min(QUESTIONS, this.#candidates.length + 1);
-    return cost <= this.#budget && this.#runaways < MAX_RUNAWAYS && !this.#signal.aborted;
+    const budget = Math.max(this.#budget, this.#candidates.length === 0 ? RUNS_FOR_FIRST : 0);
+    return cost <= budget && this.#runaways < MAX_RUNAWAYS && !this.#signal.aborted;
   }
 
   /** The grader used other seeds, so a test that passed there may fail here. */

@@ -22,11 +22,12 @@ const EXITS = /\b(?:return|continue|break)\b/;
  */
 export function removalsIn(files: ReadonlyMap<string, string>): Removal[] {
   const all = [...files].flatMap(([file, text]) => removalsOf(file, text));
-  const rankOf = ({ operator, before, line }: Removal): number =>
+  // A statement's place in the list stands in for its line, so that comments don't change the questions.
+  const rankOf = ({ operator, before }: Removal, place: number): number =>
     (operator === 'guard' ? 1 : GUARD_WEIGHT) *
-    createHash('sha256').update(`${line} ${before}`).digest().readUInt32BE();
+    createHash('sha256').update(`${place} ${before}`).digest().readUInt32BE();
   return all
-    .map((removal) => ({ removal, rank: rankOf(removal) }))
+    .map((removal, place) => ({ removal, rank: rankOf(removal, place) }))
     .sort((a, b) => a.rank - b.rank)
     .map(({ removal }) => removal);
 }
