@@ -14,6 +14,8 @@ const (
 	lockstepFires
 	lockstepRuns
 	lockstepEnds
+	lockstepEnters = 8
+	lockstepLeaves = 9
 )
 
 //go:wasmimport race fork
@@ -46,11 +48,22 @@ func lockstepAccess(kind uint32, at unsafe.Pointer, size uintptr, name string) (
 func racereadpc(at unsafe.Pointer, _, _ uintptr)  { lockstepAccess(6, at, 1, "") }
 func racewritepc(at unsafe.Pointer, _, _ uintptr) { lockstepAccess(7, at, 1, "") }
 
-// LockstepAcquire is for package context, whose locks the host doesn't see.
+// LockstepAcquire is for the standard library, whose locks the host doesn't see.
 func LockstepAcquire[T any](object *T) { raceacquire(unsafe.Pointer(object)) }
 
 // LockstepRelease is like LockstepAcquire.
 func LockstepRelease[T any](object *T) { racerelease(unsafe.Pointer(object)) }
+
+// LockstepEnter says that a library holds a lock under which it may call the solution, until LockstepLeave.
+func LockstepEnter[T any](lock *T) { lockstepEvent(lockstepEnters, unsafe.Pointer(lock)) }
+
+// LockstepLeave ends the latest LockstepEnter.
+func LockstepLeave() { lockstepEvent(lockstepLeaves, nil) }
+
+func lockstepSwitch(next *g, coroutine unsafe.Pointer) {
+	raceacquireg(next, coroutine)
+	lockstepHostEvent(lockstepRuns, next.racectx, 0)
+}
 
 func raceinit() (uintptr, uintptr) { return lockstepFork(0), 0 }
 func racegoend()                   { lockstepHostEvent(lockstepEnds, getg().racectx, 0) }

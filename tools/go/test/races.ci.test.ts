@@ -9,23 +9,21 @@ import { Machine } from '../src/run/machine.ts';
 import { INPUT } from '../src/run/protocol.ts';
 import { needGo, outcomes, PACKAGE, placeOf, planted, rowsIn, type Edit } from './example.ts';
 
-const CASES = readFileSync(join(PACKAGE, 'test/fixtures/races/cases.go'), 'utf8');
+const fixture = (name: string): string => readFileSync(join(PACKAGE, 'test/fixtures/races', name), 'utf8');
+const CASES = fixture('cases.go');
 const namesOf = (kind: string): string[] => CASES.match(new RegExp(`(?<=^\\t")${kind}: [^"]+`, 'gm')) ?? [];
 let building: Promise<string> | undefined;
 
-async function buildCases(): Promise<string> {
-  const edits: Edit[] = [
-    ['go r.tick()', 'go runCase()'],
-    ['', CASES, 'raft1/cases.go'],
-  ];
+async function buildCases(...more: Edit[]): Promise<string> {
+  const edits: Edit[] = [['go r.tick()', 'go runCase()'], ['', CASES, 'raft1/cases.go'], ...more];
   const built = await go.build(await planted(edits), { id: 'raft' }, { env: [RACE_VARIABLE] });
   if (!built.ok) throw new Error(built.message);
   return (JSON.parse(built.bundle.js.replace(/^[^{]*|;$/g, '')) as { program: string }).program;
 }
 
 /** Runs a case to its end, without a simulator. */
-async function racesIn(name: string): Promise<string[]> {
-  const program = await (building ??= buildCases());
+async function racesIn(name: string, built = (building ??= buildCases())): Promise<string[]> {
+  const program = await built;
   const found: string[] = [];
   const races = new RaceWatcher(program, 's0', new RunOrder(), ({ message }) => found.push(message));
   const machine = Machine.for(program, 's0', {
@@ -54,12 +52,18 @@ async function lineOf(piece: string, ...edits: readonly Edit[]): Promise<string>
 beforeEach(needGo);
 
 describe('the check for data races', () => {
-  it.each(namesOf('racy'))('reports %s', async (name) => {
+  it.each([...namesOf('racy'), ...namesOf('hidden')])('reports %s', async (name) => {
     expect(await racesIn(name)).not.toEqual([]);
   });
 
   it.each(namesOf('safe'))('accepts %s', async (name) => {
     expect(await racesIn(name)).toEqual([]);
+  });
+
+  it('accepts a value that expvar hands over', { tags: 'full' }, async () => {
+    expect(await racesIn('safe: expvar', buildCases(['', fixture('expvar.go'), 'raft1/expvar.go']))).toEqual(
+      [],
+    );
   });
 
   it('names the field, both lines with their callers, and the locks', async () => {

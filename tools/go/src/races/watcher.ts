@@ -11,6 +11,7 @@ import { conflict, Shadow, type Access } from './shadow.ts';
 import { stackAt } from './stack.ts';
 
 const EVENT = { acquires: 0, releases: 1, fires: 2, runs: 3, ends: 4, locks: 5, rLocks: 6, unlocks: 7 };
+const LIBRARY_EVENT = { enters: 8, leaves: 9 };
 /** Each kind of read is followed by its kind of write. */
 const KINDS = ['reads', 'writes', 'encodes', 'decodes', 'loads', 'stores', 'sends', 'closes'] as const;
 /** A line gets a pause the first few times that it's suspect, and then ever more rarely. */
@@ -18,6 +19,8 @@ const PAUSE = { ms: 25, first: 8, every: 16, last: 512 };
 
 interface Goroutine extends Thread {
   locks: readonly HeldLock[];
+  /** The locks that libraries hold for it, innermost last. */
+  readonly guards: number[];
   /** The lines of its latest access. */
   stack: readonly SourcePlace[];
 }
@@ -37,12 +40,14 @@ export class RaceWatcher implements RaceHooks {
   readonly #goroutines = new Map<number, Goroutine>();
   readonly #objects = new ObjectClocks();
   readonly #shadow = new Shadow<Recorded>();
+  /** A library's lock orders nothing until the solution's code has run under it. So printing hides no race. */
+  readonly #usedGuards = new Set<number>();
   readonly #lockNames = new Map<number, string>();
   readonly #suspicions = new Map<SourcePlace, number>();
   readonly #messages: MessageOrder;
   /** The clocks of the goroutines that are handing an input on. Meanwhile, each has the clock of its input. */
   readonly #ownClocks = new Map<Goroutine, Clock>();
-  #running: Goroutine = { slot: 0, clock: START, locks: [], stack: [] };
+  #running: Goroutine = { slot: 0, clock: START, locks: [], guards: [], stack: [] };
   #started = 0;
   #collections = 0;
 
@@ -93,7 +98,13 @@ export class RaceWatcher implements RaceHooks {
     const { times } = this.#run;
     const parent = this.#goroutines.get(parentId);
     const clock = parent === undefined ? START : times.release(parent);
-    this.#goroutines.set(++this.#started, { slot: times.nextSlot(), clock, locks: [], stack: [] });
+    this.#goroutines.set(++this.#started, {
+      slot: times.nextSlot(),
+      clock,
+      locks: [],
+      guards: [],
+      stack: [],
+    });
     return this.#started;
   }
 
@@ -120,6 +131,15 @@ export class RaceWatcher implements RaceHooks {
       case EVENT.unlocks:
         this.#unlock(goroutine, address);
         break;
+      case LIBRARY_EVENT.enters:
+        goroutine.guards.push(address);
+        if (this.#usedGuards.has(address)) this.event(EVENT.acquires, id, address);
+        break;
+      case LIBRARY_EVENT.leaves: {
+        const guard = goroutine.guards.pop() ?? 0;
+        if (this.#usedGuards.has(guard)) this.event(EVENT.releases, id, guard);
+        break;
+      }
       default:
         goroutine.locks = [
           ...goroutine.locks,
@@ -139,6 +159,7 @@ export class RaceWatcher implements RaceHooks {
     const [kind = 0, from = 0, size = 0, nameAt = 0, nameSize = 0, collections = 0, stackPointer = 0] =
       values;
     if (size === 0) return 0;
+    if (KINDS[kind] !== 'encodes' && KINDS[kind] !== 'decodes') this.#useGuards(this.#running);
     // A collection frees memory, which then holds other variables.
     if (collections !== this.#collections) this.#shadow.clear();
     this.#collections = collections;
@@ -185,6 +206,14 @@ export class RaceWatcher implements RaceHooks {
     const count = (this.#suspicions.get(place) ?? 0) + 1;
     this.#suspicions.set(place, count);
     return count <= PAUSE.first || (count % PAUSE.every === 0 && count <= PAUSE.last) ? PAUSE.ms : 0;
+  }
+
+  #useGuards(goroutine: Goroutine): void {
+    for (const guard of goroutine.guards) {
+      if (this.#usedGuards.has(guard)) continue;
+      this.#usedGuards.add(guard);
+      goroutine.clock = join(goroutine.clock, this.#objects.get(guard));
+    }
   }
 
   /** Go lets any goroutine unlock a mutex. */
