@@ -14,9 +14,9 @@ const TEST = ['test', 'raft', '--impl', 'own', '--test', 'A/initial-election', '
 const raft = async (...edits: Edit[]): Promise<string> =>
   (await planted(edits)).files.get('raft1/raft.go') ?? '';
 
-test('a race is advice, and its command replays it', async () => {
+test('a race is found even in one short test. It is advice, and its command replays it', async () => {
   const cwd = makeFolder({ 'own/raft.go': await raft(UNLOCKED) });
-  const { status, out } = await lockstep([...TEST, '--race'], { cwd });
+  const { status, out } = await lockstep(TEST, { cwd });
   expect(status).toBe(0);
   expect(out).toMatch(/Data race on Raft.currentTerm.*Checked 1 run for data races, and found 1\./s);
   const replay = /replay raft\S+ .* --race$/m.exec(out)?.[0].split(' ') ?? [];
@@ -28,11 +28,11 @@ test('a race is advice, and its command replays it', async () => {
 
 test("code that can't be checked is still tested, and the last lines say so", async () => {
   const cwd = makeFolder({ 'own/raft.go': await raft(CLASH) });
-  expect(await lockstep(TEST, { cwd })).toMatchObject({
+  expect(await lockstep([...TEST, '--no-race'], { cwd })).toMatchObject({
     status: 0,
     out: expect.stringContaining("Data races weren't checked. Add --race"),
   });
-  expect(await lockstep([...TEST, '--race'], { cwd })).toMatchObject({
+  expect(await lockstep(TEST, { cwd })).toMatchObject({
     status: 0,
     out: expect.stringContaining("Data races couldn't be checked"),
   });

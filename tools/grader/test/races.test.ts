@@ -2,31 +2,72 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
 import { sampleForRaces } from '../src/runs/races.ts';
 
-function runs(part: string, count: number, events: number, status = 'pass'): Row[] {
+function runs(part: string, count: number, events: number, more: object = {}): Row[] {
   const run = (_: unknown, i: number): object => ({
-    test: `raft/${part}/${i}`,
+    test: `raft/${part}/${events + i}`,
     seed: '1',
-    verdict: { status },
-    counters: { events: events + i },
+    verdict: { status: 'pass' },
+    counters: { events: events + i, messages: 1 },
+    faults: {},
+    ...more,
   });
   return Array.from({ length: count }, run) as Row[];
 }
 
+const failing = (facts: object): object => ({ verdict: { status: 'fail', ...facts } });
+const idsOf = (...rows: Row[][]): string[] =>
+  sampleForRaces(rows.flat()).map(({ test }) => test.slice('raft/'.length));
+
 describe('the sample of runs that is checked for data races', () => {
-  const rows = [...runs('A', 40, 1000), ...runs('B', 20, 10_000)];
+  const rows = [...runs('A', 400, 1000), ...runs('B', 20, 10_000)];
 
   it('has runs of every part, and at most a twentieth of the events', () => {
-    const ids = sampleForRaces(rows).map(({ test }) => test);
+    const ids = idsOf(rows);
     const events = (some: Row[]): number => some.reduce((sum, { counters }) => sum + counters.events, 0);
-    expect(ids).toEqual(expect.arrayContaining(['raft/A/0', 'raft/B/0']));
-    expect(events(rows.filter(({ test }) => ids.includes(test)))).toBeLessThanOrEqual(events(rows) / 20);
+    expect(ids).toEqual(expect.arrayContaining(['A/1000', 'B/10000']));
+    expect(events(rows.filter(({ test }) => ids.includes(test.slice('raft/'.length))))).toBeLessThanOrEqual(
+      events(rows) / 20,
+    );
   });
 
   it("doesn't depend on the order in which the runs ended", () => {
     expect(sampleForRaces(rows.toReversed())).toEqual(sampleForRaces(rows));
   });
 
-  it('is empty if little has passed, so that broken code gets its report at once', () => {
-    expect(sampleForRaces([...runs('A', 5, 1000), ...runs('B', 20, 100_000, 'fail')])).toEqual([]);
+  it('has the cheapest run of each part and of each kind of fault, however long it is', () => {
+    const crashes = runs('A', 2, 80_000, { faults: { crashes: 3 } });
+    expect(idsOf(runs('A', 2, 50_000), crashes, runs('B', 2, 90_000))).toEqual([
+      'A/50000',
+      'A/80000',
+      'B/90000',
+    ]);
+  });
+
+  it('prefers a fault that a part lacks to a cheaper run without one', () => {
+    const lossy = { faults: { 'requests lost': 1 } };
+    const all = [runs('A', 1, 10, lossy), runs('B', 9, 1000), runs('B', 1, 8000, lossy)];
+    expect(idsOf(...all).slice(0, 3)).toEqual(['A/10', 'B/1000', 'B/8000']);
+  });
+
+  it('measures stored runs, which have no counters, by their virtual time', () => {
+    const stored = runs('A', 30, 1, { counters: { events: 0 }, simulatedMs: 7000 });
+    expect(idsOf(stored)).toHaveLength(2);
+  });
+
+  it('has runs that failed, because a race may be the cause', () => {
+    expect(idsOf(runs('A', 1, 10, failing({ kind: 'safety' })))).toEqual(['A/10']);
+  });
+
+  it('has a runaway only if there is nothing else', () => {
+    const runaways = [
+      ...runs('A', 1, 1e6, failing({ kind: 'budget' })),
+      ...runs('B', 1, 2e6, failing({ kind: 'budget' })),
+    ];
+    expect(idsOf(runaways, runs('C', 1, 10))).toEqual(['C/10']);
+    expect(idsOf(runaways)).toEqual(['A/1000000']);
+  });
+
+  it.each([{ kind: 'hang' }, { kind: 'crash', notImplemented: true }])('leaves out %j', (facts) => {
+    expect(idsOf(runs('A', 1, 10, failing(facts)))).toEqual([]);
   });
 });

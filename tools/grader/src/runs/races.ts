@@ -16,26 +16,47 @@ export type RaceCheck = NonNullable<LabResult['raceCheck']>;
 /** The property that a run of the second build fails with. */
 export const DATA_RACE = 'data race';
 
-/** A run takes two or three times as long with the check, and the second build takes a few seconds. */
+/** A run takes two or three times as long with the check. So the sample has only this share of the events. */
 const SHARE = 1 / 20;
-/** Below this many events, the second build alone would add more than a third. */
-const LEAST_EVENTS = 150_000;
+/** The second build and its process cost about as much as this many events, so a sample may always have them. */
+const LEAST_EVENTS = 15_000;
 
 /**
- * Chooses the runs to check by default: a few of those that passed, from all parts. There are none if the tests were
- * too short to be worth a second build.
+ * Chooses the runs to check by default. Each part gets a run, and so does each kind of fault, whatever they cost. Cheap
+ * runs then fill the rest of the share, first those that bring a part a new kind of fault.
  */
 export function sampleForRaces(rows: readonly Row[]): RunRequest[] {
-  const passed = rows.filter(({ verdict }) => verdict.status === 'pass');
-  const total = passed.reduce((sum, { counters }) => sum + counters.events, 0);
-  if (total < LEAST_EVENTS) return [];
-  const byCost = oneRunEach(passed).toSorted((a, b) => a.counters.events - b.counters.events);
-  const rank = (row: Row): number => byCost.filter((other) => partOf(other) === partOf(row)).indexOf(row);
-  let left = total * SHARE;
-  return byCost
-    .toSorted((a, b) => rank(a) - rank(b))
-    .filter(({ counters }) => counters.events <= left && (left -= counters.events) >= 0)
-    .map(({ test, seed }) => ({ test, seed }));
+  const ran = rows.filter(hasRun);
+  const calm = ran.filter(({ verdict }) => verdict.status === 'pass' || verdict.kind !== 'budget');
+  const byCost = oneRunEach(calm.length > 0 ? calm : ran).toSorted((a, b) => cost(a) - cost(b));
+  // A runaway is slow, so one is enough.
+  if (calm.length === 0) byCost.splice(1);
+  const chosen = new Set<Row>();
+  let left = Math.max(LEAST_EVENTS, calm.reduce((sum, row) => sum + cost(row), 0) * SHARE);
+  const cover = (traitsOf: (row: Row) => string[], isOptional: boolean): void => {
+    const covered = new Set([...chosen].flatMap(traitsOf));
+    for (const row of byCost) {
+      if (traitsOf(row).every((trait) => covered.has(trait)) || (isOptional && cost(row) > left)) continue;
+      for (const trait of traitsOf(row)) covered.add(trait);
+      chosen.add(row);
+      left -= cost(row);
+    }
+  };
+  cover((row) => [partOf(row), ...Object.keys(row.faults)], false);
+  cover((row) => Object.keys(row.faults).map((fault) => `${partOf(row)} ${fault}`), true);
+  cover(({ test }) => [test], true);
+  return [...chosen].map(({ test, seed }) => ({ test, seed }));
+}
+
+/** A stored run has no counters. A run has about one event for each ms. */
+function cost({ counters, simulatedMs }: Row): number {
+  return counters.events || simulatedMs;
+}
+
+/** A race may be why a run fails. But a skeleton has nothing to check, and a hang would only hang again. */
+function hasRun({ verdict, counters }: Row): boolean {
+  if (verdict.status === 'pass') return true;
+  return counters.messages > 0 && verdict.kind !== 'hang' && verdict.notImplemented !== true;
 }
 
 /** Returns one run of each test. The choice doesn't depend on the order in which the runs ended. */
