@@ -29,6 +29,15 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'repeated work': 'Hand out a task again only after its worker has had ten seconds.',
     'leftover file': "Give temporary files a name that doesn't start with mr-out, or they count as output.",
   },
+  '(?:kv|shardkv)/': {
+    'Get of a missing key': "Get returned OK for a key that doesn't exist. Return ErrNoKey, as kvsrv does.",
+    'Put of a missing key':
+      "Put returned ErrVersion for a key that doesn't exist. Return ErrNoKey, as kvsrv does.",
+    'Put of another version':
+      "Put returned ErrNoKey for a key that exists. If the versions don't match, return ErrVersion.",
+    'ErrMaybe without a retry':
+      'Put returned ErrMaybe after a single RPC. If the first RPC gets ErrVersion, return ErrVersion.',
+  },
   'shardkv/A/minimal-transfers$': {
     configurations:
       'Move fewer shards in Join and Leave: let the groups that have the most keep the spare ones.',
@@ -44,5 +53,7 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 /** Says what to change after a run of this test has missed a demand, if the test can tell. */
 export function adviceFor(test: string, demand: string): string | undefined {
-  return Object.entries(ADVICE).find(([tests]) => new RegExp(`^${tests}`).test(test))?.[1][demand];
+  return Object.entries(ADVICE).find(
+    ([tests, own]) => demand in own && new RegExp(`^${tests}`).test(test),
+  )?.[1][demand];
 }

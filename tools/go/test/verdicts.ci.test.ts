@@ -143,3 +143,36 @@ describe('a store', () => {
     ],
   ])('that %s gets %j', check('kv'));
 });
+
+describe("a demand of the skeleton's comments that MIT doesn't test", () => {
+  const [SERVER, CLERK, GROUP] = ['kvraft1/server.go', 'kvraft1/client.go', 'shardkv1/shardgrp/server.go'];
+
+  it.each<[lab: string, test: string, advice: string[], ...edits: Edit[]]>([
+    ['kv', 'B/basic', []],
+    [
+      'kv',
+      'B/basic',
+      ['Get returned OK', 'Put returned ErrMaybe', 'Put returned ErrNoKey'],
+      ['GetReply{Err: rpc.ErrNoKey}', 'GetReply{Err: rpc.OK}', SERVER],
+      [
+        'return rpc.ErrVersion',
+        'if args.Version < 1000 { return rpc.ErrNoKey }; return rpc.ErrVersion',
+        SERVER,
+      ],
+      ['isRetry && reply', '(isRetry || version > 1000) && reply', CLERK],
+    ],
+    [
+      'shardkv',
+      'A/join',
+      ['Get returned OK'],
+      ['return Reply{Err: rpc.ErrNoKey}', 'return Reply{Err: rpc.OK}', GROUP],
+    ],
+  ])('passes %s/%s with the advice %j', async (lab, test, advice, ...edits) => {
+    const rows = await rowsIn(lab, [test], edits);
+    expect(outcomes(rows)).toEqual(['pass']);
+    const given = rows.flatMap((row) =>
+      row.bounds.map(({ name }) => adviceFor(row.test, name.slice('remark: '.length))),
+    );
+    expect(given.flatMap((text) => text?.split(' ', 3).join(' ') ?? []).toSorted()).toEqual(advice);
+  });
+});

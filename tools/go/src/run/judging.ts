@@ -14,6 +14,8 @@ export interface GoRun {
   readonly shared: Shared;
   /** The servers on which a call of `GetState` is blocked. */
   readonly blocked: Set<NodeId>;
+  /** The demands in the skeleton's comments that the code has missed, and that MIT doesn't test. */
+  readonly remarks: Set<string>;
   failure?: Violation | undefined;
   /** True while slow progress and high costs are only advice. */
   isLenient?: () => boolean;
@@ -23,7 +25,13 @@ export interface GoRun {
 
 /** Returns the state at the start of a run. */
 export function freshGoRun(): GoRun {
-  return { edition: LATEST, servers: new Map(), shared: new Shared(), blocked: new Set() };
+  return {
+    edition: LATEST,
+    servers: new Map(),
+    shared: new Shared(),
+    blocked: new Set(),
+    remarks: new Set(),
+  };
 }
 
 /** Returns the contents of a server's Persister. */
@@ -72,6 +80,11 @@ export function advise(world: ScriptWorld, error: unknown): void {
   if (violation?.kind !== 'liveness' && violation?.kind !== 'budget') throw error;
   world.note(violation.message);
   world.bound(`advice: ${violation.property}`, 1, {});
+}
+
+/** Records a run's remarks at the end of its script. They change neither its trace nor its points. */
+export function recordRemarks(world: ScriptWorld, { remarks }: GoRun): void {
+  for (const demand of remarks) world.bound(`remark: ${demand}`, 1, {});
 }
 
 /** Returns an object that behaves like the original, except for some members. */

@@ -5,7 +5,7 @@
 import { labrpc, promptDisk } from '@lockstep/test-harness/faults';
 import { ViolationError, type ScriptWorld, type Test, type Violation } from '@lockstep/test-harness/suite';
 import type { Ability, Rules } from '../rules.ts';
-import { advise, NOT_IMPLEMENTED, overriding, withStack, type GoRun } from './judging.ts';
+import { advise, NOT_IMPLEMENTED, overriding, recordRemarks, withStack, type GoRun } from './judging.ts';
 import { broken, say } from './words.ts';
 
 /** What a lab adds to {@link underRule}. */
@@ -48,6 +48,7 @@ export function underRule<Driver, Script extends { readonly world: ScriptWorld<D
       advise(world, error);
       hasStalled = true;
     }
+    recordRemarks(world, run);
     const rule = examiner.rules(test.id, run.edition);
     if (rule.use === 'skipped') return;
     if (!hasStalled && (rule.needs !== 'snapshot' || run.hasCompacted)) return;

@@ -18,6 +18,17 @@ export function adviceOf({ bounds = [] }: Pick<ScoredRun, 'bounds'>): string | u
   return bounds.find(({ name }) => name.startsWith(ADVICE))?.name.slice(ADVICE.length);
 }
 
+/** A remark is advice that never ends a script, so it excuses no situation. */
+const REMARK = 'remark: ';
+
+/** Lists all that a passing run missed without losing points. */
+export function demandsMissedBy(run: Pick<ScoredRun, 'bounds'>): string[] {
+  const remarks = run.bounds?.flatMap(({ name }) =>
+    name.startsWith(REMARK) ? name.slice(REMARK.length) : [],
+  );
+  return [adviceOf(run) ?? [], remarks ?? []].flat();
+}
+
 /** Advice may end a script early. The adapted lab has then checked in another way that the code does the work. */
 export function countsFor(run: ScoredRun, situation: string): boolean {
   return run.reached.includes(situation) || adviceOf(run) !== undefined;

@@ -13,7 +13,7 @@ import {
 import { plainName } from '@lockstep/test-harness/text';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { adviceOf, isAvoidable } from '../points/situations.ts';
+import { adviceOf, demandsMissedBy, isAvoidable } from '../points/situations.ts';
 import type { LabResult } from '../results.ts';
 import { testsOf } from './implementation.ts';
 
@@ -117,21 +117,22 @@ export { adviceOf };
 
 type Advice = NonNullable<LabResult['advice']>[number];
 
-/** Lists each test in which a run missed a demand, with its first such run. */
+/** Lists the demands that each test's runs missed, with the first such run. */
 export function listAdvice(
   rows: readonly Row[],
   showsSeed: (test: string) => boolean,
   language?: Pick<Language, 'adviceFor'>,
 ): Advice[] {
-  const advised = rows.filter((row) => row.verdict.status === 'pass' && adviceOf(row) !== undefined);
-  return [...new Set(advised.map(({ test }) => test))].flatMap((test) => {
-    const own = advised.filter((row) => row.test === test);
-    return own.slice(0, 1).map((first) => {
-      const property = adviceOf(first) ?? '';
-      const sentence = language?.adviceFor?.(test, property);
-      const seed = showsSeed(test) ? { seed: first.seed } : {};
-      return { test, property, runs: own.length, ...seed, ...(sentence === undefined ? {} : { sentence }) };
-    });
+  const missed = rows.flatMap((row) =>
+    row.verdict.status === 'pass' ? demandsMissedBy(row).map((property) => ({ ...row, property })) : [],
+  );
+  return missed.flatMap((first) => {
+    const { test, property } = first;
+    const own = missed.filter((other) => other.test === test && other.property === property);
+    if (own[0] !== first) return [];
+    const sentence = language?.adviceFor?.(test, property);
+    const seed = showsSeed(test) ? { seed: first.seed } : {};
+    return { test, property, runs: own.length, ...seed, ...(sentence === undefined ? {} : { sentence }) };
   });
 }
 

@@ -8,6 +8,7 @@ import { INPUT } from '../../run/protocol.ts';
 import type { GoServer } from '../../run/server.ts';
 import { broken } from '../../run/words.ts';
 import { programOn } from './machines.ts';
+import { watchErrors } from './remarks.ts';
 import type { StoreRun } from './run.ts';
 
 /** The result of a Put that may or may not have taken effect. */
@@ -41,7 +42,7 @@ export class Clerks {
   readonly #recorder: Recorder<StoreInput, Outcome>;
   readonly #waiting = new Map<number, (result: Result) => void>();
   readonly #since = new Map<number, number>();
-  #hasCalled = false;
+  #calls = 0;
 
   constructor(context: BootContext, run: StoreRun) {
     this.#context = context;
@@ -53,7 +54,7 @@ export class Clerks {
     this.#recorder = new Recorder(name, (seen) => context.observe(seen), shown, context.show);
     this.#go = programOn(context, run, {
       output: (output) => void (output.kind === 'result' && this.#waiting.get(output.clerk)?.(output.result)),
-      onRpc: () => (this.#hasCalled = true),
+      onRpc: () => this.#calls++,
     });
     this.#go.boot(false);
   }
@@ -135,6 +136,7 @@ export class Clerks {
   #call(clerk: number, input: StoreInput): Promise<Outcome> {
     const { host, boot } = this.#context;
     return this.#recorder.record(`${host.id}.${boot}.${clerk + 1}`, input, async () => {
+      const remark = watchErrors(this.#run, input, () => this.#calls);
       const result = await new Promise<Result>((resolve) => {
         this.#waiting.set(clerk, resolve);
         this.#since.set(clerk, host.clock.now());
@@ -144,7 +146,8 @@ export class Clerks {
       });
       this.#since.delete(clerk);
       this.#run.answers++;
-      return checkResult(this.#context, this.#run, input, result, this.#hasCalled);
+      remark(result);
+      return checkResult(this.#context, this.#run, input, result, this.#calls > 0);
     });
   }
 }

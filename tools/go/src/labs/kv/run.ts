@@ -10,6 +10,8 @@ export interface StoreRun extends GoRun {
   readonly versions: Map<string, number>;
   /** The versioned Puts that have returned, with their results. */
   readonly puts: (Put & { readonly error: string })[];
+  /** The keys that a Put of version 0 may have created. */
+  readonly created: Set<string>;
   /** For each client machine, when the current operation of each of its clerks began. */
   readonly pendingSince: Map<string, ReadonlyMap<number, number>>;
   /** How many clerks there are, and when the latest was made. */
@@ -23,5 +25,12 @@ export interface StoreRun extends GoRun {
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
   const counts = { clerks: 0, latestClerkMs: 0, answers: 0, boots: 0 };
-  return { ...freshGoRun(), versions: new Map(), puts: [], pendingSince: new Map(), ...counts };
+  return {
+    ...freshGoRun(),
+    versions: new Map(),
+    puts: [],
+    created: new Set(),
+    pendingSince: new Map(),
+    ...counts,
+  };
 }

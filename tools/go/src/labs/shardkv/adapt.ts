@@ -6,7 +6,7 @@ import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
 import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
 import { editionNamed } from '../../editions.ts';
 import { withRaceJudge } from '../../races/check.ts';
-import { identityOf, noCrash, NOT_IMPLEMENTED, overriding } from '../../run/judging.ts';
+import { identityOf, noCrash, NOT_IMPLEMENTED, overriding, recordRemarks } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
 import { BUDGET, diagnosed } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
@@ -84,6 +84,7 @@ function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
           // A kvsrv never sends an RPC, so it must not be taken for a silent Raft.
           throw diagnosed(error, overriding(world, { servers: world.nodes }), run);
         });
+        recordRemarks(world, run);
       }),
   };
 }

@@ -6,6 +6,7 @@ import type { GoServer } from '../../run/server.ts';
 import { GO } from '../../run/words.ts';
 import { checkResult, describe, METHODS, type Outcome, type Result } from '../kv/clerks.ts';
 import { programOn } from '../kv/machines.ts';
+import { watchErrors } from '../kv/remarks.ts';
 import { showConfig, type Config } from './config.ts';
 import { CallStepper } from './call-stepper.ts';
 import { CONFIGURATIONS, groupOf, namesOf } from './names.ts';
@@ -56,7 +57,9 @@ export class Client {
   /** Calls a clerk, and shows the call to the judges. */
   operate(caller: Caller, input: StoreInput): Promise<Outcome> {
     return this.#recorder.record(`${caller.node}.${caller.number}`, input, async () => {
+      const remark = watchErrors(this.#run, input, () => this.groupCalls);
       const result = await this.#invoke<Result>('clerk', caller, { ...input, Method: METHODS[input.op] });
+      remark(result);
       return checkResult(this.#context, this.#run, input, result, this.#calls > 0);
     });
   }

@@ -1,0 +1,24 @@
+import type { StoreInput } from '@lockstep/linearizability';
+import type { Result } from './clerks.ts';
+import type { StoreRun } from './run.ts';
+
+/**
+ * From 2025, the skeleton's comments say which error a clerk returns when. MIT tests that only in kvsrv, so in the other
+ * stores a wrong error gets a remark. Call this as an operation begins, and its result when the operation returns.
+ *
+ * @param calls counts the RPCs of the clerk's machine.
+ */
+export function watchErrors(run: StoreRun, input: StoreInput, calls: () => number): (result: Result) => void {
+  const isPut = input.op === 'put-if';
+  const existed = (run.versions.get(input.key) ?? 0) > 0;
+  const callsBefore = calls();
+  if (isPut && input.version === 0) run.created.add(input.key);
+  return ({ Err }) => {
+    if (!run.edition.hasVersions) return;
+    const isMissing = !run.created.has(input.key);
+    if (isMissing && Err === (isPut ? 'ErrVersion' : 'OK'))
+      run.remarks.add(`${isPut ? 'Put' : 'Get'} of a missing key`);
+    if (isPut && existed && Err === 'ErrNoKey') run.remarks.add('Put of another version');
+    if (Err === 'ErrMaybe' && calls() === callsBefore + 1) run.remarks.add('ErrMaybe without a retry');
+  };
+}
