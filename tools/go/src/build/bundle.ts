@@ -7,15 +7,14 @@ import { doubtAbout } from '../source/blame.ts';
 import { isCompiled, programsOf, type Files, type Solution } from '../source/solution.ts';
 import { Incomplete, makeWorkspace, placeOf, Unbuildable } from '../source/workspace.ts';
 import { CompilerStopped } from './compile.ts';
-import { buildProgram } from './program.ts';
+import { buildProgram, type BuildOptions } from './program.ts';
 import { findToolchain } from './toolchain.ts';
 
 type Refusal = Extract<BuildOutcome, { ok: false }>;
 
 /** What {@link buildBundle} needs besides the code. */
-export interface BundleOptions {
+export interface BundleOptions extends BuildOptions {
   readonly edition: Edition;
-  readonly env: readonly string[];
   /** The tests that will run. They decide which errors matter, but never what the bundle contains. */
   readonly tests: readonly string[] | undefined;
 }
@@ -56,7 +55,7 @@ export async function buildBundle(
 async function buildOne(
   { files, unread }: Sources,
   solution: Solution,
-  { edition, env }: BundleOptions,
+  { edition, ...options }: BundleOptions,
 ): Promise<{ readonly program: string; readonly workspace: Files }> {
   const toolchain = findToolchain();
   const isStandard = (path: string): boolean =>
@@ -65,7 +64,7 @@ async function buildOne(
   const isUsed = inPackagesOf(workspace.keys());
   for (const [path, reason] of unread)
     if (isUsed(path) && isCompiled(path)) throw new Incomplete(`${path} ${reason}.`);
-  return { program: await buildProgram(workspace, toolchain, env), workspace };
+  return { program: await buildProgram(workspace, toolchain, options), workspace };
 }
 
 /** Returns a function that tells whether a submission's file is in one of a workspace's packages. */

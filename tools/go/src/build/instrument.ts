@@ -1,11 +1,12 @@
 import { digestSources } from '@lockstep/test-harness/load';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { standardFiles, START } from '../files/descriptors.ts';
 import { contentsOf } from '../files/file-system.ts';
 import { Machine } from '../run/machine.ts';
 import { compile, CompilerStopped } from './compile.ts';
+import { writeWhole } from './kept.ts';
 import { withMemoryLimit } from './memory.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -68,7 +69,6 @@ async function sourcePass(folder: string, workspace: Workspace, go: Toolchain): 
   const kept = join(cacheFolderHere(), `go-instrument-${digestSources(sources).slice(0, 16)}.wasm`);
   if (existsSync(kept)) return readFileSync(kept);
   const wasm = withMemoryLimit(await compile(sources, go), PASS_MIB);
-  writeFileSync(`${kept}.${process.pid}`, wasm);
-  renameSync(`${kept}.${process.pid}`, kept);
+  writeWhole(kept, wasm);
   return wasm;
 }

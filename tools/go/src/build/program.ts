@@ -1,24 +1,53 @@
 import { RACE_VARIABLE } from '@lockstep/test-harness/runner';
 import { withRaceHooks } from '../races/build.ts';
-import { packProgram } from '../run/program.ts';
+import { packModule } from '../run/program.ts';
 import { MEMORY_MIB } from '../run/protocol.ts';
 import { Unbuildable } from '../source/workspace.ts';
 import { compile, CompilerStopped } from './compile.ts';
 import { withoutDirectives } from './directives.ts';
 import { instrument } from './instrument.ts';
+import { KeptProgram } from './kept.ts';
 import { withMemoryLimit } from './memory.ts';
 import { withOverlay } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
+
+/** How to build a program. */
+export interface BuildOptions {
+  readonly env: readonly string[];
+  /** Called before a step that takes long. */
+  readonly announce?: ((sentence: string) => void) | undefined;
+}
+
+const FIRST_BUILD =
+  "Compiling Go's standard library for WebAssembly. This takes about half a minute, but only once.";
+const FIRST_RACE_BUILD =
+  "Compiling Go's standard library with the check for data races. This takes about half a minute, but only once. " +
+  '--no-race skips the check.';
 
 /** Turns a workspace into the text that a `Machine` runs. It throws the errors of {@link compile}. */
 export async function buildProgram(
   sources: ReadonlyMap<string, string>,
   go: Toolchain,
-  env: readonly string[],
+  { env, announce }: BuildOptions,
 ): Promise<string> {
-  const build = env.includes(RACE_VARIABLE) ? compileForRaces : compileWithHooks;
-  const module = await withoutDirectives(withOverlay(sources, go), (marked) => build(marked, go));
-  return packProgram({ wasm: withMemoryLimit(module, MEMORY_MIB), env });
+  const isForRaces = env.includes(RACE_VARIABLE);
+  const workspace = withOverlay(sources, go);
+  const kept = new KeptProgram(workspace, go, isForRaces);
+  let program = kept.read();
+  if (program === undefined) {
+    if (!kept.hasLibrary) announce?.(isForRaces ? FIRST_RACE_BUILD : FIRST_BUILD);
+    const build = isForRaces ? compileForRaces : compileWithHooks;
+    try {
+      program = packModule(
+        withMemoryLimit(await withoutDirectives(workspace, (marked) => build(marked, go)), MEMORY_MIB),
+      );
+    } catch (error) {
+      if (error instanceof Unbuildable) kept.write();
+      throw error;
+    }
+    kept.write(program);
+  }
+  return [program, ...env].join('\0');
 }
 
 async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {

@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8';
 import { Descriptors, HOME, IDLE, START } from '../files/descriptors.ts';
 import { ERRNO, type FileSystem } from '../files/file-system.ts';
 import type { Gate } from '../files/gate.ts';
@@ -77,6 +78,8 @@ interface Compiled {
 let loaded: (Compiled & { program: string; image?: Buffer; machines: Map<string, Machine> }) | undefined;
 
 function compiled({ wasm, env }: Program): Compiled {
+  // V8 is slow to optimize Go's functions, and gains little. With its default, that's most of a source pass's time.
+  setFlagsFromString('--wasm-tiering-budget=300000000');
   return { module: new Module(wasm), env: [...FIXED_ENV, ...env, `HOME=${HOME}`] };
 }
 

@@ -7,12 +7,12 @@ export interface Program {
   readonly env: readonly string[];
 }
 
-/** Returns a program as text, for a bundle. */
-export function packProgram({ wasm, env }: Program): string {
-  return [gzipSync(wasm, { level: 1 }).toString('base64'), ...env].join('\0');
+/** Returns a module as text, for a bundle. */
+export function packModule(wasm: Buffer): string {
+  return gzipSync(wasm, { level: 1 }).toString('base64');
 }
 
-/** Reverses {@link packProgram}. */
+/** Reads the result of {@link packModule}, and the variables after it, each of which follows a NUL. */
 export function unpackProgram(text: string): Program {
   const [packed = '', ...env] = text.split('\0');
   return { wasm: gunzipSync(Buffer.from(packed, 'base64')), env };
