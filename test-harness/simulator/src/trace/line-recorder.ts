@@ -56,6 +56,7 @@ export class LineRecorder {
   readonly #known = new Map<string, Step>();
   readonly #suspended = new Map<NodeId, Map<Frame, number>>();
   readonly #named = new Map<string, readonly Line[]>();
+  readonly #linesAt = new WeakMap<readonly SourcePlace[], readonly Line[]>();
   #texts: LineIndex | undefined;
   #chars = 0;
   #entries: Entry[] = [];
@@ -172,6 +173,7 @@ export class LineRecorder {
   }
 
   #name(ids: readonly number[]): readonly Line[] {
+    if (ids.length === 0) return [];
     const { files } = this.#stack.table;
     const nameOf = (id: number): string =>
       `${files[Math.floor(id / LINES_PER_FILE)]?.path ?? ''}:${id % LINES_PER_FILE}`;
@@ -222,7 +224,9 @@ export class LineRecorder {
 
   /** Returns the student's lines among these places. */
   linesAt(stack: readonly SourcePlace[]): readonly Line[] {
-    return this.#name(this.#idsOf(stack));
+    let lines = this.#linesAt.get(stack);
+    if (lines === undefined) this.#linesAt.set(stack, (lines = this.#name(this.#idsOf(stack))));
+    return lines;
   }
 
   #idsOf(stack: readonly SourcePlace[]): number[] {

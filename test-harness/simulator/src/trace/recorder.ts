@@ -24,6 +24,7 @@ export class Recorder {
   readonly lines: LineRecorder | undefined;
   /** Present if the recording is thin. */
   readonly storms: StormFilter | undefined;
+  readonly #wordings = new WeakMap<Sentence, object>();
   #events: TraceEvent[] = [];
   #sequence = 0;
 
@@ -82,8 +83,10 @@ export class Recorder {
   reword(sequence: number, said: Sentence): void {
     const index = this.#events.findLastIndex((event) => event.sequence <= sequence);
     const event = this.#events[index];
-    if (event?.sequence === sequence)
-      this.#events[index] = { ...event, text: cut(String(said)), phrase: cutPhrase(said) };
+    if (event?.sequence !== sequence) return;
+    const wording = this.#wordings.get(said) ?? { text: cut(String(said)), phrase: cutPhrase(said) };
+    this.#wordings.set(said, wording);
+    Object.assign(event, wording);
   }
 
   /** The sequence number of the last event, or 0. */

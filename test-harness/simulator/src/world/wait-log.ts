@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '../suite/types.ts';
 import type { Blocked, Received, Replied, Returned, Sent, Stamp, Wait } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
@@ -19,6 +20,7 @@ export class WaitLog {
   readonly #world: World;
   #ended: Wait[] = [];
   readonly #open = new Map<object, Wait>();
+  readonly #wakings = new Map<string, Sentence>();
   readonly #inFlight = new WeakMap<Sent | Replied, Wait>();
   /** The event that started the current step, and the wait that it ended. A scheduler's timer ends none. */
   #woken: { readonly sequence: number; readonly event: number; readonly by?: Wait } | undefined;
@@ -60,15 +62,11 @@ export class WaitLog {
       this.#resume(woken);
       for (const blocked of stopped) {
         const lines = this.#world.recorder?.lines?.linesAt(blocked.stack) ?? [];
-        const wait = this.#startingNow(incarnation.node.id, { kind: 'blocked' });
         if (lines[0] === undefined) continue;
-        this.#open.set(blocked, {
-          ...wait,
-          on: blocked.on,
-          isNil: blocked.isNil,
-          isHandler: blocked.isHandler,
-          lines,
-        });
+        const { on, isNil, isHandler } = blocked;
+        // This runs for each switch of a goroutine, where spreading would be slow.
+        const wait = this.#startingNow(incarnation.node.id, { kind: 'blocked' });
+        this.#open.set(blocked, Object.assign(wait, { on, isNil, isHandler, lines }));
         // A loop that goes back to its usual wait says nothing about the step.
         if (blocked.on === 'lock' || blocked.on === 'send') this.#world.recorder?.lines?.reached(lines[0]);
       }
@@ -79,11 +77,12 @@ export class WaitLog {
   #resume(woken: readonly Blocked[]): void {
     const { nowUs, sequence, recorder } = this.#world;
     const atMs = nowUs / 1000;
-    const waits = woken.flatMap((id) => this.#open.get(id) ?? []).sort((a, b) => a.atMs - b.atMs);
+    const waits = woken.map((id) => this.#open.get(id)).filter((wait) => wait !== undefined);
+    if (waits.length > 1) waits.sort((a, b) => a.atMs - b.atMs);
     for (const id of woken) this.#open.delete(id);
     const event = this.#woken?.sequence === sequence && this.#woken.by === undefined ? this.#woken.event : 0;
-    const timed = TIMED.map((kind) => waits.filter(({ on }) => on === kind)).find(({ length }) => length > 0);
-    const [first, ...rivals] = event === 0 ? [] : (timed ?? []);
+    const timed = event === 0 ? undefined : TIMED.find((kind) => waits.some(({ on }) => on === kind));
+    const [first, ...rivals] = waits.filter(({ on }) => on === timed);
     for (const wait of waits)
       if (wait !== first && atMs - wait.atMs >= LONG_MS)
         this.#keep({ ...wait, ended: { node: wait.node, atMs, event: -1 } });
@@ -94,7 +93,12 @@ export class WaitLog {
     if (first.lines[0] !== undefined && first.rivals.length === 0) recorder?.lines?.reached(first.lines[0]);
     this.#wake(first, { node: first.node, atMs, event });
     const values = { ms: Math.round((atMs - first.atMs) * 10) / 10, place: first.lines[0]?.name ?? '' };
-    if (first.rivals.length === 0) recorder?.reword(event, say('wakes', values));
+    if (first.rivals.length > 0) return;
+    // Code that polls wakes at the same place after the same time, again and again.
+    const key = `${values.ms} ${values.place}`;
+    const sentence = this.#wakings.get(key) ?? say('wakes', values);
+    if (this.#wakings.size < CAPACITY) this.#wakings.set(key, sentence);
+    recorder?.reword(event, sentence);
   }
 
   cancel(id: object): void {

@@ -12,7 +12,8 @@ type Row = readonly [name: string, text: string];
 
 /** One field of the struct. A slice of structs has several rows. */
 interface Field {
-  readonly format: (values: Values) => Row[];
+  readonly format: (values: Values, view: DataView) => Row[];
+  readonly isLog?: true;
   rows: readonly Row[];
   /** What the rows were made from. */
   reads?: Reads;
@@ -40,13 +41,13 @@ export class Fields {
     this.#pointers = undefined;
   }
 
-  /** Shows what has changed. */
-  show(memory: Buffer): void {
+  /** Shows what has changed. Comparing the logs takes longest, so the caller may leave that for later. */
+  show(memory: Buffer, skipsLogs = false): void {
     if (this.#struct[0] === 0) return;
     const before: Row[] = [];
     let after: Row[] = [];
     try {
-      after = this.#update(memory, before);
+      after = this.#update(memory, before, skipsLogs);
     } catch {
       // A solution that uses `unsafe` can mislead us. That must not hide the failure that the page is about.
       this.#struct = [0, 0];
@@ -59,7 +60,7 @@ export class Fields {
   }
 
   /** Returns the rows of the fields whose memory has changed, and adds their earlier rows to `before`. */
-  #update(memory: Buffer, before: Row[]): Row[] {
+  #update(memory: Buffer, before: Row[], skipsLogs: boolean): Row[] {
     const { layoutOf } = symbolsOf(this.#program);
     const view = new DataView(memory.buffer, memory.byteOffset, memory.length);
     if (this.#pointers?.areUnchanged(view) !== true) {
@@ -70,10 +71,11 @@ export class Fields {
     }
     const after: Row[] = [];
     for (const field of this.#fields) {
-      if (field.reads?.areUnchanged(view) === true) continue;
+      if (field.reads !== undefined && ((skipsLogs && field.isLog) || field.reads.areUnchanged(view)))
+        continue;
       const values = new Values(memory, layoutOf);
       before.push(...field.rows);
-      field.rows = field.format(values);
+      field.rows = field.format(values, view);
       field.reads = values.reads;
       after.push(...field.rows);
     }
@@ -90,7 +92,7 @@ export class Fields {
     const visit = (name: string, at: number, layout: Layout, depth: number): void => {
       if (!values.isShown(layout) || ++count > MOST_FIELDS) return;
       if (layout.Kind === 'slice' && isOwnStruct(layoutOf(layout.Element))) {
-        fields.push({ rows: [], format: (now) => entriesOf(name, at, layoutOf(layout.Element), now) });
+        fields.push({ rows: [], isLog: true, format: entriesOf(name, at, layoutOf(layout.Element)) });
       } else if (
         !isOwnStruct(layout) ||
         depth > MOST_DEPTH ||
@@ -115,11 +117,26 @@ export class Fields {
   }
 }
 
-function entriesOf(name: string, at: number, element: Layout, values: Values): Row[] {
-  const first = values.word(at);
-  const length = values.word(at + 8);
-  const rows: Row[] = [[`fields/len(${name})`, String(length)]];
-  for (let i = Math.max(0, length - MOST_ENTRIES); i < length; i++)
-    rows.push([`entries/${name}[${i}]`, values.text(first + i * element.Size, element)]);
-  return rows;
+/** A log changes at its end, so the other entries keep their rows. */
+function entriesOf(name: string, at: number, element: Layout): Field['format'] {
+  let known = new Map<number, { readonly index: number; readonly row: Row; readonly reads: Reads }>();
+  return (values, view) => {
+    const first = values.word(at);
+    const length = values.word(at + 8);
+    const rows: Row[] = [[`fields/len(${name})`, String(length)]];
+    const before = known;
+    known = new Map();
+    for (let index = Math.max(0, length - MOST_ENTRIES); index < length; index++) {
+      const address = first + index * element.Size;
+      let entry = before.get(address);
+      if (entry?.index !== index || !entry.reads.areUnchanged(view)) {
+        const own = values.fresh();
+        entry = { index, row: [`entries/${name}[${index}]`, own.text(address, element)], reads: own.reads };
+      }
+      known.set(address, entry);
+      values.reads.include(entry.reads);
+      rows.push(entry.row);
+    }
+    return rows;
+  };
 }

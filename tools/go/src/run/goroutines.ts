@@ -12,6 +12,14 @@ export interface Frame {
 /** The address of the runtime's list of goroutines, and the offsets of a goroutine's fields. */
 type Offsets = Readonly<Record<'list' | 'id' | 'registers' | 'switches' | 'channels', number>>;
 
+/** What the innermost frames of a stack say. Goroutines block at the same few places, so each path is read once. */
+interface Path {
+  readonly on: Blocked['on'] | undefined;
+  readonly stack: readonly SourcePlace[];
+  readonly isHandler: boolean;
+  readonly callers: Map<Frame, Path>;
+}
+
 /** We look after every step, so a flood of goroutines must not count in full. */
 const MOST_GOROUTINES = 500;
 const MOST_FRAMES = 24;
@@ -31,6 +39,7 @@ const REASONS: readonly (readonly [RegExp, Blocked['on']])[] = [
 /** Records where a program's goroutines wait. It only reads the instance's memory, so it can't change the run. */
 export class Goroutines {
   readonly #program: string;
+  readonly #root: Path = { on: undefined, stack: [], isHandler: false, callers: new Map() };
   #report: BootContext['switched'];
   #offsets: Offsets | undefined;
   /** By position in the runtime's list. `stamp` changes whenever the goroutine has run. */
@@ -84,23 +93,31 @@ export class Goroutines {
     let frame = frameAt(memory.readUIntLE(registers + 8, 6) || 1);
     // A goroutine that has ended stays in the list.
     if (frame.Functions?.[0] !== 'runtime.gopark') return undefined;
-    const stack: SourcePlace[] = [];
-    let called = '';
-    let isHandler = false;
+    let path = this.#root;
     for (let depth = 0; depth < MOST_FRAMES && frame.Size > 0; depth++) {
-      for (const [i, name] of (frame.Functions ?? []).entries()) {
-        // The compiler wraps the call of a `go` statement.
-        if (!/\.gowrap\d+$/.test(name)) stack.push(...ownPlace(frame.Places?.[i] ?? ''));
-        if (stack.length === 0) called = name;
-        isHandler ||= name === 'lockstep/bridge.handle';
-      }
+      path = path.callers.get(frame) ?? extended(path, frame);
       pointer += frame.Size + 8;
       frame = frameAt(memory.readUIntLE(pointer - 8, 6) || 1);
     }
-    const on = REASONS.find(([pattern]) => pattern.test(called))?.[1];
+    const { on, stack, isHandler } = path;
     if (on === undefined || stack.length === 0) return undefined;
     return { on, stack, isHandler, isNil: (on === 'send' || on === 'receive') && !isQueued };
   }
+}
+
+/** Adds the next caller to a path. */
+function extended(path: Path, frame: Frame): Path {
+  let { on, isHandler } = path;
+  const stack = [...path.stack];
+  for (const [i, name] of (frame.Functions ?? []).entries()) {
+    // The compiler wraps the call of a `go` statement.
+    if (!/\.gowrap\d+$/.test(name)) stack.push(...ownPlace(frame.Places?.[i] ?? ''));
+    if (stack.length === 0) on = REASONS.find(([pattern]) => pattern.test(name))?.[1];
+    isHandler ||= name === 'lockstep/bridge.handle';
+  }
+  const longer = { on, stack, isHandler, callers: new Map() };
+  path.callers.set(frame, longer);
+  return longer;
 }
 
 function offsetsOf(program: string): Offsets {

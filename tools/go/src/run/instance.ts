@@ -25,6 +25,8 @@ export interface InstanceOwner extends Omit<Owner, 'random'> {
  * wake up together. On Linux, an idle Go program also sleeps for at least a millisecond.
  */
 const IDLE_NS = 1.05e6;
+/** Such a step hardly ever changes a log, because it saves nothing. So a recording compares logs only this often. */
+const IDLE_LOGS_NS = 50e6;
 
 /** Runs one boot of a Go program on a `Host`'s clock, and logs what it prints. */
 export class Instance {
@@ -42,6 +44,7 @@ export class Instance {
   readonly #goroutines: Goroutines | undefined;
   #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
   #isIdle = false;
+  #logsShownNs = 0;
   #exitTrace = '';
   #stacks = '';
 
@@ -124,7 +127,7 @@ export class Instance {
         this.#goroutines?.look(machine.bytes);
       } finally {
         // The fields matter most after a panic.
-        this.#fields?.show(machine.bytes);
+        this.#showFields();
       }
     });
     if (this.isStopped) return;
@@ -145,6 +148,14 @@ export class Instance {
       this.#step();
     });
     this.#timer = { dueNs, timer };
+  }
+
+  #showFields(): void {
+    if (this.#fields === undefined) return;
+    const { bytes, isInside, nowNs } = this.machine;
+    const skipsLogs = this.#isIdle && !isInside && nowNs < this.#logsShownNs + IDLE_LOGS_NS;
+    if (!skipsLogs) this.#logsShownNs = nowNs;
+    this.#fields.show(bytes, skipsLogs);
   }
 
   #guarded(run: () => void): void {

@@ -14,6 +14,12 @@ export class Reads {
     }
   }
 
+  /** Also depends on what another text was made from. */
+  include(other: Reads): void {
+    for (const address of other.#addresses) this.#addresses.push(address);
+    for (const word of other.#words) this.#words.push(word);
+  }
+
   areUnchanged(memory: DataView): boolean {
     for (let i = 0; i < this.#words.length; i++)
       if (memory.getInt32(this.#addresses[i] ?? 0, true) !== this.#words[i]) return false;

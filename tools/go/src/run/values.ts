@@ -23,6 +23,11 @@ export class Values {
     this.#layoutOf = layoutOf;
   }
 
+  /** Returns a formatter for the same memory that has read nothing yet. */
+  fresh(): Values {
+    return new Values(this.#memory, this.#layoutOf);
+  }
+
   /** Reads a pointer or a length. They have 64 bits, but fit into 32. */
   word(at: number): number {
     return this.#read(at, 4).readUInt32LE(at);
