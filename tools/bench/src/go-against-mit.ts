@@ -29,7 +29,12 @@ const shown = ({ wall, cpu, mib }: Usage): string =>
   `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time, ${mib.toFixed(0)} MiB in all processes)`;
 
 /** Compiles MIT's tests, and returns the command that runs them. */
-async function theirTests(src: string, lab: string, packages: readonly string[]): Promise<string> {
+async function theirTests(
+  src: string,
+  lab: string,
+  packages: readonly string[],
+  run: string,
+): Promise<string> {
   const main = join(src, 'main');
   const apps = join(src, 'mrapps');
   const hasScript = lab === 'mapreduce' && !filesIn(join(src, 'mr')).includes('mr_test.go');
@@ -42,18 +47,26 @@ async function theirTests(src: string, lab: string, packages: readonly string[])
     await timed(inside(main, `go build ${quoted(file)}`));
   if (hasScript) return inside(main, 'bash test-mr.sh');
   for (const path of packages) await timed(inside(path, 'CGO_ENABLED=0 go test -vet=off -c -o tests'));
-  return packages.map((path) => inside(path, './tests -test.timeout 20m')).join(' && ');
+  return packages
+    .map((path) => inside(path, `./tests -test.timeout 20m -test.run ${quoted(run)}`))
+    .join(' && ');
 }
 
 /**
- * Compares one seed with MIT's tests on the same solution. Neither checks for races, and each command is
- * compiled beforehand.
+ * Compares one seed with MIT's tests on the same solution. Each command is compiled beforehand, and only
+ * Lockstep checks for races.
  *
  * @param repository has MIT's labs, and passes both.
  * @param lab `raft`, `mapreduce`, `kvsrv`, `kvraft` or `shardkv`.
  * @param folder gets the copy on which the commands run.
+ * @param run chooses MIT's tests and our counterparts, as in `go test -run`. The default is all tests of both.
  */
-export async function againstMit(repository: string, lab: string, folder: string): Promise<void> {
+export async function againstMit(
+  repository: string,
+  lab: string,
+  folder: string,
+  run?: string,
+): Promise<void> {
   const bench = BENCHES.get(lab);
   if (bench === undefined)
     throw new Error(`Name a folder, and then one of ${[...BENCHES.keys()].join(', ')}.`);
@@ -61,21 +74,31 @@ export async function againstMit(repository: string, lab: string, folder: string
   cpSync(join(repository, 'src'), src, { recursive: true });
   const packages = bench.packages.map((name) => join(src, name)).filter((path) => existsSync(path));
   if (packages.length === 0) throw new Error(`${repository} has none of ${bench.packages.join(', ')}.`);
-  const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test', ...bench.args];
+  const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test'];
+  const chosen = run === undefined ? bench.args : [lab, '--run', run];
   const lockstep = (...args: readonly string[]): Promise<Usage> =>
-    sampled(inside(folder, quoted(...command, '--impl', 'src', '--seeds', '1', '--no-race', ...args)));
+    sampled(inside(folder, quoted(...command, '--impl', 'src', '--seeds', '1', ...args)));
   if (!existsSync(join(src, 'go.mod'))) process.env['GO111MODULE'] = 'off';
-  await lockstep('--test', bench.first);
-  for (const path of packages)
-    for (const file of filesIn(path).filter((one) => /^(?:raft|worker|client)\.go$/.test(one)))
-      appendFileSync(join(path, file), `\nvar _ int64 = ${Date.now()}\n`);
+  const first = [...bench.args, '--test', bench.first];
+  const edit = (): void => {
+    for (const path of packages)
+      for (const file of filesIn(path).filter((one) => /^(?:raft|worker|client)\.go$/.test(one)))
+        appendFileSync(join(path, file), `\nvar _ int64 = ${Date.now()}\n`);
+  };
+  await lockstep(...first);
+  edit();
   print(
-    `from a saved file to the first result: ${(await lockstep('--test', bench.first)).wall.toFixed(1)} s`,
+    `from a saved file to the first result: ${(await lockstep(...first, '--no-race')).wall.toFixed(1)} s`,
   );
-  print(`Lockstep with one job: ${shown(await lockstep('--jobs', '1'))}`);
-  const ours = await lockstep();
-  print(`Lockstep: ${shown(ours)}`);
-  const theirs = await sampled(await theirTests(src, lab, packages));
+  edit();
+  const ours = new Map([
+    ['after an edit', await lockstep(...chosen)],
+    ['with a warm cache', await lockstep(...chosen)],
+    ['without the check for races', await lockstep(...chosen, '--no-race')],
+    ['with one job', await lockstep(...chosen, '--jobs', '1')],
+  ]);
+  const theirs = await sampled(await theirTests(src, lab, packages, run ?? '.'));
   print(`MIT's tests: ${shown(theirs)}`);
-  print(`Lockstep is ${(theirs.wall / ours.wall).toFixed(1)} times as fast.`);
+  for (const [how, usage] of ours)
+    print(`Lockstep ${how}: ${shown(usage)}, ${(theirs.wall / usage.wall).toFixed(1)} times as fast`);
 }

@@ -2,7 +2,7 @@
  * `nx run bench:go` measures what a student waits for, on our example of a Raft: unfinished, and then finished.
  * `--beside FOLDER` also runs the finished one with the version of Lockstep in that folder.
  *
- * `nx run bench:go FOLDER [LAB]` compares one seed with MIT's tests instead; see go-against-mit.ts.
+ * `nx run bench:go FOLDER [LAB] [--run PATTERN]` compares one seed with MIT's tests instead; see go-against-mit.ts.
  */
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { execFileSync, spawn } from 'node:child_process';
@@ -84,7 +84,7 @@ async function finished(folder: string, root: string, name: string): Promise<num
 }
 
 const { values, positionals } = parseArgs({
-  options: { beside: { type: 'string' } },
+  options: { beside: { type: 'string' }, run: { type: 'string' } },
   allowPositionals: true,
 });
 const typed = (path: string): string => resolve(process.env['INIT_CWD'] ?? '.', path);
@@ -98,7 +98,7 @@ try {
     const other = values.beside && (await finished(folder, typed(values.beside), 'the other version'));
     if (typeof other === 'number')
       print(`This version takes ${(ours / other).toFixed(2)} times the CPU time.`);
-  } else await againstMit(typed(given), lab, folder);
+  } else await againstMit(typed(given), lab, folder, values.run);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
