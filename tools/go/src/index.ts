@@ -62,11 +62,11 @@ export const go: Language = {
       programs.flatMap(({ solution: one }) => (typeof one === 'string' ? [] : [...ownFiles(files, one)])),
     );
   },
-  async build(sources, lab, { isOwn = false, env = [], tests } = {}) {
+  async build(sources, lab, { isOwn = false, env = [], tests, announce } = {}) {
     const solution = solutionFor(lab.id, sources.files);
     if (typeof solution === 'string') return { ok: false, code: 'syntax', message: solution };
     const edition = editionFor(solution, lab.dialect?.edition);
-    return buildBundle(isOwn ? vendored(sources) : sources, solution, { edition, env, tests });
+    return buildBundle(isOwn ? vendored(sources) : sources, solution, { edition, env, tests, announce });
   },
 };
 
