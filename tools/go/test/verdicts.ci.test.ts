@@ -145,27 +145,22 @@ describe('a store', () => {
 });
 
 describe("a demand of the skeleton's comments that MIT doesn't test", () => {
-  const [SERVER, CLERK, GROUP] = ['kvraft1/server.go', 'kvraft1/client.go', 'shardkv1/shardgrp/server.go'];
+  const [SERVER, GROUP] = ['kvraft1/server.go', 'shardkv1/shardgrp/server.go'];
 
   it.each<[lab: string, test: string, advice: string[], ...edits: Edit[]]>([
-    ['kv', 'B/basic', []],
+    ['kv', 'C/snapshot-values', []],
     [
       'kv',
-      'B/basic',
-      ['Get returned OK', 'Put returned ErrMaybe', 'Put returned ErrNoKey'],
+      'C/snapshot-values',
+      ['Get returned OK', 'Put returned ErrVersion'],
       ['GetReply{Err: rpc.ErrNoKey}', 'GetReply{Err: rpc.OK}', SERVER],
-      [
-        'return rpc.ErrVersion',
-        'if args.Version < 1000 { return rpc.ErrNoKey }; return rpc.ErrVersion',
-        SERVER,
-      ],
-      ['isRetry && reply', '(isRetry || version > 1000) && reply', CLERK],
+      ['return rpc.ErrNoKey', 'return rpc.ErrVersion', SERVER],
     ],
     [
       'shardkv',
-      'A/join',
-      ['Get returned OK'],
-      ['return Reply{Err: rpc.ErrNoKey}', 'return Reply{Err: rpc.OK}', GROUP],
+      'A/clerks',
+      ['Put returned ErrNoKey'],
+      ['return rpc.ErrVersion', 'return rpc.ErrNoKey', GROUP],
     ],
   ])('passes %s/%s with the advice %j', async (lab, test, advice, ...edits) => {
     const rows = await rowsIn(lab, [test], edits);
