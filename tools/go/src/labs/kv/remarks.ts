@@ -3,8 +3,8 @@ import type { Result } from './clerks.ts';
 import type { StoreRun } from './run.ts';
 
 /**
- * From 2025, the skeleton's comments say which error a clerk returns when. MIT tests that only in kvsrv, so in the other
- * stores a wrong error gets a remark. Call this as an operation begins, and its result when the operation returns.
+ * From 2025, the skeleton's comments say which error a clerk returns when. MIT tests that only in kvsrv, so in the
+ * other stores a wrong error gets a remark. Call this as an operation begins, and its result when it returns.
  *
  * @param calls counts the RPCs of the clerk's machine.
  */
