@@ -64,7 +64,7 @@ describe("MIT's names choose our tests", () => {
     ['raft', { run: '2A' }, 'No test of MIT\'s in raft matches "2A"'],
     ['raft', { run: '(' }, "isn't a regular expression"],
     ['raft', { pattern: 'TestBakup3B' }, 'Did you mean TestBackup3B'],
-    ['rsm', { run: 'Shutdown' }, 'TestShutdown4A has no counterpart here'],
+    ['rsm', { run: 'Shutdown' }, 'There is no counterpart of TestShutdown4A here'],
   ])('and nothing is no pass: in %s, %j', (name, choice, message) => {
     expect(() => chosen(name, '2025', choice)).toThrow(message);
   });
@@ -96,7 +96,11 @@ describe("in a Go student's package", { tags: 'ci' }, () => {
     const cwd = await repository((raft) => raft);
     const declared = ['TestInitialElection3A', 'TestMine3A'].map((name) => `func ${name}(t *testing.T) {}\n`);
     writeFiles(cwd, { 'raft_test.go': `package raft\n${declared.join('')}` });
-    const { status, out } = await lockstep(['test', '-run', '3A', '-count', '1', '--no-race'], { cwd });
+    const { status, out } = await lockstep(
+      ['test', '-run', '3A', '-count', '1', '--no-race', '--junit', 'a.xml'],
+      { cwd },
+    );
+    expect(readFileSync(join(cwd, 'a.xml'), 'utf8')).toMatch(/TestMine3A[^]*<skipped/);
     expect(out).toMatch(/✓ raft\/A\/initial-election.*\n +TestInitialElection3A\n/);
     expect(out).toContain('Not run, and so not passed: TestMine3A');
     expect(status).toBe(4);

@@ -146,6 +146,14 @@ describe('submit', () => {
     expect(status).toBe(1);
   });
 
+  test('says the same the second time, and its advice tests the layer that it has handed in', async () => {
+    const cwd = join(makeFolder(WORK), 'work/kv');
+    const submit = () => lockstep(['submit', '--with', 'raft=../raft'], { cwd });
+    const first = await submit();
+    expect(first.out).toContain('test kv --impl . --with raft=../raft');
+    expect(await submit()).toEqual(first);
+  });
+
   test('gives no tick to the starter, and refuses it beside the real work, as the grader does', async () => {
     const starter = readFileSync(join(findLab(labs, 'raft').folder, 'starter/raft.ts'), 'utf8');
     const cwd = makeFolder();

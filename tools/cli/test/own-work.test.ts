@@ -1,4 +1,4 @@
-import { discoverLabs } from '@lockstep/test-harness/runner';
+import { discoverLabs, readSubmission } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -6,8 +6,9 @@ import { makeRow } from '../../grader/test/helpers.ts';
 import { showPass } from '../src/replay/show-pass.ts';
 import { findLab } from '../src/shared/choose.ts';
 import { UsageError } from '../src/shared/exit.ts';
+import { layerFolders } from '../src/shared/layers.ts';
 import { withOwnWork } from '../src/shared/load.ts';
-import { placeAmong, workAround } from '../src/shared/own-work.ts';
+import { findOwnWork, placeAmong, workAround } from '../src/shared/own-work.ts';
 import { idleRaft, lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
 
 const labs = await discoverLabs();
@@ -80,6 +81,29 @@ describe('the solution around the current folder', () => {
     process.chdir(cwd);
     expect([workAround(raft), placeAmong(labs)]).toEqual([undefined, undefined]);
   });
+});
+
+test("a course's untouched starter doesn't displace a solution in Go, but work in TypeScript does", async () => {
+  const root = makeFolder({ 'src/go.mod': '', 'src/raft/raft.go': 'package raft' });
+  await lockstep(['new', 'raft', '--lang', 'zh-CN'], { cwd: root });
+  const filesIn = async (): Promise<string[]> => {
+    const read = await readSubmission({ name: 'ann', path: root });
+    return read.ok ? [...read.sources.files.keys()] : [];
+  };
+  process.chdir(root);
+  expect([workAround(raft), findOwnWork(raft)]).toEqual(['src', 'src']);
+  expect(await filesIn()).toEqual(['src/go.mod', 'src/raft/raft.go']);
+  writeFiles(root, { 'work/raft/raft.ts': idleRaft() });
+  expect(workAround(raft)).toBe('work/raft');
+  expect(await filesIn()).toContain('work/raft/raft.ts');
+});
+
+test("a course's lower layer is found from a copy of the work, and its missing reference isn't replaced", async () => {
+  const inCourse = labs.map((lab) => ({ ...lab, reference: 'nowhere/src/x.ts' }));
+  const kv = findLab(inCourse, 'kv');
+  process.chdir(join(makeFolder({ 'work/raft/raft.ts': idleRaft(), 'kv2/kv.ts': '' }), 'kv2'));
+  expect(layerFolders(inCourse, kv, { impl: '.' })).toEqual(['../work/raft']);
+  expect(() => layerFolders(inCourse, kv, { impl: '.', with: ['raft=reference'] })).toThrow('no reference');
 });
 
 describe("inside a solution that doesn't work", () => {

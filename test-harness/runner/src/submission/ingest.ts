@@ -25,6 +25,7 @@ import {
   type Sources,
   type BuildFailureCode,
 } from './sources.ts';
+import { isStarterFile } from './starters.ts';
 
 /** Options for reading a submission. */
 export interface IngestOptions {
@@ -248,12 +249,15 @@ function corrected(earlier: Sources, later: Sources): Sources {
   return { ...later, unread: earlier.unread, files: placedOver(earlier.files, later.files) };
 }
 
-/** A repository in Go may have TypeScript too, such as a log viewer. That counts only if it could be a lab's code. */
+/** A repository in Go may have TypeScript too, such as a log viewer or starters. Only a lab's code counts. */
 function isInGo({ files, unread, ignored = [] }: Sources): boolean {
   const scripts = [...files.keys(), ...unread.keys()].filter((path) => /\.m?ts$/i.test(path));
   if (scripts.length === 0) return ignored.some(isOtherSource);
   const isOfLab = (path: string): boolean =>
     /(?:^|\/)(?:mapreduce|raft|kv|shardkv)\.ts$/i.test(path) ||
     files.get(path)?.includes('@lockstep/') === true;
-  return ignored.some(isOtherEntry) && !scripts.some(isOfLab);
+  return (
+    ignored.some(isOtherEntry) &&
+    !scripts.some((path) => isOfLab(path) && !isStarterFile(path, files.get(path) ?? ''))
+  );
 }

@@ -9,6 +9,7 @@ import {
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { chooseTests, findLab, labFor, testIds } from '../shared/choose.ts';
+import { COURSE_NAME } from '../shared/course-tests.ts';
 import { UsageError } from '../shared/exit.ts';
 import { lookFor, whatChanged, whatToLoad } from '../shared/failure-source.ts';
 import { engine, isInside } from '../shared/harness.ts';
@@ -17,6 +18,7 @@ import { loadImplementation, withOwnWork, type ImplementationOptions } from '../
 import { outputFolder, withModule } from '../shared/other-language.ts';
 import { workAround } from '../shared/own-work.ts';
 import { loadRecorded } from '../shared/recorded-code.ts';
+import { oneLab } from '../shared/which-code.ts';
 import { loadOwnTests } from '../test/own-tests.ts';
 import { askedRun, contextOf } from './run-again.ts';
 
@@ -41,7 +43,9 @@ export interface WantedRun {
 
 /** Reports whether an argument is a test's id rather than a file. Rejects the options that need the other kind. */
 export function isTestId(argument: string, options: RunChoice): boolean {
-  const isTest = !existsSync(resolve(argument)) && /^[\w-]+\/[\w-]+\/[\w-]+$/.test(argument);
+  const isTest =
+    !existsSync(resolve(argument)) &&
+    (/^[\w-]+\/[\w-]+\/[\w-]+$/.test(argument) || COURSE_NAME.test(argument));
   if (isTest && options.recorded === true) throw new UsageError('--recorded works only with a failure file.');
   for (const name of ['seed', 'with', 'suite'] as const)
     if (!isTest && options[name] !== undefined)
@@ -98,7 +102,10 @@ function codeFor(
 /** Loads the code for a test of a lab, or for a test in the work folder. */
 export async function runOfTest(io: Io, pattern: string, options: RunChoice): Promise<WantedRun> {
   const labs = await engine.discoverLabs();
-  const lab = labFor(findLab(labs, pattern.split('/')[0] ?? ''), { pattern });
+  const lab = labFor(
+    await oneLab(labs, COURSE_NAME.test(pattern) ? undefined : pattern.split('/')[0], options.impl),
+    { pattern },
+  );
   const chosen = withOwnWork(lab, options);
   const { seed = '1', impl } = chosen;
   const own =

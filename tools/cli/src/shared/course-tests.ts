@@ -13,7 +13,9 @@ export interface OurChoice {
 }
 
 const COURSE_PART = /^[1-9][A-Z]?$/i;
-const COURSE_NAME = /^Test[A-Z]\w*$/;
+
+/** Matches the name of one of MIT's tests. */
+export const COURSE_NAME = /^Test[A-Z]\w*$/;
 
 /**
  * Replaces MIT's names in a choice with the ids of their counterparts.
@@ -62,7 +64,7 @@ export function inOurNames(lab: LabInfo, { part, pattern, run, within }: TestCho
   }
   const [first] = named;
   if (first !== undefined && named.every(({ tests }) => tests.length === 0))
-    throw new UsageError(describeMissing(first));
+    throw new UsageError(describeMissing({ ...first, name: named.map(({ name }) => name).join(', ') }));
   const ourParts = parts.filter((one) => !COURSE_PART.test(one));
   const ourPatterns = patterns.filter((one) => !COURSE_NAME.test(one));
   if (byName.length + ourPatterns.length === 0)
@@ -123,5 +125,5 @@ function matcherOf(run: string): (test: CourseTest) => boolean {
 
 /** Says why a test of MIT's doesn't run. */
 export function describeMissing({ name, note = '' }: CourseTest): string {
-  return `${name} has no counterpart here. ${note}`;
+  return `There is no counterpart of ${name} here. ${note}`;
 }

@@ -56,9 +56,9 @@ export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: La
 /** Returns a folder, a lab or `reference`. */
 function choiceFor(lab: LabInfo, below: LabInfo, { with: choices = [], impl }: LayerOptions): string {
   const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(below.id);
-  // The student edition has no references, so use the student's own work.
-  if ((chosen ?? 'reference') === 'reference' && !hasReference(below)) return ownLayer(below, impl);
-  const isOwn = impl !== undefined && scoringOf(lab).layers === 'own';
+  if (chosen === 'reference' && !hasReference(below))
+    throw new UsageError(`Your course's edition has no reference for ${below.id}.`);
+  const isOwn = !hasReference(below) || (impl !== undefined && scoringOf(lab).layers === 'own');
   return chosen ?? (isOwn ? ownLayer(below, impl) : 'reference');
 }
 
@@ -76,10 +76,10 @@ export function layersToHandIn(
 
 /** Finds the student's code for a lower layer, where the grader would find it. */
 function ownLayer(below: LabInfo, impl: string | undefined): string {
-  if (impl === undefined) return ownWork(below);
+  if (impl === undefined) return ownWork(below, '--with');
   if (ARCHIVE_NAME.test(impl)) return impl;
   const near = [join(impl, workFolder(below)), join(impl, '..', below.id), impl, join(impl, 'src')];
-  return near.find((folder) => existsSync(join(folder, below.entry))) ?? ownWork(below);
+  return near.find((folder) => existsSync(join(folder, below.entry))) ?? ownWork(below, '--with');
 }
 
 /** The error for `--with` if either layer is in Go. */

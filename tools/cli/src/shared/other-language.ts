@@ -92,7 +92,7 @@ export async function loadOtherLanguage(
   impl: string,
   { announce, io, refusal, edition, testsIn, isForGrader = false, env = [] }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
-  if (existsSync(join(impl, lab.entry))) return undefined;
+  if (existsSync(join(impl, lab.entry)) && !holdsGo(impl)) return undefined;
   const path = withModule(impl);
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
   if (!read.ok && (holdsGo(path) || (read.code === 'refused-file' && ARCHIVE_NAME.test(path))))

@@ -1,6 +1,7 @@
 import { workFolder } from '@lockstep/grader/class/entry';
 import { holdsGo } from '@lockstep/grader/runs/languages';
 import {
+  isStarterFile,
   LANGUAGE_FILES,
   PACKAGE_LABS,
   type CoursePackage,
@@ -11,8 +12,9 @@ import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from './exit.ts';
 import { ownCommand, REPO_ROOT } from './harness.ts';
+import { readFiles, readText } from './read-files.ts';
 
-type LabNames = Pick<LabInfo, 'id' | 'entry'>;
+type LabNames = Pick<LabInfo, 'id' | 'entry' | 'folder'>;
 
 /** Lockstep's own sources have files with the names of the labs' entries. */
 const OURS = /^(?:libs|labs|test-harness|tools(?!\/go\/example))(?:\/|$)/;
@@ -25,9 +27,28 @@ export function workAround(lab: LabNames): string | undefined {
     const beside = hasEntry(folder, `${basename(resolve(folder))}.ts`) ? [join(folder, '..', lab.id)] : [];
     const found = [folder, join(folder, 'src'), ...beside].find((one) => hasEntry(one, lab.entry));
     if (found !== undefined) return found;
-    if (isInGo && isGoRoot(folder)) return folder;
+    if (!isInGo || !isGoRoot(folder)) continue;
+    // A course has a starter in TypeScript for each lab, whichever language the student uses.
+    if (isBegun(lab, join(folder, workFolder(lab)))) return join(folder, workFolder(lab));
+    return existsSync(join(folder, 'work')) && holdsGo(join(folder, 'src')) ? join(folder, 'src') : folder;
   }
   return undefined;
+}
+
+/** True if the starter's files are all there and unchanged. */
+export function isStarter({ folder }: LabNames, textOf: (path: string) => string | undefined): boolean {
+  const starter = join(folder, 'starter');
+  return (
+    existsSync(starter) &&
+    Object.keys(readFiles(starter)).every((path) => isStarterFile(path, textOf(path) ?? ''))
+  );
+}
+
+/** True if a folder has the lab's entry, and more than its starter. */
+export function isBegun(lab: LabNames, folder: string): boolean {
+  const textOf = (path: string): string | undefined =>
+    existsSync(join(folder, path)) ? readText(join(folder, path)) : undefined;
+  return existsSync(join(folder, lab.entry)) && !isStarter(lab, textOf);
 }
 
 /** Returns the folder for a command's `--impl`, unless that is the default here. */
@@ -101,10 +122,14 @@ function isGoRoot(folder: string): boolean {
 
 /** Looks for the student's work around the current folder, and then in the same folders as the grader. */
 export function findOwnWork(lab: LabInfo): string | undefined {
-  const own = [workFolder(lab), lab.id].find((folder) => hasEntry(folder, lab.entry));
+  const own = [
+    workFolder(lab),
+    lab.id,
+    ...foldersAround().map((folder) => join(folder, workFolder(lab))),
+  ].find((folder) => hasEntry(folder, lab.entry));
   const around = workAround(lab);
   // The grader prefers work/raft to src.
-  if (around !== undefined && (around !== 'src' || own === undefined)) return around;
+  if (around !== undefined && (around !== 'src' || own === undefined || holdsGo(around))) return around;
   return own ?? [workFolder(lab), '.'].find((folder) => holdsGo(folder));
 }
 
@@ -113,11 +138,11 @@ export function findOwnWork(lab: LabInfo): string | undefined {
  *
  * @throws {@link UsageError} if there is none.
  */
-export function ownWork(lab: LabInfo): string {
+export function ownWork(lab: LabInfo, option = '--impl'): string {
   const found = findOwnWork(lab);
   if (found !== undefined) return found;
   throw new UsageError(
     `There is no ${lab.entry} here, in ${workFolder(lab)} or in src. Run "${ownCommand()} new ${lab.id}" ` +
-      'to create one, or use --impl to name another folder.',
+      `to create one, or use ${option} to name another folder.`,
   );
 }

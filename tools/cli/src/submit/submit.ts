@@ -13,9 +13,8 @@ import { outdatedInstallation } from '../shared/installation.ts';
 import { said, type Io } from '../shared/io.ts';
 import { layersToHandIn } from '../shared/layers.ts';
 import { loadOtherLanguage } from '../shared/other-language.ts';
-import { ownWork } from '../shared/own-work.ts';
+import { isStarter, ownWork } from '../shared/own-work.ts';
 import { oneLab } from '../shared/which-code.ts';
-import { isStarter } from '../test/begun.ts';
 
 /** A repository has too many of these to list. */
 const GO_FILES = `*${LANGUAGE_FILES.extension}, ${LANGUAGE_FILES.manifest}`;
@@ -58,7 +57,9 @@ export async function submit(
     const read = await readSubmission({ name: basename(target), path: target });
     if (!read.ok) rmSync(target);
     if (!read.ok) throw new BrokenWork(read.message);
-    showPacked(io, lab, packed, existsSync(join(path, lab.entry)) ? path : target, target);
+    const code = shellWord(shortPath(existsSync(join(path, lab.entry)) ? path : target));
+    const layers = (options.with ?? []).map((choice) => ` --with ${shellWord(choice)}`);
+    showPacked(io, lab, packed, `--impl ${code}${layers.join('')}`, target);
     return EXIT.ok;
   } catch (error) {
     if (!(error instanceof BrokenWork)) throw error;
@@ -107,7 +108,12 @@ async function build(lab: LabInfo, path: string): Promise<{ sources: Sources; ve
   if (!read.ok) throw new UsageError(read.message);
   const { sources, folder = '', spelled, missing = '' } = locateEntry(lab, read.sources);
   if (sources === undefined) throw new BrokenWork(missing);
-  const { problem, notes } = otherVersions(lab, read.sources, spelled ?? posix.join(folder, lab.entry));
+  // Archives, such as the last one of this command, aren't handed in.
+  const { problem, notes } = otherVersions(
+    lab,
+    { ...read.sources, archives: [], ignored: [] },
+    spelled ?? posix.join(folder, lab.entry),
+  );
   if (problem !== undefined) throw new BrokenWork(problem);
   const built = await engine.buildSources(sources, lab);
   if (!built.ok) throw Object.assign(new BrokenWork(''), { message: built.message });
@@ -129,7 +135,7 @@ function showPacked(io: Io, lab: LabInfo, packed: Packed, code: string, target: 
   // Only a course's terms say what the grader runs the lab on.
   for (const id of entries.length === 1 && lab.course === undefined ? lab.layers : [])
     io.out(said(io, `If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
-  const command = `${ownCommand()} test ${lab.id} --impl ${shellWord(shortPath(code))}`;
+  const command = `${ownCommand()} test ${lab.id} ${code}`;
   io.out(said(io, `This didn't run any tests. To see your points, run "${command}".`));
 }
 

@@ -4,12 +4,11 @@ import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import { readSubmission, type LabInfo, type Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { withoutComments } from '../new/comments.ts';
 import { chooseTests, labFor, type TestChoice } from '../shared/choose.ts';
 import { BrokenWork, UsageError } from '../shared/exit.ts';
 import { ownCommand } from '../shared/harness.ts';
 import { withModule } from '../shared/other-language.ts';
-import { readFiles, readText } from '../shared/read-files.ts';
+import { isBegun } from '../shared/own-work.ts';
 
 /**
  * Finds the labs that a student has begun and that have one of the chosen tests.
@@ -36,21 +35,9 @@ export async function findBegun(
 }
 
 function ownFolder(lab: LabInfo, impl: string): string[] {
-  const textIn = (folder: string, path: string): string | undefined =>
-    existsSync(join(folder, path)) ? readText(join(folder, path)) : undefined;
   return [join(impl, lab.id), join(impl, workFolder(lab)), impl]
-    .filter(
-      (folder) => existsSync(join(folder, lab.entry)) && !isStarter(lab, (path) => textIn(folder, path)),
-    )
+    .filter((folder) => isBegun(lab, folder))
     .slice(0, 1);
-}
-
-/** True if the starter's files are unchanged. Comments don't count, because `lockstep new` translates them. */
-export function isStarter(lab: LabInfo, textOf: (path: string) => string | undefined): boolean {
-  const starter = join(lab.folder, 'starter');
-  const code = (text: string): string => withoutComments(text).replace(/\s/g, '');
-  const isSame = ([path, text]: [string, string]): boolean => code(textOf(path) ?? '') === code(text);
-  return existsSync(starter) && Object.entries(readFiles(starter)).every(isSame);
 }
 
 /** An archive, or a repository in another language, is read as a whole. */

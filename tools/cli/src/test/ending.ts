@@ -22,7 +22,8 @@ import { summaryLine } from './suite-table.ts';
 const GRADER_HAS_MORE = 'The grader uses more seeds and different ones, and may have extra tests.';
 
 /** Prints a lab's score. */
-export function showTotals(io: Io, { suite, status, report, unrun }: Tested): void {
+export function showTotals(io: Io, { suite, status, report }: Tested): void {
+  const { unrun = [] } = report;
   io.out('');
   const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
   for (const note of [...notesOf(report), ...notesOnLayers(suite), ...capped]) io.out(said(io, note));
@@ -103,7 +104,11 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOp
 function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
   const isOwn = scoringOf(lab).layers === 'own';
   return Object.entries(loaded.layers).flatMap(([id, { path, lab: other }]) => {
-    if (options.impl === undefined || lab.course === undefined) return [];
+    if (options.impl === undefined) return [];
+    if (lab.course === undefined)
+      return (path ?? other) === undefined
+        ? [`This ran on our ${id}. To use yours, add --with ${id}=FOLDER`]
+        : [];
     if (isOwn)
       return path === undefined ? [`The grader runs this lab on your own ${id}, but this run didn't.`] : [];
     return (path ?? other) === undefined

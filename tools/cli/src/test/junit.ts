@@ -12,7 +12,12 @@ export function toJUnit(report: SuiteReport): string {
     const name = `${report.lab} part ${part} on ${report.implementation.name}`;
     return { attributes: { name, tests: cases.length, failures }, cases };
   });
-  return junitXml(suites);
+  const cases = (report.unrun ?? []).map((name): JUnitCase => ({
+    attributes: { classname: report.lab, name },
+    outcome: ['skipped', { message: 'no counterpart' }],
+  }));
+  const unrun = { attributes: { name: `${report.lab} in Go`, tests: cases.length, failures: 0 }, cases };
+  return junitXml(cases.length === 0 ? suites : [...suites, unrun]);
 }
 
 /** Without these cases, an interrupted run would look like a pass. */

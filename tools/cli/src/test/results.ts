@@ -36,8 +36,6 @@ export interface Tested {
   /** The files of those runs, in the same order. */
   readonly failures: readonly WrittenFailure[];
   readonly rows: readonly Row[];
-  /** The chosen tests of MIT's that have no counterpart. */
-  readonly unrun: readonly string[];
 }
 
 const MAX_TYPE_ERRORS = 10;
@@ -67,10 +65,11 @@ export async function testOnce(
   // `--json` names the files for other programs, which can't replay them.
   const isRecorded = options.json !== undefined && !signal.aborted;
   const failures = await saveFailures(io, suite, failing, { isRecorded, signal });
-  const report = withFailures(scored, failures);
+  const { named } = inOurNames(loaded.lab, choiceOf(options));
+  const unrun = named.flatMap(({ name, tests: ours }) => (ours.length === 0 ? name : []));
+  const report = withFailures({ ...scored, ...(unrun.length > 0 && { unrun }) }, failures);
   writeReports(report, options);
   const isFolded = !namesTests(options) && new Set(report.tests.map(({ part }) => part)).size > 1;
-  const { named } = inOurNames(loaded.lab, choiceOf(options));
   if (options.logs === true) await showAllLogs(io, suite, rows, failing, signal);
   showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded, named });
   await showAdvice(io, suite, rows);
@@ -80,9 +79,8 @@ export async function testOnce(
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);
   showTypeErrors(io, options, errors);
   const isPass = report.tests.every(({ status }) => status === 'pass');
-  const unrun = named.flatMap(({ name, tests: ours }) => (ours.length === 0 ? name : []));
   const status = isPass ? (unrun.length === 0 ? EXIT.ok : EXIT.unknown) : EXIT.failed;
-  return { suite, status, report, failing, failures, rows, unrun };
+  return { suite, status, report, failing, failures, rows };
 }
 
 /** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */
@@ -90,7 +88,10 @@ export async function withRaces(io: Io, tested: Tested, signal: AbortSignal): Pr
   const { suite, rows, failures } = tested;
   const check = tested.report.raceCheck === undefined ? await findRaces(io, suite, rows, signal) : undefined;
   if (check === undefined || signal.reason === CODE_CHANGED) return tested;
-  const report = withFailures(makeReport(suite.loaded, suite.tests, suite.seeds, rows, check), failures);
+  const report = withFailures(
+    { ...tested.report, ...makeReport(suite.loaded, suite.tests, suite.seeds, rows, check) },
+    failures,
+  );
   writeReports(report, suite.options);
   showRaces(io, suite, check);
   return { ...tested, report };

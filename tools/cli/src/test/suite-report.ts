@@ -80,6 +80,7 @@ export const suiteReportSchema = z.strictObject({
     .describe("The course's cap on the lab's points, if a violation or a data race has triggered it."),
   tests: z.array(testReport),
   raceCheck: raceCheckSchema.exactOptional(),
+  unrun: z.array(z.string()).exactOptional().describe("The chosen tests of MIT's that have no counterpart."),
 });
 
 /** See {@link suiteReportSchema}. */
