@@ -34,6 +34,8 @@ export interface OtherLanguage extends Pick<Loaded, 'lab' | 'bundle'> {
 export interface LanguageOptions {
   /** Prints what was recognized before the compiler starts, which can take a while. */
   readonly announce?: (sentence: string) => void;
+  /** Gets only the sentences about slow steps of the build. Default: `announce`. */
+  readonly announceBuild?: ((sentence: string) => void) | undefined;
   /** Shows the compiler's progress. */
   readonly io?: Io;
   /** Vendors other modules, and then builds only from the submission's files, as the grader does. */
@@ -90,7 +92,16 @@ export async function loadOtherLanguage(
   lab: LabInfo,
   whole: LabInfo,
   impl: string,
-  { announce, io, refusal, edition, testsIn, isForGrader = false, env = [] }: LanguageOptions = {},
+  {
+    announce,
+    announceBuild = announce,
+    io,
+    refusal,
+    edition,
+    testsIn,
+    isForGrader = false,
+    env = [],
+  }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
   if (existsSync(join(impl, lab.entry)) && !holdsGo(impl)) return undefined;
   const path = withModule(impl);
@@ -121,7 +132,7 @@ export async function loadOtherLanguage(
         (parts) => inCourse(lab, parts),
       ),
     );
-    const options = { isOwn: !isForGrader, env, announce, tests: testsIn?.(adapted) };
+    const options = { isOwn: !isForGrader, env, announce: announceBuild, tests: testsIn?.(adapted) };
     const sources = (isForGrader && language.vendored?.(read.sources)) || read.sources;
     const building = language.build(sources, { ...lab, dialect }, options);
     const built = await (io === undefined ? building : whileSaying(io, 'compiling', building));

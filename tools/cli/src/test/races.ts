@@ -33,6 +33,7 @@ export async function findRaces(
   const build = async (): Promise<Bundle> => {
     const built = await loadOtherLanguage(lab, lab, impl, {
       env: withRaceVariable(env),
+      announceBuild: options.announce,
       edition: loaded.lab.dialect?.edition,
       testsIn: () => tests.map(({ id }) => id),
     });
