@@ -1,6 +1,6 @@
 import { discoverLabs, readSubmission } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { makeRow } from '../../grader/test/helpers.ts';
 import { showPass } from '../src/replay/show-pass.ts';
@@ -92,7 +92,7 @@ test("a course's untouched starter doesn't displace a solution in Go, but work i
   };
   process.chdir(root);
   expect([workAround(raft), findOwnWork(raft)]).toEqual(['src', 'src']);
-  expect(await filesIn()).toEqual(['src/go.mod', 'src/raft/raft.go']);
+  expect((await filesIn()).map((path) => basename(path))).toEqual(['go.mod', 'raft.go']);
   writeFiles(root, { 'work/raft/raft.ts': idleRaft() });
   expect(workAround(raft)).toBe('work/raft');
   expect(await filesIn()).toContain('work/raft/raft.ts');

@@ -118,7 +118,7 @@ describe("the term's late days", () => {
       exportResults(format, { results, env: {} }).content;
     expect(String(content('csv')).match(/[^,\n]+(?=\n)/g)).toEqual(['late days left', '3', '3', '3', '5']);
     const pages = Object.values(unzipSync(content('pages') as Uint8Array)).map((page) => strFromU8(page));
-    expect(pages.map((page) => /left for the term: (\d)/.exec(page)?.[1]).sort()).toEqual(['3', '5']);
+    expect(pages.map((page) => /left for the term: (\d)/.exec(page)?.[1] ?? '').sort()).toEqual(['3', '5']);
   });
 
   test('cover two labs with one due date, although one of them has free days', async () => {
