@@ -77,7 +77,7 @@ export const DEMOS: readonly Demo[] = [
   },
   {
     name: 'lost-write',
-    title: 'A write is acknowledged, then lost',
+    title: 'A write is acknowledged before it is safe',
     test: 'kv/Z/lost-write',
     seed: '1',
     bug: 'answers-at-start',
