@@ -1,4 +1,4 @@
-import { label } from '@lockstep/test-harness/explain';
+import { label, wires } from '@lockstep/test-harness/explain';
 import type { Painter, Piece, Point, Scene, Token } from '@lockstep/test-harness/explain';
 import lab from '../lab.ts';
 import { COORDINATOR } from '../src/boot.ts';
@@ -57,7 +57,6 @@ function picture(scene: Scene): Painter<Seen | Peeked> {
     const work = isDown ? 'down' : isMapping ? 'map' : fetching.has(node) ? 'reduce' : 'worker';
     const counts = { kind: 'token', width: 124, tone: 'good', look: isDown ? 'empty' : undefined } as const;
     return [
-      { kind: 'wire', id: `wire ${node}`, ends: [COORDINATOR, node] },
       {
         kind: 'machine',
         id: node,
@@ -89,6 +88,7 @@ function picture(scene: Scene): Painter<Seen | Peeked> {
       const tone = output === job.expected.join('') ? 'good' : 'bad';
       const answer = { kind: 'token', id: 'result counts', x: MIDDLE, y: 380, width: 150, tone } as const;
       return [
+        ...wires([COORDINATOR, ...tasks.workers.keys()]),
         { kind: 'box', id: 'files', x: 4, y: 4, width: 2 * MIDDLE - 8, height: 60, title: 'files' },
         ...Object.values(job.records).flatMap((lines, i) => filePieces(tasks, lines, i)),
         { kind: 'machine', id: COORDINATOR, x: MIDDLE, y: 106, radius: 22, tone: 'active' },

@@ -41,6 +41,20 @@ test('a click on the ring makes the move, the scene plays to its end, and the la
   await tab.text('.onward', '丢掉这条回复');
 });
 
+test('a press of "Skip" just after the scene has ended leaves its caption in view', async ({ open }) => {
+  const tab = await open('#/lesson/kv/5');
+  await tab.click('Lose the reply');
+  const hash = await tab.read(`new Promise((resolve) => {
+    const main = document.querySelector('.lesson');
+    new MutationObserver(() => {
+      if (main.ariaBusy === 'true') return;
+      main.querySelector('.onward').click();
+      resolve(location.hash);
+    }).observe(main, { attributeFilter: ['aria-busy'] });
+  })`);
+  expect(hash).toBe('#/lesson/kv/6');
+});
+
 test("Paxos borrows Raft's lesson, which then leads to Paxos", async ({ open }) => {
   const tab = await open('#/lesson/paxos/99');
   await tab.text('.lesson h1', 'Raft');

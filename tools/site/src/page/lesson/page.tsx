@@ -12,6 +12,9 @@ import { Figures } from './figures.tsx';
 import { hasOwnLesson } from './link.ts';
 import { Pointer } from './pointer.tsx';
 
+/** A press this soon after a scene has ended was meant for "Skip", and must not pass over the caption. */
+const LATE_SKIP_MS = 400;
+
 interface Props {
   /** The lab in the address. It may borrow another lab's lesson. */
   readonly id: string;
@@ -51,7 +54,13 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
   const hrefOf = (i: number): string => `#/lesson/${id}/${i + 1}`;
   // The browser's Back button should leave the lesson.
   const goTo = (i: number): void => void (i in clips && location.replace(hrefOf(i)));
-  const onward = (): void => (isOver ? goTo(index + 1) : seek(Infinity));
+  const endedAt = useRef(-Infinity);
+  endedAt.current = isOver ? Math.min(endedAt.current, performance.now()) : Infinity;
+  const onward = (): void => {
+    if (!isOver) seek(Infinity);
+    else if (performance.now() - endedAt.current > LATE_SKIP_MS) goTo(index + 1);
+    endedAt.current = -Infinity;
+  };
   const main = useRef<HTMLElement>(null);
   useKeys({ ArrowRight: onward, ArrowLeft: () => goTo(index - 1) });
   useEffect(() => main.current?.querySelector<HTMLElement>('.onward')?.focus(), [index, isLast && isOver]);

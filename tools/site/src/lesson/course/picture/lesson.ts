@@ -42,7 +42,7 @@ function chipOf(answer: Answer | undefined, nowMs: number): Chip {
   if (answer === undefined || nowMs - answer.atMs > SILENCE_MS)
     return { text: 'no answer', tone: 'warn', look: 'solid' };
   const text = `${keyOf(answer.node)} = ${answer.value}`;
-  return answer.isStale ? { text, tone: 'bad', look: 'solid' } : { text, tone: 'good' };
+  return answer.isStale ? { text, tone: 'bad', look: 'solid' } : { text };
 }
 
 /** Draws the clients with their latest answers, above the shards. Its rows are the figures. */
