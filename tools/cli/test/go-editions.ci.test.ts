@@ -36,3 +36,9 @@ test("a student can't skip part D by handing in code that looks like an earlier 
     err: expect.stringContaining('edition 2019'),
   });
 });
+
+test("explore doesn't clear a scenario that the edition lacks", async () => {
+  const cwd = makeFolder({ 'raft.go': await raft(AS_IN_2020) });
+  const { status, out } = await lockstep(['explore', '--scenario', 'snapshot-installation'], { cwd });
+  expect([status, out]).toEqual([2, expect.stringContaining('has no interface for snapshots')]);
+});

@@ -1,4 +1,5 @@
 import type { Loaded } from '@lockstep/grader';
+import { describeSkipped } from '@lockstep/grader/runs/languages';
 import { describeSchedule, type ExploreReport } from '@lockstep/test-harness/explore';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { EXIT, UsageError } from '../shared/exit.ts';
@@ -48,7 +49,10 @@ async function exploreScenarios(
     return exploreBugs(io, labs, lab, scenarios, { ...options, bug: options.bug });
   const loaded = await loadImplementation(labs, lab, options);
   let status: number = EXIT.ok;
-  for (const scenario of scenarios) {
+  const skipped = (loaded.lab.skipped ?? []).filter(({ id }) => scenarios.some((one) => one.id === id));
+  for (const sentence of describeSkipped(skipped)) io.out(said(io, sentence));
+  if (skipped.length === scenarios.length) throw new UsageError('No chosen scenario applies to this code.');
+  for (const scenario of scenarios.filter((one) => !skipped.some(({ id }) => id === one.id))) {
     const report = await interruptible((signal) => exploreOne(io, loaded, scenario, options, signal));
     if (report === undefined) return EXIT.interrupted;
     io.out(`${io.colors.bold(scenario.id)}: ${describeReport(io, report)}`);
