@@ -38,7 +38,7 @@ function sample(driver: Driver, context: BootContext<Held>): void {
   const found = findPart(saved, (part) => typeof part === 'string' && part.startsWith('<'));
   context.peek?.({
     kind: 'held',
-    value: String(found?.value ?? ''),
+    value: typeof found?.value === 'string' ? found.value : '',
     numbers: replies.map(([number]) => number),
   });
 }

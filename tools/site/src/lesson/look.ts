@@ -39,7 +39,7 @@ export function find(look: Look, things: readonly Thing[]): Thing[] {
   return things.filter((thing) =>
     Object.entries(look).every(([name, wanted]) => {
       if (name === 'count') return true;
-      const value: unknown = Reflect.get(thing, name);
+      const value = Reflect.get(thing, name) as string | number | boolean | undefined;
       return typeof wanted === 'string' ? fits(wanted, String(value ?? '')) : wanted === (value ?? false);
     }),
   );
