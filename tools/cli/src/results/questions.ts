@@ -131,14 +131,15 @@ class Search {
     this.#baseline.sort((a, b) => faultsIn(a) - faultsIn(b) || a.counters.events - b.counters.events);
   }
 
-  /** Tries one test on all removals before the next. Graded tests come first, and then those with the most faults. */
+  /** Tries one test on all removals before the next. Graded tests come first, and then short runs with many faults. */
   async tryRemovals(): Promise<void> {
     const original = await this.#load();
     if (original === undefined || this.#baseline.length < 3) return;
     const placesOf = changedPlaces(original.bundle);
     const isGraded = ({ test }: Row): number => Number(this.#work.tests.some(({ id }) => id === test));
-    const probes = this.#baseline.filter((row) => faultsIn(row) > 0).reverse();
-    for (const probe of probes.sort((a, b) => isGraded(b) - isGraded(a))) {
+    const probes = this.#baseline.filter((row) => faultsIn(row) > 0);
+    const costOf = (row: Row): number => row.counters.events / faultsIn(row) ** 2;
+    for (const probe of probes.sort((a, b) => isGraded(b) - isGraded(a) || costOf(a) - costOf(b))) {
       for (const [removal, passed] of this.#open) {
         if (!this.#canAfford(1)) return;
         const loaded = passed.has(probe.test) ? undefined : await this.#load(removal);
