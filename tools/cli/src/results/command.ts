@@ -35,7 +35,12 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     )
     .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
     .option('--student <id>', 'only this student (name, id or email); repeatable', collect)
-    .option('--runs <n>', 'the most runs for each student and lab; the first question may take up to 150 anyway', parseCount, ORAL_RUNS)
+    .option(
+      '--runs <n>',
+      'the most runs for each student and lab; the first question may take up to 150 anyway',
+      parseCount,
+      ORAL_RUNS,
+    )
     .option('--jobs <n>', 'how many students to work on at once; otherwise one per core', parseCount)
     .action(async (options: OralOptions) => {
       const { oral } = await import('./oral.ts');

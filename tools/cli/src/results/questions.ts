@@ -28,7 +28,9 @@ const MAX_RUNAWAYS = 5;
 /** A longer run takes too long to repeat for every removal, and is hard to explain. */
 const MAX_EVENTS = 5000;
 /** Some mutants loop forever, and the grader's limits would spend most of the time on those. */
-const IMPATIENT = { tellLoops: true, limits: { eventSteps: 5_000_000 } };
+const IMPATIENT = { tellLoops: true, limits: { eventSteps: 5_000_000, eventCpuMs: 1000 } };
+/** A mutant that is stuck retries until the test's deadline, so its run is cut off at this multiple of the original. */
+const MAX_GROWTH = 3;
 /** The search goes on for this many runs while it has no question, because most removals make none. */
 const RUNS_FOR_FIRST = 150;
 const SEED = homeSeed(0);
@@ -122,8 +124,8 @@ class Search {
     let [passed, failed] = [0, 0];
     for (const { id } of tests) {
       if (original === undefined || Math.max(passed, failed) === most || !this.#canAfford(1)) break;
-      const row = await this.#run(original, id, true);
-      if (row?.verdict.status === 'pass' && row.counters.events <= MAX_EVENTS) {
+      const row = await this.#run(original, id, MAX_EVENTS, true);
+      if (row?.verdict.status === 'pass') {
         this.#baseline.push(row);
         passed++;
       } else failed++;
@@ -141,13 +143,13 @@ class Search {
     const costOf = (row: Row): number => row.counters.events / faultsIn(row) ** 2;
     for (const probe of probes.sort((a, b) => isGraded(b) - isGraded(a) || costOf(a) - costOf(b))) {
       for (const [removal, passed] of this.#open) {
-        if (!this.#canAfford(1)) return;
+        if (!this.#canAfford(1) || this.chosen.filter(({ rank }) => rank === 0).length === QUESTIONS) return;
         const loaded = passed.has(probe.test) ? undefined : await this.#load(removal);
         if (loaded === undefined) continue;
         const places = placesOf(loaded.bundle);
         const isAffected = (row: Row): boolean => places?.some((one) => row.places?.includes(one)) ?? true;
         if (!isAffected(probe)) continue;
-        const row = await this.#run(loaded, probe.test);
+        const row = await this.#run(loaded, probe.test, mostEvents(probe));
         if (row?.verdict.status === 'pass') {
           passed.add(probe.test);
           continue;
@@ -158,22 +160,21 @@ class Search {
         );
         if (row !== undefined && rankOf(row) !== -1) await this.#confirm(removal, loaded, row, rest);
       }
-      if (this.chosen.filter(({ rank }) => rank === 0).length === QUESTIONS) return;
     }
   }
 
   /** Keeps a removal if it passes every test without faults, and most of the others. */
   async #confirm(removal: Removal, loaded: Loaded, first: Row, rest: readonly Row[]): Promise<void> {
-    const failed = [first];
+    const failed: (Row | undefined)[] = [first];
     const tried = this.#baseline.length;
     for (const original of rest) {
       if (!this.#canAfford(1)) return;
-      const row = await this.#run(loaded, original.test);
+      const row = await this.#run(loaded, original.test, mostEvents(original));
       if (row?.verdict.status === 'pass') continue;
-      if (row === undefined || faultsIn(original) === 0 || 2 * failed.push(row) >= tried) return;
+      if (faultsIn(original) === 0 || 2 * failed.push(row) >= tried) return;
     }
     const [best = first] = failed
-      .filter((row) => rankOf(row) !== -1)
+      .flatMap((row) => (row === undefined || rankOf(row) === -1 ? [] : row))
       .sort((a, b) => rankOf(a) - rankOf(b) || faultsIn(a) - faultsIn(b));
     const property = best.verdict.status === 'fail' ? best.verdict.property : '';
     this.#candidates.push({
@@ -200,11 +201,14 @@ class Search {
     return findings;
   }
 
-  async #run(loaded: Loaded, test: string, tellPlaces = false): Promise<Row | undefined> {
+  /** Returns `undefined` if the run was cut off. */
+  async #run(loaded: Loaded, test: string, maxEvents: number, tellPlaces = false): Promise<Row | undefined> {
     const base = { ...jobBase(loaded), ...IMPATIENT, tellPlaces };
     const options = { signal: this.#signal, keepers: [this.keeper] };
-    const [row] = (await runMany(engine, base, [{ test, seed: SEED }], options)).rows;
+    const run = { test, seed: SEED, maxEvents };
+    const [row] = (await runMany(engine, base, [run], options)).rows;
     this.runs++;
+    if (row !== undefined && row.counters.events >= maxEvents) return undefined;
     if (
       row?.verdict.status === 'fail' &&
       (row.verdict.kind === 'hang' || row.verdict.property.startsWith('bounded'))
@@ -234,6 +238,10 @@ class Search {
     );
     return this.#built.get(removal);
   }
+}
+
+function mostEvents({ counters }: Row): number {
+  return MAX_GROWTH * Math.max(counters.events, 1000);
 }
 
 /** Counts the kinds of faults in a run. */
