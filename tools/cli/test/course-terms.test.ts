@@ -12,6 +12,7 @@ import { refusePrivateFiles, termsOf } from '../src/course/terms.ts';
 import { makeProgram } from '../src/program.ts';
 import { findLab } from '../src/shared/choose.ts';
 import { loadSuites } from '../src/shared/load.ts';
+import { ShownRuns } from '../src/site/shown-runs.ts';
 import { makeFolder, quietIo, ROOT } from './run-cli.ts';
 
 const labs = await discoverLabs();
@@ -70,6 +71,13 @@ describe("a course with the teacher's settings", () => {
   test('has them in the translated handout too', () => {
     const text = handout(raft, terms, [], 'README.zh-CN.md');
     expect(text.match(/(?<=^## [A-E] .*（).*(?=）$)/gm)).toEqual(['12.5 points', 'no points', '25 points']);
+  });
+
+  test('has a site, although its handout shows a bug with a test that was left out', () => {
+    const own = [withCourseTerms(raft, terms as CourseTerms)];
+    const command = 'test raft --patch labs/raft/bugs/fixed-timeouts.json --test raft/A/many-elections';
+    expect(new ShownRuns([raft]).actionOf(command, 'raft', String)).toBeDefined();
+    expect(new ShownRuns(own).actionOf(command, 'raft', String)).toBeUndefined();
   });
 
   test('is refused if a private file is inside it', () => {

@@ -1,10 +1,11 @@
 import type { Action, AskedRun, ShownRun } from '@lockstep/site/formats';
-import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
+import { hasReference, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { DEMOS, type Demo } from '../demo/demos.ts';
-import { chooseTests } from '../shared/choose.ts';
+import { chooseTests, type TestChoice } from '../shared/choose.ts';
+import { UsageError } from '../shared/exit.ts';
 
 type Say = (text: string) => string;
 
@@ -16,6 +17,16 @@ const SEEDS = ['1', '2', '3', '4', '5'];
 /** The file of a bug in a lab's catalogue. */
 export function bugFile({ folder }: LabInfo, bug: string): string {
   return join(folder, 'bugs', `${bug}.json`);
+}
+
+/** A course's handout may name tests that the teacher has left out. */
+function testsKept(lab: LabInfo, choice: TestChoice): TestInfo[] {
+  try {
+    return chooseTests(lab, choice);
+  } catch (error) {
+    if (lab.course !== undefined && error instanceof UsageError) return [];
+    throw error;
+  }
 }
 
 /**
@@ -65,14 +76,14 @@ export class ShownRuns {
     if (name === 'view' && lab !== undefined)
       show = this.#of(lab, undefined, [{ test: subject, seed: seed ?? '1' }]);
     if (name === 'test' && lab !== undefined && patch !== undefined) {
-      const tests = chooseTests(lab, {
+      const tests = testsKept(lab, {
         ...(part === undefined ? {} : { part }),
         ...(test === undefined ? {} : { pattern: test }),
       });
       const runs = tests.flatMap(({ id }) =>
         (seed === undefined ? SEEDS : [seed]).map((one) => ({ test: id, seed: one })),
       );
-      show = this.#of(lab, basename(patch, '.json'), runs);
+      if (runs.length > 0) show = this.#of(lab, basename(patch, '.json'), runs);
     }
     return show === undefined ? undefined : { show };
   }
