@@ -1,9 +1,10 @@
 import fc from 'fast-check';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { create } from 'tar';
 import { describe, expect, test } from 'vitest';
 import { makeLab } from '../../grader/test/helpers.ts';
+import { finishWrites } from '../src/course/journal.ts';
 import { planUpdate, type Update } from '../src/course/merge.ts';
 import { readPrevious } from '../src/course/previous.ts';
 import { SITE_WORKFLOW_PATH } from '../src/course/texts.ts';
@@ -116,4 +117,14 @@ test("the starter is the teacher's once it has been edited in a course", () => {
   expect(editedStarter(course, lab)).toBeUndefined();
   writeFiles(lab.folder, { [COURSE_STARTER]: '{ "toy.ts": "theirs" }' });
   expect(starterFiles({}, lab)).toEqual({ 'toy.ts': 'theirs' });
+});
+
+test("finishing an interrupted update removes its temporary files, but not the teacher's", () => {
+  const course = makeFolder({
+    'lockstep/unfinished-update.json': JSON.stringify([{ path: 'work/a.ts', after: 'whole' }]),
+    'work/a.ts.123.part': 'wh',
+    'work/notes.1.part': 'mine',
+  });
+  finishWrites(course);
+  expect(readdirSync(join(course, 'work')).sort()).toEqual(['a.ts', 'notes.1.part']);
 });

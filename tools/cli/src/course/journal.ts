@@ -1,7 +1,7 @@
 /* A write-ahead log for a course's files. Half an update would look like the teacher's edits to the next one. */
 import { writeWhole } from '@lockstep/grader';
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { BYTES, mergeLines } from './merge-lines.ts';
 import { readIfThere } from './merge.ts';
 
@@ -31,6 +31,7 @@ export function finishWrites(course: string): string[] | undefined {
   if (journal === undefined) return undefined;
   const written: string[] = [];
   for (const { path, before, after } of JSON.parse(String(journal)) as Entry[]) {
+    removeDrafts(join(course, path));
     const [file, next] = [readIfThere(join(course, path)), Buffer.from(after, BYTES)];
     const base = before === undefined ? before : Buffer.from(before, BYTES);
     const content = file?.toString(BYTES) === before ? next : file && mergeLines(file, base, next).kept;
@@ -40,4 +41,11 @@ export function finishWrites(course: string): string[] | undefined {
   }
   rmSync(join(course, JOURNAL));
   return written;
+}
+
+/** An interrupted {@link writeWhole} leaves its temporary file, which the teacher would commit. */
+function removeDrafts(file: string): void {
+  const folder = dirname(file);
+  for (const name of existsSync(folder) ? readdirSync(folder) : [])
+    if (/^(.*)\.\d+\.part$/.exec(name)?.[1] === basename(file)) rmSync(join(folder, name));
 }
