@@ -5,10 +5,21 @@ import {
   comparePoints,
   exportResults,
   findSubmissions,
+  notesOnOutdatedTerm,
   readGradingConfig,
   type Results,
 } from '../src/index.ts';
-import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass, type How } from './helpers.ts';
+import { checkTermDays } from '../src/config/term-days.ts';
+import {
+  makeLab,
+  makeTest,
+  makeToyGrading,
+  rowOf,
+  ScriptedEngine,
+  TOY,
+  ToyClass,
+  type How,
+} from './helpers.ts';
 
 const LATE = { due: '2026-10-01T12:00:00Z', penaltyPerDay: 20 };
 const TEAM = 'class/Team 1_9_assignsubmission_file';
@@ -84,6 +95,17 @@ describe("the term's late days", () => {
     expect(gradebook(await first())['ann']).toBe(15);
   });
 
+  test('get a warning while one assignment is in two of the folders', async () => {
+    const read = { config: { version: 'lockstep-grading/1', ...config }, folder: toy.folder } as const;
+    const notes = (): string => notesOnOutdatedTerm(read, { days: 3, used: [] }).join('\n');
+    await grade('', { out: 'first', config }, '2026-10-04 11:00');
+    const results = await second();
+    expect(notes()).toMatch(/first and .*second have the same late work/);
+    expect(checkTermDays(results, toy.in('second')).join()).toContain('uses late days twice');
+    await first();
+    expect(notes()).not.toContain('twice');
+  });
+
   test('belong to each member of a group', async () => {
     toy.handIn('earlier/cyd');
     toy.write('times.csv', 'id,handed in\ncyd,2026-10-03 11:00\n');
@@ -133,6 +155,15 @@ describe("the term's late days", () => {
   test("can't be counted without the earlier results", async () => {
     await expect(second()).rejects.toThrow(/can't read the results in .*first/);
   });
+});
+
+test.each([
+  [{ due: LATE.due }, ['penaltyPerDay, lastDay']],
+  [{ ...LATE, lastDay: 2 }, []],
+])("a lab's own late policy %j names the class's settings that it drops", async (own, dropped) => {
+  const config = { late: { ...LATE, freeDays: 0, lastDay: 7 }, labs: { toy: { late: own } } };
+  const { notes } = await makeToyGrading([TOY], config, toy.folder);
+  expect(notes.flatMap((note) => /don't apply to it: (.*?)\./.exec(note)?.[1] ?? [])).toEqual(dropped);
 });
 
 test.each([

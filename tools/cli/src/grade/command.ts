@@ -20,7 +20,11 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
       '--config <file>',
       'the grading.yaml file that sets the points, late policy, secret and roster (see docs/grading.md)',
     )
-    .option('--lab <lab>', 'grade this lab (default: every lab that was handed in); repeatable', collect)
+    .option(
+      '--lab <lab>',
+      'grade this lab (default: those in --config, or all that were handed in); repeatable',
+      collect,
+    )
     .option('--seeds <n>', `seeds per test (default: ${GRADER_SEEDS}, or the value in --config)`, parseCount)
     .option(
       '--suite <[lab=]path>',

@@ -120,9 +120,23 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
     showChanges(isForPrograms ? toErrors(io) : io, before, graded.results);
   if ((before ?? expected) !== undefined && kept > 0 && !isInterrupted)
     io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
-  for (const note of grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : [])
-    io.err(io.errColors.yellow(visibleText(said(io, note))));
+  const warnings = [
+    ...(options.lab === undefined && list.submissions.length > 1 ? notesOnAbsentLabs(graded.results) : []),
+    ...(grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : []),
+  ];
+  for (const note of warnings) io.err(io.errColors.yellow(visibleText(said(io, note))));
   return settle(io, graded, expected, isInterrupted);
+}
+
+/** Without --lab, a term's settings grade the labs of its other assignments too. */
+function notesOnAbsentLabs({ labs, submissions }: Results): string[] {
+  const rows = submissions.flatMap((row) => row.labs);
+  const absent = labs.filter(({ id }) => rows.every(({ lab, status }) => lab !== id || status === 'missing'));
+  if (absent.length === 0 || absent.length === labs.length) return [];
+  return [
+    `These labs count towards the total, but nobody handed them in: ${absent.map(({ id }) => id).join(', ')}. ` +
+      'To grade only one assignment, add --lab.',
+  ];
 }
 
 function previewOf(

@@ -139,6 +139,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
         roster,
         plans.flatMap((plan) => plan.late ?? late ?? []),
       ),
+      ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
       ...plans.flatMap(noteOnLater),
       ...plans.flatMap(noteOnRestored),
       ...plans.flatMap(noteOnDisplaced),
@@ -176,6 +177,20 @@ function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string
   return hasCeiling
     ? 'With "safetyCeiling", any seed may reveal a violation, so all of them are run.'
     : undefined;
+}
+
+/** A teacher who gives a lab only a date probably expects the rest of the class's policy to apply. */
+function noteOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string[] {
+  const [own, shared] = [config.labs?.[lab.id]?.late, latePolicy(config.late)];
+  if (own === undefined || shared === undefined) return [];
+  const lost = (['graceMinutes', 'freeDays', 'penaltyPerDay', 'lastDay'] as const).filter(
+    (key) => own[key] === undefined && late?.[key] !== shared[key],
+  );
+  if (lost.length === 0) return [];
+  return [
+    `${lab.id} has its own late policy, so these settings of the class don't apply to it: ${lost.join(', ')}. ` +
+      "To use them, repeat them next to the lab's due date.",
+  ];
 }
 
 function noteOnLater({ lab, laterTests }: LabPlan): string[] {

@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import type { MatchedClass } from '../class/match.ts';
 import type { Person } from '../class/submission.ts';
+import { testIdsOf } from '../output/merge-rows.ts';
 import { sum } from '../points/credit.ts';
 import { needsOf, spendDays } from '../points/term-needs.ts';
 import { resultsSchema, type Results, type SubmissionResult } from '../results.ts';
@@ -175,10 +176,31 @@ function outdatedNote(folder: string, ids: readonly string[]): string {
   return `The late days in ${shown(folder)} are out of date for ${ids.join(', ')}. Grade that assignment again.`;
 }
 
+/** Notices an assignment that was also graded into another assignment's folder. */
+function notesOnRepeats(folders: readonly string[]): string[] {
+  const seen = new Map<string, string>();
+  for (const folder of folders) {
+    const results = resultsIn(folder);
+    if (results === undefined) continue;
+    const tests = testIdsOf(results);
+    for (const { student, row } of studentsOf(results).filter((one) => one.row.late !== undefined)) {
+      const work = JSON.stringify([tests, student.id, row.handedInAt, row.late?.days]);
+      const first = seen.get(work) ?? folder;
+      if (first !== folder)
+        return [
+          `${shown(first)} and ${shown(folder)} have the same late work, so it uses late days twice. Grade each ` +
+            'assignment into its own folder.',
+        ];
+      seen.set(work, folder);
+    }
+  }
+  return [];
+}
+
 /** Names the term's results that no longer agree with the assignments before them, or with the settings. */
 export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: TermDays): string[] {
   let term: TermDays = { days, extra, used: [] };
-  const notes: string[] = [];
+  const notes = notesOnRepeats(foldersOf(read));
   for (const folder of foldersOf(read)) {
     const results = resultsIn(folder);
     if (results === undefined) break;
@@ -194,7 +216,8 @@ export function checkTermDays(results: Results, folder: string): string[] {
   if (results.termLateDays === undefined) return [];
   const { earlier, ...allowance } = results.termLateDays;
   let term: TermDays = { ...allowance, used: [] };
-  for (const path of earlier.map((one) => resolve(folder, one))) {
+  const paths = earlier.map((one) => resolve(folder, one));
+  for (const path of paths) {
     const before = resultsIn(path);
     if (before === undefined)
       return [`Can't read the results in ${shown(path)}, so the late days weren't checked.`];
@@ -202,7 +225,10 @@ export function checkTermDays(results: Results, folder: string): string[] {
   }
   const { points, left } = outdatedIn(results, term);
   if (points.length > 0) throw new BadGrading(outdatedNote(folder, points));
-  return left.length > 0 ? [outdatedNote(folder, left)] : [];
+  return [
+    ...notesOnRepeats([...paths, resolve(folder)]),
+    ...(left.length > 0 ? [outdatedNote(folder, left)] : []),
+  ];
 }
 
 /** Names the students who used or were given late days, but aren't in the class. Their id may have changed. */
