@@ -1,6 +1,6 @@
 /* Plays a teacher, who does the things of a term in any order. `LOCKSTEP_SEEDS` sets the number of sequences. */
 import fc from 'fast-check';
-import { test, vi } from 'vitest';
+import { afterAll, test, vi } from 'vitest';
 import { Desk } from './desk.ts';
 import { Grading } from './grading.ts';
 import type { Stop } from './interruption.ts';
@@ -44,6 +44,21 @@ vi.mock('../../src/results/questions.ts', () => ({
     (await import('./world.ts')).findQuestions(...given),
 }));
 vi.mock('@lockstep/viewer', async (original) => ({ ...(await original<object>()), renderRunPage: () => '' }));
+
+// Test files share a process, so reset the modules before and after this one.
+vi.hoisted(() => vi.resetModules());
+afterAll(() => {
+  vi.doUnmock('node:fs');
+  vi.doUnmock('node:child_process');
+  vi.doUnmock('../../src/course/edition.ts');
+  vi.doUnmock('../../src/course/handouts.ts');
+  vi.doUnmock('../../src/new/new.ts');
+  vi.doUnmock('../../src/shared/imported-labs.ts');
+  vi.doUnmock('../../src/grade/baseline.ts');
+  vi.doUnmock('../../src/results/questions.ts');
+  vi.doUnmock('@lockstep/viewer');
+  vi.resetModules();
+});
 
 const { engine } = await import('../../src/shared/harness.ts');
 Object.assign(engine, (await import('./world.ts')).engine);
