@@ -125,6 +125,10 @@ describe('in Chinese', () => {
     expect(inChinese(english)).toBe(chinese);
   });
 
+  test('a count of a noun with three words is translated', () => {
+    expect(translate('3 free late days', 'zh-CN')).toBe('3 天免罚迟交额度');
+  });
+
   test('there is no space between Chinese characters', () => {
     const version = { id: 'kv/version', values: { version: 3 } };
     const read = worded('', { id: 'trace/gives', values: { operation: 'get "k"', answer: version } });

@@ -39,7 +39,7 @@ export function translate(given: string | Sentence, language: Language): string 
   const { texts, counted, sentences } = TRANSLATIONS[language];
   const known = typeof given === 'string' ? texts.get(text) : translatePhrase(given, language);
   if (known !== undefined) return known;
-  const [, figure = '', noun = ''] = /^([\d.,]+) ([a-z]+(?: [a-z]+)?)$/.exec(text) ?? [];
+  const [, figure = '', noun = ''] = /^([\d.,]+) ([a-z]+(?: [a-z]+){0,2})$/.exec(text) ?? [];
   const name = counted.get(noun) ?? counted.get(noun.replace(/s$/, ''));
   if (name !== undefined) return `${figure} ${name}`;
   return inSentences(text, sentences, (part) => translate(part, language));
