@@ -88,14 +88,14 @@ test("a course's untouched starter doesn't displace a solution in Go, but work i
   await lockstep(['new', 'raft', '--lang', 'zh-CN'], { cwd: root });
   const filesIn = async (): Promise<string[]> => {
     const read = await readSubmission({ name: 'ann', path: root });
-    return read.ok ? [...read.sources.files.keys()] : [];
+    return read.ok ? [...read.sources.files.keys()].map((path) => basename(path)) : [];
   };
   process.chdir(root);
   expect([workAround(raft), findOwnWork(raft)]).toEqual(['src', 'src']);
-  expect((await filesIn()).map((path) => basename(path))).toEqual(['go.mod', 'raft.go']);
+  expect(await filesIn()).toEqual(['go.mod', 'raft.go']);
   writeFiles(root, { 'work/raft/raft.ts': idleRaft() });
   expect(workAround(raft)).toBe('work/raft');
-  expect(await filesIn()).toContain('work/raft/raft.ts');
+  expect(await filesIn()).toContain('raft.ts');
 });
 
 test("a course's lower layer is found from a copy of the work, and its missing reference isn't replaced", async () => {

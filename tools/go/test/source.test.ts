@@ -10,10 +10,10 @@ import { makeWorkspace } from '../src/source/workspace.ts';
 const MAKE = 'package raft\nfunc Make(a, b, c, d T) R {}\n';
 
 describe('a Go submission', () => {
-  it('is told to vendor a module that it would have to download', () => {
+  it('names the command that fetches a missing module', () => {
     const files = new Map([['raft.go', `import "example.org/zap"\n${MAKE}`]]);
     const options = { edition: LATEST, minor: 24, isStandard: () => false };
-    expect(() => makeWorkspace(files, findRaft(files) as Solution, options)).toThrow('go mod vendor');
+    expect(() => makeWorkspace(files, findRaft(files) as Solution, options)).toThrow('go mod download');
   });
 
   it('keeps a method that it has added to the Persister, and saves after it', () => {

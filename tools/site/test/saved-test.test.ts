@@ -126,12 +126,15 @@ for (const [lab, solutions] of Object.entries(SOLUTIONS))
       { tags },
       async () => {
         const text = await savedTest(lab, id);
-        const { bug, breaks = ['election safety'] } = new Player(lab, id).challenge ?? {};
+        // A saved test has all judges, including one that the challenge turns off because it sees the bug too early.
+        const { bug, breaks = ['election safety'], ignores = [] } = new Player(lab, id).challenge ?? {};
         for (const code of [await codeOf(lab), await workedCode(lab)])
           expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill('pass'));
         if (bug === undefined) return;
         for (const code of [await codeOf(lab, bug), await workedCode(lab, bug)])
-          expect(await outcomesOf(lab, text, code, 5)).toEqual(Array(5).fill(expect.toBeOneOf([...breaks])));
+          expect(await outcomesOf(lab, text, code, 5)).toEqual(
+            Array(5).fill(expect.toBeOneOf([...breaks, ...ignores])),
+          );
       },
     );
   }

@@ -1,11 +1,10 @@
 import type { Implementation } from '@lockstep/runner';
 import { runSimulation } from '@lockstep/simulator/node';
 import { defineLab, takeDeclaredParts } from '@lockstep/simulator/suite';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
-import { readSolution } from '../../cli/src/solution/stored.ts';
 import { asTest } from '../src/playground/as-test.ts';
 import { workedSteps } from '../src/worked-solution.ts';
 import { codeOf, labOf, optionsOf, Player } from './player.ts';
@@ -76,4 +75,17 @@ export async function outcomesOf(
       outcomes.push(verdict.phrase?.values['headline'] === 'not reached' ? 'not reached' : verdict.property);
   }
   return outcomes;
+}
+
+/** The command line has a reader too, but it imports this package. */
+function readSolution(labFolder: string): Parameters<typeof workedSteps>[0] {
+  const read = (folder: string, ending: string): [string, string][] =>
+    readdirSync(join(labFolder, folder))
+      .filter((name) => name.endsWith(ending))
+      .map((name) => [name, readFileSync(join(labFolder, folder, name), 'utf8')]);
+  const steps = read('steps', '.diff').map(([name, diff]) => ({ id: name.replace(/\.diff$/, ''), diff }));
+  return {
+    starter: Object.fromEntries(read('starter', '.ts')),
+    steps: steps.toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true })),
+  };
 }

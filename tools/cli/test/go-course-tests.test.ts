@@ -1,9 +1,9 @@
-import { inDialect } from '../../grader/src/runs/languages.ts';
+import { inDialect } from '@lockstep/grader/runs/languages';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
-import { courseTests } from '../src/course-tests.ts';
-import { editionNamed, EDITIONS } from '../src/editions.ts';
-import { go } from '../src/index.ts';
+import { courseTests } from '../../go/src/course-tests.ts';
+import { editionNamed, EDITIONS } from '../../go/src/editions.ts';
+import { go } from '../../go/src/index.ts';
 
 const labs = (await discoverLabs()).filter(({ id }) => ['mapreduce', 'raft', 'kv', 'shardkv'].includes(id));
 const namesIn = (lab: string, year: number, files = new Map<string, string>()): string[] =>
