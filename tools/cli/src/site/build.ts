@@ -8,7 +8,7 @@ import {
   recordedLessons,
   type Playground,
 } from '@lockstep/site';
-import { referenceAsset, type Code, type Files } from '@lockstep/site/formats';
+import { referenceAsset, type Code } from '@lockstep/site/formats';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import RAFT_GUIDE from '../../../../labs/raft/picture/playground.json' with { type: 'json' };
 import RAFT_RECORDINGS from '../../../../labs/raft/picture/recordings.json' with { type: 'json' };
@@ -30,10 +30,7 @@ import { bugFile, ShownRuns } from './shown-runs.ts';
  *
  * @param ids the labs to include, along with their lower layers. If empty, all labs are included.
  */
-export async function buildSite(
-  ids: readonly string[],
-  starters?: ReadonlyMap<string, Files>,
-): Promise<Map<string, string>> {
+export async function buildSite(ids: readonly string[]): Promise<Map<string, string>> {
   const all = await engine.discoverLabs();
   const named = ids.map((id) => findLab(all, id));
   const labs = all.filter(
@@ -55,7 +52,7 @@ export async function buildSite(
     Object.values(recordings).flatMap((take) => take.phrases),
   );
   for (const language of LANGUAGES)
-    for (const [name, content] of textsIn(language, labs, shown, help, phrases, starters))
+    for (const [name, content] of textsIn(language, labs, shown, help, phrases))
       data.set(`${language}/${name}`, content);
   for (const [name, content] of await lessonFiles(all, labs)) data.set(name, content);
   for (const { id } of labs.filter(hasReference))

@@ -4,7 +4,6 @@ import {
   API_FOLDER,
   type Catalogue,
   type Document,
-  type Files,
   type LabContent,
   type Part,
   type StepSummary,
@@ -32,7 +31,6 @@ import type { ShownRuns } from './shown-runs.ts';
  *
  * @param help the site's lists of mistakes and its solutions, by asset name.
  * @param phrases the texts of the playgrounds' recordings.
- * @param starters the code that takes the place of a lab's starter, by lab.
  */
 export function textsIn(
   language: Language,
@@ -40,7 +38,6 @@ export function textsIn(
   shown: ShownRuns,
   help: ReadonlyMap<string, unknown> = new Map(),
   phrases: readonly PhraseOfText[] = [],
-  starters: ReadonlyMap<string, Files> = new Map(),
 ): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
@@ -58,7 +55,7 @@ export function textsIn(
     hasAsset: (asset) => help.has(asset),
   });
   const contentOf = (lab: LabInfo): LabContent => {
-    const [parts, starter] = [partsOf(lab, say), starters.get(lab.id) ?? starterFiles(io, lab)];
+    const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
     const handout = { title: say(lab.title), path, original, parts, starter };
     return { ...renderHandout(handout, settingOf(lab.id)), parts, starter, solved: storedSteps(lab.folder) };

@@ -1,6 +1,5 @@
 import { writeWhole } from '@lockstep/grader/files';
 import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
-import type { Files } from '@lockstep/site/formats';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -24,7 +23,8 @@ export interface SiteOptions {
 export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promise<number> {
   if (out !== undefined) checkFolder(resolve(out));
   io.err(`lockstep: ${said(io, 'building the site')}`);
-  const files = await buildSite(wordsOf(labs), await startersFor(io, wordsOf(labs), out !== undefined));
+  await nameEditedStarters(io, wordsOf(labs));
+  const files = await buildSite(wordsOf(labs));
   if (out !== undefined) {
     write(resolve(out), files);
     io.out(
@@ -47,24 +47,17 @@ export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promi
   return EXIT.ok;
 }
 
-/** Teachers publish a course's site. Students serve it too, and their `work` folders hold solutions. */
-async function startersFor(
-  io: Io,
-  ids: readonly string[],
-  isPublished: boolean,
-): Promise<Map<string, Files>> {
-  const starters = new Map<string, Files>();
+/** A `work` folder may hold a solution, so the site gets a teacher's starter only through an update of the course. */
+async function nameEditedStarters(io: Io, ids: readonly string[]): Promise<void> {
   for (const lab of await engine.discoverLabs()) {
-    const edited = editedStarter('.', lab);
-    if (edited === undefined) continue;
-    if (isPublished) starters.set(lab.id, edited);
-    if (ids.length > 0 && !ids.includes(lab.id)) continue;
-    const text = isPublished
-      ? `The site's editor starts from the code in work/${lab.id}, so every visitor can read that code.`
-      : `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`;
-    io.err(said(io, text));
+    if (editedStarter('.', lab) === undefined || (ids.length > 0 && !ids.includes(lab.id))) continue;
+    io.err(
+      said(
+        io,
+        `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
+      ),
+    );
   }
-  return starters;
 }
 
 /** Refuses to overwrite somebody else's files. */
