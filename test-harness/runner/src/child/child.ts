@@ -7,6 +7,7 @@ import * as api from '@lockstep/api';
 import {
   defineLab,
   takeDeclaredParts,
+  type Behaviors,
   type Lab,
   type Part,
   type Implementation,
@@ -36,9 +37,20 @@ const FAILED = 70;
 const privileged = dropPrivileges();
 process.on('uncaughtException', exitWithError);
 
+/** What to count in each run, if one of the suite files is such a list; see `checkBehaviors`. */
+let behaviors: Behaviors | undefined;
+
+function isListOfBehaviors(suite: unknown): suite is { readonly behaviors: Behaviors } {
+  return typeof suite === 'object' && suite !== null && 'behaviors' in suite;
+}
+
 /** Serves requests for these labs, and exits the process when they end. */
 export function serve(labs: readonly Lab[], suites: readonly unknown[]): void {
-  const further = [...suites.flatMap(partsOf), ...takeDeclaredParts()];
+  behaviors = suites.find(isListOfBehaviors)?.behaviors;
+  const further = [
+    ...suites.filter((suite) => !isListOfBehaviors(suite)).flatMap(partsOf),
+    ...takeDeclaredParts(),
+  ];
   const whole = labs.map((lab) => defineLab({ ...lab, parts: mergeParts([...lab.parts, ...further]) }));
   // Start from a macrotask. A module's top level runs in a microtask, where the simulator can't drain the queue.
   setImmediate(() => void serveAll(whole).then(() => privileged.exit(0), exitWithError));
@@ -175,6 +187,7 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
         recordChoices: request.recordChoices,
         explore: request.explore,
         inspect: request.inspect,
+        behaviors,
         ...(stop === undefined
           ? {}
           : {

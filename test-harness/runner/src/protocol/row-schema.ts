@@ -91,6 +91,7 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
     diskBytes: count,
   }),
   faults: z.record(name, count),
+  behaviors: z.record(text, count).exactOptional(),
   bounds: z
     .array(
       z.strictObject({

@@ -9,6 +9,7 @@ import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
 import { changedHash, everyTestOf, PINNED_SEED, readTraceHashes } from './trace-hashes.ts';
 
+export { checkBehaviors, type BehaviorsOptions } from './behaviors.ts';
 export { everyTestOf, pinTraceHashes, readTraceHashes } from './trace-hashes.ts';
 
 /** The part of vitest that the adapter needs. A test file passes in its `describe` and `test`. */

@@ -19,6 +19,7 @@ export type { Sentence, Value, Vocabulary } from '@lockstep/sentences';
 export { misused, textOf } from './words.ts';
 export { formatMs } from '../text/index.ts';
 export type { Broken, PropertyName, Violations } from './violations.ts';
+export type { Behaviors, CountedRun } from './behaviors.ts';
 export type { Causality, Mark } from './causality.ts';
 export type { Counters } from './counters.ts';
 export type {

@@ -1,5 +1,6 @@
 import type { Host, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
+import type { Behaviors } from './behaviors.ts';
 import type { Counters } from './counters.ts';
 import type { Lab } from './types.ts';
 import type { Verdict } from './verdict.ts';
@@ -54,6 +55,8 @@ export interface RunOptions {
   readonly isPlayed?: boolean;
   /** Collects the data that exploration needs. See `RunResult.exploration`. */
   readonly explore?: boolean;
+  /** Counts how often each of these happens. */
+  readonly behaviors?: Behaviors | undefined;
   /** Records every choice, for exploration and shrinking. This costs memory. */
   readonly recordChoices?: boolean;
   /**
@@ -125,6 +128,8 @@ export interface RunResult {
   readonly story?: Story;
   /** With `explore`. */
   readonly exploration?: Exploration;
+  /** With `behaviors`: how often each one happened. */
+  readonly behaviors?: Readonly<Record<string, number>>;
   /** With `recordChoices`: each choice made, in order. */
   readonly choices?: readonly Choice[];
 }

@@ -228,6 +228,8 @@ export interface Test<Script> {
   readonly course?: readonly string[];
   readonly network?: () => NetworkModel;
   readonly disk?: (node: NodeId) => DiskModel;
+  /** Makes a node's clock start from 0 at each boot, as a real process's does. By default it keeps running. */
+  readonly resetsClocks?: boolean;
   /** Plain data for the lab's `boot` and judges, such as whether the service takes snapshots. */
   readonly settings?: Readonly<Record<string, unknown>>;
   /**
@@ -258,7 +260,9 @@ export interface Test<Script> {
 }
 
 /** The settings of a run's world that a plan can choose at random. */
-export type DrawnWorld = Partial<Pick<Test<unknown>, 'servers' | 'network' | 'disk' | 'settings'>>;
+export type DrawnWorld = Partial<
+  Pick<Test<unknown>, 'servers' | 'network' | 'disk' | 'resetsClocks' | 'settings'>
+>;
 
 /** How often a test should reach a situation: on every seed (`always`), or on `atLeast` out of `of` seeds. */
 export type Situation = 'always' | { readonly atLeast: number; readonly of: number };

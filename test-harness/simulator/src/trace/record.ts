@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import type { DiskModel } from '../faults/disk-model.ts';
 import type { Observation } from '../suite/types.ts';
 import type { SourcePlace } from './source-lines.ts';
 
@@ -93,6 +94,10 @@ export interface Wrote extends Stamp, Origin {
   durableMs?: number;
   /** When a crash discarded it. */
   lostMs?: number;
+  /** When the disk rejected it. It may be durable all the same. */
+  rejectedMs?: number;
+  /** Set if a crash interrupted it: whether the disk keeps the order of pending batches. */
+  interrupted?: DiskModel['order'];
 }
 
 /** A node calls a device, such as a file system. */
@@ -145,6 +150,8 @@ export interface Threw extends Stamp {
 /** A node boots, crashes, is paused or resumes. A crash also ends a pause. */
 export interface Changed extends Stamp {
   readonly kind: 'boot' | 'crash' | 'pause' | 'resume';
+  /** The boot's clock starts from 0; see `Test.resetsClocks`. */
+  readonly isClockReset?: boolean;
 }
 
 /** A node's clock jumps by `skewMs`, and runs at `rate` from now on if that is given. */

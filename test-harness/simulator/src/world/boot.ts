@@ -31,7 +31,9 @@ export class Boot extends NodeWork {
         node.id,
         incarnation.boot === 1 ? say('boot', {}) : say('boot again', { number: incarnation.boot }),
       );
-    world.facts?.add(node.id, { kind: 'boot' });
+    const { isClockReset } = incarnation;
+    if (isClockReset) world.trace('note', node.id, say('clock reset', {}));
+    world.facts?.add(node.id, { kind: 'boot', isClockReset });
     world.happenedBefore?.booted(node.id);
     incarnation.bootSequence = world.sequence;
     const context = this.#context;

@@ -109,7 +109,7 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     const asked = world.happenedBefore?.sent(node.index);
     const step = to.device.waits?.includes(method) === true ? undefined : `${to.name}.${method}`;
     count(incarnation.calling, step, 1);
-    const recorded = world.recorder && recordDeviceCall(node, to, method, copied.value);
+    const recorded = (world.recorder ?? world.facts) && recordDeviceCall(node, to, method, copied.value);
     const send = (settle: () => void): void => {
       const answered = world.happenedBefore?.sent(device);
       const received = (): void => {

@@ -121,9 +121,9 @@ export class SimDisk {
         const what = describeBatch(entries);
         world.trace('disk-write', this.#node.id, say('begins to write', { what }));
         world.states?.set(this.#node.id, writingName(write), what);
-        write.fact = world.facts?.wrote(this.#node.id, scope, valuesOf(entries), bytes);
-        world.facts?.waits.begin(entries, this.#node.id, { kind: 'disk' });
       }
+      write.fact = world.facts?.wrote(this.#node.id, scope, valuesOf(entries), bytes);
+      world.facts?.waits.begin(entries, this.#node.id, { kind: 'disk' });
       this.#endAt(endUs, write);
       incarnation.afterEffect();
     };
@@ -194,6 +194,7 @@ export class SimDisk {
     const fails = this.#model.writeFails(draw);
     if (fails) {
       world.countFault('writes failed');
+      if (write.fact !== undefined) write.fact.rejectedMs = world.nowUs / 1000;
       if (draw.below('rejected-fate', 2) === 0) this.#keep(write);
       this.#rebuildVisible();
     } else this.#keep(write);
@@ -235,6 +236,7 @@ export class SimDisk {
         if (this.#model.order === 'ordered') break;
       }
     }
+    for (const { fact } of pending) if (fact !== undefined) fact.interrupted = this.#model.order;
     for (const { fact } of lost) if (fact !== undefined) fact.lostMs = this.#node.world.nowUs / 1000;
     this.#rebuildVisible();
     const isRecorded = this.#node.world.recorder !== undefined;

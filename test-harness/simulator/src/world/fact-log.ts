@@ -44,7 +44,7 @@ interface Content {
 
 type Unstamped<F> = F extends Fact ? Omit<F, keyof Stamp> : never;
 
-/** Writes the {@link RunRecord} of a run that should explain its failure. It never affects the run. */
+/** Writes the {@link RunRecord} of a run that explains its failure or counts behaviors. It never affects the run. */
 export class FactLog {
   readonly waits: WaitLog;
   readonly #world: World;
@@ -255,6 +255,8 @@ export class FactLog {
 
   /** Copies a message, because its receiver may change it. Heartbeats and retries repeat a few contents. */
   #valueOf({ content, hash, size }: Content): unknown {
+    // A run that only counts behaviors can do without copies, which are slow.
+    if (this.#world.recorder === undefined) return content;
     const known = this.#copies.get(hash);
     if (known?.size === size) return known.content;
     if (size > SMALL_BYTES && this.#items.messages >= MAX_ITEMS) return OMITTED;

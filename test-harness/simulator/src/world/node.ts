@@ -149,6 +149,7 @@ export class Incarnation {
   driver: unknown = undefined;
   context: BootContext | undefined = undefined;
   isBooted = false;
+  isClockReset = false;
   bootSequence = 0;
   pendingTimers = 0;
   logLines = 0;
@@ -200,6 +201,12 @@ export class Incarnation {
     } finally {
       this.work = undefined;
     }
+  }
+
+  /** See `Test.resetsClocks`. */
+  resetClock(): void {
+    this.isClockReset = true;
+    this.node.clock.reset(this.world.nowUs);
   }
 
   crashAfter(effects: number): void {

@@ -3,8 +3,8 @@ import type { World } from './world.ts';
 
 /** Records which nodes each node is cut off from. A link that is cut one way shows only on its sender. */
 export function showNetwork({ states, network, nodes, facts }: World): void {
-  if (states === undefined) return;
   facts?.linksChanged();
+  if (states === undefined) return;
   for (const node of nodes) {
     const others = nodes.filter((other) => other !== node);
     const unreachable = others.filter((other) => !network.isOpen(node.index, other.index));

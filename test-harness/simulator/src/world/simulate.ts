@@ -37,7 +37,7 @@ import { Novelty } from './novelty.ts';
 import { endedByRejection, mayHideCrash, toVerdict } from './outcome.ts';
 import { OwnTest } from './own-test.ts';
 import { reworded, rewordedViolation } from './reworded.ts';
-import { recordingOf, showState } from './recording.ts';
+import { behaviorsOf, recordingOf, showState } from './recording.ts';
 import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
@@ -158,7 +158,7 @@ class Simulation {
     if (world?.ending === undefined) return true;
     if (this.#result === undefined) {
       this.#result = this.#resultOf(world);
-      this.#record = world.facts?.record;
+      this.#record = world.recorder && world.facts?.record;
       this.#isVerdictFinal = !mayHideCrash(this.#result.verdict) && this.#rejections.crash === undefined;
     }
     const { verdict } = this.#result;
@@ -240,17 +240,18 @@ class Simulation {
       plan: this.#plan,
       ...(this.#options.explore === true ? { exploration: explorationOf(world, this.#drawn) } : {}),
       ...recordingOf(world, this.#lab),
+      ...behaviorsOf(world, this.#options.behaviors, this.#servers, this.#test.settings),
       ...(this.#recording === undefined ? {} : { choices: [...this.#recording.choices] }),
     };
   }
 
   #build(): World {
-    const { calls } = this.#options.implementation;
+    const { record, inspect, behaviors, implementation, thinUntil } = this.#options;
     const world = new World({
       chooser: this.#chooser,
       engine: this.#engine,
-      recorder: this.#options.record === true ? new Recorder(calls, this.#options.thinUntil) : undefined,
-      keepsFacts: this.#options.inspect === true && this.#isExplained,
+      recorder: record === true ? new Recorder(implementation.calls, thinUntil) : undefined,
+      keepsFacts: behaviors !== undefined || (record === true && inspect === true && this.#isExplained),
       limits: this.#limits(),
       vocabulary: this.#lab.traceHints?.vocabulary,
       onNodeEvent: this.#options.onNodeEvent,
@@ -294,6 +295,7 @@ class Simulation {
       const incarnation = new Incarnation(node, this.#lab, this.#options.implementation);
       node.incarnation = incarnation;
       node.freeAtUs = world.nowUs;
+      if (this.#test.resetsClocks === true && node.boots > 1) incarnation.resetClock();
       const ports = makeDevicePorts(incarnation, devices, sharesDeviceSites(this.#options.overrides));
       const context = this.#bootContext(world, incarnation, deadlines, ports);
       world.schedule(
@@ -394,7 +396,7 @@ class Simulation {
       ...(this.#options.inspect === true
         ? { peek: (seen: Observation) => this.#peek(world, incarnation, seen) }
         : {}),
-      ...(this.#options.inspect === true && world.states !== undefined
+      ...(this.#options.inspect === true && (world.states ?? world.facts) !== undefined
         ? {
             show: (name: string, value: unknown, news?: string | Sentence) =>
               showState(world, node.id, name, value, news),

@@ -37,7 +37,8 @@ export class WaitLog {
 
   /** @param id identifies the wait until it ends. */
   begin(id: object, node: NodeId, what: Pick<Wait, 'kind' | 'name' | 'ms' | 'call'>): void {
-    this.#open.set(id, this.#startingNow(node, what));
+    // Only explanations read the waits, and they need a trace too.
+    if (this.#world.recorder !== undefined) this.#open.set(id, this.#startingNow(node, what));
   }
 
   /** The current event ends a wait, and wakes its node. */

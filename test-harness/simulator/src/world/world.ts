@@ -154,7 +154,7 @@ export class World {
   readonly recorder: Recorder | undefined;
   /** Records each node's state, if the run is recorded. */
   readonly states: StateRecorder | undefined;
-  /** Writes the record that explanations read. Present when a recorded run should explain its failure. */
+  /** Writes the run's record. Present when the run should explain its failure, or count behaviors. */
   readonly facts: FactLog | undefined;
   readonly limits: WorldLimits;
   /** See `RunOptions`. */
@@ -182,8 +182,7 @@ export class World {
     this.recorder = options.recorder;
     this.states =
       options.recorder === undefined ? undefined : new StateRecorder(options.recorder, () => this.nowUs);
-    this.facts =
-      options.recorder !== undefined && options.keepsFacts === true ? new FactLog(this) : undefined;
+    this.facts = options.keepsFacts === true ? new FactLog(this) : undefined;
     this.limits = options.limits;
     this.onNodeEvent = options.onNodeEvent;
     this.onNodeLook = options.onNodeLook;
