@@ -29,6 +29,23 @@ test('a question is about whole lines that hold one statement, unless a loop cou
   expect(found.sort()).toEqual(['12-12', '4-4', '6-7', '9-9']);
 });
 
+test('a line that saves or loads explains itself, so it makes no question', () => {
+  const code = `function load() {
+  count = 1;
+}
+function f() {
+  if (saved) table.restore(saved);
+  void disk.put('a', 1);
+  if (isSaving) return;
+  count++;
+}`;
+  expect(
+    removalsIn(new Map([['a.ts', code]]))
+      .map(({ line }) => line)
+      .sort(),
+  ).toEqual([7, 8]);
+});
+
 test('a sheet shows the code without comments, with the same strings and line numbers', () => {
   const code =
     '/** why\r\n */\r\nf("// a", /\\/*/, `${a /* why */}/* b */`); // why\r\nif (a) {\n  // why\n}\n// why';

@@ -18,11 +18,17 @@ import { removalsIn, type Removal } from './removals.ts';
 /** The questions for each student and lab. */
 export const QUESTIONS = 3;
 /** How many tests the search takes from the graded ones, and then from the others. */
-const TESTS = { least: 4, most: 16, shareOfBudget: 1 / 20 };
+const TESTS = { least: 4, most: 40, shareOfBudget: 1 / 10 };
+/** A removal that passes this many runs with faults is probably harmless. */
+const PROBES = 8;
+/** Each removal needs a build. */
+const MAX_REMOVALS = 120;
 /** Questions about neighbouring lines would have the same answer. */
 const LINES_APART = 8;
 /** The kinds of failure that make a question, starting with the best. An exception or a cost shows in the line. */
 const KINDS = ['safety', 'liveness', 'contract'];
+/** A line that more of the tests need matters under any fault of some kind, so its purpose is easy to guess. */
+const RARE = 1 / 8;
 /** A mutant that hangs or floods the network takes seconds, so the search ends after this many. */
 const MAX_RUNAWAYS = 5;
 /** A longer run takes too long to repeat for every removal, and is hard to explain. */
@@ -69,6 +75,17 @@ interface Candidate extends Omit<Finding, 'failure'> {
   readonly property: string;
 }
 
+/** A removal that no test has failed yet. */
+interface Trial {
+  readonly removal: Removal;
+  readonly loaded: Loaded;
+  /** The runs that the removal changes. */
+  readonly exposed: readonly Row[];
+  /** The simplest run that reaches the statement. It shows whether a condition has an effect. */
+  readonly control: Row | undefined;
+  readonly tried: Set<string>;
+}
+
 /** Finds statements that only a fault makes necessary. The same code and budget always give the same findings. */
 export async function findQuestions(work: Work, budget: number, signal: AbortSignal): Promise<Findings> {
   const size = Math.min(TESTS.most, Math.max(TESTS.least, Math.ceil(budget * TESTS.shareOfBudget)));
@@ -76,7 +93,7 @@ export async function findQuestions(work: Work, budget: number, signal: AbortSig
   try {
     await search.addTests(spread(work.tests, size), size);
     await search.tryRemovals();
-    if (search.chosen.length < QUESTIONS) {
+    if (!search.isDone) {
       await search.addTests(work.others, size);
       await search.tryRemovals();
     }
@@ -111,6 +128,10 @@ class Search {
     return choose(this.#candidates);
   }
 
+  get isDone(): boolean {
+    return this.chosen.filter(isSubtle).length === QUESTIONS;
+  }
+
   /** Each answer takes one run to repeat and one to record. */
   #canAfford(runs: number): boolean {
     const cost = this.runs + runs + 2 * Math.min(QUESTIONS, this.#candidates.length + 1);
@@ -133,46 +154,61 @@ class Search {
     this.#baseline.sort((a, b) => faultsIn(a) - faultsIn(b) || a.counters.events - b.counters.events);
   }
 
-  /** Tries one test on all removals before the next. Graded tests come first, and then short runs with many faults. */
+  /** Starts with the statements that the fewest runs execute. They handle rare events, and are quick to try. */
   async tryRemovals(): Promise<void> {
-    const original = await this.#load();
-    if (original === undefined || this.#baseline.length < 3) return;
-    const placesOf = changedPlaces(original.bundle);
     const isGraded = ({ test }: Row): number => Number(this.#work.tests.some(({ id }) => id === test));
-    const probes = this.#baseline.filter((row) => faultsIn(row) > 0);
     const costOf = (row: Row): number => row.counters.events / faultsIn(row) ** 2;
-    for (const probe of probes.sort((a, b) => isGraded(b) - isGraded(a) || costOf(a) - costOf(b))) {
-      for (const [removal, passed] of this.#open) {
-        if (!this.#canAfford(1) || this.chosen.filter(({ rank }) => rank === 0).length === QUESTIONS) return;
-        const loaded = passed.has(probe.test) ? undefined : await this.#load(removal);
-        if (loaded === undefined) continue;
-        const places = placesOf(loaded.bundle);
-        const isAffected = (row: Row): boolean => places?.some((one) => row.places?.includes(one)) ?? true;
-        if (!isAffected(probe)) continue;
+    for (const trial of await this.#trials()) {
+      const { removal, loaded, exposed, tried } = trial;
+      const probes = exposed.filter((row) => faultsIn(row) > 0 && !tried.has(row.test));
+      probes.sort((a, b) => isGraded(b) - isGraded(a) || costOf(a) - costOf(b));
+      for (const probe of probes.slice(0, PROBES)) {
+        if (!this.#canAfford(1) || this.isDone) return;
         const row = await this.#run(loaded, probe.test, mostEvents(probe));
-        if (row?.verdict.status === 'pass') {
-          passed.add(probe.test);
-          continue;
-        }
+        tried.add(probe.test);
+        if (row?.verdict.status === 'pass') continue;
         this.#open.delete(removal);
-        const rest = this.#baseline.filter(
-          (one) => one !== probe && !passed.has(one.test) && isAffected(one),
-        );
-        if (row !== undefined && rankOf(row) !== -1) await this.#confirm(removal, loaded, row, rest);
+        if (row !== undefined && rankOf(row) !== -1) await this.#confirm(trial, row);
+        break;
       }
     }
   }
 
+  async #trials(): Promise<Trial[]> {
+    const original = await this.#load();
+    if (original === undefined || this.#baseline.length < 3) return [];
+    const placesOf = changedPlaces(original.bundle);
+    const trials: Trial[] = [];
+    for (const [removal, tried] of [...this.#open].slice(0, MAX_REMOVALS)) {
+      const loaded = this.#signal.aborted ? undefined : await this.#load(removal);
+      if (loaded === undefined) continue;
+      const places = placesOf(loaded.bundle);
+      // Removing `if (…) return` changes only the runs in which it returned, unless the condition has an effect.
+      const body = removal.isPlainIf === true ? places?.slice(1) : places;
+      const exposed = this.#baseline.filter((row) => executes(row, body));
+      const control = this.#baseline.find((row) => executes(row, places));
+      trials.push({ removal, loaded, exposed, control, tried });
+    }
+    const costOf = ({ removal, exposed }: Trial): number =>
+      exposed.length + (removal.operator === 'guard' ? 0 : this.#baseline.length / 2);
+    return trials.sort((a, b) => costOf(a) - costOf(b));
+  }
+
   /** Keeps a removal if it passes every test without faults, and most of the others. */
-  async #confirm(removal: Removal, loaded: Loaded, first: Row, rest: readonly Row[]): Promise<void> {
+  async #confirm({ removal, loaded, exposed, control, tried: known }: Trial, first: Row): Promise<void> {
+    const rest = this.#baseline.filter(
+      (row) => !known.has(row.test) && (row === control || exposed.includes(row)),
+    );
     const failed: (Row | undefined)[] = [first];
     const tried = this.#baseline.length;
     for (const original of rest) {
       if (!this.#canAfford(1)) return;
       const row = await this.#run(loaded, original.test, mostEvents(original));
       if (row?.verdict.status === 'pass') continue;
-      if (faultsIn(original) === 0 || 2 * failed.push(row) >= tried) return;
+      if (faultsIn(original) === 0 || 3 * failed.push(row) > tried) return;
     }
+    // An assignment that matters whenever it's executed says what it's for.
+    if (removal.operator !== 'guard' && 2 * failed.length > exposed.length) return;
     const [best = first] = failed
       .flatMap((row) => (row === undefined || rankOf(row) === -1 ? [] : row))
       .sort((a, b) => rankOf(a) - rankOf(b) || faultsIn(a) - faultsIn(b));
@@ -244,6 +280,10 @@ function mostEvents({ counters }: Row): number {
   return MAX_GROWTH * Math.max(counters.events, 1000);
 }
 
+function executes(row: Row, places: readonly number[] | undefined): boolean {
+  return places?.some((place) => row.places?.includes(place)) ?? true;
+}
+
 /** Counts the kinds of faults in a run. */
 function faultsIn({ faults }: Row): number {
   return Object.keys(faults).length;
@@ -263,11 +303,17 @@ function spread(tests: readonly TestInfo[], most: number): TestInfo[] {
   return Array.from({ length: size }, (_, i) => among[Math.floor((i * among.length) / size)] ?? []).flat();
 }
 
-/** Prefers serious failures, then different properties, and then lines that fewer tests need. */
+function isSubtle({ rank, passed, tried }: Candidate): boolean {
+  return KINDS[rank] !== 'contract' && tried - passed <= Math.max(1, RARE * tried);
+}
+
+/** Prefers lines that few tests need, and then different properties. */
 function choose(candidates: readonly Candidate[]): Candidate[] {
   const chosen: Candidate[] = [];
-  const costOf = ({ rank, property, passed, tried }: Candidate): number =>
-    2 * rank + (chosen.some((one) => one.property === property) ? 1 : 0) - passed / tried;
+  const costOf = (one: Candidate): number =>
+    (isSubtle(one) ? 0 : 1) +
+    (chosen.some(({ property }) => property === one.property) ? RARE : 0) -
+    one.passed / one.tried;
   const isApart = ({ removal }: Candidate): boolean =>
     chosen.every(
       ({ removal: other }) =>

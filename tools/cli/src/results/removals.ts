@@ -7,6 +7,8 @@ import { parseTypeScript } from '../../../grader/src/similarity/typescript-token
 /** A mutant that removes whole lines. */
 export interface Removal extends Mutant {
   readonly lastLine: number;
+  /** Whether it's an `if` whose condition doesn't wait. */
+  readonly isPlainIf?: boolean;
 }
 
 /** A longer statement makes a vague question. */
@@ -14,6 +16,9 @@ const MAX_LINES = 3;
 /** How much likelier a guard is to come early than another statement. */
 const GUARD_WEIGHT = 4;
 const WAITS = /\bawait\b/;
+/** Everybody knows what happens without a line that saves or loads: a restart loses the data. */
+const STORES =
+  /sav(?:e|ing)|load|restor|persist|recover|disk|batch|flush|\bwrit\w*[(.]|pack\(|snapshot\(|[dD]irty|changed/i;
 const EXITS = /\b(?:return|continue|break)\b/;
 
 /**
@@ -59,6 +64,7 @@ function removalsOf(file: string, text: string): Removal[] {
   for (const node of open) {
     const isLooping = looping.has(node) || mayLoopForever(node);
     if (mayLoopForever(node) && !WAITS.test(node.getText(source))) continue;
+    if (ts.isFunctionLike(node) && STORES.test(node.name?.getText(source) ?? '')) continue;
     ts.forEachChild(node, (child) => {
       open.push(child);
       if (isLooping) looping.add(child);
@@ -74,13 +80,15 @@ function removalsOf(file: string, text: string): Removal[] {
         last.line - first.line >= MAX_LINES ||
         (isLooping && WAITS.test(before)) ||
         !/^\s*(?:\/\/.*)?\s*$/.test(around) ||
-        /\blog\.\w+\(['"`]/.test(before)
+        /\blog\.\w+\(['"`]/.test(before) ||
+        (STORES.test(before) && !EXITS.test(before))
       )
         continue;
       removals.push({
         file,
         line: first.line + 1,
         lastLine: last.line + 1,
+        isPlainIf: ts.isIfStatement(statement) && !WAITS.test(statement.expression.getText(source)),
         operator: (isGuard(statement) ? EXITS : WAITS).test(before) ? 'guard' : 'removal',
         before,
         after: '',
