@@ -1,5 +1,5 @@
-import { violations, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS } from './released/index.ts';
+import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
 
 const PROPERTIES = {
   'answers need a majority': {
@@ -100,6 +100,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const KV = violations('kv', ENGLISH, HASHED_WORDS, PROPERTIES);
+export const KV = violations('kv', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS, PROPERTIES);
 
 export const { broken, isAbout, say } = KV;

@@ -1,5 +1,5 @@
-import { violations, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS } from './released/index.ts';
+import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
 
 const PROPERTIES = {
   'atomic commit': {
@@ -228,6 +228,11 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const MAPREDUCE = violations('mapreduce', ENGLISH, HASHED_WORDS, PROPERTIES);
+export const MAPREDUCE = violations(
+  'mapreduce',
+  withRetired(ENGLISH, RETIRED_WORDS),
+  HASHED_WORDS,
+  PROPERTIES,
+);
 
 export const { broken, isAbout, say } = MAPREDUCE;

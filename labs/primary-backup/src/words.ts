@@ -1,5 +1,5 @@
-import { violations, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS } from './released/index.ts';
+import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
 
 const PROPERTIES = {
   availability: { headline: 'service unavailable', expected: 'the service keeps answering its clients' },
@@ -321,6 +321,11 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const PRIMARY_BACKUP = violations('primary-backup', ENGLISH, HASHED_WORDS, PROPERTIES);
+export const PRIMARY_BACKUP = violations(
+  'primary-backup',
+  withRetired(ENGLISH, RETIRED_WORDS),
+  HASHED_WORDS,
+  PROPERTIES,
+);
 
 export const { broken, isAbout, say } = PRIMARY_BACKUP;

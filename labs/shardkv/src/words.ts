@@ -1,5 +1,5 @@
-import { violations, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS } from './released/index.ts';
+import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
 
 const PROPERTIES = {
   'answers need a majority': {
@@ -135,6 +135,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const SHARDKV = violations('shardkv', ENGLISH, HASHED_WORDS, PROPERTIES);
+export const SHARDKV = violations('shardkv', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS, PROPERTIES);
 
 export const { broken, isAbout, say } = SHARDKV;

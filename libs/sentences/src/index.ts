@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-export { fill, Sentence, sentences, worded } from './sentences.ts';
+export { fill, Sentence, sentences, withRetired, worded } from './sentences.ts';
 export type {
   HashedWords,
   Phrase,

@@ -158,7 +158,15 @@ export function sentences<const English extends Readonly<Record<string, Words>>>
   };
 }
 
-/** A suite that was written for an earlier release may use an id that its table has lost. It still shows its facts. */
+/** Lets a table say the sentences that only earlier releases used. They aren't listed among its own. */
+export function withRetired<English extends object, Retired extends object>(
+  english: English,
+  retired: Retired,
+): English & Retired {
+  return Object.setPrototypeOf({ ...english }, retired) as English & Retired;
+}
+
+/** A suite that wasn't type-checked may use an id that its table lacks. It still shows its facts. */
 function unworded(id: string, values: object): string {
   return [id, ...Object.keys(values).map((name) => `${name}: {${name}, }`)].join('; ');
 }

@@ -4,6 +4,7 @@ import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
 import type { LineTable, PhraseOfText } from '@lockstep/simulator/trace';
 import type { RunView, WordedFailure } from '@lockstep/viewer/run-view';
 import type { Script, Take } from './playground/take.ts';
+import type { Recording } from './released/raft-playground/recording.ts';
 
 export { LOOP_CHECK } from './released/loop-check.ts';
 
@@ -78,6 +79,8 @@ export interface Outcome {
   readonly view?: RunView;
   /** What the playground draws, if the run had a script. */
   readonly take?: Take;
+  /** @deprecated It's never set. Use `take`. */
+  readonly playground?: Recording | undefined;
 }
 
 /** A lab's entry in the list on the home page. */

@@ -55,3 +55,4 @@ export type {
 } from './types.ts';
 export { asWork } from './work.ts';
 export type { Arrival } from './arrival.ts';
+export { withRetired } from '@lockstep/sentences';

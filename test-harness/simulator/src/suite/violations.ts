@@ -12,6 +12,14 @@ type Facts<Name> = Partial<Pick<Violation, 'kind' | 'node' | 'events' | 'lead'>>
   readonly property?: Name;
 };
 
+declare global {
+  /**
+   * Our own labs add a member in `own-labs.d.ts`, so that a renamed property is a type error there. Any other suite may
+   * name properties of its own.
+   */
+  interface LockstepChecks {}
+}
+
 /** Creates a violation from a sentence in a table. If the id doesn't start with a property, `facts` must name one. */
 export type Broken<English extends Readonly<Record<string, Words>>, Name extends string = string> = <
   Id extends keyof English & string,
@@ -28,7 +36,7 @@ export interface Violations<
   English extends Readonly<Record<string, Words>>,
   Name extends string = string,
 > extends Sentences<English> {
-  readonly broken: Broken<English, Name>;
+  readonly broken: Broken<English, keyof LockstepChecks extends never ? string : Name>;
   /** Reports whether a violation or a judge is about one of these properties. Unlike `===`, it checks their names. */
   readonly isAbout: (subject: Pick<Violation, 'property'>, ...properties: readonly Name[]) => boolean;
 }
@@ -39,7 +47,7 @@ export type PropertyName<Declared> = Exclude<keyof Declared & string, `${string}
 /**
  * Creates violations from a table of English sentences. Other languages have their own tables with the same ids.
  *
- * @param properties the lab's properties. `broken` and `isAbout` then accept only these and the common ones.
+ * @param properties the lab's properties. `isAbout` then accepts only these and the common ones.
  * @example const { broken } = violations('counter', ENGLISH, {}, { durability: { headline: 'lost count' } });
  */
 export function violations<

@@ -1,5 +1,6 @@
-import { sentences } from '@lockstep/sentences';
+import { sentences, withRetired } from '@lockstep/sentences';
 import { HASHED_WORDS } from '../released/hashed-trace-words.ts';
+import { RETIRED_WORDS } from '../released/retired-trace-words.ts';
 
 const ENGLISH = {
   // Servers.
@@ -144,6 +145,6 @@ const ENGLISH = {
 } as const;
 
 /** The sentences for trace events and timeline rows. */
-export const TRACE = sentences('trace', ENGLISH, HASHED_WORDS);
+export const TRACE = sentences('trace', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS);
 
 export const { say } = TRACE;

@@ -92,8 +92,8 @@ export class Runner {
   #isClosed = false;
   #traced: Promise<Code> | undefined;
 
-  constructor(lab: string, stack: Stack) {
-    this.#program = `lab-${lab}.js`;
+  constructor(lab: string, stack: Stack, program = `lab-${lab}.js`) {
+    this.#program = program;
     this.#stack = stack;
   }
 

@@ -24,7 +24,8 @@ export interface Result {
   readonly seed: string;
   readonly hashes: readonly string[];
   /** The results of earlier releases have no report. */
-  readonly failure?: Pick<FailureView, 'headline' | 'message' | 'phrase'> & Partial<WordedFailure>;
+  readonly failure?: Pick<FailureView, 'headline' | 'message' | 'phrase'> &
+    Partial<WordedFailure & Pick<FailureView, 'summary' | 'earlier' | 'hints' | 'stack'>>;
   /** True if the failure is about one of the lab's limits. */
   readonly breaksLimit?: boolean;
   /** A situation that a run didn't reach. */
@@ -104,11 +105,12 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
 
 /** Lists the parts whose tests have all passed on this code, with at least so many seeds. */
 export function partsPassedOn(
-  tested: Tested,
+  code: Tested | string,
   { parts }: LabContent,
   results: Results,
   seeds: number,
 ): string[] {
+  const tested = typeof code === 'string' ? { code } : code;
   const isPassed = ({ id }: TestSummary): boolean =>
     counts(results[id], seeds) && isAbout(results[id], tested);
   return parts.filter(({ tests }) => tests.length > 0 && tests.every(isPassed)).map(({ id }) => id);
