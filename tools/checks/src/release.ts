@@ -1,9 +1,10 @@
-/** `npm run release` records what this version promises: its exports, tests, points and the keys of its stored runs. */
+/** `npm run release` records what this version promises: its types, tests, points, stored runs and generated lab. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildReference, discoverLabs, runIdentity, type LabInfo } from '@lockstep/test-harness/runner';
 import { ROOT } from './files.ts';
-import { recordExports } from './released-exports.ts';
+import { importPaths, promised, recordDeclarations, releasedDeclarations } from './released/declarations.ts';
+import { freezeGeneratedLab } from './released/generated-lab.ts';
 
 /** Returns a `LabRecord`, which the grader's releases.ts defines. */
 async function recordOf(lab: LabInfo): Promise<object> {
@@ -34,5 +35,6 @@ const oneListPerLine = JSON.stringify(labs, undefined, 2).replace(/\[\n[^]*?\n *
   JSON.stringify(JSON.parse(list)),
 );
 writeFileSync(join(ROOT, file), `${oneListPerLine}\n`);
-recordExports();
+recordDeclarations(version, promised(importPaths(), [...releasedDeclarations().values()]));
+await freezeGeneratedLab(version);
 console.log(`Wrote ${file}. Add it to RECORDS in releases.ts, in the same folder.`);

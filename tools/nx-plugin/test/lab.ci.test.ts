@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { copyWorkspace, type CopiedWorkspace, type Ended } from './copied-workspace.ts';
 
@@ -9,22 +10,56 @@ const EXAMPLES = `examples/submissions/${LAB}`;
 const REPLAYED = 'instead of running the command';
 const FOLDERS = [`labs/${LAB}`, `libs/${LAB}`];
 
-/**
- * Generates a new lab in a copy of the working tree, and runs every command on it. These tests fail if a lab has to
- * be registered anywhere outside its own folders.
- */
-describe('a lab made by the generator', () => {
-  let workspace: CopiedWorkspace;
+const FULL = { tags: 'full' };
+const RELEASED = 'tools/nx-plugin/test/fixtures/released';
+const VERSIONS = readdirSync(join(import.meta.dirname, 'fixtures/released'));
+const frozenLabOf = (version: string): string => `counter-v${version.replaceAll('.', '')}`;
 
-  beforeAll(async () => {
-    workspace = copyWorkspace();
-    const generated = await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB);
-    expectSuccess(generated);
-    workspace.link();
+let workspace: CopiedWorkspace;
+
+beforeAll(async () => {
+  workspace = copyWorkspace();
+  expectSuccess(await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB));
+  for (const version of VERSIONS) {
+    const frozen = brotliDecompressSync(readFileSync(join(workspace.root, RELEASED, version, 'lab.json.br')));
+    for (const [path, added] of Object.entries<string>(JSON.parse(frozen.toString()))) {
+      mkdirSync(dirname(join(workspace.root, path)), { recursive: true });
+      appendFileSync(join(workspace.root, path), added);
+    }
+  }
+  workspace.link();
+});
+
+afterAll(() => workspace.delete());
+
+describe('the programs of earlier releases', () => {
+  test("compile with the workspace's settings, as does today's generated lab", async () => {
+    const labs = [LAB, ...VERSIONS.map(frozenLabOf)].flatMap((lab) => [`labs/${lab}`, `libs/${lab}`]);
+    const include = [...labs, RELEASED, 'tools/cli/test/fixtures/released-own-tests'];
+    const settings = { extends: './tsconfig.json', include, exclude: ['labs/*/starter'] };
+    writeFileSync(join(workspace.root, 'released.json'), JSON.stringify(settings));
+    const tsc = '../typescript-native/bin/tsc';
+    expectSuccess(await workspace.run(tsc, '--checkers', '1', '-p', 'released.json'));
   });
 
-  afterAll(() => workspace.delete());
+  test.each(VERSIONS)('the lab that %s generated passes its reference', async (version) => {
+    const lab = frozenLabOf(version);
+    const { stdout } = expectSuccess(await workspace.run('lockstep', 'test', lab, '--seeds', '1'));
+    expect(stdout).toContain(`${lab}/A/survives-crashes`);
+  });
 
+  test.each([
+    ['1.1.0', 'raft', /n\d applied index \d+ twice/],
+    ['1.1.0', 'primary-backup', /reached instruction \d+/],
+    ['1.2.0', 'kv', /The read after the restart returned "kept"/],
+  ])("a teacher's suite of %s for %s reports its failure as a sentence", async (version, lab, sentence) => {
+    const suite = ['--suite', `${RELEASED}/${version}/${lab}.suite.ts`, '--part', 'H', '--seeds', '1'];
+    expect((await workspace.run('lockstep', 'test', lab, ...suite)).stdout).toMatch(sentence);
+  });
+});
+
+/** These tests fail if a lab has to be registered anywhere outside its own folders. */
+describe('a lab made by the generator', () => {
   test('is written to its own folders, and to the list of contracts', () => {
     for (const path of [
       `labs/${LAB}/lab.ts`,
@@ -52,14 +87,14 @@ describe('a lab made by the generator', () => {
     expectSuccess(await workspace.run('oxfmt', '--check', ...FOLDERS, 'libs/api/src/index.ts'));
   });
 
-  test('compiles, as a project with its tag', async () => {
+  test('compiles, as a project with its tag', FULL, async () => {
     const { stdout } = expectSuccess(
       await workspace.run('nx', 'run-many', '-t', 'typecheck', '-p', `tag:lab:${LAB}`),
     );
     expect(stdout).toContain('2 projects');
   });
 
-  test('is refused under a name that is taken', async () => {
+  test('is refused under a name that is taken', FULL, async () => {
     const taken = await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB);
     expect([taken.status, taken.stdout + taken.stderr]).toEqual([
       1,
@@ -67,7 +102,7 @@ describe('a lab made by the generator', () => {
     ]);
   });
 
-  test('lockstep labs lists it', async () => {
+  test('lockstep labs lists it', FULL, async () => {
     const { stdout } = expectSuccess(await workspace.run('lockstep', 'labs'));
     expect(stdout).toContain(LAB);
     expect(stdout).toContain('raft');
@@ -87,26 +122,26 @@ describe('a lab made by the generator', () => {
     expect(stdout).toContain('not implemented');
   });
 
-  test('has a worked solution that proves its steps', async () => {
+  test('has a worked solution that proves its steps', FULL, async () => {
     const script = 'tools/checks/src/solutions/main.ts';
     const { stdout } = expectSuccess(await workspace.run('tsx', script, 'check', LAB, '--so-far'));
     expect(stdout).toContain('step 2: the mistake write-not-awaited fails');
     expectSuccess(await workspace.run('tsx', script, 'style', LAB));
   });
 
-  test('lockstep bugs shows that the suite catches its bug', async () => {
+  test('lockstep bugs shows that the suite catches its bug', FULL, async () => {
     const { stdout } = expectSuccess(await workspace.run('lockstep', 'bugs', LAB));
     expect(stdout).toContain('confirms-too-early');
   });
 
-  test('lockstep grade gives its examples their expected scores', async () => {
+  test('lockstep grade gives its examples their expected scores', FULL, async () => {
     const expected = `${EXAMPLES}/expected.json`;
     expectSuccess(
       await workspace.run('lockstep', 'grade', EXAMPLES, '--lab', LAB, '--expect', expected, '--seeds', '3'),
     );
   });
 
-  test('nx run grades them too, and fails when a score differs', async () => {
+  test('nx run grades them too, and fails when a score differs', FULL, async () => {
     expectSuccess(await workspace.run('nx', 'run', `${LAB}:grade`, '--seeds=2'));
     const { status } = await workspace.run(
       'nx',
@@ -118,7 +153,7 @@ describe('a lab made by the generator', () => {
     expect(status).not.toBe(0);
   });
 
-  test('nx test replays a pass until the library that the lab loads by path is broken', async () => {
+  test('nx test replays a pass until the library that the lab loads by path is broken', FULL, async () => {
     const first = expectSuccess(await workspace.run('nx', 'test', LAB));
     expect(first.stdout).not.toContain(REPLAYED);
     expect(expectSuccess(await workspace.run('nx', 'test', LAB)).stdout).toContain(REPLAYED);
