@@ -18,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 45 || 360 }}
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -33,19 +33,40 @@ jobs:
           cache: false
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server redis-tools
       - run: bash .ci/run
+
+  full:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [consensus, labs, handouts, go, site, processes, rest, searches]
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - id: go
+        run: echo "version=$(cat .ci/go-version)" >> "$GITHUB_OUTPUT"
+      - uses: actions/setup-go@v6
+        with:
+          go-version: ${{ steps.go.outputs.version }}
+          cache: false
       - name: Install micromamba, for other versions of Node
-        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - name: The weekly full run
-        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+      # The runner's image has Chrome and Firefox.
+      - run: >-
+          sudo apt-get update && sudo apt-get install --yes --no-install-recommends
+          redis-server redis-tools wine wine64 binutils webkit2gtk-driver xvfb qemu-user
+      - run: npm ci
+      - run: npm run test:full -- ${{ matrix.part }}
         env:
-          # A skipped test fails the run. The runner's image has Chrome and Firefox.
+          # A skipped test fails the run.
           LOCKSTEP_CI: 1
-        run: |
-          sudo apt-get install --yes --no-install-recommends wine wine64 binutils webkit2gtk-driver xvfb qemu-user
-          npm run test:full
 
   # The grader opens students' archives, so a known hole in a dependency matters.
   audit:

@@ -7,6 +7,7 @@
  *   npm test -- boundaries types  only these steps
  *   npm run check                 everything but the tests
  *   npm run test:full             many seeds, the translations and each package's `test:full`, with verbose output
+ *   npm run test:full -- go site  only these parts of it
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +15,7 @@ import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { COUNTS_FOLDER, JOURNAL } from '../../nx-plugin/src/executors/test/counts.ts';
+import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
 import { missingPrograms } from './programs.ts';
@@ -35,15 +36,20 @@ const { values, positionals } = parseArgs({
 });
 
 async function main(): Promise<number> {
-  const unknown = positionals.find((name) => !STEPS.includes(name));
+  const fullRun = values.full ? await import('./full-run.ts') : undefined;
+  const known = fullRun?.PARTS ?? STEPS;
+  const unknown = positionals.find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    print(`There is no step "${unknown}": choose from ${STEPS.join(', ')}.`);
+    print(`There is no ${values.full ? 'part' : 'step'} "${unknown}": choose from ${known.join(', ')}.`);
     return 2;
   }
   const named = positionals.flatMap((name) => (name === 'tidy' ? ['documents', 'lint'] : name));
-  const hasTests = named.length === 0 ? !values.static : named.includes('tests');
-  const checks = Object.entries(CHECKS).filter(([name]) => named.length === 0 || named.includes(name));
-  if (values.full) checks.push(['translations', 'translations']);
+  const isChosen = (name: string): boolean => named.length === 0 || named.includes(name);
+  const packages = fullRun === undefined ? [] : fullRun.packagesOf(known.filter(isChosen));
+  const hasTests = values.full ? packages !== undefined : isChosen('tests') && !values.static;
+  const checks = Object.entries(values.full ? { ...CHECKS, translations: 'translations' } : CHECKS).filter(
+    ([name]) => isChosen(values.full ? 'rest' : name),
+  );
   const missing = hasTests ? missingPrograms().join(', ') : '';
   if (missing !== '' && process.env['LOCKSTEP_CI'] === '1') {
     print(`CI skips no tests, so install these programs: ${missing}.\n0 passed, 1 failed`);
@@ -53,13 +59,20 @@ async function main(): Promise<number> {
   process.env['LOCKSTEP_MISSING'] = missing;
   // Delete old counts, in case this run stops before it writes new ones.
   rmSync(join(ROOT, COUNTS_FOLDER), { recursive: true, force: true });
+  if (fullRun !== undefined && hasTests) {
+    const seeds = await fullRun.chooseSeeds();
+    Object.assign(process.env, seeds);
+    print(`To repeat the references' seeds, set LOCKSTEP_FIRST_SEED=${seeds.LOCKSTEP_FIRST_SEED}.`);
+  }
   // Tests often wait, so the checks run alongside them.
-  const [others, areTestsOk] = await Promise.all([runChecks(checks), hasTests ? runTests() : undefined]);
-  if (values.full)
-    others.push(await step('long checks', 'run-many', '-t', 'test:full', '--outputStyle', 'stream'));
+  const [others, areTestsOk] = await Promise.all([
+    runChecks(checks),
+    hasTests ? runTests(packages) : undefined,
+  ]);
+  if (values.full && isChosen('searches'))
+    others.push(await step('searches', 'run-many', '-t', 'test:full', '--outputStyle', 'stream'));
   const { passed, failed, skipped } = addUp(join(ROOT, COUNTS_FOLDER), areTestsOk, others);
-  if (values.full && failed === 0) rmSync(join(ROOT, JOURNAL), { force: true });
-  for (const line of skipped) print(line);
+  for (const line of [...(fullRun?.finish(failed === 0) ?? []), ...skipped]) print(line);
   if (missing !== '') print(`These programs are missing: ${missing}.`);
   print(`${passed} passed, ${failed} failed`);
   return failed > 0 || passed === 0 ? 1 : 0;
@@ -72,12 +85,13 @@ async function runChecks(checks: readonly (readonly [name: string, target: strin
   return results;
 }
 
-function runTests(): Promise<boolean> {
+function runTests(packages: readonly string[] = []): Promise<boolean> {
   return step(
     'tests',
     'run-many',
     '-t',
     'test',
+    ...packages,
     ...(values.full ? ['--outputStyle', 'stream', '--skipNxCache'] : []),
   );
 }

@@ -78,7 +78,7 @@ export function testsOfBugs(
 /**
  * Makes vitest tests of a lab's correct variants: the patches in labs/LAB/test/variants, in the format of bug files.
  * A variant has to pass every test, except for the cost bounds that it lists under `breaks`. With `isSample`, the
- * patches only have to apply.
+ * patches only have to apply, except that CI runs the first.
  */
 export async function variantTests(labId: string, vitest: CatalogueVitest): Promise<void> {
   const labs = await discoverLabs();
@@ -87,9 +87,9 @@ export async function variantTests(labId: string, vitest: CatalogueVitest): Prom
   const trials = new Trials(labs, lab);
   vitest.describe('a correct variant of the reference', () => {
     vitest.afterAll(async () => trials.close());
-    for (const name of readdirSync(folder)) {
+    for (const [i, name] of readdirSync(folder).toSorted().entries()) {
       const variant = parseBug(readFileSync(join(folder, name), 'utf8'), name);
-      if (vitest.isSample === true)
+      if (vitest.isSample === true && (i > 0 || process.env['LOCKSTEP_CI'] !== '1'))
         vitest.test(`${name} applies`, async () => void trials.changedBy(variant));
       else vitest.test(`${name} passes the suite`, () => trials.expectPassed(variant), STUCK_MS);
     }

@@ -33,7 +33,8 @@ export interface SuiteTestsOptions {
   readonly isSample?: boolean;
 }
 
-const FULL_SEEDS = 200;
+/** A full run's seeds for a released test, and for one that is new since the last release. */
+const FULL_SEEDS = { released: 25, fresh: 200 };
 /** Replaced tests don't change, so a full run gives them only as many seeds as a grading usually does. */
 const REPLACED_SEEDS = 20;
 /** Only a stuck test takes this long, even on a busy machine. It doesn't affect verdicts. */
@@ -44,7 +45,7 @@ const SEED_TIMEOUT_MS = 60_000;
 /**
  * Defines a vitest test for each test in a lab's suite. The tests run in a child process, as they do everywhere else.
  * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets the number of seeds, and
- * LOCKSTEP_FULL=1 uses 200.
+ * LOCKSTEP_FULL=1 uses 25, or 200 for the tests in LOCKSTEP_NEW_TESTS. They start at LOCKSTEP_FIRST_SEED.
  *
  * With the reference, each run of seed 1 must have the trace hash in the lab's `test/trace-hashes.tsv`. A full run
  * adds the replaced tests, and compares the hashes of the tests that are never graded.
@@ -58,7 +59,11 @@ export async function suiteTests(
 ): Promise<void> {
   const labs = await discoverLabs();
   const lab = labById(labs, labId);
-  const seeds = seedsFrom(process.env);
+  const seedsOf = ({ id }: TestInfo): string[] => {
+    const seeds = seedsFrom(process.env, id);
+    // Only this seed has a trace hash to compare.
+    return process.env['LOCKSTEP_FIRST_SEED'] ? [...new Set([PINNED_SEED, ...seeds])] : seeds;
+  };
   const bundles = await bundlesOf(labs, lab, impl);
   const keeper = new ChildKeeper(afterAll === undefined ? 1 : undefined);
   afterAll?.(async () => keeper.close());
@@ -84,25 +89,32 @@ export async function suiteTests(
   for (const part of lab.parts) {
     describe(`part ${part.id}: ${part.title}`, () => {
       for (const one of part.tests)
-        if (!omitted.has(one)) define(one, seeds, one.id.slice(`${lab.id}/${part.id}/`.length));
+        if (!omitted.has(one)) define(one, seedsOf(one), one.id.slice(`${lab.id}/${part.id}/`.length));
     });
   }
   if (pinned === undefined || process.env['LOCKSTEP_FULL'] !== '1') return;
   const graded = new Set(lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
   describe('the tests outside the parts', () => {
     for (const one of everyTestOf(lab).filter(({ id }) => !graded.has(id)))
-      define(one, one.replacedBy === undefined ? [PINNED_SEED] : seeds.slice(0, REPLACED_SEEDS), one.id);
+      define(
+        one,
+        one.replacedBy === undefined ? [PINNED_SEED] : seedsOf(one).slice(0, REPLACED_SEEDS),
+        one.id,
+      );
   });
 }
 
 /** Returns the seeds that the environment asks for. */
-export function seedsFrom(env: Readonly<Record<string, string | undefined>>): string[] {
+export function seedsFrom(env: Readonly<Record<string, string | undefined>>, test = ''): string[] {
   const { LOCKSTEP_SEED: seed, LOCKSTEP_SEEDS: count, LOCKSTEP_FULL: full } = env;
   if (seed !== undefined && seed !== '') return [seed];
-  const wanted = count === undefined || count === '' ? (full === '1' ? FULL_SEEDS : 1) : Number(count);
+  const isNew = test !== '' && env['LOCKSTEP_NEW_TESTS']?.split(',').includes(test) === true;
+  const wanted = Number(count || (full === '1' ? FULL_SEEDS[isNew ? 'fresh' : 'released'] : 1));
+  const first = Number(env['LOCKSTEP_FIRST_SEED'] || 1);
+  if (!Number.isSafeInteger(first)) throw new Error('LOCKSTEP_FIRST_SEED must be a whole number');
   if (!Number.isSafeInteger(wanted) || wanted < 1)
     throw new Error(`LOCKSTEP_SEEDS must be a whole number, 1 or more, not ${count}`);
-  return Array.from({ length: wanted }, (_, index) => String(index + 1));
+  return Array.from({ length: wanted }, (_, index) => String(first + index));
 }
 
 interface Bundles {

@@ -7,6 +7,7 @@ interface Entry {
   readonly key: string;
   /** The number of tests. It's missing if the file has to run again. */
   readonly passed?: number;
+  readonly seconds?: number;
 }
 
 /** The test files that have passed in a full run, so that an interrupted run can resume. */
@@ -29,6 +30,11 @@ export class Journal {
   passedIn(file: string, key: string): number | undefined {
     const entry = this.#entries.get(file);
     return entry?.key === key ? entry.passed : undefined;
+  }
+
+  /** Returns how many seconds each file took. */
+  times(): [file: string, seconds: number][] {
+    return [...this.#entries].map(([file, { seconds = 0 }]) => [file, seconds]);
   }
 
   /** Records a file's result, which replaces any earlier one. */

@@ -40,9 +40,11 @@ export async function resume(context: ExecutorContext, taskGraph: TaskGraph): Pr
         return { name, file, key, passed: journal.passedIn(file, key) };
       }),
   );
-  const record = ({ moduleId }: TestModule, result: { readonly passed?: number }): void => {
+  const record = (module: TestModule, result: { readonly passed?: number }): void => {
+    const { collectDuration, duration } = module.diagnostic();
+    const seconds = Math.round((collectDuration + duration) / 100) / 10;
     for (const { file, key } of files)
-      if (file === resolve(moduleId)) journal.record({ file, key, ...result });
+      if (file === resolve(module.moduleId)) journal.record({ file, key, seconds, ...result });
   };
   const remaining = files.filter(({ passed }) => passed === undefined).map(({ file }) => file);
   if (remaining.length < files.length)
@@ -55,8 +57,8 @@ export async function resume(context: ExecutorContext, taskGraph: TaskGraph): Pr
       onTestModuleEnd(module) {
         const states = [...module.children.allTests()].map((test) => test.result().state);
         // A skipped test may run next time, once a missing program is installed.
-        if (module.ok() && states.every((state) => state === 'passed'))
-          record(module, { passed: states.length });
+        const hasPassed = module.ok() && states.every((state) => state === 'passed');
+        record(module, hasPassed ? { passed: states.length } : {});
       },
     },
     passedBefore: (name) => files.reduce((sum, one) => sum + (one.name === name ? (one.passed ?? 0) : 0), 0),
