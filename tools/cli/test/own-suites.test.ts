@@ -18,6 +18,15 @@ describe('a custom suite', () => {
     expect([status, out]).toEqual([0, expect.stringContaining('raft/H/one')]);
   });
 
+  test("may have the sample test of the maintainers' guide, which passes", { tags: 'ci' }, async () => {
+    const [, sample] =
+      /```ts\n([^]*?)```/.exec(readFileSync(join(ROOT, 'docs/writing-tests.md'), 'utf8')) ?? [];
+    const part = "export default { id: 'H', title: 'Sample', tests: [leaderRestarts] };";
+    const cwd = makeFolder({ 'a.ts': `${sample?.replace('raft/C/', 'raft/H/')}${part}` });
+    const { status, out } = await lockstep(['test', 'raft', '--suite', 'a.ts', '--part', 'H'], { cwd });
+    expect([status, out]).toEqual([0, expect.stringContaining('raft/H/leader-restarts')]);
+  });
+
   test('gets an explanation of void runs', async () => {
     const suite = suiteWith('').replace('servers: 3,', `servers: 3, situations: { 'a crash': 'always' },`);
     const cwd = makeFolder({ 'a.ts': suite });
