@@ -1,3 +1,4 @@
+import { textOfPolicy } from './points/late.ts';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { roundPoints, sum } from './points/credit.ts';
@@ -34,11 +35,7 @@ function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
     tests: describeTests(plan, grading.seeds),
     ...(safetyCeiling === undefined ? {} : { safetyCeiling }),
     ...(raceCeiling === undefined ? {} : { raceCeiling }),
-    ...(late && {
-      latePolicy: Object.entries(late)
-        .map((entry) => entry.join(' '))
-        .join(', '),
-    }),
+    ...(late && { latePolicy: textOfPolicy(late) }),
     ...(edition === 1 ? {} : { edition }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
   };

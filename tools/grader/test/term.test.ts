@@ -106,6 +106,18 @@ describe("the term's late days", () => {
     expect(notes()).not.toContain('twice');
   });
 
+  test("get a warning once an earlier lab's date has changed", async () => {
+    const dueOn = (due: string) => ({ ...config, labs: { toy: { late: { ...LATE, due } } } });
+    await grade('', { out: 'first', config: dueOn(LATE.due) }, '2026-10-03 11:00');
+    const notes = (due: string): string[] =>
+      notesOnOutdatedTerm(
+        { config: { version: 'lockstep-grading/1', ...dueOn(due) }, folder: toy.folder },
+        { days: 3, used: [] },
+      );
+    expect(notes(LATE.due)).toEqual([]);
+    expect(notes('2026-10-08T12:00:00Z')).toEqual([expect.stringContaining('first has another due date')]);
+  });
+
   test('belong to each member of a group', async () => {
     toy.handIn('earlier/cyd');
     toy.write('times.csv', 'id,handed in\ncyd,2026-10-03 11:00\n');

@@ -8,6 +8,7 @@ import type { MatchedClass } from '../class/match.ts';
 import type { Person } from '../class/submission.ts';
 import { testIdsOf } from '../output/merge-rows.ts';
 import { sum } from '../points/credit.ts';
+import { latePolicy, textOfPolicy } from '../points/late.ts';
 import { needsOf, spendDays } from '../points/term-needs.ts';
 import { resultsSchema, type Results, type SubmissionResult } from '../results.ts';
 import { BadGrading } from './bad-grading.ts';
@@ -197,6 +198,16 @@ function notesOnRepeats(folders: readonly string[]): string[] {
   return [];
 }
 
+/** Only a lab's own policy can be compared. Teachers edit the shared one for each assignment. */
+function hasOtherPolicy(
+  { id, latePolicy: stored }: Results['labs'][number],
+  { config }: ReadConfig,
+): boolean {
+  const [own, zone] = [config.labs?.[id]?.late, config.late?.zone];
+  const policy = own && latePolicy({ ...(zone !== undefined && { zone }), ...own });
+  return policy !== undefined && stored !== undefined && stored !== textOfPolicy(policy);
+}
+
 /** Names the term's results that no longer agree with the assignments before them, or with the settings. */
 export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: TermDays): string[] {
   let term: TermDays = { days, extra, used: [] };
@@ -206,6 +217,8 @@ export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: Term
     if (results === undefined) break;
     const { points, left } = outdatedIn(results, term);
     if (points.length + left.length > 0) notes.push(outdatedNote(folder, [...points, ...left]));
+    if (results.labs.some((lab) => hasOtherPolicy(lab, read)))
+      notes.push(`${shown(folder)} has another due date or late penalty than the settings. Grade it again.`);
     term = withAssignment(term, results);
   }
   return notes;

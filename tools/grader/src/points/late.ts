@@ -97,3 +97,10 @@ export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined 
   const rest = { graceMinutes, freeDays, penaltyPerDay, ...(lastDay === undefined ? {} : { lastDay }) };
   return { ...parseDue(due, zone), ...rest };
 }
+
+/** A policy as results store it. */
+export function textOfPolicy(policy: LatePolicy): string {
+  return Object.entries(policy)
+    .map((entry) => entry.join(' '))
+    .join(', ');
+}
