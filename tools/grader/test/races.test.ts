@@ -1,6 +1,6 @@
-import type { Row } from '@lockstep/test-harness/runner';
+import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
-import { sampleForRaces } from '../src/runs/races.ts';
+import { PRONE_TO_RACES, sampleForRaces } from '../src/runs/races.ts';
 
 function runs(part: string, count: number, events: number, more: object = {}): Row[] {
   const run = (_: unknown, i: number): object => ({
@@ -41,6 +41,12 @@ describe('the sample of runs that is checked for data races', () => {
       'A/80000',
       'B/90000',
     ]);
+  });
+
+  it("has the test that overwrites a deposed leader's entries, however long it is", async () => {
+    const [lab] = await discoverLabs('raft');
+    expect(lab?.parts.flatMap(({ tests }) => tests.map(({ id }) => id))).toContain(PRONE_TO_RACES);
+    expect(idsOf(rows, runs('B', 1, 90_000, { test: PRONE_TO_RACES }))).toContain('B/rejoin');
   });
 
   it('prefers a fault that a part lacks to a cheaper run without one', () => {

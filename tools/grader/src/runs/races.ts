@@ -22,6 +22,12 @@ const SHARE = 1 / 20;
 const LEAST_EVENTS = 15_000;
 
 /**
+ * The commonest race in Raft is a request that shares memory with the log. It shows only when a deposed leader's
+ * entries are overwritten while its calls are pending, and no kind of fault implies that.
+ */
+export const PRONE_TO_RACES = 'raft/B/rejoin';
+
+/**
  * Chooses the runs to check by default. Each part gets a run, and so does each kind of fault, whatever they cost. Cheap
  * runs then fill the rest of the share, first those that bring a part a new kind of fault.
  */
@@ -42,6 +48,7 @@ export function sampleForRaces(rows: readonly Row[]): RunRequest[] {
       left -= cost(row);
     }
   };
+  cover(({ test }) => (test === PRONE_TO_RACES ? [test] : []), false);
   cover((row) => [partOf(row), ...Object.keys(row.faults)], false);
   cover((row) => Object.keys(row.faults).map((fault) => `${partOf(row)} ${fault}`), true);
   cover(({ test }) => [test], true);
