@@ -23,12 +23,14 @@ const BENCHES = new Map<string, Bench>([
   ],
 ]);
 
+const AFTER_EDIT = 'after an edit';
+
 const inside = (folder: string, line: string): string => `cd ${quoted(folder)} && ${line}`;
 const filesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
 const shown = ({ wall, cpu, mib }: Usage): string =>
   `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time, ${mib.toFixed(0)} MiB in all processes)`;
 
-/** Compiles MIT's tests, and returns the command that runs them. */
+/** Compiles MIT's tests with Go's race detector, and returns the command that runs them. */
 async function theirTests(
   src: string,
   lab: string,
@@ -40,21 +42,21 @@ async function theirTests(
   const hasScript = lab === 'mapreduce' && !filesIn(join(src, 'mr')).includes('mr_test.go');
   if (lab === 'mapreduce')
     for (const file of filesIn(apps).filter((name) => name.endsWith('.go')))
-      await timed(inside(apps, `go build -buildmode=plugin ${quoted(file)}`));
+      await timed(inside(apps, `go build -race -buildmode=plugin ${quoted(file)}`));
   // From 2026, the tests start each server as a process.
   const programs = lab === 'mapreduce' ? /^mr\w+\.go$/ : /1d\.go$/;
   for (const file of filesIn(main).filter((name) => programs.test(name)))
-    await timed(inside(main, `go build ${quoted(file)}`));
+    await timed(inside(main, `go build -race ${quoted(file)}`));
   if (hasScript) return inside(main, 'bash test-mr.sh');
-  for (const path of packages) await timed(inside(path, 'CGO_ENABLED=0 go test -vet=off -c -o tests'));
+  for (const path of packages) await timed(inside(path, 'go test -race -vet=off -c -o tests'));
   return packages
     .map((path) => inside(path, `./tests -test.timeout 20m -test.run ${quoted(run)}`))
     .join(' && ');
 }
 
 /**
- * Compares one seed with MIT's tests on the same solution. Each command is compiled beforehand, and only
- * Lockstep checks for races.
+ * Compares one seed with MIT's tests on the same solution. Both sides check for races: MIT's in all tests, which needs
+ * a C compiler, and Lockstep in its sample. After an edit, the time of both sides includes compiling.
  *
  * @param repository has MIT's labs, and passes both.
  * @param lab `raft`, `mapreduce`, `kvsrv`, `kvraft` or `shardkv`.
@@ -79,6 +81,7 @@ export async function againstMit(
   const lockstep = (...args: readonly string[]): Promise<Usage> =>
     sampled(inside(folder, quoted(...command, '--impl', 'src', '--seeds', '1', ...args)));
   if (!existsSync(join(src, 'go.mod'))) process.env['GO111MODULE'] = 'off';
+  process.env['CGO_ENABLED'] = '1';
   const first = [...bench.args, '--test', bench.first];
   const edit = (): void => {
     for (const path of packages)
@@ -92,13 +95,19 @@ export async function againstMit(
   );
   edit();
   const ours = new Map([
-    ['after an edit', await lockstep(...chosen)],
+    [AFTER_EDIT, await lockstep(...chosen)],
     ['with a warm cache', await lockstep(...chosen)],
     ['without the check for races', await lockstep(...chosen, '--no-race')],
     ['with one job', await lockstep(...chosen, '--jobs', '1')],
   ]);
   const theirs = await sampled(await theirTests(src, lab, packages, run ?? '.'));
-  print(`MIT's tests: ${shown(theirs)}`);
-  for (const [how, usage] of ours)
-    print(`Lockstep ${how}: ${shown(usage)}, ${(theirs.wall / usage.wall).toFixed(1)} times as fast`);
+  edit();
+  const start = performance.now();
+  await theirTests(src, lab, packages, '.');
+  const compiling = (performance.now() - start) / 1000;
+  print(`MIT's tests with -race: ${shown(theirs)}, and ${compiling.toFixed(1)} s more ${AFTER_EDIT}`);
+  for (const [how, usage] of ours) {
+    const wall = theirs.wall + (how === AFTER_EDIT ? compiling : 0);
+    print(`Lockstep ${how}: ${shown(usage)}, ${(wall / usage.wall).toFixed(1)} times as fast`);
+  }
 }
