@@ -40,7 +40,7 @@ export function childOptions(script: string, settings: ChildSettings = {}): Chil
   const start = isUsual ? startCompiled(script) : { script, args: [], reads: [] };
   return {
     ...start,
-    nodeFlags: nodeFlags([start.script, ...start.reads], heapMb, { isDebugged, stackEnd }),
+    nodeFlags: nodeFlags([start.script, ...start.reads], heapMb, { isDebugged, stackEnd, record }),
     dataMb: heapMb + DATA_BESIDE_HEAP_MB + (settings.hasWasm === true ? WASM_MB : 0),
     ...(stackEnd === 'fatal' ? { stackMb: STACK_MB } : {}),
     maxLineBytes: (recordChoices === true ? 256 : record === true ? 128 : 4) * 2 ** 20,
@@ -52,7 +52,7 @@ export function childOptions(script: string, settings: ChildSettings = {}): Chil
 export function nodeFlags(
   reads: readonly string[],
   heapMb: number,
-  { isDebugged, stackEnd }: Pick<ChildSettings, 'isDebugged' | 'stackEnd'> = {},
+  { isDebugged, stackEnd, record }: Pick<ChildSettings, 'isDebugged' | 'stackEnd' | 'record'> = {},
 ): string[] {
   return [
     stackFlag(stackEnd ?? 'thrown'),
@@ -60,7 +60,7 @@ export function nodeFlags(
     '--max-semi-space-size=16',
     // Delay the first full collection. Most objects stay alive until their run ends, so an early collection would
     // free little.
-    `--initial-old-space-size=${Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4))}`,
+    `--initial-old-space-size=${record === true ? RECORDING_HEAP_MB : Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4))}`,
     ...WARM_UP_FLAGS,
     '--disable-proto=delete',
     // Always compile regular expressions. V8's regex interpreter has a different backtracking limit. If V8 switched

@@ -14,6 +14,10 @@ const CAPACITY = 200_000;
 /** How many older events may pile up before they're dropped. The child's heap has little room to spare. */
 const SLACK = 10_000;
 
+const MOST_WORDINGS = 256;
+
+type Wording = Pick<TraceEvent, 'text' | 'phrase'>;
+
 /** Collects a run's trace. */
 export class Recorder {
   /** The phrases of the recorded states. Events carry their own. */
@@ -24,7 +28,7 @@ export class Recorder {
   readonly lines: LineRecorder | undefined;
   /** Present if the recording is thin. */
   readonly storms: StormFilter | undefined;
-  readonly #wordings = new WeakMap<Sentence, object>();
+  readonly #wordings = new Map<Sentence, Wording>();
   #events: TraceEvent[] = [];
   #sequence = 0;
 
@@ -53,24 +57,18 @@ export class Recorder {
   ): number {
     const sequence = ++this.#sequence;
     const { atUs, kind, node, parent, message, text: said, property, contradicts } = event;
-    const phrase = event.phrase ?? (typeof said === 'string' ? undefined : cutPhrase(said));
-    const text = cut(String(said));
-    // Most events are messages, and spreading their optional fields would be slow.
-    if (message !== undefined && node !== undefined && parent !== 0 && phrase !== undefined)
-      this.#events.push({ sequence, atUs, kind, node, parent, message, text, phrase });
-    else
-      this.#events.push({
-        sequence,
-        atUs,
-        kind,
-        ...(node === undefined ? {} : { node }),
-        ...(parent === 0 ? {} : { parent }),
-        ...(message === undefined ? {} : { message }),
-        text,
-        ...(phrase === undefined ? {} : { phrase }),
-        ...(property === undefined ? {} : { property }),
-        ...(contradicts === undefined ? {} : { contradicts }),
-      });
+    const { text, phrase } =
+      event.phrase === undefined ? this.#wordingOf(said) : { text: cut(String(said)), phrase: event.phrase };
+    // Spreading the optional fields would be slow.
+    const made: { -readonly [Key in keyof TraceEvent]?: TraceEvent[Key] } = { sequence, atUs, kind };
+    if (node !== undefined) made.node = node;
+    if (parent !== 0) made.parent = parent;
+    if (message !== undefined) made.message = message;
+    made.text = text;
+    if (phrase !== undefined) made.phrase = phrase;
+    if (property !== undefined) made.property = property;
+    if (contradicts !== undefined) made.contradicts = contradicts;
+    this.#events.push(made as TraceEvent);
     this.lines?.event(sequence, kind, node);
     if (this.#events.length > CAPACITY + SLACK) {
       this.#events = this.#events.slice(-CAPACITY);
@@ -84,9 +82,17 @@ export class Recorder {
     const index = this.#events.findLastIndex((event) => event.sequence <= sequence);
     const event = this.#events[index];
     if (event?.sequence !== sequence) return;
-    const wording = this.#wordings.get(said) ?? { text: cut(String(said)), phrase: cutPhrase(said) };
-    this.#wordings.set(said, wording);
-    Object.assign(event, wording);
+    Object.assign(event, this.#wordingOf(said));
+  }
+
+  /** The timers of code that polls repeat a few sentences. */
+  #wordingOf(said: string | Sentence): Wording {
+    if (typeof said === 'string') return { text: cut(said) };
+    let wording = this.#wordings.get(said);
+    if (wording !== undefined) return wording;
+    if (this.#wordings.size >= MOST_WORDINGS) this.#wordings.clear();
+    this.#wordings.set(said, (wording = { text: cut(String(said)), phrase: cutPhrase(said) }));
+    return wording;
   }
 
   /** The sequence number of the last event, or 0. */

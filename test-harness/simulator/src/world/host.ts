@@ -31,6 +31,8 @@ import { describeRefusal } from './thrown.ts';
 import { CODE } from './world.ts';
 import type { World } from './world.ts';
 
+const TIME_PASSES = say('time passes', {});
+
 /** What a simulated Host is built from. */
 interface Parts {
   readonly incarnation: Incarnation;
@@ -236,11 +238,14 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
   return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
 
+/** A scheduler that wakes sooner than this is polling. Its timers would be most of the recorded states. */
+const POLLING_MS = 20;
+
 function recordTimer(incarnation: Incarnation, work: TimerWork, ms: number, dueUs: number): void {
   const { world, node, work: name } = incarnation;
   if (!incarnation.hasScheduler)
     world.facts?.waits.begin(work, node.id, { kind: name === undefined ? 'timer' : 'work', name, ms });
-  if (name !== undefined) return;
+  if (name !== undefined || (incarnation.hasScheduler && ms < POLLING_MS)) return;
   if (world.recorder?.storms?.omits(`${node.id} sets`, world) !== true)
     world.states?.set(node.id, work.stateName, String(dueUs));
   if (world.facts !== undefined && ms >= LONG_TIMER_MS && !incarnation.hasScheduler) {
@@ -334,7 +339,7 @@ class TimerWork extends NodeWork {
         say('worked', { name: this.#work, ms: round(this.#ms) }),
       );
     } else if (this.#owner.hasScheduler) {
-      world.cause = world.trace('timer', this.node.id, say('time passes', {}));
+      world.cause = world.trace('timer', this.node.id, TIME_PASSES);
       world.facts?.waits.schedulerWakes();
     } else {
       const text = say('timer', { ms: round(this.#ms), at: round(this.#setAtUs / 1000) });

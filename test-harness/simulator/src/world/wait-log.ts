@@ -60,14 +60,16 @@ export class WaitLog {
     return (woken, stopped) => {
       incarnation.hasScheduler = true;
       if (!incarnation.alive) return;
-      this.#resume(woken);
+      if (woken.length > 0) this.#resume(woken);
       for (const blocked of stopped) {
         const lines = this.#world.recorder?.lines?.linesAt(blocked.stack) ?? [];
         if (lines[0] === undefined) continue;
         const { on, isNil, isHandler } = blocked;
         // This runs for each switch of a goroutine, where spreading would be slow.
-        const wait = this.#startingNow(incarnation.node.id, { kind: 'blocked' });
-        this.#open.set(blocked, Object.assign(wait, { on, isNil, isHandler, lines }));
+        const { nowUs, cause: event, sequence } = this.#world;
+        const cause = this.#woken?.sequence === sequence ? this.#woken.event : 0;
+        const [node, atMs] = [incarnation.node.id, nowUs / 1000];
+        this.#open.set(blocked, { kind: 'blocked', node, atMs, event, cause, lines, on, isNil, isHandler });
         // A loop that goes back to its usual wait says nothing about the step.
         if (blocked.on === 'lock' || blocked.on === 'send') this.#world.recorder?.lines?.reached(lines[0]);
       }

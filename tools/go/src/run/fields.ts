@@ -1,3 +1,4 @@
+import type { Machine } from './machine.ts';
 import type { OutputOf } from './protocol.ts';
 import type { Reads } from './reads.ts';
 import { symbolsOf, type Layout, type LayoutOf } from './symbols.ts';
@@ -8,6 +9,7 @@ export type Show = (name: string, value: string | undefined) => void;
 
 const [MOST_ENTRIES, MOST_FIELDS, MOST_DEPTH] = [100, 80, 3];
 
+type Memory = Pick<Machine, 'bytes' | 'words'>;
 type Row = readonly [name: string, text: string];
 
 /** One field of the struct. A slice of structs has several rows. */
@@ -42,7 +44,7 @@ export class Fields {
   }
 
   /** Shows what has changed. Comparing the logs takes longest, so the caller may leave that for later. */
-  show(memory: Buffer, skipsLogs = false): void {
+  show(memory: Memory, skipsLogs = false): void {
     if (this.#struct[0] === 0) return;
     const before: Row[] = [];
     let after: Row[] = [];
@@ -60,9 +62,8 @@ export class Fields {
   }
 
   /** Returns the rows of the fields whose memory has changed, and adds their earlier rows to `before`. */
-  #update(memory: Buffer, before: Row[], skipsLogs: boolean): Row[] {
+  #update({ bytes: memory, words: view }: Memory, before: Row[], skipsLogs: boolean): Row[] {
     const { layoutOf } = symbolsOf(this.#program);
-    const view = new DataView(memory.buffer, memory.byteOffset, memory.length);
     if (this.#pointers?.areUnchanged(view) !== true) {
       before.push(...this.#fields.flatMap(({ rows }) => rows));
       const values = new Values(memory, layoutOf);

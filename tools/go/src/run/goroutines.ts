@@ -42,8 +42,9 @@ export class Goroutines {
   readonly #root: Path = { on: undefined, stack: [], isHandler: false, callers: new Map() };
   #report: BootContext['switched'];
   #offsets: Offsets | undefined;
-  /** By position in the runtime's list. `stamp` changes whenever the goroutine has run. */
-  readonly #known: { readonly stamp: number; readonly blocked: Blocked | undefined }[] = [];
+  /** These go by the position in the runtime's list. A stamp changes whenever its goroutine has run. */
+  readonly #blocked: (Blocked | undefined)[] = [];
+  readonly #stamps = new Int32Array(MOST_GOROUTINES);
 
   constructor(program: string, report: BootContext['switched']) {
     this.#program = program;
@@ -51,9 +52,9 @@ export class Goroutines {
   }
 
   /** Call this after each step. */
-  look(memory: Buffer): void {
+  look(view: DataView): void {
     try {
-      this.#report?.(...this.#changes(memory));
+      this.#report?.(...this.#changes(view));
     } catch {
       // An old program has no `unwind`, and a new runtime may have other fields. The report then lacks these waits.
       this.stop();
@@ -63,46 +64,53 @@ export class Goroutines {
   /** Ends all waits, and records no more. */
   stop(): void {
     this.#report?.(
-      this.#known.flatMap(({ blocked }) => blocked ?? []),
+      this.#blocked.flatMap((blocked) => blocked ?? []),
       [],
     );
     this.#report = undefined;
   }
 
-  #changes(memory: Buffer): [woken: Blocked[], blocked: Blocked[]] {
+  #changes(view: DataView): [woken: Blocked[], blocked: Blocked[]] {
     const { list, id, registers, switches, channels } = (this.#offsets ??= offsetsOf(this.#program));
-    const [first, count] = [memory.readUInt32LE(list), memory.readUInt32LE(list + 8)];
+    const first = view.getUint32(list, true);
+    const count = Math.min(view.getUint32(list + 8, true), MOST_GOROUTINES);
     const [woken, stopped]: [Blocked[], Blocked[]] = [[], []];
-    for (let i = 0; i < Math.min(count, MOST_GOROUTINES); i++) {
-      const at = memory.readUInt32LE(first + 8 * i);
-      const known = this.#known[i];
-      const stamp = memory.readUInt32LE(at + id) * 256 + memory.readUInt8(at + switches);
-      if (known?.stamp === stamp) continue;
-      const blocked = this.#unwind(memory, at + registers, memory.readUInt32LE(at + channels) !== 0);
-      this.#known[i] = { stamp, blocked };
-      if (known?.blocked !== undefined) woken.push(known.blocked);
+    for (let i = 0; i < count; i++) {
+      const at = view.getUint32(first + 8 * i, true);
+      const stamp = (view.getUint32(at + id, true) << 8) | view.getUint8(at + switches);
+      if (this.#stamps[i] === stamp) continue;
+      const before = this.#blocked[i];
+      const blocked = this.#unwind(view, at + registers, view.getUint32(at + channels, true) !== 0);
+      this.#stamps[i] = stamp;
+      this.#blocked[i] = blocked;
+      if (before !== undefined) woken.push(before);
       if (blocked !== undefined) stopped.push(blocked);
     }
     return [woken, stopped];
   }
 
   /** @param isQueued whether the goroutine is in a channel's queue. A nil channel has none. */
-  #unwind(memory: Buffer, registers: number, isQueued: boolean): Blocked | undefined {
+  #unwind(view: DataView, registers: number, isQueued: boolean): Blocked | undefined {
     const frameAt = symbolsOf(this.#program).unwind as (address: number) => Frame;
-    let pointer = memory.readUInt32LE(registers);
-    let frame = frameAt(memory.readUIntLE(registers + 8, 6) || 1);
+    let pointer = view.getUint32(registers, true);
+    let frame = frameAt(codeAddressAt(view, registers + 8));
     // A goroutine that has ended stays in the list.
     if (frame.Functions?.[0] !== 'runtime.gopark') return undefined;
     let path = this.#root;
     for (let depth = 0; depth < MOST_FRAMES && frame.Size > 0; depth++) {
       path = path.callers.get(frame) ?? extended(path, frame);
       pointer += frame.Size + 8;
-      frame = frameAt(memory.readUIntLE(pointer - 8, 6) || 1);
+      frame = frameAt(codeAddressAt(view, pointer - 8));
     }
     const { on, stack, isHandler } = path;
     if (on === undefined || stack.length === 0) return undefined;
     return { on, stack, isHandler, isNil: (on === 'send' || on === 'receive') && !isQueued };
   }
+}
+
+/** Reads a return address. `unwind` gives 0 another meaning. */
+function codeAddressAt(view: DataView, at: number): number {
+  return view.getUint32(at, true) + view.getUint16(at + 4, true) * 2 ** 32 || 1;
 }
 
 /** Adds the next caller to a path. */
@@ -124,7 +132,8 @@ function offsetsOf(program: string): Offsets {
   const { layoutOf, unwind } = symbolsOf(program);
   const [list, type] = unwind(0) as [number, number];
   const { Fields } = layoutOf(layoutOf(type).Element);
-  const offsetOf = (name: string): number => Fields.find(({ Name }) => Name === name)?.Offset ?? NaN;
+  // Reading a missing field then throws.
+  const offsetOf = (name: string): number => Fields.find(({ Name }) => Name === name)?.Offset ?? Infinity;
   return {
     list,
     id: offsetOf('goid'),

@@ -124,7 +124,7 @@ export class Instance {
     this.#guarded(() => {
       try {
         machine.step();
-        this.#goroutines?.look(machine.bytes);
+        this.#goroutines?.look(machine.words);
       } finally {
         // The fields matter most after a panic.
         this.#showFields();
@@ -152,10 +152,10 @@ export class Instance {
 
   #showFields(): void {
     if (this.#fields === undefined) return;
-    const { bytes, isInside, nowNs } = this.machine;
+    const { isInside, nowNs } = this.machine;
     const skipsLogs = this.#isIdle && !isInside && nowNs < this.#logsShownNs + IDLE_LOGS_NS;
     if (!skipsLogs) this.#logsShownNs = nowNs;
-    this.#fields.show(bytes, skipsLogs);
+    this.#fields.show(this.machine, skipsLogs);
   }
 
   #guarded(run: () => void): void {

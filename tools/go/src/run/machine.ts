@@ -80,6 +80,8 @@ let loaded: (Compiled & { program: string; image?: Buffer; machines: Map<string,
 function compiled({ wasm, env }: Program): Compiled {
   // V8 is slow to optimize Go's functions, and gains little. With its default, that's most of a source pass's time.
   setFlagsFromString('--wasm-tiering-budget=300000000');
+  // Most of a program's functions never run. V8 still validates each of the others before its first call.
+  setFlagsFromString('--wasm-lazy-validation');
   return { module: new Module(wasm), env: [...FIXED_ENV, ...env, `HOME=${HOME}`] };
 }
 
@@ -177,7 +179,8 @@ export class Machine {
     return this.#bytes;
   }
 
-  get #words(): DataView {
+  /** Like {@link bytes}, and faster for numbers. */
+  get words(): DataView {
     void this.#memory;
     return this.#view;
   }
@@ -187,13 +190,13 @@ export class Machine {
   }
 
   #put(at: number, value: number): 0 {
-    this.#words.setUint32(at, value, true);
+    this.words.setUint32(at, value, true);
     return 0;
   }
 
   #charge(cost: number): void {
     if (this.#meter === 0) return;
-    const spent = this.#words.getUint32(this.#meter, true) + cost;
+    const spent = this.words.getUint32(this.#meter, true) + cost;
     if (spent > MOST_SPENT) throw new Exit(ENDLESS);
     this.#put(this.#meter, spent);
   }
@@ -267,12 +270,12 @@ export class Machine {
         this.#charge(COST.clock);
         const now = ++this.nowNs;
         if (clock !== 0) return this.#put(at, now >>> 0) + this.#put(at + 4, Math.floor(now / 2 ** 32));
-        this.#words.setBigUint64(at, YEAR_2025_NS + BigInt(now), true);
+        this.words.setBigUint64(at, YEAR_2025_NS + BigInt(now), true);
         return 0;
       },
       random_get: (at: number, size: number) => {
         this.#charge(COST.clock + size);
-        for (let i = 0; i < size; i++) this.#words.setUint8(at + i, this.#owner.random() >>> 24);
+        for (let i = 0; i < size; i++) this.words.setUint8(at + i, this.#owner.random() >>> 24);
         return 0;
       },
       poll_oneoff: (asked: number, events: number, count: number, ready: number) =>
@@ -285,7 +288,7 @@ export class Machine {
 
   /** The scheduler calls this before it sleeps. That ends the step, and tells us when the next timer is due. */
   #poll(asked: number, events: number, count: number): number {
-    const words = this.#words;
+    const words = this.words;
     let waitNs = Infinity;
     let idle = -1;
     for (let at = asked; at < asked + 48 * count; at += 48) {
