@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { bundleOf } from '../bundle/program-cache.ts';
 import { labProgram, labsProgram } from '../bundle/programs.ts';
+import { LANGUAGE_FILES, PACKAGE_LABS } from '../language-files.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
 import { REPO_ROOT } from '../repo.ts';
 import { childOptions } from '../run/child-options.ts';
@@ -17,26 +18,38 @@ import { childOptions } from '../run/child-options.ts';
  *
  * @param suites the extra suite files that the jobs will have.
  * @param jobs the number of jobs that each child may run.
+ * @param impl the folder that probably has the code. If that seems to be in Go, the children are for Go.
  */
 export async function startEarly(
   labIds: readonly string[],
   suites: readonly string[],
   children: number,
   jobs?: number,
+  impl?: string,
 ): Promise<ChildKeeper[]> {
-  const keepers = Array.from({ length: children }, () => new ChildKeeper(jobs));
+  const language = impl === undefined ? undefined : likelyLanguage(labIds[0], impl);
+  // The check for data races is a further job with the same code.
+  const keepers = Array.from({ length: children }, () => new ChildKeeper(language ? undefined : jobs));
   const labs = labIds.map((id) => ({ id, folder: join(REPO_ROOT, 'labs', id) }));
   const [first] = labs;
   const areThere = labs.every(({ id, folder }) => /^[\w-]+$/.test(id) && existsSync(join(folder, 'lab.ts')));
   if (first === undefined || !areThere) return keepers;
   try {
     const files = suites.map((path) => resolve(path));
-    const options = childOptions(
-      await bundleOf(labs.length === 1 ? labProgram(first.id, first.folder, files) : labsProgram(labs)),
-    );
+    const isAlone = labs.length === 1 || language !== undefined;
+    const program = isAlone ? labProgram(first.id, first.folder, files, language) : labsProgram(labs);
+    const options = childOptions(await bundleOf(program), { hasWasm: language !== undefined });
     await Promise.all(keepers.map((keeper) => keeper.prepare(options)));
   } catch {
     // The job will hit the same error and report it.
   }
   return keepers;
+}
+
+/** Returns the id of the code's language, unless that seems to be TypeScript. A wrong guess only costs time. */
+function likelyLanguage(labId: string | undefined, impl: string): string | undefined {
+  const { id, siblings } = LANGUAGE_FILES;
+  const isModule = (place: string): boolean => siblings.some((name) => existsSync(join(impl, place, name)));
+  const isAccepted = [...PACKAGE_LABS.values()].some((one) => one.id === labId);
+  return isAccepted && ['.', 'src', '..'].some(isModule) ? id : undefined;
 }

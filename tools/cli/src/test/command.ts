@@ -110,7 +110,8 @@ async function run(
   const isKept = options.watch === true || areSeveral;
   // A single test may be a single run, which needs only one child process.
   const children = options.test !== undefined && !isKept ? 1 : (options.jobs ?? defaultJobs());
-  const early = startEarly(labs, options.suite ?? [], children, isKept ? undefined : 1);
+  const impl = (options.reference ?? options.patch) === undefined ? (options.impl ?? '.') : undefined;
+  const early = startEarly(labs, options.suite ?? [], children, isKept ? undefined : 1, impl);
   try {
     if (areSeveral) {
       const { testSeveral } = await import('./several.ts');

@@ -1,5 +1,5 @@
 import { checkRaces, describeRaceCheck, raceCheckOf, sampleForRaces, type RaceCheck } from '@lockstep/grader';
-import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
+import { RACE_VARIABLE, type Bundle, type ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import assert from 'node:assert/strict';
@@ -16,35 +16,57 @@ import type { Tested } from './results.ts';
 const TITLE = 'Data races ("go test -race" fails on these):';
 const MOST_SHOWN = 5;
 
+/** What a check can take over from the suite's runs, to save time. */
+export interface HeadStart {
+  readonly keepers?: readonly ChildKeeper[];
+  readonly built?: Promise<Bundle | undefined>;
+}
+
+/** Makes the second build while the tests run, if it's quick and may get a core of its own. */
+export async function buildAhead(suite: SuiteRun): Promise<Bundle | undefined> {
+  const { race, env = [], jobs = defaultJobs() } = suite.options;
+  const isNeeded = suite.loaded.lab.dialect !== undefined && race !== false && !env.includes(RACE_VARIABLE);
+  if (!isNeeded || jobs === 1) return undefined;
+  // A build that announces a slow step ends there. The check then builds again, and reports any error.
+  return buildForRaces(suite, assert.fail).catch(() => undefined);
+}
+
+async function buildForRaces(
+  { lab, loaded, options: { impl = '.', env = [] }, tests }: SuiteRun,
+  announceBuild: TestOptions['announce'],
+): Promise<Bundle> {
+  const built = await loadOtherLanguage(lab, lab, impl, {
+    env: withRaceVariable(env),
+    announceBuild,
+    edition: loaded.lab.dialect?.edition,
+    testsIn: () => tests.map(({ id }) => id),
+  });
+  assert(built !== undefined, `${impl} has no code in Go.`);
+  return built.bundle;
+}
+
 /** Checks code in Go for data races: all runs with `--race`, and otherwise a sample. */
 export async function findRaces(
   io: Io,
-  { lab, loaded, options, tests }: SuiteRun,
+  suite: SuiteRun,
   rows: readonly Row[],
   signal: AbortSignal,
+  { keepers = [], built }: HeadStart = {},
 ): Promise<RaceCheck | undefined> {
+  const { lab, loaded, options } = suite;
   if (loaded.lab.dialect === undefined) return undefined;
-  const { race, impl = '.', env = [] } = options;
+  const { race, env = [] } = options;
   if (env.includes(RACE_VARIABLE)) return raceCheckOf(rows);
   // If races cost points, the grader checks every test.
   const sample = scoringOf(lab).raceCeiling === undefined ? sampleForRaces : oneRunEach;
   const runs = race === undefined ? sample(rows) : rows;
   if (race === false || signal.aborted || runs.length === 0) return raceCheckOf([]);
-  const build = async (): Promise<Bundle> => {
-    const built = await loadOtherLanguage(lab, lab, impl, {
-      env: withRaceVariable(env),
-      announceBuild: options.announce,
-      edition: loaded.lab.dialect?.edition,
-      testsIn: () => tests.map(({ id }) => id),
-    });
-    assert(built !== undefined, `${impl} has no code in Go.`);
-    return built.bundle;
-  };
+  const build = async (): Promise<Bundle> => (await built) ?? buildForRaces(suite, options.announce);
   const progress = new Progress(io, said(io, 'checking for data races'));
   progress.planned(runs.length);
   try {
-    const parallel = options.jobs ?? defaultJobs();
-    return await checkRaces(engine, loaded, build, runs, { parallel, signal, onRow: () => progress.tick() });
+    const settings = { parallel: options.jobs ?? defaultJobs(), keepers, signal };
+    return await checkRaces(engine, loaded, build, runs, { ...settings, onRow: () => progress.tick() });
   } finally {
     progress.end();
   }

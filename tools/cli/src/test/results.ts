@@ -17,7 +17,7 @@ import { toJUnit } from './junit.ts';
 import { showAllLogs } from './logs.ts';
 import { scriptedFirst, shortestFailures } from './pick-failure.ts';
 import { choiceOf, namesTests, type SuiteRun, type TestOptions } from './prepare.ts';
-import { findRaces, showRaces } from './races.ts';
+import { findRaces, showRaces, type HeadStart } from './races.ts';
 import { runSuite, type AwaitRuns } from './run-suite.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
 import { showSuite } from './suite-table.ts';
@@ -84,9 +84,15 @@ export async function testOnce(
 }
 
 /** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */
-export async function withRaces(io: Io, tested: Tested, signal: AbortSignal): Promise<Tested> {
+export async function withRaces(
+  io: Io,
+  tested: Tested,
+  signal: AbortSignal,
+  ahead?: HeadStart,
+): Promise<Tested> {
   const { suite, rows, failures } = tested;
-  const check = tested.report.raceCheck === undefined ? await findRaces(io, suite, rows, signal) : undefined;
+  const check =
+    tested.report.raceCheck === undefined ? await findRaces(io, suite, rows, signal, ahead) : undefined;
   if (check === undefined || signal.reason === CODE_CHANGED) return tested;
   const report = withFailures(
     { ...tested.report, ...makeReport(suite.loaded, suite.tests, suite.seeds, rows, check) },

@@ -14,6 +14,7 @@ import { explainFirst } from './failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { LastFailures } from './last-failures.ts';
 import { prepareSuite, type TestOptions } from './prepare.ts';
+import { buildAhead } from './races.ts';
 import { testOnce, withRaces } from './results.ts';
 import { runsOf, type AwaitRuns } from './run-suite.ts';
 import { chooseSeeds } from './seeds.ts';
@@ -46,10 +47,11 @@ export async function test(
     const run = runsOf({ ...suite, requests }, keepers, signal);
     const awaitRuns: AwaitRuns = (listeners) =>
       run({ ...listeners, onRow: (row) => (last.note(row), listeners.onRow(row)) });
+    const built = buildAhead(suite);
     const ran = await testOnce(io, suite, awaitRuns, signal);
     showCauses(io, ran?.failures ?? []);
     if (ran !== undefined) await explainFirst(io, ran, signal);
-    const tested = ran && (await withRaces(io, ran, signal));
+    const tested = ran && (await withRaces(io, ran, signal, { keepers, built }));
     if (tested === undefined || signal.reason === CODE_CHANGED) {
       announce('The code changed; running again.');
       return EXIT.interrupted;

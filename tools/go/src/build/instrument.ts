@@ -14,18 +14,20 @@ type Workspace = ReadonlyMap<string, string>;
 
 const PASS_MIB = 512;
 
+/** The build for races needs the same hooks as the one before it. */
+let latest: { readonly digest: string; readonly copies: Workspace } | undefined;
+
 /** Returns a workspace with the hooks of guest/bridge in the solution's files. guest/instrument does the work. */
 export async function instrument(workspace: Workspace, go: Toolchain): Promise<Workspace> {
   const own = [...workspace]
     .filter(([path]) => /^solution\/.*\.go$/.test(path))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([path, text], i) => ({ path, text, copy: `${isLibrary(path) ? 'v' : ''}${i}` }));
-  const copies = await runPass(
-    'instrument',
-    new Map(own.map(({ copy, text }) => [copy, text])),
-    workspace,
-    go,
-  );
+  const texts = new Map(own.map(({ copy, text }) => [copy, text]));
+  const digest = digestSources(texts);
+  if (latest?.digest !== digest)
+    latest = { digest, copies: await runPass('instrument', texts, workspace, go) };
+  const { copies } = latest;
   return new Map([...workspace, ...own.map(({ path, copy }) => [path, copies.get(copy) ?? ''] as const)]);
 }
 

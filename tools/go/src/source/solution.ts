@@ -79,7 +79,9 @@ export function isTesters(path: string, text: string): boolean {
   if (isPersister(path)) return /^type Persister struct/m.test(text);
   if (name === 'server.go') return /^type (?:rfsrv|rsmSrv) struct/m.test(text);
   if (name === 'proxy.go') return /\.(?:Daemon|Tester)Clnt\b/.test(text);
-  const isForTests = importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"');
+  const isForTests =
+    text.includes('"testing"') &&
+    importsOf(tokensOf(text)).some(({ text: quoted }) => quoted === '"testing"');
   // A demo may be a copy of the tester without that import.
   if (!isForTests && !/^[^/\n]*\blabrpc\.MakeNetwork\(/m.test(text)) return false;
   // A student's own file may import "testing" too. We can compile it, unless it builds on the tester.
