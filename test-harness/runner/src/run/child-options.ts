@@ -54,13 +54,14 @@ export function nodeFlags(
   heapMb: number,
   { isDebugged, stackEnd, record }: Pick<ChildSettings, 'isDebugged' | 'stackEnd' | 'record'> = {},
 ): string[] {
+  const initialMb = record === true ? RECORDING_HEAP_MB : Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4));
   return [
     stackFlag(stackEnd ?? 'thrown'),
     `--max-old-space-size=${heapMb}`,
     '--max-semi-space-size=16',
     // Delay the first full collection. Most objects stay alive until their run ends, so an early collection would
     // free little.
-    `--initial-old-space-size=${record === true ? RECORDING_HEAP_MB : Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4))}`,
+    `--initial-old-space-size=${initialMb}`,
     ...WARM_UP_FLAGS,
     '--disable-proto=delete',
     // Always compile regular expressions. V8's regex interpreter has a different backtracking limit. If V8 switched
