@@ -140,6 +140,8 @@ export const CORRECTED_SINCE_663D50AF: readonly string[] = [
   'primary-backup/search/scale-worlds',
 ];
 
+const READS_WERE_COUNTED = ['bytes sent to make ten keys equal', 'bytes sent by equal copies'];
+
 /** Selects the stored failures that one bug fix may affect. */
 interface Correction {
   /** The number of the last release that had the bug. */
@@ -157,6 +159,14 @@ const CORRECTIONS: readonly Correction[] = [
   // These releases decided by the clock whether code hangs.
   { until: 4, affects: ({ verdict }) => verdict.status === 'fail' && verdict.kind === 'hang' },
   { until: 5, affects: ({ test }) => CORRECTED_SINCE_663D50AF.includes(test) },
+  // These releases counted the traffic of the test's own reads.
+  {
+    until: 7,
+    affects: ({ test, verdict }) =>
+      test.startsWith('dynamo/') &&
+      verdict.status === 'fail' &&
+      READS_WERE_COUNTED.includes(verdict.property),
+  },
 ];
 
 /**
