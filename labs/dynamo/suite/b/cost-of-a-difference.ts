@@ -1,8 +1,9 @@
+import { disk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundDifference } from '../shared/costs.ts';
 import { DIFFERENCE_SHARE } from '../shared/limits.ts';
-import { cutApart, keyNames } from '../shared/steps.ts';
+import { CART, cutApart, keyNames } from '../shared/steps.ts';
 
 const FILLING = { keys: keyNames(400), valueBytes: 300 };
 
@@ -62,5 +63,31 @@ export const costOfARestart = defineTest<Cluster>({
     });
     cutApart(cluster);
     await cluster.look(changed);
+  },
+});
+
+/** Tests that a comparison doesn't vouch for a write that is still in progress. */
+export const comparedIsDurable = defineTest<Cluster>({
+  id: 'dynamo/B/compared-is-durable',
+  title: 'A version is durable before it counts as equal',
+  about:
+    "A server's disk stalls while it stores a peer's key. The peer restarts, and compares their keys. " +
+    'Then the server crashes, and loses the key. It must get the key again.',
+  points: 0,
+  servers: 2,
+  async run(cluster) {
+    const { world } = cluster;
+    const [writer, stalled] = [cluster.at(0), cluster.at(1)];
+    await cluster.ready();
+    world.useDisk(stalled, disk({ writeMs: [3000, 3000], survival: 0 }));
+    await cluster.put(writer, CART);
+    await world.sleep(1000);
+    cluster.crash(writer);
+    cluster.restart(writer);
+    await world.sleep(1500);
+    cluster.crash(stalled);
+    await cluster.settle([]);
+    cutApart(cluster);
+    await cluster.look([CART]);
   },
 });

@@ -4,7 +4,7 @@ import * as released from '../released/index.ts';
 import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
 import { storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
-import { costOfADifference, costOfARestart } from './cost-of-a-difference.ts';
+import { comparedIsDurable, costOfADifference, costOfARestart } from './cost-of-a-difference.ts';
 import { removals } from './removals.ts';
 
 /** Part B. */
@@ -14,6 +14,7 @@ export const partB = definePart<Cluster>({
   tests: [
     costOfADifference,
     costOfARestart,
+    comparedIsDurable,
     released.removedWhileAway,
     removals.twice,
     ...cleanup,

@@ -89,5 +89,23 @@ const passing = defineTest<Cluster>({
   },
 });
 
+const slowOwners = defineTest<Cluster>({
+  id: 'dynamo/C/slow-owners',
+  title: 'Slow owners need no stand-ins',
+  about:
+    'Nothing fails in this test, but every round trip takes 140 ms. A server that lacks a key must wait ' +
+    "for the key's owner, and not answer from its own empty state.",
+  points: 0,
+  servers: 3,
+  settings: { copies: 1, quorum: 1 },
+  async run(cluster) {
+    await cluster.ready();
+    await cluster.put(cluster.at(0), 'k');
+    await cluster.settle([]);
+    cluster.network.use(uniformDelay(70, 70));
+    await cluster.look(['k']);
+  },
+});
+
 /** Tests of where keys are stored, without faults. */
-export const placementAndQuorums = [ring, placement, overlap, passing];
+export const placementAndQuorums = [ring, placement, overlap, passing, slowOwners];

@@ -2,6 +2,7 @@ import { compose, labrpc, slowDirection, uniformDelay } from '@lockstep/test-har
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { describeGuestTraffic } from '../../src/guest-traffic.ts';
+import { checkIdleMessages } from '../shared/costs.ts';
 import { ANSWER_MS, ENTRY_BYTES, HEARTBEAT_BYTES, IDLE_MESSAGES, LOG_FACTOR } from '../shared/limits.ts';
 
 /** The one-way latency between the servers, in ms. */
@@ -45,6 +46,9 @@ function round(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
+/** How long the backup's replies take in {@link quiet}, in ms. */
+const REPLY_MS = 10;
+
 export const quiet = defineTest<Cluster>({
   id: 'primary-backup/B/quiet',
   title: 'An idle guest',
@@ -53,21 +57,21 @@ export const quiet = defineTest<Cluster>({
     'though replies are slow (§2.3). Each server may send at most a hundred messages a second.',
   points: 2,
   servers: 2,
-  network: () => compose(labrpc(), slowDirection('n2', 'n1', 10)),
+  network: () => compose(labrpc(), slowDirection('n2', 'n1', REPLY_MS)),
   settings: { guest: 'kv' },
   situations: { 'nobody went live': 'always' },
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, kv } = cluster;
     await kv.appendWords(1, 'a', 2);
-    const before = world.counters().messages;
-    await world.sleep(5_000);
-    world.bound('messages of an idle second', (world.counters().messages - before) / 5, {
-      atMost: IDLE_MESSAGES * world.servers.length,
-      of: 'messages',
-    });
+    const messages = await checkIdleMessages(cluster, 5);
     cluster.checkNobodyWentLive();
     world.reached('nobody went live');
     await kv.appendWords(1, 'a', 2);
+    // Slow replies hold back a loop that waits for them. If it would exceed the limit without them, measure again.
+    const pauseMs = 1_000 / (messages / 2) - REPLY_MS;
+    if (Math.round(pauseMs) >= 1_000 / IDLE_MESSAGES) return;
+    world.network.use(labrpc());
+    await checkIdleMessages(cluster, 1);
   },
 });

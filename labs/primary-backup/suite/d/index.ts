@@ -6,7 +6,7 @@ import { worlds } from '../worlds/tests.ts';
 import { sentWhileCopied, serving, stalledCopy, wholeState } from './copying.ts';
 import { lateAnswers, oldLog } from './old-messages.ts';
 import { ghost, liveAgain } from './old-primaries.ts';
-import { oneSpare } from './one-spare.ts';
+import { noSpare, oneSpare } from './one-spare.ts';
 import { replacement } from './replacement.ts';
 import { justCopied, last, unheard } from './who-may-take-over.ts';
 
@@ -29,6 +29,7 @@ export const partD = definePart<Cluster>({
     liveAgain,
     sentWhileCopied,
     oneSpare,
+    noSpare,
     stalledCopy,
     worlds,
     redundancyAtScale,

@@ -27,6 +27,18 @@ export async function checkIdleTraffic(
   world.bound('bytes of an idle second', bytes, { atMost: maxBytes, of: 'bytes' });
 }
 
+/** Lets the guest idle for `seconds`, and checks and returns the messages per second. */
+export async function checkIdleMessages({ world }: Cluster, seconds: number): Promise<number> {
+  const before = world.counters().messages;
+  await world.sleep(1_000 * seconds);
+  const messages = (world.counters().messages - before) / seconds;
+  world.bound('messages of an idle second', messages, {
+    atMost: IDLE_MESSAGES * world.servers.length,
+    of: 'messages',
+  });
+  return messages;
+}
+
 async function trafficPerSecond(
   cluster: Cluster,
   seconds: number,

@@ -30,3 +30,27 @@ export const idleCalls = defineTest<Cluster>({
     }
   },
 });
+
+/** Tests that a group pauses while it can't apply the next configuration. */
+export const waitingCalls = defineTest<Cluster>({
+  id: 'shardkv/C/waiting-calls',
+  title: 'A group that waits for a shard makes few calls',
+  about:
+    'A group waits for shards from a group that is down, while the controller already has a later ' +
+    "configuration. The group can't apply that one yet, so it must not keep asking for it without a pause.",
+  points: 0,
+  servers: 1,
+  network: reliable,
+  async run(cluster) {
+    const client = cluster.client(0);
+    const { servers } = cluster.group(1);
+    await cluster.join(1);
+    await cluster.run(client, 'an append to each shard', appendToAll(cluster));
+    cluster.crash(...servers);
+    await cluster.join(2);
+    await cluster.join(3);
+    await boundIdleCalls(cluster, 'calls a second of a server, while a group is down');
+    cluster.restart(...servers);
+    await cluster.run(client, 'a look at all shards', readAll());
+  },
+});

@@ -4,7 +4,7 @@ import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { deadHeir } from './dead-heir.ts';
 import { deletion } from './deletion.ts';
-import { idleCalls } from './idle-calls.ts';
+import { idleCalls, waitingCalls } from './idle-calls.ts';
 import { laterMoves } from './later-moves.ts';
 import { noPause } from './no-pause.ts';
 import { oldResults } from './old-results.ts';
@@ -24,6 +24,7 @@ export const partC = definePart<Cluster>({
     noPause,
     laterMoves,
     idleCalls,
+    waitingCalls,
     ...scaleWorlds.C,
     ...replaced.C,
   ],
