@@ -1,6 +1,7 @@
 import { DYNAMO_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import { explainers } from './explain/index.ts';
+import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
@@ -33,7 +34,7 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
-  traceHints: { picture },
+  traceHints: { picture, unbegun },
   explainers,
   script: (world) => new Cluster(world),
 });

@@ -3,6 +3,7 @@ import { slowOperation } from '@lockstep/test-harness/explain';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Test } from '@lockstep/test-harness/suite';
 import { explainStore } from './explain/index.ts';
+import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
@@ -49,7 +50,7 @@ export default defineLab<Driver, Cluster, KvSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
-  traceHints: { picture },
+  traceHints: { picture, unbegun },
   explainers: [explainStore, slowOperation],
   script: (world) => new Cluster(world),
 });

@@ -2,6 +2,7 @@ import { MAPREDUCE_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, WorldView } from '@lockstep/test-harness/suite';
 import { explainers } from './explain/index.ts';
+import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
 import { boot, COORDINATOR } from './src/boot.ts';
@@ -55,7 +56,7 @@ export default defineLab<Driver, Cluster, Seen>({
     ...judges(world.settings['showsProgress'] === true, world.settings['countsEveryJob'] === true),
     watchOf(world),
   ],
-  traceHints: { picture },
+  traceHints: { picture, unbegun },
   explainers,
   script: (world) => new Cluster(world, watchOf(world)),
 });

@@ -6,6 +6,7 @@ import { staleWrite, wrongPacket } from './explain/outputs.ts';
 import { divergence } from './explain/replay.ts';
 import { slowAnswer } from './explain/slow-answer.ts';
 import { stall } from './explain/stall.ts';
+import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
@@ -48,7 +49,7 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
-  traceHints: { picture },
+  traceHints: { picture, unbegun },
   explainers: [divergence, wrongPacket, staleWrite, stall, suspicion, slowAnswer],
   script: (world) => new Cluster(world),
 });

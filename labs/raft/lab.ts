@@ -2,6 +2,7 @@ import { RAFT_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Part } from '@lockstep/test-harness/suite';
 import { explainers } from './explain/index.ts';
+import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
 import { boot, RAFT_SCOPE } from './src/boot.ts';
@@ -50,7 +51,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   contract: RAFT_CONTRACT,
   reference: '../../libs/raft/src/index.ts',
   layers: [],
-  traceHints: { replicationScopes: [RAFT_SCOPE], picture },
+  traceHints: { replicationScopes: [RAFT_SCOPE], picture, unbegun },
   explainers,
   place: 3,
   firstSteps,

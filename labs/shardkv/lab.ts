@@ -3,6 +3,7 @@ import { slowOperation } from '@lockstep/test-harness/explain';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, NodeSpec, Test } from '@lockstep/test-harness/suite';
 import { explainShards } from './explain/index.ts';
+import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
 import { boot } from './src/boot.ts';
@@ -58,7 +59,7 @@ export default defineLab<Driver, Cluster, ShardSeen>({
     if (driver.role === 'server') driver.sample();
   },
   judges,
-  traceHints: { picture },
+  traceHints: { picture, unbegun },
   explainers: [explainShards, slowOperation],
   script: (world) => new Cluster(world),
 });

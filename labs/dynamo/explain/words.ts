@@ -25,6 +25,7 @@ export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
   copies: 'For example, the value {value} of {key} belongs on {copies} of the servers, but is on {nodes, }.',
   // A request.
   'not asked': '{node} sent nothing about that key to {nodes, }.',
+  'no disk': 'No server has written anything to its disk.',
 });
 
 export const { say } = DYNAMO_EXPLAIN;

@@ -14,6 +14,8 @@ export const KV_EXPLAIN = sentences('kv-explain', {
   'was rejected': '{operation} returned a version mismatch',
   'had no outcome': '{operation} threw OutcomeUnknown',
   'last poll': 'The store still answers: {operation} last returned {read}.',
+  'no Raft': 'A server answered, but no server has sent a message to another one, so Raft is not in use.',
+  'no snapshots': 'No server has taken a snapshot, so the log only grows.',
 });
 
 export const { say } = KV_EXPLAIN;

@@ -4,19 +4,21 @@ import { observationsOf, slowRequest, type Explainer, type Finding } from '@lock
 import type { Peeked } from '../src/peeks.ts';
 import type { Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
+import { courseOf, nameOf } from './attempts.ts';
 import { damagedFile } from './files.ts';
 import { JobRecord, type Run } from './job.ts';
 import { wrongCounter, wrongOutput } from './output.ts';
 import { cutLine } from './records.ts';
 import { repeated, unfinished } from './unfinished.ts';
+import { say } from './words.ts';
 
 /** Starts at whatever is wrong or missing in the last job. */
 function explainJob(run: Run): Finding[] {
   const { violation } = run;
-  if (isAbout(violation, 'completion')) return lastCalls(run);
   const posting = observationsOf(run, 'posting').at(-1);
-  if (posting === undefined) return [];
-  const job = new JobRecord(run, posting.seen);
+  const job = posting && new JobRecord(run, posting.seen);
+  if (isAbout(violation, 'completion')) return [...lastCalls(run), ...(job ? uncommitted(job) : [])];
+  if (job === undefined) return [];
   const output = leadOf<WrongOutput>(run, 'output');
   const counter = leadOf<WrongCounter>(run, 'counter');
   if (output !== undefined) return [wrongOutput(job, output) ?? {}];
@@ -38,6 +40,20 @@ function lastCalls(run: Run): Finding[] {
   const own = factsOf(run, 'sent').filter((call) => call.node === node || call.received?.node === node);
   const last = groupBy(own.toReversed(), ({ method }) => method).slice(0, 2);
   return [{ evidence: last.map(([at]) => ({ at, sentence: describeCall(at) })) }];
+}
+
+/** Shows how far the task of a missing output had got. */
+function uncommitted(job: JobRecord): Finding[] {
+  const task = job.reduces.find(({ path }) => path === job.run.violation.phrase?.values['path']);
+  if (task === undefined) return [];
+  const attempt = task.attempts.at(-1);
+  return [
+    {
+      evidence: attempt
+        ? [...courseOf(job, attempt), say('not renamed', { attempt: nameOf(attempt) })]
+        : [say('not begun', { task: task.name })],
+    },
+  ];
 }
 
 /** Times the last job, from its posting until the coordinator reports success. */

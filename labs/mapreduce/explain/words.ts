@@ -37,6 +37,8 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   silent: '{node} sent the coordinator nothing for a worker timeout ({timeout}), and {task} ran again.',
   // Evidence.
   began: '{node} began {attempt}.',
+  'not begun': 'No worker has called reduce for {task}, which writes that output.',
+  'not renamed': 'That output belongs to {attempt}, whose rename has not succeeded.',
   empty: ", and is empty, but it's still a record",
   line: 'Line {number} runs from byte {start} to byte {end}{place}.',
   cut: ', and the copy was cut at byte {cut}',
@@ -59,6 +61,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'rule/own order': 'This application has a compare function, which every sort and merge must use (§4.2).',
   'rule/skip': 'This job sets skipBadRecords, so skip a record or key after its second failure (§4.6).',
   'rule/fail': 'If the application throws in {limit} attempts at one task, the job must fail.',
+  'no backups': 'No task of the job ran a second time, so no backup task was started.',
 });
 
 export const { say } = MAPREDUCE_EXPLAIN;

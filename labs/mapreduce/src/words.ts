@@ -44,10 +44,7 @@ const ENGLISH = {
     "{node} reports that it's finished, but it can't know that the job is over, because it was cut off before ",
     'the job ended',
   ],
-  'completion/output missing': [
-    "the coordinator reports success, but {path} doesn't exist. A worker may report a reduce task as done ",
-    'only after its rename has returned. {why}',
-  ],
+  'completion/output missing': "the coordinator reports success, but {path} doesn't exist. {why}",
   'empty output': 'This task has nothing to write, and must still commit an empty file.',
   'completion/too early':
     'the coordinator counts {done} reduce tasks as done, but only {count} outputs are committed',

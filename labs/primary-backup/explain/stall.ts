@@ -134,9 +134,17 @@ function spares(
     const repeats = restores.length - new Set(restores.map(({ seen }) => seen.hash)).size;
     const count = say('restores', { node, count: restores.length, repeats });
     const { evidence = [] } = copy !== undefined && isBehind(run, other, live) ? lag(run, other) : {};
-    return [role(run, node), restores.length !== 1 && count, ...copyOf(run, other), ...evidence];
+    const claim = roleOf(run, node);
+    const own =
+      claim?.seen.role === 'backup' ? row(claim, say('calls itself backup', { node })) : role(run, node);
+    return [own, restores.length !== 1 && count, ...copyOf(run, other), ...evidence];
   });
-  return [victoryOf(run, live), ...rows];
+  const copies = observationsOf(run, 'saved').filter(
+    (one) => one.node === live.node && one.atMs > live.liveSinceMs,
+  );
+  const again =
+    copies.length > 1 && row(copies.at(-1), say('copies', { node: live.node, count: copies.length }));
+  return [victoryOf(run, live), again, ...rows];
 }
 
 function isBehind(run: Run, backup: MachineRecord, live: MachineRecord): boolean {

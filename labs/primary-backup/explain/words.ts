@@ -53,6 +53,9 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   saved: '{node} took a snapshot at instruction {count}.',
   restored: '{node} restored that snapshot.',
   restores: '{node} restored {count} snapshots under this primary, and {repeats} of them were repeats.',
+  copies: '{node} took yet another snapshot; it has begun a copy {count} times since it went live.',
+  'calls itself backup':
+    '{node} reported the role "backup", but it counts as one only while its guest keeps up.',
   claimed: '{node} claimed the next epoch.',
   won: '{node} won epoch {epoch}.',
   role: 'From here on, {node} reported the role "{role}" in epoch {epoch}.',
@@ -87,6 +90,7 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
     'A copy may take over only once the primary holds its outputs for that copy (§2.2, §3.1).',
   'rule/drain':
     'A primary sends only what its backup has acknowledged, and the backup replays that before going live (§2.3).',
+  'no copy': 'No primary has taken a snapshot of its machine, so no spare could become a backup.',
 });
 
 export const { say } = PRIMARY_BACKUP_EXPLAIN;

@@ -240,7 +240,7 @@ const ENGLISH = {
   'awaited/backup': "the backup's machine hasn't caught up with {live}.",
   'no request': "the guest on {live} isn't getting the clients' requests.",
   'redundancy/no backup':
-    '{live} has no backup, although a spare has been available for at least {waited} ms',
+    '{live} has no backup that keeps up with it, although a spare has been available for at least {waited} ms',
   'copied in vain': [
     "{server} restored a snapshot at {at} (restores since it booted: {times}), but didn't keep up with ",
     'the primary afterward.',

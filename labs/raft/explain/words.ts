@@ -74,6 +74,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   // Reads.
   unconfirmed:
     'The last calls from {node} that a majority had answered were sent {time} before the read began.',
+  'no disk': 'No server has written anything to its disk.',
 });
 
 export const { say } = RAFT_EXPLAIN;

@@ -19,7 +19,8 @@ const PROPERTIES = {
   },
   'changed vote': { headline: 'changed vote' },
   'election safety': { headline: 'conflicting leaders', expected: 'each election has at most one winner' },
-  'leader append-only': { headline: "leader's log shrinks", expected: 'a leader only appends to its log' },
+  'leader append-only': { headline: 'index used twice', expected: 'a leader only appends to its log' },
+  'leader completeness/lacks': { headline: 'committed index reused' },
   'leader completeness': {
     headline: 'leader lacks a committed command',
     expected: 'a committed command survives each change of leader',
@@ -78,8 +79,8 @@ const ENGLISH = {
     'command from the same leader was lost, so this one must be dropped too.',
   ],
   'contract/gap': [
-    '{node}, leader of term {term}, put {command} at index {index} right after index {last}. Raft must not ',
-    'add entries of its own.',
+    'start() returned index {index} for {command} on {node}, the leader of term {term}, right after index {last}. ',
+    'Either that index is wrong, or Raft has added entries of its own, which it must not do.',
   ],
   'election safety/two leaders': [
     '{node} claims to be the leader of term {term}, but {leader} already won that term at {since} ms. ',
@@ -105,18 +106,18 @@ const ENGLISH = {
   'term monotonicity/first':
     'A leader was elected, but the servers are still in term {term}. A candidate must increment its term first.',
   'leader completeness/lacks': [
-    '{node}, leader of term {term}, put {command} at index {index}, but {other} had already applied index ',
-    '{last} in term {before}. Either the leader lacks committed entries, or start() returned the wrong index.{cause}',
+    'start() returned index {index} for {command} on {node}, the leader of term {term}, but {other} had already ',
+    "applied index {last} in term {before}. Either that index is wrong, or committed entries aren't in the log.{cause}",
   ],
   'missing command': ' The committed commands include {command}.',
-  'short log': " The leader's log had ended at index {end}, although index {last} was already committed.",
+  'short log': ' That index implies a log that ended at {end}, although index {last} was already committed.',
   'leader append-only/back': [
-    '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
-    'leader may only append to its log.',
+    'start() returned index {index} for {command} on {node}, the leader of term {term}, after it had already ',
+    'returned index {last}. Either that index is wrong, or the log has lost entries.',
   ],
   'leader append-only/after a snapshot': [
-    '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
-    'leader may only append to its log. In between, at {at} ms, it took a snapshot up to index {snapshot}.{cause}',
+    'start() returned index {index} for {command} on {node}, the leader of term {term}, after it had already ',
+    'returned index {last}. In between, at {at} ms, it took a snapshot up to index {snapshot}.{cause}',
   ],
   'tail dropped':
     ' The new command comes right after that snapshot, so check that you keep the entries that follow it.',

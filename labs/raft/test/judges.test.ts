@@ -333,11 +333,11 @@ describe('leader completeness, seen from outside (Raft, Figure 3)', () => {
     const first = proposed('n1', 'a#1', { index: 1, term: 1 });
     expect(verdict(first, proposed('n1', 'b#2', { index: 1, term: 1 }))).toMatchObject({
       property: 'leader append-only',
-      message: expect.stringContaining('already used index 1. A leader may only append') as string,
+      message: expect.stringContaining('already returned index 1. Either that index is wrong') as string,
     });
     expect(verdict(first, proposed('n1', 'b#2', { index: 3, term: 1 }))).toMatchObject({
       property: 'contract',
-      message: expect.stringContaining('Raft must not add entries of its own') as string,
+      message: expect.stringContaining('or Raft has added entries of its own') as string,
     });
     expect(verdict(first, proposed('n1', 'b#2', { index: 1, term: 5 }))).toBeUndefined();
   });

@@ -37,6 +37,7 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'no calls between groups': 'No group has called another since {at}.',
   // The controller.
   'change logged': 'The controller applied index {index}: {command}.',
+  'no handover': 'No group has sent a message to another group, so no shard was handed over.',
 });
 
 export const { say } = SHARDKV_EXPLAIN;

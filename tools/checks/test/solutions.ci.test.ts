@@ -1,12 +1,17 @@
+import { recordFailures } from '@lockstep/grader/runs/artefacts';
 import { discoverLabs } from '@lockstep/test-harness/runner';
+import { firstMistake, LineIndex } from '@lockstep/test-harness/trace';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findLab } from '../../cli/src/shared/choose.ts';
+import { culpritOf } from '../../cli/src/shared/code-frame.ts';
 import { engine } from '../../cli/src/shared/harness.ts';
+import { isNotImplemented } from '../../cli/src/test/pick-failure.ts';
 import { DEFAULT_SEEDS } from '../../cli/src/test/seed-option.ts';
 import {
   checkMistakes,
   checkPasses,
   checkPoints,
+  checkPointsToStep,
   checkPrevious,
   testsSoFar,
   type Claim,
@@ -17,6 +22,8 @@ import { Trials } from '../src/solutions/trials.ts';
 
 const labs = await discoverLabs();
 const FULL = { tags: 'full' };
+/** A marked line counts as a step's own if the step changes something within this many lines of it. */
+const NEAR = 8;
 const SEEDS = Math.min(20, Number(process.env['LOCKSTEP_SEEDS'] || 20));
 
 const broken = (claims: readonly Claim[]): string[] =>
@@ -35,6 +42,26 @@ describe.each(labs)('the worked solution of $id', (lab) => {
     test('passes its own tests, and is needed for that unless it says otherwise', async () => {
       expect(broken(await checkPrevious(trials, lesson))).toEqual([]);
       expect(broken(await checkPasses(trials, lesson, lesson.tests, 1))).toEqual([]);
+    });
+
+    test('is the step that the report names if the code lacks it', async () => {
+      expect(broken(await checkPointsToStep(trials, lab, lesson))).toEqual([]);
+    });
+
+    test("isn't blamed on code that was finished before it", FULL, async () => {
+      const { kind, before, after, tests } = lesson;
+      const failed =
+        kind === 'required' ? await trials.firstFailure(before, tests, DEFAULT_SEEDS) : undefined;
+      if (failed === undefined || isNotImplemented(failed.row)) return;
+      const [failure] = (await recordFailures(engine, await trials.load(before), tests, [failed.row]))
+        .failures;
+      expect(failure?.trace).toBeTruthy();
+      // A judge marks the very call that broke the contract, and an exception its line. Only explainers can be wrong.
+      const culprit = failure && firstMistake(failure.verdict) && culpritOf(failure);
+      if (culprit === undefined) return;
+      const { file, line } = new LineIndex(failure?.lines).placeOf(culprit.line);
+      const around = before[file]?.split('\n').slice(Math.max(0, line - NEAR), line + NEAR);
+      expect(after[file], `the step changes nothing near ${file}:${line}`).not.toContain(around?.join('\n'));
     });
 
     test(

@@ -132,6 +132,20 @@ describe('the failure that is shown in full', () => {
     expect(ordered[0]?.test).toBe(shown);
     expect(new Set(ordered)).toEqual(new Set(rows));
   });
+
+  test('is the one with an empty list of drawn faults, as in the MapReduce tests for Go', () => {
+    const rows = [
+      { ...failing('A/planned', '1', 5), plan: [{ fault: 'late' }] },
+      { ...failing('A/script', '1', 5), plan: [], faults: { crashes: 1 } },
+    ];
+    expect(
+      scriptedFirst(
+        rows,
+        tests,
+        rows.map((row) => resultOf(row.test, 'fail')),
+      )[0],
+    ).toBe(rows[1]);
+  });
 });
 
 describe('the order of a handout', () => {
@@ -277,6 +291,23 @@ describe('the table', () => {
       '',
       'not implemented: no',
     ]);
+  });
+
+  test("folds a part that isn't begun into one line, unless the user has named its tests", () => {
+    const phrase = { id: 'raft-explain/no disk', values: { firstTest: 'raft/B/three' } };
+    const explanation = { kind: 'safety', property: 'not implemented', message: 'No disk.', phrase, atMs: 1 };
+    const row = failing('', '1', 5, { explanation });
+    const { verdict } = written(row).failure;
+    const run = { ...row, verdict, void: false, reached: [], counters: {}, bounds: [] };
+    const results = PARTS.B.map(({ id }) => resultOf(id, 'fail', { runs: [run] }));
+    const { io, said } = quietIo(80);
+    showSuite(io, LAB, results, [], { isNamed: false });
+    expect(said.slice(1).map((line) => line.replace(/ +/g, ' '))).toEqual([
+      'Part B: 0 of 2 ✗ not implemented',
+      '',
+      'not implemented: No disk.',
+    ]);
+    expect(rowsOf(results, false)).toContain('✗ raft/B/four 0 of 1 0 of 1 not implemented: No disk.');
   });
 
   test('has each note once, and none about a test that passes', () => {

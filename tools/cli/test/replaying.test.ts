@@ -53,7 +53,7 @@ describe('a window of a replay', () => {
     const end = await replayFile(['--from', '1.19s']);
     expect(end.out).toMatch(/From 1190 ms to the end \(down at first: n2\):/);
     expect(Math.min(...timesIn(end.out))).toBeGreaterThanOrEqual(1190);
-    expect(end.out).toMatch(/╳ +n3 leader lacks a committed command: n3, leader of term 2/);
+    expect(end.out).toMatch(/╳ +n3 committed index reused: start\(\) returned index 2/);
   });
 
   test('says so when nothing happens in it', async () => {
@@ -142,7 +142,7 @@ describe('shrinking that is interrupted', () => {
     const { seed } = JSON.parse(readFileSync(join(cwd, 'failure.shrunk.json'), 'utf8')) as { seed: string };
     writeFiles(cwd, { [FILE]: readFileSync(join(cwd, 'failure.shrunk.json'), 'utf8') });
     const again = await lockstep(['replay', FILE], { cwd });
-    expect(again.out).toContain(`✗ ${PERSIST}, seed ${seed}: leader lacks a committed command`);
+    expect(again.out).toContain(`✗ ${PERSIST}, seed ${seed}: committed index reused`);
     expect(again.out).toContain('the same as when it was recorded');
   });
 

@@ -47,6 +47,24 @@ input[type=search] { background: var(--page); border: 1px solid var(--line); bor
 .evidence li { display: contents; } .evidence span { overflow-wrap: anywhere; }
 .evidence time { color: var(--soft); font-variant-numeric: tabular-nums; text-align: right; }
 .evidence .violation span { color: var(--bad); } .rule { color: var(--soft); font-size: 13px; }
+.profile { display: flex; flex-wrap: wrap; gap: .4rem 1.2rem; margin: .5rem 0; font-size: 13px; line-height: 1.3; }
+.profile table { flex: 3 1 24rem; width: auto; margin: 0; border-collapse: collapse; align-self: start; }
+.profile :is(th, td) { padding: .1rem .3rem; border: 0; text-align: left; overflow-wrap: anywhere; }
+.profile :is(th, .note, figcaption) { color: var(--soft); font-size: 12px; font-weight: 400; }
+.profile .figure { text-align: right; white-space: nowrap; font-variant-numeric: tabular-nums; }
+.profile td + td { white-space: nowrap; }
+.profile .note { padding: 0 .3rem .2rem 1.3rem; } .profile tbody { border-top: 1px solid var(--line); }
+.profile td > * { display: block; padding: 0 0 0 .4rem; border: 0; border-left: .6rem solid var(--cost);
+  border-radius: 0; background: none; text-align: left; }
+.profile.marks :is(tbody, polygon) { cursor: pointer; } .profile tbody.marked { background: var(--news); }
+.profile figure { flex: 1 1 9rem; margin: 0; } .profile figure div { position: relative; height: 6rem; }
+.profile svg { display: block; width: 100%; height: 100%; border-bottom: 1px solid var(--soft); }
+.profile polygon { fill: var(--cost); } .profile:has(.marked) polygon:not(.marked) { opacity: .3; }
+.profile figcaption { display: flex; justify-content: space-between; }
+.profile .limit { position: absolute; inset-inline: 0; border-bottom: 2px dashed var(--bad); color: var(--bad);
+  font-size: 12px; font-weight: 600; pointer-events: none; text-shadow: 0 0 3px var(--page), 0 0 3px var(--page); }
+.cost-0 { --cost: #5b8fdb; } .cost-1 { --cost: #e0a040; } .cost-2 { --cost: #4fae7e; } .cost-3 { --cost: #a884d6; }
+.cost-4 { --cost: #8e99a8; }
 .verdict pre { max-height: 6em; margin: .3rem 0; overflow: auto; }
 .more-evidence summary { color: var(--link); font-size: 13px; } .about-run { margin-top: 1rem; }
 .run-page h2 { font-size: .95rem; }

@@ -6,7 +6,7 @@ import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { renderRunPage, type RunView } from '../src/index.ts';
 import { click, startBrowser, textOf, textsOf, whyNot } from './browser.ts';
-import { sampleView } from './sample-run.ts';
+import { sampleView, viewOfRun } from './sample-run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-viewer-'));
 const FILE = join(folder, 'run.html');
@@ -57,6 +57,22 @@ test('a page is one small file that loads nothing', async () => {
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
+  test("draws a missed limit's profile, and goes to the messages of a row", { tags: 'ci' }, async () => {
+    const file = join(folder, 'limit.html');
+    writeFileSync(
+      file,
+      await renderRunPage(await viewOfRun('raft/B/rpc-bytes', 'resent-until-acknowledged')),
+    );
+    const page = await open(file);
+    expect(await textOf(page, '.profile table')).toMatch(/raft.appendEntries\s+\d+\s+\d+\s+2\d\d%/);
+    expect(await textOf(page, '.profile .limit')).toBe('limit');
+    await page.keyboard.press('Home');
+    const before = await moment(page);
+    await click(page, 'raft.appendEntries');
+    await page.waitForSelector('.profile polygon.marked');
+    expect(await moment(page)).not.toBe(before);
+  });
+
   test("starts at the deciding step, and shows each node's state at the violation", async () => {
     const page = await open();
     expect(await textOf(page, 'h1')).toMatch(/state machines diverge/i);

@@ -73,6 +73,8 @@ export function commits(model: Model, server: Server, led: Leadership, index: nu
   const matches = followers.map(([node, { match }]) => say('match', { node, index: match + model.origin }));
   model.report({
     title: 'committed too early',
+    // The line that applies or announces an entry isn't the one that committed it.
+    blame: false,
     at,
     summary: say(`wrong/${id}`, values),
     rule: say(`rule/${id}`, {}),

@@ -14,7 +14,7 @@ export type Step = Fact<RaftSeen>;
 export interface Breach {
   readonly title: string;
   /** True if the mistake lies in a request itself. */
-  readonly blame?: true;
+  readonly blame?: boolean | undefined;
   readonly at: Step;
   readonly summary: Sentence;
   readonly rule?: Sentence;

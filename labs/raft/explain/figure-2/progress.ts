@@ -138,6 +138,8 @@ export function checkSilence(model: Model, server: Server, endMs: number): void 
     const { since, rejected } = timer;
     model.report({
       title: 'no votes requested',
+      // Without a rejected request that may have reset the timer, the last step was innocent.
+      blame: rejected.length > 0 ? undefined : false,
       at: rejected[0] ?? since,
       summary: say('wrong/no election', { node, time: formatMs(endMs - since.atMs) }),
       rule: say('rule/timer', {}),

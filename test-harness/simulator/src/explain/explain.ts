@@ -3,7 +3,7 @@ import type { Evidence, Explainer, FailedRun, Finding } from '../suite/explainer
 import { propertyOf } from '../suite/properties.ts';
 import type { RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
-import { withDeclaration, type Explanation, type Property, type Told } from '../suite/verdict.ts';
+import { unbegunIn, withDeclaration, type Explanation, type Property, type Told } from '../suite/verdict.ts';
 import { textOf } from '../suite/words.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
@@ -11,12 +11,13 @@ import { LineIndex } from '../trace/source-lines.ts';
 import { formatMs } from '../text/index.ts';
 import { describeMessage } from './calls.ts';
 import { messageAt } from './facts.ts';
-import { diskSpace } from './disk-space.ts';
-import { splitCount } from './follow/count.ts';
 import { firstException } from './follow/crash.ts';
 import { stalledCalls } from './follow/handover.ts';
 import { lostValue } from './follow/history.ts';
+import { lastRestart } from './follow/restart.ts';
 import { stateOfTheWorld } from './outages.ts';
+import { profileSpace } from './profile/disk.ts';
+import { profileCount, profileStall } from './profile/traffic.ts';
 import { lockedUp } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
@@ -43,7 +44,14 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const { verdict, trace = [] } = result;
   if (verdict.status === 'pass' || verdict.notImplemented === true) return result;
   const { kind, property, atMs, explanation: advisory } = verdict;
-  const findings = findingsOf(run, lab, advisory !== undefined);
+  const found = findingsOf(run, lab, advisory !== undefined);
+  // Whatever else went wrong follows from the missing work, so no step, rule or cost is to blame.
+  const findings: readonly Finding[] =
+    unbegunIn(verdict) === undefined
+      ? found
+      : found.flatMap(({ wrong, evidence = [], events = [] }) =>
+          wrong || kind === 'budget' ? [] : { evidence, events },
+        );
   const mistakes = mistakesIn(run, findings, advisory);
   const [first] = mistakes;
   const lead = first?.finding ?? findings.find(({ summary }) => summary !== undefined);
@@ -167,9 +175,11 @@ function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisor
   const isExplained = hasAdvisory || own.some(({ wrong }) => wrong !== undefined);
   return [
     ...thrown,
-    ...[() => splitCount(run, layers), diskSpace].flatMap(ask),
+    ...[() => profileCount(run, layers), profileSpace].flatMap(ask),
+    ...(isExplained || thrown.length > 0 ? [] : ask(() => profileStall(stalled, layers))),
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : general.flatMap(ask)),
+    ...(isExplained ? [] : ask(() => lastRestart(run, own))),
     ...ask(stateOfTheWorld),
     // After an exception, the nodes wait for work that it cut short.
     ...(thrown.length > 0 ? [] : ask(() => longestWaits(stalled, layers, isExplained))),

@@ -2,9 +2,10 @@ import { sizeOf } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
 import { groupBy } from '../trace/group-by.ts';
+import { OMITTED } from '../trace/record.ts';
+import { say } from './profile/words.ts';
 import { showPath } from './store/data.ts';
 import { membersOf } from './values.ts';
-import { say } from './words.ts';
 
 /** If a folder has more kinds of keys than this, they count as one kind. */
 const MAX_KINDS = 6;
@@ -39,12 +40,15 @@ export function sumOf<T>(items: readonly T[], weigh: (item: T) => number): numbe
   return items.reduce((sum, item) => sum + weigh(item), 0);
 }
 
-/** Descends into a value as long as one member accounts for more than half of its size. */
-export function largestPart(value: unknown, path = ''): Sentence | '' {
+/** Descends into a value as long as one member accounts for more than half of its size, or of its growth. */
+export function largestPart(value: unknown, before?: unknown, path = ''): Sentence | '' {
   const members = membersOf(value);
-  const bytes = sizeOf(value);
-  const [name, member] = members.find(([, one]) => 2 * sizeOf(one) > bytes) ?? [];
-  if (name !== undefined) return largestPart(member, path + showPath([name]));
-  if (path === '') return '';
-  return say(members.length > 0 ? 'in a collection' : 'in a field', { bytes, path, count: members.length });
+  const earlier = new Map(membersOf(before));
+  const growth = (now: unknown, then: unknown): number =>
+    sizeOf(now) - (then === undefined ? 0 : sizeOf(then));
+  const whole = value === OMITTED ? 0 : growth(value, before);
+  const [name, member] = members.find(([key, one]) => 2 * growth(one, earlier.get(key)) > whole) ?? [];
+  if (name !== undefined) return largestPart(member, earlier.get(name), path + showPath([name]));
+  if (path === '') return Array.isArray(value) ? say('list', { count: value.length }) : '';
+  return say(members.length > 0 ? 'items' : 'field', { path, count: members.length });
 }

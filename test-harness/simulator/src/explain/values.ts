@@ -2,8 +2,11 @@ import { cut } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
 import { OMITTED } from '../trace/record.ts';
 
-/** How many characters of a value a sentence usually quotes. */
-const QUOTED = 170;
+/** A sentence quotes at most one line of a value. The page has the rest. */
+const QUOTED = 80;
+
+/** Without its nested parts, a value may be a little longer, so that an AppendEntries keeps all its fields. */
+const QUOTED_FLAT = 100;
 
 /** More bytes than this are unreadable in hex. */
 const MAX_BYTES = 6;
@@ -30,13 +33,13 @@ export function quote(data: unknown, characters = QUOTED): string {
     const text = write(data, depth);
     if (text.length <= characters) return text;
   }
-  return cut(write(data, 1), 2 * characters);
+  return cut(write(data, 1), Math.max(characters, QUOTED_FLAT)).replace(/^(\{.*, )[^,]*…$/, '$1…}');
 }
 
 /** Quotes a message for a row. It takes more room only if that shows a field that would be hidden. */
 export function quoteBriefly(data: unknown): string {
   const short = quote(data, 70);
-  return short.includes('{…}') ? quote(data, 130) : short;
+  return short.includes('{…}') ? quote(data) : short;
 }
 
 function write(value: unknown, depth: number): string {

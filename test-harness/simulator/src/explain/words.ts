@@ -78,12 +78,6 @@ export const EXPLAIN = sentences('explain', {
   'on disks': '{value} is now on disk on {nodes, }.',
   'on no disk': '{value} is no longer on any disk.',
   'many keys': '{count} keys, from "{first}" to "{last}"',
-  // What an amount consists of.
-  partial: 'These figures leave out some messages, because there were too many to record.',
-  'in a key': '{bytes} bytes in "{key}"{part}',
-  'in keys': '{bytes} bytes in {count} keys such as "{key}"',
-  'in a field': ', of which {bytes} are in {path}',
-  'in a collection': ', of which {bytes} are in {path} ({count} items)',
   deposed: '{node} still acted as the leader of term {term}, but {other} had won term {later} at {at}.',
   'just applied': 'Raft had just delivered index {index} to {node}: {command}.',
 });

@@ -5,6 +5,7 @@ import { filmSchema } from './film-schema.ts';
 import { filmAt, textsOfFilm } from '../picture/film.ts';
 import { linesSchema } from './lines-schema.ts';
 import { linesOfEvents } from '../trace/source-lines.ts';
+import { profileIn } from './profile.ts';
 import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
 import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from '../released/upgrade-failure.ts';
 import type { TraceEvent, WhyStep } from '../trace/event.ts';
@@ -302,6 +303,13 @@ function recordingOf(
     for (const { sequence } of clearingEvents(trace, trace.filter(isChosen))) chosen.add(sequence);
   if (verdict.status === 'fail' && verdict.explanation?.event !== undefined)
     chosen.add(verdict.explanation.event);
+  // A click on a row of the profile marks these messages.
+  const marked = new Set(
+    verdict.status === 'fail' ? profileIn(verdict.explanation)?.rows.flatMap((row) => row.events) : [],
+  );
+  for (const { sequence, kind: what, parent = 0 } of trace)
+    if (marked.has(sequence) || (marked.has(parent) && (what === 'deliver' || what === 'lost')))
+      chosen.add(sequence);
   const events = trace.filter(isChosen);
   // A thin recording has gaps.
   const total = (trace.at(-1)?.sequence ?? 0) - (trace[0]?.sequence ?? 1) + 1;

@@ -26,8 +26,9 @@ export {
 export { expectationOf, headline, propertyOf } from '../suite/properties.ts';
 export { describeFailure, firstMistake, MAX_SUMMARY_WORDS, toldBy } from './report.ts';
 export type { FailureReport, Reported, ReportRow } from './report.ts';
+export type { Profile, ProfileRow } from './profile.ts';
 export { allWithShortNames, withShortNames } from './short-names.ts';
-export { labelOf, type Told } from '../suite/verdict.ts';
+export { labelOf, unbegunIn, type Told } from '../suite/verdict.ts';
 export { SHARED_DEVICE_SITES } from '../world/chooser.ts';
 export { filmSchema } from './film-schema.ts';
 export { textsOfFilm } from '../picture/film.ts';

@@ -1,10 +1,11 @@
 import { worded, type Sentence } from '@lockstep/sentences';
-import type { Explanation, Labeled, Told } from '../suite/verdict.ts';
+import { unbegunIn, type Explanation, type Labeled, type Told } from '../suite/verdict.ts';
 import { say as sayWorld } from '../suite/words.ts';
 import { firstSentence, visibleText } from '../text/index.ts';
 import { isPhrase } from '../trace/bounded.ts';
 import { expectationOf, headline } from '../suite/properties.ts';
 import type { Failure } from './failure-file.ts';
+import { isProfile, profileIn, type Profile } from './profile.ts';
 import { withShortNames } from './short-names.ts';
 
 /** The most words that a report's first sentence may have. */
@@ -41,6 +42,8 @@ export interface FailureReport {
   readonly name: string;
   /** One sentence of at most {@link MAX_SUMMARY_WORDS} words. */
   readonly summary: string;
+  /** For a missed limit: what used it up. The first row may say what stands out. */
+  readonly profile?: Profile | undefined;
   /** The evidence in the order of time, followed by the facts without a time. */
   readonly rows: readonly ReportRow[];
   /** The rule that the code broke. */
@@ -90,11 +93,16 @@ export function describeFailure(
   const [violation = '', ...remarks] = opening === undefined ? [] : split(verdict);
   const rule = stored.find(({ phrase }) => phrase?.id === 'explain/rule');
   const evidence = stored
-    .filter((told) => told !== opening && told !== rule)
+    .filter((told) => told !== opening && told !== rule && !isProfile(told))
+    .map((told) => rowOf(told, show));
+  const remark = stored
+    .filter((told) => isProfile(told) && told.message !== '')
     .map((told) => rowOf(told, show));
   const isThrowShown = [mistake, ...evidence].some((one) => one?.atMs === threw?.atMs);
   // The violation's further sentences are about the symptom, and would lead away from a known cause.
-  const isCauseKnown = rule !== undefined || (mistake !== undefined && verdict.kind !== 'safety');
+  const isUnbegun = unbegunIn(verdict) !== undefined;
+  const isCauseKnown =
+    isUnbegun || rule !== undefined || (mistake !== undefined && verdict.kind !== 'safety');
   const isRetold = verdict.phrase?.id === NOT_LINEARIZABLE;
   const rows: ReportRow[] = [
     ...(threw === undefined || isThrowShown ? [] : [{ text: show(describeThrow(threw)), atMs: threw.atMs }]),
@@ -119,15 +127,17 @@ export function describeFailure(
     verdict.stack?.includes('[busy loop]') !== true &&
     rows.some(({ line }) => line !== undefined);
   return {
-    name: show(headline(verdict)),
+    name: show(headline(isUnbegun && mistake ? mistake : verdict)),
     summary,
-    rows: [...dated, ...rows.filter(({ atMs }) => atMs === undefined)],
+    profile: profileIn(explanation, show),
+    rows: [...remark, ...dated, ...rows.filter(({ atMs }) => atMs === undefined)],
     rule: demand === undefined ? undefined : asSentence(show(demand).replace(/^[a-z]+ /, capitalized)),
     stack: isListed ? undefined : verdict.stack,
     isComplete:
+      isUnbegun ||
       dated.length >= STORY_ROWS ||
       (mistake !== undefined && rule !== undefined) ||
-      (verdict.kind === 'budget' && evidence.length > 0) ||
+      (verdict.kind === 'budget' && (evidence.length > 0 || remark.length > 0)) ||
       (verdict.kind === 'liveness' && evidence.filter(({ atMs }) => atMs !== undefined).length > 1),
   };
 }

@@ -21,6 +21,8 @@ export interface LabWords {
   say(id: string, values: Readonly<Record<string, Value>>): Sentence;
 }
 
+const IN_MS = /\bms\b|milliseconds/;
+
 /** Returns the violation if a value is outside its bound. NaN fails every bound. */
 export function missedBound(
   words: LabWords | undefined,
@@ -51,10 +53,12 @@ export function missedBound(
     {
       kind: 'budget',
       property: name,
-      ...(own?.startsWith('bound/too slow/') === true ? { lead: { kind: 'slow', measured: value } } : {}),
+      ...(own?.startsWith('bound/too slow/') === true
+        ? { lead: { kind: 'slow', measured: value, limit: IN_MS.test(name) ? limit : undefined } }
+        : {}),
       ...(unit === undefined || isLow
         ? {}
-        : { lead: { kind: 'amount', unit, measured: value, ...(replicated && { replicated }) } }),
+        : { lead: { kind: 'amount', unit, measured: value, limit, ...(replicated && { replicated }) } }),
       ...(events === undefined ? {} : { events }),
     },
   );

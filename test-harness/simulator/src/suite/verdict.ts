@@ -59,6 +59,8 @@ export interface Slow extends Lead {
   readonly kind: 'slow';
   /** The average or the longest time that the test measured. */
   readonly measured: number;
+  /** The limit, if it's in ms. */
+  readonly limit?: number | undefined;
 }
 
 /** Calls, bytes, writes or disk space have exceeded a limit. */
@@ -67,6 +69,7 @@ export interface Amount extends Lead {
   readonly unit: Unit;
   /** The result of the test's latest measurement. Without it, the whole run counts. */
   readonly measured?: number;
+  readonly limit?: number;
   readonly replicated?: Replicated | undefined;
 }
 
@@ -181,6 +184,12 @@ export interface Explanation extends Violation {
   readonly event?: number;
   /** Further paragraphs. */
   readonly details?: Told[];
+}
+
+/** If a run has failed because its work isn't begun, returns the id of the first test that needs that work. */
+export function unbegunIn({ explanation }: { readonly explanation?: Told | undefined }): string | undefined {
+  const test = explanation?.phrase?.values['firstTest'];
+  return typeof test === 'string' ? test : undefined;
 }
 
 /** The outcome of one run, which is one test with one seed. */

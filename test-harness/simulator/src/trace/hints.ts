@@ -1,5 +1,6 @@
 import type { Phrase, Vocabulary } from '@lockstep/sentences';
 import type { Picture } from '../picture/painter.ts';
+import type { UnbegunFinder } from '../suite/unbegun.ts';
 
 /** What a lab declares about its system, so that the simulator can explain failures. Verdicts don't depend on it. */
 export interface TraceHints {
@@ -10,6 +11,8 @@ export interface TraceHints {
   readonly replicationScopes?: readonly string[];
   /** Draws the system for failure pages and the playground. Default: the nodes, each with its latest observation. */
   readonly picture?: Picture<never>;
+  /** Recognizes work that isn't begun. */
+  readonly unbegun?: UnbegunFinder<never, never>;
   /** Set this if the lab uses another lab's sentences, but its handout has other words for the same things. */
   readonly vocabulary?: Vocabulary;
   /**

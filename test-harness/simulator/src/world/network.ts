@@ -58,6 +58,10 @@ export class Network {
     return number;
   }
 
+  hasSent(from: number, to: number): boolean {
+    return this.#numbers[from * MAX_NODES + to] !== 0;
+  }
+
   /** Returns the random source for one message. The next call reuses the object. */
   drawFor(from: number, to: number, number: number, bytes: number): MessageDraw {
     const draw = this.#draw;

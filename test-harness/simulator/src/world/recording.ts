@@ -30,7 +30,12 @@ export function recordingOf(
 ): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints' | 'lines'> {
   if (recorder === undefined || states === undefined) return {};
   const trace = recorder.events;
-  const { vocabulary: _, picture: __, ...hints } = { replicationScopes: lab.layers, ...lab.traceHints };
+  const {
+    vocabulary: _,
+    picture: __,
+    unbegun: ___,
+    ...hints
+  } = { replicationScopes: lab.layers, ...lab.traceHints };
   const lines = recorder.lines && { lines: recorder.lines.recorded };
   return {
     ...lines,

@@ -34,6 +34,7 @@ import { makeHost } from './host.ts';
 import { Incarnation, SimNode } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
+import { watchUnbegun, type UnbegunWatch } from './unbegun.ts';
 import { endedByRejection, mayHideCrash, toVerdict } from './outcome.ts';
 import { OwnTest } from './own-test.ts';
 import { reworded, rewordedViolation } from './reworded.ts';
@@ -107,6 +108,7 @@ class Simulation {
   #world: World | undefined;
   readonly #rejections = new Rejections();
   #judges: readonly Judge[] = [];
+  #unbegun: UnbegunWatch | undefined;
   /** Whether the script has finished without a violation. */
   #isScriptDone = false;
   #explanation: (Violation & { readonly atMs: number }) | undefined;
@@ -230,7 +232,7 @@ class Simulation {
     return {
       test: this.#test.id,
       seed: this.#options.seed,
-      verdict: toVerdict(world, this.#explanation),
+      verdict: toVerdict(world, this.#unbegun?.explain() ?? this.#explanation),
       reached: [...world.reached].sort(),
       traceHash: world.hash.hex,
       simulatedMs: world.nowUs / 1000,
@@ -328,7 +330,8 @@ class Simulation {
         if (node.incarnation === undefined) boot(node);
       });
     }
-    this.#judges = this.#lab.judges(scriptWorld);
+    this.#unbegun = watchUnbegun(this.#lab, this.#test.id, world, scriptWorld);
+    this.#judges = [...this.#lab.judges(scriptWorld), this.#unbegun];
     startDevices(world, devices, {
       observe: (seen) => this.#observe(world, undefined, seen),
       show: (...shown) => showState(world, ...shown),

@@ -292,94 +292,36 @@ it('gives a message the same shape whatever its numbers and the order of its fie
   expect(shapeOf({ ok: true })).not.toBe(shapeOf({ ok: false }));
 });
 
-describe('an exceeded bound', () => {
-  const ping = (times: number) => (host: Host) => {
-    for (let i = 0; i < times; i++) void host.peer<Peer>('n2').ping('x');
-  };
+it.each([
+  [7 / 3, '2.333'],
+  [2.0001, '2.0001'],
+])('an exceeded bound rounds %d only if it still exceeds the bound', async (value, shown) => {
+  const { verdict } = await run(async (world) => world.bound('ratio', value, { atMost: 2 }));
+  expect(verdict).toMatchObject({ message: expect.stringContaining(`${shown}. The`) as unknown });
+});
 
-  it('lists the calls of its own measurement, even if the test read the counters in between', async () => {
-    const said = await explain(async (world) => {
-      await on(world, 'n3', ping(50));
-      const before = world.counters().calls;
-      await on(world, 'n1', ping(7));
-      world.counters();
-      await on(world, 'n3', (host) => host.peer<Peer>('n2').store({}));
-      world.bound('calls', world.counters().calls - before, { atMost: 5, of: 'calls' });
-    });
-    expect(said.filter((row) => /^n\d sent/.test(row))).toEqual([
-      'n1 sent 7 ping calls to n2, and got undefined; 6 repeated an earlier request.',
-      'n3 sent store {} to n2, and got undefined.',
-    ]);
-  });
+it('a quote fits on one line, however large the value is', () => {
+  fc.assert(
+    fc.property(
+      fc.jsonValue({ depthSize: 'large' }),
+      (value) => quote([value, value]).length <= 100 && quote(value).length <= 100,
+    ),
+    { seed: 1 },
+  );
+  const fields = Array.from({ length: 12 }, (_, i) => [`someField${i}`, i]);
+  expect(quote(Object.fromEntries(fields))).toMatch(/^\{someField0: 0, .*: \d, …\}$/);
+});
 
-  it('lists refused requests and their retries, but opens with the bound', async () => {
-    const [summary, ...rows] = await explain(
-      async (world) => {
-        await on(world, 'n1', async (host) => {
-          for (let id = 0; id < 4; id++)
-            for (const node of ['n2', 'n3']) await host.peer<{ ask(id: number): boolean }>(node).ask(id);
-        });
-        world.bound('calls', world.counters().calls, { atMost: 5, of: 'calls' });
-      },
-      (host) => {
-        host.serve({ ask: () => host.id === 'n3' });
-        return { host };
-      },
-    );
-    expect(summary).toMatch(/^Measured|^The /);
-    expect(rows).toContain('n1 sent 4 ask calls to n2, and got false.');
-    expect(rows).toContain('n1 sent 4 ask calls to n3, and got true; 4 repeated an earlier request.');
+it('a node that is wrong after a restart is shown with that restart, and with what it read', async () => {
+  const said = await explain(async (world) => {
+    await write(world, 'n2', { term: 1, vote: 'n1' });
+    world.crash('n2');
+    world.restart('n2');
+    await world.sleep(1);
+    await on(world, 'n2', (host) => host.disk.read('term'));
+    world.fail({ kind: 'safety', property: 'durability', message: 'gone', node: 'n2' });
   });
-
-  it.each([
-    [7 / 3, '2.333'],
-    [2.0001, '2.0001'],
-  ])('rounds %d only if it still exceeds the bound', async (value, shown) => {
-    const { verdict } = await run(async (world) => world.bound('ratio', value, { atMost: 2 }));
-    expect(verdict).toMatchObject({ message: expect.stringContaining(`${shown}. The`) as unknown });
-  });
-
-  it('lists the keys that the measured server wrote, by folder if they are many', async () => {
-    const said = await explain(async (world) => {
-      const before = world.servers.map((node) => world.counters(node).diskWrites);
-      await write(world, 'n1', { other: 1 });
-      for (const key of 'abcdefg') await write(world, 'n2', { [`cart/${key}`]: 1 });
-      for (const [i, node] of world.servers.entries())
-        world.bound('writes', world.counters(node).diskWrites - (before[i] ?? 0), {
-          atMost: 5,
-          of: 'writes',
-        });
-    });
-    expect(said[1]).toBe('n2 wrote "cart/*" 7 times.');
-  });
-
-  it("lists each server's share of a total", async () => {
-    const totalOf = (of: 'writes' | 'disk'): Promise<string[]> =>
-      explain(async (world) => {
-        for (const [i, node] of ['n1', 'n2', 'n2'].entries()) await write(world, node, { [`log/${i}`]: 1 });
-        const bytes = world.diskBytes('n1') + world.diskBytes('n2');
-        world.bound('total', of === 'disk' ? bytes : world.counters().diskWrites, { atMost: 1, of });
-      });
-    expect(await totalOf('writes')).toContain('n2 (2), n1 (1) wrote "log/#" 3 times.');
-    expect((await totalOf('disk')).join()).toMatch(
-      /The largest part of n2's disk.* n2 \(\d+\), n1 \(\d+\)\./,
-    );
-  });
-
-  it('lists the keys of the disk that was measured, and the field that fills a key', async () => {
-    const said = await explain(async (world) => {
-      await write(world, 'n1', { huge: 'x'.repeat(9_000) });
-      await write(world, 'n2', {
-        state: { term: 1, results: Array(300).fill('done') },
-        'log/1': 1,
-        'log/2': 2,
-      });
-      world.bound('bytes', world.diskBytes('n2'), { atMost: 5, of: 'disk' });
-    });
-    expect(said.join()).toMatch(
-      /n2's disk is \d{4} bytes in "state", of which \d{4} are in \.results \(300 items\).* \d\d bytes in 2 keys/,
-    );
-  });
+  expect(said.slice(1, 3)).toEqual(['n2 restarted.', 'n2 read "term" from its disk after that restart.']);
 });
 
 describe('an exception in a background loop', () => {

@@ -97,7 +97,7 @@ describe('a slow request', () => {
   it('lists the waits on its path, names the longest, and lists none beside the path', async () => {
     const ms = fc.integer({ min: 100, max: 900 });
     const property = fc.asyncProperty(ms, ms, async (timeoutMs, napMs) => {
-      const { summary, rows } = await reportOn({
+      const { summary, rows, profile } = await reportOn({
         act: async (host) => {
           void host.peer<Peer>('n3').nap(90);
           await host
@@ -108,10 +108,14 @@ describe('a slow request', () => {
         },
       });
       expect(summary).toContain(`${Math.max(timeoutMs, napMs)}.0 ms went to`);
-      expect(rows.map(({ text }) => text).filter((text) => text.startsWith('n'))).toEqual([
-        expect.stringContaining(`never replied; the call timed out after ${timeoutMs}.0 ms`),
-        expect.stringContaining(`n2 waited for a ${napMs} ms timer`),
+      const longest = timeoutMs > napMs ? `timed out after ${timeoutMs}.0 ms` : `a ${napMs} ms timer`;
+      expect(rows.map(({ text }) => text).join()).toContain(longest);
+      const waits = profile?.rows.map(({ cells: [what, , time] }) => `${what}: ${time}`);
+      expect(waits?.slice(0, 2).sort()).toEqual([
+        `a timer on n2: ${napMs}.0 ms`,
+        `n1's nap calls: ${timeoutMs}.0 ms`,
       ]);
+      expect(waits?.join()).not.toContain('n3');
     });
     await fc.assert(property, { seed: 1, numRuns: 10 });
   });

@@ -1,4 +1,6 @@
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { readSteps } from '../../../cli/src/test/handout-order.ts';
+import { stepOfFailure } from '../../../cli/src/test/next-step.ts';
 import { DEFAULT_SEEDS } from '../../../cli/src/test/seed-option.ts';
 import { withMistake, type Lesson } from './lessons.ts';
 import type { Trials } from './trials.ts';
@@ -39,6 +41,24 @@ export async function checkPrevious(trials: Trials, { kind, before, tests }: Les
   const failed = await trials.firstFailure(before, tests, DEFAULT_SEEDS);
   const outcome = failed === undefined ? "passes the step's tests" : `fails ${failed.text}`;
   return [{ holds: failed !== undefined, text: `the previous code ${outcome}` }];
+}
+
+/** Checks that the report sends a student who skips the step to that step, and to no other. */
+export async function checkPointsToStep(trials: Trials, lab: LabInfo, lesson: Lesson): Promise<Claim[]> {
+  const { id, kind, before, tests } = lesson;
+  const failed = kind === 'required' ? await trials.firstFailure(before, tests, DEFAULT_SEEDS) : undefined;
+  if (failed === undefined) return [];
+  // For a general test, the choice depends on the step's other results.
+  const isGeneral = tests.some((test) => test.id === failed.row.test && test.general === true);
+  const results = [];
+  for (const test of isGeneral ? tests : []) {
+    const runs = [];
+    for (let i = 0; i < (test.id === failed.row.test ? DEFAULT_SEEDS : 1); i++)
+      runs.push(await trials.run(before, test, i));
+    results.push({ id: test.id, runs });
+  }
+  const named = stepOfFailure(lab, readSteps(lab), results, failed.row)?.id;
+  return [{ holds: named === id, text: `the report names step ${named ?? 'none'} for ${failed.text}` }];
 }
 
 /** Checks that a student who makes one of the step's mistakes sees one of its tests fail. */

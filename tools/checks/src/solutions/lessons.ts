@@ -1,6 +1,6 @@
 import { diffOf, workedSteps, type WorkedStep } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { HARDER_FAULTS, stepsOf } from '@lockstep/site/handout/steps';
 import { applyBug, parseBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import { readFiles } from '../../../cli/src/shared/read-files.ts';
 import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
 
-const HARDER_FAULTS = '<!-- harder faults -->';
 const ONLY_HARDER_FAULTS = 'only harder faults';
 const OPTIONAL = '<!-- optional -->';
 

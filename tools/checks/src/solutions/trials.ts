@@ -19,6 +19,7 @@ export interface Failed {
   readonly property: string;
   /** Names the test and the seed, and quotes the violation. */
   readonly text: string;
+  readonly row: Row;
 }
 
 /** Runs versions of one lab's solution, one run at a time in one child. No run is executed twice. */
@@ -40,10 +41,11 @@ export class Trials {
   async firstFailure(files: Files, tests: readonly TestInfo[], seeds: number): Promise<Failed | undefined> {
     for (let i = 0; i < seeds; i++) {
       for (const test of tests) {
-        const { verdict, seed } = await this.#run(files, test, i);
+        const row = await this.run(files, test, i);
+        const { verdict, seed } = row;
         if (verdict.status === 'pass') continue;
         const { property, message } = verdict;
-        return { property, text: `${test.id} with seed ${seed} (${property}): ${message}` };
+        return { property, row, text: `${test.id} with seed ${seed} (${property}): ${message}` };
       }
     }
     return undefined;
@@ -51,13 +53,13 @@ export class Trials {
 
   /** True if some run reaches the situations without which a pass doesn't count. */
   async reaches(files: Files, test: TestInfo): Promise<boolean> {
-    for (let i = 0; i <= SPARE_SEEDS; i++) if (!isVoid(test, await this.#run(files, test, i))) return true;
+    for (let i = 0; i <= SPARE_SEEDS; i++) if (!isVoid(test, await this.run(files, test, i))) return true;
     return false;
   }
 
   /** Scores the code as the grader does by default, but with the seeds of `lockstep test`. */
   async scores(files: Files, tests: readonly TestInfo[], seeds: number): Promise<readonly TestScore[]> {
-    const { scores, internalError } = await scoreLab(this.#engine, await this.#load(files), {
+    const { scores, internalError } = await scoreLab(this.#engine, await this.load(files), {
       tests,
       seedsOf: () => seeds,
       seedAt: (_, index) => homeSeed(index),
@@ -73,8 +75,9 @@ export class Trials {
     await this.#keeper.close();
   }
 
-  async #run(files: Files, test: TestInfo, index: number): Promise<Row> {
-    const loaded = await this.#load(files);
+  /** Returns the run of a test with the seed at this index. */
+  async run(files: Files, test: TestInfo, index: number): Promise<Row> {
+    const loaded = await this.load(files);
     const key = `${loaded.bundle.hash} ${test.id} ${index}`;
     const known = this.#rows.get(key);
     if (known !== undefined) return known;
@@ -86,7 +89,8 @@ export class Trials {
     return row;
   }
 
-  async #load(files: Files): Promise<Loaded> {
+  /** Builds the code, with the references below it. */
+  async load(files: Files): Promise<Loaded> {
     const key = JSON.stringify(files);
     const known = this.#loaded.get(key);
     if (known !== undefined) return known;

@@ -27,11 +27,16 @@ interface Culprit {
   readonly callers: readonly number[];
 }
 
+/** Returns the line that a report marks, if any. */
+export function culpritOf(failure: Failure, index = new LineIndex(failure.lines)): Culprit | undefined {
+  return wrongCall(failure, index) ?? throwingLine(failure, index);
+}
+
 /** Prints the line that did the wrong thing, with its surroundings and callers. Prints nothing if it isn't known. */
 export function showCodeFrame(io: Io, failure: Failure): void {
   if (showTestLine(io, failure)) return;
   const index = new LineIndex(failure.lines);
-  const culprit = wrongCall(failure, index) ?? throwingLine(failure, index);
+  const culprit = culpritOf(failure, index);
   if (culprit === undefined) return;
   const { heading, line, callers } = culprit;
   io.out('');

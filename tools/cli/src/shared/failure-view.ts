@@ -5,20 +5,24 @@ import {
   displayWidth,
   emptyReplies,
   firstMistake,
+  fit,
   LineIndex,
   nodesOf,
   Phrases,
   visibleText,
   wrap,
   type Failure,
+  type Profile,
   type ReportRow,
 } from '@lockstep/test-harness/trace';
+import { stripVTControlCharacters } from 'node:util';
 import { codeRow, showCodeFrame } from './code-frame.ts';
 import { shortFailure } from './failures-here.ts';
 import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
 import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
 import { showStateTable } from './state-table.ts';
+import { renderTable, type Column } from './table.ts';
 
 /** Options for printing a failure. */
 export interface FailureViewOptions {
@@ -47,6 +51,9 @@ const NO_BREAK = '\u00a0';
 /** The width of the labels' column. */
 const LABEL_COLUMNS = 10;
 
+/** A profile shortens its names to fit the screen, but not below this width. */
+const MIN_NAME_COLUMNS = 12;
+
 /** Longer lines of prose are hard to read. */
 const TEXT_COLUMNS = 110;
 
@@ -63,6 +70,7 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
     io.out(io.colors.bold(io.colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
   io.out('');
   paragraph(io, report.summary, '', io.colors.bold);
+  if (report.profile !== undefined) showProfile(io, report.profile);
   const empty = emptyReplies(
     verdict.kind,
     options.recorded?.trace ?? failure.trace?.events,
@@ -84,6 +92,28 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   if (firstMistake(verdict) === undefined && !(report.isComplete && failure.plan !== null))
     paragraph(io, said(io, test.about), padded(io, 'The test'));
   showWhatNext(given, failure, options);
+}
+
+function showProfile(io: Io, { heads, rows }: Profile): void {
+  const names = rows.some(({ line }) => line > 0) ? 2 : 1;
+  const columns = heads.map((title, i): Column => ({ title, align: i < names ? 'left' : 'right' }));
+  const tableOf = (room: number): string[] =>
+    renderTable(
+      io,
+      columns,
+      rows.map(({ cells: [what = '', ...rest] }) => [fit(what, room), ...rest]),
+    ).split('\n');
+  const widest = Math.max(...rows.map(({ cells: [what = ''] }) => displayWidth(what)));
+  const excess =
+    Math.max(...tableOf(widest).map((line) => displayWidth(stripVTControlCharacters(line)))) +
+    INDENT.length -
+    io.columns;
+  const [head, ...lines] = tableOf(Math.max(MIN_NAME_COLUMNS, widest - Math.max(0, excess)));
+  io.out(`\n${INDENT}${head}`);
+  for (const [i, { note }] of rows.entries()) {
+    io.out(`${INDENT}${lines[i]}`);
+    if (note !== '') paragraph(io, note, INDENT, io.colors.dim);
+  }
 }
 
 function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex): void {

@@ -49,7 +49,7 @@ export function showEnd(io: Io, labs: readonly Tested[], range: SeedRange, signa
     failed.suite.options.impl !== undefined &&
     !failed.suite.loaded.lab.dialect
   )
-    showNextStep(io, failed.suite.lab, failed.report.tests, failed.failing[0]?.test);
+    showNextStep(io, failed.suite.lab, failed.report.tests, failed.failing[0]);
   const [only] = labs;
   if (only === undefined || only.suite.base.together !== undefined) return;
   const { lab, loaded, options } = only.suite;

@@ -34,7 +34,7 @@ export function scriptedFirst(
     );
   };
   const isScripted = ({ test, plan = null, faults }: Row): boolean =>
-    (plan === null || Object.keys(faults).length === 0) &&
+    (plan === null || (Array.isArray(plan) ? plan : Object.keys(faults)).length === 0) &&
     tests.find(({ id }) => id === test)?.general !== true;
   const first = failing.find((row) => isScripted(row) && isWritten(partOf(row)));
   return first === undefined ? [...failing] : [first, ...failing.filter((row) => row !== first)];

@@ -71,7 +71,11 @@ export async function testOnce(
   writeReports(report, options);
   const isFolded = !namesTests(options) && new Set(report.tests.map(({ part }) => part)).size > 1;
   if (options.logs === true) await showAllLogs(io, suite, rows, failing, signal);
-  showSuite(io, loaded.lab, report.tests.filter(isShown), failing, { isFolded, named });
+  showSuite(io, loaded.lab, report.tests.filter(isShown), failing, {
+    isFolded,
+    isNamed: namesTests(options),
+    named,
+  });
   await showAdvice(io, suite, rows);
   showSkipped(io, loaded.lab, choiceOf(options));
   showCourseNotes(io, named);

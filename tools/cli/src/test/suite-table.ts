@@ -1,6 +1,6 @@
 import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { plainName } from '@lockstep/test-harness/text';
-import { displayWidth, headline, visibleText, wrap } from '@lockstep/test-harness/trace';
+import { displayWidth, headline, unbegunIn, visibleText, worded, wrap } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable, type Column } from '../shared/table.ts';
@@ -23,6 +23,7 @@ const VOID =
  * @param failing the runs that have failure files. A test's other seeds may violate other properties, so its row must
  *   describe the same run.
  * @param isFolded counts the tests that pass or aren't implemented, instead of listing them.
+ * @param isNamed the user has chosen tests by name, so even a part that isn't begun lists them.
  * @param named the tests of MIT's that the user chose. By default, a row names all that it stands for.
  */
 export function showSuite(
@@ -30,7 +31,11 @@ export function showSuite(
   lab: LabInfo,
   results: readonly TestReport[],
   failing: readonly Row[],
-  { isFolded = false, named = [] }: { isFolded?: boolean; named?: readonly CourseTest[] } = {},
+  {
+    isFolded = false,
+    isNamed = true,
+    named = [],
+  }: { isFolded?: boolean; isNamed?: boolean; named?: readonly CourseTest[] } = {},
 ): void {
   const heads = ['test', 'seeds', 'points', 'result'].map((title) => said(io, title));
   const lines = lab.parts.flatMap((part) =>
@@ -39,6 +44,7 @@ export function showSuite(
       part,
       results.filter((one) => one.part === part.id),
       isFolded,
+      isNamed,
     ),
   );
   const taken = [0, 1, 2].map(
@@ -48,7 +54,10 @@ export function showSuite(
   );
   const room = Math.max(MIN_RESULT_WIDTH, io.columns - taken.reduce((sum, width) => sum + width, 0));
   const unwritten = [...new Set(results.flatMap((one) => unwrittenIn(io, one) ?? []))];
-  const hasRoom = !isFolded && unwritten.every((text) => displayWidth(text) <= room);
+  const hasRoom =
+    !isFolded &&
+    lines.some(({ test }) => test && unwrittenIn(io, test)) &&
+    unwritten.every((text) => displayWidth(text) <= room);
   const rows = lines.map(({ cells: [name, ...cells], test, result }) => {
     const isUnwritten = test !== undefined && unwrittenIn(io, test) !== undefined;
     const own = test === undefined ? (result ?? '') : resultOf(io, test, failing);
@@ -89,8 +98,15 @@ function linesOf(
   part: LabInfo['parts'][number],
   tests: readonly TestReport[],
   isFolded: boolean,
+  isNamed: boolean,
 ): Line[] {
   const head = io.colors.bold(said(io, `Part ${part.id}: ${part.title}`));
+  const failed = tests.filter(({ status }) => status === 'fail');
+  // Some tests of a part pass without its work, and a few fail in ways that don't show what is missing.
+  if (!isNamed && 2 * failed.filter((test) => unbegunOf(test) !== undefined).length > tests.length) {
+    const result = `${mark(io, 'fail')} ${said(io, 'not implemented')}`;
+    return [{ cells: [head, '', pointsOf(io, tests)], result }];
+  }
   const passed = isFolded ? tests.filter(({ status }) => status === 'pass') : [];
   const unwritten = isFolded ? tests.filter((test) => unwrittenIn(io, test) !== undefined) : [];
   // The summary line counts the tests that weren't run.
@@ -164,11 +180,20 @@ function verdictOf({ runs }: TestReport): Failed | undefined {
   return undefined;
 }
 
-/** Returns the message of the `NotImplemented` error, if the test failed with one. */
+/** Returns what a test's runs say about work that isn't begun. */
+function unbegunOf({ runs }: TestReport): Failed['explanation'] {
+  for (const { verdict } of runs)
+    if (verdict.status === 'fail' && unbegunIn(verdict)) return verdict.explanation;
+  return undefined;
+}
+
+/** Says what isn't implemented, if the test failed with a `NotImplemented` error or for lack of some work. */
 function unwrittenIn(io: Io, test: TestReport): string | undefined {
   const verdict = test.status === 'fail' ? verdictOf(test) : undefined;
-  if (verdict?.notImplemented !== true) return undefined;
-  return said(io, `not implemented: ${visibleText(verdict.message)}`);
+  const unbegun = unbegunOf(test);
+  if (unbegun === undefined && verdict?.notImplemented !== true) return undefined;
+  const message = unbegun ? said(io, worded(unbegun.message, unbegun.phrase)) : (verdict?.message ?? '');
+  return said(io, `not implemented: ${visibleText(message)}`);
 }
 
 /** Returns the measured value that came closest to its bound, e.g. `24 of 30 messages`. */

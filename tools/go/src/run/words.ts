@@ -15,6 +15,9 @@ const ENGLISH = {
     'No server has sent an RPC. Make must start a goroutine that calls an election after a timeout.',
   'not implemented/Start': 'Start() on {node} returned index -1 and true, as the skeleton does',
   'not implemented/clerk': '{operation} on {node} returned without sending an RPC, as the skeleton does',
+  'no Save': 'No server has saved anything in its Persister. Begin with persist() and readPersist().',
+  'no snapshots': 'No server has saved a snapshot in its Persister, so the log only grows.',
+  'no handover': 'No group has sent an RPC to another group, so no shard was handed over.',
   'progress/gave up':
     '{node} crashed after a clerk had waited for {seconds} s: {error}. A clerk should keep retrying.',
   'progress/healed':

@@ -29,6 +29,9 @@ export interface Section {
   readonly steps: readonly Step[];
 }
 
+/** Marks a step that adds tests, but needs no new code. */
+export const HARDER_FAULTS = '<!-- harder faults -->';
+
 /** A step begins with `**7. Title.**`, or with `<!-- step: Title. Tests: … -->` if readers shouldn't see a number. */
 const NUMBERED = /^\*\*(\d+[a-z]?)\. ([^]+?)\*\*/;
 const UNNUMBERED = /^<!-- step: (.+?)(?:[.。].*)?-->/;

@@ -6,6 +6,7 @@ import { cursorAtStep, cursorAtTime, neighbour, isTyping, type Cursor } from './
 import { firstStep } from './first-step.ts';
 import { About, Head } from './head.tsx';
 import { Moment } from './moment.tsx';
+import type { Marking } from './profile.tsx';
 import type { Run } from './run.ts';
 import { Selected } from './selected.tsx';
 import { Source } from './source.tsx';
@@ -40,6 +41,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
   const [cursor, setCursor] = useState<Cursor>(() => cursorAtStep(run, firstStep(run)));
   const goTo = useCallback((step: number) => setCursor(cursorAtStep(run, step)), [run]);
   useKeys(run, path, setCursor);
+  const { marking, marked } = useMarking(run, goTo);
   const show = (next: Run, parting: number | undefined): void => {
     setShown({ run: next, partsAtUs: parting });
     setCursor(cursorAtTime(next, parting ?? cursor.atUs));
@@ -63,13 +65,22 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
     );
   return (
     <div class={film !== undefined || (hasSource && editor === undefined) ? 'run-page beside' : 'run-page'}>
-      <Head run={run} />
-      <Timeline run={run} path={path} cursor={cursor} onMove={setCursor} partsAtUs={partsAtUs}>
+      <Head run={run} marking={marking} />
+      <Timeline
+        run={run}
+        path={path}
+        marked={marked}
+        cursor={cursor}
+        onMove={setCursor}
+        partsAtUs={partsAtUs}
+      >
         <Selected run={run} step={cursor.step} editor={editor} />
       </Timeline>
       <aside>
         {film && <System run={run} film={film} cursor={cursor} />}
-        {hasSource && <Source run={run} step={cursor.step} editor={editor} onLine={goToLine} />}
+        {hasSource && (
+          <Source run={run} step={cursor.step} line={marking.row?.line} editor={editor} onLine={goToLine} />
+        )}
       </aside>
       <main class="panels">
         <div class="column">
@@ -84,6 +95,28 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
       </main>
     </div>
   );
+}
+
+/** Tracks the marked row of the profile, and finds the steps that sent and received its messages. */
+function useMarking(
+  run: Run,
+  goTo: (step: number) => void,
+): { marking: Marking; marked: number[] | undefined } {
+  const [picked, setPicked] = useState<Marking['row']>();
+  const row = run.view.failure?.report.profile?.rows.find((one) => one === picked);
+  const marked = useMemo(() => {
+    const events = new Set(row?.events);
+    const steps = run.view.trace.filter(
+      ({ sequence, parent = 0 }) => events.has(sequence) || events.has(parent),
+    );
+    return steps.length === 0 ? undefined : steps.map(({ sequence }) => run.stepOf(sequence));
+  }, [run, row]);
+  const onMark: Marking['onMark'] = (next) => {
+    setPicked(next);
+    const step = run.stepOf(next?.events.at(-1));
+    if (step >= 0) goTo(step);
+  };
+  return { marking: { row, onMark }, marked };
 }
 
 /**

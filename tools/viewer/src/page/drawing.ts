@@ -115,7 +115,7 @@ export class Drawing {
   }
 
   /** @param steps the indexes of the steps on the path to the failure. */
-  draw(steps: readonly number[]): void {
+  draw(steps: readonly number[], isNumbered = true): void {
     const { width, height } = this.#view;
     const context = this.#context;
     context.clearRect(0, 0, width, height);
@@ -134,7 +134,7 @@ export class Drawing {
     this.#drawMessages(path);
     this.#drawMarks(path);
     this.#drawPathMessages(path);
-    this.#drawNumbers(steps);
+    if (isNumbered) this.#drawNumbers(steps);
     this.#labels.drawSpans();
     this.#drawArrowLabels(path);
     this.#drawDeviceLabels();

@@ -25,12 +25,17 @@ export function withoutLowerLayers(run: Run, focus: Focus): Focus {
 /**
  * Shows the messages that the steps on the path sent or received. Servers come first, and clients that aren't on the
  * path are left out.
+ *
+ * @param isMarked the steps are those of a profile's row, and not the path to the failure.
  */
-export function focusOn(run: Run, path: readonly number[]): Focus {
+export function focusOn(run: Run, path: readonly number[], isMarked = false): Focus {
   const { nodes, why, failure } = run.view;
   const steps = new Set(path.filter((step) => step >= 0));
   const shows = ({ sentBy, setOff }: Message): boolean => steps.has(sentBy) || steps.has(setOff);
-  const onPath = new Set([failure?.node, ...why.flatMap(({ from, node }) => [from, node])]);
+  const named = isMarked
+    ? path.map((step) => run.steps[step]?.node)
+    : why.flatMap(({ from, node }) => [from, node]);
+  const onPath = new Set([failure?.node, ...named]);
   const serving = new Set([
     ...run.messages.flatMap(({ to, isReply }) => (isReply ? [] : [to])),
     ...run.roles.map(({ lane }) => lane),

@@ -2,12 +2,13 @@ import { formatMs, visibleText } from '@lockstep/simulator/text';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { FailureView } from '../run-view.ts';
+import type { Marking } from './profile.tsx';
 import { Report } from './report.tsx';
 import type { Run } from './run.ts';
 import { say } from './words.ts';
 
 /** Shows the test, the code that ran and the property that was violated. */
-export function Head({ run: { view } }: { readonly run: Run }): VNode {
+export function Head({ run: { view }, marking }: { readonly run: Run; readonly marking?: Marking }): VNode {
   const { test, seed, implementation, failure, notes, links = [] } = view;
   return (
     <header>
@@ -25,13 +26,19 @@ export function Head({ run: { view } }: { readonly run: Run }): VNode {
       {failure === undefined ? (
         <h1 class="verdict good">{say('This run passes.')}</h1>
       ) : (
-        <Verdict failure={failure} />
+        <Verdict failure={failure} marking={marking} />
       )}
     </header>
   );
 }
 
-function Verdict({ failure }: { readonly failure: FailureView }): VNode {
+function Verdict({
+  failure,
+  marking,
+}: {
+  readonly failure: FailureView;
+  readonly marking: Marking | undefined;
+}): VNode {
   const { node, atMs } = failure;
   const place = [node, atMs === undefined ? undefined : formatMs(atMs)].filter(Boolean);
   return (
@@ -39,7 +46,7 @@ function Verdict({ failure }: { readonly failure: FailureView }): VNode {
       <h1>
         {failure.report.name} <span class="soft">{visibleText(place.join(' · '))}</span>
       </h1>
-      <Report report={failure.report} />
+      <Report report={failure.report} marking={marking} />
     </div>
   );
 }

@@ -8,6 +8,8 @@ import { say } from './words.ts';
 interface Props {
   readonly run: Run;
   readonly step: number;
+  /** The line of the profile's marked row. */
+  readonly line?: number | undefined;
   readonly editor: Editor | undefined;
   /** Goes to the next step that ran a line, and returns the number of such steps. */
   readonly onLine: (id: number) => number;
@@ -21,7 +23,7 @@ interface Picked {
 }
 
 /** Shows the student's code, and marks the lines of the step at the cursor. */
-export function Source({ run, step, editor, onLine }: Props): VNode {
+export function Source({ run, step, line: marked, editor, onLine }: Props): VNode {
   const { lines } = run;
   const code = useMemo(() => codeOf(run, step), [run, step]);
   const [picked, setPicked] = useState<Picked>();
@@ -39,6 +41,7 @@ export function Source({ run, step, editor, onLine }: Props): VNode {
     setPicked({ id: line });
     editor?.onOpen?.(lines.placeOf(line));
   };
+  useEffect(() => void (marked && open(marked)), [marked]);
   const link = (line: number): VNode => (
     <button type="button" class="link" onClick={() => open(line)}>
       <code>{visibleText(lines.nameOf(line))}</code>

@@ -23,6 +23,8 @@ import { say } from './words.ts';
 interface Props {
   readonly run: Run;
   readonly path: readonly number[];
+  /** The steps to show instead of the path. */
+  readonly marked?: readonly number[] | undefined;
   readonly cursor: Cursor;
   readonly onMove: (cursor: Cursor) => void;
   /** The time at which this run diverges from the original. */
@@ -45,7 +47,8 @@ const NEAR = 9;
 
 /** Shows the lanes on one timeline, with the cursor. It opens on the path to the failure, if there is one. */
 export function Timeline(props: Props): VNode {
-  const { run, path, cursor, onMove } = props;
+  const { run, marked, cursor, onMove } = props;
+  const path = marked ?? props.path;
   const [isTrue, setTrue] = useState(false);
   const [showsAll, setShowsAll] = useState(false);
   const [showsLayers, setShowsLayers] = useState(false);
@@ -55,11 +58,11 @@ export function Timeline(props: Props): VNode {
       isTrue
         ? trueAxis(run.endUs)
         : spreadAxis(compressedAxis(run.steps, run.endUs), showsAll ? [] : moments),
-    [run, isTrue, showsAll],
+    [run, isTrue, showsAll, moments],
   );
   const focus = useMemo(() => {
-    const all = showsAll || path.length === 0 ? everything(run) : focusOn(run, path);
-    return showsLayers ? all : withoutLowerLayers(run, all);
+    const all = showsAll || path.length === 0 ? everything(run) : focusOn(run, path, marked !== undefined);
+    return showsLayers || marked ? all : withoutLowerLayers(run, all);
   }, [run, path, showsAll, showsLayers]);
   const hasLayers = useMemo(() => run.messages.some((message) => run.isOfLowerLayer(message)), [run]);
   const here = axis.positionOf(cursor.atUs) / axis.length;
@@ -105,7 +108,7 @@ export function Timeline(props: Props): VNode {
         )}
         <Find run={run} cursor={cursor} onFind={onFind} />
       </div>
-      <Picture {...props} axis={axis} focus={focus} stretch={stretch} onStretch={setStretch} />
+      <Picture {...props} path={path} axis={axis} focus={focus} stretch={stretch} onStretch={setStretch} />
       {props.children}
       <Legend />
     </section>
@@ -140,6 +143,7 @@ interface PictureProps extends Props {
 function Picture({
   run,
   path,
+  marked,
   cursor,
   onMove,
   partsAtUs,
@@ -155,7 +159,8 @@ function Picture({
   const view = viewportOf(axis, stretch, width, height, run.rivals.size > 0 ? TAIL : 0);
   useLayoutEffect(() => {
     const context = contextOf(canvas.current, width, height);
-    if (context !== undefined) new Drawing(context, run, view, palette, focus).draw(path);
+    if (context !== undefined)
+      new Drawing(context, run, view, palette, focus).draw(path, marked === undefined);
   }, [run, axis, focus, stretch, width, height, palette, path]);
 
   const lanesWidth = Math.max(1, width - GUTTER);

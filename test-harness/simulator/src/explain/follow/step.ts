@@ -14,6 +14,9 @@ import { say } from './words.ts';
 /** The line itself is often in a helper, so a row also names two callers. */
 const MAX_LINES = 3;
 
+/** A row quotes several keys and values only if they fit into this many characters. */
+const MAX_BATCH = 120;
+
 /** The methods that a node called more than once, each as `node method`. */
 const repeatedCalls = perRun((run) => {
   const keys = factsOf(run, 'sent').map(({ node, method }) => `${node} ${method}`);
@@ -79,10 +82,13 @@ export function describeUse({ node, name, args, error }: Used): Sentence {
 /** Describes a write by its keys, as a clause. */
 export function describeBatch({ node, entries, lostMs }: Wrote): Sentence {
   const [first = '', ...others] = entries.map(([key]) => cut(key, MAX_NAME));
+  const quoted = entries
+    .slice(0, 3)
+    .map(([key, value]) => `"${cut(key, MAX_NAME)}" = ${quoteBriefly(value)}`);
   const what =
-    entries.length > 3
+    entries.length > 3 || (entries.length > 1 && quoted.join().length > MAX_BATCH)
       ? EXPLAIN.say('many keys', { count: entries.length, first, last: others.at(-1) ?? '' })
-      : entries.map(([key, value]) => `"${cut(key, MAX_NAME)}" = ${quoteBriefly(value)}`);
+      : quoted;
   return lostMs === undefined
     ? say('wrote', { node, what })
     : say('write lost', { node, what, lost: formatMs(lostMs) });

@@ -1,6 +1,6 @@
 import { sentences } from '@lockstep/sentences';
 
-/** The sentences that follow a value, a call, a count or a crash back to its source. */
+/** The sentences that follow a value, a call or a crash back to its source. */
 export const FOLLOW = sentences('follow', {
   // One step.
   step: '{what}{times}{request}{place}.',
@@ -28,8 +28,6 @@ export const FOLLOW = sentences('follow', {
   'request missing': 'but nothing arrived{fault}',
   'request late': 'but the call timed out before the request arrived{fault}',
   'last request': '; the last request was {request}',
-  repeats: '; {count} repeated an earlier request',
-  size: '; {bytes} bytes in all',
   'of a node': '{node} ({amount})',
   'handling a request': '{node} was handling {request} from {from}{age}.',
   'handling a duplicate': '{node} was handling a duplicate of {request} from {from}{age}.',
@@ -43,14 +41,10 @@ export const FOLLOW = sentences('follow', {
   overwrote: '{node} dropped {value} from its disk by overwriting "{key}" with {content}',
   wrote: '{node} wrote {what, }',
   'write lost': '{node} began to write {what, }, but a crash at {lost} discarded that write',
-  // Counts.
-  writes: '{nodes, } wrote "{keys}" {count} times',
-  example: 'For example, {from} sent {request} to {to}{size}',
-  'typical size': ' (the larger of request and reply has {bytes} bytes{part})',
-  fullest: "The largest part of {node}'s disk is {part}.",
-  'also stored': 'The next largest: {parts; }.',
-  'by node': 'Bytes on each disk: {nodes, }.',
   // Crashes.
+  restarted: '{node} restarted.',
+  read: '{node} read {keys, } from its disk after that restart.',
+  'read a device': '{what}, and got {result}.',
   'changed to': "{node}'s {name} changed from {before} to {after}",
   'still nil': "{node}'s {name} has been nil since it booted.",
 });

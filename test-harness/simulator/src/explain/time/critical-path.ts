@@ -6,6 +6,8 @@ import { groupBy } from '../../trace/group-by.ts';
 import type { Stamp, Wait } from '../../trace/record.ts';
 import { methodOf, placeOf } from '../calls.ts';
 import { leadOf } from '../facts.ts';
+import { tabulate } from '../profile/table.ts';
+import { largestFirst, sumOf } from '../shares.ts';
 import { say } from '../words.ts';
 import { byEnd, describeShare, kindOfWait, type Share } from './describe.ts';
 
@@ -21,8 +23,8 @@ const MAX_ROWS = 4;
 /** A sleep that directly follows itself this often is a poll. */
 const MIN_REPEATS = 3;
 
-/** A row needs this fraction of the total time. */
-const MIN_SHARE = 0.05;
+/** Beside its line in the profile, a wait gets a row of evidence if it has this fraction of the total time. */
+const MIN_SHARE = 0.2;
 
 /** Makes the explainer for a lab's "too slow" bounds. `timedIn` lists what the lab times, in order of completion. */
 export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly Timed[]): Explainer<Seen> {
@@ -31,12 +33,12 @@ export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly Ti
     if (slow === undefined) return [];
     // One of the measured requests took at least their average. The test's figure includes some polling.
     const timed = timedIn(run).findLast(({ fromMs, end }) => end.atMs - fromMs >= 0.9 * slow.measured - 1);
-    return timed === undefined ? [] : criticalPath(run, timed);
+    return timed === undefined ? [] : criticalPath(run, timed, slow.limit);
   };
 }
 
 /** Follows the chain of causes back from a request's end to its start, and lists the longest waits on it. */
-function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[] {
+function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed, limit?: number): Finding[] {
   const { waits = [] } = run;
   const endedBy = byEnd(waits);
   const path: Wait[] = [];
@@ -50,10 +52,17 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
   const msOf = ({ atMs, ended = end }: Wait): number =>
     Math.min(ended.atMs, end.atMs) - Math.max(atMs, fromMs);
   const totalMs = end.atMs - fromMs;
-  const shares = groupBy(path, kindOfWait)
-    .map((same): Share => ({ waits: same, ms: same.reduce((sum, one) => sum + msOf(one), 0) }))
-    .filter(({ ms }) => ms >= MIN_SHARE * totalMs)
-    .sort((a, b) => b.ms - a.ms)
+  const rows = largestFirst(path, (one) => `${String(nameOf(one))} ${one.lines[0]?.id}`, msOf).map((same) => {
+    const costs = same.toReversed().map((one) => ({
+      atMs: Math.max(one.atMs, fromMs),
+      amount: msOf(one),
+      event: one.call?.event ?? one.ended?.event,
+    }));
+    return { what: nameOf(same[0]), line: same[0].lines[0], count: same.length, costs };
+  });
+  const shares = largestFirst(path, kindOfWait, msOf)
+    .map((same): Share => ({ waits: same, ms: sumOf(same, msOf) }))
+    .filter(({ ms }, i) => i === 0 || ms >= MIN_SHARE * totalMs)
     .slice(0, MAX_ROWS);
   const [slowest] = shares;
   if (slowest === undefined) return [];
@@ -70,6 +79,7 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
   }
   const time = formatMs(totalMs);
   const evidence = [
+    tabulate(run, { unit: 'time', fromMs, toMs: end.atMs, limit }, rows),
     { at: { atMs: fromMs }, sentence: say('slow example', { time }) },
     ...shares.map((share) => describeShare(run, share, endedBy)),
     poll && say('poll', { node: poll.node }),
@@ -79,10 +89,13 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed): Finding[
 }
 
 function describeSlowest({ waits: [wait], ms }: Share, time: string): Sentence {
-  const { node, call, lines } = wait;
-  const name = call === undefined ? wait.name : methodOf(call);
-  const what = say(`slowest/${categoryOf(wait)}`, { node, name: name ?? '' });
-  return say('slowest', { time, share: formatMs(ms), what, place: placeOf(lines.slice(0, 1)) });
+  const place = placeOf(wait.lines.slice(0, 1));
+  return say('slowest', { time, share: formatMs(ms), what: nameOf(wait), place });
+}
+
+function nameOf(wait: Wait): Sentence {
+  const { node, call, name = '' } = wait;
+  return say(`slowest/${categoryOf(wait)}`, { node, name: call === undefined ? name : methodOf(call) });
 }
 
 function categoryOf(wait: Wait): 'timer' | 'network' | 'disk' | 'call' | 'other' {

@@ -21,4 +21,5 @@ export const DYNAMO_EXPLAIN: Translation<typeof ENGLISH> = {
   'erased early': '{node} 删除 {key} 时，{value} 仍在 {nodes, } 的磁盘上。',
   copies: '例如，{key} 的值 {value} 应存于 {copies} 台服务器，实际存于 {nodes, }。',
   'not asked': '{node} 没有就这个键向 {nodes, } 发送任何请求。',
+  'no disk': '没有任何服务器写过磁盘。',
 };

@@ -1,7 +1,7 @@
 import type { Translation } from '@lockstep/sentences';
 import type { FOLLOW as ENGLISH } from '../../../../../test-harness/simulator/src/explain/follow/words.ts';
 
-/** The sentences that follow a value, a call, a count or a crash back to its source. */
+/** The sentences that follow a value, a call or a crash back to its source. */
 export const FOLLOW: Translation<typeof ENGLISH> = {
   step: '{what}{times}{request}{place}。',
   times: '，到 {until} 为止共 {count} 次',
@@ -26,8 +26,6 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   'reply missing': '回复 {reply} 没有送达{fault}',
   'request missing': '请求没有送达{fault}',
   'request late': '请求还没送达，调用就超时了{fault}',
-  repeats: '；其中 {count} 次是重复的请求',
-  size: '；共 {bytes} 字节',
   'of a node': '{node}（{amount}）',
   'handling a request': '当时 {node} 正在处理 {from} 发来的 {request}{age}。',
   'handling a duplicate': '当时 {node} 正在处理 {from} 发来的重复消息 {request}{age}。',
@@ -40,13 +38,10 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   overwrote: '{node} 用 {content} 覆盖了 "{key}"，磁盘上从此没有 {value}',
   wrote: '{node} 写入了 {what、}',
   'write lost': '{node} 开始写入 {what、}，但 {lost} 的崩溃使这次写入丢失',
-  writes: '{nodes、} 写了 {count} 次 "{keys}"',
-  example: '例如，{from} 向 {to} 发送了 {request}{size}',
-  fullest: '{node} 的磁盘上最大的部分：{part}。',
-  'also stored': '其次是：{parts；}。',
-  'by node': '各磁盘的字节数：{nodes、}。',
+  restarted: '{node} 重启了。',
+  read: '这次重启之后，{node} 从磁盘读取了 {keys、}。',
+  'read a device': '{what}，得到 {result}。',
   'changed to': '{node} 的 {name} 从 {before} 变为 {after}',
-  'typical size': '（请求和回复中较大的一个有 {bytes} 字节{part}）',
   'still nil': '{node} 启动以来，{name} 一直是 nil。',
   'last request': '；最后一个请求是 {request}',
 };

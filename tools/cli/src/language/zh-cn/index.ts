@@ -34,6 +34,7 @@ import { DYNAMO } from './dynamo.ts';
 import { EXPLAIN } from './explain.ts';
 import { FIGURE_2 } from './figure-2.ts';
 import { FOLLOW } from './follow.ts';
+import { PROFILE } from './profile.ts';
 import { GO_SHARDS } from './go-shards.ts';
 import { GO_MAPREDUCE } from './go-mapreduce.ts';
 import { GO_RACES } from './go-races.ts';
@@ -70,6 +71,7 @@ const TABLES = {
   explain: EXPLAIN,
   'figure-2': FIGURE_2,
   follow: FOLLOW,
+  profile: PROFILE,
   go: GO,
   'go-races': GO_RACES,
   'go-shards': GO_SHARDS,

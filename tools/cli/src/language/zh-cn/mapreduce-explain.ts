@@ -57,4 +57,7 @@ export const MAPREDUCE_EXPLAIN: Translation<typeof ENGLISH> = {
   'rule/own order': '这个应用有自己的比较函数，所有排序和归并都必须使用它（§4.2）。',
   'rule/skip': '这个作业设置了 skipBadRecords，所以记录或键第二次失败后就应跳过（§4.6）。',
   'rule/fail': '如果应用在同一个任务的 {limit} 次尝试中都抛出异常，作业必须失败。',
+  'no backups': '作业中没有任何任务运行过第二次，也就是没有启动过备份任务。',
+  'not begun': '该输出由 {task} 写出，但还没有 worker 为它调用过 reduce。',
+  'not renamed': '该输出属于 {attempt}，它的重命名还没有成功。',
 };

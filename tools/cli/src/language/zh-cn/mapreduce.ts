@@ -11,8 +11,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'completion/early exit':
     '{node} 报告自己已结束，但作业还没有结束。即使暂时没有任务或者调用失败，worker 也必须继续询问，直到协调者宣布作业结束。',
   'completion/untold': '{node} 报告自己已结束，但它在作业结束前就已断网，不可能收到作业结束的通知',
-  'completion/output missing':
-    '协调者报告作业成功，但 {path} 不存在。worker 必须等 rename 返回之后，才能报告 reduce 任务完成。{why}',
+  'completion/output missing': '协调者报告作业成功，但 {path} 不存在。{why}',
   'empty output': '这个任务没有内容可写，但仍然必须提交一个空文件。',
   'completion/too early': '协调者认为 {done} 个 reduce 任务已完成，但只提交了 {count} 个输出',
   'contract/progress': '协调者的 progress() 不对：{what}',

@@ -65,4 +65,7 @@ export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
   'rule/output': '输出必须等到备节点确认了此前的日志（§2.2）。',
   'rule/output or promotion': '只有主节点开始为某个副本扣留输出之后，该副本才可以接管服务（§2.2、§3.1）。',
   'rule/drain': '主节点只能发出备节点已确认的输出，备节点必须重放完已确认的全部日志才能接管服务（§2.3）。',
+  'no copy': '主节点从未给虚拟机生成快照，所以候补节点无法成为备节点。',
+  copies: '{node} 又生成了一个快照；上线以来，它已经开始拷贝 {count} 次。',
+  'calls itself backup': '{node} 报告的角色是 "backup"，但只有它的客户程序跟得上，才算是备节点。',
 };

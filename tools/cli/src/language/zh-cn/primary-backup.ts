@@ -148,7 +148,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'guest stopped': '客户程序还有工作要做，{live} 却没有运行它。',
   'awaited/backup': '备节点的虚拟机还没有追上 {live}。',
   'no request': '{live} 上的客户程序收不到客户端的请求。',
-  'redundancy/no backup': '候补节点已经可用了至少 {waited} ms，{live} 却仍然没有备节点',
+  'redundancy/no backup': '候补节点已经可用了至少 {waited} ms，{live} 却仍然没有跟得上它的备节点',
   'copied in vain': '{server} 在 {at} 恢复了快照（启动以来共恢复 {times} 次），之后却没有跟上主节点。',
   'restored again': '其中 {repeats} 次恢复的快照与前一次相同。',
   'timers/late': '有个键本应在 {ttl} ms 后过期，但到期 {waited} ms 后仍然存在',

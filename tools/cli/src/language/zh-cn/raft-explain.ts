@@ -59,4 +59,5 @@ export const RAFT_EXPLAIN: Translation<typeof ENGLISH> = {
   booting: '{node} 还没有完成启动。',
   'wrote nothing': '在那次重启之前，{node} 没有写过磁盘。',
   unconfirmed: '{node} 最后一批得到多数派回复的调用，是在读取开始前 {time} 发出的。',
+  'no disk': '没有任何服务器写过磁盘。',
 };

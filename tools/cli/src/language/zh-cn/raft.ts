@@ -34,7 +34,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'reads to succeed': '领导者 {node} 在没有故障时完成所有 readIndex() 调用（已有 {count} 个失败）',
   'contract/no onLeader': '{node} 自称任期 {term} 的领导者，却没有为该任期调用 options.onLeader',
   'contract/gap':
-    '任期 {term} 的领导者 {node} 在索引 {last} 之后，直接把 {command} 放到了索引 {index}。Raft 不能自行添加条目。',
+    '在任期 {term} 的领导者 {node} 上，start() 上一次返回索引 {last}，这次却为 {command} 返回了索引 {index}。要么这个索引有误，要么 Raft 自行添加了条目，这是不允许的。',
   'election safety/two leaders': [
     '{node} 自称任期 {term} 的领导者，但从 {since} ms 起，该任期的领导者是 {leader}。一个任期最多只有一个领导者，',
     '所以服务器在同一任期内不能投两次票，重启后也不行。{cause}',
@@ -53,18 +53,18 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 重启后处于任期 {term}，虽然它当过任期 {before} 的领导者。请确保：currentTerm 在发起选举之前已写入磁盘，启动时也会读回。',
   'term monotonicity/first': '已经选出了领导者，服务器却仍处于任期 {term}。候选人必须先把任期加一。',
   'leader completeness/lacks': [
-    '任期 {term} 的领导者 {node} 把 {command} 放在了索引 {index}，',
-    '但 {other} 在任期 {before} 已经应用了索引 {last}。要么领导者缺少已提交的条目，要么 start() 返回了错误的索引。{cause}',
+    '在任期 {term} 的领导者 {node} 上，start() 为 {command} 返回了索引 {index}，',
+    '但 {other} 在任期 {before} 已经应用了索引 {last}。要么这个索引有误，要么日志缺少已提交的条目。{cause}',
   ],
   'missing command': '已提交的命令包括 {command}。',
   'leader append-only/after a snapshot': [
-    '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
+    '在任期 {term} 的领导者 {node} 上，start() 已经返回过索引 {last}，又为 {command} 返回了索引 {index}。',
     '其间，它在 {at} ms 生成了截至索引 {snapshot} 的快照。{cause}',
   ],
   'tail dropped': '新命令紧跟在这个快照之后，请检查生成快照时是否保留了后面的条目。',
-  'short log': '领导者的日志此前只到索引 {end}，而集群已经提交到了索引 {last}。',
+  'short log': '按这个索引推算，日志此前只到索引 {end}，而集群已经提交到了索引 {last}。',
   'leader append-only/back':
-    '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
+    '在任期 {term} 的领导者 {node} 上，start() 已经返回过索引 {last}，又为 {command} 返回了索引 {index}。要么这个索引有误，要么日志丢了条目。',
   'apply order/twice': '{node} 把索引 {index} 应用了两次；每个条目只能按日志顺序应用一次',
   'apply order/again': '{node} 在索引 {last} 之后又应用了索引 {index}；每个条目只能按日志顺序应用一次',
   'apply order/first':

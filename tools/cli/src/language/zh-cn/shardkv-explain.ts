@@ -30,4 +30,5 @@ export const SHARDKV_EXPLAIN: Translation<typeof ENGLISH> = {
   'new leader': '{node} 成为组 {id} 在任期 {term} 的领导者。',
   'change logged': '控制器应用了索引 {index}：{command}。',
   committed: '{key} 上的最后一个操作 {operation} 提交了。',
+  'no handover': '各组之间没有发送过任何消息，所以没有移交过分片。',
 };

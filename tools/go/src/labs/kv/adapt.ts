@@ -10,6 +10,7 @@ import { vocabulary } from '../../run/vocabulary.ts';
 import { editionNamed } from '../../editions.ts';
 import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
+import { withoutSnapshots } from '../../run/unbegun.ts';
 import { loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { checkBasics } from './basics.ts';
 import { Clerks } from './clerks.ts';
@@ -72,7 +73,11 @@ function replicatedLab(lab: KvLab): KvLab {
   return {
     ...lab,
     waitsForHandlers: true,
-    traceHints: { ...lab.traceHints, vocabulary },
+    traceHints: {
+      ...lab.traceHints,
+      vocabulary,
+      unbegun: () => ({ find: (ended) => withoutSnapshots(run, ended, 'C/snapshot-size') }),
+    },
     explainers: [
       (failed: FailedRun) => twoLeaders(failed),
       () => run.shared.warnings.explain(),

@@ -40,7 +40,7 @@ export async function checkSpeed(cluster: Cluster): Promise<void> {
   const values = { ms: ms.toFixed(1), limit: PUT_MS.toFixed(1) };
   if (ms > PUT_MS)
     cluster.world.fail(
-      broken('speed/slow', values, { kind: 'budget', lead: { kind: 'slow', measured: ms } }),
+      broken('speed/slow', values, { kind: 'budget', lead: { kind: 'slow', measured: ms, limit: PUT_MS } }),
     );
 }
 

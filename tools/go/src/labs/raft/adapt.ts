@@ -16,6 +16,7 @@ import type { Explainer, FailedRun, Finding } from '@lockstep/test-harness/expla
 import { editionNamed } from '../../editions.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
+import { withoutSnapshots } from '../../run/unbegun.ts';
 import { eventually, loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { say } from '../../run/words.ts';
@@ -53,7 +54,18 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
   return withRaceJudge({
     ...lab,
     waitsForHandlers: true,
-    traceHints: { ...lab.traceHints, vocabulary },
+    traceHints: {
+      ...lab.traceHints,
+      vocabulary,
+      unbegun: (world) => ({
+        find(ended) {
+          const unsaved = lab.traceHints?.unbegun?.(world).find(ended);
+          return unsaved
+            ? { ...unsaved, sentence: say('no Save', {}) }
+            : withoutSnapshots(run, ended, 'D/snapshot-basic');
+        },
+      }),
+    },
     explainers: [
       () => run.shared.warnings.explain(),
       blameGetState,

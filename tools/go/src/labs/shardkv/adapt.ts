@@ -14,7 +14,7 @@ import { rejectedRetry, twoLeaders } from '../kv/explain.ts';
 import { linearizability } from '../kv/history.ts';
 import { Client } from './client.ts';
 import { Cluster, type Driver } from './cluster.ts';
-import { explainShards } from './explain.ts';
+import { explainShards, findUnbegun } from './explain.ts';
 import { CONFIGURATIONS, groupOf, serversOf } from './names.ts';
 import { freshShardRun, type Settings } from './run.ts';
 import { Server } from './server.ts';
@@ -33,7 +33,7 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
   return withRaceJudge({
     ...identityOf(lab),
     waitsForHandlers: true,
-    traceHints: { vocabulary },
+    traceHints: { vocabulary, unbegun: (world) => findUnbegun(run, world.nodes) },
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map((test) => adaptTest(test, part.servers)) })),
     explainers: [
       (failed: FailedRun) => twoLeaders(failed, groupOf),

@@ -5,6 +5,7 @@ import {
   factsOf,
   fieldsOf,
   findAnomaly,
+  groupBy,
   hasString,
   keysOf,
   leadOf,
@@ -14,7 +15,9 @@ import {
   quote,
   StoreRun,
 } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding, Operation, Sent, UnbegunFinder } from '@lockstep/test-harness/explain';
+import { withoutSnapshots } from '../../run/unbegun.ts';
+import { GO } from '../../run/words.ts';
 import type { Awaited } from './cluster.ts';
 import { CONFIGURATIONS, groupOf, serversOf, shardOfKey } from './names.ts';
 import type { ShardRun } from './run.ts';
@@ -53,6 +56,30 @@ export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Findi
     if (operation === undefined) yield explainConfiguration(store, run);
   }
   if (operation !== undefined) yield* explainShard(store, run, operation);
+}
+
+/** Recognizes groups that take no snapshots yet, or up to 2024 that don't hand over shards. */
+export function findUnbegun(run: ShardRun, nodes: readonly string[]): ReturnType<UnbegunFinder> {
+  /** How many configurations the test knew when a clerk first got an answer. */
+  let known: number | undefined;
+  return {
+    observe: ({ kind }) => void (known ??= kind === 'returned' ? run.configs.size : undefined),
+    find(ended) {
+      const groups = groupBy(
+        nodes.filter((node) => (groupOf(node) ?? 0) > 0),
+        groupOf,
+      );
+      const owners = [...run.configs.values()]
+        .slice(Math.max(0, (known ?? Infinity) - 1))
+        .map(({ Shards }) => Shards);
+      const hasMoved = owners.some((shards, i) =>
+        shards.some((gid, shard) => gid > 0 && ![0, gid].includes(owners[i - 1]?.[shard] ?? 0)),
+      );
+      const isDue = !run.edition.hasVersions && hasMoved;
+      if (!isDue || ended.crosses(groups)) return withoutSnapshots(run, ended, 'B/snapshots');
+      return { sentence: GO.say('no handover', {}), test: 'B/join-leave' };
+    },
+  };
 }
 
 function* explainShard(store: StoreRun, run: ShardRun, { input, returned }: Operation): Iterable<Finding> {

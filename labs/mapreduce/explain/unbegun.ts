@@ -1,0 +1,24 @@
+import type { UnbegunFinder } from '@lockstep/test-harness/explain';
+import type { Seen } from '../src/seen.ts';
+import { say } from './words.ts';
+
+const NEED_BACKUPS = ['C/backup-tasks', 'C/stuck-record'];
+
+/** Recognizes a coordinator that starts no backup tasks yet: no line and no key of the last job was begun twice. */
+export const unbegun: UnbegunFinder<unknown, Seen> = () => {
+  let begun: string[] = [];
+  return {
+    observe(seen) {
+      if (seen.kind === 'job-posted') begun = [];
+      if (seen.kind === 'mapping') begun.push(`${seen.path}\n${seen.line}`);
+      if (seen.kind === 'reducing') begun.push(seen.key);
+    },
+    find({ test, violation }) {
+      const isDue = NEED_BACKUPS.includes(test) && violation.kind !== 'safety' && begun.length > 0;
+      return (
+        isDue &&
+        new Set(begun).size === begun.length && { sentence: say('no backups', {}), test: 'C/backup-tasks' }
+      );
+    },
+  };
+};

@@ -1,0 +1,31 @@
+import { groupBy, type UnbegunFinder } from '@lockstep/test-harness/explain';
+import type { ShardSeen } from '../src/seen.ts';
+import { say } from './words.ts';
+
+/** Recognizes groups that don't hand over shards yet: the configuration changed under their data, and none sent any. */
+export const unbegun: UnbegunFinder<unknown, ShardSeen> = ({ nodes }) => {
+  let [hasData, hasChanged, wasEmpty] = [false, false, false];
+  const members = new Set<number>();
+  return {
+    observe(seen) {
+      hasData ||= seen.kind === 'returned';
+      if (seen.kind === 'asked') {
+        const { input } = seen;
+        if (input.op === 'join') for (const id of Object.keys(input.groups)) members.add(Number(id));
+        if (input.op === 'leave') for (const id of input.groups) members.delete(id);
+        // Shards that have had no owner are a later step's problem.
+        wasEmpty ||= hasData && members.size === 0;
+      }
+      hasChanged ||= hasData && seen.kind === 'told' && typeof seen.output === 'number';
+    },
+    find({ violation, crosses }) {
+      const groups = groupBy(
+        nodes.filter((node) => node.startsWith('g')),
+        (node) => /\d+/.exec(node)?.[0],
+      );
+      const isMissing =
+        hasChanged && !wasEmpty && violation.kind !== 'budget' && groups.length > 1 && !crosses(groups);
+      return isMissing && { sentence: say('no handover', {}), test: 'B/join-leave' };
+    },
+  };
+};

@@ -1,0 +1,46 @@
+import type { Judge, Lab, ScriptWorld } from '../suite/types.ts';
+import type { EndedRun } from '../suite/unbegun.ts';
+import { boundedViolation, type Explanation } from '../suite/verdict.ts';
+import { Account } from './accounts.ts';
+import type { World } from './world.ts';
+
+/** Passes a run's observations to the lab's `UnbegunFinder`. */
+export interface UnbegunWatch extends Judge {
+  /** Returns the explanation of a run that has failed because its work isn't begun. */
+  explain(): Explanation | undefined;
+}
+
+/** Starts to watch a run. */
+export function watchUnbegun(lab: Lab, test: string, world: World, script: ScriptWorld): UnbegunWatch {
+  const finder = lab.traceHints?.unbegun?.(script as ScriptWorld<never>);
+  const crosses: EndedRun['crosses'] = (groups) => {
+    const nodes = groups.flatMap((ids, group) => ids.map((id) => ({ group, index: world.node(id).index })));
+    return nodes.some((a) =>
+      nodes.some((b) => a.group !== b.group && world.network.hasSent(a.index, b.index)),
+    );
+  };
+  const property = 'not implemented';
+  return {
+    property,
+    observe: (seen) => void finder?.observe?.(seen as never),
+    explain() {
+      const violation = world.ending?.violation;
+      // Code that throws or hangs may never have got as far as the work.
+      if (violation === undefined || violation.kind === 'crash' || violation.kind === 'hang')
+        return undefined;
+      const counters = Account.sum(world.nodes.map(({ account }) => account));
+      const found = finder?.find({ test: test.slice(test.indexOf('/') + 1), violation, counters, crosses });
+      if (!found) return undefined;
+      const { sentence } = found;
+      const phrase = {
+        id: sentence.id,
+        values: { ...sentence.values, firstTest: `${lab.id}/${found.test}` },
+      };
+      const message = String(sentence);
+      return {
+        ...boundedViolation({ kind: violation.kind, property, message, phrase }),
+        atMs: world.nowUs / 1000,
+      };
+    },
+  };
+}
