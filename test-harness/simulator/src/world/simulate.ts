@@ -330,8 +330,10 @@ class Simulation {
         if (node.incarnation === undefined) boot(node);
       });
     }
+    // A lab may set up the state of its run together with the judges.
+    const judges = this.#lab.judges(scriptWorld);
     this.#unbegun = watchUnbegun(this.#lab, this.#test.id, world, scriptWorld);
-    this.#judges = [...this.#lab.judges(scriptWorld), this.#unbegun];
+    this.#judges = [...judges, this.#unbegun];
     startDevices(world, devices, {
       observe: (seen) => this.#observe(world, undefined, seen),
       show: (...shown) => showState(world, ...shown),

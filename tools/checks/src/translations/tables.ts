@@ -12,6 +12,7 @@ const FILES = {
   store: 'test-harness/simulator/src/explain/store/words.ts',
   explain: 'test-harness/simulator/src/explain/words.ts',
   follow: 'test-harness/simulator/src/explain/follow/words.ts',
+  profile: 'test-harness/simulator/src/explain/profile/words.ts',
   history: 'libs/linearizability/src/words.ts',
   'figure-2': 'labs/raft/explain/figure-2/words.ts',
   go: 'tools/go/src/run/words.ts',
