@@ -13,6 +13,8 @@ const BYTES_PER_READER = 10;
 const FORGET_MS = 3000;
 /** The time for an acknowledgement that a clerk sends in the background. */
 const SETTLE_MS = 10;
+/** MIT's test of many appends waits this long before it measures. Its other tests of large values don't wait. */
+const SWEEP_MS = 1000;
 const BUDGET = { kind: 'budget' } as const;
 
 /** Measures what the server keeps of its clerks and of their results. */
@@ -78,7 +80,9 @@ async function checkLargeValues({ clients, heap, token }: Stage): Promise<void> 
       );
     }
     await clients.sleep(SETTLE_MS);
-    const [bytes, limit] = [(await heap()) - before, copies * LARGE_BYTES];
+    const limit = copies * LARGE_BYTES;
+    let bytes = (await heap()) - before;
+    if (bytes > limit && key === 'appends') bytes = (await clients.sleep(SWEEP_MS).then(heap)) - before;
     if (bytes > limit)
       await clients.fail(
         broken('too much memory/values', { bytes, limit, why: say(`large ${key}`, {}) }, BUDGET),
