@@ -5,7 +5,7 @@ import { needGo, outcomes, rowsIn, type Edit } from './example.ts';
 beforeEach(needGo);
 
 const [SERVER, CLERK, LOCK] = ['kvsrv1/server.go', 'kvsrv1/client.go', 'kvsrv1/lock/lock.go'];
-const STORE = 'basic unreliable one-key worlds past-clients';
+const STORE = 'basic unreliable one-key duplicates worlds past-clients';
 const LOCKS = 'lock-basic lock-contention lock-unreliable lock-in-doubt';
 
 /** The tests of part A that must have each outcome. */
@@ -51,6 +51,12 @@ describe('a kvsrv with versions', () => {
         'never returns ErrMaybe',
         { 'wrong result': 'unreliable', linearizability: 'one-key' },
         ['return rpc.ErrMaybe', '', CLERK],
+      ],
+      [
+        'remembers a retry beyond its Put',
+        { pass: 'unreliable', 'wrong result': 'duplicates' },
+        ['type Clerk struct', 'var retried = map[*Clerk]bool{}\ntype Clerk struct', CLERK],
+        ['if hasRetried &&', 'if retried[c] = retried[c] || hasRetried; retried[c] &&', CLERK],
       ],
       [
         'retries a rejected Put forever',
@@ -105,6 +111,26 @@ describe('a kvsrv of 2024', () => {
   it('passes if it is correct', () => check('', { pass: STORE }, ...SINGLE_OF_2024));
 
   describe('in the full run', { tags: 'full' }, () => {
+    it.each([
+      [900, 'pass'],
+      [60_000, 'too much memory'],
+    ])('that frees old results after %i ms gets %s', (ms, outcome) =>
+      check(
+        '',
+        { [outcome]: 'past-clients' },
+        ...SINGLE_OF_2024,
+        ['"sync"', '"sync"; "time"', OLD_SINGLE],
+        [
+          '\ts.sessions[request.Clerk] = session',
+          `if kept := s.sessions[request.Clerk].result; kept != "" {
+          time.AfterFunc(${ms}*time.Millisecond, func() { clerks += len(kept) })
+        }
+        s.sessions[request.Clerk] = session`,
+          OLD_SINGLE,
+        ],
+      ),
+    );
+
     it.each<[what: string, expected: Case[1], from: string, to: string]>([
       [
         'executes a retried Put again',
@@ -117,6 +143,18 @@ describe('a kvsrv of 2024', () => {
         { 'wrong result': 'unreliable', linearizability: 'one-key' },
         '= latest.result',
         '= old[:max(0, len(old)-len(request.Value))]',
+      ],
+      [
+        'gives up after twenty attempts',
+        { pass: 'unreliable', 'exactly once': 'duplicates' },
+        'for !c.server.Call("KVServer.Do", &Request{op, key, value, c.id, c.number}, &result) {',
+        'for i := 0; i < 20 && !c.server.Call("KVServer.Do", &Request{op, key, value, c.id, c.number}, &result); i++ {',
+      ],
+      [
+        'remembers only a hundred clerks',
+        { pass: 'unreliable', 'wrong result': 'duplicates' },
+        '\ts.sessions[request.Clerk] = session',
+        'if len(s.sessions) > 100 { clear(s.sessions) }\ns.sessions[request.Clerk] = session',
       ],
       ['keeps the result of a Get', { 'too much memory': 'past-clients' }, 'old\n\t\treturn', 'old'],
       [

@@ -45,11 +45,14 @@ const EDITS: readonly Edit[] = [
     'no pause': 'if task.Kind == "wait" { continue }',
     'leaves early': 'if task.Kind == "wait" && old.Kind == "reduce" { return }; old = task',
   }),
+  before(WORKER, 'for i := range task.Maps', { 'ten maps at most': 'task.Maps = min(task.Maps, 10)' }),
   before(WORKER, 'var output []byte', { 'removes input': 'os.Remove(intermediate(0, task.Number))' }),
   before(WORKER, 'for i, bucket := range', { 'drops a bucket': 'if task.Number == 3 { buckets[1] = nil }' }),
   before(WORKER, 'check(os.WriteFile(draft', {
     'in place': 'check(os.WriteFile(name, data, 0o644)); return',
     'removes first': 'os.Remove(name)',
+    'renames first': 'f := must(os.Create(draft)); check(os.Rename(draft, name)); f.Write(data); return',
+    'shared draft': 'draft = "draft-" + name',
     'draft as output': 'draft = name + draft',
     appends:
       "if name[3] == 'o' { must(os.OpenFile(name, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)).Write(data); return }",
@@ -57,6 +60,7 @@ const EDITS: readonly Edit[] = [
   before(COORDINATOR, 'if !t.isFinished', { serial: 'if i > 0 && !c.tasks[i-1].isFinished { break }' }),
   before(COORDINATOR, '*task = Task{', {
     'no timeout': 'c.tasks[i].leasedUntil = time.Now().Add(time.Hour)',
+    'forgets the last': 'if i == c.reduces-1 { c.tasks[i].leasedUntil = time.Now().Add(time.Hour) }',
     impatient: 'c.tasks[i].leasedUntil = time.Now().Add(time.Second)',
   }),
   before(COORDINATOR, 'if task.Kind != c.phase', {

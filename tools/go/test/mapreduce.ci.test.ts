@@ -36,6 +36,7 @@ describe('a MapReduce', () => {
       'in place',
       { 'A/crash': 'pass', 'B/late-map-crash': 'job completion', 'B/late-reduce-crash': 'output' },
     ],
+    ['renames first', { 'B/late-reduce-crash': 'output' }],
     ['any phase', { 'B/late-map': 'output' }],
   ])('with the bug "%s" gets its verdicts', check);
 
@@ -51,6 +52,10 @@ describe('a MapReduce', () => {
     ['counts twice', { 'A/crash': 'pass', 'B/reported-twice': 'job completion' }],
     ['appends', { 'A/crash': 'pass', 'B/late-reduce': 'output', 'B/hung-to-the-end': 'output' }],
     ['removes first', { 'B/late-reduce': 'pass', 'B/late-reduce-crash': 'output' }],
+    ['renames first', { 'B/late-map-crash': 'job completion' }],
+    ['shared draft', { 'B/late-map-crash': 'pass', 'B/job-worlds': 'job completion' }],
+    ['forgets the last', { 'B/job-worlds': 'job completion' }],
+    ['ten maps at most', { 'B/job-worlds': 'output' }],
     ['removes input', { 'B/file-crashes': 'job completion' }],
     ['draft as output', { 'B/file-crashes': 'advice: leftover file' }],
     ['no pause', each(['A/reduce-parallelism', 'A/crash', 'B/worlds'], 'pass')],

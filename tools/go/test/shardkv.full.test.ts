@@ -74,6 +74,49 @@ describe('a sharded store of 2025', () => {
       { 'C/late-at-each-call': 'linearizability' },
       ['args.Num == shard.Num', 'true', GROUP],
     ],
+    ...[
+      ["its shards' numbers", 'progress', 'shard.Num = 0'],
+      [
+        'the numbers of deleted shards',
+        'linearizability',
+        'if !shard.IsServed && shard.Entries == nil { shard.Num = 0 }',
+      ],
+      [
+        'that a shard is frozen',
+        'linearizability',
+        'shard.IsServed = shard.IsServed || len(shard.Entries) > 0',
+      ],
+      ['the data of a frozen shard', 'linearizability', 'if !shard.IsServed { shard.Entries = nil }'],
+    ].map(([what, outcome = '', code]): Bug => [
+      `leaves out of its snapshots ${what}`,
+      { 'C/move-worlds': outcome },
+      ['panic(err)\n\t}', `panic(err)\n}\nfor i := range s.shards { shard := &s.shards[i]; ${code} }`, GROUP],
+    ]),
+    [
+      'decodes a snapshot into its old state, except at boot',
+      { 'C/move-worlds': 'linearizability' },
+      ['s.shards = nil', 'if s.rsm == nil { s.shards = nil }', GROUP],
+    ],
+    [
+      'checks the owner of a Put outside the log',
+      { 'C/move-worlds': 'linearizability' },
+      ['found := shard.get(', 'found := (&Shard{IsServed: true, Entries: shard.Entries}).get(', GROUP],
+      [
+        '{ s.submit(*args, reply) }\nfunc (s *KVServer) Freeze',
+        `{
+          if _, leads := s.rsm.Raft().GetState(); leads && !s.shards[shardcfg.ShardOf(args.Key)].IsServed {
+            reply.Err = rpc.ErrWrongGroup
+          } else { s.submit(*args, reply) }
+        }
+        func (s *KVServer) Freeze`,
+        GROUP,
+      ],
+    ],
+    [
+      'makes no map for a shard that arrives empty',
+      { 'A/join': 'pass', 'C/move-worlds': 'no crash' },
+      ['if shard.Entries == nil {', 'if shard.Entries == nil && shard.Num == 0 {', GROUP],
+    ],
     [
       'takes ErrMaybe for a win',
       { 'C/race': 'pass', 'C/race-lost-replies': 'progress' },
@@ -203,6 +246,30 @@ describe('a sharded store of 2024', () => {
           's.DoOp(*request).(Reply) } else { *reply = s.submit(*request) }',
         OLD_GROUP,
       ],
+    ],
+    [
+      'repeats a retried change',
+      { 'A/look-ahead': 'pass', 'A/change-worlds': 'configurations' },
+      ['request.Number > s.latest[request.Clerk]', 'request.Number > 0', OLD_CONTROLLER],
+    ],
+    [
+      'leaves its table of duplicates out of snapshots',
+      { 'B/handover-worlds 2': 'linearizability' },
+      [
+        'panic(err)\n\t}',
+        'panic(err)\n}\nfor _, shard := range s.state.Held { clear(shard.Latest) }',
+        OLD_GROUP,
+      ],
+    ],
+    [
+      'takes a Put for an Append',
+      { 'B/handover-worlds 2': 'linearizability' },
+      ['delete(shard.Values, request.Key)', '', OLD_GROUP],
+    ],
+    [
+      'installs a shard again',
+      { 'B/handover-worlds 2': 'linearizability' },
+      ['!ok && command.Num == config.Num', '(ok || !ok) && command.Num == config.Num', OLD_GROUP],
     ],
     ['replaces its state with a snapshot', { 'B/deposed-owner': 'pass' }],
     [

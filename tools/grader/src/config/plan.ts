@@ -1,6 +1,7 @@
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import { graderSeed, secretSeed } from '../runs/seeds.ts';
+import { partsAsReleased } from '../released/dialect-rules.ts';
 import { classTests, CURRENT_RELEASE } from '../released/index.ts';
 import { fitsPattern, patternsOf } from './patterns.ts';
 import { testsOf } from '../runs/implementation.ts';
@@ -87,7 +88,7 @@ export function planLab(input: PlanInput): LabPlan {
   const isGraded = ({ id }: TestInfo): boolean =>
     ![...own.later, ...own.displaced].includes(id) && isListed(id);
   const planOther = (others: readonly PartInfo[]): PartInfo[] =>
-    planParts(others, ({ id }) => isListed(id), config);
+    planParts(partsAsReleased(others, release, patterns), ({ id }) => isListed(id), config);
   const inTypeScript = planParts(whole.parts, isGraded, config);
   const named = suiteNamedBy(config, ours, otherSuites);
   const graded = named === undefined ? inTypeScript : alignedWith(inTypeScript, planOther(named));

@@ -29,6 +29,8 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   'expected owner': '分片 {shard} 必须属于组 {gid}。',
   'configurations/move undone':
     '之后对其他分片的 Move 撤销了 Move({shard}, {gid})。Query(-1) 返回了 {found}。',
+  'configurations/repeated':
+    '{operation} 已被另一个 clerk 撤销，但它的重试又生效了一次。Query(-1) 返回了 {found}。',
   'no owner': '分片 {shard} 不属于其中任何一个组。',
   unbalanced: '一个组有 {most} 个分片，另一个组有 {fewest} 个。两者最多只能相差一个。',
   'configurations/needless moves':
@@ -39,6 +41,8 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   returns: '从 {method} 返回',
   destroyed: '组 {gid} 已经离开。测试关闭它，并清空它的磁盘。',
   delayed: '测试延迟了 {node} 这次变更的第 {number} 次调用（发给 {to} 的 {method}）及其后的所有调用。',
+  'delayed move': '测试延迟了 {node} 发出的 {method} 及其后的所有调用。',
+  'delayed handovers': '测试延迟了组与组之间的部分 RPC。',
   resumes: '{node} 被延迟的调用现在发出。',
   owners: '{key} 在分片 {shard} 中。它最近的归属：{owners，}。',
   owner: '从配置 {number} 起属于组 {gid}',

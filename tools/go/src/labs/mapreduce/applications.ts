@@ -23,7 +23,7 @@ export const indexer: Application = {
 
 /** Like {@link indexer}, as if each file had the first letters of the alphabet as its words. */
 export function letters(count: number): Application {
-  return { ...indexer, map: (file) => Array.from('abcdefghij'.slice(0, count), (key) => [key, file]) };
+  return { ...indexer, map: (file) => Array.from('abcdefghijklm'.slice(0, count), (key) => [key, file]) };
 }
 
 const NAMES = 'alder birch cedar douglas_fir elm fig ginkgo holm_oak ironwood juniper kapok larch'.split(' ');

@@ -13,6 +13,9 @@ export type Phase = 'Map' | 'Reduce';
 /** Kills a worker. */
 export const CRASH: Fault = { kind: 'crash' };
 
+/** This is past the timeout of 10 s, even for a coordinator that looks only every 5 s. */
+export const LATE_MS = 16_000;
+
 /** Stops a worker's goroutine for a while. */
 export function stall(ms: number): Fault {
   return { kind: 'stall', until: (elapsedMs) => elapsedMs >= ms };
@@ -42,6 +45,19 @@ export function crashesEverywhere(draw: Draw): Faults {
   const kinds = ['write', 'create', 'rename', 'remove', 'call'] as const;
   const phases = ['Map', 'Reduce'] as const;
   return combined(...phases.flatMap((phase) => kinds.map((kind) => atStep(phase, kind, draw.integer(2, 4)))));
+}
+
+/** Crashes the first attempt at each input and each key, before a step of a drawn kind or else before its next RPC. */
+export function crashesInEveryTask(draw: Draw): Faults {
+  const seen = new Set<string>();
+  const doomed = new Map<Process, Step['kind']>();
+  return (worker, { kind, subject }) => {
+    if ((kind === 'Map' || kind === 'Reduce') && !seen.has(subject)) {
+      seen.add(subject);
+      if (!doomed.has(worker)) doomed.set(worker, draw.pick([kind, 'create', 'write', 'rename', 'call']));
+    }
+    return doomed.has(worker) && (kind === 'call' || kind === doomed.get(worker)) ? CRASH : undefined;
+  };
 }
 
 /**
@@ -102,11 +118,34 @@ export function crashAtWorst(late: Process, next: Step): Faults {
   const touched = new Set([next.subject]);
   const isDamaged = (path: string): boolean =>
     (folder.find(path)?.size ?? 0) < (sizes.get(path) ?? 0) && !wasRead(late.job, path);
-  return (worker, { subject }) => {
+  return (worker, { subject, to = subject }) => {
     if (worker !== late) return undefined;
     if ([...touched].some(isDamaged)) return CRASH;
-    if (sizes.has(subject)) touched.add(subject);
+    touched.add(subject).add(to);
     return undefined;
+  };
+}
+
+/**
+ * Freezes a worker before it creates a file. It continues just before the next attempt at its task renames one. So two
+ * attempts can't share a temporary file.
+ */
+export function overlappingAttempts(phase: Phase): Faults {
+  let frozen: [late: Process, next: Step] | undefined;
+  let rival: Process | undefined;
+  let after: Faults | undefined;
+  return (worker, step) => {
+    if (after !== undefined) return after(worker, step);
+    if (frozen === undefined && step.kind === 'create' && worker.task?.kind === phase) {
+      frozen = [worker, step];
+      return { kind: 'freeze', until: (elapsedMs) => after !== undefined || elapsedMs >= LATE_MS };
+    }
+    if (frozen === undefined || frozen[0] === worker) return undefined;
+    const [late, next] = frozen;
+    if (step.subject === next.subject || step.subject === late.task?.subject) rival = worker;
+    if (step.kind !== 'rename' || worker !== rival) return undefined;
+    after = crashAtWorst(late, next);
+    return stall(500);
   };
 }
 

@@ -32,7 +32,7 @@ export class FileAccess {
     const { kind, path: subject, inode } = operation;
     const at = this.#allowed.findIndex((one) => one.kind === kind && one.subject === subject);
     if (at >= 0) return this.#perform(operation, perform, this.#allowed.splice(at, 1)[0]?.lines ?? []);
-    const step = { kind, subject };
+    const step = { kind, subject, to: operation.to };
     const fault = this.#process.job.faultAt(this.#process, step);
     // Most operations are small writes. Only those whose number is a power of two take time.
     const count = (inode && this.#writes.get(inode)) ?? 0;

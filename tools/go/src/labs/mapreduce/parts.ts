@@ -51,7 +51,7 @@ const TESTS = {
       'the coordinator must give it to another worker.',
   },
   'B/hung-to-the-end': {
-    points: 5,
+    points: 4,
     title: 'A worker hangs until the job is over',
     about:
       'One call of Map and one of Reduce return only after the coordinator has exited. The job must finish ' +
@@ -107,11 +107,18 @@ const TESTS = {
       'crashes there. Write to a temporary file, and then rename it (paper §3.3).',
   },
   'B/worlds': {
-    points: 5,
+    points: 3,
     title: 'Random crashes and late workers',
     about:
       'The seed picks the workers that crash, or stop for 10 to 25 s, at a file operation, an RPC, Map or ' +
       'Reduce. The job must finish with the right output.',
+  },
+  'B/job-worlds': {
+    points: 3,
+    title: 'Jobs of other sizes',
+    about:
+      'In a job with one or two inputs, a worker crashes in every task. Another job has twelve inputs, one of ' +
+      'them without a word, and two workers write the files of one task at the same time.',
   },
 };
 

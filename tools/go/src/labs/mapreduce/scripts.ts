@@ -1,8 +1,9 @@
 /* The scripts of the tests that parts.ts describes. */
 import type { Draw } from '@lockstep/test-harness/suite';
 import { drawInputs, letters, wordCount } from './applications.ts';
-import { combined, CRASH, crashAtWorst, crashesEverywhere, crashOthers, drawnFaults } from './faults.ts';
-import { inAttempts, lateWorker, stall, type DrawnFault, type Phase } from './faults.ts';
+import { combined, CRASH, crashAtWorst, crashesEverywhere, crashesInEveryTask } from './faults.ts';
+import { crashOthers, drawnFaults, inAttempts, LATE_MS, lateWorker, overlappingAttempts } from './faults.ts';
+import { stall, type DrawnFault, type Phase } from './faults.ts';
 import type { Faults, Job, Setup } from './job.ts';
 import type { Step } from './steps.ts';
 import { failOrAdvise, judge, type Standard } from './judge.ts';
@@ -18,9 +19,6 @@ export interface Stage {
 }
 
 type Script = (stage: Stage) => Promise<unknown>;
-
-/** This is past the timeout of 10 s, even for a coordinator that looks only every 5 s. */
-const LATE_MS = 16_000;
 
 async function run({ prepare }: Stage, standard: Standard, setup: Setup): Promise<Job> {
   const job = await prepare(setup);
@@ -75,6 +73,20 @@ const worlds: Script = (stage) => {
     takesMs: (_, isFirst) => (isFirst && tasks-- > 0 ? draw.integer(20, longestMs) : 0),
     faults: combined(...crashes, drawnFaults(plan)),
   });
+};
+
+/** The first job has fewer inputs than reduces, and the second has more. */
+const otherJobs: Script = async (stage) => {
+  const { draw } = stage;
+  const few = drawInputs(draw, draw.integer(1, 2), 1);
+  const faults = crashesInEveryTask(draw);
+  // With the skeleton's hash, these letters give each reduce a key.
+  await run(stage, 'ours', { application: letters(13), inputs: few, workers: 2, faults });
+  const inputs = drawInputs(draw, 12, 6);
+  inputs.set(draw.pick([...inputs.keys()].slice(0, -2)), '* * *\n');
+  const overlaps = [overlappingAttempts('Map'), overlappingAttempts('Reduce')];
+  const last = inAttempts('Map', inputs.size - 1, CRASH);
+  await run(stage, 'ours', { inputs, workers: 2, faults: combined(last, ...overlaps) });
 };
 
 /** The script of each test. */
@@ -149,4 +161,5 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
       await run(stage, 'ours', { faults: lateWorker('Reduce', at, crashAtWorst) });
   },
   'B/worlds': worlds,
+  'B/job-worlds': otherJobs,
 };

@@ -7,6 +7,8 @@ export interface Step {
   readonly kind: FileOperation['kind'] | 'Map' | 'Reduce' | 'call';
   /** A path, a key or a method. */
   readonly subject: string;
+  /** The new name of a file. */
+  readonly to?: string | undefined;
 }
 
 /** Something that a process did, or that happened to it. */

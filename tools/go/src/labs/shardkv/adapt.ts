@@ -52,7 +52,8 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
     },
     judges(world) {
       run = freshShardRun(world.nodes);
-      return [noCrash(run), exactlyOnce(appendEventOf), ...linearizability(run)] as Judge[];
+      const appends = world.settings['overwrites'] === true ? [] : [exactlyOnce(appendEventOf)];
+      return [noCrash(run), ...appends, ...linearizability(run)] as Judge[];
     },
     boot(context) {
       const { edition, controller, program = controller } = context.exports;
@@ -66,10 +67,10 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
 }
 
 function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
-  const { gids, clients, clerks, hasSnapshots, isTimed, run: script } = test;
+  const { gids, clients, clerks, hasSnapshots, isTimed, overwrites, run: script } = test;
   return {
     ...infoOf(test, servers),
-    settings: { gids, clients, clerks, hasSnapshots, isTimed },
+    settings: { gids, clients, clerks, hasSnapshots, isTimed, overwrites },
     network: () => labrpc({ unreliable: test.isUnreliable === true }),
     budget: BUDGET,
     timeLimitMs: LIMIT_MS,
@@ -89,7 +90,7 @@ function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
   };
 }
 
-/** Up to 2024, the tests call Put only on an empty key, so it counts as an append. */
+/** Up to 2024, most tests call Put only on an empty key, so it counts as an append. */
 function appendEventOf(seen: KvSeen): AppendEvent | undefined {
   if (run.edition.hasVersions) return undefined;
   if (seen.kind === 'returned') {

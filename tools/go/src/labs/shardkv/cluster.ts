@@ -100,6 +100,12 @@ export class Cluster {
     );
   }
 
+  /** Waits until a condition holds, but goes on without it after a while. */
+  async allowTime(ms: number, condition: () => boolean): Promise<void> {
+    const { world } = this;
+    for (const untilMs = world.now + ms; !condition() && world.now < untilMs;) await world.sleep(10);
+  }
+
   /** Returns a new clerk or controller. The solution's constructor runs at its first call. */
   caller(node: NodeId, source = CONFIGURATIONS): Caller {
     return { node, number: ++this.run.clerks, source };

@@ -43,6 +43,17 @@ export function balanced(before: Config, gids: readonly number[]): Config {
   };
 }
 
+/**
+ * Returns the configuration in which a group has joined and taken only these shards, or has left. Few moves keep
+ * tests short.
+ */
+export function toggled(before: Config, gid: number, shards: readonly number[]): Config {
+  const Shards = before.Shards.map((owner, shard) =>
+    shards.includes(shard) ? (owner === gid ? 1 : gid) : owner,
+  );
+  return { Num: before.Num + 1, Shards, Groups: groupsOf([...new Set(Shards)]) };
+}
+
 /** Formats a configuration. Different ones have different texts. It lists a group's servers only if they're wrong. */
 export function showConfig(config: Config): string {
   const groups = gidsOf(config).map((gid) =>

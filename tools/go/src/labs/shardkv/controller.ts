@@ -3,11 +3,14 @@ import { Querier } from './administrator.ts';
 import type { Cluster, Pending } from './cluster.ts';
 import { balanced, gidsOf, groupsOf, showConfig, type Config } from './config.ts';
 import type { Outgoing } from './call-stepper.ts';
-import { CONFIGURATIONS } from './names.ts';
+import { CONFIGURATIONS, groupOf, upTo } from './names.ts';
 import { broken, say } from './words.ts';
 
 /** MIT's tester waits this long after a group has joined or left. */
 const BETWEEN_CHANGES_MS = 200;
+
+/** A controller that polls never runs out of calls. The usual design needs about a dozen to move two shards. */
+export const MOST_CALLS = 24;
 
 /** A controller from 2025. It's a client that moves the shards itself, and the test computes its configurations. */
 export class Controller extends Querier {
@@ -80,6 +83,17 @@ export class Controller extends Querier {
     const { held } = this.cluster.client(this.caller.node).stepper;
     await this.cluster.until(change, () => held.length > 0);
     return 'result' in change ? undefined : held[0];
+  }
+
+  /** Lets a change or a recovery make this many calls to groups, and stops it before the next. It may end first. */
+  async stopAtMove(change: Pending, moves: number): Promise<void> {
+    for (const _ of upTo(MOST_CALLS)) {
+      const call = await this.delayed(change);
+      if (call === undefined) return;
+      if (groupOf(call.to) !== CONFIGURATIONS && moves-- === 0)
+        return this.cluster.world.note(say('delayed move', { node: change.node, method: call.method }));
+      await this.allow(1);
+    }
   }
 
   /** Begins a change, and stops it after some calls. The change may end before that. */

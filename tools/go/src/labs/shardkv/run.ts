@@ -13,6 +13,8 @@ export type Settings = {
   readonly clerks?: number;
   /** If true, `maxraftstate` is 1,000 instead of -1. */
   readonly hasSnapshots?: boolean;
+  /** True if a Put may replace a value up to 2024, so that a Get no longer shows every write. */
+  readonly overwrites?: boolean;
   /** True in a test that measures time. Pauses before `Lock` would count against the solution. */
   readonly isTimed?: boolean;
 };
@@ -29,6 +31,8 @@ export interface ShardRun extends StoreRun {
   readonly configs: Map<number, Config>;
   /** The controller's methods that the test has called. */
   readonly methods: Set<string>;
+  /** A server's RPC to another group waits for as long as this returns true. */
+  delays?: ((from: NodeId, method: string) => boolean) | undefined;
   /** The program has only the controller. */
   lacksGroups?: boolean;
 }

@@ -1,9 +1,13 @@
+import type { NodeId } from '@lockstep/api';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { MAX_RAFT_STATE } from '../kv/limits.ts';
 import { numberBoot, programOn } from '../kv/machines.ts';
 import { CONFIGURATIONS, groupOf, namesOf, serversOf } from './names.ts';
 import type { Settings, ShardRun } from './run.ts';
+
+/** How often a delayed RPC checks whether it may leave. */
+const DELAY_MS = 100;
 
 /** One boot of a server's machine. */
 export class Server {
@@ -29,6 +33,7 @@ export class Server {
       await disk.write(Object.fromEntries((await disk.entries()).map(([key]) => [key, undefined])));
     const go = programOn(this.#context, run, {
       nodeNamed: (name) => run.nodes.get(name),
+      intercept: (to, method, _, send) => this.#delay(to, method, send),
       output: (output) => void (output.kind === 'status' && this.#saw(output.term, output.isLeader)),
     });
     void go.booted.then(() => (this.isReady = true));
@@ -43,6 +48,13 @@ export class Server {
       Controllers: namesOf(CONFIGURATIONS),
       MaxRaftState: hasSnapshots ? MAX_RAFT_STATE : -1,
     });
+  }
+
+  #delay(to: NodeId, method: string, send: () => Promise<unknown>): Promise<unknown> {
+    const { id, clock } = this.#context.host;
+    const isHandover = groupOf(to) !== groupOf(id) && groupOf(to) !== CONFIGURATIONS;
+    if (!isHandover || this.#run.delays?.(id, method) !== true) return send();
+    return clock.sleep(DELAY_MS).then(() => this.#delay(to, method, send));
   }
 
   #saw(term: number, isLeader: boolean): void {

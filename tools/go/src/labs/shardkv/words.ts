@@ -51,6 +51,8 @@ const ENGLISH = {
   'expected owner': 'Shard {shard} must belong to group {gid}.',
   'configurations/move undone':
     'A later Move of another shard undid Move({shard}, {gid}). Query(-1) returned {found}.',
+  'configurations/repeated':
+    'A retry of {operation} took effect again, after another clerk had undone it. Query(-1) returned {found}.',
   'no owner': 'Shard {shard} belongs to none of its groups.',
   unbalanced: 'One group has {most} shards and another has {fewest}. They may differ by at most one.',
   'configurations/needless moves':
@@ -63,6 +65,8 @@ const ENGLISH = {
   returns: 'returns from {method}',
   destroyed: 'Group {gid} has left. The test shuts it down and erases its disks.',
   delayed: "The test delays call {number} of {node}'s change, {method} to {to}, and all later ones.",
+  'delayed move': 'The test delays {method} from {node}, and all of its later calls.',
+  'delayed handovers': 'The test delays some RPCs between the groups.',
   resumes: 'The delayed calls of {node} go through.',
   // Explanations.
   owners: '{key} is in shard {shard}. Its latest owners: {owners, }.',

@@ -17,6 +17,8 @@ const CLERKS = 4;
 const MOST_ATTEMPTS = 25;
 /** How many writes must lead to a snapshot. The second half is slow, because a server may check its log only rarely. */
 const SNAPSHOT_WRITES = 200;
+/** How much of a snapshot may remain once half of the data has moved. */
+const MOST_PERCENT = 85;
 
 /** The clerks of a test. The judges check what they read. */
 export class Workload {
@@ -46,6 +48,26 @@ export class Workload {
       run.answers++;
       return outcome;
     });
+  }
+
+  /** Begins a write of a unique value, and leaves it to the judges. From 2025, it's a Put of the latest version. */
+  beginWrite(clerk: Caller, op: 'put' | 'append', key: string, bytes = 0): Promise<Pending<Outcome>> {
+    const { world, run } = this.#cluster;
+    const [value, version] = [
+      `<${world.nonce().slice(0, 7)}>`.padStart(bytes, '.'),
+      run.versions.get(key) ?? 0,
+    ];
+    return this.begin(
+      clerk,
+      run.edition.hasVersions ? { op: 'put-if', key, value, version } : { op, key, value },
+    );
+  }
+
+  /** Returns a new clerk that has read a key. So it may have cached that key's owner, and the owner's leader. */
+  async reader(key: string, node = 'c1'): Promise<Caller> {
+    const clerk = this.#cluster.caller(node);
+    await this.get(clerk, key);
+    return clerk;
   }
 
   /** Reads a key. */
@@ -168,6 +190,17 @@ export class Workload {
     return length;
   }
 
+  /** Makes a group's log exceed `maxraftstate`. In the middle of a move, the group may refuse, and take no snapshot. */
+  async provokeSnapshot(gid: number, key: string): Promise<void> {
+    const cluster = this.#cluster;
+    const node = await cluster.leaderOf(gid);
+    const latest = (): string => savedOn(cluster.run, node).snapshot;
+    const before = latest();
+    const write = await this.beginWrite(cluster.caller('c1'), 'put', key, MAX_RAFT_STATE);
+    await cluster.allowTime(QUIET_MS, () => 'result' in write && latest() !== before);
+    if (latest() === '') await this.snapshotSize(gid, key);
+  }
+
   /** Checks that a group's snapshot shrinks when half of its shards move away. */
   async checkDeletion(gid: number, move: () => Promise<Config>): Promise<void> {
     const { world, run } = this.#cluster;
@@ -176,9 +209,15 @@ export class Workload {
     const before = await this.snapshotSize(gid, this.keys[0] ?? '');
     const [kept = ''] = this.keysIn(await move(), gid);
     await this.read();
-    await world.sleep(QUIET_MS);
-    const percent = Math.round((100 * (await this.snapshotSize(gid, kept))) / before);
-    if (percent > 85) world.fail(broken('snapshot size/moved shards', { gid, percent }, { kind: 'budget' }));
+    let percent = Infinity;
+    // MIT's tests take several seconds to get to their measurement.
+    for (const ms of [QUIET_MS, 5 * QUIET_MS]) {
+      if (percent <= MOST_PERCENT) break;
+      await world.sleep(ms);
+      percent = Math.round((100 * (await this.snapshotSize(gid, kept))) / before);
+    }
+    if (percent > MOST_PERCENT)
+      world.fail(broken('snapshot size/moved shards', { gid, percent }, { kind: 'budget' }));
     // Only now, because a table of duplicates may keep the replies.
     await this.read(large);
   }

@@ -20,7 +20,7 @@ import { oldValues } from './history.ts';
 import { lockBasic, lockContention, lockInDoubt, lockUnreliable } from './lock-tests.ts';
 import { memory } from './memory-test.ts';
 import { aimedLoss, type Script, type SingleRun, type Stage } from './run.ts';
-import { basic, concurrent, oneKey, unreliable } from './store-tests.ts';
+import { basic, concurrent, oneKey, outages, unreliable } from './store-tests.ts';
 import { broken } from './words.ts';
 
 type KvLab = typeof original;
@@ -29,6 +29,7 @@ const SCRIPTS = new Map<string, Script>([
   ['kv/A/basic', basic],
   ['kv/A/unreliable', unreliable],
   ['kv/A/one-key', oneKey],
+  ['kv/A/duplicates', outages],
   ['kv/A/past-clients', memory],
   ['kv/A/lock-basic', lockBasic],
   ['kv/A/lock-contention', lockContention],

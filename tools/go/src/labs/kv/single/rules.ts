@@ -23,6 +23,12 @@ const TEXTS = {
       'Five clerks write the same key while the network drops 10% of the messages. The results must be ' +
       'linearizable.',
   },
+  'A/duplicates': {
+    title: 'Retries during an outage',
+    about:
+      'The network loses all requests for 5 s, and later all replies. The clerk must keep retrying, and its ' +
+      'write must take effect once. In 2024, 150 other clerks also write between a request and its retry.',
+  },
   'A/past-clients': {
     title: 'Many clients come and go',
     about:
@@ -70,7 +76,7 @@ export const rules: Rules = (test, edition) => {
   return rule.use === 'skipped'
     ? {
         use: 'skipped',
-        why: "MIT's kvsrv has another interface, and faces no restarts, duplicates or slow links.",
+        why: "MIT's kvsrv has another interface, and faces no restarts or slow links.",
       }
     : rule;
 };

@@ -22,6 +22,8 @@ export type Script = (stage: Stage) => Promise<void>;
 export interface Loss {
   readonly of: 'request' | 'reply';
   skip?: number;
+  /** The later ones are lost too. */
+  readonly isOutage?: true;
   /** Delays the caller's retry, as the unreliable network may. */
   readonly delayMs?: number;
 }
@@ -41,7 +43,7 @@ export function aimedLoss(current: () => SingleRun): NetworkModel {
       const { loss } = current();
       if (loss?.of !== kind) return;
       loss.skip = (loss.skip ?? 0) - 1;
-      if (loss.skip === -1)
+      if (loss.skip === -1 || loss.isOutage === true)
         Object.assign(fate, { lost: true, failAfterUs: fate.delayUs + 1000 * (loss.delayMs ?? 0) });
     };
   const aimed = { request: decide('request'), reply: decide('reply'), unreachable: () => undefined };

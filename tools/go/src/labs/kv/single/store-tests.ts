@@ -1,6 +1,6 @@
 /* The tests of the server and the clerk. Those with one clerk know each result, so they fail at the first wrong one. */
 import { broken as brokenInGo } from '../../../run/words.ts';
-import { MAYBE } from '../clerks.ts';
+import { MAYBE, type Result } from '../clerks.ts';
 import { describe, type Call } from './clients.ts';
 import type { Loss, Script, Stage } from './run.ts';
 import { broken, say } from './words.ts';
@@ -15,6 +15,11 @@ const LOSSES: readonly Loss[] = [0, 1, 2].flatMap((skip) => [
 const REST_MS = 110;
 /** The longest delay of labrpc's unreliable network. */
 const RETRY_MS = 26;
+
+/** An outage is limited by time and not by attempts, because a clerk may back off. */
+const OUTAGE_MS = 5000;
+/** How many clerks write between a request and its retry. */
+const CROWD = 150;
 
 /** Calls each method, with each of its outcomes. */
 export const basic: Script = async ({ clients, token }) => {
@@ -84,8 +89,39 @@ export const unreliable: Script = async (stage) => {
   await race(stage, await clients.clerks(5), { keys: 2, writes: 20, overwrites: true });
 };
 
-/** Another clerk overwrites the key between a write and its retry. */
-async function overtakeRetry({ clients, token }: Stage, op: 'put' | 'append'): Promise<void> {
+/** Loses all requests or all replies for a while. The retries must not change the results of later calls either. */
+export const outages: Script = async (stage) => {
+  const { clients, token } = stage;
+  const { hasVersions } = clients.run.edition;
+  const [clerk, key] = [await clients.clerk(), 'outage'];
+  let Value = '';
+  for (const [version, of] of (['request', 'reply'] as const).entries()) {
+    const [value, why] = [token(), say(`lost ${of}`, {})];
+    const during = async (call: Call, ...results: Partial<Result>[]): Promise<void> => {
+      const outage = clients.losing({ of, isOutage: true }, () => clients.sleep(OUTAGE_MS));
+      await Promise.all([
+        outage,
+        clients.expect(call, results, call.op === 'get' ? say('lost read', {}) : why),
+      ]);
+    };
+    const put = { clerk, op: 'put-if', key, value, version } as const;
+    if (version === 0) await during({ clerk, op: 'get', key }, hasVersions ? NO_KEY : { Value });
+    if (hasVersions) await during(put, of === 'reply' ? { Err: MAYBE } : OK, OK, { Err: MAYBE });
+    else await during({ clerk, op: 'append', key, value }, { Value });
+    Value = hasVersions ? value : Value + value;
+    const now = say('at version', { version: version + 1 });
+    if (hasVersions) await clients.expect({ ...put, value: token() }, [{ Err: 'ErrVersion' }], now);
+    await during({ clerk, op: 'get', key }, { Value });
+  }
+  if (!hasVersions) await overtakeRetry(stage, 'append', await clients.clerks(CROWD));
+};
+
+/** Another clerk overwrites the key between a write and its retry. Each clerk of a crowd writes a key of its own. */
+async function overtakeRetry(
+  { clients, token }: Stage,
+  op: 'put' | 'append',
+  crowd: readonly number[] = [],
+): Promise<void> {
   const [clerk, other] = [await clients.clerk(), await clients.clerk()];
   const key = 'k';
   const old = token();
@@ -101,7 +137,7 @@ async function overtakeRetry({ clients, token }: Stage, op: 'put' | 'append'): P
   await clients.sleep(RETRY_MS / 2);
   const hasTakenEffect = (await clients.call(get)).Value.endsWith(value);
   if (hasTakenEffect) await clients.call({ clerk: other, op: 'put', key, value: later });
-  await write;
+  await Promise.all([write, ...crowd.map((one) => clients.call({ clerk: one, op, key: `k${one}`, value }))]);
   if (hasTakenEffect) await clients.expect(get, [{ Value: later }], why);
 }
 

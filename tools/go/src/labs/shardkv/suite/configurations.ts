@@ -7,7 +7,7 @@ import { broken, say } from '../words.ts';
 import type { ShardTest } from './test.ts';
 
 /** Starts the controller, and lets these groups join one by one. */
-async function setUp(cluster: Cluster, ...gids: readonly number[]): Promise<Administrator> {
+export async function setUp(cluster: Cluster, ...gids: readonly number[]): Promise<Administrator> {
   await cluster.start(CONFIGURATIONS);
   const admin = new Administrator(cluster);
   await admin.query();
@@ -15,7 +15,8 @@ async function setUp(cluster: Cluster, ...gids: readonly number[]): Promise<Admi
   return admin;
 }
 
-async function queryAll(admin: Administrator): Promise<void> {
+/** Queries every configuration again, which must not have changed. */
+export async function queryAll(admin: Administrator): Promise<void> {
   for (const number of admin.cluster.run.configs.keys()) await admin.query(number);
 }
 
@@ -27,7 +28,7 @@ export const configurations: ShardTest[] = [
     about:
       'Groups join and leave, alone and together. Each change must create a configuration that divides the ' +
       'shards evenly.',
-    points: 7,
+    points: 5,
     async run(cluster) {
       const admin = await setUp(cluster, 1, 2);
       await admin.leave(1);
@@ -89,7 +90,7 @@ export const configurations: ShardTest[] = [
     title: 'Concurrent changes',
     about:
       'Six clerks add and remove groups at the same time. There are more groups than shards, so some get none.',
-    points: 6,
+    points: 5,
     async run(cluster) {
       const admin = await setUp(cluster);
       const gids = upTo(6).map((i) => 10 * (i + 1));

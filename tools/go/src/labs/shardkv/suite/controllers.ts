@@ -1,7 +1,7 @@
 /* From 2025, parts B and C: controllers that fail, return and compete. */
 import type { Cluster, Pending } from '../cluster.ts';
-import { groupsOf, showConfig, type Config } from '../config.ts';
-import { Controller } from '../controller.ts';
+import { showConfig, toggled } from '../config.ts';
+import { Controller, MOST_CALLS } from '../controller.ts';
 import { upTo } from '../names.ts';
 import { broken, say } from '../words.ts';
 import { QUIET_MS } from '../workload.ts';
@@ -9,24 +9,11 @@ import { withStore } from './moves.ts';
 import type { ShardTest, Stage } from './test.ts';
 
 const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
-/** A controller that polls never runs out of calls. The usual design needs about a dozen to move two shards. */
-const MOST_CALLS = 24;
 /** MIT gives a change 2 s once its group is back. We slow down fast retries, so we add a second. */
 const RESUME_MS = 3000;
 
-/**
- * Returns the configuration in which a group has joined and taken only these shards, or has left. Few moves keep
- * tests short.
- */
-function toggled(before: Config, gid: number, shards: readonly number[]): Config {
-  const Shards = before.Shards.map((owner, shard) =>
-    shards.includes(shard) ? (owner === gid ? 1 : gid) : owner,
-  );
-  return { Num: before.Num + 1, Shards, Groups: groupsOf([...new Set(Shards)]) };
-}
-
 /** Kills all controllers on a machine. */
-async function reboot({ world }: Cluster, node: string): Promise<void> {
+export async function reboot({ world }: Cluster, node: string): Promise<void> {
   world.crash(node);
   world.restart(node);
   world.network.connect(node);
@@ -199,7 +186,7 @@ export const competition: ShardTest[] = [
     about:
       'A controller is disconnected during a join, which another one finishes. When it reconnects, it must ' +
       'return without doing any harm.',
-    points: 5,
+    points: 3,
     gids: [1, 2],
     clients,
     run: withStore(async ({ cluster, admin, load }) => {
@@ -256,7 +243,7 @@ export const competition: ShardTest[] = [
     about:
       'Controllers are disconnected, replaced and reconnected, while clerks compete for a few keys and ' +
       'messages are lost.',
-    points: 5,
+    points: 3,
     gids: [1, 2],
     clients,
     isUnreliable: true,

@@ -143,7 +143,7 @@ export const groups: ShardTest[] = [
     about:
       'Shards move, the groups trim their logs, and all of them restart. A snapshot must include the ' +
       'configuration and the state of each shard.',
-    points: 8,
+    points: 6,
     gids: ALL,
     hasSnapshots: true,
     run: withGroups([A], async ({ cluster, admin, load }) => {
@@ -251,7 +251,7 @@ export const groups: ShardTest[] = [
     about:
       'Clerks append while groups join and leave, and messages are lost or delayed. Each append must take ' +
       'effect exactly once.',
-    points: 9,
+    points: 7,
     gids: ALL,
     hasSnapshots: true,
     isUnreliable: true,

@@ -9,6 +9,7 @@ import { competition, recovery } from './controllers.ts';
 import { groups } from './groups.ts';
 import { moves } from './moves.ts';
 import type { ShardTest } from './test.ts';
+import { changeWorlds, controllerWorlds, handoverWorlds } from './worlds.ts';
 
 /** A part of either store. */
 export interface ShardPart {
@@ -24,13 +25,13 @@ function part(id: string, title: string, servers: number, tests: readonly ShardT
 }
 
 const UP_TO_2024 = [
-  part('A', 'The shard controller', 3, configurations),
-  part('B', 'Moving shards', 3, groups),
+  part('A', 'The shard controller', 3, [...configurations, changeWorlds]),
+  part('B', 'Moving shards', 3, [...groups, handoverWorlds]),
 ];
 const FROM_2025 = [
   part('A', 'Moving shards', 1, moves),
   part('B', 'A failed controller', 1, recovery),
-  part('C', 'Concurrent controllers', 1, competition),
+  part('C', 'Concurrent controllers', 1, [...competition, controllerWorlds]),
 ];
 
 /** The parts of both stores. No two tests have the same id. */

@@ -1,0 +1,97 @@
+/* The faults that the general tests of both stores combine with a move. */
+import type { NodeId } from '@lockstep/api';
+import type { Querier } from '../administrator.ts';
+import type { Cluster } from '../cluster.ts';
+import { shardsOf } from '../config.ts';
+import { keysOf } from '../names.ts';
+import type { Stage } from './test.ts';
+
+/** A store in which one shard moves between two groups. `key` is in that shard. */
+export type Scene<Admin = Querier> = Stage<Admin> & Readonly<{ gids: number[]; shard: number; key: string }>;
+
+/** Enough for a clerk or a controller to find a leader, and for a leader to notice a configuration. */
+export const MOMENT_MS = 300;
+
+/** Returns a key that stays in a group. Each `set` has another. */
+export async function stayingKey({ cluster, admin, shard }: Scene, gid: number, set = 0): Promise<string> {
+  const staying = shardsOf(await admin.query(), gid).find((one) => one !== shard);
+  return keysOf(cluster.run.edition, set)[staying ?? shard] ?? '';
+}
+
+/** Gives these groups a reason to take a snapshot. */
+export async function takeSnapshots(scene: Scene, gids = scene.gids): Promise<void> {
+  await Promise.all(
+    gids.map(async (gid) => scene.load.provokeSnapshot(gid, await stayingKey(scene, gid, 2))),
+  );
+}
+
+/** Restarts these groups from new snapshots, and lets them get back to work. */
+export async function restartFromSnapshots(scene: Scene, gids = scene.gids): Promise<void> {
+  await takeSnapshots(scene, gids);
+  // The followers take theirs after the next heartbeat.
+  await scene.world.sleep(MOMENT_MS / 2);
+  await scene.cluster.restart(...gids);
+  for (const gid of gids) await scene.cluster.leaderOf(gid);
+  await scene.world.sleep(MOMENT_MS);
+}
+
+/** Cuts a group's leader off from all machines but `c2`, and returns it. */
+export async function cutOffLeader(cluster: Cluster, gid: number): Promise<NodeId> {
+  const [leader, { nodes, network }] = [await cluster.leaderOf(gid), cluster.world];
+  for (const node of nodes.filter((one) => one !== leader && one !== 'c2')) {
+    network.block(leader, node);
+    network.block(node, leader);
+  }
+  return leader;
+}
+
+/** Heals the network while a deposed leader's handlers are still waiting, so that other entries replace theirs. */
+export async function healSoon({ world }: Cluster): Promise<void> {
+  await world.sleep(MOMENT_MS / 10);
+  world.network.heal();
+}
+
+/** Sends a read and a write to a leader whose successor has already committed others. */
+export async function askDeposedLeader(scene: Scene, gid: number): Promise<void> {
+  const { cluster, load } = scene;
+  const key = await stayingKey(scene, gid);
+  const [reader, writer] = [await load.reader(key, 'c2'), await load.reader(key, 'c2')];
+  await cutOffLeader(cluster, gid);
+  await load.update([key]);
+  await Promise.all([load.get(reader, key), load.put(writer, key), healSoon(cluster)]);
+  await load.read([key]);
+}
+
+/** The leaders miss what a script does. A snapshot must replace their old state, because they may then lead again. */
+export async function withoutLeaders(
+  scene: Scene,
+  script: (leaders: NodeId[]) => Promise<void>,
+): Promise<void> {
+  const { cluster, world, gids } = scene;
+  const leaders = await Promise.all(gids.map((gid) => cutOffLeader(cluster, gid)));
+  await script(leaders);
+  await takeSnapshots(scene);
+  world.network.heal();
+  await world.sleep(MOMENT_MS);
+  for (const leader of leaders) world.timeOut(leader);
+  await world.sleep(MOMENT_MS / 3);
+}
+
+/** Keeps a group from committing as a move begins. A write finds the shard there, but commits after it has left. */
+export async function writeBehindMove(
+  scene: Scene,
+  gid: number,
+  move: () => Promise<unknown>,
+): Promise<void> {
+  const { cluster, world, load, key } = scene;
+  const [clerk, leader] = [await load.reader(key), await cluster.leaderOf(gid)];
+  const followers = cluster.servers(gid).filter((node) => node !== leader);
+  for (const node of followers) world.network.block(node, leader);
+  const write = async (): Promise<void> => {
+    await world.sleep(MOMENT_MS);
+    await load.beginWrite(clerk, 'append', key);
+    await world.sleep(MOMENT_MS / 10);
+    for (const node of followers) world.network.unblock(node, leader);
+  };
+  await Promise.all([move(), write()]);
+}
