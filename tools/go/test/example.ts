@@ -76,6 +76,25 @@ function onlyFor(lab: string, tests: readonly string[], sources: Sources): Sourc
     : sources;
 }
 
+/** Builds the example with some edits, for a job with these tests. */
+export async function codeFor(
+  id: string,
+  tests: readonly string[],
+  edits: readonly Edit[],
+  edition?: string,
+  env: readonly string[] = [],
+): Promise<Omit<Job, 'runs'>> {
+  const [lab, sources] = [
+    (await discoverLabs(id)).find((one) => one.id === id),
+    onlyFor(id, tests, await planted(edits)),
+  ];
+  const dialect = lab && go.recognize(lab, sources, edition);
+  assert(lab !== undefined && typeof dialect === 'object', JSON.stringify(dialect));
+  const outcome = await go.build(sources, { id, dialect }, { env });
+  if (!outcome.ok) throw new Error(outcome.message);
+  return { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {} };
+}
+
 /** Runs tests on the example with some edits. A test is an id without its lab, and may be followed by a seed. */
 export async function rowsIn(
   id: string,
@@ -85,18 +104,10 @@ export async function rowsIn(
   options: Partial<Job> = {},
   env: readonly string[] = [],
 ): Promise<readonly Row[]> {
-  const [lab, sources] = [
-    (await discoverLabs(id)).find((one) => one.id === id),
-    onlyFor(id, tests, await planted(edits)),
-  ];
-  const dialect = lab && go.recognize(lab, sources, edition);
-  assert(lab !== undefined && typeof dialect === 'object', JSON.stringify(dialect));
-  const outcome = await go.build(sources, { id, dialect }, { env });
-  if (!outcome.ok) throw new Error(outcome.message);
   const runs = tests
     .map((test) => test.split(' '))
     .map(([test, seed = '1']) => ({ test: `${id}/${test}`, seed }));
-  const job = { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {}, runs, ...options };
+  const job = { ...(await codeFor(id, tests, edits, edition, env)), runs, ...options };
   const { rows, internalError } = await runJob(job, () => undefined);
   assert.equal(internalError, undefined);
   return rows;
