@@ -16,6 +16,11 @@ export function restarts({ of }: Run): ReturnType<typeof of<'boot'>> {
   return of('boot').filter((boot, index, all) => all.findIndex(({ node }) => node === boot.node) < index);
 }
 
+/** Returns the restarts at which a clock went back to its origin. */
+export function clockResets(run: Run): ReturnType<typeof restarts> {
+  return restarts(run).filter(({ clockOriginMs }) => clockOriginMs !== undefined);
+}
+
 /** Counts the crashes after which all of these nodes are down. */
 export function allDown({ facts }: Run, nodes: readonly string[]): number {
   const down = new Set<string>();
@@ -23,6 +28,74 @@ export function allDown({ facts }: Run, nodes: readonly string[]): number {
     if (kind === 'boot') down.delete(node);
     return kind === 'crash' && nodes.includes(node) && down.add(node).size === nodes.length;
   }).length;
+}
+
+/** Something that happened on a node. */
+interface Moment {
+  readonly node: string;
+  readonly atMs: number;
+}
+
+/** Returns the observations of one kind, with their place and time. */
+export function observed<Seen extends { readonly kind: string }, Kind extends Seen['kind']>(
+  { of }: CountedRun<Seen>,
+  kind: Kind,
+): (Seen & { readonly kind: Kind } & Moment)[] {
+  const isWanted = (seen: Seen): seen is Seen & { readonly kind: Kind } => seen.kind === kind;
+  return of('seen').flatMap(({ seen, node, atMs }) => (isWanted(seen) ? [{ ...seen, node, atMs }] : []));
+}
+
+/** Gives each operation the time of the end with the same id. An operation that never ended lasts forever. */
+export function lasting<Start extends Moment & { readonly id: string }>(
+  starts: readonly Start[],
+  ends: readonly (Moment & { readonly id: string })[],
+): (Start & { readonly endMs: number })[] {
+  const endMs = new Map(ends.map(({ id, atMs }) => [id, atMs]));
+  return starts.map((start) => ({ ...start, endMs: endMs.get(start.id) ?? Infinity }));
+}
+
+/** Returns the moments that fall into one of these periods. */
+export function during<T extends Moment>(
+  periods: readonly { readonly atMs: number; readonly endMs: number }[],
+  moments: readonly T[],
+): T[] {
+  return moments.filter(({ atMs }) => periods.some((period) => period.atMs <= atMs && atMs < period.endMs));
+}
+
+/** Returns the periods in which a node led. A crash ends one too. */
+export function leaderships(
+  run: Run,
+  statuses: readonly (Moment & { readonly isLeader: boolean })[],
+): (Moment & { readonly endMs: number; readonly hasCrashed: boolean })[] {
+  const crashes = run.of('crash').map(({ node, atMs }) => ({ node, atMs, isLeader: undefined }));
+  const since = new Map<string, number>();
+  return [...statuses, ...crashes]
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .flatMap(({ node, atMs: endMs, isLeader }) => {
+      const atMs = since.get(node);
+      if (isLeader === true) since.set(node, atMs ?? endMs);
+      else since.delete(node);
+      return isLeader === true || atMs === undefined
+        ? []
+        : { node, atMs, endMs, hasCrashed: isLeader === undefined };
+    });
+}
+
+/** Returns the writes of snapshots by one of our replicated logs. */
+export function snapshotWrites({ of }: Run): ReturnType<typeof of<'wrote'>> {
+  return of('wrote').filter(({ entries }) =>
+    entries.some(([key, value]) => value !== undefined && /(?:^|\/)snapshot$/.test(key)),
+  );
+}
+
+/** For each restart from a snapshot, returns when the node had written that snapshot. */
+export function restoredSnapshots(run: Run): Moment[] {
+  const written = snapshotWrites(run);
+  return restarts(run).flatMap(
+    (boot) =>
+      written.findLast(({ node, durableMs = Infinity }) => node === boot.node && durableMs <= boot.atMs) ??
+      [],
+  );
 }
 
 /** Counts the arrivals that a later message on the same link has overtaken. */
@@ -42,6 +115,15 @@ function cuts({ of }: Run, holds: (isUp: (from: string, to: string) => boolean) 
     // One change of the network has a fact for each node.
     return all[index + 1]?.atMs !== cut.atMs && holds((from, to) => !unreachable.get(from)?.includes(to));
   }).length;
+}
+
+const SERVING = new WeakMap<Run, readonly string[]>();
+
+/** Returns the nodes that get requests. A lab may have more of them than `servers`. */
+function serving(run: Run): readonly string[] {
+  const nodes = SERVING.get(run) ?? [...new Set([...run.servers, ...run.of('sent').map(({ to }) => to)])];
+  SERVING.set(run, nodes);
+  return nodes;
 }
 
 function failures({ of }: Run): Map<unknown, number> {
@@ -93,14 +175,14 @@ const NETWORK: Behaviors<unknown> = {
   'A request reaches a node that is still booting.': ({ of }) =>
     of('replied').filter(({ error }) => error === 'unavailable'),
   'Two servers are cut off from each other.': (run) =>
-    cuts(run, (isUp) => run.servers.some((a) => run.servers.some((b) => !isUp(a, b) && !isUp(b, a)))),
+    cuts(run, (isUp) => serving(run).some((a) => serving(run).some((b) => !isUp(a, b) && !isUp(b, a)))),
   'A link works in one direction only.': (run) => {
     const nodes = [...new Set(run.of('boot').map(({ node }) => node))];
     return cuts(run, (isUp) => nodes.some((a) => nodes.some((b) => isUp(a, b) && !isUp(b, a))));
   },
   'Two servers reach a third, but not each other.': (run) =>
     cuts(run, (isUp) => {
-      const { servers } = run;
+      const servers = serving(run);
       const meet = (a: string, b: string): boolean => isUp(a, b) && isUp(b, a);
       return servers.some((a) =>
         servers.some((b) => !meet(a, b) && servers.some((c) => meet(a, c) && meet(b, c))),
@@ -129,11 +211,12 @@ const NODES: Behaviors<unknown> = {
 };
 
 const CLOCKS: Behaviors<unknown> = {
-  'A clock is skewed.': ({ of }) => of('clock').filter(({ skewMs }) => skewMs !== 0),
+  'A clock is skewed.': ({ of }) =>
+    of('clock').some(({ skewMs }) => skewMs !== 0) ||
+    of('boot').some(({ clockOriginMs = 0 }) => clockOriginMs > 0),
   'A clock runs fast.': ({ of }) => of('clock').filter(({ rate = 1 }) => rate > 1),
   'A clock runs slow.': ({ of }) => of('clock').filter(({ rate = 1 }) => rate < 1),
-  'A clock shows an earlier time after a restart.': ({ of }) =>
-    of('boot').filter(({ isClockReset }) => isClockReset),
+  'A clock shows an earlier time after a restart.': clockResets,
 };
 
 const DISKS: Behaviors<unknown> = {

@@ -121,6 +121,13 @@ function answerLater(
   });
 }
 
+const READS = new Set(['size', 'list', 'read']);
+
+/** Draws a call's extra delay in ms. Only appends must keep their order, but we delay only calls that read. */
+function jitterOf(operation: string, jitterMs: number, { draw }: DeviceContext): number {
+  return jitterMs > 0 && READS.has(operation) ? draw.integer(0, jitterMs) : 0;
+}
+
 /** The shared file system. It reports every change to the judges, except for temporary files. */
 export class SharedFiles implements Device {
   readonly hopUs = [SHARED_HOP_US, SHARED_HOP_US] as const;
@@ -129,6 +136,8 @@ export class SharedFiles implements Device {
   bytesRead = 0;
   /** If set, only the files with this prefix count as temporary. */
   temporaryPrefix: string | undefined;
+  /** Each call that reads takes up to this much longer, so such calls finish in any order. */
+  jitterMs = 0;
   readonly #files = new Files();
   /** The extra delay of each machine's calls, in ms. */
   readonly #slowness = new Map<NodeId, number>();
@@ -147,8 +156,8 @@ export class SharedFiles implements Device {
         }
         return result;
       };
-      const ms = this.#slowness.get(from);
-      return ms === undefined ? run() : answerLater(this.#world, ms, run, context);
+      const ms = (this.#slowness.get(from) ?? 0) + jitterOf(operation, this.jitterMs, context);
+      return ms === 0 ? run() : answerLater(this.#world, ms, run, context);
     });
   }
 
@@ -197,12 +206,15 @@ export class SharedFiles implements Device {
   }
 }
 
-const READS = new Set(['size', 'list', 'read']);
-
 /** The machines' local disks. They survive crashes unless the script wipes them. */
 export class LocalFiles implements Device {
   readonly hopUs = [LOCAL_HOP_US, LOCAL_HOP_US] as const;
   readonly handlers: Device['handlers'];
+  /** See {@link SharedFiles.jitterMs}. */
+  jitterMs = 0;
+  /** If true, a crash keeps the first half of the append that it interrupts, unless the machine is back by its end. */
+  tearsAppends = false;
+  readonly #torn = new Set<string>();
   readonly #disks = new Map<NodeId, Files>();
   #blockBytes = BLOCK_BYTES;
   #readMs = 0;
@@ -220,12 +232,21 @@ export class LocalFiles implements Device {
         if (this.#errors-- % 2 === 0) handler(this.#disk(from), request);
         throw new FileError('failed', `the disk failed to ${operation} ${request.path}`);
       };
-      const ms = READS.has(operation) ? this.#readMs : this.#writeMs;
+      const ms =
+        (READS.has(operation) ? this.#readMs : this.#writeMs) + jitterOf(operation, this.jitterMs, context);
       if (ms === 0) return run();
       // A crash loses the writes that haven't finished.
       const isAlive = (): boolean => this.#world?.isUp(from) === true && this.#world.bootOf(from) === boot;
-      return answerLater(this.#world, ms, () => (isAlive() ? run() : undefined), context);
+      const lose = (): void => (operation === 'append' ? this.#tear(from, boot, request) : undefined);
+      return answerLater(this.#world, ms, () => (isAlive() ? run() : lose()), context);
     });
+  }
+
+  #tear(node: NodeId, boot: number, { path, bytes }: Request): void {
+    if (!this.tearsAppends || this.#world?.isUp(node) !== false || this.#torn.has(`${node} ${boot}`)) return;
+    this.#torn.add(`${node} ${boot}`);
+    this.#disk(node).append(path, bytes.subarray(0, Math.min(bytes.length, this.#blockBytes) >> 1));
+    this.#world.peek?.({ kind: 'append-torn', node });
   }
 
   start(world: DeviceWorld): void {

@@ -5,7 +5,7 @@ import type { Seen } from './seen.ts';
 /** What the picture and the explainers need, and no judge does. */
 export type Peeked =
   | ({ readonly kind: 'posting' } & Pick<Posting, 'job' | 'app'>)
-  | { readonly kind: 'disk-lost'; readonly node: string }
+  | { readonly kind: 'disk-lost' | 'append-torn'; readonly node: string }
   | { readonly kind: 'appending' | 'renaming'; readonly path: string };
 
 type Port = Readonly<Record<string, (args: never) => Promise<unknown>>>;

@@ -10,7 +10,7 @@ import type {
   TestAndSetAnswer,
 } from '@lockstep/api';
 import { forAnother, notAFunction, refused, whenMade } from '@lockstep/test-harness/services';
-import type { BootContext } from '@lockstep/test-harness/suite';
+import { wallClockMs, type BootContext } from '@lockstep/test-harness/suite';
 import { Driver } from './driver.ts';
 import { MachineBoundary } from './machine.ts';
 import { REPLICA_SCOPE, START_US } from './numbers.ts';
@@ -84,7 +84,7 @@ function makeDevices(context: BootContext<Seen>, { clocksOffMs, words }: Setting
       testAndSet: (epoch: number) => storage.testAndSet(checkEpoch(epoch)),
       execute: (request: DiskRequest) => storage.execute(checkRequest(context.copy(request, 'the request'))),
     }),
-    clock: () => START_US + Math.floor((clock.now() + offMs) * 1000),
+    clock: () => START_US + Math.floor((wallClockMs(clock) + offMs) * 1000),
     entropy: () => {
       const word = words[id] ?? random.integer(0, 0xffff_ffff);
       context.observe({ kind: 'drawn', word });

@@ -1,5 +1,5 @@
 import type { Replica, ReplicaStatus } from '@lockstep/api';
-import type { BootContext } from '@lockstep/test-harness/suite';
+import { wallClockMs, type BootContext } from '@lockstep/test-harness/suite';
 import type { MachineBoundary } from './machine.ts';
 import { HELD_UP_MS } from './numbers.ts';
 import type { Seen } from './seen.ts';
@@ -68,7 +68,7 @@ export class Driver {
    */
   #reportPause(): void {
     const { host, boot } = this.#context;
-    const nowMs = host.clock.now();
+    const nowMs = wallClockMs(host.clock);
     const ms = Math.ceil(nowMs - this.#sampledAtMs);
     this.#sampledAtMs = nowMs;
     if (ms > HELD_UP_MS && this.#role === 'backup')

@@ -24,8 +24,9 @@ export const drawnWorlds: readonly Shared[] = [
     about:
       'Like E/worlds, but a disk write takes longer than a round trip, and a crash loses all unconfirmed ' +
       'writes.',
-    points: 2,
+    points: 1.5,
   },
+  { from: 'raft/E/clock-worlds', points: 0.5 },
 ];
 
 export const repairWorlds: Shared = {

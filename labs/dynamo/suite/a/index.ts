@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { storms } from '../worlds/tests.ts';
+import { crashWorlds, storms } from '../worlds/tests.ts';
 import { alone } from './alone.ts';
 import { backgroundSync } from './background-sync.ts';
 import { concurrentVersions } from './concurrent-versions.ts';
@@ -22,6 +22,7 @@ export const partA = definePart<Cluster>({
     sentIsDurable,
     released.manyClients,
     storms.A,
+    crashWorlds.A,
     scaleWorlds.A,
   ],
 });

@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
-import { storms } from '../worlds/tests.ts';
+import { crashWorlds, storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
 import { comparedIsDurable, costOfADifference, costOfARestart } from './cost-of-a-difference.ts';
 import { removals } from './removals.ts';
@@ -21,6 +21,7 @@ export const partB = definePart<Cluster>({
     removals.late,
     removals.lateSync,
     storms.B,
+    crashWorlds.B,
     scaleWorlds.B,
     singleServer,
     backlogWorlds.B,

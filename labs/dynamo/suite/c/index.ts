@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
-import { manyKeys, storms, transitionWorlds } from '../worlds/tests.ts';
+import { crashWorlds, manyKeys, storms, transitionWorlds } from '../worlds/tests.ts';
 import { highestChange } from './highest-change.ts';
 import { membersChange } from './members-change.ts';
 import { placementAndQuorums } from './placement-and-quorums.ts';
@@ -22,6 +22,7 @@ export const partC = definePart<Cluster>({
     membersChange,
     highestChange,
     storms.C,
+    crashWorlds.C,
     manyKeys,
     quorumWorlds,
     membershipWorlds,

@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { storms } from '../worlds/tests.ts';
+import { crashWorlds, storms } from '../worlds/tests.ts';
 import { assignments } from './assignments.ts';
 import { counter } from './counter.ts';
 import { leavingServers } from './leaving-servers.ts';
@@ -12,5 +12,14 @@ import { set } from './set.ts';
 export const partD = definePart<Cluster>({
   id: 'D',
   title: 'Data that merges automatically',
-  tests: [counter, set, released.register, assignments, leavingServers, storms.D, scaleWorlds.D],
+  tests: [
+    counter,
+    set,
+    released.register,
+    assignments,
+    leavingServers,
+    storms.D,
+    crashWorlds.D,
+    scaleWorlds.D,
+  ],
 });

@@ -4,6 +4,7 @@ import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { DynamoSettings } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
+import { drawRounds, playCrashes, type Rounds, type Work } from './crashes.ts';
 import * as many from './many-keys.ts';
 import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
 import type { Plan, Storm } from './storm.ts';
@@ -50,7 +51,7 @@ function stormTest(storm: Storm): Test<Cluster> {
 const A = stormTest({
   id: 'dynamo/A/storm',
   title: 'Partitions, crashes and power failures',
-  points: 6,
+  points: 5,
   clients: 4,
   steps: 10,
   keys: 2,
@@ -72,7 +73,7 @@ const B = stormTest({
 const C = stormTest({
   id: 'dynamo/C/storm',
   title: 'Quorums under random faults',
-  points: 2,
+  points: 1.5,
   clients: 4,
   steps: 10,
   keys: 3,
@@ -85,7 +86,7 @@ const C = stormTest({
 const D = stormTest({
   id: 'dynamo/D/storm',
   title: 'Data types under random faults',
-  points: 6,
+  points: 5,
   clients: 3,
   steps: 10,
   keys: 1,
@@ -95,6 +96,33 @@ const D = stormTest({
 
 /** The tests with a few keys and many faults, by part. */
 export const storms = { A, B, C, D };
+
+function crashTest(part: string, points: number, work: Work, settings?: DynamoSettings): Test<Cluster> {
+  return defineGeneralTest<Cluster, Rounds>({
+    id: `dynamo/${part}/crash-worlds`,
+    title: 'Crashes in the middle of writes',
+    about:
+      'Servers crash while they write, and the disk may keep a later batch although it loses an earlier one. ' +
+      "Each server's `host.clock` drifts, and starts anew at each boot. If only this test fails, look for " +
+      'batches that depend on each other, or for a time that you use as a counter or an id.',
+    points,
+    servers: settings === undefined ? 3 : 4,
+    settings: { ...settings },
+    resetsClocks: true,
+    plan: (draw) => drawRounds(draw, work),
+    run: (cluster, rounds) => playCrashes(cluster, rounds, work),
+  });
+}
+
+const WRITES = ['put', 'put', 'replace', 'remove'] as const;
+
+/** The tests on disks and clocks that do all that `Host` allows, by part. */
+export const crashWorlds = {
+  A: crashTest('A', 1, { does: WRITES, rounds: 6 }),
+  B: crashTest('B', 1, { does: ['put', 'put', 'put with an old context'], rounds: 2, forgets: true }),
+  C: crashTest('C', 0.5, { does: WRITES, rounds: 3 }, { copies: 2, quorum: 2 }),
+  D: crashTest('D', 1, { does: ['update'], rounds: 4 }),
+};
 
 /** Tests the cost of many keys under random faults. */
 export const manyKeys = defineGeneralTest<Cluster, many.World>({

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
+import { clockWorlds } from '../worlds/clocks.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
 import { backlogWorlds, storeWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
@@ -30,5 +31,6 @@ export const partB = definePart<Cluster>({
     pairWorlds,
     scaleWorlds.B,
     backlogWorlds,
+    clockWorlds,
   ],
 });

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { crashAnywhere, goneForGood, halfWritten, hung, oneLeft, swarm } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
+import { orderWorlds } from '../worlds/any-order.ts';
 import { eventWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
 import { allCrash, coordinatorRestart, slowStart } from './coordinator-restarts.ts';
 import { lostAfterFetch, lostDisk } from './lost-disk.ts';
@@ -39,5 +40,6 @@ export const partB = definePart<Cluster>({
     scaleWorlds,
     eventWorlds,
     transitionWorlds,
+    orderWorlds,
   ],
 });

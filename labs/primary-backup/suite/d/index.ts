@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { halfCopied, repeated, repeating } from '../released/index.ts';
 import { copyWorlds, diskAtScale, redundancyAtScale, transitions } from '../scale/tests.ts';
-import { worlds } from '../worlds/tests.ts';
+import { clockWorlds, worlds } from '../worlds/tests.ts';
 import { sentWhileCopied, serving, stalledCopy, wholeState } from './copying.ts';
 import { lateAnswers, oldLog } from './old-messages.ts';
 import { ghost, liveAgain } from './old-primaries.ts';
@@ -36,5 +36,6 @@ export const partD = definePart<Cluster>({
     diskAtScale,
     transitions,
     copyWorlds,
+    clockWorlds,
   ],
 });

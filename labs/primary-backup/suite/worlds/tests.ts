@@ -1,6 +1,6 @@
 import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import { drawEach, drawStrikes } from '@lockstep/test-harness/services';
-import { defineGeneralTest, defineWorldsTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, defineWorldsTest, withResetClocks } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { devices } from '../shared/devices.ts';
@@ -34,7 +34,10 @@ function worldsTest(id: string, rounds: number, isMeasured: boolean, points?: nu
 }
 
 /** The seeds pick the cluster as well as the faults. */
-export const worlds = worldsTest('primary-backup/D/worlds', 2, true, 4);
+export const worlds = worldsTest('primary-backup/D/worlds', 2, true, 3);
+
+/** Like {@link worlds}, but shorter. */
+export const clockWorlds = withResetClocks(worldsTest('primary-backup/D/clock-worlds', 1, false, 1));
 
 /** Injects faults at single events, and keeps runs short. See `Lab.searched`. */
 const events = defineGeneralTest<Cluster, EventsPlan>({

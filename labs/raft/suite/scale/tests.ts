@@ -104,7 +104,7 @@ const TESTS = [
       'The seed picks the size of each snapshot, up to 1.4 MB, and how many entries it replaces. A ' +
       'minority of the servers needs the snapshot, and must catch up even while the leader keeps taking ' +
       'new ones. At the end, only the last snapshot may be left on disk (Raft §7).',
-    points: 1,
+    points: 0.5,
     servers: [3, 3, 3, 3, 3, 4, 5],
     draw: (draw, isSearched) => drawSizePlans(draw, false, isSearched),
     play: (cluster, rounds) => playSizes(cluster, rounds, true),

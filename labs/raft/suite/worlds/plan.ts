@@ -109,7 +109,7 @@ export interface Plan {
 
 export function drawPlan(
   draw: Draw,
-  { id, rounds, snapshots, slowDisks, successions, isSearched }: WorldsTest,
+  { id, rounds, snapshots, slowDisks, successions, isSearched, reordersWrites }: WorldsTest,
 ): Plan {
   // Discard a few random numbers, so that each test gets a different world from the same seed.
   for (let i = 0; i < id.length; i++) draw.integer(0, 0);
@@ -123,6 +123,7 @@ export function drawPlan(
       };
     return {
       ...drawMajorityRound(draw, narrower),
+      ...(reordersWrites && { order: 'reordered', survival: 0.5 }),
       ...drawSuccessions(draw, { falls: successions === true ? [3, 5, 8] : [0, 0, 0, 0, 3] }),
       ...drawEach(draw, slowDisks === true ? SPARSE_LOAD : snapshots === true ? STEADY_LOAD : LOAD),
     };
@@ -150,6 +151,8 @@ export interface WorldsTest {
   readonly snapshots?: true;
   /** Makes disk writes slower than heartbeats, and loses unconfirmed writes in a crash. */
   readonly slowDisks?: true;
+  /** Lets a crash keep any of the pending writes. */
+  readonly reordersWrites?: true;
   /** Makes several leaders fail in a row in each round. */
   readonly successions?: true;
   /** Keeps runs short, and measures costs in only a few of them. */

@@ -1,4 +1,4 @@
-import { defineGeneralTest, defineWorldsTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, defineWorldsTest, withResetClocks } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
@@ -50,6 +50,16 @@ export const drawnWorlds = [
   worldsTest({ id: 'raft/E/snapshot-worlds', title: TITLES[1], rounds: 7, points: 0.5, snapshots: true }),
   worldsTest({ id: 'raft/E/succession-worlds', title: FALLS, rounds: 4, points: 0.25, successions: true }),
   worldsTest({ id: 'raft/E/disk-worlds', title: SLOW, rounds: 10, points: 0.25, slowDisks: true }),
+  withResetClocks(
+    worldsTest({
+      id: 'raft/E/clock-worlds',
+      title: TITLES[1],
+      rounds: 6,
+      points: 0.5,
+      snapshots: true,
+      reordersWrites: true,
+    }),
+  ),
 ];
 
 function transitionsTest(id: string, points: number, rounds?: number): Test<Cluster> {

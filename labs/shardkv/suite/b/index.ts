@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { movingWorlds } from '../worlds/tests.ts';
+import { clockWorlds, movingWorlds } from '../worlds/tests.ts';
 import { deposedOwner } from './deposed-owner.ts';
 import { emptyValues } from './empty-values.ts';
 import { formerOwner } from './former-owner.ts';
@@ -48,6 +48,7 @@ export const partB = definePart<Cluster>({
     unreliableStorm,
     powerFailures,
     movingWorlds,
+    clockWorlds,
     ...scaleWorlds.B,
     ...replaced.B,
   ],

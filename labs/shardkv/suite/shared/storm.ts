@@ -40,6 +40,8 @@ interface Row {
   readonly isCrashing?: boolean;
   readonly isCompacted?: boolean;
   readonly maxPauseMs: number;
+  /** If true, clients and administrators restart between the stages. */
+  readonly restartsClients?: boolean;
 }
 
 /** Creates a test in which clients use all shards while groups join and leave. */
@@ -50,7 +52,7 @@ export function stormTest({
   maxPauseMs,
   ...row
 }: Row): Test<Cluster> {
-  const { lost, ...rest } = row;
+  const { lost, restartsClients = false, ...rest } = row;
   const faults = [
     ...(lost === undefined ? [] : [lost]),
     ...(isCrashing ? ['Whole groups lose power in the middle of their work. '] : []),
@@ -69,12 +71,17 @@ export function stormTest({
     async run(cluster, { seeds, pauses, failures }) {
       if (lost !== undefined) cluster.allowAtLeast(LOSSY_MS);
       await cluster.join(1);
-      const begun = await beginLoads(cluster, seeds);
+      let begun = await beginLoads(cluster, seeds);
       for (const [stage, joined] of STAGES.entries()) {
         await change(cluster, STAGES[stage - 1] ?? joined, joined);
         const failure = failures[stage];
         if (isCrashing && failure !== undefined) await powerFailure(cluster, failure, pauses[stage] ?? 0);
         else await cluster.sleep(pauses[stage] ?? 0);
+        if (!restartsClients || stage % 2 === 0) continue;
+        cluster.crash(...cluster.clients, cluster.administrator());
+        cluster.restart(...cluster.clients, cluster.administrator());
+        await cluster.sleep(1);
+        begun = await beginLoads(cluster, seeds);
       }
       await cluster.stop();
       await cluster.ended(begun, 'all groups were up', BACKLOG_MS);

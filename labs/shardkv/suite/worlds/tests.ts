@@ -1,8 +1,10 @@
-import { defineWorldsTest } from '@lockstep/test-harness/suite';
+import { disk } from '@lockstep/test-harness/faults';
+import { defineWorldsTest, withResetClocks } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
+import { stormTest } from '../shared/storm.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Length, Plan } from './plan.ts';
 import { play } from './script.ts';
@@ -63,6 +65,23 @@ export const movingWorlds = worldsTest({
   load: 'operations',
   points: 3,
   course: ['TestConcurrent1', 'TestConcurrent2', 'TestManyConcurrentClerkReliable5A'],
+});
+
+/** Restarts groups, clients and administrators while shards move. */
+export const clockWorlds = withResetClocks({
+  ...stormTest({
+    id: 'shardkv/B/clock-worlds',
+    title: MOVED,
+    points: 1,
+    course: [],
+    clients: 2,
+    network: reliable,
+    isCrashing: true,
+    isCompacted: true,
+    restartsClients: true,
+    maxPauseMs: 600,
+  }),
+  disk: () => disk({ writeMs: [2, 20], order: 'reordered' }),
 });
 
 /** Like {@link movingWorlds}, with more rounds. */

@@ -46,6 +46,8 @@ export function drawnNetwork({
  * bridges must pass on what the first majority agreed on.
  */
 export interface MajorityRound {
+  /** See `DiskModel.order`. It isn't drawn. */
+  readonly order?: 'ordered' | 'reordered';
   /** The duration of a write. It ranges from less than a message delay to more than an election. */
   readonly diskMs: number;
   /** The duration of a read, which matters when a server boots. */
@@ -137,8 +139,8 @@ export async function bareMajority(
 ): Promise<{ readonly present: readonly NodeId[]; readonly isOverlap: boolean }> {
   const { network } = world;
   const { workers, bridges, away } = rolesOf(replicas, round);
-  const { diskMs, readMs, survival } = round;
-  const slow = disk({ writeMs: [diskMs / 2, diskMs], readMs: [readMs / 2, readMs], survival });
+  const { diskMs, readMs, survival, order = 'ordered' } = round;
+  const slow = disk({ writeMs: [diskMs / 2, diskMs], readMs: [readMs / 2, readMs], survival, order });
   network.heal();
   cut(network, workers, away);
   if (round.absence === 'down') for (const node of away) if (world.isUp(node)) world.crash(node);

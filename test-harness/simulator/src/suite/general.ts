@@ -27,3 +27,18 @@ export function defineWorldsTest<Script, Plan>(
   const situations = { [OVERLAP]: { atLeast: overlaps, of: 5 } };
   return defineGeneralTest<Script, Plan>({ ...test, situations, avoidable: true });
 }
+
+/** Turns a test in which machines restart into a general test with `resetsClocks`. */
+export function withResetClocks<Script, Plan>(
+  test: Omit<GeneralTestDefinition<Script, Plan>, 'title' | 'about'>,
+): Test<Script> {
+  return defineGeneralTest({
+    ...test,
+    title: 'Restarts, with unrelated clocks',
+    about:
+      "Machines crash and restart in the middle of their work. Each machine's `host.clock` has its own origin, " +
+      'and starts there again at each boot. If only this test fails, look for a time that you send to another ' +
+      'machine, keep across a restart, or use as an id.',
+    resetsClocks: true,
+  });
+}

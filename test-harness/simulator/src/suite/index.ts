@@ -11,7 +11,7 @@ export type {
   MetEvent,
   SentMessage,
 } from './awaited.ts';
-export { defineGeneralTest, defineWorldsTest, OVERLAP } from './general.ts';
+export { defineGeneralTest, defineWorldsTest, OVERLAP, withResetClocks } from './general.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
 export { withKeys } from '@lockstep/linearizability';
@@ -53,6 +53,7 @@ export type {
   Test,
   WorldView,
 } from './types.ts';
+export { wallClockMs } from './wall-clock.ts';
 export { asWork } from './work.ts';
 export type { Arrival } from './arrival.ts';
 export { withRetired } from '@lockstep/sentences';

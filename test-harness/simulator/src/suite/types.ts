@@ -228,7 +228,7 @@ export interface Test<Script> {
   readonly course?: readonly string[];
   readonly network?: () => NetworkModel;
   readonly disk?: (node: NodeId) => DiskModel;
-  /** Makes a node's clock start from 0 at each boot, as a real process's does. By default it keeps running. */
+  /** Gives each node's `host.clock` its own origin, where it starts again at each boot. `Date` keeps running. */
   readonly resetsClocks?: boolean;
   /** Plain data for the lab's `boot` and judges, such as whether the service takes snapshots. */
   readonly settings?: Readonly<Record<string, unknown>>;

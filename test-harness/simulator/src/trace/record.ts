@@ -111,6 +111,8 @@ export interface Used extends Stamp, Origin {
   result?: unknown;
   /** Why the device refused the call. */
   error?: string;
+  /** When the node got the answer or the error. */
+  endMs?: number;
 }
 
 /** A node reads a key of its disk, or all keys that begin with it. */
@@ -150,8 +152,8 @@ export interface Threw extends Stamp {
 /** A node boots, crashes, is paused or resumes. A crash also ends a pause. */
 export interface Changed extends Stamp {
   readonly kind: 'boot' | 'crash' | 'pause' | 'resume';
-  /** The boot's clock starts from 0; see `Test.resetsClocks`. */
-  readonly isClockReset?: boolean;
+  /** Where a boot's clock starts, with `Test.resetsClocks`. */
+  readonly clockOriginMs?: number | undefined;
 }
 
 /** A node's clock jumps by `skewMs`, and runs at `rate` from now on if that is given. */

@@ -58,7 +58,7 @@ const ENGLISH = {
   resumed: 'resumed',
   slowed: 'slowed by a factor of {factor}',
   times: '{factor} times',
-  'clock reset': 'clock starts again from 0',
+  'clock reset': 'clock starts at {ms} ms',
   skewed: 'clock skewed by {ms} ms',
   'skewed, at a rate': 'clock skewed by {ms} ms, now running at rate {rate}',
   disk: 'disk: {model}',

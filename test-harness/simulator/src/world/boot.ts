@@ -31,9 +31,10 @@ export class Boot extends NodeWork {
         node.id,
         incarnation.boot === 1 ? say('boot', {}) : say('boot again', { number: incarnation.boot }),
       );
-    const { isClockReset } = incarnation;
-    if (isClockReset) world.trace('note', node.id, say('clock reset', {}));
-    world.facts?.add(node.id, { kind: 'boot', isClockReset });
+    const clockOriginMs =
+      incarnation.clockShiftMs === undefined ? undefined : Math.round(this.#context.host.clock.now());
+    if (clockOriginMs !== undefined) world.trace('note', node.id, say('clock reset', { ms: clockOriginMs }));
+    world.facts?.add(node.id, { kind: 'boot', clockOriginMs });
     world.happenedBefore?.booted(node.id);
     incarnation.bootSequence = world.sequence;
     const context = this.#context;

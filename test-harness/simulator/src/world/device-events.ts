@@ -35,6 +35,7 @@ export function recordDeviceCall(
     world.recorder?.lines?.returns(action);
     world.cause = world.trace('device', node, text);
     world.facts?.waits.end(call, error);
+    if (fact !== undefined) fact.endMs = world.nowUs / 1000;
   };
   const called = args === undefined ? name : `${name} ${preview(args, MAX_VALUE)}`;
   const packet = device.farSide === undefined ? {} : { farSide: device.farSide };

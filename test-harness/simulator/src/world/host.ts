@@ -23,6 +23,7 @@ import { hostWork, WORK_STEPS } from './host-work.ts';
 import { NodeWork } from './node.ts';
 import type { Incarnation, ScopeState, SimNode } from './node.ts';
 import { kindOf } from './kind-of.ts';
+import { WALL_CLOCKS } from '../suite/wall-clock.ts';
 import { Call } from './call.ts';
 import { sendRequest } from './rpc.ts';
 import { isCodeFree } from './code-free.ts';
@@ -204,7 +205,7 @@ function cancelOnAbort(signal: CancelSignal, call: Call): void {
 function makeClock(incarnation: Incarnation): Clock {
   const { world, node } = incarnation;
   let frozenAt: number | undefined;
-  const now = (): number => {
+  const wallMs = (): number => {
     if (!incarnation.alive) return (frozenAt ??= node.clock.read(world.nowUs) / 1000);
     return node.clock.read(world.nowUs) / 1000;
   };
@@ -215,11 +216,13 @@ function makeClock(incarnation: Incarnation): Clock {
     if (!incarnation.alive) return Object.freeze({ cancel: ignore });
     return startTimer(world, incarnation, Math.min(Math.max(ms, 0), 1e12), run);
   };
-  return {
-    now,
-    after,
-    sleep: (ms) => new Promise(crossing(world.crossings, (resolve: () => void) => void after(ms, resolve))),
-  };
+  const sleep = (ms: number): Promise<void> =>
+    new Promise(crossing(world.crossings, (resolve: () => void) => void after(ms, resolve)));
+  const { clockShiftMs } = incarnation;
+  if (clockShiftMs === undefined) return { now: wallMs, after, sleep };
+  const clock = { now: () => wallMs() + clockShiftMs, after, sleep };
+  WALL_CLOCKS.set(clock, wallMs);
+  return clock;
 }
 
 function startTimer(world: World, incarnation: Incarnation, ms: number, run: () => void): Timer {

@@ -1,6 +1,6 @@
 /**
- * A node's local clock, a piecewise linear function of virtual time. It never runs backward during a boot. If it is
- * skewed backward, it stops until the function reaches its previous reading again.
+ * A node's local clock, a piecewise linear function of virtual time. It never runs backward. If it is skewed
+ * backward, it stops until the function reaches its previous reading again.
  */
 export class NodeClock {
   #baseTrueUs = 0;
@@ -18,12 +18,6 @@ export class NodeClock {
   /** Returns how much virtual time passes while this clock advances by `ms`, rounded up to whole µs. */
   trueUs(ms: number): number {
     return Math.max(0, Math.ceil((ms * 1000) / this.#rate));
-  }
-
-  /** Starts again from 0, at the same rate. Call this only between boots. */
-  reset(nowUs: number): void {
-    this.#baseTrueUs = nowUs;
-    this.#baseLocalUs = this.#latestUs = 0;
   }
 
   /** Shifts the clock by `skewMs` and sets its rate. Pending timers still fire at the same virtual time. */

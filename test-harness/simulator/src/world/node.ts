@@ -149,7 +149,8 @@ export class Incarnation {
   driver: unknown = undefined;
   context: BootContext | undefined = undefined;
   isBooted = false;
-  isClockReset = false;
+  /** With `Test.resetsClocks`, how far this boot's `host.clock` is ahead of the node's clock, in ms. */
+  clockShiftMs: number | undefined = undefined;
   bootSequence = 0;
   pendingTimers = 0;
   logLines = 0;
@@ -201,12 +202,6 @@ export class Incarnation {
     } finally {
       this.work = undefined;
     }
-  }
-
-  /** See `Test.resetsClocks`. */
-  resetClock(): void {
-    this.isClockReset = true;
-    this.node.clock.reset(this.world.nowUs);
   }
 
   crashAfter(effects: number): void {

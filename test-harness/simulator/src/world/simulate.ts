@@ -52,6 +52,8 @@ const SLICE = 1_000;
 /** The script starts 1 ms after the nodes boot. */
 const SCRIPT_START_US = 1_000;
 
+const HOUR_MS = 3_600_000;
+
 /** The course's time limit for one test. */
 const DEFAULT_TIME_LIMIT_MS = 120_000;
 
@@ -297,7 +299,8 @@ class Simulation {
       const incarnation = new Incarnation(node, this.#lab, this.#options.implementation);
       node.incarnation = incarnation;
       node.freeAtUs = world.nowUs;
-      if (this.#test.resetsClocks === true && node.boots > 1) incarnation.resetClock();
+      if (this.#test.resetsClocks === true)
+        incarnation.clockShiftMs = node.index * HOUR_MS - node.clock.read(world.nowUs) / 1000;
       const ports = makeDevicePorts(incarnation, devices, sharesDeviceSites(this.#options.overrides));
       const context = this.#bootContext(world, incarnation, deadlines, ports);
       world.schedule(

@@ -1,4 +1,5 @@
 import type { Host } from '@lockstep/api';
+import { wallClockMs } from '@lockstep/simulator/suite';
 import { AbortController } from './abort.ts';
 import { structuredClone } from './clone.ts';
 import { makeConsole } from './console.ts';
@@ -65,7 +66,7 @@ export function makeGlobals(intrinsics: SharedIntrinsics, locate: Locate): Globa
     console: (host) => asNative(makeConsole(host, locate)),
     Date: ({ id, clock }) => {
       const offsetMs = wallClockOffsetMs(id);
-      return makeDate(intrinsics.Date, () => clock.now() + offsetMs);
+      return makeDate(intrinsics.Date, () => wallClockMs(clock) + offsetMs);
     },
     Math: ({ random }) => makeMath(random),
     performance: ({ clock }) => asNative({ now: () => clock.now() }),

@@ -55,7 +55,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   resumed: '恢复运行',
   slowed: '变慢，耗时为原来的 {factor} 倍',
   times: '{factor} 倍',
-  'clock reset': '时钟从 0 重新开始',
+  'clock reset': '时钟从 {ms} ms 开始',
   skewed: '时钟偏移 {ms} ms',
   'skewed, at a rate': '时钟偏移 {ms} ms，速率变为 {rate}',
   disk: '磁盘：{model}',

@@ -49,6 +49,7 @@ const listed = rulesFrom('kv', [
     tests: `B/messages B/scale-worlds B/backlog-worlds C/past-clients C/forgotten-clients C/remembered-clients
       C/scale-worlds search/scale-worlds`,
   },
+  { use: 'skipped', why: "Go's `time.Now` keeps running across a restart.", tests: 'B/clock-worlds' },
 ]);
 
 /** How the key/value lab's tests apply to each edition. */

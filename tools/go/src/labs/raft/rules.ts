@@ -52,6 +52,7 @@ const listed = rulesFrom('raft', [
       E/small-cluster-worlds search/scale-worlds search/large-snapshot-worlds search/outage-worlds
       search/cluster-worlds search/small-cluster-worlds`,
   },
+  { use: 'skipped', why: "Go's `time.Now` keeps running across a restart.", tests: 'E/clock-worlds' },
 ]);
 
 /** How the Raft lab's tests apply to each edition. */

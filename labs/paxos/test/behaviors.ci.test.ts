@@ -1,0 +1,17 @@
+import { checkBehaviors } from '@lockstep/test-harness/vitest';
+import { join } from 'node:path';
+import { test } from 'vitest';
+
+const list = join(import.meta.dirname, '../../raft/test/behaviors.ts');
+const readme = join(import.meta.dirname, '../../consensus/suite/README.md');
+const first = [
+  'C/paused-leader 1',
+  'E/clock-worlds 1',
+  'E/clock-worlds 2',
+  'E/cluster-worlds 2',
+  'E/single-server 1',
+  'E/small-cluster-worlds 1',
+];
+
+test('everything that the contract allows happens in some test', () =>
+  checkBehaviors('paxos', { list, readme, first }));

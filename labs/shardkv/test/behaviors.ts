@@ -1,0 +1,141 @@
+/* What the contract and the handout allow the world to do; see `checkBehaviors`. It reads the reference's messages. */
+import type { Behaviors, CountedRun } from '@lockstep/test-harness/suite';
+import {
+  allDown,
+  during,
+  HOST_BEHAVIORS,
+  lasting,
+  leaderships,
+  observed,
+  restoredSnapshots,
+} from '../../../test-harness/test/host-behaviors.ts';
+import type { ShardSeen } from '../src/seen.ts';
+import { topologyOf } from '../src/settings.ts';
+
+type Run = CountedRun<ShardSeen>;
+
+/** A period in a group's life, such as one phase of a move. `node` is one of its servers. */
+interface Phase {
+  readonly node: string;
+  readonly atMs: number;
+  readonly endMs: number;
+}
+
+/** How long a phase that has just ended can still matter. */
+const AFTER_MS = 1000;
+
+const groupOf = (node: string): string => node.slice(0, -1);
+const fieldOf = (value: unknown, name: string): unknown => Reflect.get(Object(value), name);
+
+/** For each subject of these calls: the first that was sent, and the first reply of the kind that ends the matter. */
+function exchanges(
+  { of }: Run,
+  methods: readonly string[],
+  subjectOf: (value: unknown) => unknown,
+  isLast: (method: string, reply: unknown) => boolean,
+) {
+  const calls = of('sent').filter(({ method }) => methods.includes(method));
+  const groups = new Map<string, typeof calls>();
+  for (const call of calls) {
+    const key = JSON.stringify([groupOf(call.node), groupOf(call.to), subjectOf(call.value)]);
+    groups.set(key, [...(groups.get(key) ?? []), call]);
+  }
+  return [...groups.values()].flatMap(([first, ...later]) => {
+    const last = [first, ...later].find(
+      (call) => call?.returned?.isInTime === true && isLast(call.method, call.reply?.value),
+    );
+    return first && last?.returned
+      ? { from: first.node, to: first.to, atMs: first.atMs, endMs: last.returned.atMs }
+      : [];
+  });
+}
+
+const moves = (run: Run) =>
+  exchanges(
+    run,
+    ['announce', 'install'],
+    (value) => [fieldOf(value, 'shard'), fieldOf(value, 'hop')],
+    (method, reply) => fieldOf(reply, 'welcome') === (method === 'install' ? 'wanted' : 'known'),
+  );
+const transactions = (run: Run) =>
+  exchanges(
+    run,
+    ['prepare', 'settle'],
+    (value) => fieldOf(value, 'id'),
+    (method, reply) => method === 'settle' && fieldOf(reply, 'kind') === 'told',
+  );
+
+const PHASES: Readonly<Record<string, (run: Run) => Phase[]>> = {
+  'while its group gives a shard away': (run) => moves(run).map((move) => ({ ...move, node: move.from })),
+  'while its group waits for a shard': (run) => moves(run).map((move) => ({ ...move, node: move.to })),
+  'just after its group has given a shard away': (run) =>
+    moves(run).map(({ from, endMs }) => ({ node: from, atMs: endMs, endMs: endMs + AFTER_MS })),
+  'just after its group has got a shard': (run) =>
+    moves(run).map(({ to, endMs }) => ({ node: to, atMs: endMs, endMs: endMs + AFTER_MS })),
+  'while its group coordinates a transaction': (run) =>
+    transactions(run).map((one) => ({ ...one, node: one.from })),
+  'while its group takes part in a transaction': (run) =>
+    transactions(run).map((one) => ({ ...one, node: one.to })),
+};
+
+const EVENTS: Readonly<Record<string, (run: Run) => readonly { node: string; atMs: number }[]>> = {
+  'A leader crashes': (run) => endsOfLeaders(run, true),
+  'A leader is deposed': (run) => endsOfLeaders(run, false),
+  'A server restarts from a snapshot that it took': restoredSnapshots,
+  'A server gets a snapshot': ({ of }) =>
+    of('received').filter(({ call }) => call.method === 'installSnapshot'),
+};
+
+function endsOfLeaders(run: Run, hasCrashed: boolean) {
+  return leaderships(run, observed(run, 'status')).flatMap((one) =>
+    one.hasCrashed === hasCrashed ? { node: one.node, atMs: one.endMs } : [],
+  );
+}
+
+const inEachPhase = Object.entries(EVENTS).flatMap(([event, momentsOf]) =>
+  Object.entries(PHASES).map(([phase, periodsOf]) => {
+    const count = (run: Run) => {
+      const moments = momentsOf(run);
+      const periods = moments.length === 0 ? [] : periodsOf(run);
+      return moments.filter(
+        (one) =>
+          during(
+            periods.filter(({ node }) => groupOf(node) === groupOf(one.node)),
+            [one],
+          ).length > 0,
+      );
+    };
+    return [`${event} ${phase}.`, count] as const;
+  }),
+);
+
+const changes = (run: Run) =>
+  lasting(observed(run, 'asked'), observed(run, 'told')).filter(
+    ({ input, endMs }) => input.op !== 'query' && endMs < Infinity,
+  );
+const groupsOf = ({ servers, settings }: Run) => topologyOf(servers, settings).groups;
+
+const behaviors: Behaviors<ShardSeen> = {
+  ...HOST_BEHAVIORS,
+  ...Object.fromEntries(inEachPhase),
+  'A group has one server.': (run) => groupsOf(run)[0]?.servers.length === 1,
+  'All servers of a group are down at once.': (run) =>
+    groupsOf(run).some(({ servers }) => allDown(run, servers) > 0),
+  "The controller's leader crashes during a change.": (run) =>
+    during(
+      changes(run),
+      endsOfLeaders(run, true).filter(({ node }) => run.servers.includes(node)),
+    ),
+  'A server of the controller restarts from a snapshot.': (run) =>
+    restoredSnapshots(run).filter(({ node }) => run.servers.includes(node)),
+  'A change is made while a shard moves.': (run) => during(moves(run), changes(run)),
+  'A shard moves during a transaction.': (run) =>
+    during(
+      transactions(run),
+      moves(run).map(({ from, atMs }) => ({ node: from, atMs })),
+    ),
+  'An administrator restarts.': ({ of }) => of('crash').filter(({ node }) => node.startsWith('admin')),
+  'A client restarts.': ({ of }) => of('crash').filter(({ node }) => node.startsWith('c')),
+};
+
+export default { behaviors };
