@@ -18,6 +18,7 @@ const JOB = {
   restartsWorkers: [false, true],
 } as const;
 
+const GAP = 'the coordinator restarted while an earlier output was missing';
 const JOBS = 4;
 /** How often a worker crashes in the map phase of each job. */
 const CRASHES = 3;
@@ -38,6 +39,8 @@ export const orderWorlds = defineGeneralTest<Cluster, Drawn<typeof JOB>[]>({
   servers: 3,
   network: reliable,
   resetsClocks: true,
+  situations: { [GAP]: { atLeast: 3, of: 5 } },
+  avoidable: true,
   timeLimitMs: 600_000,
   settings: { countsEveryJob: true },
   plan: (draw) => Array.from({ length: JOBS }, () => drawEach(draw, JOB)),
@@ -93,6 +96,8 @@ async function playJob(cluster: Cluster, job: Drawn<typeof JOB>): Promise<void> 
   }
   for (const share of job.committed) {
     await cluster.poll(() => watch.committed.size >= Math.ceil(share * job.reduceTasks), deadlineMs, 20);
+    if ([...watch.committed].some((path) => Number(path.slice(-5)) >= watch.committed.size))
+      cluster.reached(GAP);
     const restarted = job.restartsWorkers ? world.nodes : [COORDINATOR];
     for (const node of restarted) cluster.crash(node);
     for (const node of restarted) cluster.restart(node);
