@@ -26,7 +26,14 @@ export const drawnWorlds: readonly Shared[] = [
       'writes.',
     points: 1.5,
   },
-  { from: 'raft/E/clock-worlds', points: 0.5 },
+  {
+    from: 'raft/E/clock-worlds',
+    title: 'Restarts, with unrelated clocks',
+    about:
+      "Like E/snapshot-worlds, but each server's `host.clock` has its own origin, and starts there again at " +
+      'each boot.',
+    points: 0.5,
+  },
 ];
 
 export const repairWorlds: Shared = {

@@ -44,22 +44,24 @@ const TITLES = ['Random faults', 'Random faults, with snapshots'] as const;
 const FALLS = 'Random faults, with one leader failing after another';
 const SLOW = 'Random faults on slow disks';
 
+const clockWorlds = withResetClocks(
+  worldsTest({
+    id: 'raft/E/clock-worlds',
+    title: TITLES[1],
+    rounds: 6,
+    points: 0.5,
+    snapshots: true,
+    reordersWrites: true,
+  }),
+);
+
 /** Tests whose seeds pick the cluster as well as the faults. */
 export const drawnWorlds = [
   worldsTest({ id: 'raft/E/worlds', title: TITLES[0], rounds: 6, points: 0.5 }),
   worldsTest({ id: 'raft/E/snapshot-worlds', title: TITLES[1], rounds: 7, points: 0.5, snapshots: true }),
   worldsTest({ id: 'raft/E/succession-worlds', title: FALLS, rounds: 4, points: 0.25, successions: true }),
   worldsTest({ id: 'raft/E/disk-worlds', title: SLOW, rounds: 10, points: 0.25, slowDisks: true }),
-  withResetClocks(
-    worldsTest({
-      id: 'raft/E/clock-worlds',
-      title: TITLES[1],
-      rounds: 6,
-      points: 0.5,
-      snapshots: true,
-      reordersWrites: true,
-    }),
-  ),
+  { ...clockWorlds, about: `${clockWorlds.about} Safety must not depend on timing (Raft §5.6).` },
 ];
 
 function transitionsTest(id: string, points: number, rounds?: number): Test<Cluster> {
