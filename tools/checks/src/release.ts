@@ -3,8 +3,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildReference, discoverLabs, runIdentity, type LabInfo } from '@lockstep/test-harness/runner';
 import { ROOT } from './files.ts';
-import { importPaths, promised, recordDeclarations, releasedDeclarations } from './released/declarations.ts';
-import { freezeGeneratedLab } from './released/generated-lab.ts';
+import { importPaths, promised, recordDeclarations, releasedDeclarations } from './promise/declarations.ts';
+import { freezeGeneratedLab } from './promise/generated-lab.ts';
 
 /** Returns a `LabRecord`, which the grader's releases.ts defines. */
 async function recordOf(lab: LabInfo): Promise<object> {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { breaksOf } from '../src/released/breaks.ts';
-import { importPaths, promised, releasedDeclarations } from '../src/released/declarations.ts';
+import { breaksOf } from '../src/promise/breaks.ts';
+import { importPaths, promised, releasedDeclarations } from '../src/promise/declarations.ts';
 
 const releases = releasedDeclarations();
 
