@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { codeWithoutComments, removalsIn } from '../src/results/removals.ts';
@@ -64,6 +64,28 @@ test("a workflow on a student's push doesn't mention a match", { tags: 'ci' }, a
     [true, true],
     [false, false],
   ]);
+});
+
+test('a run says when it was interrupted, and whose sheet it removed', { tags: 'ci' }, async () => {
+  const cwd = makeFolder({
+    'class/ann/raft.ts': idleRaft(),
+    'class/bob/raft.ts': idleRaft(),
+    'grading.yaml': SETTINGS,
+  });
+  await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out', '--jobs', '1'], { cwd });
+  mkdirSync(join(cwd, 'out/oral/sheets'), { recursive: true });
+  writeFileSync(join(cwd, 'out/oral/sheets/ann.html'), 'questions about earlier code');
+  const command = ['results', 'oral', '--from', 'out', '--jobs', '1'];
+  const stopped = await lockstep(command, {
+    cwd,
+    onOutput: (text, interrupt) => /^ann, raft: .*\n$/.test(text) && interrupt(),
+  });
+  expect(stopped.status).toBe(130);
+  expect(stopped.err).toContain('Interrupted. Use --student');
+  expect(stopped.out).not.toContain('Removed');
+  const { out, err } = await lockstep(command, { cwd });
+  expect(out).toContain('Removed the earlier sheet and its answers for: ann.');
+  expect(err).not.toContain('Interrupted');
 });
 
 test("a sheet has three questions, and only the teacher's copy has the answers", { tags: 'ci' }, async () => {

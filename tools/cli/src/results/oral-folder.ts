@@ -35,6 +35,11 @@ export class OralFolder {
     return aside;
   }
 
+  /** Whether the folder holds a sheet for this student. */
+  hasSheet(student: string): boolean {
+    return existsSync(join(this.sheets, `${safeFolderName(student)}.html`));
+  }
+
   /** Replaces a student's sheet, its answers, and their failures by path. */
   async replace({ row, questions }: Sheet, failures: ReadonlyMap<string, Failure>): Promise<void> {
     const name = safeFolderName(row.name);

@@ -46,6 +46,7 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
       signal,
     };
     const without = new Set(submissions.map(({ name }) => name));
+    const removed: string[] = [];
     const waiting = submissions.values();
     const work = async (): Promise<void> => {
       for (const row of waiting) {
@@ -56,6 +57,7 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
         // An error is no reason to delete a sheet that the student may already have.
         if (asked.length === 0 && found.includes(undefined)) continue;
         const failures = new Map(asked.map(({ path, failure }) => [path, failure]));
+        if (asked.length === 0 && folder.hasSheet(row.name)) removed.push(row.name);
         await folder.replace({ row, questions: asked.map(({ question }) => question) }, failures);
         if (asked.length > 0) without.delete(row.name);
       }
@@ -65,7 +67,10 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
     io.out('');
     io.out(said(io, `Wrote ${count(written, 'sheet')} for the students to ${shortPath(folder.sheets)}.`));
     if (without.size > 0) io.out(visibleText(said(io, `No new sheet for: ${[...without].join(', ')}.`)));
+    if (removed.length > 0)
+      io.out(visibleText(said(io, `Removed the earlier sheet and its answers for: ${removed.join(', ')}.`)));
     if (written > 0) io.out(said(io, `Your copy, with the answers: ${shortPath(folder.report)}`));
+    if (signal.aborted) io.err(said(io, 'Interrupted. Use --student to write only the remaining sheets.'));
     return signal.aborted ? EXIT.interrupted : EXIT.ok;
   });
 }
