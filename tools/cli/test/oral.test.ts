@@ -42,7 +42,7 @@ function f() {
   expect(
     removalsIn(new Map([['a.ts', code]]))
       .map(({ line }) => line)
-      .sort(),
+      .sort((a, b) => a - b),
   ).toEqual([7, 8]);
 });
 
