@@ -20,7 +20,7 @@ export const QUESTIONS = 3;
 /** How many tests the search takes from the graded ones, and then from the others. */
 const TESTS = { least: 4, most: 40, shareOfBudget: 1 / 10 };
 /** A removal that passes this many runs with faults is probably harmless. */
-const PROBES = 8;
+const PROBES = 6;
 /** Each removal needs a build. */
 const MAX_REMOVALS = 120;
 /** Questions about neighbouring lines would have the same answer. */
@@ -73,6 +73,8 @@ interface Candidate extends Omit<Finding, 'failure'> {
   readonly test: string;
   readonly rank: number;
   readonly property: string;
+  /** An assignment that matters whenever it's executed says what it's for. */
+  readonly isPlain: boolean;
 }
 
 /** A removal that no test has failed yet. */
@@ -207,8 +209,6 @@ class Search {
       if (row?.verdict.status === 'pass') continue;
       if (faultsIn(original) === 0 || 3 * failed.push(row) > tried) return;
     }
-    // An assignment that matters whenever it's executed says what it's for.
-    if (removal.operator !== 'guard' && 2 * failed.length > exposed.length) return;
     const [best = first] = failed
       .flatMap((row) => (row === undefined || rankOf(row) === -1 ? [] : row))
       .sort((a, b) => rankOf(a) - rankOf(b) || faultsIn(a) - faultsIn(b));
@@ -218,6 +218,7 @@ class Search {
       test: best.test,
       rank: rankOf(best),
       property,
+      isPlain: removal.operator !== 'guard' && 2 * failed.length > exposed.length,
       passed: tried - failed.length,
       tried,
     });
@@ -303,8 +304,8 @@ function spread(tests: readonly TestInfo[], most: number): TestInfo[] {
   return Array.from({ length: size }, (_, i) => among[Math.floor((i * among.length) / size)] ?? []).flat();
 }
 
-function isSubtle({ rank, passed, tried }: Candidate): boolean {
-  return KINDS[rank] !== 'contract' && tried - passed <= Math.max(1, RARE * tried);
+function isSubtle({ rank, isPlain, passed, tried }: Candidate): boolean {
+  return !isPlain && KINDS[rank] !== 'contract' && tried - passed <= Math.max(1, RARE * tried);
 }
 
 /** Prefers lines that few tests need, and then different properties. */

@@ -71,7 +71,7 @@ export function renderAnswers(sheets: readonly Sheet[], speech?: PageSpeech): st
                   <p class="soft">
                     <a href={encodeURI(question.page)}>{say(`The failing run of ${question.test}`)}</a>
                     {question.evidence &&
-                      ` · ${say(`${question.evidence.passed} of ${question.evidence.tried} tests still pass`)}`}
+                      ` · ${say(`${question.evidence.passed} of ${question.evidence.tried} sampled tests still pass`)}`}
                   </p>
                 </div>
               </>
