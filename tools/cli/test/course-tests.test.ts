@@ -38,6 +38,39 @@ test.each([
   expect(withGoFlags(['grade', ...typed.split(' ')])).toEqual(['grade', ...typed.split(' ')]);
 });
 
+describe("a package's path", () => {
+  const root = makeFolder({
+    'ann/src/go.mod': '',
+    'ann/src/raft1/raft.go': '',
+    'ann/src/kvraft1/rsm/rsm.go': '',
+    'bob/src/labrpc/labrpc.go': '',
+    'bob/src/raft/raft.go': '',
+  });
+  const from = (cwd: string, typed: string): string => {
+    process.chdir(join(root, cwd));
+    try {
+      return withGoFlags(['test', ...typed.split(' ')])
+        .slice(1)
+        .join(' ');
+    } finally {
+      process.chdir(ROOT);
+    }
+  };
+
+  test.each([
+    ['ann/src', 'raft1/ 6.5840/kvraft1/rsm', 'raft1 rsm'],
+    ['ann/src/raft1', '../kvraft1/rsm', 'rsm'],
+    ['ann/src/raft1', '../...', '--impl=..'],
+    ['ann', './src/...', '--impl=src'],
+    ['ann/src/raft1', '../../../bob/src/raft', 'raft --impl=../../../bob/src'],
+    ['.', 'ann/src/kvraft1/rsm', 'rsm --impl=ann/src'],
+  ])('names a lab and its code: in %s, %s', (cwd, typed, ours) => expect(from(cwd, typed)).toBe(ours));
+
+  test('is refused beside one of another solution', () => {
+    expect(() => from('.', './ann/src/raft1 ./bob/src/raft')).toThrow('different solutions');
+  });
+});
+
 describe("MIT's names choose our tests", () => {
   test.each<[string, string, TestChoice, string]>([
     ['raft1', '2025', { run: '3A' }, 'A/initial-election A/re-election A/many-elections'],
@@ -97,14 +130,28 @@ describe("in a Go student's package", { tags: 'ci' }, () => {
     const declared = ['TestInitialElection3A', 'TestMine3A'].map((name) => `func ${name}(t *testing.T) {}\n`);
     writeFiles(cwd, { 'raft_test.go': `package raft\n${declared.join('')}` });
     const { status, out } = await lockstep(
-      ['test', '-run', '3A', '-count', '1', '--no-race', '--junit', 'a.xml'],
+      ['test', '-run', '3A', '-v', '-count', '1', '--no-race', '--junit', 'a.xml'],
       { cwd },
     );
     expect(readFileSync(join(cwd, 'a.xml'), 'utf8')).toMatch(/TestMine3A[^]*<skipped/);
     expect(out).toMatch(/✓ raft\/A\/initial-election.*\n +TestInitialElection3A\n/);
     expect(out).toContain('Not run, and so not passed: TestMine3A');
+    expect(out).toContain('The code printed nothing.');
     expect(status).toBe(4);
   });
+
+  test.for([[['raft']], [['raft', 'kv']]])(
+    "Ctrl-C while %j compiles isn't an error in the code",
+    async ([names = []], context) => {
+      needGo(context);
+      const cwd = await repository((raft) => `${raft}\nvar x = missing\n`);
+      const { status, err } = await lockstep(['test', ...names, '--no-race'], {
+        cwd,
+        onOutput: (text, interrupt) => /^Found Go code.*\n$/.test(text) && interrupt(),
+      });
+      expect([status, err]).toEqual([130, expect.not.stringContaining('missing')]);
+    },
+  );
 
   test('a failure has a short command, its own lines come unchanged, and submit vendors', async (context) => {
     needGo(context);
@@ -124,6 +171,8 @@ describe("in a Go student's package", { tags: 'ci' }, () => {
     const raw = await lockstepProcess(['replay', file, '--raw'], { cwd, env });
     expect(raw.out).toMatch(/^000123 TIMR\tS0\n/);
     expect(raw.out).not.toContain('initial-election');
+    const atRoot = await lockstepProcess(['replay', file], { cwd: join(cwd, '../..'), env });
+    expect([atRoot.status, atRoot.err]).toEqual([1, expect.not.stringContaining('The failure came from')]);
     const zip = join(makeFolder(), 'ann.zip');
     expect(await lockstepProcess(['submit', '--out', zip], { cwd, env })).toMatchObject({ status: 0 });
     expect(readFileSync(zip, 'latin1')).toContain('vendor/example.org/hello/hello.go');

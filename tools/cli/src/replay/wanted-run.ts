@@ -1,4 +1,5 @@
 import { failureContext, type Loaded } from '@lockstep/grader';
+import { holdsGo } from '@lockstep/grader/runs/languages';
 import type { AskedRun, LabInfo } from '@lockstep/test-harness/runner';
 import {
   failureFileName,
@@ -91,7 +92,9 @@ function codeFor(
   const around = options.impl === undefined && source.kind === 'folder' ? workAround(lab) : undefined;
   if (around === undefined) return load(source);
   const named = lookFor(source.path ?? '.', file);
-  const isSame = named !== undefined && withModule(named) === withModule(around);
+  const moduleOf = (path: string): string =>
+    withModule(holdsGo(join(path, 'src')) ? join(path, 'src') : path);
+  const isSame = named !== undefined && moduleOf(named) === moduleOf(around);
   if (isSame || (named !== undefined && isInside(around, resolve(file)))) return load(source);
   io.err(
     said(io, `The failure came from ${visibleText(source.path ?? '.')}. This runs the code in ${around}.`),

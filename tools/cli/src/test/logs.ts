@@ -16,6 +16,7 @@ export async function showAllLogs(
   signal: AbortSignal,
 ): Promise<void> {
   const keeper = new ChildKeeper();
+  let isSilent = true;
   try {
     for (const { id } of tests) {
       const first = rows.find((row) => keyOf(row) === keyOf({ test: id, seed: seeds[0] ?? '' }));
@@ -30,8 +31,10 @@ export async function showAllLogs(
       for (const row of recorded.rows.filter(({ trace }) => trace?.some(({ kind }) => kind === 'log'))) {
         io.out(io.colors.bold(`=== ${said(io, `${id}, seed ${visibleText(seed)}: `)}`.trimEnd()));
         showLogs(io, row);
+        isSilent = false;
       }
     }
+    if (isSilent && !signal.aborted) io.out(said(io, 'The code printed nothing.'));
   } finally {
     await keeper.close();
   }

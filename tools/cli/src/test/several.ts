@@ -132,7 +132,7 @@ async function showStep(
   signal: AbortSignal,
 ): Promise<Tested | undefined> {
   if ('error' in step) {
-    io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
+    if (!signal.aborted) io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
     return undefined;
   }
   const tested = await testOnce(io, step.suite, step.awaitRuns, signal);

@@ -39,7 +39,13 @@ export async function test(
   const announce = (sentence: string): void => io.err(said(io, sentence));
   const last = new LastFailures();
   const once = async (signal: AbortSignal): Promise<number> => {
-    const suite = await prepareSuite(labs, lab, { ...options, announce, io }, range);
+    const suite = await prepareSuite(labs, lab, { ...options, announce, io }, range).catch(
+      (error: unknown) => {
+        // Ctrl-C reaches the compiler too, and its failure says nothing about the code.
+        if (!signal.aborted || signal.reason === CODE_CHANGED) throw error;
+      },
+    );
+    if (suite === undefined) return EXIT.interrupted;
     const requests =
       options.watch === true
         ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
