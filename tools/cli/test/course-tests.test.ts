@@ -38,6 +38,10 @@ test.each([
   expect(withGoFlags(['grade', ...typed.split(' ')])).toEqual(['grade', ...typed.split(' ')]);
 });
 
+test('another flag of go test is refused with the list of those that work', () => {
+  expect(() => withGoFlags(['test', '-skip=Figure8'])).toThrow(/no -skip\. .* -run, -count/);
+});
+
 describe("a package's path", () => {
   const root = makeFolder({
     'ann/src/go.mod': '',

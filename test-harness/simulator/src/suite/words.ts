@@ -103,8 +103,8 @@ const ENGLISH = {
     'the read began',
   ],
   'election needs a majority/few': [
-    '{node} leads term {term}, but {few} could have voted for it: {node} has received no message from any ',
-    'other server in that term',
+    '{node} leads term {term}, but {few} could have voted for it: it has no message that the others sent ',
+    'after they adopted that term',
   ],
   'commitment needs a majority/few': [
     "{node} {what}, but {few} could have stored it: no other server's acknowledgement of it can have reached ",

@@ -16,6 +16,8 @@ const SWITCHES: ReadonlyMap<string, string> = new Map([
   ['v', '--logs'],
 ]);
 
+const UNSUPPORTED = /^-(skip|list|short|json|cover\w*|bench\w*|cpu\w*|shuffle|tags)(?:=|$)/;
+
 /** Rewrites the flags and packages of `go test` in a `lockstep test` command. Go takes one dash or two. */
 export function withGoFlags(args: readonly string[]): string[] {
   const at = args[0] === '--lang' ? 2 : Number(args[0]?.startsWith('--lang=') === true);
@@ -24,6 +26,11 @@ export function withGoFlags(args: readonly string[]): string[] {
   const folders: string[] = [];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, name = '', value] = /^--?(?:test\.)?(\w+)(?:=(.*))?$/s.exec(word) ?? [];
+    const [, lacking] = UNSUPPORTED.exec(word) ?? [];
+    if (lacking !== undefined)
+      throw new UsageError(
+        `Lockstep has no -${lacking}. Of Go's flags, it takes -run, -count, -race, -failfast and -v.`,
+      );
     if (WITH_VALUE.has(name)) {
       const [option, given = rest.shift()] = [WITH_VALUE.get(name), value];
       if (option !== undefined) words.push(given === undefined ? option : `${option}=${given}`);

@@ -79,7 +79,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
     '{client}（{span}）读到的 "{key}" 里，{token} 在 {other} 之后，但{earlier}返回之后，{later}才开始',
   'exactly once/lacking': '{client}（{span}）读到的 "{key}" 缺少 {token}，但在读取开始之前，{append}已经返回',
   'election needs a majority/few':
-    '{node} 成了任期 {term} 的领导者，但{few}可能给它投过票。在该任期内，{node} 没有收到过其余服务器的任何消息',
+    '{node} 成了任期 {term} 的领导者，但{few}可能给它投过票。{node} 没有收到过其余服务器在进入该任期之后发出的任何消息',
   'commitment needs a majority/few':
     '{node} {what}，但{few}可能保存了该条目。其余服务器对该条目的确认都还不可能到达 {node}',
   'commitment needs a majority/too early': '{node} {what}，但{few}可能已把该条目写入磁盘：{culprit}',
