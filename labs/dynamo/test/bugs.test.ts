@@ -3,5 +3,12 @@ import { afterAll, describe, test } from 'vitest';
 
 // Each bug on the one test that its file names; `lockstep bugs dynamo` tries all tests.
 const isSample = process.env['LOCKSTEP_FULL'] !== '1';
-await catalogueTests('dynamo', { describe, test, afterAll, areTranslated: true, isSample });
+await catalogueTests('dynamo', {
+  describe,
+  test,
+  afterAll,
+  areTranslated: true,
+  areExplained: true,
+  isSample,
+});
 await variantTests('dynamo', { describe, test, afterAll, isSample });

@@ -3,5 +3,12 @@ import { afterAll, describe, test } from 'vitest';
 
 // Each bug on the one test that its file names; `lockstep bugs primary-backup` tries all tests.
 const isSample = process.env['LOCKSTEP_FULL'] !== '1';
-await catalogueTests('primary-backup', { describe, test, afterAll, areTranslated: true, isSample });
+await catalogueTests('primary-backup', {
+  describe,
+  test,
+  afterAll,
+  areTranslated: true,
+  areExplained: true,
+  isSample,
+});
 await variantTests('primary-backup', { describe, test, afterAll, isSample });

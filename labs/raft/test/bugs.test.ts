@@ -3,5 +3,5 @@ import { afterAll, describe, test } from 'vitest';
 
 // Each bug on the one test that its file names; `lockstep bugs raft` tries all tests.
 const isSample = process.env['LOCKSTEP_FULL'] !== '1';
-await catalogueTests('raft', { describe, test, afterAll, areTranslated: true, isSample });
+await catalogueTests('raft', { describe, test, afterAll, areTranslated: true, areExplained: true, isSample });
 await variantTests('raft', { describe, test, afterAll, isSample });

@@ -6,10 +6,11 @@ import { ChildKeeper } from '../process/child-keeper.ts';
 import { runJob } from '../run/run-job.ts';
 import type { Bundle } from '../bundle/build-request.ts';
 import type { LabInfo } from '../lab-info.ts';
-import type { Row } from '../protocol/job.ts';
+import type { Job, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
 import { judge, STUCK_MS, type Vitest } from './suite-tests.ts';
+import { describeFailure, MAX_SUMMARY_WORDS } from '@lockstep/simulator/failure';
 import type { Violation } from '@lockstep/simulator/suite';
 
 /** The part of vitest that {@link catalogueTests} needs. */
@@ -17,6 +18,8 @@ export interface CatalogueVitest extends Vitest {
   readonly afterAll: (body: () => Promise<void>) => unknown;
   /** Requires every violation to come from a `words.ts` table, so that it can be translated. */
   readonly areTranslated?: true;
+  /** Checks the report on each bug, or on two of a sample in CI. */
+  readonly areExplained?: true;
   /**
    * Runs up to twelve bugs, each with a different `caughtBy` test. For the other bugs, we only check
    * that the patch applies. Bugs that a general test catches also get only that check, because each may need ten long
@@ -30,6 +33,7 @@ const SEEDS = ['1', '2', '3'];
 /** A general test picks its faults at random, so it gets ten seeds, as in grading. */
 const GENERAL_SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
 const SAMPLE_SIZE = 12;
+const UNREADABLE = /(?<![\w.])[0-9a-f]{16}|a bug in Lockstep/;
 
 /**
  * Defines vitest tests for a lab's catalogue of bugs in labs/LAB/bugs. The tests check that the files are consistent
@@ -63,10 +67,14 @@ export function testsOfBugs(
       if (bugs.length === 0) throw new Error(`${folder} has no bugs`);
       for (const bug of bugs) trials.changedBy(bug);
     });
-    for (const bug of vitest.isSample === true ? sampleOf(lab, bugs) : bugs) {
+    const reports = vitest.isSample !== true ? bugs.length : process.env['LOCKSTEP_CI'] === '1' ? 2 : 0;
+    for (const [i, bug] of (vitest.isSample === true ? sampleOf(lab, bugs) : bugs).entries()) {
       const title = `${bug.id} is caught by ${bug.caughtBy ?? 'some test'}`;
       const body = async (): Promise<void> => {
-        const { message, phrase } = await trials.expectCaught(bug);
+        const { message, phrase } = await trials.expectCaught(
+          bug,
+          vitest.areExplained === true && i < reports,
+        );
         if (vitest.areTranslated === true && phrase === undefined)
           throw new Error(`no table has the sentence "${message}"`);
       };
@@ -155,7 +163,7 @@ class Trials {
    *
    * @throws if the test misses the bug, or reports a property that the bug doesn't declare.
    */
-  async expectCaught(bug: Bug): Promise<Violation> {
+  async expectCaught(bug: Bug, checksReport: boolean): Promise<Violation> {
     if (bug.caughtBy === undefined) throw new Error('the bug file has no "caughtBy"');
     const { implementation, layers } = await this.#bundlesWith(bug);
     const seeds = generalTestsOf(this.#lab).includes(bug.caughtBy) ? GENERAL_SEEDS : SEEDS;
@@ -164,9 +172,28 @@ class Trials {
       const { rows, internalError } = await runJob(job, () => undefined, { keeper: this.#keeper });
       if (internalError !== undefined) throw new Error(internalError);
       const [found] = rows.flatMap((row) => violationOf(bug, row));
-      if (found !== undefined) return found;
+      if (found === undefined) continue;
+      if (checksReport) await this.#expectReadable(job, seed, rows[0]);
+      return found;
     }
     throw new Error(`${bug.caughtBy} passes with the seeds ${seeds.join(', ')}`);
+  }
+
+  /** Records a failed run. Its report must open with one short sentence, also without the evidence. */
+  async #expectReadable(job: Job, seed: string, plain: Row | undefined): Promise<void> {
+    const recording = { ...job, record: true, inspect: true };
+    const [row] = (await runJob(recording, () => undefined, { keeper: this.#keeper })).rows;
+    if (row?.verdict.status !== 'fail' || plain?.verdict.status !== 'fail')
+      throw new Error(`seed ${seed} doesn't fail when it's recorded`);
+    const reports = [row.verdict, plain.verdict].map((verdict) => describeFailure({ verdict, seed }));
+    if (reports[0]?.name !== reports[1]?.name)
+      throw new Error('the recording gives the failure another name');
+    for (const { summary, rows } of reports) {
+      if (summary.split(' ').length > MAX_SUMMARY_WORDS || summary.endsWith('…'))
+        throw new Error(`the report's first sentence is too long: ${summary}`);
+      const odd = [summary, ...rows.map(({ text }) => text)].find((text) => UNREADABLE.test(text));
+      if (odd !== undefined) throw new Error(`the report has a long token or an internal error: ${odd}`);
+    }
   }
 
   /** Throws unless a correct variant passes every test with the first seed. */
