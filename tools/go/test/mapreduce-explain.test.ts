@@ -65,6 +65,14 @@ describe('the report on a wrong key of a MapReduce in Go', () => {
     expect(reportOn(story)).toMatch(report);
   });
 
+  it("doesn't blame a failed process for what a truncation did", () => {
+    const report = reportOn([...MAPS, { step: 'exit', isSuspect: true }, truncate, reduce('b')]);
+    expect([report.includes('A file loses data'), report.includes('Before the job is over')]).toEqual([
+      true,
+      false,
+    ]);
+  });
+
   it("doesn't blame a truncation if the file was written again", () => {
     expect(reportOn([...MAPS, truncate, ...write('mr-a'), reduce('b')])).not.toContain('loses data');
   });

@@ -33,7 +33,10 @@ export function explainJob(whole: Run): Finding[] {
   const end = [...lateReport(run), ...(isStuck ? lastCalls(run) : []), last && rowOf(last)];
   // If Reduce got the right values, then the RPCs carried what its task needed.
   const isFed = cause.some(({ summary }) => summary?.id === say('result damaged', { key: '' }).id);
-  return [...earlyExit(run), ...cause, { evidence: end }, isFed ? {} : warnings];
+  // Many workers fail harmlessly once they run out of tasks, so a step that damaged the key comes first.
+  const isProven = cause.some(({ wrong }) => wrong !== undefined);
+  const exit = earlyExit(run).map((found) => (isProven ? { evidence: found.evidence ?? [] } : found));
+  return [...exit, ...cause, { evidence: end }, isFed ? {} : warnings];
 }
 
 /** Finds the first process that failed or exited before the job was over. */
