@@ -94,7 +94,7 @@ const ENGLISH = {
   'bound/too many calls/calls per second while an operation waits':
     'A waiting operation made {value} calls per second. The limit is {limit}.',
   'bound/too many calls/calls per second while waiting for a lock':
-    'A client made {value} calls while it waited one second for a lock. The limit is {limit}.',
+    'A client made {value} calls per second while it waited for a lock. The limit is {limit}.',
   'bound/too many timers/timers per second on an idle server':
     'An idle server started {value} timers per second. The limit is {limit}.',
 } as const;

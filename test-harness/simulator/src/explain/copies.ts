@@ -1,10 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import { cut, MAX_NAME } from '../trace/bounded.ts';
+import { cut } from '../trace/bounded.ts';
 import { OMITTED, type Received, type Returned, type Stamp, type Wrote } from '../trace/record.ts';
 import { factsOf, listNodes, type Facts } from './facts.ts';
 import { asSentence, describeBatch, stepOf } from './follow/step.ts';
 import { FOLLOW } from './follow/words.ts';
+import { MAX_KEY } from './shares.ts';
 import { contains, quoteBriefly } from './values.ts';
 import { say } from './words.ts';
 
@@ -66,7 +67,7 @@ export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Rec
 /** Describes a move as a clause. `value` is the value's name. */
 export function describeKeyChange({ node, write, key, isDrop }: Move, value: string | Sentence): Sentence {
   const [, content] = write.entries.find(([name]) => name === key) ?? [];
-  const values = { node, value, key: cut(key, MAX_NAME), content: quoteBriefly(content) };
+  const values = { node, value, key: cut(key, MAX_KEY), content: quoteBriefly(content) };
   return FOLLOW.say(isDrop ? (content === undefined ? 'deleted' : 'overwrote') : 'stored', values);
 }
 

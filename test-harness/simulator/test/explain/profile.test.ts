@@ -108,6 +108,20 @@ describe('the profile of too many calls', () => {
     ]);
   });
 
+  it('gives the pace of the retries to a server that is down, and not their content', async () => {
+    const report = await reportOn(async (world) => {
+      world.network.disconnect('n3');
+      await on(world, 'n1', async (host) => {
+        const peer = host.peer<Peer>('n3');
+        for (let i = 0; i < 8; i++) await peer.tell([{ id: 1 }, { id: 2 }], { timeoutMs: 5 }).catch(() => {});
+      });
+      world.bound('calls', world.counters().calls, { atMost: 5, of: 'calls' });
+    });
+    expect(remarkOf(report)).toBe(
+      'n1 called tell on n3 8 times in T, typically T apart, and 7 of those calls were repeats.',
+    );
+  });
+
   it('counts the refusals, and says that each call followed a reply', async () => {
     const report = await costOf('calls', async (host) => {
       for (let id = 0; id < 4; id++) for (const node of ['n2', 'n3']) await host.peer<Peer>(node).ask(id);
@@ -217,6 +231,17 @@ describe('the profile of a disk', () => {
     expect(remarkOf(report)).toBe(
       'On the disk of n2, "state" has 1827 bytes, mostly in .results (length 300).',
     );
+  });
+
+  it.each([1, 9])('quotes less than a line of each long key, in a write of %i', async (length) => {
+    const { rows } = await reportOn(async (world) => {
+      const keys = Array.from({ length }, (_, i) => `cart/${i}${'-'.repeat(300)}`);
+      await write(world, 'n1', Object.fromEntries(keys.map((key) => [key, 1])));
+      world.bound('bytes', world.diskBytes('n1'), { atMost: 5, of: 'disk' });
+    });
+    const texts = rows.map(({ text }) => text).join('\n');
+    expect(texts).toMatch(/n1 wrote .*"cart\/0-+…"/);
+    expect(texts).not.toMatch(/-{60}/);
   });
 
   it('names what grew, and not what is large, if the limit is on growth', async () => {

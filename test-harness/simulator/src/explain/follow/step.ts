@@ -2,11 +2,12 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import { cut, MAX_NAME } from '../../trace/bounded.ts';
+import { cut } from '../../trace/bounded.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Origin, Received, Returned, Stamp, Used, Wrote } from '../../trace/record.ts';
 import { ageOf, methodOf, placeOf } from '../calls.ts';
 import { factsOf, perRun, type Facts } from '../facts.ts';
+import { MAX_KEY } from '../shares.ts';
 import { fieldsOf, quote, quoteBriefly } from '../values.ts';
 import { EXPLAIN } from '../words.ts';
 import { say } from './words.ts';
@@ -81,10 +82,8 @@ export function describeUse({ node, name, args, error }: Used): Sentence {
 
 /** Describes a write by its keys, as a clause. */
 export function describeBatch({ node, entries, lostMs }: Wrote): Sentence {
-  const [first = '', ...others] = entries.map(([key]) => cut(key, MAX_NAME));
-  const quoted = entries
-    .slice(0, 3)
-    .map(([key, value]) => `"${cut(key, MAX_NAME)}" = ${quoteBriefly(value)}`);
+  const [first = '', ...others] = entries.map(([key]) => cut(key, MAX_KEY));
+  const quoted = entries.slice(0, 3).map(([key, value]) => `"${cut(key, MAX_KEY)}" = ${quoteBriefly(value)}`);
   const what =
     entries.length > 3 || (entries.length > 1 && quoted.join().length > MAX_BATCH)
       ? EXPLAIN.say('many keys', { count: entries.length, first, last: others.at(-1) ?? '' })

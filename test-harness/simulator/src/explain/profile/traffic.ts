@@ -90,7 +90,9 @@ export function profileCount(run: FailedRun<unknown>, layers: readonly string[])
   const writes = items.filter((item) => item.kind === 'wrote');
   if (unit === 'writes') return [profileWrites(run, scope, writes), period];
   const rows = rowsOf(run, items, unit, layers);
-  const remark = unsettled(run, rows) ?? (rows[0] && (unit === 'bytes' ? size : rate)(rows[0]));
+  // A lost call has to be repeated. If there are too many of those, the reason is their pace.
+  const suspects = rows.filter(({ calls }) => unit === 'bytes' || calls.some(({ reply }) => reply));
+  const remark = unsettled(run, suspects) ?? (rows[0] && (unit === 'bytes' ? size : rate)(rows[0]));
   return [findingOf(run, scope, rows, remark), period];
 }
 

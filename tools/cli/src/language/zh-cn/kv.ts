@@ -71,7 +71,7 @@ export const KV: Translation<typeof ENGLISH> = {
   'bound/too many calls/calls per second while an operation waits':
     '等待中的操作每秒发起 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/calls per second while waiting for a lock':
-    '客户端在等锁的一秒内发起了 {value} 次调用。上限是 {limit}。',
+    '客户端等锁时每秒发起了 {value} 次调用。上限是 {limit}。',
   'bound/too many timers/timers per second on an idle server':
     '空闲的服务器每秒启动 {value} 个定时器。上限是 {limit}。',
 };
