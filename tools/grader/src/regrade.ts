@@ -253,7 +253,9 @@ export function classBefore(
   { results }: ResultsFolder,
   submissions: readonly Submission[],
 ): Results | undefined {
-  return isClass(results) && submissions.some((one) => hasRow(results, one)) ? results : undefined;
+  if (results === undefined || !submissions.some((one) => hasRow(results, one))) return undefined;
+  // Only a teacher has a secret, so even a single submission was graded for real.
+  return results.hasSecretSeeds || isClass(results) ? results : undefined;
 }
 
 function areNamedAlone(submissions: readonly Submission[]): boolean {
