@@ -4,8 +4,8 @@ import type { Dynamo, DynamoOptions, Host, NodeId, Value } from '@lockstep/api';
 /*
  * An alternative design that passes parts A and C. It uses rendezvous hashing instead of a ring: a key belongs to the
  * servers whose names hash highest together with it. A write is a small delta of its key that merges like any other
- * copy, so the server that sends it doesn't have to hold the key. It exceeds part B's budgets, because there is no
- * Merkle tree and tombstones are never deleted. Part D is missing.
+ * copy, so the server that sends it doesn't have to hold the key. It exceeds part B's limits on storage, because
+ * tombstones are never deleted. Part D is missing.
  */
 
 /** Each write is named `SERVER NUMBER`. */
