@@ -38,7 +38,7 @@ test.each([
   expect(withGoFlags(['grade', ...typed.split(' ')])).toEqual(['grade', ...typed.split(' ')]);
 });
 
-test('another flag of go test is refused with the list of those that work', () => {
+test('an unsupported flag of go test gets a list of the supported flags', () => {
   expect(() => withGoFlags(['test', '-skip=Figure8'])).toThrow(/no -skip\. .* -run, -count/);
 });
 

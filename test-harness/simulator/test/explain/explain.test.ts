@@ -312,7 +312,7 @@ it('a quote fits on one line, however large the value is', () => {
   expect(quote(Object.fromEntries(fields))).toMatch(/^\{someField0: 0, .*: \d, …\}$/);
 });
 
-it('a node that is wrong after a restart is shown with that restart, and with what it read', async () => {
+it('a node that is wrong after a restart is shown with that restart and its reads', async () => {
   const said = await explain(async (world) => {
     await write(world, 'n2', { term: 1, vote: 'n1' });
     world.crash('n2');

@@ -111,7 +111,7 @@ class Comparison {
     }
   }
 
-  /** A sentence's type is its text. It may be reworded, but whoever says it must give a value for each placeholder. */
+  /** A sentence's type is its text. It may be reworded, but callers must pass a value for each placeholder. */
   #sentences(old: ts.Type, current: ts.Type, path: string): void {
     const placesOf = (type: ts.Type): string[] =>
       this.#checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation).match(/(?<=\{)\w+/g) ?? [];

@@ -114,7 +114,7 @@ function run(
 
 /** Only an error at a line of the solution, or in our call of its `Make`, is the student's. */
 async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: Limits): Promise<Error> {
-  // After Ctrl-C, nobody wants to wait for the control.
+  // Skip the control build after Ctrl-C.
   if (/^SIGINT$/m.test(output)) return new CompilerStopped('The compiler was interrupted.');
   // If Go got as far as the solution's own packages, it has already built everything that they import.
   const hasWorked = /^# solution/m.test(output) && !output.includes('could not import');

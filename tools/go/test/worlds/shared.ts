@@ -45,7 +45,7 @@ export function calls({ of }: Run, method: RegExp): Call[] {
   return of('sent').filter((call) => method.test(call.method));
 }
 
-/** Like {@link calls}, for those that a server has answered with OK. The reply may have been lost. */
+/** Like {@link calls}, but only the calls that got OK. The reply may have been lost. */
 export function accepted(run: Run, method: RegExp): Call[] {
   return calls(run, method).filter(({ reply }) => field(reply?.value, 'Err') === 'OK');
 }

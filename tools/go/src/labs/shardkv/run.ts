@@ -13,7 +13,7 @@ export type Settings = {
   readonly clerks?: number;
   /** If true, `maxraftstate` is 1,000 instead of -1. */
   readonly hasSnapshots?: boolean;
-  /** True if a Put may replace a value up to 2024, so that a Get no longer shows every write. */
+  /** True if a Put may replace a value up to 2024, so a Get may not show every write. */
   readonly overwrites?: boolean;
   /** True in a test that measures time. Pauses before `Lock` would count against the solution. */
   readonly isTimed?: boolean;
