@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { disturb } from './disturb.ts';
 
-// These tests mostly wait, so they can run concurrently.
+// Each full run has another seed, and so another order of faults. For a longer run, use `lockstep chaos`.
+const seed = process.env['LOCKSTEP_SEED'] || process.env['LOCKSTEP_FIRST_SEED'] || 'full';
+
 describe.concurrent('a sound store', () => {
-  test.each([
-    ['kv', 40],
-    ['shardkv', 20],
-  ] as const)('%s is linearizable after %i minutes of faults', async (system, minutes) => {
-    const seed = process.env['LOCKSTEP_SEED'] ?? 'full';
-    const seen = await disturb(system, { seed, seconds: minutes * 60, groups: 2 });
-    expect(seen).toEqual({ stuck: undefined, verdict: 'linearizable' });
-  });
+  test.each(['kv', 'shardkv'] as const)(
+    '%s is linearizable after ten minutes of all faults',
+    async (system) => {
+      const seen = await disturb(system, { seed, seconds: 600, groups: 2 });
+      expect(seen).toEqual({ stuck: undefined, unused: [], verdict: 'linearizable' });
+    },
+  );
 });

@@ -16,14 +16,14 @@ interface Disturbance extends Pick<Chaos, 'seed' | 'seconds'>, Partial<Pick<Chao
 export async function disturb(
   system: 'kv' | 'shardkv',
   { groups = 1, target, ...options }: Disturbance,
-): Promise<{ stuck: string | undefined; verdict: string }> {
+): Promise<{ stuck: string | undefined; unused: readonly string[] | undefined; verdict: string }> {
   const code = await referenceCode(system, 'raft');
-  const { stuck, history } = await runChaos({
+  const { stuck, unused, history } = await runChaos({
     target: { system, servers: 3, code, ...(system === 'kv' ? {} : { groups }), ...target },
     faults: DEFAULT_FAULTS,
     folder: mkdtempSync(join(tmpdir(), `lockstep-chaos-${system}-`)),
     signal: new AbortController().signal,
     ...options,
   });
-  return { stuck, verdict: judge(history) };
+  return { stuck, unused, verdict: judge(history) };
 }
