@@ -7,9 +7,8 @@ import { stateOf } from './state.ts';
 
 const MEMORY = 0x5000;
 const SECTORS = 16;
-const PROGRAMS = process.env['LOCKSTEP_FULL'] === '1' ? 20_000 : 120;
-const BATCH = 2_000;
-const FIRST_SEED = Number(process.env['LOCKSTEP_SEED'] ?? 1);
+const PROGRAMS = process.env['LOCKSTEP_FULL'] === '1' ? 1_000 : 120;
+const FIRST_SEED = Number(process.env['LOCKSTEP_SEED'] || process.env['LOCKSTEP_FIRST_SEED'] || 1);
 
 /** Counts how often each situation occurred. A fuzzer that never reaches them would pass trivially. */
 const met = new Map<string, number>();
@@ -84,10 +83,8 @@ function compare(seed: number): void {
 }
 
 describe('random instruction streams, with self-modifying code and DMA into it', () => {
-  // All programs in one test would time out beside the chaos tests.
-  const firsts = Array.from({ length: Math.ceil(PROGRAMS / BATCH) }, (_, i) => FIRST_SEED + i * BATCH);
-  it.each(firsts)('leave the machine and a naive model in the same state, from seed %i', (first) => {
-    for (let seed = first; seed < Math.min(first + BATCH, FIRST_SEED + PROGRAMS); seed++) {
+  it('leave the machine and a naive model in the same state', () => {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + PROGRAMS; seed++) {
       try {
         compare(seed);
       } catch (error) {

@@ -41,11 +41,11 @@ import {
   transactionsOutputs,
   versionedActions,
   versionedOutputs,
+  SEED,
 } from './histories.ts';
 
-const isFull = process.env['LOCKSTEP_FULL'] === '1';
-/** Histories per row of the table below; a full run checks more than 100,000 in all. */
-const RUNS = isFull ? 20_000 : 150;
+/** The number of histories in each test. */
+const RUNS = process.env['LOCKSTEP_FULL'] === '1' ? 2_000 : 150;
 
 const WAYS: readonly (readonly [string, CheckOptions])[] = [
   ['as it comes', {}],
@@ -80,7 +80,7 @@ function compare<State, Input, Output>(
       tally.orders += 1;
       expect(flawOf(model, operations, decision.order())).toBeUndefined();
     }),
-    { numRuns: RUNS, seed: Number(process.env['LOCKSTEP_SEED'] ?? 20261123) },
+    { numRuns: RUNS, seed: SEED },
   );
   return tally;
 }

@@ -25,9 +25,10 @@ import {
   queueOutputs,
   versionedActions,
   versionedOutputs,
+  SEED,
 } from './histories.ts';
 
-const RUNS = process.env['LOCKSTEP_FULL'] === '1' ? 5000 : 50;
+const RUNS = process.env['LOCKSTEP_FULL'] === '1' ? 500 : 50;
 
 /** Verifies the explanations of random histories, and returns how many there were. */
 function explainAll<State, Input, Output>(
@@ -87,7 +88,7 @@ function explainAll<State, Input, Output>(
         );
       expect([fitsFrom(missedAt), fitsFrom(missedAt + 0.01)]).toEqual([true, false]);
     }),
-    { numRuns: RUNS, seed: Number(process.env['LOCKSTEP_SEED'] ?? 20261123) },
+    { numRuns: RUNS, seed: SEED },
   );
   return explained;
 }

@@ -292,3 +292,6 @@ export function setActions(ops: readonly SetInput['op'][]): fc.Arbitrary<Action<
 export function setOutputs(isIn: boolean, input: SetInput): boolean | undefined {
   return input.op === 'contains' ? isIn : undefined;
 }
+
+/** The seed of the property tests. Each full run has another. */
+export const SEED = Number(process.env['LOCKSTEP_SEED'] || process.env['LOCKSTEP_FIRST_SEED'] || 20261123);

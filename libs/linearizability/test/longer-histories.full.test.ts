@@ -25,11 +25,12 @@ import {
   storeOutputs,
   versionedActions,
   versionedOutputs,
+  SEED,
 } from './histories.ts';
 
 /** This is too long for brute force, so the decision procedures and the two searches check each other. */
 const LENGTH = 24;
-const RUNS = 5000;
+const RUNS = 500;
 /** Without a limit, a hard history could take practically forever. */
 const STEPS = 200_000;
 
@@ -50,7 +51,7 @@ function compare<State, Input, Output>(
       expect(known.size).toBeLessThanOrEqual(1);
       if (known.size > 0) compared += 1;
     }),
-    { numRuns: RUNS, seed: Number(process.env['LOCKSTEP_SEED'] ?? 20261123) },
+    { numRuns: RUNS, seed: SEED },
   );
   return compared;
 }

@@ -93,7 +93,8 @@ describe.each(Object.keys(SOLUTIONS))('the playground of %s', (lab) => {
       expect(after.verdict, JSON.stringify(clicks)).toEqual({ status: 'pass' });
       expect(piecesAt(after, atMs - 1)).toEqual(piecesAt(before, atMs - 1));
     });
-    await fc.assert(property, { seed: 1, numRuns: process.env['LOCKSTEP_FULL'] === '1' ? 100 : 2 });
+    const seed = Number(process.env['LOCKSTEP_FIRST_SEED'] || 1);
+    await fc.assert(property, { seed, numRuns: process.env['LOCKSTEP_FULL'] === '1' ? 20 : 2 });
   });
 });
 

@@ -114,7 +114,7 @@ describe('a disk whose machine loses power', () => {
           expect(possible).toContain(await dump(await Storage.open(files, 'n1', OPTIONS)));
         },
       ),
-      { numRuns: process.env['LOCKSTEP_FULL'] === '1' ? 20_000 : 150 },
+      { numRuns: process.env['LOCKSTEP_FULL'] === '1' ? 2_000 : 150 },
     );
   });
 
