@@ -1,13 +1,36 @@
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
+import { packLockstep } from '../src/index.ts';
 
 /** An empty folder outside of the checkout. */
 export function emptyFolder(): string {
   return mkdtempSync(join(tmpdir(), 'lockstep-installed-'));
+}
+
+/** Returns the package's tarball. Packing takes minutes, so the first file that asks does it for the whole run. */
+export async function packed(): Promise<string> {
+  const folder = join(tmpdir(), 'package');
+  const ended = join(folder, 'ended');
+  if (mkdirSync(folder, { recursive: true }) !== undefined)
+    await packLockstep(REPO_ROOT, folder).finally(() => writeFileSync(ended, ''));
+  while (!existsSync(ended)) await setTimeout(1000);
+  const tarball = readdirSync(folder).find((name) => name.endsWith('.tgz'));
+  if (tarball === undefined) throw new Error('packing failed in another test file');
+  return join(folder, tarball);
 }
 
 export interface Ended {

@@ -1,26 +1,25 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { COMPARED_MAJORS, REPO_ROOT } from '@lockstep/test-harness/runner';
+import { COMPARED_MAJORS, discoverLabs } from '@lockstep/test-harness/runner';
+import { readTraceHashes } from '@lockstep/test-harness/vitest';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { packLockstep } from '../src/index.ts';
-import { copyExample, emptyFolder, hashesIn, projectWith, run } from './installed.ts';
+import { copyExample, hashesIn, packed, projectWith, run } from './installed.ts';
 import { hasMicromamba, otherNode } from './other-node.ts';
 
 const OTHER_MAJORS = COMPARED_MAJORS.filter((major) => !process.version.startsWith(`v${major}.`));
-const LABS = ['kv', 'mapreduce', 'primary-backup', 'raft', 'shardkv'];
+/** Paxos and Zab share Raft's harness. */
+const LABS = (await discoverLabs()).filter(({ id }) => id !== 'paxos' && id !== 'zab');
 
 describe('another version of Node', () => {
   let project = '';
   /** The result of this version. */
-  const hashes: object[] = [];
   let graded = {};
 
   beforeAll(async () => {
-    project = await projectWith(await packLockstep(REPO_ROOT, emptyFolder()));
+    project = await projectWith(await packed());
     copyExample('raft/throws-on-start', join(project, 'broken'));
     copyExample('raft/throws-on-start', join(project, 'class/bob'));
     await lockstep(process.execPath, 'test', 'raft', '--impl', 'broken', '--part', 'A', '--seeds', '1');
-    for (const lab of LABS) hashes.push(await hashesOf(process.execPath, lab));
     graded = await gradedBy(process.execPath);
   });
 
@@ -49,7 +48,11 @@ describe('another version of Node', () => {
     context.skip(!hasMicromamba, 'This needs micromamba');
     const other = await otherNode(major);
 
-    for (const [i, lab] of LABS.entries()) expect(await hashesOf(other, lab)).toEqual(hashes[i]);
+    for (const lab of LABS) {
+      const pinned = readTraceHashes(lab);
+      const expected = lab.parts.flatMap(({ tests }) => tests).map(({ id }) => [id, [pinned?.get(id)]]);
+      expect(await hashesOf(other, lab.id)).toEqual(Object.fromEntries(expected));
+    }
     expect(await gradedBy(other)).toEqual(graded);
     const replayed = await lockstep(other, 'replay', '.lockstep/failures/raft-A-initial-election-1.json');
     expect(replayed.output).toContain('the same as when it was recorded');

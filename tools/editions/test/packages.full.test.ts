@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { packLinearizability, packLockstep } from '../src/index.ts';
+import { packLinearizability } from '../src/index.ts';
 import {
   copyExample,
   emptyFolder,
@@ -12,6 +12,7 @@ import {
   hashesIn,
   install,
   lockstep,
+  packed,
   projectWith,
   run,
   stateOf,
@@ -20,16 +21,18 @@ import {
 const GO_EXAMPLE = join(REPO_ROOT, 'tools/go/example');
 const hasGo = spawnSync('go', ['version']).status === 0;
 
-async function expectGoToPass(project: string): Promise<void> {
-  const one = ['--test', 'raft/A/initial-election', '--seeds', '1'];
-  const { output } = await lockstep(project, 'test', 'raft', '--impl', GO_EXAMPLE, ...one);
+/** The installations share a cache, or each would compile Go's standard library again. */
+async function expectGoToPass(project: string, lab = 'raft', test = 'A/initial-election'): Promise<void> {
+  const args = ['test', lab, '--impl', GO_EXAMPLE, '--test', test, '--seeds', '1'];
+  const env = { LOCKSTEP_CACHE: join(tmpdir(), 'cache-for-go') };
+  const { output } = await run(project, join(project, 'node_modules/.bin/lockstep'), args, env);
   expect(output).toContain('1 of 1 test passed');
 }
 
 let tarball = '';
 
 beforeAll(async () => {
-  tarball = await packLockstep(REPO_ROOT, emptyFolder());
+  tarball = await packed();
 });
 
 describe('the package, installed in an empty folder', () => {
@@ -82,14 +85,12 @@ describe('the package, installed in an empty folder', () => {
     await expectGoToPass(course);
   });
 
-  // npm first installs all dependencies of a checkout, which takes longer than everything else here.
   it('tests a MapReduce in Go', async (context) => {
     context.skip(!hasGo, "Go isn't installed");
-    const one = ['--impl', GO_EXAMPLE, '--test', 'B/file-crashes', '--seeds', '1'];
-    const { output } = await lockstep(await projectWith(tarball), 'test', 'mapreduce', ...one);
-    expect(output).toContain('1 of 1 test passed');
+    await expectGoToPass(await projectWith(tarball), 'mapreduce', 'B/file-crashes');
   });
 
+  // npm first installs all dependencies of a checkout, which takes longer than everything else here.
   it('works the same when installed from the git URL, including in scripts', async () => {
     const project = await projectWith(`git+file://${REPO_ROOT}`);
     copyExample('raft/async-loops', join(project, 'mine'));

@@ -3,10 +3,8 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { suiteWith } from '../../cli/test/own-suite.ts';
-import { packLockstep } from '../src/index.ts';
-import { copyExample, emptyFolder, install, lockstep, projectWith } from './installed.ts';
+import { copyExample, install, lockstep, packed, projectWith } from './installed.ts';
 
 const settings = (weight: number): string => `version: lockstep-grading/1
 seeds: 1
@@ -60,7 +58,7 @@ function historyOf(course: string): string[] {
 }
 
 it("keeps a teacher's edits through a term, and their private files out of it", async () => {
-  const teacher = await projectWith(await packLockstep(REPO_ROOT, emptyFolder()));
+  const teacher = await projectWith(await packed());
   const course = join(teacher, 'course');
   const [handout, starter] = [join(course, 'labs/raft/README.md'), join(course, 'work/kv/kv.ts')];
   for (const [name, text] of Object.entries({ ...PRIVATE, 'grading.yaml': settings(100) }))
