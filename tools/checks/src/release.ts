@@ -37,4 +37,7 @@ const oneListPerLine = JSON.stringify(labs, undefined, 2).replace(/\[\n[^]*?\n *
 writeFileSync(join(ROOT, file), `${oneListPerLine}\n`);
 recordDeclarations(version, promised(importPaths(), [...releasedDeclarations().values()]));
 await freezeGeneratedLab(version);
-console.log(`Wrote ${file}. Add it to RECORDS in releases.ts, in the same folder.`);
+console.log(`Wrote these, which you need to commit:
+  ${file}: add it to RECORDS in releases.ts, in the same folder
+  tools/checks/test/fixtures/declarations/${version}.json.br
+  tools/nx-plugin/test/fixtures/released/${version}: add a teacher's suite, as the earlier releases have`);

@@ -13,7 +13,16 @@ test('a program that compiled against a release still compiles, apart from the l
   const found = [...breaksOf(releases, { paths: importPaths(), files: {} })];
   const lines = found.flatMap(([version, breaks]) => breaks.map((one) => `${version} ${one}`));
   expect([...releases.keys()]).toEqual(expect.arrayContaining(['1.1.0', '1.2.0']));
-  expect(lines.sort()).toEqual(listed.sort());
+  const advice =
+    'Restore the old type, or make a new member #private. If nothing helps, see fixtures/known-breaks.txt';
+  expect(
+    lines.filter((line) => !listed.includes(line)),
+    advice,
+  ).toEqual([]);
+  expect(
+    listed.filter((line) => !lines.includes(line)),
+    'Remove these from known-breaks.txt',
+  ).toEqual([]);
 });
 
 test("a release promises a tool's path only if an earlier one did", () => {
@@ -37,6 +46,13 @@ const CHANGES: [string, string, string | undefined][] = [
   ['const x: string[]', 'const x: readonly string[]', 'x is read-only'],
   ['type x = { k: 1 } | { k: 2 } | { k: 3 }', 'type x = { k: 1 } | { k: 3 }', 'x rejects { k: 2; }'],
   ['abstract class x {}', 'abstract class x { restart(): void }', 'x.restart is new, and a subclass may'],
+  ['class x {}', 'class x { write(): void }', 'x.write is new'],
+  ['class x {}', 'class x { private note }', 'x.note is new'],
+  ['class x { f(): void }', 'class x { protected f(): void }', 'x.f is protected'],
+  ['class x { n: 1 }', 'class x { readonly n: 1 }', 'x.n is read-only'],
+  ['interface x {}', 'interface x<T> {}', 'x takes other type arguments'],
+  ['type x<T> = 1', 'type x = 1', 'x takes other type arguments'],
+  ['interface x {}', 'interface x<T = 1> {}', undefined],
   [
     "const x: { english: { a: '{n}' } }",
     "const x: { english: { a: '{n} {m}' } }",
@@ -45,7 +61,7 @@ const CHANGES: [string, string, string | undefined][] = [
   ["const x: { english: { a: '{n}' } }", "const x: { english: { a: ['at ', '{n}'] } }", undefined],
   ['interface x { a: 1 }', 'interface x { a: 1; b?: 1 }', undefined],
   ['function x(a: 1): { a: 1 }', 'function x(a: 1 | 2, b?: 1): { a: 1; b: 1 }', undefined],
-  ['class x { #a; f(): x }', 'class x { #b; f(): x; g(): void }', undefined],
+  ['class x { #a; f(): x }', 'class x { #b; f(): x; #g(): void }', undefined],
   ["type x = 'a' | 'b'", "type x = 'a' | 'b' | 'c'", undefined],
 ];
 

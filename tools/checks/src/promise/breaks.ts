@@ -3,12 +3,20 @@
  * it rejects two versions of a class with private members, accepts the loss of an optional member, and doesn't say
  * where the types differ. So this walks both types, and asks the compiler about the leaves.
  */
+import { relative } from 'node:path';
 import ts from 'typescript';
+import { ROOT } from '../files.ts';
 import type { Declarations } from './declarations.ts';
 import { loadModules } from './modules.ts';
 
 /** Whether the program gets a value from us, such as a result, or gives us one, such as an argument. */
 type Flow = 'gets' | 'gives';
+
+/** How many type arguments a type accepts. */
+interface Arity {
+  readonly least: number;
+  readonly most: number;
+}
 
 const LITERAL = ts.TypeFlags.StringLiteral | ts.TypeFlags.NumberLiteral;
 const OBJECT = ts.TypeFlags.Object | ts.TypeFlags.Intersection;
@@ -17,6 +25,11 @@ const OPAQUE =
   (ts.TypeFlags.Instantiable & ~ts.TypeFlags.TemplateLiteral) |
   ts.TypeFlags.UniqueESSymbol |
   ts.TypeFlags.Any;
+
+const RESTRICTIONS = [
+  [ts.ModifierFlags.Protected, 'protected'],
+  [ts.ModifierFlags.Readonly, 'read-only'],
+] as const;
 
 /** Lists how today's exports break programs of each release, one sentence each. */
 export function breaksOf(
@@ -69,6 +82,9 @@ class Comparison {
     const meanings = [ts.SymbolFlags.Value, ts.SymbolFlags.Type].filter((meaning) => old.flags & meaning);
     if (current === undefined || !meanings.every((meaning) => current.flags & meaning))
       return void this.#breaks.add(`${path} is gone`);
+    const [before, after] = [old, current].map(typeParametersOf) as [Arity, Arity];
+    if (after.least > before.least || after.most < before.most)
+      this.#breaks.add(`${path} takes other type arguments`);
     if (old.flags & ts.SymbolFlags.Value)
       this.#add(checker.getTypeOfSymbol(old), checker.getTypeOfSymbol(current), 'gets', path);
     if (old.flags & ts.SymbolFlags.Type)
@@ -152,33 +168,38 @@ class Comparison {
     }
     // A program gets its instances of our classes from us.
     const flow = isInstance(old) ? 'gets' : given;
-    // A parameter may get another type that needs fewer members.
-    const isWidened = flow === 'gives' && nameOf(old) !== nameOf(current);
-    for (const member of membersOf(old)) {
-      const twin = current.getProperty(member.name);
-      if (twin === undefined || isPrivate(twin)) {
-        if (!isWidened && checker.getIndexInfosOfType(current).length === 0)
-          this.#breaks.add(`${path}.${member.name} is gone`);
-      } else
-        this.#add(
-          checker.getTypeOfSymbol(member),
-          checker.getTypeOfSymbol(twin),
-          flow,
-          `${path}.${member.name}`,
-        );
-    }
-    // Many paths lead to the same type, so a new member is named by that.
-    const owner = nameOf(old)?.replace(/^__.*/, path) ?? path;
-    const isBase = isInstance(old) && has(ts.ModifierFlags.Abstract, old.symbol.valueDeclaration);
-    for (const member of membersOf(current).filter(({ name }) => old.getProperty(name) === undefined)) {
-      if (isBase) this.#breaks.add(`${owner}.${member.name} is new, and a subclass may have that name`);
-      else if (flow === 'gives' && !(member.flags & ts.SymbolFlags.Optional))
-        this.#breaks.add(`${owner}.${member.name} is new and required`);
-    }
+    this.#members(old, current, flow, path);
     const [before, after] = [old.getStringIndexType(), current.getStringIndexType()];
     if (before && after) this.#add(before, after, flow, `${path}[]`);
     this.#signatures(old.getCallSignatures(), current.getCallSignatures(), flow, path);
     this.#signatures(old.getConstructSignatures(), current.getConstructSignatures(), flow, path);
+  }
+
+  #members(old: ts.Type, current: ts.Type, flow: Flow, path: string): void {
+    const checker = this.#checker;
+    // A parameter may get another type that needs fewer members.
+    const isWidened = flow === 'gives' && nameOf(old) !== nameOf(current);
+    for (const member of membersOf(old)) {
+      const [twin, place] = [current.getProperty(member.name), `${path}.${member.name}`];
+      if (twin !== undefined && !isPrivate(twin)) {
+        this.#add(checker.getTypeOfSymbol(member), checker.getTypeOfSymbol(twin), flow, place);
+        for (const [modifier, word] of flow === 'gets' ? RESTRICTIONS : [])
+          if (has(modifier, twin.valueDeclaration) && !has(modifier, member.valueDeclaration))
+            this.#breaks.add(`${homeOf(member) ?? place} is ${word}`);
+      } else if (!isWidened && checker.getIndexInfosOfType(current).length === 0)
+        this.#breaks.add(`${homeOf(member) ?? place} is gone`);
+    }
+    // Many paths lead to the same type, so a new member is named by that.
+    const owner = nameOf(old)?.replace(/^__.*/, path) ?? path;
+    for (const member of current.getProperties()) {
+      if (old.getProperty(member.name) !== undefined || /^(?:#|__[@#])/.test(member.name)) continue;
+      if (isInstance(old) && isForUsers(old))
+        this.#breaks.add(
+          `${homeOf(member) ?? `${owner}.${member.name}`} is new, and a subclass may have that name`,
+        );
+      else if (flow === 'gives' && !(member.flags & ts.SymbolFlags.Optional))
+        this.#breaks.add(`${owner}.${member.name} is new and required`);
+    }
   }
 
   /** Overloads are matched by their order. */
@@ -240,6 +261,32 @@ function isInstance(type: ts.Type): boolean {
     ((type.getSymbol()?.flags ?? 0) & ts.SymbolFlags.Class) !== 0 &&
     type.getProperty('prototype') === undefined
   );
+}
+
+/** Programs extend the classes of the packages for users. They only create those of a tool. */
+function isForUsers({ symbol }: ts.Type): boolean {
+  return symbol.valueDeclaration !== undefined && !fileOf(symbol.valueDeclaration).startsWith('tools/');
+}
+
+/** Names a member by the class that declares it, because many paths and subclasses lead there. */
+function homeOf({ valueDeclaration, name }: ts.Symbol): string | undefined {
+  const owner = ts.findAncestor(valueDeclaration, ts.isClassDeclaration);
+  const isOwn = valueDeclaration?.parent === owner || valueDeclaration?.parent.parent === owner;
+  return owner && isOwn ? `${fileOf(owner)} ${owner.name?.text}.${name}` : undefined;
+}
+
+/** Returns the path of the source, also for a release's declarations. */
+function fileOf(node: ts.Node): string {
+  const path = relative(ROOT, node.getSourceFile().fileName);
+  return path.replaceAll('\\', '/').replace(/@[^/@]+\.d\.ts$/, '.ts');
+}
+
+function typeParametersOf({ declarations = [] }: ts.Symbol): Arity {
+  const type = declarations.find(
+    (one) => ts.isClassDeclaration(one) || ts.isInterfaceDeclaration(one) || ts.isTypeAliasDeclaration(one),
+  );
+  const all = type?.typeParameters ?? [];
+  return { least: all.filter((one) => one.default === undefined).length, most: all.length };
 }
 
 function has(modifier: ts.ModifierFlags, node: ts.Declaration | undefined): boolean {
