@@ -96,6 +96,9 @@ export function wrongCounter(job: JobRecord, { name, count, expected }: WrongCou
   const isLow = count < expected;
   const { attempts = [] } = [...job.maps, ...job.reduces].find((task) => task.attempts.length > 1) ?? {};
   const change = lastChange(job, name, isLow ? -1 : 1);
-  const evidence = [...attempts.slice(-2).flatMap((attempt) => courseOf(job, attempt)), ...change];
+  // A counter that fell together with the finished tasks is probably their sum.
+  const { atMs = Infinity } = (change.at(-1) || undefined)?.at ?? {};
+  const tasks = isLow ? lastChange(job, 'map.done', -1, atMs, atMs).slice(-1) : [];
+  const evidence = [...attempts.slice(-2).flatMap((attempt) => courseOf(job, attempt)), ...change, ...tasks];
   return (isLow ? unmappedLine(job, job.lines, Infinity) : sharedLine(job, job.lines)) ?? { evidence };
 }

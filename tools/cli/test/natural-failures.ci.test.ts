@@ -14,17 +14,17 @@ test("replies that are still in flight on a slow link don't count as idle traffi
 
 test.each<[name: string, clue: RegExp, marked: number[]]>([
   ['dynamo-1', /n2 dropped v7 from its disk by overwriting "k0"/, []],
-  ['mapreduce-1', /"records" is 0.*records went from 6 to 0.*counts 0 of 3 map tasks/, []],
+  ['mapreduce-1', /"records" is 0.*records went from 6 to 0.*map.done went from \d to 0/, []],
   ['mapreduce-3', /sent the coordinator nothing for a worker timeout \(100.0 ms\)/, []],
   ['paxos-1', /n1 sent it nothing else in that time/, []],
   ['paxos-5', /100 raft.accept calls.*acceptedUpTo: 0.*last request was {ballot: 6, first: 28/, []],
   ['paxos-7', /went to a timer on n2 \(paxos.ts:209\)/, []],
   ['primary-backup-1', /took 147 packets .* maxWaitingPackets is 64/, []],
-  ['primary-backup-3', /not a backup.*← channel.ts:37/, [41]],
+  ['primary-backup-3', /not a backup.*called from channel.ts:37/, [41]],
   ['primary-backup-5', /must tell its backup which packets have gone out/, []],
   ['shardkv-1', /moves 8 shards, although 4 would be enough/, []],
   ['zab-3', /applies "30" at index 2, but only n2, n3/, []],
-  ['zab-9', /matching: 0.*raft.newLeader {epoch: 7, after: 0/, []],
+  ['zab-9', /raft.newLeader {epoch: 7, after: 0, transactions: \[2612 items/, []],
 ])(
   'the report on %s has its clue, and marks no innocent line',
   { tags: 'full' },
