@@ -21,7 +21,7 @@ describe('the compiler', () => {
   it.each([
     ['cgo', extra('// int one() { return 1; }\nimport "C"'), 'raft1/extra.go uses cgo'],
     ['assembly', extra('func sum(a, b int) int'), "can't be written in assembly"],
-    ['a download', extra('import _ "example.org/zap"'), 'run "go mod vendor" first'],
+    ['a download', extra('import _ "example.org/zap"'), 'run "go mod download"'],
     [
       'a module outside the folder',
       {
@@ -51,7 +51,7 @@ describe('the compiler', () => {
   ])('refuses %s', async (_, files, message) => {
     expect(await buildWith(files)).toEqual({
       ok: false,
-      code: /folder|vendor/.test(message) ? 'refused-import' : 'syntax',
+      code: /folder|download/.test(message) ? 'refused-import' : 'syntax',
       message: expect.stringContaining(message),
     });
   });

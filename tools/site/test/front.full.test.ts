@@ -58,7 +58,7 @@ test("the cards follow the course's order, and the links lead to their pages", a
   expect(cards[4]).toMatch(/Lab 5 · about 45 hours.*Builds on Raft \+ Key\/value store/s);
   expect(cards[6]).toMatch(/Optional.*Paxos/s);
   for (const [label, within, selector, text] of [
-    ['Test your labs in Go', '//main', '.reading pre', 'npx lockstep test'],
+    ['Test your labs in Go', '//main', '.reading table', 'lockstep test -run 3A'],
     ['In Go', '//nav', '.reading h1', 'Go'],
     ['Course', '//nav', '.reading h1', 'The course'],
     ['Playground', '//nav', '.brief', 'Free play'],
