@@ -131,7 +131,7 @@ export default defineConfig(({ mode }) => ({
     // Tests create a lot of garbage. A larger young generation saves a twentieth of the time.
     execArgv: ['--max-semi-space-size=64'],
     // Run children and checks keep the cores busy while a test waits, and each extra worker loads all modules again.
-    // A full run gets one more worker, because the chaos tests occupy one for 40 minutes.
+    // A full run gets one more worker, because its tests of browsers and real processes wait longer.
     maxWorkers: availableParallelism() + (full ? 1 : 0),
     sequence: { sequencer: LongestFirst },
     testTimeout: STUCK_MS,

@@ -24,7 +24,7 @@ const labs = await discoverLabs();
 const FULL = { tags: 'full' };
 /** A marked line counts as a step's own if the step changes something within this many lines of it. */
 const NEAR = 8;
-const SEEDS = Math.min(20, Number(process.env['LOCKSTEP_SEEDS'] || 20));
+const SEEDS = Number(process.env['LOCKSTEP_SEEDS'] || DEFAULT_SEEDS);
 
 const broken = (claims: readonly Claim[]): string[] =>
   claims.flatMap(({ holds, text }) => (holds ? [] : text));

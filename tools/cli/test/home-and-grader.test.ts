@@ -107,7 +107,10 @@ describe('grading what submit wrote gives the points that test showed', () => {
 
   test('for any settings', { tags: 'ci' }, () => fc.assert(property, { ...options, seed: 1, numRuns: 12 }));
 
-  test('for many more', { tags: 'full' }, () => fc.assert(property, { ...options, seed: 2, numRuns: 150 }));
+  const seed = Number(process.env['LOCKSTEP_FIRST_SEED'] || 2);
+  test('for more, which change with each run', { tags: 'full' }, () =>
+    fc.assert(property, { ...options, seed, numRuns: 20 }),
+  );
 });
 
 test("in Go, a course's hidden tests get their share of a skipped part at home too", async () => {

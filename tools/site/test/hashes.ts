@@ -1,4 +1,5 @@
-import { buildReference, bundleOf, discoverLabs, runJob, type LabInfo } from '@lockstep/runner';
+import { bundleOf, discoverLabs, type LabInfo } from '@lockstep/runner';
+import { readTraceHashes } from '@lockstep/runner/vitest';
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 
@@ -12,21 +13,7 @@ const DRIVER = `
     return outcomes.map(({ traceHash }, i) => runs[i].test + ' ' + traceHash);
   };`;
 
-async function hashesOnNode(labs: LabInfo[], lab: LabInfo, runs: { test: string; seed: string }[]) {
-  const bundle = async (id: string) => {
-    const built = await buildReference(labs.find((one) => one.id === id) as LabInfo);
-    if (!built.ok) throw new Error(built.message);
-    return [id, built.bundle] as const;
-  };
-  const layers = Object.fromEntries(await Promise.all(lab.layers.map(bundle)));
-  const { rows } = await runJob(
-    { lab, implementation: (await bundle(lab.id))[1], layers, runs },
-    () => undefined,
-  );
-  return rows.map((row) => `${row.test} ${row.traceHash}`);
-}
-
-/** Runs each test of a lab on its reference, in a page of the site and on Node, and compares the trace hashes. */
+/** Runs each test of a lab on its reference, in a page of the site, and expects the trace hashes that Node has pinned. */
 export async function expectHashesOfNode(
   page: { evaluate(script: string): Promise<unknown> },
   lab: LabInfo,
@@ -38,10 +25,8 @@ export async function expectHashesOfNode(
   const tests = lab.parts.flatMap((part) => part.tests);
   const runs = tests.map(({ id }) => ({ test: id, seed: '1' }));
   const asked = JSON.stringify([lab.id, labs.map(({ id, layers }) => ({ id, layers })), runs]);
-  const [here, there] = await Promise.all([
-    page.evaluate(`hashesOf(...${asked})`),
-    hashesOnNode(labs, lab, runs),
-  ]);
-  expect(there).toHaveLength(runs.length);
-  expect(here).toEqual(there);
+  const pinned = readTraceHashes(lab);
+  expect(await page.evaluate(`hashesOf(...${asked})`)).toEqual(
+    tests.map(({ id }) => `${id} ${pinned?.get(id)}`),
+  );
 }

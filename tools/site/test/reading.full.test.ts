@@ -6,32 +6,33 @@ import { RAFTS, testIn } from './visit.ts';
 
 const test = testIn('chromium', 'firefox');
 
-test("every button for a command shows a run, and a failure unless it's a plain reference", async ({
-  open,
-  site,
-}) => {
-  for (const name of ['course', ...(await discoverLabs()).map(({ id }) => id)]) {
-    const content = site.asset<LabContent | Document>(`en/${name}.json`);
-    const pages =
-      'pages' in content
-        ? content.pages.map((page) => [`lab/${name}/${page.id}`, page] as const)
-        : [[name, content] as const];
-    const playable = pages.filter(([, { actions }]) => actions.some((action) => 'show' in action));
-    expect(playable.length, name).toBeGreaterThan(0);
-    for (const [route, { actions }] of playable) {
-      const tab = await open(`#/${route}`);
-      for (const [i, action] of actions.entries()) {
-        if (!('show' in action)) continue;
-        await tab.page.locator(`.reading [data-action="${i}"]`).click();
-        const passes = (await (await tab.timeline()).$('.verdict.good')) !== null;
-        expect(passes, `${route} ${i}`).toBe((action.show.bug ?? action.show.title) === undefined);
-        await tab.click('Close');
-        await tab.page.waitForSelector('dialog', { hidden: true });
+// This checks the handouts, and not the browser.
+testIn('chromium')(
+  "every button for a command shows a run, and a failure unless it's a plain reference",
+  async ({ open, site }) => {
+    for (const name of ['course', ...(await discoverLabs()).map(({ id }) => id)]) {
+      const content = site.asset<LabContent | Document>(`en/${name}.json`);
+      const pages =
+        'pages' in content
+          ? content.pages.map((page) => [`lab/${name}/${page.id}`, page] as const)
+          : [[name, content] as const];
+      const playable = pages.filter(([, { actions }]) => actions.some((action) => 'show' in action));
+      expect(playable.length, name).toBeGreaterThan(0);
+      for (const [route, { actions }] of playable) {
+        const tab = await open(`#/${route}`);
+        for (const [i, action] of actions.entries()) {
+          if (!('show' in action)) continue;
+          await tab.page.locator(`.reading [data-action="${i}"]`).click();
+          const passes = (await (await tab.timeline()).$('.verdict.good')) !== null;
+          expect(passes, `${route} ${i}`).toBe((action.show.bug ?? action.show.title) === undefined);
+          await tab.click('Close');
+          await tab.page.waitForSelector('dialog', { hidden: true });
+        }
+        await tab.page.close();
       }
-      await tab.page.close();
     }
-  }
-});
+  },
+);
 
 test('in Chinese, the page, the handout and a failure are translated', async ({ open }) => {
   const tab = await open('?lang=zh-CN#/lab/raft');

@@ -31,7 +31,6 @@ export interface SweepPoint extends Tuning {
   readonly only?: RegExp;
 }
 
-const SWEEP_SEEDS = '2';
 /** A generous timeout for a whole suite with one seed on a busy machine. */
 const SEED_TIMEOUT_MS = 600_000;
 
@@ -39,7 +38,7 @@ const SEED_TIMEOUT_MS = 600_000;
  * Defines a vitest test for each point, which must pass the lab's whole suite. A failure means that a test demands more
  * than the handout does: correct the test, or state the limit in the handout.
  *
- * Each point runs with two seeds. LOCKSTEP_SEED and LOCKSTEP_SEEDS choose others, and LOCKSTEP_SWEEP_TESTS keeps only
+ * Each point runs with one seed, which changes with each full run. LOCKSTEP_SEED and LOCKSTEP_SEEDS choose others, and LOCKSTEP_SWEEP_TESTS keeps only
  * the tests whose ids match a regular expression.
  *
  * @example
@@ -55,8 +54,8 @@ export async function sweepTests(
 ): Promise<void> {
   const labs = await discoverLabs();
   const lab = labById(labs, labId);
-  const { LOCKSTEP_SEED, LOCKSTEP_SEEDS, LOCKSTEP_SWEEP_TESTS: pattern = '' } = process.env;
-  const seeds = seedsFrom({ LOCKSTEP_SEED, LOCKSTEP_SEEDS: LOCKSTEP_SEEDS || SWEEP_SEEDS });
+  const { LOCKSTEP_SEEDS, LOCKSTEP_SWEEP_TESTS: pattern = '' } = process.env;
+  const seeds = seedsFrom({ ...process.env, LOCKSTEP_SEEDS: LOCKSTEP_SEEDS || '1' });
   const all = lab.parts.flatMap((part) => part.tests);
   const tests = all.filter(({ id }) => new RegExp(pattern).test(id));
   if (tests.length === 0) throw new Error(`no test of ${lab.id} matches LOCKSTEP_SWEEP_TESTS`);
