@@ -231,12 +231,15 @@ export function boundCatchingUp(
 /**
  * A server misses one command. It must not receive or rewrite what it already has. If it was the leader, it also misses
  * an election, so the next leader knows nothing about its log.
+ *
+ * @param abandoned commands that an earlier leader never committed. In Paxos, a new leader may propose them again.
  */
 export async function returnCheaply(
   cluster: Cluster,
   node: NodeId,
   how: 'down' | 'paused',
   withinMs: number,
+  abandoned: Omit<Missed, 'followers'> = { commands: 0, bytes: 0 },
 ): Promise<void> {
   const { world, network } = cluster;
   const { isRaft = true, keepsLog = isRaft } = world.settings as ServiceSettings;
@@ -260,7 +263,8 @@ export async function returnCheaply(
   // For Paxos and Zab, count only the bytes that the server receives. In those papers, a server sends its whole log
   // to a new leader.
   const costs = isRaft ? spent() : { ...spent(), bytes: received };
-  boundCatchingUp(cluster, { followers: 1, commands: 1, bytes: 0 }, costs);
+  const { commands = 0, bytes = 0 } = keepsLog ? {} : abandoned;
+  boundCatchingUp(cluster, { followers: 1, commands: 1 + commands, bytes }, costs);
 }
 
 /** Enough for any design to store a snapshot and delete what it replaces. */

@@ -104,6 +104,8 @@ class SizeSteps {
   #spentBytes = 0;
   /** The round number, which is appended to command names so that a report doesn't mix up the rounds. */
   #round = 0;
+  /** What leaders have accepted, and their successors have replaced. */
+  readonly #abandoned = { commands: 0, bytes: 0 };
 
   constructor(cluster: Cluster, snapshots: boolean) {
     this.#cluster = cluster;
@@ -159,7 +161,7 @@ class SizeSteps {
       await returnCheaply(cluster, cluster.after(first.node, 1), 'down', this.#withinMs);
       const { node: leader } = await this.#commit('before the election');
       const how = isShort && cluster.draw.chance(0.5) ? 'down' : 'paused';
-      await returnCheaply(cluster, leader, how, this.#withinMs + AGREE_MS);
+      await returnCheaply(cluster, leader, how, this.#withinMs + AGREE_MS, this.#abandoned);
     }
     if (isShort) await powerCycleStalled(cluster, this.#withinMs);
     await this.#commit('restarted');
@@ -184,10 +186,12 @@ class SizeSteps {
     const cutOff = majority.slice(0, Math.max(1, minority.length));
     const rest = cluster.servers.filter((node) => !cutOff.includes(node));
     cut(cluster.network, cutOff, rest);
-    await this.#startMany(leader, uncommitted, ONE_OF_MANY);
-    if (uncommitted > SIZE_SCALES.uncommitted.usual)
-      await cluster.start(leader, carrying(Math.min(bytes, MOST.bytes)));
+    const started = await this.#startMany(leader, uncommitted, ONE_OF_MANY);
+    const large = uncommitted > SIZE_SCALES.uncommitted.usual ? Math.min(bytes, MOST.bytes) : undefined;
+    if (large !== undefined) await cluster.start(leader, carrying(large));
     if (fate === 'overwritten' && minority.length > 0) {
+      this.#abandoned.commands += started;
+      this.#abandoned.bytes += COMMAND_BYTES * started + (large ?? 0);
       if (leavesGap) await this.#sendAfterGap(leader, rest);
       await this.#commit('instead', rest);
     } else {
