@@ -19,7 +19,7 @@ await sweepTests('dynamo', { afterAll, describe, test }, [
       COMPARE_MS: 250,
       AGAIN_MS: 50,
       KEYS: 1000,
-      CALL: '{ timeoutMs: 200 }',
+      // Step 9 says to ask all servers after 200 ms, which is one timeout and one pause.
       HURRY_MS: 200,
       REMEMBER_MS: 15_000,
     },
