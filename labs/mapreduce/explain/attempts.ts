@@ -1,6 +1,6 @@
 /* The rows that a report has about an attempt, and about the coordinator's counts. */
 import { describeMessage, factsOf, noteAt, observationsOf, quote } from '@lockstep/test-harness/explain';
-import { requestBehind, stepOf, type Finding } from '@lockstep/test-harness/explain';
+import { requestBehind, stepOf, type Evidence, type Finding } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Attempt, JobRecord } from './job.ts';
 import { say } from './words.ts';
@@ -35,7 +35,13 @@ export function courseOf({ run }: JobRecord, attempt: Attempt | undefined, toMs 
 }
 
 /** Shows when a number in `progress()` last rose (`sign` 1) or fell (-1) by `toMs`, and on which message. */
-export function lastChange(job: JobRecord, name: string, sign: number, fromMs = 0, toMs = Infinity): Rows {
+export function lastChange(
+  job: JobRecord,
+  name: string,
+  sign: number,
+  fromMs = 0,
+  toMs = Infinity,
+): (Evidence | undefined)[] {
   const all = observationsOf(job.run, 'progressed').filter(({ atMs }) => atMs <= toMs);
   const values = all.map(({ seen: { progress } }) => {
     const numbers = { 'map.done': progress.map.done, workers: progress.workers, ...progress.counters };

@@ -97,7 +97,7 @@ export function wrongCounter(job: JobRecord, { name, count, expected }: WrongCou
   const { attempts = [] } = [...job.maps, ...job.reduces].find((task) => task.attempts.length > 1) ?? {};
   const change = lastChange(job, name, isLow ? -1 : 1);
   // A counter that fell together with the finished tasks is probably their sum.
-  const { atMs = Infinity } = (change.at(-1) || undefined)?.at ?? {};
+  const atMs = change.at(-1)?.at?.atMs ?? Infinity;
   const tasks = isLow ? lastChange(job, 'map.done', -1, atMs, atMs).slice(-1) : [];
   const evidence = [...attempts.slice(-2).flatMap((attempt) => courseOf(job, attempt)), ...change, ...tasks];
   return (isLow ? unmappedLine(job, job.lines, Infinity) : sharedLine(job, job.lines)) ?? { evidence };

@@ -13,7 +13,7 @@ const DRIVER = `
     return outcomes.map(({ traceHash }, i) => runs[i].test + ' ' + traceHash);
   };`;
 
-/** Runs each test of a lab on its reference, in a page of the site, and expects the trace hashes that Node has pinned. */
+/** Runs each test of a lab on its reference, in a page of the site, and expects Node's pinned trace hashes. */
 export async function expectHashesOfNode(
   page: { evaluate(script: string): Promise<unknown> },
   lab: LabInfo,

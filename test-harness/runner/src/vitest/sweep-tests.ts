@@ -38,8 +38,8 @@ const SEED_TIMEOUT_MS = 600_000;
  * Defines a vitest test for each point, which must pass the lab's whole suite. A failure means that a test demands more
  * than the handout does: correct the test, or state the limit in the handout.
  *
- * Each point runs with one seed, which changes with each full run. LOCKSTEP_SEED and LOCKSTEP_SEEDS choose others, and LOCKSTEP_SWEEP_TESTS keeps only
- * the tests whose ids match a regular expression.
+ * Each point runs with one seed, which changes with each full run. LOCKSTEP_SEED and LOCKSTEP_SEEDS choose others, and
+ * LOCKSTEP_SWEEP_TESTS keeps only the tests whose ids match a regular expression.
  *
  * @example
  * await sweepTests('raft', { afterAll, describe, test }, [
