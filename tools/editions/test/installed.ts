@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import {
   cpSync,
   existsSync,
@@ -7,11 +8,11 @@ import {
   readdirSync,
   readFileSync,
   statSync,
+  watch,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
 import { packLockstep } from '../src/index.ts';
@@ -27,7 +28,9 @@ export async function packed(): Promise<string> {
   const ended = join(folder, 'ended');
   if (mkdirSync(folder, { recursive: true }) !== undefined)
     await packLockstep(REPO_ROOT, folder).finally(() => writeFileSync(ended, ''));
-  while (!existsSync(ended)) await setTimeout(1000);
+  const watcher = watch(folder);
+  while (!existsSync(ended)) await once(watcher, 'change');
+  watcher.close();
   const tarball = readdirSync(folder).find((name) => name.endsWith('.tgz'));
   if (tarball === undefined) throw new Error('packing failed in another test file');
   return join(folder, tarball);
