@@ -18,14 +18,20 @@ function exampleTimers(heartbeat: number, min: number, max: number): Record<stri
   return { HEARTBEAT_MS: heartbeat, ELECTION_TIMEOUT_MS: JSON.stringify({ min, max }) };
 }
 
-/** Starts an election this long after each boot. A server that grants leases must not, so it waits as usual. */
+/**
+ * Shortens the first election timeout of each boot. A vote or a heartbeat still resets it, as step 1 requires. A server
+ * that grants leases waits as usual.
+ */
 function firstTimeout(ms: string): { file: string; find: string; replace: string }[] {
-  const find = 'boot(): void {';
+  const find = 'this.#applier.applyUpTo(this.#commitIndex);';
   const replace = `${find}
-    const { clock, random } = this.#node.host;
-    if (this.#options.clockDriftBound === undefined)
-      clock.after(${ms}, () => this.#role.kind === 'follower' && this.#campaign());`;
-  return [{ file: 'server.ts', find, replace }];
+    const { random } = this.#node.host;
+    if (this.#options.clockDriftBound === undefined) this.#electionTimer.restart(${ms});`;
+  return [
+    { file: 'server.ts', find, replace },
+    { file: 'timing.ts', find: 'restart(): void {', replace: 'restart(first?: number): void {' },
+    { file: 'timing.ts', find: 'const timeout = ', replace: 'const timeout = first ?? ' },
+  ];
 }
 
 await sweepTests('raft', { afterAll, describe, test }, [
