@@ -207,8 +207,7 @@ export class Witness implements Judge<Seen> {
    */
   #wasLoggedBeforeCrash({ model, inputs }: MachineRecord, made: Recorded): boolean {
     if (model?.inputs.length !== inputs.length - 1 || made.count !== model.retired) return false;
-    if (this.#world.isUp?.(model.node) !== false && !this.#machines.has(`${model.node}.${model.boot + 1}`))
-      return false;
+    if (!this.#hasCrashed(model)) return false;
     const { input, atMs } = made;
     // The replay can come long after the primary read its clock.
     const readMs = input.kind === 'clock' ? Math.min(atMs, (input.microseconds - START_US) / 1000) : atMs;
@@ -216,6 +215,10 @@ export class Witness implements Judge<Seen> {
     if (this.#inputs.faultOf(model, input, readMs) === undefined) return true;
     model.inputs.pop();
     return false;
+  }
+
+  #hasCrashed({ node, boot }: MachineRecord): boolean {
+    return this.#world.isUp?.(node) === false || this.#machines.has(`${node}.${boot + 1}`);
   }
 
   /** True if any current or former live machine had the same input. It needn't be the machine being replayed. */
@@ -328,19 +331,28 @@ export class Witness implements Judge<Seen> {
     const { outputs, requests, difference } = new Lineage(live);
     if (difference !== undefined)
       return broken('single-machine equivalence/replay', { node: live.node, difference });
+    // A winner that crashed before it took an input of its own may not have finished replaying the log.
+    const isCutShort = live.isFollowing && this.#hasCrashed(live);
+    const contradiction = isCutShort ? undefined : this.#contradiction(outputs, requests);
+    if (contradiction !== undefined) return contradiction;
+    for (const number of outputs.keys()) {
+      const ageMs = (this.#lostMs ?? atMs) - (live.madeAtMs.get(number) ?? 0);
+      if (this.#spoken.has(number) || ageMs < SETTLED_MS) continue;
+      return broken('no packet lost/never out', { number }, { lead: { kind: 'packet', number } });
+    }
+    const sector = isCutShort ? undefined : this.#disk.firstDifference(requests, live.inputs);
+    return sector === undefined ? undefined : broken('one disk/wrong sector', { sector });
+  }
+
+  /** Reports a packet or a write that went out, but that the lineage doesn't make. */
+  #contradiction(outputs: Lineage['outputs'], requests: Lineage['requests']): Violation | undefined {
     for (const [number, { packet }] of this.#spoken) {
       if (outputs.get(number) !== packet) return this.#deadBranch(number);
     }
     for (const [request, { key }] of this.#written) {
       if (requests.get(request)?.key !== key) return this.#deadWrite(request);
     }
-    for (const number of outputs.keys()) {
-      const ageMs = (this.#lostMs ?? atMs) - (live.madeAtMs.get(number) ?? 0);
-      if (this.#spoken.has(number) || ageMs < SETTLED_MS) continue;
-      return broken('no packet lost/never out', { number }, { lead: { kind: 'packet', number } });
-    }
-    const sector = this.#disk.firstDifference(requests, live.inputs);
-    return sector === undefined ? undefined : broken('one disk/wrong sector', { sector });
+    return undefined;
   }
 }
 

@@ -9,6 +9,17 @@ function two(): { servers: Servers; primary: Server; backup: Server } {
   return { servers, primary: servers.boot('n1'), backup: servers.boot('n2') };
 }
 
+const write = (id: number, byte: number) =>
+  ({ id, operation: 'write', sector: 0, sectors: 1, data: new Uint8Array(512).fill(byte) }) as const;
+const done = (server: string, id: number, byte: number) =>
+  ({
+    kind: 'disk-done',
+    server,
+    boot: 1,
+    request: write(id, byte),
+    completion: { kind: 'disk', id, ok: true },
+  }) as const;
+
 describe('an input that the primary logged but never injected', () => {
   it.each([
     { primary: 'crashed', byte: 1, isLive: false, broken: undefined },
@@ -60,6 +71,35 @@ describe('what the world sees (§2.2)', () => {
     primary.send(1);
     servers.won('n2', 2);
     expect(servers.violation).toBeUndefined();
+    expect(servers.verdict()?.property).toBe('single-machine equivalence');
+  });
+
+  it.each([
+    { successor: 'crashed', broken: undefined },
+    { successor: 'rebooted', broken: undefined },
+    { successor: 'running', broken: 'single-machine equivalence' },
+  ])('breaks $broken if a $successor successor has yet to replay a packet and a write', (run) => {
+    const { servers, primary } = two();
+    primary.packet(1);
+    primary.send(1);
+    primary.see({ kind: 'request-made', count: 1, request: write(1, 7) });
+    servers.see(done('n1', 1, 7));
+    servers.won('n2', 2);
+    if (run.successor === 'crashed') servers.down.add('n2');
+    if (run.successor === 'rebooted') servers.boot('n2', 'echo', 2);
+    expect(servers.verdict()?.property).toBe(run.broken);
+  });
+
+  it('includes no packet of a dead branch, even if the successor crashes after an input of its own', () => {
+    const { servers, primary, backup } = two();
+    for (const number of [1, 2]) {
+      primary.packet(number);
+      primary.send(number);
+    }
+    backup.inject({ kind: 'packet', packet: Uint8Array.of(1) });
+    servers.won('n2', 2);
+    backup.see({ kind: 'input', count: backup.count, input: clockAt(0, 0) });
+    servers.down.add('n2');
     expect(servers.verdict()?.property).toBe('single-machine equivalence');
   });
 
@@ -317,17 +357,6 @@ describe('genuine inputs', () => {
 });
 
 describe('the shared disk (§4.1)', () => {
-  const write = (id: number, byte: number) =>
-    ({ id, operation: 'write', sector: 0, sectors: 1, data: new Uint8Array(512).fill(byte) }) as const;
-  const done = (server: string, id: number, byte: number) =>
-    ({
-      kind: 'disk-done',
-      server,
-      boot: 1,
-      request: write(id, byte),
-      completion: { kind: 'disk', id, ok: true },
-    }) as const;
-
   it('holds no write that no guest has asked for', () => {
     const { servers } = two();
     servers.see(done('n1', 1, 7));
