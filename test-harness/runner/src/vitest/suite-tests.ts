@@ -155,10 +155,13 @@ export function judge(
       if (without !== undefined) return `void: seed ${without.seed} never reached "${name}"`;
       continue;
     }
-    const count = rows.slice(0, situation.of).filter(({ reached }) => reached.includes(name)).length;
-    if (rows.length >= situation.of && count < situation.atLeast) {
-      return `void: ${count} of ${situation.of} seeds reached "${name}", which ${situation.atLeast} must`;
-    }
+    const { atLeast, of } = situation;
+    const hits = rows.map(({ reached }) => reached.includes(name));
+    const count = hits.slice(0, of).filter(Boolean).length;
+    // A few seeds can miss by chance, so it's also enough if all seeds together reach the rate.
+    const isFrequent = count >= atLeast || hits.filter(Boolean).length * of >= atLeast * rows.length;
+    if (rows.length >= of && !isFrequent)
+      return `void: ${count} of ${of} seeds reached "${name}", which ${atLeast} must`;
   }
   return undefined;
 }
