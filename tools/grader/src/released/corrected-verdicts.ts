@@ -140,13 +140,17 @@ export const CORRECTED_SINCE_663D50AF: readonly string[] = [
   'primary-backup/search/scale-worlds',
 ];
 
-const READS_WERE_COUNTED = ['bytes sent to make ten keys equal', 'bytes sent by equal copies'];
-
 /** Selects the stored failures that one bug fix may affect. */
 interface Correction {
   /** The number of the last release that had the bug. */
   readonly until: number;
   readonly affects: (row: Row, job: Job) => boolean;
+}
+
+/** Selects the violations of these properties in the tests whose ids match. */
+function violations(tests: RegExp, ...properties: readonly string[]): Correction['affects'] {
+  return ({ test, verdict }) =>
+    tests.test(test) && verdict.status === 'fail' && properties.includes(verdict.property);
 }
 
 const CORRECTIONS: readonly Correction[] = [
@@ -162,11 +166,20 @@ const CORRECTIONS: readonly Correction[] = [
   // These releases counted the traffic of the test's own reads.
   {
     until: 7,
-    affects: ({ test, verdict }) =>
-      test.startsWith('dynamo/') &&
-      verdict.status === 'fail' &&
-      READS_WERE_COUNTED.includes(verdict.property),
+    affects: violations(/^dynamo\//, 'bytes sent to make ten keys equal', 'bytes sent by equal copies'),
   },
+  // These releases didn't allow for commands that a new leader proposes again.
+  {
+    until: 7,
+    affects: violations(
+      /^paxos\/\w+\/scale-worlds/,
+      'calls to catch up',
+      'disk writes to catch up',
+      'bytes to catch up',
+    ),
+  },
+  // These releases accused a backup that crashed while it took over.
+  { until: 7, affects: violations(/^primary-backup\//, 'single-machine equivalence') },
 ];
 
 /**

@@ -1,0 +1,23 @@
+import type { Job } from '@lockstep/test-harness/runner';
+import { expect, test } from 'vitest';
+import { isCorrected } from '../src/released/corrected-verdicts.ts';
+import { makeRow } from './helpers.ts';
+
+test('a stored hang is repeated if the clock decided it, and so is a run that was skipped because of one', () => {
+  const isRepeated = (outcome: 'hang' | 'charged' | 'pass', release: number): boolean =>
+    isCorrected(makeRow('toy/A/one', '1', outcome), {} as Job, release);
+  expect([isRepeated('hang', 4), isRepeated('charged', 4)]).toEqual([true, true]);
+  expect([isRepeated('pass', 4), isRepeated('hang', 5)]).toEqual([false, false]);
+});
+
+test.each([
+  ['primary-backup/D/worlds', 'single-machine equivalence', 'no packet twice'],
+  ['paxos/E/scale-worlds', 'bytes to catch up', 'agreement'],
+  ['dynamo/B/scale-worlds', 'bytes sent by equal copies', 'convergence'],
+])('a stored failure of %s from 1.2.0 is repeated if it broke "%s", but not "%s"', (id, wrong, right) => {
+  const isRepeated = (property: string, release: number): boolean => {
+    const verdict = { status: 'fail', kind: 'safety', property, message: '', atMs: 0 } as const;
+    return isCorrected({ ...makeRow(id, '1', 'pass'), verdict }, {} as Job, release);
+  };
+  expect([isRepeated(wrong, 7), isRepeated(wrong, 8), isRepeated(right, 7)]).toEqual([true, false, false]);
+});
