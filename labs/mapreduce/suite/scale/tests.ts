@@ -36,7 +36,7 @@ function scaleTest(id: string, plan: (draw: Draw) => Step[], points?: number): T
 }
 
 /** Runs small jobs with extreme durations, delays, options and numbers of faults. */
-export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawSteps, 7);
+export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawSteps, 8);
 
 /** See `Lab.searched`. */
 export const searchedScaleWorlds = scaleTest('mapreduce/search/scale-worlds', drawSearchedSteps);

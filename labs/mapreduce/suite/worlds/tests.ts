@@ -43,7 +43,7 @@ function worldsTest(id: string, plan: (draw: Draw) => FaultsPlan, points?: numbe
 }
 
 /** The seeds pick the cluster as well as the faults. */
-export const worlds = worldsTest('mapreduce/B/worlds', (draw) => withOnlyPartB(drawFaultsPlan(draw, 5)), 4);
+export const worlds = worldsTest('mapreduce/B/worlds', (draw) => withOnlyPartB(drawFaultsPlan(draw, 5)), 3);
 
 /** Like {@link worlds}, but every job uses something from part C. */
 export const refinedWorlds: Test<Cluster> = {
