@@ -34,6 +34,8 @@ const LONGEST = [
   'test-harness/simulator/test/shrink/',
   'libs/guest-machine/test/',
   'labs/kv/test/suite',
+  'tools/checks/test/solutions',
+  ...(full ? ['labs/shardkv/test/bugs'] : []),
   'tools/editions/test/packages',
   'tools/editions/test/node-versions',
   'tools/nx-plugin/test/lab',
