@@ -87,7 +87,7 @@ const B: ScaleTest = {
     'The seed picks two to twelve servers, outages and idle times of up to seven minutes, and up to 1400 ' +
     'keys. Removed keys must stay removed, and repairs must stay cheap. Once clients have removed every ' +
     'key, no data may remain on disk.',
-  points: 1.5,
+  points: 1,
   servers: [2, 2, 2, 2, 3, 3, 3, 4],
   options: ['default'],
   steps: [{ ...SLOW, oneOf: ['linkMs', 'diskMs', 'restarts'] }, LONG, LARGE],

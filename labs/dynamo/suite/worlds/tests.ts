@@ -119,7 +119,7 @@ const WRITES = ['put', 'put', 'replace', 'remove'] as const;
 /** The tests on disks and clocks that do all that `Host` allows, by part. */
 export const crashWorlds = {
   A: crashTest('A', 1, { does: WRITES, rounds: 6 }),
-  B: crashTest('B', 1, { does: ['put', 'put', 'put with an old context'], rounds: 2, forgets: true }),
+  B: crashTest('B', 0.5, { does: ['put', 'put', 'put with an old context'], rounds: 2, forgets: true }),
   C: crashTest('C', 0.5, { does: WRITES, rounds: 3 }, { copies: 2, quorum: 2 }),
   D: crashTest('D', 1, { does: ['update'], rounds: 4 }),
 };
