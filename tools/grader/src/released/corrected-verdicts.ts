@@ -179,7 +179,7 @@ const CORRECTIONS: readonly Correction[] = [
     ),
   },
   // These releases accused a backup that crashed while it took over.
-  { until: 7, affects: violations(/^primary-backup\//, 'single-machine equivalence') },
+  { until: 7, affects: violations(/^primary-backup\//, 'single-machine equivalence', 'one disk') },
 ];
 
 /**
