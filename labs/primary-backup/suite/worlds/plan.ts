@@ -147,6 +147,17 @@ export function drawPlan(draw: Draw, rounds: number): Plan {
   };
 }
 
+/**
+ * Draws a plan with one round, which often meets a server in the middle of a step. That needs a live server whose
+ * guest waits for the disk.
+ */
+export function drawShortPlan(draw: Draw): Plan {
+  const plan = drawPlan(draw, 1);
+  if (draw.pick([true, false])) return plan;
+  const rounds = plan.rounds.map((round) => ({ ...round, long: { ...round.long, victim: 'live' as const } }));
+  return { ...plan, world: { ...plan.world, guest: 'disk' }, rounds };
+}
+
 export function worldOf({ world }: Plan): DrawnWorld {
   const { servers, guest, maxLag, clockOffMs, word } = world;
   const off = Array.from({ length: servers }, (_, i) => [

@@ -1,16 +1,21 @@
 import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import { drawEach, drawStrikes } from '@lockstep/test-harness/services';
 import { defineGeneralTest, defineWorldsTest, withResetClocks } from '@lockstep/test-harness/suite';
-import type { Test } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { devices } from '../shared/devices.ts';
 import { EVENTS_WORLD, playEvents, STRIKES } from './events.ts';
 import type { EventsPlan } from './events.ts';
-import { drawPlan, worldOf } from './plan.ts';
+import { drawPlan, drawShortPlan, worldOf } from './plan.ts';
 import type { Plan } from './plan.ts';
 import { playRounds } from './rounds.ts';
 
-function worldsTest(id: string, rounds: number, isMeasured: boolean, points?: number): Test<Cluster> {
+function worldsTest(
+  id: string,
+  plan: (draw: Draw) => Plan,
+  isMeasured: boolean,
+  points?: number,
+): Test<Cluster> {
   return defineWorldsTest<Cluster, Plan>(
     {
       id,
@@ -25,19 +30,21 @@ function worldsTest(id: string, rounds: number, isMeasured: boolean, points?: nu
       network: () => labrpc(),
       devices,
       settings: { guest: 'kv' },
-      plan: (draw) => drawPlan(draw, rounds),
+      plan,
       world: worldOf,
-      run: (cluster, plan) => playRounds(cluster, plan, isMeasured),
+      run: (cluster, drawn) => playRounds(cluster, drawn, isMeasured),
     },
     1,
   );
 }
 
 /** The seeds pick the cluster as well as the faults. */
-export const worlds = worldsTest('primary-backup/D/worlds', 2, true, 3);
+export const worlds = worldsTest('primary-backup/D/worlds', (draw) => drawPlan(draw, 2), true, 3);
 
 /** Like {@link worlds}, but shorter. */
-export const clockWorlds = withResetClocks(worldsTest('primary-backup/D/clock-worlds', 1, false, 1));
+export const clockWorlds = withResetClocks(
+  worldsTest('primary-backup/D/clock-worlds', drawShortPlan, false, 1),
+);
 
 /** Injects faults at single events, and keeps runs short. See `Lab.searched`. */
 const events = defineGeneralTest<Cluster, EventsPlan>({
@@ -61,4 +68,7 @@ const events = defineGeneralTest<Cluster, EventsPlan>({
 });
 
 /** See `Lab.searched`. */
-export const searchedWorlds = [worldsTest('primary-backup/search/worlds', 1, false), events];
+export const searchedWorlds = [
+  worldsTest('primary-backup/search/worlds', (draw) => drawPlan(draw, 1), false),
+  events,
+];
