@@ -59,10 +59,9 @@ export async function suiteTests(
 ): Promise<void> {
   const labs = await discoverLabs();
   const lab = labById(labs, labId);
-  const seedsOf = ({ id }: TestInfo): string[] => {
-    const seeds = seedsFrom(process.env, id);
-    // Only this seed has a trace hash to compare.
-    return process.env['LOCKSTEP_FIRST_SEED'] ? [...new Set([PINNED_SEED, ...seeds])] : seeds;
+  const seedsOf = (one: TestInfo): string[] => {
+    const seeds = seedsFrom(process.env, one.id);
+    return process.env['LOCKSTEP_FIRST_SEED'] ? [...new Set([...fixedSeedsOf(one), ...seeds])] : seeds;
   };
   const bundles = await bundlesOf(labs, lab, impl);
   const keeper = new ChildKeeper(afterAll === undefined ? 1 : undefined);
@@ -117,6 +116,15 @@ export function seedsFrom(env: Readonly<Record<string, string | undefined>>, tes
   return Array.from({ length: wanted }, (_, index) => String(first + index));
 }
 
+/**
+ * Returns the seeds that run before the changing ones. Only seed 1 has a trace hash to compare. A situation's rate is
+ * stated for the first few seeds, and a few others could miss it by chance.
+ */
+function fixedSeedsOf({ situations }: TestInfo): string[] {
+  const counts = Object.values(situations).map((rate) => (rate === 'always' ? 1 : rate.of));
+  return [PINNED_SEED, ...Array.from({ length: Math.max(0, ...counts) }, (_, index) => String(index + 1))];
+}
+
 interface Bundles {
   readonly implementation: Bundle;
   readonly layers: Readonly<Record<string, Bundle>>;
@@ -155,13 +163,10 @@ export function judge(
       if (without !== undefined) return `void: seed ${without.seed} never reached "${name}"`;
       continue;
     }
-    const { atLeast, of } = situation;
-    const hits = rows.map(({ reached }) => reached.includes(name));
-    const count = hits.slice(0, of).filter(Boolean).length;
-    // A few seeds can miss by chance, so it's also enough if all seeds together reach the rate.
-    const isFrequent = count >= atLeast || hits.filter(Boolean).length * of >= atLeast * rows.length;
-    if (rows.length >= of && !isFrequent)
-      return `void: ${count} of ${of} seeds reached "${name}", which ${atLeast} must`;
+    const count = rows.slice(0, situation.of).filter(({ reached }) => reached.includes(name)).length;
+    if (rows.length >= situation.of && count < situation.atLeast) {
+      return `void: ${count} of ${situation.of} seeds reached "${name}", which ${situation.atLeast} must`;
+    }
   }
   return undefined;
 }

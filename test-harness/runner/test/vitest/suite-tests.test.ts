@@ -71,11 +71,4 @@ describe('suites as vitest tests', () => {
     expect(judge(lab, test, { rows: rows.slice(0, 2) })).toBeUndefined();
     expect(judge(lab, test, { rows: [rowOf('1')] })).toBe('void: seed 1 never reached "crash"');
   });
-
-  it('pass if the first seeds miss a situation, but all seeds together reach its rate', async () => {
-    const [lab, test] = await labAndTest({ race: { atLeast: 1, of: 2 } });
-    const rows = [rowOf('1'), rowOf('2'), rowOf('3', 'race'), rowOf('4', 'race')];
-    expect(judge(lab, test, { rows })).toBeUndefined();
-    expect(judge(lab, test, { rows: rows.slice(0, 3) })).toContain('void: 0 of 2 seeds');
-  });
 });
