@@ -10,7 +10,8 @@ const DRIVER = `
     const runner = new Runner(lab, await stackOf({ lab }, labs, ''));
     const outcomes = await Promise.all(runs.map((run) => runner.run(run, false)));
     runner.close();
-    return outcomes.map(({ traceHash }, i) => runs[i].test + ' ' + traceHash);
+    return outcomes.map(({ traceHash, verdict }, i) =>
+      [runs[i].test, traceHash, verdict.message ?? verdict.status].join(' '));
   };`;
 
 /** Runs each test of a lab on its reference, in a page of the site, and expects Node's pinned trace hashes. */
@@ -27,6 +28,6 @@ export async function expectHashesOfNode(
   const asked = JSON.stringify([lab.id, labs.map(({ id, layers }) => ({ id, layers })), runs]);
   const pinned = readTraceHashes(lab);
   expect(await page.evaluate(`hashesOf(...${asked})`)).toEqual(
-    tests.map(({ id }) => `${id} ${pinned?.get(id)}`),
+    tests.map(({ id }) => `${id} ${pinned?.get(id)} pass`),
   );
 }
