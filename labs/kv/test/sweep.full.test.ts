@@ -31,6 +31,7 @@ await sweepTests('kv', { afterAll, describe, test }, [
     name: 'long pauses on a slow Raft',
     constants: { CALL_TIMEOUT_MS: 1000, WATCH_MS: 500 },
     changes: pauses([200, 500], [200, 500]),
+    seed: '486351',
     layers: raft(300, 700, 1200),
   },
   {

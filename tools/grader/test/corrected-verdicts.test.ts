@@ -13,6 +13,7 @@ test('a stored hang is repeated if the clock decided it, and so is a run that wa
 test.each([
   ['primary-backup/D/worlds', 'single-machine equivalence', 'no packet twice'],
   ['primary-backup/D/disk-worlds', 'one disk', 'no packet lost'],
+  ['kv/C/worlds', 'progress', 'linearizability'],
   ['paxos/E/scale-worlds', 'bytes to catch up', 'agreement'],
   ['dynamo/B/scale-worlds', 'bytes sent by equal copies', 'convergence'],
 ])('a stored failure of %s from 1.2.0 is repeated if it broke "%s", but not "%s"', (id, wrong, right) => {

@@ -8,6 +8,7 @@ import { checkCosts, MEASURED_BYTES } from './costs.ts';
 import type { DrawnClients } from './drawn-clients.ts';
 import { forgiving } from '../../src/load.ts';
 import type { KvSettings } from '../../src/settings.ts';
+import { SEQUENCE_MS } from '../shared/limits.ts';
 import { boundLog } from '../shared/storm.ts';
 import { say } from '../../src/words.ts';
 
@@ -94,13 +95,16 @@ export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Pr
   boundState(cluster, clients);
   if (settings.reads === 'lease') await lookWithoutLease(cluster, clients);
   const recent = new Recent(clients, maxClerks);
+  // Each new clerk may wait for a server that is down, so one operation's time limit isn't enough.
+  const writeInTurn = (): Promise<void> =>
+    cluster.run(one, 'clients that write in turn', recent.write, SEQUENCE_MS);
   cluster.network.use(compose(labrpc(), repetition(AGAIN_MS)));
-  await cluster.run(one, 'clients that write in turn', recent.write);
+  await writeInTurn();
   cluster.network.use(labrpc());
   let last: NodeId | undefined;
   for (const fault of ['pause', 'crash'] as const) {
     const leader = await succeed(cluster, fault, last, settings.clockDriftBound);
-    await cluster.run(one, 'clients that write in turn', recent.write);
+    await writeInTurn();
     // The paused server catches up from a snapshot, and then becomes the leader.
     if (settings.maxLogBytes !== undefined && last === undefined)
       await cluster.run(one, 'enough for a snapshot', recent.fill);
@@ -111,7 +115,7 @@ export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Pr
   }
   cluster.crash(...cluster.servers);
   cluster.restart(...cluster.servers);
-  await cluster.run(one, 'clients that write in turn', recent.write);
+  await writeInTurn();
   await cluster.run(one, 'a client that was away', recent.comeBack);
   await cluster.run(one, 'a look after a power failure', clients.look);
   boundState(cluster, clients);

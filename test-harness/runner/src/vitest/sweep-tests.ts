@@ -29,6 +29,8 @@ export interface SweepPoint extends Tuning {
   readonly layers?: Readonly<Record<string, Tuning>>;
   /** Selects the tests by id, if the example lacks a part or the constants affect only one. Default: all tests. */
   readonly only?: RegExp;
+  /** A seed with which a test once failed this point wrongly. It runs too. */
+  readonly seed?: string;
 }
 
 /** A generous timeout for a whole suite with one seed on a busy machine. */
@@ -66,10 +68,11 @@ export async function sweepTests(
       const isSelected = ({ id }: TestInfo): boolean => point.only?.test(id) ?? true;
       if (!all.some(isSelected)) throw new Error(`the point "${point.name}" selects no test of ${lab.id}`);
       if (!tests.some(isSelected)) continue;
+      const ownSeeds = point.seed === undefined ? seeds : [...new Set([...seeds, point.seed])];
       const body = async (): Promise<void> => {
         const code = { lab, ...(await bundlesOf(labs, lab, point)) };
         const complain = async (one: TestInfo): Promise<string[]> => {
-          const runs = seeds.map((seed) => ({ test: one.id, seed }));
+          const runs = ownSeeds.map((seed) => ({ test: one.id, seed }));
           const outcome = await runJob({ ...code, runs }, () => undefined, { keeper });
           const complaint = judge(lab, one, outcome, one.avoidable);
           return complaint === undefined ? [] : [`${one.id}: ${complaint}`];
@@ -79,7 +82,7 @@ export async function sweepTests(
         if (complaints.length > 0) throw new Error(complaints.join('\n\n'));
       };
       const subject = point.impl === undefined ? 'the reference' : basename(point.impl);
-      test(`${subject} with ${point.name}`, body, seeds.length * SEED_TIMEOUT_MS);
+      test(`${subject} with ${point.name}`, body, ownSeeds.length * SEED_TIMEOUT_MS);
     }
   });
 }

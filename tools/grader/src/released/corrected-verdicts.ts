@@ -180,6 +180,8 @@ const CORRECTIONS: readonly Correction[] = [
   },
   // These releases accused a backup that crashed while it took over.
   { until: 7, affects: violations(/^primary-backup\//, 'single-machine equivalence', 'one disk') },
+  // These releases gave a sequence of new clerks the time limit of one operation.
+  { until: 7, affects: violations(/^kv\/(?!A\/)\w+\/[\w-]*worlds/, 'progress') },
 ];
 
 /**
