@@ -28,7 +28,8 @@ await sweepTests('dynamo', { afterAll, describe, test }, [
     name: 'frequent comparisons, small batches and an early cleanup',
     constants: { COMPARE_MS: 70, KEYS: 10, REMEMBER_MS: 6000 },
   },
-  { name: 'rare fetches and long timeouts', ...log, changes: fetches(1000, 1000, 15_000) },
+  // The cleanup also drops the log's copies of the values, and those may stay for only five seconds.
+  { name: 'rare fetches and long timeouts', ...log, changes: fetches(1000, 1000, 4000), seed: '486351' },
   { name: 'short timeouts and an early cleanup', ...log, changes: fetches(100, 200, 50) },
   { name: 'rare comparisons', ...deltas, constants: { EVERY_MS: 200, CALL: '{ timeoutMs: 200 }' } },
   { name: 'frequent comparisons', ...deltas, constants: { EVERY_MS: 70, CALL: '{ timeoutMs: 150 }' } },
