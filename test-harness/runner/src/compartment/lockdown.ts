@@ -24,8 +24,18 @@ repairIntrinsics({
 Object.defineProperty(String.prototype, 'localeCompare', { value: localeCompare });
 enableOverrides();
 hardenIntrinsics();
+restoreFastProperties();
 // Keep enough frames to reach the submission's code, below the frames of built-ins and the harness.
 Error.stackTraceLimit = 30;
+
+/**
+ * Deleting a property, as we and SES do, turns an object into a hash table in V8. Optimized code then can't inline a
+ * call such as `Math.min` or `Array.isArray`. V8 undoes that for the prototypes of an object that a loop enumerates.
+ */
+function restoreFastProperties(): void {
+  const constructors = [Object, Array, Number, String, Symbol, Map, Promise, Error, ArrayBuffer, Uint8Array];
+  for (const builtIn of [...constructors, Math, JSON, Reflect]) for (const _ in Object.create(builtIn)) break;
+}
 
 /**
  * If a prototype is frozen, assigning to an inherited property fails: `error.message = …`, `list.toString = …`,
