@@ -110,6 +110,8 @@ describe('a Jepsen history', () => {
     [edn('0 invoke write 1', '0 done write 1'), 'line 2: `type` must be invoke, ok, fail or info'],
     [edn('0 invoke write 1 :index 7', '1 invoke write 1 :index 3'), "line 2: `index` doesn't increase"],
     [edn(...did('write', '9007199254740993')), 'line 2: an integer is too large'],
+    [edn(...did('write', '0x20000000000001')), 'line 2: an integer is too large'],
+    [edn(...did('write', '2r102')), 'must be a scalar'],
     [edn(...did('cas', '1')), 'line 2: `value` of a cas must be [from to]'],
     [edn(...did('write', '1')).slice(0, -1), 'line 2: a bracket or a string is never closed'],
     [`[${edn(...did('write', '1'))}`, 'line 2: the file ends before its first bracket is closed'],
@@ -117,6 +119,16 @@ describe('a Jepsen history', () => {
     ['0\t:invoke\t:write\t1\n', "this is Jepsen's log; check the history.edn"],
   ])('is refused with the place and the reason (%#)', async (text, reason) => {
     await expect(checked(text)).rejects.toThrow(reason);
+  });
+
+  test.each([
+    ...['0x10', '+0X10N', '020', '2r10000', '36rG', '32/2', '16.', '1.6e+01'].map((text) => [text, '16']),
+    ['-0xfF', '-255'],
+    ['##NaN', '##NaN'],
+    ['##-Inf', '##-Inf'],
+  ])("reads Clojure's number %s as %s", async (written, read) => {
+    expect(await checked(edn(...did('write', written), ...saw('read', read)))).toMatchObject({ status: 0 });
+    expect(await checked(edn(...did('write', written), ...saw('read', '10')))).toMatchObject({ status: 1 });
   });
 
   test('names the right model if it is given another one', async () => {

@@ -122,13 +122,18 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
   }
 }
 
+/** These names mark an output folder of Hadoop or Spark. */
+const HADOOP_OUTPUT = /^(?:part-(?:[mr]-)?\d{5}.*|_SUCCESS|_logs|_temporary)$/;
+
 /** @param above the enclosing folders, to detect symlink cycles. */
 async function filesIn(folder: string, above: readonly string[] = []): Promise<InputFile[]> {
   const place = await realpath(folder);
   const names = (await readdir(folder)).sort();
   const isOutput = above.length > 0 && names.includes(CONTROL);
   if (isOutput || above.includes(place)) return [];
-  const visible = names.filter((name) => !name.startsWith('.')).map((name) => join(folder, name));
+  // Hadoop hides its metadata with an underscore. Elsewhere, names such as `_posts` are data.
+  const hidden = names.some((name) => HADOOP_OUTPUT.test(name)) ? /^[._]/ : /^\./;
+  const visible = names.filter((name) => !hidden.test(name)).map((name) => join(folder, name));
   const found = await Promise.all(
     visible.map(async (name) => {
       const file = await describe(name);

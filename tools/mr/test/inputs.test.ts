@@ -79,6 +79,15 @@ describe('the input of a job', () => {
     expect(await folder.runHere('word-count', [folder.in('in/counts')])).toEqual(['output 1']);
   });
 
+  it("leaves out Hadoop's metadata unless it is named, but keeps other names with an underscore", async () => {
+    for (const name of ['a/_logs/history/job', 'b/_temporary/0/part-00000', 'c/_SUCCESS', 'd/_metadata'])
+      folder.write(`jobs/${name}`, 'metadata\n');
+    for (const name of ['a/text', 'd/part-r-00000', '_posts/_index.md'])
+      folder.write(`jobs/${name}`, 'data\n');
+    expect(await folder.runHere('word-count', [folder.in('jobs')])).toEqual(['data 3']);
+    expect(await folder.runHere('word-count', [folder.in('jobs/a/_logs')])).toEqual(['metadata 1']);
+  });
+
   it('is refused if it is missing, listed twice or empty', async () => {
     const text = folder.write('in/text.txt', TEXT);
     await expect(folder.runHere('word-count', [folder.in('none.txt')])).rejects.toThrow(

@@ -76,8 +76,31 @@ function withoutBrackets(lines: readonly string[]): readonly string[] {
   return opened.with(last, opened[last]?.replace(closing, '') ?? '');
 }
 
+/** Also reads the numbers that Clojure adds to EDN. */
+class ClojureParser extends EDNListParser {
+  override match(): void {
+    // `##Inf` and `##NaN` aren't tags. They stay text, because a NaN that was read must equal the one that was written.
+    const value = this.state.startsWith('##') ? this.state : clojureNumber(this.state);
+    if (value === undefined) super.match();
+    else [this.result, this.state] = [value, ''];
+  }
+}
+
+/** Reads `0x10`, `020`, `2r10000`, `32/2`, `16.` or `1.6e+01`. */
+function clojureNumber(token: string): number | undefined {
+  const [, sign, hex, octal, radix, digits] =
+    /^([-+]?)(?:0x([\da-f]+)N?|0([0-7]+)N?|([1-9]\d?)r([\da-z]+))$/i.exec(token) ?? [];
+  if (sign !== undefined) {
+    const [text, base] = [hex ?? octal ?? digits ?? '', Number(radix ?? (hex === undefined ? 8 : 16))];
+    const isValid = Array.from(text).every((digit) => Number.parseInt(digit, base) >= 0);
+    return isValid ? Number.parseInt(sign + text, base) : undefined;
+  }
+  if (/^[-+]?\d+\/[1-9]\d*$/.test(token)) return Number.parseFloat(token) / Number(token.split('/')[1]);
+  return /^[-+]?\d+(?=[.e])(?:\.\d*)?(?:e[-+]?\d+)?M?$/i.test(token) ? Number.parseFloat(token) : undefined;
+}
+
 function ednEntries(lines: readonly string[]): Entry[] {
-  const parser = new EDNListParser({
+  const parser = new ClojureParser({
     mapAs: 'map',
     keywordAs: 'string',
     listAs: 'array',
