@@ -8,6 +8,12 @@ const test = testIn('chromium');
 const FITS = `((main) => main.scrollHeight <= main.clientHeight && main.scrollWidth <= main.clientWidth)(
   document.querySelector('.lesson'))`;
 
+/** The labels that are cut short, or smaller than 11 pixels on the screen. */
+const UNREADABLE = `[...document.querySelectorAll('.cluster text')]
+  .filter((it) => it.textContent !== '')
+  .filter((it) => /.…$/.test(it.textContent) || parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a < 11)
+  .map((it) => it.textContent)`;
+
 for (const [id, { scenes }] of lessonsOf(LABS))
   test(`the lesson of ${id} works with Enter alone and reduced motion, and fits on a phone`, async ({
     open,
@@ -15,11 +21,13 @@ for (const [id, { scenes }] of lessonsOf(LABS))
     const tab = await open(`#/lesson/${id}`);
     await tab.page.setViewport({ width: 390, height: 844 });
     await tab.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
-    for (const { caption, clicks, points = clicks } of scenes) {
+    for (const [i, { start, caption, clicks, points = clicks }] of scenes.entries()) {
       await tab.text('.telling .caption', caption.replaceAll('*', ''));
       if (points !== undefined) await tab.page.waitForSelector('.pointer i');
       await tab.page.waitForSelector('.onward:focus');
       expect(await tab.read(FITS), caption).toBe(true);
+      expect(await tab.read(UNREADABLE), caption).toEqual([]);
+      expect((await tab.page.$('.new-run')) !== null, caption).toBe(i > 0 && start !== undefined);
       await tab.page.keyboard.press('Enter');
     }
     await tab.until(
@@ -39,6 +47,12 @@ test('a click on the ring makes the move, the scene plays to its end, and the la
   await tab.text('.telling .caption', '客户端没有收到回复');
   await tab.page.keyboard.press('ArrowLeft');
   await tab.text('.onward', '丢掉这条回复');
+});
+
+test('the chosen language is remembered, unless the address names another', async ({ open }) => {
+  await (await open('#/lesson/kv')).click('简体中文');
+  expect(await (await open('#/lesson/kv')).text('.lesson h1')).toContain('键值存储');
+  expect(await (await open('?lang=en#/lesson/kv')).text('.lesson h1')).toContain('key/value');
 });
 
 test('a press of "Skip" just after the scene has ended leaves its caption in view', async ({ open }) => {

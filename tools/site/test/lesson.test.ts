@@ -3,12 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { lessonsOf, recordLesson } from '../src/build/lessons.ts';
-import { COURSE_LESSON, lessonIdOf, type Lesson, type Scene } from '../src/lesson/lesson.ts';
-import { holds, thingsAt } from '../src/lesson/look.ts';
+import { COURSE_LESSON, lessonIdOf, type Clip, type Lesson, type Scene } from '../src/lesson/lesson.ts';
+import { find, holds, thingsAt } from '../src/lesson/look.ts';
 import { LABS } from './player.ts';
 
 const LESSONS = lessonsOf(LABS);
 const wordsIn = (text = ''): number => text.split(/\s+/).filter(Boolean).length;
+
+/** The numbers that the course's two writers show. */
+function countersAt(take: Clip['take'], atMs: number): Map<string, number> {
+  const answers = find({ id: 'answer c[14]', text: '. = \\d+' }, thingsAt(take, atMs));
+  return new Map(answers.map((one) => [one.id, Number(String(Reflect.get(one, 'text')).slice(4))]));
+}
 
 test('the course and every lab have a lesson', () => {
   expect([...LESSONS.keys()].sort()).toEqual(
@@ -41,6 +47,24 @@ describe.each([...LESSONS])('the lesson of %s', (id, lesson) => {
       expect(targets.length > 0, caption).toBe(points !== undefined);
     }
   });
+
+  test(
+    'a scene continues the time and the counters of the one before, or is marked as a new run',
+    { tags: 'ci' },
+    async () => {
+      const { clips } = await recordLesson(LABS, id, lesson);
+      expect(clips[0]?.isNewRun).toBe(false);
+      for (const [i, { take, pace, isNewRun, caption }] of clips.entries()) {
+        const before = clips[i - 1]?.take;
+        if (before === undefined || isNewRun === true) continue;
+        const fromMs = pace[0]?.[1] ?? 0;
+        expect(fromMs, caption).toBeGreaterThanOrEqual(before.endMs);
+        const earlier = countersAt(before, before.endMs);
+        for (const [writer, count] of countersAt(take, fromMs))
+          expect(count, caption).toBeGreaterThanOrEqual(earlier.get(writer) ?? 0);
+      }
+    },
+  );
 
   test(
     'no term appears in a text or a picture before the caption that explains it',

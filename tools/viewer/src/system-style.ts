@@ -24,7 +24,7 @@ export const SYSTEM_STYLE = `
 .machine:is(.is-down, .is-paused, .is-cut-off) .track { stroke: var(--soft); stroke-width: 1.5; stroke-dasharray: 4 5; }
 .machine.is-cut-off .track { stroke: var(--bad); } .machine.is-down text { fill: var(--soft); }
 .machine.is-down .disc { fill: var(--page); }
-.machine[role]:is(:hover, :focus-visible) .disc { stroke: var(--ink); stroke-width: 2; }
+.machine:has(.target:hover, :focus-visible) .disc { stroke: var(--ink); stroke-width: 2; }
 .box rect { fill: var(--panel); stroke: color-mix(in srgb, var(--tone) 35%, var(--page)); }
 .box.is-round rect { fill: none; stroke: color-mix(in srgb, var(--link) 12%, var(--page)); stroke-width: 12; }
 .cluster .box text { text-anchor: start; fill: var(--tone); }
@@ -47,7 +47,7 @@ export const SYSTEM_STYLE = `
 @media (prefers-reduced-motion: no-preference) { .token { transition: transform .45s ease-in-out; } }
 
 .logs { position: relative; font-size: 13px; }
-.logs.unseen, .logs .unseen { position: absolute; max-width: 1px; max-height: 1px;
+.unseen, .logs.unseen { position: absolute; max-width: 1px; max-height: 1px;
   overflow: hidden; clip-path: inset(50%); }
 .logs > div { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem; padding: .45rem .7rem; }
 .logs > div + div { border-top: 1px solid var(--line); }

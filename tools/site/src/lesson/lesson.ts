@@ -31,7 +31,7 @@ export interface Start extends Partial<Pick<Opening, 'servers' | 'settings' | 'm
 
 /** One idea. The picture moves first. Then it stops, and the caption appears. */
 export interface Scene {
-  /** Begins a new run. Without it, the run of the scene before goes on. */
+  /** Begins a new run, and the page says so. Without it, the run of the scene before goes on. */
   readonly start?: Start;
   /** Stays above the captions until the next heading. */
   readonly heading?: string;
@@ -70,6 +70,8 @@ export interface Lesson {
 /** A scene with the part of its run that the reader sees. */
 export interface Clip extends Pick<Scene, 'heading' | 'caption' | 'move' | 'lab'> {
   readonly isNaive: boolean;
+  /** True if it doesn't continue the run of the scene before. */
+  readonly isNewRun?: boolean;
   readonly take: Take;
   /** Pairs of real and virtual time, in ms. Time passes evenly between them. */
   readonly pace: readonly (readonly [realMs: number, atMs: number])[];

@@ -138,6 +138,7 @@ export async function record(lab: Lab, production: Production): Promise<Clip[]> 
         ...(move !== undefined && { move }),
         ...(scene.lab !== undefined && { lab: scene.lab }),
         isNaive,
+        isNewRun: i > 0 && start !== undefined,
         isClickable: clicks !== undefined,
         take,
         pace: paceOf(take, fromMs, guide.latencyMs),

@@ -13,14 +13,18 @@ import { Waiting } from './run-pane.tsx';
 import { SharedPage } from './shared.tsx';
 import { say, setWords } from '@lockstep/viewer/page/words';
 import { Picker } from './work-menu.tsx';
+import { VERSIONS } from './work.ts';
 
 const LANGUAGES: Readonly<Record<string, string>> = { en: 'English', 'zh-CN': '简体中文' };
 /** The service worker downloads the whole site. It starts after this delay, so that the current page loads first. */
 const OFFLINE_AFTER_MS = 2_000;
 
-/** Returns the language in the URL, or else the browser's language. */
+/** Returns the language in the URL, or else the reader's last choice, or else the browser's language. */
 function firstLanguage(): string {
-  const asked = new URLSearchParams(location.search).get('lang') ?? navigator.language;
+  const chosen = VERSIONS.note('language');
+  const asked =
+    new URLSearchParams(location.search).get('lang') ??
+    (typeof chosen === 'string' ? chosen : navigator.language);
   return Object.keys(LANGUAGES).find((tag) => tag.slice(0, 2) === asked.slice(0, 2).toLowerCase()) ?? 'en';
 }
 
@@ -39,6 +43,7 @@ function App(): VNode {
   if (site === undefined) return <Waiting error={error} />;
   const switchTo = (tag: string): void => {
     history.replaceState(null, '', `?lang=${tag}${location.hash}`);
+    VERSIONS.setNote('language', tag);
     setLanguage(tag);
   };
   return (

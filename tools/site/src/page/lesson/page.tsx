@@ -90,6 +90,7 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
       <section class="telling">
         <h2 class={clip.isNaive ? 'bad' : ''}>{say(clip.heading ?? '')}</h2>
         <div aria-live="polite">
+          {clip.isNewRun === true && <p class="new-run">↺ {say('This is a new run')}</p>}
           {isOver ? (
             <Caption key={index} clip={clip} />
           ) : (

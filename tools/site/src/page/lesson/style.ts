@@ -36,6 +36,8 @@ export const LESSON_STYLE = `
   min-height: min(25rem, 100%); }
 .telling h2 { margin: 0 0 .6rem; color: var(--link); } .telling h2.bad { color: var(--bad); }
 .telling .caption { margin: 0; font-size: clamp(1.15rem, 1.9vw, 1.6rem); line-height: 1.4; letter-spacing: -.01em; }
+.new-run { width: fit-content; margin: 0 0 .3rem; padding: 0 .6rem; border-radius: 1rem; font-size: 14px;
+  background: var(--ink); color: var(--page); }
 .telling dfn { font-style: normal; font-weight: 700; } .builds { margin-top: .7rem; color: var(--soft); }
 .telling footer { display: flex; flex-wrap: wrap; gap: .5rem 1.2rem; margin-top: auto; padding-top: .8rem; }
 .telling footer button { padding: .3rem 0; border: 0; background: none; color: var(--soft); }
@@ -65,5 +67,10 @@ export const LESSON_STYLE = `
   .figures dt { min-height: 2.4em; font-size: 12px; line-height: 1.2; } .figures b { font-size: 1.15rem; }
   .figures dd { grid-template-rows: 1.6rem 1.1rem; } .ending { gap: .35rem; font-size: 14px; }
   .ending a { padding: .4rem .6rem; }
+}
+@media (max-width: 500px) {
+  /* The picture shrinks to about four fifths, so its labels grow as far as they fit. */
+  .view .cluster :is(.token, .box, .machine) text { font-size: clamp(12px, var(--fitting-size, 16px), 16px); }
+  .view .token text { translate: 0 1px; } .view .packet:has(.pill) > * { scale: 1.4; }
 }
 `;

@@ -29,7 +29,7 @@ interface Props {
 
 /** Faulty code can send more messages than a browser can animate. */
 const MAX_FLIGHTS = 80;
-const LABEL = { size: 11, height: 18, widest: 124 };
+const LABEL = { size: 11, height: 18, widest: 136 };
 const ASIDE = [0, 10, -10, 20, -20, 30, -30];
 
 /** The messages in flight. A label steps aside for another one, and is left out if there is no room. */
@@ -64,7 +64,7 @@ export function Flights({ flights, machines, onPick, pickedId }: Props): VNode {
         data-id={id}
         transform={`translate(${x} ${y})`}
         onPointerDown={pick}
-        {...asButton(name, pick)}
+        {...asButton(hasLabel ? `${name}: ${text}` : name, pick)}
       >
         <title>{text === '' ? name : `${name}: ${say(flight.label ?? '')}`}</title>
         <rect class="target" x={-half - 3} y="-12" width={2 * half + 6} height="24" rx="12" />

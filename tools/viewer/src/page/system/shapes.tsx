@@ -67,8 +67,9 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
   const detail = radius >= RADIUS.detail ? machine.detail : undefined;
   const caption = outage === undefined || outage === 'cut off' ? machine.caption : sayOutage(outage);
   const size = Math.min(19, Math.round(radius * 0.7), Math.floor((2 * radius - 4) / (id.length * 0.68)));
-  const outline = (name: string, half: number): VNode => (
+  const outline = (name: string, half: number, attributes?: object): VNode => (
     <rect
+      {...attributes}
       class={name}
       x={-half}
       y={-half}
@@ -83,12 +84,7 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
     outage === undefined ? '' : `is-${outage.replace(' ', '-')}`,
   ];
   return (
-    <g
-      class={classes.join(' ')}
-      data-id={id}
-      transform={`translate(${x} ${y})`}
-      {...asButton(label, onToggle && (() => onToggle(id, isDown)))}
-    >
+    <g class={classes.join(' ')} data-id={id} transform={`translate(${x} ${y})`}>
       <title>
         {onToggle
           ? label
@@ -120,6 +116,13 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
           {fitted(say(caption), 112, 13)}
         </text>
       )}
+      {/* Screen readers would skip the texts if they were inside the button. */}
+      {onToggle &&
+        outline(
+          'target',
+          reach + 2,
+          asButton(label, () => onToggle(id, isDown)),
+        )}
     </g>
   );
 }
@@ -146,7 +149,7 @@ export function TokenShape({ token }: { readonly token: Token<string> }): VNode 
     <g class={`token ${classOf(token)}`} data-id={id} style={{ transform: `translate(${x}px, ${y}px)` }}>
       <title>{say(title ?? text)}</title>
       <rect x={-width / 2} y="-11" width={width} height="22" rx="6" />
-      <text y="4.2">
+      <text y="4.2" style={{ '--fitting-size': `${room / widthOfText(say(text), 1)}px` }}>
         {fitted(say(text), Math.max(room, 14))}
         {sub !== undefined && <tspan dx="2">{sub}</tspan>}
       </text>

@@ -80,7 +80,7 @@ function picture(scene: Scene): Painter<Answered> {
     );
     return [
       label(`job ${id}`, isWriter(id) ? 'writes' : 'reads', { x, y: 12 }, 72),
-      { ...chip, kind: 'token', id: `answer ${id}`, x, y: 36, width: 73 },
+      { ...chip, kind: 'token', id: `answer ${id}`, x, y: 36, width: 75 },
       { kind: 'machine', id, x, y: 74, radius: 18, isClient: true },
       { kind: 'wire', id: `wire ${id}`, ends: [id, asked.get(id) ?? id] },
     ];
