@@ -56,6 +56,7 @@ test('a rare failure is found on request, repeated after a reload, and doubted w
   await tab.click('Show the timeline', '//*[@class="rare"]');
   await tab.text('body', 'crash', await tab.timeline());
   await tab.upload(unluckyRaft(19));
+  expect(await tab.text('.results', 'The code has changed')).toContain('fails with seed');
   await tab.run('raft/0/one-server', 5);
   await tab.text('.rare', 'may be luck');
 });

@@ -13,12 +13,16 @@ import { COUNTING_SEEDS, fingerprint } from './scores.ts';
 export const LOOK_MINUTES = 5;
 /** After this many new seeds, the page stops doubting the pass of a known failure. */
 const SETTLING_SEEDS = 100;
+/** A rarer failure needs this many times the seeds that it took to find. An unfixed bug then slips by once in 21. */
+const SETTLING_FACTOR = 20;
 
 /** A seed with which a test has failed, although others passed. */
 export interface KnownFailure {
   readonly seed: string;
   readonly headline: string;
   readonly isUnsafe: boolean;
+  /** How many new seeds had passed when it was found. */
+  readonly foundAfter?: number;
   /** The seed's latest result. It's `settled` once new seeds have been tried after the pass. */
   readonly status: 'fail' | 'pass' | 'settled';
 }
@@ -30,6 +34,8 @@ export interface OtherSeeds {
   readonly doing: 'repeating' | 'looking' | undefined;
   /** How many new seeds each test has passed in the latest search. */
   readonly passed: Readonly<Record<string, number>> | undefined;
+  /** The share of its time that the search has used. */
+  readonly progress: number;
   readonly error: string | undefined;
   look(): void;
   stop(): void;
@@ -44,9 +50,10 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
   const [earlier] = useState(run);
   const known = useMemory<OtherSeeds['known']>(`known/${lab.id}${trials.choice.isOnOwn ? '/own' : ''}`, {});
   const [passed, setPassed] = useState<OtherSeeds['passed']>();
+  const [beganAt, setBeganAt] = useState(0);
   const { start, stop, ...state } = useBackgroundRuns();
-  const note = ({ test, seed }: AskedRun, outcome: Outcome): void => {
-    const now = afterOutcome(known.get()[test], seed, outcome);
+  const note = ({ test, seed }: AskedRun, outcome: Outcome, passes = 0): void => {
+    const now = afterOutcome(known.get()[test], seed, outcome, passes);
     if (now !== known.get()[test]) known.set({ [test]: now });
   };
   const code = fingerprint(work.files());
@@ -69,13 +76,14 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
   const look = async (): Promise<void> => {
     const counts = Object.fromEntries(tests.map(({ id }) => [id, 0]));
     const onOutcome: RunOrder['onOutcome'] = (asked, outcome) => {
-      note(asked, outcome);
+      note(asked, outcome, counts[asked.test]);
       const { avoidable = [] } = tests.find(({ id }) => id === asked.test) ?? {};
       if (outcome.verdict.status === 'pass' && outcome.unreached.every((one) => avoidable.includes(one)))
         counts[asked.test] = (counts[asked.test] ?? 0) + 1;
     };
     const { subject } = trials.wanted({ test: tests[0]?.id ?? '', seed: '1' });
     setPassed(counts);
+    setBeganAt(Date.now());
     const showCounts = (): void => setPassed((shown) => shown && { ...counts });
     // Hundreds of runs may end in a second.
     const timer = setInterval(showCounts, 250);
@@ -83,17 +91,23 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
     clearInterval(timer);
     showCounts();
     for (const [test, one] of Object.entries(known.get()))
-      if (one?.status === 'pass' && (counts[test] ?? 0) >= SETTLING_SEEDS)
+      if (one?.status === 'pass' && (counts[test] ?? 0) >= seedsToSettle(one))
         known.set({ [test]: { ...one, status: 'settled' } });
   };
   return {
     ...state,
     known: known.get(),
     passed,
+    progress: (Date.now() - beganAt) / (LOOK_MINUTES * 60_000),
     look: () => void look(),
     stop,
     forget: (test) => known.set({ [test]: undefined }),
   };
+}
+
+/** Returns how many new seeds must pass before a known failure counts as fixed. */
+export function seedsToSettle({ foundAfter = 0 }: KnownFailure): number {
+  return Math.max(SETTLING_SEEDS, SETTLING_FACTOR * foundAfter);
 }
 
 /** A test keeps one known failure. While that still fails, only a worse one replaces it. */
@@ -101,12 +115,16 @@ function afterOutcome(
   known: KnownFailure | undefined,
   seed: string,
   { verdict, headline = '' }: Outcome,
+  passes: number,
 ): KnownFailure | undefined {
   if (verdict.status === 'pass')
     return known?.seed === seed && known.status === 'fail' ? { ...known, status: 'pass' } : known;
   const isUnsafe = verdict.kind === 'safety';
   const stays = known?.status === 'fail' && known.seed !== seed && (known.isUnsafe || !isUnsafe);
-  return stays || verdict.notImplemented === true ? known : { seed, headline, isUnsafe, status: 'fail' };
+  const foundAfter = Math.max(passes, known?.foundAfter ?? 0);
+  return stays || verdict.notImplemented === true
+    ? known
+    : { seed, headline, isUnsafe, foundAfter, status: 'fail' };
 }
 
 interface BackgroundRuns extends Pick<OtherSeeds, 'doing' | 'error' | 'stop'> {

@@ -2,7 +2,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { useBench } from './bench.ts';
-import { LOOK_MINUTES, useOtherSeeds } from './known-failures.ts';
+import { LOOK_MINUTES, seedsToSettle, useOtherSeeds } from './known-failures.ts';
 
 interface Props {
   readonly tests: readonly TestSummary[];
@@ -12,17 +12,25 @@ interface Props {
 /** The known failures of tests that pass the usual seeds, and the button that looks for more. */
 export function RareFailures({ tests, translator }: Props): VNode | null {
   const { trials, showTimeline } = useBench();
-  const { known, doing, passed, error, look, stop, forget } = useOtherSeeds(tests);
-  const passing = tests.filter(({ id }) => trials.passesNow(id));
+  const { known, doing, passed, progress, error, look, stop, forget } = useOtherSeeds(tests);
+  // A failure stays in view while the student edits the code.
+  const passing = tests.filter(({ id }) => trials.results[id]?.status === 'pass');
   if (trials.run?.isRunning === true || passing.length === 0 || trials.choice.seed !== undefined) return null;
   if (doing === 'repeating') return <p class="rare soft">{say('Repeating known failures…')}</p>;
   const shown = passing
     .flatMap(({ id }) => (known[id] === undefined ? [] : { test: id, ...known[id] }))
     .sort((a, b) => Number(b.isUnsafe) - Number(a.isUnsafe));
   const failing = shown.filter(({ status }) => status === 'fail');
-  const doubted = shown.flatMap(({ test, status }) => (status === 'pass' ? test : []));
+  const doubted = shown.filter(
+    (one) => one.status === 'pass' && (passed?.[one.test] ?? 0) < seedsToSettle(one),
+  );
   const counts = Object.values(passed ?? {});
   const total = counts.reduce((sum, runs) => sum + runs, 0);
+  const forgetButton = (test: string): VNode => (
+    <button type="button" class="link" onClick={() => forget(test)}>
+      {say('Forget it')}
+    </button>
+  );
   return (
     <div class="rare">
       {failing.map(({ test, seed, headline }) => (
@@ -33,29 +41,36 @@ export function RareFailures({ tests, translator }: Props): VNode | null {
           <button type="button" class="link" onClick={() => showTimeline({ test, seed })}>
             {say('Show the timeline')}
           </button>
-          <button type="button" class="link" onClick={() => forget(test)}>
-            {say('Forget it')}
-          </button>
+          {forgetButton(test)}
         </p>
       ))}
       {failing.length > 0 && (
         <p>{say('Ticks and points count only the usual seeds, so your grade may be lower.')}</p>
       )}
-      {doubted.length > 0 && (
-        <p class="some">
-          {say('A seed that failed passes now, but that may be luck: {1}', doubted.join(', '))}
+      {doubted.map((one) => (
+        <p key={one.test} class="some">
+          {say(
+            '{1} passes seed {2} now, but that may be luck. It takes {3} new seeds to tell.',
+            one.test,
+            one.seed,
+            seedsToSettle(one),
+          )}
+          {forgetButton(one.test)}
         </p>
-      )}
-      {passing.length === tests.length && (
+      ))}
+      {tests.every(({ id }) => trials.passesNow(id)) && (
         <p>
           <button type="button" class="link" onClick={doing === 'looking' ? stop : look}>
             {doing === 'looking'
               ? say('Stop looking')
               : say('Look for a rare failure ({1} minutes)', LOOK_MINUTES)}
           </button>
+          {doing === 'looking' && <progress value={progress} aria-label={say('Running…')} />}
           {passed !== undefined && (
             <span>
-              {say('New seeds passed: {1}, and at least {2} in each test.', total, Math.min(...counts))}
+              {counts.length === 1
+                ? say('New seeds passed: {1}.', total)
+                : say('New seeds passed: {1}, and at least {2} in each test.', total, Math.min(...counts))}
             </span>
           )}
         </p>

@@ -191,7 +191,7 @@ const CODE = `
 .controls .seed { width: 4.5rem; } .controls kbd { font-size: 12px; }
 .results { flex: none; height: calc(var(--results) - 2.7rem); overflow: auto; padding: 0 .9rem .5rem; font-size: 14px; }
 .results ul { list-style: none; margin: 0; padding: 0; } .results .notice { margin-inline: 0; }
-.results .rare p { display: flex; flex-wrap: wrap; gap: 0 .6rem; margin: .2rem 0; }
+.results .rare p { display: flex; align-items: center; flex-wrap: wrap; gap: 0 .6rem; margin: .2rem 0; }
 .results .summary { display: flex; flex-wrap: wrap; align-items: center; gap: 0 .6rem; margin: .45rem 0 .2rem; }
 .results progress { width: 9rem; accent-color: var(--link); }
 .results .row { display: flex; align-items: center; gap: .55rem; width: 100%; padding: .25rem 0; border: 0;
