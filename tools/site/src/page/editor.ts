@@ -138,7 +138,7 @@ export class Editor {
       EditorView.domEventHandlers({ beforeinput: insertLines }),
       javascript({ typescript: true }),
       syntaxHighlighting(classHighlighter),
-      EditorView.contentAttributes.of({ 'aria-label': path }),
+      EditorView.contentAttributes.of({ 'aria-label': path, tabindex: '0' }),
       EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
         if (transactions.some((one) => one.annotation(FROM_PAGE))) return;
         if (docChanged || selectionSet) this.#isPreviewing = false;

@@ -154,9 +154,10 @@ function Layout(props: {
       class={`workbench side-${panes.side} ${panes.isOnCode ? 'on-code' : ''}`}
       style={`--side: ${sizes.get()[left]}%; --results: ${sizes.get()[lower.current]}%`}
     >
-      <button type="button" class="skip" tabIndex={1} onClick={toEditor}>
+      <button type="button" class="skip" onClick={toEditor}>
         {say('Skip to the editor')}
       </button>
+      <h1 class="unseen">{lab.title}</h1>
       <Header panes={panes} />
       <Page destination={destination} />
       {panes.side === 'contents' && <Contents page={destination.page} onClose={() => panes.turnTo('page')} />}

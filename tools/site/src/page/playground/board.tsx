@@ -54,6 +54,7 @@ export function Board({ guide, take, playback, isBusy = false, act, tools, child
   return (
     <div class="board" aria-busy={isBusy}>
       <section class="stage">
+        <h2 class="unseen">{say('The system')}</h2>
         <header>{tools}</header>
         <Stage
           guide={guide}
