@@ -155,7 +155,7 @@ describe('JUnit', () => {
     expect(toJUnit(report)).toMatchInlineSnapshot(`
       "<?xml version="1.0" encoding="UTF-8"?>
       <testsuites>
-        <testsuite name="raft part A on a&lt;b&gt;&quot;&amp;" tests="1" failures="1">
+        <testsuite name="raft part A on a&lt;b&gt;&quot;&amp;" tests="1" failures="1" errors="0" skipped="0">
           <testcase classname="raft/A/one" name="One, seed 1" time="1.500">
             <failure type="crash: no crash" message="x␀␛]&lt;&amp;\u{fffd}\u{fffd}">at \u{fffd}a
         at b</failure>

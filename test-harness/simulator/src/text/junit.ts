@@ -8,13 +8,23 @@ export interface JUnitCase {
   readonly outcome?: readonly [tag: 'failure' | 'error' | 'skipped', attributes: Attributes, text?: string];
 }
 
-/** Writes `testsuite` elements as a JUnit XML document, and escapes all values. */
+/** Writes `testsuite` elements as JUnit XML, with the counts that Jenkins requires. It escapes all values. */
 export function junitXml(suites: readonly { attributes: Attributes; cases: readonly JUnitCase[] }[]): string {
-  const elements = suites.map(
-    ({ attributes, cases }) =>
-      `  ${open('testsuite', attributes)}>\n${cases.map(caseXml).join('\n')}\n  </testsuite>`,
-  );
+  const elements = suites.map(({ attributes, cases }) => {
+    const head = open('testsuite', { name: '', ...countsOf(cases), ...attributes });
+    return `  ${head}>\n${cases.map(caseXml).join('\n')}\n  </testsuite>`;
+  });
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${elements.join('\n')}\n</testsuites>\n`;
+}
+
+function countsOf(cases: readonly JUnitCase[]): Attributes {
+  const count = (tag: string): number => cases.filter(({ outcome }) => outcome?.[0] === tag).length;
+  return {
+    tests: cases.length,
+    failures: count('failure'),
+    errors: count('error'),
+    skipped: count('skipped'),
+  };
 }
 
 function caseXml({ attributes, outcome }: JUnitCase): string {

@@ -8,20 +8,19 @@ export function toJUnit(report: SuiteReport): string {
     const cases = report.tests
       .filter((test) => test.part === part)
       .flatMap((test) => [...casesOf(test), ...unrunOf(test, report.seeds)]);
-    const failures = cases.filter(({ outcome }) => outcome?.[0] === 'failure').length;
     const name = `${report.lab} part ${part} on ${report.implementation.name}`;
-    return { attributes: { name, tests: cases.length, failures }, cases };
+    return { attributes: { name }, cases };
   });
   const cases = (report.unrun ?? []).map((name): JUnitCase => ({
     attributes: { classname: report.lab, name },
     outcome: ['skipped', { message: 'no counterpart' }],
   }));
-  const unrun = { attributes: { name: `${report.lab} in Go`, tests: cases.length, failures: 0 }, cases };
+  const unrun = { attributes: { name: `${report.lab} in Go` }, cases };
   const known = (report.knownFailures ?? []).map(({ test, seed, verdict }): JUnitCase => ({
     attributes: { classname: test, name: `known failure, seed ${seed}` },
     outcome: ['failure', { type: `${verdict.kind}: ${verdict.property}`, message: verdict.message }],
   }));
-  const attributes = { name: `${report.lab} with other seeds`, tests: known.length, failures: known.length };
+  const attributes = { name: `${report.lab} with other seeds` };
   if (known.length > 0) suites.push({ attributes, cases: known });
   return junitXml(cases.length === 0 ? suites : [...suites, unrun]);
 }

@@ -6,18 +6,10 @@ import { explain, reportedTests, type ReportedTest } from './one-row.ts';
 
 /** Formats results as JUnit XML, with one suite per submission and one case per test. */
 export function toJUnit({ results }: ExportInput): string {
-  const suites = results.submissions.map((row) => {
-    const tests = reportedTests(results, row);
-    const count = (outcome: string): number =>
-      tests.filter((test) => outcomeOf(test, row) === outcome).length;
-    const counts = {
-      tests: tests.length,
-      failures: count('failed'),
-      errors: count('other'),
-      skipped: count('skipped'),
-    };
-    return { attributes: { name: row.name, ...counts }, cases: tests.map((test) => caseOf(row, test)) };
-  });
+  const suites = results.submissions.map((row) => ({
+    attributes: { name: row.name },
+    cases: reportedTests(results, row).map((test) => caseOf(row, test)),
+  }));
   return junitXml(suites);
 }
 
