@@ -1,10 +1,11 @@
-/** `npm run release` records what this version promises: its types, tests, points, stored runs and generated lab. */
+/** `npm run release` records what this version promises: its types, tests, points, stored runs and labs. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildReference, discoverLabs, runIdentity, type LabInfo } from '@lockstep/test-harness/runner';
 import { ROOT } from './files.ts';
 import { importPaths, promised, recordDeclarations, releasedDeclarations } from './promise/declarations.ts';
 import { freezeGeneratedLab } from './promise/generated-lab.ts';
+import { freezeLabs, RELEASED_LABS } from './promise/released-labs.ts';
 
 /** Returns a `LabRecord`, which the grader's releases.ts defines. */
 async function recordOf(lab: LabInfo): Promise<object> {
@@ -36,8 +37,10 @@ const oneListPerLine = JSON.stringify(labs, undefined, 2).replace(/\[\n[^]*?\n *
 );
 writeFileSync(join(ROOT, file), `${oneListPerLine}\n`);
 recordDeclarations(version, promised(importPaths(), [...releasedDeclarations().values()]));
+freezeLabs(version);
 await freezeGeneratedLab(version);
 console.log(`Wrote these, which you need to commit:
   ${file}: add it to RECORDS in releases.ts, in the same folder
   tools/checks/test/fixtures/declarations/${version}.json.br
+  ${RELEASED_LABS}/${version}.json.br
   tools/nx-plugin/test/fixtures/released/${version}: add a teacher's suite, as the earlier releases have`);

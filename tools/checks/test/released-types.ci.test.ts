@@ -13,8 +13,8 @@ test('a program that compiled against a release still compiles, apart from the l
   const found = [...breaksOf(releases, { paths: importPaths(), files: {} })];
   const lines = found.flatMap(([version, breaks]) => breaks.map((one) => `${version} ${one}`));
   expect([...releases.keys()]).toEqual(expect.arrayContaining(['1.1.0', '1.2.0', '1.3.0']));
-  const advice =
-    'Restore the old type, or make a new member #private. If nothing helps, see fixtures/known-breaks.txt';
+  expect(listed.length, 'known-breaks.txt gets no new line').toBeLessThanOrEqual(96);
+  const advice = 'Restore the old type. Make a new member #private, or add a function instead.';
   expect(
     lines.filter((line) => !listed.includes(line)),
     advice,

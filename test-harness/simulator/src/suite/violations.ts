@@ -26,9 +26,12 @@ export type Broken<English extends Readonly<Record<string, Words>>, Name extends
 >(
   id: Id,
   values: ValuesFor<English[Id]> & { readonly node?: NodeId },
-  ...facts: [Id] extends [Name | `${Name}/${string}`]
+  // The first condition doesn't depend on `Id`, so a generic wrapper can take `facts` as a plain parameter.
+  ...facts: string extends Name
     ? [facts?: Facts<Name>]
-    : [facts: Facts<Name> & { readonly property: Name }]
+    : [Id] extends [Name | `${Name}/${string}`]
+      ? [facts?: Facts<Name>]
+      : [facts: Facts<Name> & { readonly property: Name }]
 ) => Violation;
 
 /** A lab's sentences, by ids such as `apply order/twice`. The first part of an id is the broken property. */
