@@ -17,7 +17,7 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
@@ -34,14 +34,19 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server redis-tools
       - run: bash .ci/run
 
+  # The release gate in parts, and both kinds of search.
   full:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     strategy:
       fail-fast: false
       matrix:
+        script: ['test:full']
         part: [consensus, labs, handouts, go, site, processes, rest, searches]
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
+        include:
+          - { script: search, part: --minutes 60 }
+          - { script: search, part: --rotation }
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -58,38 +63,27 @@ jobs:
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      # The runner's image has Chrome and Firefox.
+      # The runner's image has Chrome and Firefox. From Ubuntu 26.04, webkit2gtk-driver is named webkitgtk-webdriver.
       - run: >-
           sudo apt-get update && sudo apt-get install --yes --no-install-recommends
           redis-server redis-tools wine wine64 binutils webkit2gtk-driver xvfb qemu-user
       - run: npm ci
-      - run: npm run test:full -- ${{ matrix.part }}
+      - run: npm run ${{ matrix.script }} -- ${{ matrix.part }}
         env:
           # A skipped test fails the run.
           LOCKSTEP_CI: 1
-
-  search:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
+      - if: failure()
+        uses: actions/upload-artifact@v7
         with:
-          node-version: 24
-          cache: npm
-      - id: go
-        run: echo "version=$(cat .ci/go-version)" >> "$GITHUB_OUTPUT"
-      - uses: actions/setup-go@v6
-        with:
-          go-version: ${{ steps.go.outputs.version }}
-          cache: false
-      - run: npm ci
-      - run: npm run search -- --minutes 60
+          name: records-${{ strategy.job-index }}
+          path: |
+            dist/full-run
+            dist/different-traces
+            tools/checks/test/failed-seeds.tsv
 
   # The grader opens students' archives, so a known hole in a dependency matters.
   audit:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@v7

@@ -20,5 +20,6 @@ export function addUp(
     passed: areTestsOk === undefined ? passedChecks : sum('passed'),
     failed: failedTests + checks.length - passedChecks,
     skipped: counts.flatMap(({ skipped = [] }) => skipped),
+    files: counts.flatMap((one) => one.files ?? []),
   };
 }

@@ -1,11 +1,10 @@
-/* The parts and the times of `npm run test:full`. */
-import { renameSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
-import { JOURNAL } from '../../nx-plugin/src/executors/test/counts.ts';
-import { Journal } from '../../nx-plugin/src/executors/test/journal.ts';
+/* The parts of the release gate, `npm run test:full`, and their records. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Counts } from '../../nx-plugin/src/executors/test/counts.ts';
 import { ROOT } from './files.ts';
 
-/** The packages of each part, which takes under an hour. The weekly workflow runs the parts side by side. */
+/** The packages of each part. The weekly workflow runs the parts side by side. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   consensus: ['labs/raft', 'labs/paxos', 'labs/zab', 'labs/consensus'],
   labs: ['labs/kv', 'labs/shardkv', 'labs/dynamo', 'labs/mapreduce', 'labs/primary-backup'],
@@ -18,7 +17,10 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
 /** `rest` has all other packages and the static checks. `searches` has the targets of each package's `test:full`. */
 export const PARTS = [...Object.keys(FOLDERS), 'rest', 'searches'];
 
-const TIMES = 'dist/full-run-times.jsonl';
+const RECORDS = 'dist/full-run';
+
+/** How a test file or a step has fared. A step's path is its name. */
+export type Outcome = Required<Counts>['files'][number];
 
 /** Returns the arguments with which Nx selects the packages of these parts, or `undefined` if there are none. */
 export function packagesOf(parts: readonly string[]): string[] | undefined {
@@ -30,21 +32,31 @@ export function packagesOf(parts: readonly string[]): string[] | undefined {
   return [hasRest ? '--exclude' : '--projects', folders.map((folder) => `directory:${folder}`).join()];
 }
 
-/** Returns a line with each part's time. After a pass, the next run starts anew. */
-export function finish(hasPassed: boolean): string[] {
-  const seconds = new Map<string, number>();
-  for (const [file, time] of new Journal(join(ROOT, JOURNAL)).times()) {
-    const path = relative(ROOT, file).replaceAll(sep, '/');
-    const part = PARTS.find((one) => FOLDERS[one]?.some((folder) => path.startsWith(`${folder}/`))) ?? 'rest';
-    seconds.set(part, (seconds.get(part) ?? 0) + time);
-  }
-  if (seconds.size === 0) return [];
-  const lines = [...seconds].map(
-    ([part, time]) => `  ${part.padEnd(12)} ${(time / 60).toFixed(1).padStart(5)} min`,
-  );
-  if (hasPassed) renameSync(join(ROOT, JOURNAL), join(ROOT, TIMES));
+/** Replaces the records of the parts that ran. Returns a line for each, and for each other part that last failed. */
+export function record(ran: readonly string[], outcomes: readonly Outcome[], root = ROOT): string[] {
+  mkdirSync(join(root, RECORDS), { recursive: true });
+  const lines = PARTS.flatMap((part) => {
+    const file = join(root, RECORDS, `${part}.tsv`);
+    if (!ran.includes(part)) {
+      const hasFailed = existsSync(file) && !readFileSync(file, 'utf8').startsWith('passed');
+      return hasFailed ? `✗ ${part.padEnd(12)} failed in an earlier run: npm run test:full -- ${part}` : [];
+    }
+    const own = outcomes
+      .filter(({ path }) => partOf(path) === part)
+      .sort((a, b) => Number(a.isOk) - Number(b.isOk) || b.seconds - a.seconds);
+    const rows = own.map(({ isOk, seconds, path }) => `${isOk ? 'passed' : 'failed'}\t${seconds}\t${path}\n`);
+    writeFileSync(file, rows.join(''));
+    const minutes = own.reduce((sum, { seconds }) => sum + seconds, 0) / 60;
+    return `${own[0]?.isOk === true ? '✓' : '✗'} ${part.padEnd(12)} ${minutes.toFixed(1).padStart(4)} min`;
+  });
   return [
-    `The test files took this long, added up. ${hasPassed ? TIMES : JOURNAL} has each file's time.`,
+    `The parts, with their files' times added up. ${RECORDS} has each file's result and seconds.`,
     ...lines,
   ];
+}
+
+function partOf(path: string): string {
+  const has = (part: string): boolean =>
+    FOLDERS[part]?.some((folder) => path.startsWith(`${folder}/`)) ?? part === path;
+  return PARTS.find(has) ?? 'rest';
 }

@@ -6,7 +6,7 @@
  *   npm test                      the checks and the quick tests; LOCKSTEP_CI=1 adds the tests of CI
  *   npm test -- boundaries types  only these steps
  *   npm run check                 everything but the tests
- *   npm run test:full             many seeds, the translations and each package's `test:full`, with verbose output
+ *   npm run test:full             the release gate: all tiers, the translations and each package's `test:full`
  *   npm run test:full -- go site  only these parts of it
  */
 import { spawn } from 'node:child_process';
@@ -18,6 +18,7 @@ import { parseArgs } from 'node:util';
 import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
+import { packagesOf, PARTS, record, type Outcome } from './full-run.ts';
 import { missingPrograms } from './programs.ts';
 
 /** The root project's target for each static check. */
@@ -29,6 +30,8 @@ const CHECKS = {
   boundaries: 'boundaries',
 };
 const STEPS = [...Object.keys(CHECKS), 'tests', 'tidy'];
+/** The gate has turn 0 of the repeated work. The search asks for the others. */
+const TURN = process.env['LOCKSTEP_TURN'] || '0';
 
 const { values, positionals } = parseArgs({
   options: { full: { type: 'boolean', default: false }, static: { type: 'boolean', default: false } },
@@ -36,8 +39,7 @@ const { values, positionals } = parseArgs({
 });
 
 async function main(): Promise<number> {
-  const fullRun = values.full ? await import('./full-run.ts') : undefined;
-  const known = fullRun?.PARTS ?? STEPS;
+  const known = values.full ? PARTS : STEPS;
   const unknown = positionals.find((name) => !known.includes(name));
   if (unknown !== undefined) {
     print(`There is no ${values.full ? 'part' : 'step'} "${unknown}": choose from ${known.join(', ')}.`);
@@ -45,7 +47,7 @@ async function main(): Promise<number> {
   }
   const named = positionals.flatMap((name) => (name === 'tidy' ? ['documents', 'lint'] : name));
   const isChosen = (name: string): boolean => named.length === 0 || named.includes(name);
-  const packages = fullRun === undefined ? [] : fullRun.packagesOf(known.filter(isChosen));
+  const packages = values.full ? packagesOf(known.filter(isChosen)) : [];
   const hasTests = values.full ? packages !== undefined : isChosen('tests') && !values.static;
   const checks = Object.entries(values.full ? { ...CHECKS, translations: 'translations' } : CHECKS).filter(
     ([name]) => isChosen(values.full ? 'rest' : name),
@@ -60,27 +62,29 @@ async function main(): Promise<number> {
   // Delete old counts, in case this run stops before it writes new ones.
   rmSync(join(ROOT, COUNTS_FOLDER), { recursive: true, force: true });
   // Tests often wait, so the checks run alongside them.
-  const [others, areTestsOk] = await Promise.all([
-    runChecks(checks),
-    hasTests ? runTests(packages) : undefined,
-  ]);
+  const [others, tests] = await Promise.all([runChecks(checks), hasTests ? runTests(packages) : undefined]);
   if (values.full && isChosen('searches'))
     others.push(await step('searches', 'run-many', '-t', 'test:full', '--outputStyle', 'stream'));
-  const { passed, failed, skipped } = addUp(join(ROOT, COUNTS_FOLDER), areTestsOk, others);
-  for (const line of [...(fullRun?.finish(failed === 0) ?? []), ...skipped]) print(line);
+  const { passed, failed, skipped, files } = addUp(
+    join(ROOT, COUNTS_FOLDER),
+    tests?.isOk,
+    others.map(({ isOk }) => isOk),
+  );
+  const parts = values.full && TURN === '0' ? record(known.filter(isChosen), [...files, ...others]) : [];
+  for (const line of [...parts, ...skipped]) print(line);
   if (missing !== '') print(`These programs are missing: ${missing}.`);
   print(`${passed} passed, ${failed} failed`);
   return failed > 0 || passed === 0 ? 1 : 0;
 }
 
 /** Runs the checks one at a time, since two at once would slow the tests down. */
-async function runChecks(checks: readonly (readonly [name: string, target: string])[]): Promise<boolean[]> {
-  const results: boolean[] = [];
+async function runChecks(checks: readonly (readonly [name: string, target: string])[]): Promise<Outcome[]> {
+  const results: Outcome[] = [];
   for (const [name, target] of checks) results.push(await step(name, 'run', `lockstep:${target}`));
   return results;
 }
 
-function runTests(packages: readonly string[] = []): Promise<boolean> {
+function runTests(packages: readonly string[] = []): Promise<Outcome> {
   return step(
     'tests',
     'run-many',
@@ -91,13 +95,13 @@ function runTests(packages: readonly string[] = []): Promise<boolean> {
   );
 }
 
-/** Runs Nx, prints the step's line, and returns whether it passed. */
-async function step(name: string, ...args: readonly string[]): Promise<boolean> {
+/** Runs Nx, and prints the step's line. */
+async function step(name: string, ...args: readonly string[]): Promise<Outcome> {
   const env = {
     // esbuild, tsc and the linter are written in Go. They run faster if they collect garbage less often.
     GOGC: '400',
     ...process.env,
-    ...(values.full ? { LOCKSTEP_FULL: '1', LOCKSTEP_RESUME: '1' } : {}),
+    ...(values.full ? { LOCKSTEP_FULL: '1', LOCKSTEP_TURN: TURN } : {}),
   };
   // Not node_modules/.bin/nx, which is a shell script on Windows.
   const nx = createRequire(import.meta.url).resolve('nx/bin/nx');
@@ -115,7 +119,7 @@ async function step(name: string, ...args: readonly string[]): Promise<boolean> 
   const seconds = Math.round((performance.now() - start) / 1000);
   if (status !== 0) print(output);
   print(`${status === 0 ? '✓' : '✗'} ${name.padEnd(12)} ${String(seconds).padStart(4)} s`);
-  return status === 0;
+  return { path: name, seconds, isOk: status === 0 };
 }
 
 function print(line: string): void {

@@ -1,6 +1,7 @@
 import { recordFailures } from '@lockstep/grader/runs/artefacts';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { firstMistake, LineIndex } from '@lockstep/test-harness/trace';
+import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findLab } from '../../cli/src/shared/choose.ts';
 import { culpritOf } from '../../cli/src/shared/code-frame.ts';
@@ -36,6 +37,7 @@ test('all worked solutions have the right types, lint and format', () => {
 describe.each(labs)('the worked solution of $id', (lab) => {
   const { lessons } = readLessons(lab);
   const trials = new Trials(engine, labs, lab);
+  const repeated = inThisTurn(lessons.flatMap(({ tests }) => tests));
   afterAll(() => trials.close());
 
   describe.each(lessons)('step $id', (lesson) => {
@@ -65,17 +67,19 @@ describe.each(labs)('the worked solution of $id', (lab) => {
     });
 
     test(
-      `passes its tests with ${SEEDS} seeds and all earlier tests, and its mistakes fail`,
+      `passes this turn's share of its ${SEEDS} seeds and of the earlier tests, and its mistakes fail`,
       FULL,
       async () => {
         expect(broken(await checkMistakes(trials, lesson))).toEqual([]);
-        expect(broken(await checkPasses(trials, lesson, lesson.tests, SEEDS))).toEqual([]);
-        expect(broken(await checkPasses(trials, lesson, testsSoFar(lessons, lesson), 1))).toEqual([]);
+        const own = lesson.tests.filter((one) => repeated.includes(one));
+        expect(broken(await checkPasses(trials, lesson, own, SEEDS))).toEqual([]);
+        const earlier = inThisTurn(testsSoFar(lessons, lesson), lessons.indexOf(lesson));
+        expect(broken(await checkPasses(trials, lesson, earlier, 1))).toEqual([]);
       },
     );
   });
 
-  for (const { id } of lab.parts.slice(0, -1))
+  for (const { id } of inThisTurn(lab.parts.slice(0, -1), labs.indexOf(lab)))
     test(`earns at most a quarter of each later part at the end of part ${id}`, FULL, async () => {
       expect(broken(await checkPoints(trials, lab, lessons, id, DEFAULT_SEEDS))).toEqual([]);
     });

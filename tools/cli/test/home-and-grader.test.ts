@@ -112,7 +112,7 @@ describe('grading what submit wrote gives the points that test showed', () => {
   test('for any settings', { tags: 'ci' }, () => fc.assert(property, { ...options, seed: 1, numRuns: 12 }));
 
   const seed = Number(process.env['LOCKSTEP_FIRST_SEED'] || 2);
-  test('for more, which change with each run', { tags: 'full' }, () =>
+  test('for more, which change with each search', { tags: 'full' }, () =>
     fc.assert(property, { ...options, seed, numRuns: 20 }),
   );
 });

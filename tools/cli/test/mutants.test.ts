@@ -26,6 +26,11 @@ describe('lockstep mutants', () => {
     const again = await lockstep([...args, '--again', 'mutants.json'], { cwd });
     const expected = open.length === 0 ? 'nothing to test' : `0 of ${open.length} mutant`;
     expect(again.out + again.err).toContain(expected);
+
+    await lockstep([...args, '--skip', '2', '--json', 'next.json'], { cwd });
+    const next = mutantsSchema.parse(JSON.parse(readFileSync(join(cwd, 'next.json'), 'utf8')));
+    const all = [...report.mutants, ...next.mutants].map((one) => JSON.stringify({ ...one, killer: null }));
+    expect([all.length, new Set(all).size], '--skip 2 keeps one of the three').toEqual([6, 5]);
   });
 
   test("mutates a student's solution, and refuses one that fails", { tags: 'ci' }, async () => {

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { COMPARED_MAJORS, discoverLabs } from '@lockstep/test-harness/runner';
-import { readTraceHashes } from '@lockstep/test-harness/vitest';
+import { inThisTurn, readTraceHashes } from '@lockstep/test-harness/vitest';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { copyExample, hashesIn, packed, projectWith, run } from './installed.ts';
 import { hasMicromamba, otherNode } from './other-node.ts';
@@ -28,9 +28,19 @@ describe('another version of Node', () => {
   }
 
   /** Trace hashes of a lab's tests. */
-  async function hashesOf(node: string, lab: string): Promise<object> {
+  async function hashesOf(node: string, lab: string, tests: readonly string[]): Promise<object> {
     const json = join(project, 'results.json');
-    const { status, output } = await lockstep(node, 'test', lab, '--seeds', '1', '--json', json);
+    const { status, output } = await lockstep(
+      node,
+      'test',
+      lab,
+      '--test',
+      tests.join(),
+      '--seeds',
+      '1',
+      '--json',
+      json,
+    );
     expect({ status, output }).toMatchObject({ status: 0 });
     return hashesIn(json);
   }
@@ -50,8 +60,12 @@ describe('another version of Node', () => {
 
     for (const lab of LABS) {
       const pinned = readTraceHashes(lab);
-      const expected = lab.parts.flatMap(({ tests }) => tests).map(({ id }) => [id, [pinned?.get(id)]]);
-      expect(await hashesOf(other, lab.id)).toEqual(Object.fromEntries(expected));
+      const tests = inThisTurn(
+        lab.parts.flatMap((part) => part.tests),
+        major,
+      ).map(({ id }) => id);
+      const expected = tests.map((id) => [id, [pinned?.get(id)]]);
+      expect(await hashesOf(other, lab.id, tests)).toMatchObject(Object.fromEntries(expected));
     }
     expect(await gradedBy(other)).toEqual(graded);
     const replayed = await lockstep(other, 'replay', '.lockstep/failures/raft-A-initial-election-1.json');

@@ -1,4 +1,5 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
+import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { beforeEach, expect, it } from 'vitest';
 import { LATEST } from '../src/editions.ts';
 import { rules } from '../src/labs/raft/rules.ts';
@@ -18,9 +19,10 @@ it.each<[string, RegExp, Edit[]]>([
   const tests = (lab?.parts ?? [])
     .flatMap((part) => part.tests)
     .filter(({ id }) => rules(id, LATEST).use !== 'skipped');
-  const names = tests.map(({ id }) => id.replace('raft/', ''));
+  expect(tests.length).toBeGreaterThan(60);
+  const names = inThisTurn(tests, edits.length).map(({ id }) => id.replace('raft/', ''));
   const rows = await rowsOf(names, ...edits);
-  expect(rows.length).toBeGreaterThan(60);
+  expect(rows).toHaveLength(names.length);
   const passed = rows.flatMap(({ test, verdict }) =>
     verdict.status === 'pass' ? test.replace('raft/', '') : [],
   );

@@ -9,7 +9,7 @@ import { RAFTS, testIn } from './visit.ts';
 const test = testIn('chromium', 'firefox');
 
 for (const lab of await discoverLabs())
-  test(`all tests of ${lab.id} have the same trace hash as on Node`, async ({ open }) => {
+  test(`the tests of ${lab.id} have the same trace hash as on Node`, async ({ open }) => {
     await expectHashesOfNode((await open('#/course')).page, lab);
   });
 

@@ -27,7 +27,7 @@ async function failWith(example: string): Promise<WebKit> {
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot('webkit') === '')(`in WebKit${whyNot('webkit')}`, () => {
-  test.each(labs)('all tests of $id have the same trace hash as on Node', async (lab) => {
+  test.each(labs)('the tests of $id have the same trace hash as on Node', async (lab) => {
     await expectHashesOfNode(await open('#/course'), lab);
   });
 

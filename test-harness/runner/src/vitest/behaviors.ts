@@ -5,6 +5,7 @@ import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles
 import type { AskedRun, Job, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { runJob } from '../run/run-job.ts';
+import { inThisTurn } from './turns.ts';
 
 /** See {@link checkBehaviors}. */
 export interface BehaviorsOptions {
@@ -31,8 +32,8 @@ const LIMITS = { heapMb: 1024, sliceMs: 60_000 };
  * Checks that everything in a list of behaviors happens in the default seeds of the graded tests, unless the suite's
  * README says why it can't matter. An excuse for something that does happen, or isn't listed, is an error too.
  *
- * It stops once it has seen everything. A full run looks at the first seed of every test at least. LOCKSTEP_SEEDS
- * looks at that many seeds of every test, and prints the counts.
+ * It stops once it has seen everything. A full run looks at the first seed of its turn's tests at least.
+ * LOCKSTEP_SEEDS looks at that many seeds of every test, and prints the counts.
  *
  * @param subject the id of a lab, for its reference.
  */
@@ -51,9 +52,9 @@ export async function checkBehaviors(subject: string | Code, options: BehaviorsO
     if (run === undefined) throw new Error(`"${name}" isn't a default run of ${id}`);
     return run;
   });
-  const runs = [...new Set([...first, ...all])];
-  const atLeast =
-    asked > 0 ? runs.length : first.length + (process.env['LOCKSTEP_FULL'] === '1' ? tests.length : 0);
+  const sample = process.env['LOCKSTEP_FULL'] === '1' ? inThisTurn(all.slice(0, tests.length)) : [];
+  const runs = [...new Set([...first, ...sample, ...all])];
+  const atLeast = asked > 0 ? runs.length : first.length + sample.length;
   const rows: Row[] = [];
   const enough = new AbortController();
   const onRow = (row: Row): void => {

@@ -5,11 +5,12 @@ import { buildReference, readReference, type ReferenceSources } from '../bundle/
 import { ChildKeeper } from '../process/child-keeper.ts';
 import { runJob } from '../run/run-job.ts';
 import type { Bundle } from '../bundle/build-request.ts';
-import type { LabInfo } from '../lab-info.ts';
+import type { LabInfo, TestInfo } from '../lab-info.ts';
 import type { Job, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
 import { judge, STUCK_MS, type Vitest } from './suite-tests.ts';
+import { inThisTurn } from './turns.ts';
 import { describeFailure, MAX_SUMMARY_WORDS } from '@lockstep/simulator/failure';
 import type { Violation } from '@lockstep/simulator/suite';
 
@@ -18,7 +19,7 @@ export interface CatalogueVitest extends Vitest {
   readonly afterAll: (body: () => Promise<void>) => unknown;
   /** Requires every violation to come from a `words.ts` table, so that it can be translated. */
   readonly areTranslated?: true;
-  /** Checks the report on each bug, or on two of a sample in CI. */
+  /** Checks the report on each bug of this turn, or on two of a sample in CI. */
   readonly areExplained?: true;
   /**
    * Runs up to twelve bugs, each with a different `caughtBy` test. For the other bugs, we only check
@@ -67,13 +68,15 @@ export function testsOfBugs(
       if (bugs.length === 0) throw new Error(`${folder} has no bugs`);
       for (const bug of bugs) trials.changedBy(bug);
     });
-    const reports = vitest.isSample !== true ? bugs.length : process.env['LOCKSTEP_CI'] === '1' ? 2 : 0;
-    for (const [i, bug] of (vitest.isSample === true ? sampleOf(lab, bugs) : bugs).entries()) {
+    const chosen = vitest.isSample === true ? sampleOf(lab, bugs) : bugs;
+    const few = process.env['LOCKSTEP_CI'] === '1' ? chosen.slice(0, 2) : [];
+    const reported = vitest.isSample === true ? few : inThisTurn(bugs);
+    for (const bug of chosen) {
       const title = `${bug.id} is caught by ${bug.caughtBy ?? 'some test'}`;
       const body = async (): Promise<void> => {
         const { message, phrase } = await trials.expectCaught(
           bug,
-          vitest.areExplained === true && i < reports,
+          vitest.areExplained === true && reported.includes(bug),
         );
         if (vitest.areTranslated === true && phrase === undefined)
           throw new Error(`no table has the sentence "${message}"`);
@@ -86,20 +89,22 @@ export function testsOfBugs(
 /**
  * Makes vitest tests of a lab's correct variants: the patches in labs/LAB/test/variants, in the format of bug files.
  * A variant has to pass every test, except for the cost bounds that it lists under `breaks`. With `isSample`, the
- * patches only have to apply, except that CI runs the first.
+ * patches only have to apply, except that CI runs the first. With LOCKSTEP_TURN, the others run that turn's tests.
  */
 export async function variantTests(labId: string, vitest: CatalogueVitest): Promise<void> {
   const labs = await discoverLabs();
   const lab = labById(labs, labId);
   const folder = join(lab.folder, 'test', 'variants');
+  const all = lab.parts.flatMap(({ tests }) => tests);
   const trials = new Trials(labs, lab);
   vitest.describe('a correct variant of the reference', () => {
     vitest.afterAll(async () => trials.close());
     for (const [i, name] of readdirSync(folder).toSorted().entries()) {
       const variant = parseBug(readFileSync(join(folder, name), 'utf8'), name);
+      const tests = i === 0 ? all : inThisTurn(all, i);
       if (vitest.isSample === true && (i > 0 || process.env['LOCKSTEP_CI'] !== '1'))
         vitest.test(`${name} applies`, async () => void trials.changedBy(variant));
-      else vitest.test(`${name} passes the suite`, () => trials.expectPassed(variant), STUCK_MS);
+      else vitest.test(`${name} passes the suite`, () => trials.expectPassed(variant, tests), STUCK_MS);
     }
   });
 }
@@ -196,10 +201,10 @@ class Trials {
     }
   }
 
-  /** Throws unless a correct variant passes every test with the first seed. */
-  async expectPassed(variant: Bug): Promise<void> {
+  /** Throws unless a correct variant passes these tests with the first seed. */
+  async expectPassed(variant: Bug, tests: readonly TestInfo[]): Promise<void> {
     const bundles = await this.#bundlesWith(variant);
-    for (const test of this.#lab.parts.flatMap(({ tests }) => tests)) {
+    for (const test of tests) {
       const job = { lab: this.#lab, ...bundles, runs: [{ test: test.id, seed: '1' }] };
       const outcome = await runJob(job, () => undefined, { keeper: this.#keeper });
       if (outcome.rows.some((row) => violationOf(variant, row).length > 0)) continue;

@@ -8,7 +8,9 @@ import type { JobOutcome, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
 import { changedHash, everyTestOf, PINNED_SEED, readTraceHashes } from './trace-hashes.ts';
+import { inThisTurn } from './turns.ts';
 
+export { inThisTurn, TURNS } from './turns.ts';
 export { checkBehaviors, type BehaviorsOptions } from './behaviors.ts';
 export { everyTestOf, pinTraceHashes, readTraceHashes } from './trace-hashes.ts';
 
@@ -46,6 +48,7 @@ const SEED_TIMEOUT_MS = 60_000;
  * Defines a vitest test for each test in a lab's suite. The tests run in a child process, as they do everywhere else.
  * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets the number of seeds, and
  * LOCKSTEP_FULL=1 uses 25, or 200 for the tests in LOCKSTEP_NEW_TESTS. They start at LOCKSTEP_FIRST_SEED.
+ * With LOCKSTEP_TURN, only the tests of that turn get them, and the others get seed 1.
  *
  * With the reference, each run of seed 1 must have the trace hash in the lab's `test/trace-hashes.tsv`. A full run
  * adds the replaced tests, and compares the hashes of the tests that are never graded.
@@ -59,7 +62,9 @@ export async function suiteTests(
 ): Promise<void> {
   const labs = await discoverLabs();
   const lab = labById(labs, labId);
+  const repeated = new Set(inThisTurn(everyTestOf(lab)).map(({ id }) => id));
   const seedsOf = (one: TestInfo): string[] => {
+    if (process.env['LOCKSTEP_TURN'] && !repeated.has(one.id)) return [PINNED_SEED];
     const seeds = seedsFrom(process.env, one.id);
     return process.env['LOCKSTEP_FIRST_SEED'] ? [...new Set([...fixedSeedsOf(one), ...seeds])] : seeds;
   };

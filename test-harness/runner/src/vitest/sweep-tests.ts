@@ -10,6 +10,7 @@ import { runJob } from '../run/run-job.ts';
 import { ingestFolder } from '../submission/ingest.ts';
 import { applyBug, type Bug } from '../submission/patch.ts';
 import { judge, seedsFrom, type SuiteVitest } from './suite-tests.ts';
+import { inThisTurn } from './turns.ts';
 
 /** Changes to the source of a correct implementation that keep it correct. */
 export interface Tuning {
@@ -41,7 +42,7 @@ const SEED_TIMEOUT_MS = 600_000;
  * than the handout does: correct the test, or state the limit in the handout.
  *
  * Each point runs with seed 1. LOCKSTEP_SEED and LOCKSTEP_SEEDS choose others, and
- * LOCKSTEP_SWEEP_TESTS keeps only the tests whose ids match a regular expression.
+ * LOCKSTEP_SWEEP_TESTS keeps only the tests whose ids match a regular expression. LOCKSTEP_TURN keeps a sample.
  *
  * @example
  * await sweepTests('raft', { afterAll, describe, test }, [
@@ -64,14 +65,17 @@ export async function sweepTests(
   const keeper = new ChildKeeper(afterAll === undefined ? 1 : undefined);
   afterAll?.(async () => keeper.close());
   describe('a correct implementation passes every test', () => {
-    for (const point of points) {
+    for (const [i, point] of points.entries()) {
       const isSelected = ({ id }: TestInfo): boolean => point.only?.test(id) ?? true;
       if (!all.some(isSelected)) throw new Error(`the point "${point.name}" selects no test of ${lab.id}`);
       if (!tests.some(isSelected)) continue;
-      const ownSeeds = point.seed === undefined ? seeds : [...new Set([...seeds, point.seed])];
+      const sample = inThisTurn(tests.filter(isSelected), i);
+      const failed = point.seed === undefined ? [] : [point.seed];
       const body = async (): Promise<void> => {
         const code = { lab, ...(await buildPoint(labs, lab, point)) };
         const complain = async (one: TestInfo): Promise<string[]> => {
+          const ownSeeds = sample.includes(one) ? [...new Set([...seeds, ...failed])] : failed;
+          if (ownSeeds.length === 0) return [];
           const runs = ownSeeds.map((seed) => ({ test: one.id, seed }));
           const outcome = await runJob({ ...code, runs }, () => undefined, { keeper });
           const complaint = judge(lab, one, outcome, one.avoidable);
@@ -82,7 +86,7 @@ export async function sweepTests(
         if (complaints.length > 0) throw new Error(complaints.join('\n\n'));
       };
       const subject = point.impl === undefined ? 'the reference' : basename(point.impl);
-      test(`${subject} with ${point.name}`, body, ownSeeds.length * SEED_TIMEOUT_MS);
+      test(`${subject} with ${point.name}`, body, (seeds.length + failed.length) * SEED_TIMEOUT_MS);
     }
   });
 }

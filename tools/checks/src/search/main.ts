@@ -2,6 +2,7 @@
 import { failureContext, testsOf } from '@lockstep/grader';
 import { writeWhole } from '@lockstep/grader/files';
 import { makeFailure } from '@lockstep/test-harness/trace';
+import { TURNS } from '@lockstep/test-harness/vitest';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
@@ -19,6 +20,7 @@ import { missingPrograms } from '../programs.ts';
 import { correctDesigns, type Design } from './designs.ts';
 import { FAILED_SEEDS, keepFailedSeed } from './failed-seeds.ts';
 import { describeFinding, headroomTable, report } from './report.ts';
+import { rotate, turnOfWeek } from './rotation.ts';
 import { search } from './search.ts';
 import type { Finding } from './tally.ts';
 
@@ -30,15 +32,21 @@ interface Options {
   readonly test?: readonly string[];
   readonly jobs?: number;
   readonly list?: true;
+  readonly rotation?: string | true;
 }
 
 const DEFAULT_MINUTES = 10;
+const ROTATION_MINUTES = 120;
 const MAX_MINUTES = 7 * 24 * 60;
 const HEADROOM = 'dist/headroom.tsv';
 
 const io = processIo();
 
 async function main(patterns: readonly string[], options: Options): Promise<number> {
+  if (options.rotation !== undefined) {
+    if (patterns.length > 0) throw new UsageError('--rotation takes no designs.');
+    return interruptible((signal) => searchInRotation(options, signal));
+  }
   const all = await correctDesigns(await engine.discoverLabs());
   const unknown = patterns.find((pattern) => !all.some(({ id }) => matcher([pattern]).test(id)));
   if (unknown !== undefined) throw new UsageError(`No design matches "${unknown}". --list prints them all.`);
@@ -63,9 +71,7 @@ async function searchAndReport(
     keepFailedSeed(finding);
     io.err(describeFinding(finding));
   };
-  const timeUp = new AbortController();
-  setTimeout(() => timeUp.abort(), minutes * 60_000).unref();
-  const signal = AbortSignal.any([interrupt, timeUp.signal]);
+  const signal = endingAfter(minutes, interrupt);
   const tests = matcher(options.test);
   const tallies = await search(usable, { engine, tests, firstSeed, seeds, jobs, signal, onFinding });
   if (!tallies.some(({ runs }) => runs > 0))
@@ -75,6 +81,20 @@ async function searchAndReport(
   if (tallies.every(({ findings }) => findings.length === 0)) return interrupt.aborted ? EXIT.interrupted : 0;
   io.out(`The failed runs are now tests in ${FAILED_SEEDS}. Commit that file with your fix.`);
   return EXIT.failed;
+}
+
+async function searchInRotation(options: Options, interrupt: AbortSignal): Promise<number> {
+  const { rotation, firstSeed = randomInt(1e6, 1e9), minutes = ROTATION_MINUTES } = options;
+  const firstTurn = rotation === true ? turnOfWeek(Date.now()) : Number(rotation);
+  const isOk = await rotate(io, { firstTurn, firstSeed, signal: endingAfter(minutes, interrupt) });
+  if (interrupt.aborted) return EXIT.interrupted;
+  return isOk ? 0 : EXIT.failed;
+}
+
+function endingAfter(minutes: number, interrupt: AbortSignal): AbortSignal {
+  const timeUp = new AbortController();
+  setTimeout(() => timeUp.abort(), minutes * 60_000).unref();
+  return AbortSignal.any([interrupt, timeUp.signal]);
 }
 
 /** Records one run, and prints its report. */
@@ -114,7 +134,11 @@ function minutesOf(text: string): number {
 const command = new Command('npm run search --')
   .description('Runs all code that we call correct with new seeds. Exits with 1 if a run fails.')
   .argument('[designs...]', "such as raft, kv/go or '*/worked' (default: all)")
-  .option('--minutes <n>', `how long to search (default: ${DEFAULT_MINUTES})`, minutesOf)
+  .option(
+    '--minutes <n>',
+    `how long to search (default: ${DEFAULT_MINUTES}, or ${ROTATION_MINUTES} with --rotation)`,
+    minutesOf,
+  )
   .option('--seeds <n>', 'give each test this many seeds, however long that takes', whole)
   .option('--first-seed <n>', 'where the seeds start (default: at random)', whole)
   .option('--test <ids...>', "only these tests, such as kv/B or '*/*/scale-worlds'")
@@ -125,6 +149,11 @@ const command = new Command('npm run search --')
       'firstSeed',
       'minutes',
     ]),
+  )
+  .addOption(
+    new Option('--rotation [turn]', "run what the release gate only samples, from this turn or this week's")
+      .choices([...Array(TURNS).keys()].map(String))
+      .conflicts(['seeds', 'seed', 'test', 'jobs', 'list']),
   )
   .option('--list', 'print the designs')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : EXIT.usage))

@@ -18,6 +18,7 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
     .option('--impl <folder>', 'mutate this TypeScript solution, which must pass (default: the reference)')
     .addOption(new Option('--seeds <n>', 'seeds per test').default(GRADER_SEEDS).argParser(parseCount))
     .option('--sample <n>', 'test a sample of n mutants, the same ones each time', parseCount)
+    .option('--skip <n>', 'leave out the mutants that --sample n picks, to test others', parseCount)
     .option(
       '--file <path>',
       'mutate only this file, or a library file such as @lockstep/rsm/rsm.ts; may be repeated',

@@ -94,6 +94,7 @@ export interface MutantsOptions {
   readonly explained?: string;
   readonly seeds: number;
   readonly sample?: number;
+  readonly skip?: number;
   readonly file?: readonly string[];
   readonly operator?: readonly string[];
   /** The `--json` file of an earlier run. Only its unexplained survivors are tested. */
@@ -223,7 +224,7 @@ function checkNames(sources: ReferenceSources, { file: files, operator: operator
 
 function choose(
   all: readonly Mutant[],
-  { file: files, operator: operators, sample: size }: MutantsOptions,
+  { file: files, operator: operators, sample: size, skip = 0 }: MutantsOptions,
   survivors: ReadonlySet<string> | undefined,
 ): readonly Mutant[] {
   const own = all.filter(
@@ -232,7 +233,8 @@ function choose(
       (operators?.includes(mutant.operator) ?? true) &&
       (survivors?.has(keyOf(mutant)) ?? true),
   );
-  return size === undefined ? own : sample(own, size);
+  const skipped = new Set(sample(own, skip));
+  return sample(own, skip + (size ?? own.length)).filter((mutant) => !skipped.has(mutant));
 }
 
 /** Reads the unexplained survivors of an earlier run. */

@@ -5,6 +5,8 @@ export interface Counts {
   readonly failed: number;
   /** A line for each file with skipped tests. The tests of a higher tier don't count. */
   readonly skipped?: readonly string[];
+  /** Each test file, by its path from the workspace root. */
+  readonly files?: readonly { readonly path: string; readonly seconds: number; readonly isOk: boolean }[];
 }
 
 /** The folder with the packages' counts, relative to the workspace root. */
@@ -14,6 +16,3 @@ export const COUNTS_FOLDER = 'dist/tests';
 export function countsFile(name: string): string {
   return `${COUNTS_FOLDER}/${name}.json`;
 }
-
-/** The journal of a full run, relative to the workspace root. */
-export const JOURNAL = 'dist/full-run.jsonl';

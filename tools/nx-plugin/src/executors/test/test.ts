@@ -1,9 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { ExecutorContext, TaskGraph } from 'nx/src/devkit-exports';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
 import { countsFile, type Counts } from './counts.ts';
-import { resume, testFolderOf, type Resumed } from './resume.ts';
 import { skipsIn } from './skips.ts';
 
 /** Options of the executor. */
@@ -29,8 +28,7 @@ export async function* testPackages(
 ): AsyncGenerator<{ readonly task: string; readonly result: TaskResult }> {
   const tasks = Object.values(taskGraph.tasks);
   const names = tasks.map(({ target }) => target.project);
-  const resumed = process.env['LOCKSTEP_RESUME'] === '1' ? await resume(context, taskGraph) : undefined;
-  const resultOf = await runVitest(context, names, options[tasks[0]?.id ?? ''], resumed);
+  const resultOf = await runVitest(context, names, options[tasks[0]?.id ?? '']);
   for (const { id, target } of tasks) yield { task: id, result: resultOf(target.project) };
 }
 
@@ -45,24 +43,19 @@ async function runVitest(
   context: ExecutorContext,
   names: readonly string[],
   { args = [] }: TestOptions = {},
-  resumed?: Resumed,
 ): Promise<(name: string) => TaskResult> {
-  const { root } = context;
-  const folderOf = (name: string): string => testFolderOf(context, name);
+  const { root, projectsConfigurations } = context;
+  const folderOf = (name: string): string =>
+    join(root, projectsConfigurations.projects[name]?.root ?? '', 'test/');
   const { filter, options } = parseCLI(['vitest', 'run', ...args]);
   // File filters are relative to their package, which must then be its own vitest project.
-  const files = resumed?.remaining ?? (filter.length === 0 ? names.map(folderOf) : filter);
+  const files = filter.length === 0 ? names.map(folderOf) : filter;
   const which = filter.length === 0 ? { mode: 'together' } : { project: [...names] };
-  const style = process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal';
-  const reporters = resumed === undefined ? style : [style, resumed.reporter];
-  // Without a filter, vitest would run everything.
-  const vitest =
-    files.length === 0
-      ? undefined
-      : await startVitest('test', files, { reporters, ...options, root, ...which });
-  const modules = vitest?.state.getTestModules() ?? [];
-  const stray = vitest?.state.getUnhandledErrors().map(fileOf) ?? [];
-  await vitest?.close();
+  const reporters = process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal';
+  const vitest = await startVitest('test', files, { reporters, ...options, root, ...which });
+  const modules = vitest.state.getTestModules();
+  const stray = vitest.state.getUnhandledErrors().map(fileOf);
+  await vitest.close();
   // Without arguments, a package may have only tests of a higher tier, or tests that are reported as skipped.
   const isEmpty = args.length > 0 && Object.values(count(modules)).every((tests) => tests === 0);
   // Some tests can't run on other systems.
@@ -74,13 +67,17 @@ async function runVitest(
     const unsound = own.filter(({ moduleId }) =>
       stray.some((file) => file === undefined || file === moduleId),
     );
-    for (const module of unsound) resumed?.forget(module);
     const now = count(own);
     const skipped = options.testNamePattern === undefined ? skipsIn(own, root) : [];
     const counts: Counts = {
-      passed: now.passed + (resumed?.passedBefore(name) ?? 0),
+      passed: now.passed,
       failed: now.failed + (mustRunAll ? skipped.length : 0),
       skipped,
+      files: own.map((module) => ({
+        path: relative(root, module.moduleId).replaceAll(sep, '/'),
+        seconds: Math.round((module.diagnostic().collectDuration + module.diagnostic().duration) / 1000),
+        isOk: module.ok() && !unsound.includes(module),
+      })),
     };
     const file = join(root, countsFile(name));
     mkdirSync(dirname(file), { recursive: true });
