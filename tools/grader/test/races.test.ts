@@ -1,6 +1,6 @@
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
-import { PRONE_TO_RACES, sampleForRaces } from '../src/runs/races.ts';
+import { PRONE_TO_RACES, raceCheckOf, sampleForRaces } from '../src/runs/races.ts';
 
 function runs(part: string, count: number, events: number, more: object = {}): Row[] {
   const run = (_: unknown, i: number): object => ({
@@ -17,6 +17,17 @@ function runs(part: string, count: number, events: number, more: object = {}): R
 const failing = (facts: object): object => ({ verdict: { status: 'fail', ...facts } });
 const idsOf = (...rows: Row[][]): string[] =>
   sampleForRaces(rows.flat()).map(({ test }) => test.slice('raft/'.length));
+
+it('a race on a channel is listed once for each pair of lines', () => {
+  const race = (...places: unknown[]): Row[] => {
+    const [first, second] = places.map((place) => ({ values: { place } }));
+    const phrase = { values: { variable: { id: 'go-races/a channel' }, first, second } };
+    return runs('A', 1, 1, failing({ property: 'data race', phrase }));
+  };
+  const called = { values: { line: 'a.go:1', callers: ':9' } };
+  const rows = [race('a.go:1', 'a.go:2'), race('a.go:2', called), race('a.go:3', 'a.go:4')];
+  expect(raceCheckOf(rows.flat()).races).toHaveLength(2);
+});
 
 describe('the sample of runs that is checked for data races', () => {
   const rows = [...runs('A', 400, 1000), ...runs('B', 20, 10_000)];

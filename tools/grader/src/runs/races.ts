@@ -107,7 +107,9 @@ export function raceCheckOf(rows: readonly Row[], error?: string): RaceCheck {
   for (const { test, seed, verdict } of ordered) {
     if (verdict.status === 'pass' || verdict.property !== DATA_RACE) continue;
     const { message, phrase } = verdict;
-    const variable = phrase?.values['variable'];
+    const { variable: name, first, second } = phrase?.values ?? {};
+    // A channel has no name, so the lines of its two accesses stand for it. They may come in either order.
+    const variable = typeof name === 'string' ? name : [lineOf(first), lineOf(second)].sort().join();
     if (!races.has(variable)) races.set(variable, { message, ...(phrase && { phrase }), test, seed });
   }
   // A program that ends as it starts has checked nothing.
@@ -118,6 +120,13 @@ export function raceCheckOf(rows: readonly Row[], error?: string): RaceCheck {
   const [failed] = rows.flatMap(({ verdict }) => (verdict.status === 'fail' ? verdict.message : []));
   const problem = checked.length === 0 ? (error ?? failed)?.split('\n')[0] : undefined;
   return { runs: checked.length, races: [...races.values()], ...(problem === undefined ? {} : { problem }) };
+}
+
+/** Returns the line of a race's access, without its callers. */
+function lineOf(access: unknown): string {
+  if (typeof access === 'string') return access;
+  const { values } = (access ?? {}) as Partial<Sentence>;
+  return values === undefined ? '' : lineOf(values['place'] ?? values['line']);
 }
 
 /** Says whether races were checked, and how many were found. */
