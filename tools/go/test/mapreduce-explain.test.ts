@@ -15,6 +15,7 @@ const write = (path: string): Story => [
   { step: 'write', path },
   { written: 'k', file: path },
 ];
+const read = (path: string): Step => ({ step: 'open', path, isRead: true });
 const truncate: Step = { step: 'truncate', path: 'mr-a', isSuspect: true };
 const MAPS: Story = [map('a'), ...write('mr-a'), map('b'), ...write('mr-b')];
 
@@ -51,6 +52,11 @@ describe('the report on a wrong key of a MapReduce in Go', () => {
     ['a missing key', [...MAPS, { step: 'Reduce', subject: 'j' }], /no worker ever called Reduce for it/],
     ['a missing value', [...MAPS, reduce('a')], /write mr-b[^]*without the one from b/],
     ['a repeated value', [...MAPS, reduce('a', 'b', 'b')], /with duplicates from b/],
+    [
+      'both files of a repeated map',
+      [...MAPS, map('b'), ...write('mr-b2'), read('mr-b'), read('mr-b2'), reduce('a', 'b', 'b')],
+      /^Two attempts at mapping b wrote mr-b and mr-b2/,
+    ],
     ['a foreign value', [...MAPS, reduce('a', 'b', 'c')], /which aren't the 2 that Map returned/],
     ['an unwritten pair', [map('a'), ...write('mr-a'), map('b'), reduce('a')], /wrote it to no file/],
     ['an unwritten result', [...MAPS, reduce('a', 'b')], /no worker wrote the result/],
@@ -75,5 +81,32 @@ describe('the report on a wrong key of a MapReduce in Go', () => {
 
   it("doesn't blame a truncation if the file was written again", () => {
     expect(reportOn([...MAPS, truncate, ...write('mr-a'), reduce('b')])).not.toContain('loses data');
+  });
+});
+
+describe('the report on a stuck MapReduce in Go', () => {
+  /** A string is the reply to a request for a task. */
+  function summaryOn(story: readonly (Step | string)[]): string {
+    const facts = story.map((one, i) => {
+      const stamp = { node: 'w1', atMs: i, event: i };
+      if (typeof one === 'string')
+        return { ...stamp, kind: 'sent', to: 'coordinator', scope: '', method: 'Ask', reply: { value: one } };
+      return { ...stamp, kind: 'seen', seen: { kind: 'deed', text: say('continues', {}), ...one } };
+    }) as Fact<Seen>[];
+    const violation = { kind: 'liveness', property: 'job completion', message: '' } as const;
+    const rest = { endMs: 100, timers: [], disks: new Map(), servers: [], settings: {} };
+    return explainJob({ facts, violation, ...rest })
+      .flatMap(({ summary }) => (summary ? String(summary) : []))
+      .join();
+  }
+  const crashed: (Step | string)[] = ['a', map('a'), { step: 'write', path: 'mr-a' }, { step: 'crash' }];
+
+  it.each<[what: string, story: (Step | string)[], summary: RegExp]>([
+    ['a task that a worker kept', ['a', map('a'), 'b', map('b')], /only w1 ever got the task "b"/],
+    ['a task that a crash ended', [...crashed, 'b', map('b'), 'wait'], /only w1 ever got the task "a"/],
+    ['a task that workers skip', [...crashed, 'a', 'wait', 'a', 'wait'], /3 assignments of the task "a"/],
+    ['no task that was redone', [...crashed, 'a, attempt 2', map('a'), 'wait', 'wait'], /^$/],
+  ])('names %s', (_, story, summary) => {
+    expect(summaryOn(story)).toMatch(summary);
   });
 });

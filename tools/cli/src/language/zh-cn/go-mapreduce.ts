@@ -80,6 +80,9 @@ export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
   'value missing': 'Reduce 得到了 {key} 的 {count} 个值，而不是 {expected} 个，缺少来自 {name} 的值。',
   'value repeated':
     'Reduce 得到了 {key} 的 {count} 个值，而不是 {expected} 个，来自 {name} 的值出现了不止一次。',
+  'read twice': '对 {name} 的两次 map 尝试分别写了 {files、}，而 Reduce 收到了这两个文件里的值。',
+  'task repeated': '任务 {task} 被分配了 {count} 次，作业仍然卡住。',
+  'task kept': '作业卡住了，而任务 {task} 只分配给过 {node}。',
   'result not written': 'Reduce 得到了 {key} 的正确值，但没有 worker 把结果写入文件。',
   'result damaged': 'Reduce 得到了 {key} 的正确值，但输出中这个键的结果不对。',
 };

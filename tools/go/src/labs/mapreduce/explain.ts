@@ -1,6 +1,6 @@
 /* Goes back from a wrong key through Reduce, the intermediate files and Map, or from a stuck job to its last task. */
 import { contains, describeCall, factsOf, groupBy, historyOf, leadOf } from '@lockstep/test-harness/explain';
-import { observationsOf, outcomesOf, stepOf } from '@lockstep/test-harness/explain';
+import { observationsOf, outcomesOf, quote, quoteBriefly, stepOf } from '@lockstep/test-harness/explain';
 import type { Evidence, FailedRun, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
 import { CLOSED } from './calls.ts';
 import { COORDINATOR } from './job.ts';
@@ -36,7 +36,13 @@ export function explainJob(whole: Run): Finding[] {
   // Many workers fail harmlessly once they run out of tasks, so a step that damaged the key comes first.
   const isProven = cause.some(({ wrong }) => wrong !== undefined);
   const exit = earlyExit(run).map((found) => (isProven ? { evidence: found.evidence ?? [] } : found));
-  return [...exit, ...cause, { evidence: end }, isFed ? {} : warnings];
+  return [
+    ...exit,
+    ...cause,
+    ...(isAbout(violation, 'job completion') && !isProven ? stuckTask(run) : []),
+    { evidence: end },
+    isFed ? {} : warnings,
+  ];
 }
 
 /** Finds the first process that failed or exited before the job was over. */
@@ -74,6 +80,76 @@ function abandonedTask(run: Run): Finding[] | undefined {
     return [{ summary, evidence: [callBefore(run, task), rowOf(task), rowOf(fault)], wrong }];
   }
   return undefined;
+}
+
+/** A request for a task, and what the worker's machine did until its next request. */
+interface Assignment {
+  readonly call: Sent;
+  readonly reply: string;
+  readonly deeds: readonly Deed[];
+  /** Its first call of Map or Reduce. */
+  readonly work: Deed | undefined;
+  /** The worker is still running, and has never asked for another task. */
+  readonly isKept: boolean;
+}
+
+/** Methods can have any name. Unlike a ping or a report, the one that assigns tasks has many different replies. */
+function assignmentsOf(run: Run): Assignment[] {
+  const replyOf = ({ reply }: Sent): string => quote(reply?.value, 400);
+  const variety = (calls: readonly Sent[]): number => new Set(calls.map(replyOf)).size;
+  const [calls = []] = groupBy(factsOf(run, 'sent'), ({ method }) => method).sort(
+    (a, b) => variety(b) - variety(a),
+  );
+  const all = observationsOf(run, 'deed');
+  const assignments = groupBy(calls, ({ node }) => node).flatMap((own) => {
+    const left = all.filter(({ node }) => node === own[0].node);
+    return own.toReversed().map((call, i) => {
+      const deeds = left.splice(left.findLastIndex(({ atMs }) => atMs <= call.atMs) + 1);
+      const work = deeds.find(({ seen }) => seen.step === 'Map' || seen.step === 'Reduce');
+      const isKept = i === 0 && !deeds.some(({ seen }) => seen.step === 'exit' || seen.step === 'crash');
+      return { call, reply: replyOf(call), deeds, work, isKept };
+    });
+  });
+  return assignments.filter(({ call }) => call.reply).sort((a, b) => a.call.atMs - b.call.atMs);
+}
+
+/** Finds the last task that a worker kept, that a crash ended for good, or that keeps being assigned. */
+function stuckTask(run: Run): Finding[] {
+  const all = assignmentsOf(run);
+  // A worker with several goroutines may also work after a reply that tells it to wait, but rarely after the first.
+  const tasks = groupBy(all, ({ reply }) => reply).filter(
+    (same) => same[0].deeds.length > 0 && same.some(({ work }) => work),
+  );
+  // A reply may have an attempt's number, so equal work also means the same task.
+  const attemptsOf = ({ reply, work }: Assignment): Assignment[] =>
+    all.filter(
+      (one) =>
+        one.reply === reply ||
+        (work &&
+          one.deeds.some(({ seen }) => seen.step === work.seen.step && seen.subject === work.seen.subject)),
+    );
+  const isCutShort = ({ deeds, call }: Assignment): boolean => {
+    const crash = deeds.find(({ seen }) => seen.step === 'crash');
+    // Before a request for the next task, the worker may have reported this one.
+    const done = deeds.findLast(({ seen }) => seen.path !== undefined) ?? call;
+    return crash !== undefined && (lastCallBefore(run, crash)?.atMs ?? 0) < done.atMs;
+  };
+  const isOpen = (one: Assignment): boolean =>
+    one.isKept ||
+    !one.work ||
+    isCutShort(one) ||
+    (one.call.atMs > halfwayMs(run) && attemptsOf(one).length > 1);
+  const last = tasks
+    .flatMap((same) => same.slice(-1))
+    .sort((a, b) => b.call.atMs - a.call.atMs)
+    .find((one) => isOpen(one) && attemptsOf(one).at(-1) === one);
+  if (last === undefined) return [];
+  const attempts = attemptsOf(last);
+  const { node, reply } = last.call;
+  const values = { node, task: quoteBriefly(reply?.value), count: attempts.length };
+  const shown = new Set([attempts.findLast(({ work }) => work) ?? last, last]);
+  const evidence = [...shown].flatMap(({ call, deeds }) => [callRow(call), ...deeds.slice(-2).map(rowOf)]);
+  return [{ summary: say(attempts.length > 1 ? 'task repeated' : 'task kept', values), evidence }];
 }
 
 /** Finds a call of Map with a wrong name or wrong contents, or an input without any call. */
@@ -127,12 +203,40 @@ function wrongKey(run: Run, { key, paths, group }: WrongKey): Finding[] {
   const [path] = [...new Set(sources.map((one) => one.path))].sort((a, b) => rankOf(b) - rankOf(a));
   if (!deeds.some(({ seen }) => seen.step === 'Reduce' || (seen.isRead === true && seen.path === path)))
     return [{ summary: say('no reduces', {}) }];
+  const bySource = groupBy(sources, ({ task }) => task?.subject).map((same) => same.map((one) => one.path));
+  const [twice] =
+    wrong && values.count > values.expected ? bySource.flatMap((files) => readTwice(run, files, wrong)) : [];
+  if (twice !== undefined) return [twice];
   const fault = !odd ? 'other values' : timesOf(odd.value) === 0 ? 'value missing' : 'value repeated';
   const summary = say(wrong === undefined ? 'key not reduced' : fault, { ...values, name: odd?.input ?? '' });
   const isUnwritten = odd !== undefined && sources.length === 0 && writes.length > 0;
   const unwritten = isUnwritten && say('key not written', { key: values.key, name: odd.input });
   const rows = wrong === undefined ? [] : [callBefore(run, wrong), rowOf(wrong)];
   return [...fileHistory(run, path, wrong), { summary, evidence: [unwritten, ...rows] }];
+}
+
+/** Finds two files with one input's values for a key, both of which were read for a call of Reduce. */
+function readTwice(run: Run, files: readonly string[], reduce: Deed): Finding[] {
+  const deeds = observationsOf(run, 'deed').filter(({ atMs }) => atMs <= reduce.atMs);
+  const copies = [...new Set(files)].flatMap((path) => {
+    const read = deeds.findLast(
+      ({ seen }) => seen.isRead && seen.path === path && seen.pid === reduce.seen.pid,
+    );
+    const write = changesOf(deeds, path).findLast(({ seen }) => deeds[seen.task]?.seen.step === 'Map');
+    return read && write ? { path, read, write } : [];
+  });
+  // One attempt may spread a key's values over several files.
+  const [first] = copies;
+  const second = copies.find(({ write }) => write.seen.task !== first?.write.seen.task);
+  if (first === undefined || second === undefined) return [];
+  const { task } = first.write.seen;
+  const fault = deeds.find((one) => isFault(one) && one.seen.task === task);
+  const summary = say('read twice', {
+    name: deeds[task]?.seen.subject ?? '',
+    files: [first.path, second.path],
+  });
+  const steps = [first.write, fault, second.write, first.read, second.read, reduce];
+  return [{ summary, evidence: steps.map((deed) => deed && rowOf(deed)) }];
 }
 
 /** Lists a file's history. If a step discarded data for good, or until `reader` needed it, that step is the mistake. */
@@ -185,9 +289,12 @@ function lateReport(run: Run): (Evidence | undefined)[] {
 /** Shows the replies that the workers kept getting in the second half of the job's time. */
 function lastCalls(run: Run): (Evidence | undefined)[] {
   const calls = factsOf(run, 'sent').filter(({ reply }) => reply && !contains(reply.value, CLOSED));
-  const halfwayMs = ((run.facts[0]?.atMs ?? 0) + run.endMs) / 2;
-  const late = calls.filter(({ atMs }) => atMs > halfwayMs);
+  const late = calls.filter(({ atMs }) => atMs > halfwayMs(run));
   return late.length > 0 ? outcomesOf(run, late) : calls.slice(-2).map(callRow);
+}
+
+function halfwayMs({ facts, endMs }: Run): number {
+  return ((facts[0]?.atMs ?? 0) + endMs) / 2;
 }
 
 function isFault({ seen }: Deed): boolean {
@@ -200,11 +307,15 @@ function rowOf(at: Deed): Evidence {
   return stepOf({ facts: [] }, { ...at, during: undefined }, what);
 }
 
-/** Shows the RPC that led to a deed, such as the one that assigned a task. */
-function callBefore(run: Run, { node, atMs }: Deed): Evidence | undefined {
-  const call = factsOf(run, 'sent').findLast((one) =>
+function lastCallBefore(run: Run, { node, atMs }: Deed): Sent | undefined {
+  return factsOf(run, 'sent').findLast((one) =>
     node === COORDINATOR ? (one.received?.atMs ?? Infinity) <= atMs : one.node === node && one.atMs <= atMs,
   );
+}
+
+/** Shows the RPC that led to a deed, such as the one that assigned a task. */
+function callBefore(run: Run, deed: Deed): Evidence | undefined {
+  const call = lastCallBefore(run, deed);
   return call && callRow(call);
 }
 

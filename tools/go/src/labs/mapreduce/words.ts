@@ -96,6 +96,10 @@ const ENGLISH = {
   'other values': "Reduce got {count} values for {key}, which aren't the {expected} that Map returned.",
   'value missing': 'Reduce got {count} values for {key} instead of {expected}, without the one from {name}.',
   'value repeated': 'Reduce got {count} values for {key} instead of {expected}, with duplicates from {name}.',
+  'read twice':
+    'Two attempts at mapping {name} wrote {files and }, and Reduce got the values from both files.',
+  'task repeated': 'The job is stuck after {count} assignments of the task {task}.',
+  'task kept': 'The job is stuck, and only {node} ever got the task {task}.',
   'result not written': 'Reduce got the right values for {key}, but no worker wrote the result to a file.',
   'result damaged': 'Reduce got the right values for {key}, but the output is wrong for that key.',
 } as const;
