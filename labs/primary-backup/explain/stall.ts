@@ -1,6 +1,6 @@
 /* Goes back from a service that doesn't answer to the first thing that it's waiting for. */
-import { factsOf, observationsOf, outagesOf, stalledCalls } from '@lockstep/test-harness/explain';
-import type { Finding } from '@lockstep/test-harness/explain';
+import { factsOf, leadOf, observationsOf, outagesOf, stalledCalls } from '@lockstep/test-harness/explain';
+import type { Finding, Stall } from '@lockstep/test-harness/explain';
 import type { MachineRecord } from '../judges/record.ts';
 import { isAbout } from '../src/words.ts';
 import { lag } from './replay.ts';
@@ -23,8 +23,7 @@ export function stall(run: Run): Finding[] {
   const backup = others.find(({ node }) => roleOf(run, node)?.seen.role === 'backup');
   const lagging = backup !== undefined && isBehind(run, backup, live) ? lag(run, backup) : undefined;
   if (isAbout(violation, 'replay') && lagging !== undefined) return [lagging];
-  if (isAbout(violation, 'redundancy'))
-    return [{ evidence: spares(run, others, live) }, ...stalledCalls(run)];
+  if (isAbout(violation, 'redundancy')) return [noBackup(run, others, live), ...stalledCalls(run)];
   const finding =
     takeover(run, live, others, backup) ??
     heldPacket(run, live, backup, lagging) ??
@@ -121,30 +120,45 @@ function diskRequest(run: Run, live: MachineRecord): Finding | undefined {
   return { summary: say('disk pending', values), evidence };
 }
 
-function spares(
-  run: Run,
-  others: readonly MachineRecord[],
-  live: MachineRecord,
-): NonNullable<Finding['evidence']> {
-  const rows = others.slice(0, 2).flatMap((other) => {
-    const { node, copy } = other;
-    const restores = observationsOf(run, 'restored').filter(
-      (one) => one.node === node && one.atMs > live.liveSinceMs,
-    );
-    const repeats = restores.length - new Set(restores.map(({ seen }) => seen.hash)).size;
-    const count = say('restores', { node, count: restores.length, repeats });
-    const { evidence = [] } = copy !== undefined && isBehind(run, other, live) ? lag(run, other) : {};
-    const claim = roleOf(run, node);
-    const own =
-      claim?.seen.role === 'backup' ? row(claim, say('calls itself backup', { node })) : role(run, node);
-    return [own, restores.length !== 1 && count, ...copyOf(run, other), ...evidence];
-  });
+/** Says how far the latest copy got. The other spares add nothing to that. */
+function noBackup(run: Run, others: readonly MachineRecord[], live: MachineRecord): Finding {
+  const victory = victoryOf(run, live);
+  const sinceMs = Math.min(victory?.at?.atMs ?? 0, leadOf<Stall>(run, 'stall')?.sinceMs ?? Infinity);
   const copies = observationsOf(run, 'saved').filter(
-    (one) => one.node === live.node && one.atMs > live.liveSinceMs,
+    (one) => one.node === live.node && one.atMs >= live.liveSinceMs,
   );
-  const again =
-    copies.length > 1 && row(copies.at(-1), say('copies', { node: live.node, count: copies.length }));
-  return [victoryOf(run, live), again, ...rows];
+  const taken =
+    copies.length > 1
+      ? row(copies.at(-1), say('copies', { node: live.node, count: copies.length }))
+      : undefined;
+  const restores = observationsOf(run, 'restored').filter(
+    ({ node, atMs }) => atMs > live.liveSinceMs && others.some((one) => one.node === node),
+  );
+  const latest = restores.findLast(({ atMs }) => atMs >= sinceMs);
+  const spare = others.find(({ node }) => node === latest?.node);
+  if (spare === undefined) {
+    const isBegun = copies.some(({ atMs }) => atMs >= sinceMs);
+    const summary = say(isBegun ? 'not restored' : 'not saved', { node: live.node });
+    return {
+      summary,
+      evidence: [victory, isBegun && taken, ...others.slice(0, 2).map(({ node }) => role(run, node))],
+    };
+  }
+  const { node } = spare;
+  const hashes = restores.filter((one) => one.node === node).map(({ seen }) => seen.hash);
+  const count = say('restores', {
+    node,
+    count: hashes.length,
+    repeats: hashes.length - new Set(hashes).size,
+  });
+  const claim = roleOf(run, node);
+  const own =
+    claim?.seen.role === 'backup' ? row(claim, say('calls itself backup', { node })) : role(run, node);
+  const isRepeated = restores.some((one) => one !== latest && one.node === node && one.atMs >= sinceMs);
+  if (isRepeated) return { summary: count, evidence: [victory, taken, own] };
+  const { summary, evidence = [] } =
+    spare.copy !== undefined && isBehind(run, spare, live) ? lag(run, spare) : {};
+  return { summary, evidence: [own, ...copyOf(run, spare), ...evidence] };
 }
 
 function isBehind(run: Run, backup: MachineRecord, live: MachineRecord): boolean {

@@ -6,11 +6,16 @@ import { say } from './words.ts';
 /** Recognizes a primary that has lost its backup and has a spare, but doesn't copy its machine yet. */
 export const unbegun: UnbegunFinder<Driver, Seen> = (world) => {
   const kinds = new Set<Seen['kind']>();
+  const has = (role: string): boolean => world.servers.some((server) => world.driver(server)?.role === role);
+  // Correct code takes no snapshot either if the spare comes only after the primary is gone.
+  let couldCopy = false;
   return {
-    observe: ({ kind }) => void kinds.add(kind),
+    observe({ kind }) {
+      kinds.add(kind);
+      couldCopy ||= kinds.has('won') && has('spare') && has('primary');
+    },
     find({ test, violation }) {
-      const hasSpare = world.servers.some((server) => world.driver(server)?.role === 'spare');
-      const isDue = test.startsWith('D/') && violation.kind === 'liveness' && kinds.has('won') && hasSpare;
+      const isDue = test.startsWith('D/') && violation.kind === 'liveness' && couldCopy && has('spare');
       return isDue && !kinds.has('saved') && { sentence: say('no copy', {}), test: 'D/replacement' };
     },
   };

@@ -43,6 +43,8 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
     "{node} hasn't sent packet {number}, and has no running backup whose acknowledgement it could wait for.",
   held: "{node} hasn't sent packet {number}, although its backup {backup} has kept up with the inputs.",
   'disk pending': 'The guest on {node} is still waiting for the completion of disk {operation} {id}.',
+  'not saved': "{node} needs a new backup, but hasn't taken a snapshot for one.",
+  'not restored': '{node} took a snapshot for a new backup, but no running spare has restored it.',
   // Evidence.
   injected: '{node} injected {what} at instruction {count}.',
   made: 'The guest on {node} produced packet {number} at instruction {count}.',

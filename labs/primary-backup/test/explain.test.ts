@@ -307,6 +307,10 @@ describe('a service that has stalled', () => {
 
   it('counts the snapshots that a spare has restored in vain', () => {
     const violation = broken('redundancy/not copied', { server: 'n3' }, { kind: 'liveness' });
+    expect(explain(stall, violation, crash('n2', 5))).toMatch(/^n1 needs a new backup, but hasn't taken/);
+    expect(explain(stall, violation, crash('n2', 5), copy(10, 20), crash('n3', 25))).toMatch(
+      /^n1 took a snapshot .* no running spare/,
+    );
     expect(explain(stall, violation, crash('n2', 5), copy(10, 20), copy(30, 40))).toContain(
       'n3 restored 2 snapshots under this primary, and 1 of them',
     );

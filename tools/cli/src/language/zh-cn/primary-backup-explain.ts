@@ -31,6 +31,8 @@ export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
   'held without a backup': '{node} 没有发送数据包 {number}，也没有运行中的备节点可以等待确认。',
   held: '备节点 {backup} 已跟上所有输入，{node} 却没有发送数据包 {number}。',
   'disk pending': '{node} 上的客户程序还在等待磁盘{operation}请求 {id} 的完成通知。',
+  'not saved': '{node} 需要新的备节点，却没有为此生成快照。',
+  'not restored': '{node} 为新的备节点生成了快照，但正在运行的候补节点都没有恢复它。',
   injected: '{node} 在第 {count} 条指令处注入了{what}。',
   made: '{node} 上的客户程序在第 {count} 条指令处产生了数据包 {number}。',
   requested: '{node} 上的客户程序发起了磁盘{operation}请求 {id}。',
