@@ -17,6 +17,7 @@ import { validity } from './validity.ts';
  */
 export function judges(world: WorldView): readonly Judge<RaftSeen>[] {
   const isStrict = world.settings['isStrict'] === true;
+  const isRaft = world.settings['isRaft'] !== false;
   return [
     contract(),
     electionSafety(),
@@ -28,7 +29,7 @@ export function judges(world: WorldView): readonly Judge<RaftSeen>[] {
     majorities(world),
     ...(isStrict ? [predecessors(), linearizableReads(), leaderHints(), acceptsFromOnLeader()] : []),
     // These are Raft's invariants. Another algorithm may fill its log out of order, or after it has won an election.
-    ...(world.settings['isRaft'] === false ? [] : [logMatching(), logCompleteness()]),
-    ownState(),
+    ...(isRaft ? [logMatching(), logCompleteness()] : []),
+    ownState(isRaft),
   ];
 }

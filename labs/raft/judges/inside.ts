@@ -76,8 +76,10 @@ export function logCompleteness(): Judge<RaftSeen> {
 /**
  * A server votes once per term, its commit index never decreases, and it commits only entries that it has (Raft,
  * Figure 2).
+ *
+ * @param isRaft false for other algorithms, where a server that has backed the loser may go on to follow the winner.
  */
-export function ownState(): Judge<RaftSeen> {
+export function ownState(isRaft = true): Judge<RaftSeen> {
   const before = new Map<NodeId, { readonly seen: Inspected; readonly boot: number }>();
 
   return advisory('persistent state', (seen, node, { boot }) => {
@@ -89,8 +91,8 @@ export function ownState(): Judge<RaftSeen> {
     }
     if (known === undefined) return undefined;
     const { seen: old } = known;
-    const isSameTerm = old.currentTerm === seen.currentTerm;
-    if (isSameTerm && old.votedFor !== undefined && old.votedFor !== seen.votedFor && known.boot === boot) {
+    const isBound = isRaft && old.currentTerm === seen.currentTerm;
+    if (isBound && old.votedFor !== undefined && old.votedFor !== seen.votedFor && known.boot === boot) {
       const votes = { before: old.votedFor, now: seen.votedFor ?? say('nobody', {}) };
       return broken(
         'persistent state/voted twice',

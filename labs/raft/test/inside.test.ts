@@ -99,6 +99,11 @@ describe('a server’s own state (Raft, Figure 2)', () => {
     expect(verdict(first, inspected('n1', '', { currentTerm: 3, votedFor: 'n3' }))).toBeUndefined();
   });
 
+  it('lets a server of another algorithm follow the winner after it has backed the loser', () => {
+    const rows = ['n2', 'n3'].map((votedFor) => inspected('n1', '', { currentTerm: 2, votedFor }));
+    expect(verdictOf(ownState(false), rows)).toBeUndefined();
+  });
+
   it('fires on a commit index that goes back, or beyond the log', () => {
     const rows = [
       inspected('n1', '1:a 1:b', { commitIndex: 2 }),

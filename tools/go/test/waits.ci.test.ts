@@ -43,3 +43,19 @@ it('a handler that never returns stalls its clerk, and the report quotes the lin
   expect(row.verdict.stack).toMatch(/\[chan receive\]\n {2}at rsm\.\(\*RSM\)\.Submit/);
   expect(describeFailure({ verdict: row.verdict }).summary).toMatch(/handler of \w+ hasn't returned/);
 });
+
+it('a stall lists a wait for a timer, but not the goroutines that an election left behind', async () => {
+  const leak = 'if method == "RequestVote" {\ndefer func() { make(chan bool) <- true }()\n}\n';
+  const edits: Edit[] = [
+    ['if !r.peers[peer].Call(', `${leak}if !r.peers[peer].Call(`],
+    ['applyCh <- message', 'if message.CommandIndex == 3 {\n<-time.After(time.Hour)\n}\napplyCh <- message'],
+  ];
+  const recorded = { record: true, recordLines: true, inspect: true };
+  const [row] = await rowsIn('raft', ['B/basic-agree'], edits, undefined, recorded);
+  if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
+  const texts = describeFailure({ verdict: row.verdict })
+    .rows.map(({ text }) => text)
+    .join('\n');
+  expect(texts).toContain('for a ticker or a timer');
+  expect(texts).not.toContain('to send on a channel');
+});

@@ -18,12 +18,16 @@ import { lastRestart } from './follow/restart.ts';
 import { stateOfTheWorld } from './outages.ts';
 import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
+import { isOnChain } from './relevance.ts';
 import { lockedUp } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
 
 /** The maximum number of rows of evidence. */
 const MAX_ROWS = 12;
+
+/** Once a finding names the cause, the terminal needs only this many rows. */
+const MAIN_ROWS = 6;
 
 /** The facts for which no single line stands. The step of a reply has the lines of whatever the node did next. */
 const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned'];
@@ -37,14 +41,18 @@ interface Mistake {
 }
 
 /**
- * Adds an explanation to the result of a failed run. It opens with the first thing that went wrong, which is a finding
- * or an advisory judge's violation. `describeFailure` reads it back.
+ * Adds an explanation to the result of a failed run. It opens with the first mistake on the failure's chain of causes,
+ * which is a finding or an advisory judge's violation. `describeFailure` reads it back.
  */
 export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult {
   const { verdict, trace = [] } = result;
   if (verdict.status === 'pass' || verdict.notImplemented === true) return result;
-  const { kind, property, atMs, explanation: advisory } = verdict;
-  const found = findingsOf(run, lab, advisory !== undefined);
+  const { kind, property, atMs, explanation: judged } = verdict;
+  const own = labFindings(run, lab);
+  const isAside = judged !== undefined && unbegunIn(verdict) === undefined && !mayExplain(run, own, judged);
+  const advisory = isAside ? undefined : judged;
+  const found = findingsOf(run, lab, own);
+  if (isAside) found.push(aside(textOf(worded(judged.message, judged.phrase)), judged));
   // Whatever else went wrong follows from the missing work, so no step, rule or cost is to blame.
   const findings: readonly Finding[] =
     unbegunIn(verdict) === undefined
@@ -56,13 +64,14 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const [first] = mistakes;
   const lead = first?.finding ?? findings.find(({ summary }) => summary !== undefined);
   const evidence = chooseEvidence(run, [...new Set([...(lead ? [lead] : []), ...findings])], mistakes);
+  const minor = minorRows(evidence, lead);
   const lines = new LineIndex(result.lines, trace);
   const summary = first?.summary ?? lead?.summary;
   const isMistake = first !== undefined && (first.head.property !== property || first.head.atMs !== atMs);
   const { vocabulary } = lab.traceHints ?? {};
   const [opening, ...details] = [
     ...(summary === undefined ? [] : [isMistake ? summary : say('summary', { what: summary })]),
-    ...evidence.map((one) => rowOf(one, lines)),
+    ...evidence.toSorted(byTime).map((one) => rowOf(one, lines, minor.includes(one))),
     ...(lead?.rule === undefined ? [] : [say('rule', { what: lead.rule })]),
   ].map((sentence): Told => {
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
@@ -79,6 +88,17 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     ...(details.length > 0 && { details }),
   };
   return { ...result, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
+}
+
+/** A broken invariant doesn't say what used up a limit. The profile does. */
+function mayExplain(run: FailedRun, own: readonly Finding[], { kind, node }: Explanation): boolean {
+  const isCost = run.violation.kind === 'budget' && kind === 'safety';
+  return !isCost && isOnChain(run, own, node);
+}
+
+/** Makes a row for a mistake that isn't on the chain. It has no node, so the timeline doesn't follow it. */
+function aside(what: Sentence, { atMs }: Pick<Explanation, 'atMs'>): Finding {
+  return { evidence: [{ at: { atMs }, sentence: say('aside', { what }) }] };
 }
 
 function mistakesIn(
@@ -105,29 +125,37 @@ function mistakesIn(
   return mistakes.sort((a, b) => a.head.atMs - b.head.atMs);
 }
 
-/** Picks the rows of a report, in the order of time. Earlier findings get their places first. */
+/** Picks the rows of a report. Earlier findings get their places first. */
 function chooseEvidence(
-  { violation, endMs }: FailedRun,
+  { endMs }: FailedRun,
   findings: readonly Finding[],
   [first, next, ...later]: readonly Mistake[],
 ): Evidence[] {
   // The first mistake may have been harmless. Any after the second are most likely consequences.
   const second = next !== undefined && next.head.atMs < endMs ? next : undefined;
-  const damagedMs = violation.kind === 'safety' ? ((next ?? first)?.head.atMs ?? Infinity) : Infinity;
   const rows = findings.flatMap((finding) => {
     if (later.some((mistake) => mistake.finding === finding)) return [];
     const all = evidenceOf(finding);
     if (finding === first?.finding) return all;
     const isSummed = ({ at }: Evidence): boolean => at !== undefined && at === second?.finding.wrong?.at;
-    return all.filter((one) => !isSummed(one) && (one.at?.atMs ?? 0) <= damagedMs);
+    return all.filter((one) => !isSummed(one));
   });
-  const last = Number.MAX_SAFE_INTEGER;
   return [...(second ? [{ sentence: second.summary, at: second.head }] : []), ...rows]
     .filter((one, i, all) => all.findIndex((other) => isSame(one, other)) === i)
-    .slice(0, MAX_ROWS)
-    .sort(
-      (a, b) => (a.at?.atMs ?? last) - (b.at?.atMs ?? last) || (a.at?.event ?? last) - (b.at?.event ?? last),
-    );
+    .slice(0, MAX_ROWS);
+}
+
+/** Returns the rows that can be left to the page. The first quoted line stays, because it says where to look. */
+function minorRows(rows: readonly Evidence[], lead: Finding | undefined): Evidence[] {
+  // The evidence for a stall is the list of waits.
+  if (lead === undefined || lead.stall !== undefined) return [];
+  const kept = [...evidenceOf(lead), rows.find(({ line }) => line !== undefined)];
+  return rows.slice(MAIN_ROWS).filter((row) => !kept.includes(row));
+}
+
+function byTime({ at: a }: Evidence, { at: b }: Evidence): number {
+  const last = Number.MAX_SAFE_INTEGER;
+  return (a?.atMs ?? last) - (b?.atMs ?? last) || (a?.event ?? last) - (b?.event ?? last);
 }
 
 function evidenceOf({ evidence = [], sentence, wrong }: Finding): Evidence[] {
@@ -142,7 +170,7 @@ function isSame(one: Evidence, other: Evidence): boolean {
 }
 
 /** Turns evidence into a sentence whose values have its time and its line. */
-function rowOf({ sentence, at, line }: Evidence, lines: LineIndex): Sentence {
+function rowOf({ sentence, at, line }: Evidence, lines: LineIndex, isMinor: boolean): Sentence {
   const isAct = at?.event !== undefined && at.node !== '' && !('kind' in at && LINELESS.includes(at.kind));
   const id = line?.id ?? (isAct ? lines.lineOf(at.event ?? 0) : undefined);
   const frame = line?.name ?? (id === undefined ? undefined : lines.nameOf(id));
@@ -150,39 +178,54 @@ function rowOf({ sentence, at, line }: Evidence, lines: LineIndex): Sentence {
   const quoted = { what: sentence, place: isPlaced ? '' : say('place', { frame }), line: line?.id ?? 0 };
   const what = isPlaced && line === undefined ? sentence : say('with a line', quoted);
   if (at === undefined) return what;
-  const dated = { at: formatMs(at.atMs), atMs: at.atMs, what, line: line?.id ?? 0 };
+  const dated = {
+    at: formatMs(at.atMs),
+    atMs: at.atMs,
+    what,
+    line: line?.id ?? 0,
+    ...(isMinor && { minor: 1 }),
+  };
   return say('dated', dated);
 }
 
-function findingsOf(run: FailedRun, { explainers = [], layers }: Lab, hasAdvisory: boolean): Finding[] {
-  const ask = (explainer: Explainer<never>): Finding[] => {
-    try {
-      return [...explainer(run as FailedRun<never>)];
-    } catch (error) {
-      // A bug in an explainer must not cost the user the report.
-      return [{ evidence: [say('no explanation', { error: String(error) })] }];
-    }
-  };
-  const stuck = ask(lockedUp);
+function findingsBy(run: FailedRun, explainer: Explainer<never>): Finding[] {
+  try {
+    return [...explainer(run as FailedRun<never>)];
+  } catch (error) {
+    // A bug in an explainer must not cost the user the report.
+    return [{ evidence: [say('no explanation', { error: String(error) })] }];
+  }
+}
+
+function labFindings(run: FailedRun, { explainers = [] }: Lab): Finding[] {
+  const stuck = findingsBy(run, lockedUp);
   // A stuck server breaks the lab's rules about progress, but those aren't its bug.
-  const own = stuck.length > 0 ? stuck : explainers.flatMap(ask);
+  return stuck.length > 0 ? stuck : explainers.flatMap((explainer) => findingsBy(run, explainer));
+}
+
+function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): Finding[] {
+  const ask = (explainer: Explainer<never>): Finding[] => findingsBy(run, explainer);
   const lead = own.find(({ stall }) => stall !== undefined)?.stall;
   const stalled: FailedRun =
     lead === undefined ? run : { ...run, violation: { ...run.violation, kind: 'liveness', lead } };
-  const thrown = ask(firstException);
+  const exception = ask(firstException);
+  const { summary, wrong: threw } = exception[0] ?? {};
+  // A node can hold the others up by doing nothing, which leaves no trace on the chain.
+  const isAside = summary && threw && run.violation.kind === 'safety' && !isOnChain(run, own, threw.at.node);
+  const thrown = isAside ? [] : exception;
   // If the test waited for a size to shrink, the calls in that time are just healthy traffic.
   const general = run.violation.kind === 'budget' ? [lostValue] : [stalledCalls, lostValue];
-  const isExplained = hasAdvisory || own.some(({ wrong }) => wrong !== undefined);
+  const isExplained = own.some(({ wrong }) => wrong !== undefined);
   return [
     ...thrown,
     ...[() => profileCount(run, layers), profileSpace].flatMap(ask),
     ...(isExplained || thrown.length > 0 ? [] : ask(() => profileStall(stalled, layers))),
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : general.flatMap(ask)),
+    ...(isAside ? [aside(summary, threw.at)] : []),
     ...(isExplained ? [] : ask(() => lastRestart(run, own))),
     ...ask(stateOfTheWorld),
-    // After an exception, the nodes wait for work that it cut short.
-    ...(thrown.length > 0 ? [] : ask(() => longestWaits(stalled, layers, isExplained))),
+    ...ask(() => longestWaits(stalled, layers, isExplained || thrown.length > 0)),
   ];
 }
 

@@ -8,6 +8,7 @@ export const EXPLAIN = sentences('explain', {
   dated: '{at}: {what}',
   'with a line': '{what}{place}',
   rule: '{what}',
+  aside: 'Possibly unrelated: {what}',
   // The difference between two values.
   'difference/lacks': 'lacks {expected}{place}',
   'difference/extra': 'has an extra {actual}{place}',
@@ -60,6 +61,7 @@ export const EXPLAIN = sentences('explain', {
   'on/condition': 'on a condition variable',
   'on/group': 'for a WaitGroup',
   'on/sleep': 'in time.Sleep',
+  'on/timer': 'for a ticker or a timer',
   'on/loop': 'in a busy loop',
   'fault/down': ' ({node} was down)',
   'fault/paused': ' ({node} was paused)',

@@ -35,6 +35,8 @@ export interface ReportRow {
   /** The id of the student's line to quote. */
   readonly line?: number | undefined;
   readonly isViolation?: boolean;
+  /** The other rows show the cause, so a short report can leave this one out. */
+  readonly isMinor?: boolean;
 }
 
 /** A failure in words, for the terminal and all pages. Its texts are translated, and safe to print. */
@@ -159,10 +161,15 @@ export function toldBy(sentence: Sentence): Told {
 }
 
 function rowOf({ message, phrase }: Told, show: (text: string | Sentence) => string): ReportRow {
-  const { atMs, at, what, line: id } = phrase?.values ?? {};
+  const { atMs, at, what, line: id, minor } = phrase?.values ?? {};
   const line = typeof id === 'number' && id > 0 ? id : undefined;
   if (phrase?.id === 'explain/dated' && typeof atMs === 'number' && typeof at === 'string' && isPhrase(what))
-    return { text: asSentence(show(worded(message.slice(`${at}: `.length), what))), atMs, line };
+    return {
+      text: asSentence(show(worded(message.slice(`${at}: `.length), what))),
+      atMs,
+      line,
+      ...(minor === 1 && { isMinor: true }),
+    };
   return { text: asSentence(show(worded(message, phrase))), line };
 }
 

@@ -3,7 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Behaviors } from './behaviors.ts';
 import type { Counters } from './counters.ts';
 import type { Lab } from './types.ts';
-import type { Verdict } from './verdict.ts';
+import type { Verdict, Violation } from './verdict.ts';
 import type { Choice } from '../world/chooser.ts';
 import type { Film, Story } from '../picture/parts.ts';
 import type { CallStack } from '../trace/call-stack.ts';
@@ -49,6 +49,8 @@ export interface RunOptions {
   readonly record?: boolean;
   /** Until this many events have run, the recording leaves out most messages and timers of a storm. */
   readonly thinUntil?: number;
+  /** Fails a run that would pass with this violation. Its explanation then shows what correct code is accused of. */
+  readonly plantedViolation?: Violation;
   /** Calls `inspect()` on implementations that have it. */
   readonly inspect?: boolean;
   /** True in the playground. The film then has every picture and its buttons, and the result has a `story`. */

@@ -61,6 +61,8 @@ export interface Slow extends Lead {
   readonly measured: number;
   /** The limit, if it's in ms. */
   readonly limit?: number | undefined;
+  /** When the measured requests ended, if others followed. */
+  readonly endMs?: number | undefined;
 }
 
 /** Calls, bytes, writes or disk space have exceeded a limit. */

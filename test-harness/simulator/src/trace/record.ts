@@ -227,6 +227,10 @@ export interface Blocked {
   readonly isNil?: boolean;
   /** The goroutine is handling a request. */
   readonly isHandler?: boolean;
+  /** One of the channels belongs to a ticker or a timer. */
+  readonly hasTimer?: boolean;
+  /** The goroutine has made an RPC, and has waited only for locks since. */
+  readonly isAfterCall?: boolean;
   /** The line and its callers, innermost first. */
   readonly stack: readonly SourcePlace[];
 }
@@ -252,6 +256,8 @@ export interface Wait extends Stamp {
   readonly on?: Blocked['on'];
   readonly isNil?: boolean | undefined;
   readonly isHandler?: boolean | undefined;
+  readonly hasTimer?: boolean | undefined;
+  readonly isAfterCall?: boolean | undefined;
   /** The lines of other goroutines that a timer may have woken at the same instant. */
   rivals?: readonly Line[];
   /** The function or method. */
@@ -266,6 +272,11 @@ export interface Wait extends Stamp {
   ended?: Stamp;
   /** Why a device refused the call. */
   error?: string | undefined;
+}
+
+/** True for a goroutine that nothing but a timer can wake. */
+export function isOnlyTimed({ on, hasTimer }: Wait): boolean {
+  return on === 'sleep' || (on === 'receive' && hasTimer === true);
 }
 
 /** The record of a run. */

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '../suite/types.ts';
 import type { Blocked, Received, Replied, Returned, Sent, Stamp, Wait } from '../trace/record.ts';
+import { isOnlyTimed } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
 import type { Incarnation } from './node.ts';
 import type { World } from './world.ts';
@@ -13,7 +14,13 @@ const CAPACITY = 30_000;
 const LONG_MS = 100;
 
 /** The waits that a timer can end, most likely first. */
-const TIMED: readonly Blocked['on'][] = ['sleep', 'select', 'receive', 'loop'];
+const TIMED: readonly ((wait: Wait) => boolean)[] = [
+  isOnlyTimed,
+  // A handler's timer is usually a timeout, and another goroutine has brought its result.
+  ({ hasTimer, isHandler }) => hasTimer === true && isHandler !== true,
+  ({ hasTimer }) => hasTimer === true,
+  ...['select', 'receive', 'loop'].map((kind) => (wait: Wait) => wait.on === kind),
+];
 
 /** Records what the nodes wait for, and which wait led to which. It never affects the run. */
 export class WaitLog {
@@ -64,12 +71,24 @@ export class WaitLog {
       for (const blocked of stopped) {
         const lines = this.#world.recorder?.lines?.linesAt(blocked.stack) ?? [];
         if (lines[0] === undefined) continue;
-        const { on, isNil, isHandler } = blocked;
+        const { on, isNil, isHandler, hasTimer, isAfterCall } = blocked;
         // This runs for each switch of a goroutine, where spreading would be slow.
         const { nowUs, cause: event, sequence } = this.#world;
         const cause = this.#woken?.sequence === sequence ? this.#woken.event : 0;
         const [node, atMs] = [incarnation.node.id, nowUs / 1000];
-        this.#open.set(blocked, { kind: 'blocked', node, atMs, event, cause, lines, on, isNil, isHandler });
+        this.#open.set(blocked, {
+          kind: 'blocked',
+          node,
+          atMs,
+          event,
+          cause,
+          lines,
+          on,
+          isNil,
+          isHandler,
+          hasTimer,
+          isAfterCall,
+        });
         // A loop that goes back to its usual wait says nothing about the step.
         if (blocked.on === 'lock' || blocked.on === 'send') this.#world.recorder?.lines?.reached(lines[0]);
       }
@@ -84,10 +103,10 @@ export class WaitLog {
     if (waits.length > 1) waits.sort((a, b) => a.atMs - b.atMs);
     for (const id of woken) this.#open.delete(id);
     const event = this.#woken?.sequence === sequence && this.#woken.by === undefined ? this.#woken.event : 0;
-    const timed = event === 0 ? undefined : TIMED.find((kind) => waits.some(({ on }) => on === kind));
-    const [first, ...rivals] = waits.filter(({ on }) => on === timed);
+    const timed = event === 0 ? undefined : TIMED.find((test) => waits.some(test));
+    const [first, ...rivals] = timed === undefined ? [] : waits.filter(timed);
     for (const wait of waits)
-      if (wait !== first && atMs - wait.atMs >= LONG_MS)
+      if (wait !== first && (atMs - wait.atMs >= LONG_MS || rivals.includes(wait)))
         this.#keep({ ...wait, ended: { node: wait.node, atMs, event: -1 } });
     if (first === undefined) return;
     first.rivals = rivals.flatMap(({ lines: [line] }) =>

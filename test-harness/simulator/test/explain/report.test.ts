@@ -13,6 +13,7 @@ import { deriveNonce } from '../../src/world/streams.ts';
 import { explain } from '../../src/explain/explain.ts';
 import type { RunResult } from '../../src/suite/run.ts';
 import type { Lab } from '../../src/suite/types.ts';
+import type { Explanation, Violation } from '../../src/suite/verdict.ts';
 
 const VIOLATION = {
   kind: 'safety',
@@ -22,12 +23,20 @@ const VIOLATION = {
 
 /** The report on a run that fails at 9 ms. */
 function reportWith(...findings: Finding[]): FailureReport {
-  const result = { verdict: { status: 'fail', ...VIOLATION, atMs: 9 } } as RunResult;
+  return reportOn({}, findings);
+}
+
+function reportOn(
+  facts: Partial<Violation & { explanation: Explanation }>,
+  findings: Finding[],
+): FailureReport {
+  const violation = { ...VIOLATION, ...facts };
+  const result = { verdict: { status: 'fail', ...violation, atMs: 9 } } as RunResult;
   const run = {
     facts: [],
     timers: [],
     disks: new Map(),
-    violation: VIOLATION,
+    violation,
     endMs: 9,
     servers: [],
     settings: {},
@@ -77,6 +86,28 @@ describe('a report', () => {
       '- Counts only grow.',
       '- Undated.',
     ]);
+  });
+
+  test.each([
+    ['opens with an advisory on the chain of causes', 'safety', 'n1', true],
+    ["doesn't open with an advisory about another node", 'safety', 'n2', false],
+    ["doesn't blame a cost on an advisory", 'budget', 'n1', false],
+  ] as const)('%s, and keeps the later evidence', (_, kind, node, opens) => {
+    const explanation = { kind: 'safety', property: 'odd', message: 'Odd.', node, atMs: 2 } as const;
+    const evidence = [{ at: { node: 'n1', atMs: 5 }, sentence: textOf('The clue.') }];
+    const report = reportOn({ kind, explanation }, [{ evidence }]);
+    expect(report.summary).toBe(opens ? 'Odd.' : 'The count went down.');
+    expect(rowsOf(report).includes('2 Possibly unrelated: Odd.')).toBe(!opens);
+    expect(rowsOf(report)).toContain('5 The clue.');
+  });
+
+  test("leaves other findings' last rows to the page, but only if the cause is known", () => {
+    const evidence = [3, 4, 5, 6, 7].map((atMs) => row(atMs, 'A step.'));
+    const other = { evidence: [row(2, 'Useful.'), row(1, 'Background.')] };
+    const minorIn = (first: Finding): string[] =>
+      reportWith(first, other).rows.flatMap(({ isMinor, text }) => (isMinor ? text : []));
+    expect(minorIn({ summary: textOf('The cause.'), evidence })).toEqual(['Background.']);
+    expect(minorIn({ evidence })).toEqual([]);
   });
 
   test('splits a longer first sentence at a colon', () => {

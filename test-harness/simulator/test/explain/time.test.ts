@@ -145,6 +145,22 @@ describe('code with its own scheduler', () => {
     expect(rows).toEqual(['A goroutine on n1 waited in time.Sleep for 30.0 ms (a.ts:10).']);
   });
 
+  it("follows a ticker, and not the handler's select or the loop that the tick woke", async () => {
+    const all = [
+      { ...at('select', 1), hasTimer: true, isHandler: true },
+      at('receive', 2),
+      { ...at('receive', 3), hasTimer: true },
+    ];
+    const { summary } = await reportOn({
+      act: async ({ clock }, { switched }) => {
+        switched?.([], all);
+        await clock.sleep(30);
+        switched?.(all, []);
+      },
+    });
+    expect(summary).toContain('30.0 ms went to a timer on n1 (a.ts:3)');
+  });
+
   it('lists a stuck lock, and the sender that may hold it before an idle goroutine', async () => {
     const rows = await rowsOf({
       act: async ({ clock }, { switched }) => {

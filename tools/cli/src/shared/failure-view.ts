@@ -76,10 +76,12 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
     options.recorded?.trace ?? failure.trace?.events,
     failure.lines?.files,
   );
-  showRows(io, [...report.rows, ...(empty ? [{ text: said(io, empty) }] : [])], new LineIndex(failure.lines));
+  const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
+  const rows = report.rows.filter(({ isMinor }) => isAsked || options.page === undefined || isMinor !== true);
+  if (rows.length < report.rows.length) rows.push({ text: said(io, 'The page has more evidence.') });
+  showRows(io, [...rows, ...(empty ? [{ text: said(io, empty) }] : [])], new LineIndex(failure.lines));
   for (const line of report.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
   showCodeFrame(io, failure);
-  const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
   if (!report.isComplete || isAsked) {
     // The states show what is stuck, but rarely why something was wrong.
     if (isAsked || (verdict.kind !== 'safety' && firstMistake(verdict) === undefined))

@@ -1,6 +1,6 @@
 import type { BootContext } from '@lockstep/test-harness/suite';
 import type { Blocked, SourcePlace } from '@lockstep/test-harness/trace';
-import { ownPlace, symbolsOf } from './symbols.ts';
+import { ownPlace, symbolsOf, type Layout } from './symbols.ts';
 
 /** See `frameLayout` in guest/bridge/goroutines.go. */
 export interface Frame {
@@ -9,12 +9,14 @@ export interface Frame {
   readonly Places?: readonly string[] | null;
 }
 
-/** The address of the runtime's list of goroutines, and the offsets of a goroutine's fields. */
-type Offsets = Readonly<Record<'list' | 'id' | 'registers' | 'switches' | 'channels', number>>;
+/** The address of the runtime's list of goroutines, and the offsets in a goroutine and in its list of channels. */
+type Offsets = Readonly<
+  Record<'list' | 'id' | 'registers' | 'switches' | 'channels' | 'next' | 'channel', number>
+>;
 
 /** What the innermost frames of a stack say. Goroutines block at the same few places, so each path is read once. */
 interface Path {
-  readonly on: Blocked['on'] | undefined;
+  readonly on: Blocked['on'] | 'call' | undefined;
   readonly stack: readonly SourcePlace[];
   readonly isHandler: boolean;
   readonly callers: Map<Frame, Path>;
@@ -23,9 +25,14 @@ interface Path {
 /** We look after every step, so a flood of goroutines must not count in full. */
 const MOST_GOROUTINES = 500;
 const MOST_FRAMES = 24;
+const MOST_CHANNELS = 16;
+
+/** The offset of `elemtype` in a channel since Go 1.23. No typed pointer leads to that struct, so we can't ask. */
+const ELEMENT_TYPE = 40;
 
 /** What a goroutine waits for, by the function that the solution has called. RPCs are recorded as calls instead. */
-const REASONS: readonly (readonly [RegExp, Blocked['on']])[] = [
+const REASONS: readonly (readonly [RegExp, Path['on']])[] = [
+  [/labrpc\.\(\*ClientEnd\)\.Call$/, 'call'],
   [/^sync\.\(\*(RW)?Mutex\)/, 'lock'],
   [/^runtime\.chansend/, 'send'],
   [/^runtime\.chanrecv/, 'receive'],
@@ -45,6 +52,8 @@ export class Goroutines {
   /** These go by the position in the runtime's list. A stamp changes whenever its goroutine has run. */
   readonly #blocked: (Blocked | undefined)[] = [];
   readonly #stamps = new Int32Array(MOST_GOROUTINES);
+  /** The id of the goroutine at each position, if its last wait was an RPC. */
+  readonly #callers = new Uint32Array(MOST_GOROUTINES);
 
   constructor(program: string, report: BootContext['switched']) {
     this.#program = program;
@@ -71,7 +80,8 @@ export class Goroutines {
   }
 
   #changes(view: DataView): [woken: Blocked[], blocked: Blocked[]] {
-    const { list, id, registers, switches, channels } = (this.#offsets ??= offsetsOf(this.#program));
+    const offsets = (this.#offsets ??= offsetsOf(this.#program));
+    const { list, id, switches } = offsets;
     const first = view.getUint32(list, true);
     const count = Math.min(view.getUint32(list + 8, true), MOST_GOROUTINES);
     const [woken, stopped]: [Blocked[], Blocked[]] = [[], []];
@@ -80,7 +90,7 @@ export class Goroutines {
       const stamp = (view.getUint32(at + id, true) << 8) | view.getUint8(at + switches);
       if (this.#stamps[i] === stamp) continue;
       const before = this.#blocked[i];
-      const blocked = this.#unwind(view, at + registers, view.getUint32(at + channels, true) !== 0);
+      const blocked = this.#waitOf(view, offsets, at, i);
       this.#stamps[i] = stamp;
       this.#blocked[i] = blocked;
       if (before !== undefined) woken.push(before);
@@ -89,8 +99,27 @@ export class Goroutines {
     return [woken, stopped];
   }
 
-  /** @param isQueued whether the goroutine is in a channel's queue. A nil channel has none. */
-  #unwind(view: DataView, registers: number, isQueued: boolean): Blocked | undefined {
+  #waitOf(view: DataView, offsets: Offsets, at: number, position: number): Blocked | undefined {
+    const read = (address: number): number => view.getUint32(address, true);
+    const { on, stack, isHandler } = this.#unwind(view, at + offsets.registers) ?? this.#root;
+    if (on === undefined || stack.length === 0) return undefined;
+    const isAfterCall = this.#callers[position] === read(at + offsets.id);
+    if (on !== 'lock') this.#callers[position] = on === 'call' ? read(at + offsets.id) : 0;
+    if (on === 'call') return undefined;
+    // A nil channel has no queue for the goroutine to be in.
+    let queued = read(at + offsets.channels);
+    const isNil = (on === 'send' || on === 'receive') && queued === 0;
+    let hasTimer = false;
+    for (let i = 0; (on === 'receive' || on === 'select') && queued !== 0 && i < MOST_CHANNELS; i++) {
+      // With an older go.mod, a channel doesn't point to its timer. So we go by the type of its elements.
+      const element = read(read(queued + offsets.channel) + ELEMENT_TYPE);
+      hasTimer ||= symbolsOf(this.#program).layoutOf(element).Name === 'time.Time';
+      queued = read(queued + offsets.next);
+    }
+    return { on, stack, isHandler, isNil, hasTimer, isAfterCall };
+  }
+
+  #unwind(view: DataView, registers: number): Path | undefined {
     const frameAt = symbolsOf(this.#program).unwind as (address: number) => Frame;
     let pointer = view.getUint32(registers, true);
     let frame = frameAt(codeAddressAt(view, registers + 8));
@@ -102,9 +131,7 @@ export class Goroutines {
       pointer += frame.Size + 8;
       frame = frameAt(codeAddressAt(view, pointer - 8));
     }
-    const { on, stack, isHandler } = path;
-    if (on === undefined || stack.length === 0) return undefined;
-    return { on, stack, isHandler, isNil: (on === 'send' || on === 'receive') && !isQueued };
+    return path;
   }
 }
 
@@ -131,14 +158,20 @@ function extended(path: Path, frame: Frame): Path {
 function offsetsOf(program: string): Offsets {
   const { layoutOf, unwind } = symbolsOf(program);
   const [list, type] = unwind(0) as [number, number];
-  const { Fields } = layoutOf(layoutOf(type).Element);
-  // Reading a missing field then throws.
-  const offsetOf = (name: string): number => Fields.find(({ Name }) => Name === name)?.Offset ?? Infinity;
+  const fieldOf = (pointer: number, name: string): Layout['Fields'][number] => {
+    const field = layoutOf(layoutOf(pointer).Element).Fields.find(({ Name }) => Name === name);
+    if (field === undefined) throw new Error(`Go's runtime has no field ${name}`);
+    return field;
+  };
+  const offsetOf = (name: string, pointer = type): number => fieldOf(pointer, name).Offset;
+  const queued = fieldOf(type, 'waiting').Type;
   return {
     list,
     id: offsetOf('goid'),
     registers: offsetOf('sched'),
     switches: offsetOf('trackingSeq'),
     channels: offsetOf('waiting'),
+    next: offsetOf('waitlink', queued),
+    channel: offsetOf('c', queued),
   };
 }

@@ -3,7 +3,7 @@ import type { Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Slow } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Stamp, Wait } from '../../trace/record.ts';
+import { isOnlyTimed, type Stamp, type Wait } from '../../trace/record.ts';
 import { methodOf, placeOf } from '../calls.ts';
 import { leadOf } from '../facts.ts';
 import { tabulate } from '../profile/table.ts';
@@ -31,8 +31,15 @@ export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly Ti
   return (run) => {
     const slow = leadOf<Slow>(run, 'slow');
     if (slow === undefined) return [];
-    // One of the measured requests took at least their average. The test's figure includes some polling.
-    const timed = timedIn(run).findLast(({ fromMs, end }) => end.atMs - fromMs >= 0.9 * slow.measured - 1);
+    const { measured, endMs = Infinity } = slow;
+    const all = timedIn(run).filter(({ end }) => end.atMs <= endMs);
+    const timed =
+      // If the figure is a maximum, the test didn't measure the requests that took longer.
+      all.findLast(
+        ({ fromMs, end }) => Math.abs(end.atMs - fromMs - measured) <= 1 && slow.limit !== undefined,
+      ) ??
+      // One of the measured requests took at least their average. The test's figure includes some polling.
+      all.findLast(({ fromMs, end }) => end.atMs - fromMs >= 0.9 * measured - 1);
     return timed === undefined ? [] : criticalPath(run, timed, slow.limit);
   };
 }
@@ -66,16 +73,22 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed, limit?: n
     .slice(0, MAX_ROWS);
   const [slowest] = shares;
   if (slowest === undefined) return [];
-  const poll = pollIn(slowest.waits, endedBy);
-  if (poll !== undefined) {
+  const repeats = repeatedSleeps(slowest.waits, endedBy);
+  const poll = repeats.at(MIN_REPEATS - 1);
+  if (repeats.length > 0) {
     const others = waits.filter(
       (one) =>
-        isSleep(one) && one.node === poll.node && (one.ended?.atMs ?? Infinity) <= end.atMs && msOf(one) > 0,
+        isSleep(one) &&
+        one.node === repeats[0]?.node &&
+        (one.ended?.atMs ?? Infinity) <= end.atMs &&
+        msOf(one) > 0,
     );
+    others.sort((a, b) => msOf(b) - msOf(a));
     const longest = groupBy(others, kindOfWait)
       .filter(([one]) => shares.every((share) => kindOfWait(share.waits[0]) !== kindOfWait(one)))
-      .map((same): Share => ({ waits: same, ms: same.reduce((most, one) => Math.max(most, msOf(one)), 0) }));
-    shares.push(...longest.sort((a, b) => b.ms - a.ms).slice(0, MAX_ROWS));
+      .map(([one]): Share => ({ waits: [one], ms: msOf(one) }))
+      .filter(({ ms }) => poll !== undefined || ms >= MIN_SHARE * totalMs);
+    shares.push(...longest.slice(0, MAX_ROWS));
   }
   const time = formatMs(totalMs);
   const evidence = [
@@ -105,13 +118,15 @@ function categoryOf(wait: Wait): 'timer' | 'network' | 'disk' | 'call' | 'other'
   return wait.call !== undefined || wait.name ? 'call' : 'other';
 }
 
-function isSleep({ kind, on }: Wait): boolean {
-  return kind === 'timer' || on === 'sleep';
+/** A `select` counts only if its timer ended it. */
+function isSleep(wait: Wait): boolean {
+  return (
+    wait.kind === 'timer' || isOnlyTimed(wait) || (wait.hasTimer === true && (wait.ended?.event ?? 0) > 0)
+  );
 }
 
 /** A loop that sleeps again and again waits for something else, and the chain of causes doesn't say for what. */
-function pollIn(waits: readonly Wait[], endedBy: ReadonlyMap<number, Wait>): Wait | undefined {
+function repeatedSleeps(waits: readonly Wait[], endedBy: ReadonlyMap<number, Wait>): Wait[] {
   const own = new Set<Wait | undefined>(waits);
-  const repeated = waits.filter((wait) => isSleep(wait) && own.has(endedBy.get(wait.cause)));
-  return repeated.length >= MIN_REPEATS ? repeated[0] : undefined;
+  return waits.filter((wait) => isSleep(wait) && own.has(endedBy.get(wait.cause)));
 }

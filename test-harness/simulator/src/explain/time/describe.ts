@@ -2,7 +2,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import type { Sent, Wait } from '../../trace/record.ts';
+import { isOnlyTimed, type Sent, type Wait } from '../../trace/record.ts';
 import { fateOf, methodOf, outcomeOf, placeOf } from '../calls.ts';
 import { leadOf, listNodes } from '../facts.ts';
 import { quoteBriefly } from '../values.ts';
@@ -64,8 +64,8 @@ function describeWait(run: FailedRun<unknown>, wait: Wait, before: Wait | undefi
   const values = { node, name, time: formatMs(lengthOf(run, wait)) };
   if (call !== undefined) return describeCall(run, wait, call);
   if (wait.on !== undefined) {
-    const what = say(`on/${wait.on}`, {});
-    const after = wait.on === 'sleep' ? describeCause(before) : '';
+    const what = say(`on/${wait.on === 'receive' && isOnlyTimed(wait) ? 'timer' : wait.on}`, {});
+    const after = isOnlyTimed(wait) ? describeCause(before) : '';
     return say(ended === undefined ? 'waiting/blocked' : 'waiting/resumed', { ...values, what, after });
   }
   if (kind === 'await') return say('waiting/await', values);

@@ -1,8 +1,8 @@
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Wait } from '../../trace/record.ts';
-import { fateOf, outageOf } from '../calls.ts';
+import { isOnlyTimed, type Wait } from '../../trace/record.ts';
+import { fateOf, IN_FLIGHT_MS, outageOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { outagesOf } from '../outages.ts';
 import { say } from '../words.ts';
@@ -49,9 +49,11 @@ export function longestWaits(
   const longMs = MIN_SHARE * (endMs - fromMs);
   const recent = ownWaits(run, layers).filter(({ ended }) => ended === undefined || ended.atMs > fromMs);
   const [isCovered, isReplaced] = [coveredAwaits(recent), replacedCalls(run, recent)];
+  const isLeaked = leakedSenders(run, recent);
   const matters = (wait: Wait): boolean => {
     const { kind, call, error } = wait;
     if (kind === 'input' || kind === 'request' || kind === 'reply' || isCovered(wait)) return false;
+    if (wait.atMs < fromMs && isLeaked(wait)) return false;
     if (call === undefined) return error !== undefined || lengthOf(run, wait) >= longMs;
     // An earlier fault leaves calls behind. If they ended early in the period, they didn't hold anything up.
     const isLeftOver = wait.atMs < fromMs && (wait.ended?.atMs ?? endMs) < (fromMs + endMs) / 2;
@@ -137,6 +139,21 @@ function coveredAwaits(waits: readonly Wait[]): (wait: Wait) => boolean {
   return ({ kind, node, lines }) => kind === 'await' && covered.has(`${node} ${lines[0]?.id}`);
 }
 
+/** Correct code leaves goroutines behind that offer a reply, such as a late vote, while their node goes on working. */
+function leakedSenders(run: FailedRun<unknown>, waits: readonly Wait[]): (wait: Wait) => boolean {
+  const activeMs = new Map<string, number>();
+  for (const { kind, node, atMs } of run.facts)
+    if (kind === 'sent' || kind === 'replied') activeMs.set(node, atMs);
+  // The sender may hold a lock, so work that didn't need that lock proves nothing.
+  for (const { on, node, atMs, ended } of waits)
+    if (on === 'lock' && ended === undefined) activeMs.set(node, Math.min(atMs, activeMs.get(node) ?? 0));
+  return ({ on, isAfterCall, isNil, node, atMs }) =>
+    on === 'send' &&
+    isAfterCall === true &&
+    isNil !== true &&
+    (activeMs.get(node) ?? 0) > atMs + IN_FLIGHT_MS;
+}
+
 /** A lost message costs little time if the same line soon gets an answer to another one on that link. */
 function replacedCalls(run: FailedRun<unknown>, waits: readonly Wait[]): (wait: Wait) => boolean {
   const replaced = new Set<Wait>();
@@ -195,7 +212,7 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
   if (mayHoldLock(share, locks)) return on === 'send' || on === 'group' || ended !== undefined ? -3 : -2;
   if (call !== undefined && outageOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
-  if (on === 'sleep' || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
+  if (isOnlyTimed(waits[0]) || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
   const unanswered = factsOf(run, 'received').filter((one) => one.call.reply === undefined);
   const isInHandler = ({ node, atMs, isHandler }: Wait): boolean =>
     isHandler ?? unanswered.some((one) => one.node === node && one.atMs === atMs);

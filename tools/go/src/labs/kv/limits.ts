@@ -26,6 +26,7 @@ export const TRIM_MS = 5000;
 /** Times sequential puts. Unlike the lab's own test, it starts the clock once the clerk has found the leader. */
 export async function checkSpeed(cluster: Cluster): Promise<void> {
   let [ms, version]: [number, number | undefined] = [0, 0];
+  let endMs = 0;
   await cluster.waitForLeader();
   await cluster.run(cluster.client(0), 'three hundred puts', async (machine) => {
     const clerk = machine.makeClerk();
@@ -34,13 +35,17 @@ export async function checkSpeed(cluster: Cluster): Promise<void> {
     for (let i = 0; i < PUTS && version !== undefined; i++)
       version = await clerk.putIf('k0', cluster.token(), version);
     ms = (machine.now - from) / PUTS;
+    endMs = cluster.world.now;
     await clerk.get('k0');
   });
   if ((version as number | undefined) === undefined) cluster.world.fail(broken('contract/not OK', {}));
   const values = { ms: ms.toFixed(1), limit: PUT_MS.toFixed(1) };
   if (ms > PUT_MS)
     cluster.world.fail(
-      broken('speed/slow', values, { kind: 'budget', lead: { kind: 'slow', measured: ms, limit: PUT_MS } }),
+      broken('speed/slow', values, {
+        kind: 'budget',
+        lead: { kind: 'slow', measured: ms, limit: PUT_MS, endMs },
+      }),
     );
 }
 

@@ -1,0 +1,76 @@
+/* What correct code does too is no evidence. So we fail its runs at their very end, and read the explanations. */
+import { jobBase, testsOf } from '@lockstep/grader';
+import { ChildKeeper, runJob, type Row } from '@lockstep/test-harness/runner';
+import { firstMistake } from '@lockstep/test-harness/trace';
+import { createHash } from 'node:crypto';
+import { afterAll, expect, test } from 'vitest';
+import { engine } from '../../cli/src/shared/harness.ts';
+import { needGo } from '../../go/test/example.ts';
+import { correctDesigns, type Design } from '../src/search/designs.ts';
+
+/** A missed deadline may have any cause, so the explainers hold nothing back. */
+const plantedViolation = { kind: 'liveness', property: 'planted', message: 'planted' } as const;
+
+/** The designs and tests that run in CI. */
+const SAMPLE: Readonly<Record<string, readonly string[]>> = {
+  'raft/worked': ['raft/B/rejoin', 'raft/E/vote-reply'],
+  'primary-backup/worked': ['primary-backup/D/last'],
+  'zab/worked': ['zab/B/one-voter'],
+};
+
+/** The full tier gives each design other tests. A stack only combines designs that have their own turn. */
+const TESTS = { worked: 6, example: 3, go: 3, reference: 2, variant: 2, timing: 1, stack: 1 };
+
+/** Recording is slow, so a longer run is skipped for another test's. */
+const maxEvents = 8_000;
+
+const designs = await correctDesigns(await engine.discoverLabs());
+const keeper = new ChildKeeper();
+afterAll(() => keeper.close());
+
+/** Returns the mistakes that a run's explanation names, also as unrelated, and the errors of its explainers. */
+function accusationsIn({ test: id, verdict }: Row): string[] {
+  if (verdict.status === 'pass' || verdict.explanation === undefined) return [];
+  const { explanation } = verdict;
+  const rows = [explanation, ...(explanation.details ?? [])].filter(({ phrase }) =>
+    /"explain\/(aside|no explanation)"/.test(JSON.stringify(phrase)),
+  );
+  return [firstMistake(verdict) ?? [], rows].flat().map(({ message }) => `${id}: ${message}`);
+}
+
+async function expectNoAccusation(design: Design, chosen?: readonly string[]): Promise<void> {
+  const loaded = await design.load();
+  const rank = (id: string): number =>
+    createHash('sha256')
+      .update(design.id + id)
+      .digest()
+      .readUInt32BE();
+  const all = testsOf(loaded.lab).flatMap(({ id }) => (design.only?.test(id) === false ? [] : id));
+  const left = [...(chosen ?? all)].sort((a, b) => rank(a) - rank(b));
+  const wanted = chosen?.length ?? TESTS[design.kind];
+  const passed: Row[] = [];
+  while (passed.length < wanted && left.length > 0) {
+    const runs = left
+      .splice(0, wanted - passed.length)
+      .map((id) => ({ test: id, seed: '1', plantedViolation, maxEvents }));
+    // Only a run with lines records where goroutines wait.
+    const job = { ...jobBase(loaded), runs, record: true, inspect: true, recordLines: design.kind === 'go' };
+    const { rows, internalError } = await runJob(job, () => undefined, { keeper });
+    expect(internalError).toBeUndefined();
+    passed.push(...rows.filter(({ verdict }) => verdict.status === 'fail' && verdict.property === 'planted'));
+  }
+  expect(passed.flatMap(accusationsIn).join('\n')).toBe('');
+  expect(passed).toHaveLength(wanted);
+}
+
+test.each(Object.entries(SAMPLE))('no explainer or advisory judge accuses %s', async (id, tests) => {
+  const design = designs.find((one) => one.id === id);
+  if (design === undefined) throw new Error(`There is no design ${id}.`);
+  await expectNoAccusation(design, tests);
+});
+
+for (const design of designs)
+  test(`nothing accuses ${design.id} in other tests`, { tags: 'full' }, async (context) => {
+    if (design.kind === 'go') needGo(context);
+    await expectNoAccusation(design);
+  });
