@@ -23,7 +23,14 @@ export function stall(run: Run): Finding[] {
   const backup = others.find(({ node }) => roleOf(run, node)?.seen.role === 'backup');
   const lagging = backup !== undefined && isBehind(run, backup, live) ? lag(run, backup) : undefined;
   if (isAbout(violation, 'replay') && lagging !== undefined) return [lagging];
-  if (isAbout(violation, 'redundancy')) return [noBackup(run, others, live), ...stalledCalls(run)];
+  if (isAbout(violation, 'redundancy')) {
+    // If calls to a spare that has no copy keep timing out, the answered ones only distract.
+    const isBlocked = factsOf(run, 'failed').some(
+      ({ call, atMs }) =>
+        atMs > run.endMs - 2 * IN_PROGRESS_MS && others.some(({ node, copy }) => node === call.to && !copy),
+    );
+    return [noBackup(run, others, live), ...(isBlocked ? [] : stalledCalls(run))];
+  }
   const finding =
     takeover(run, live, others, backup) ??
     heldPacket(run, live, backup, lagging) ??

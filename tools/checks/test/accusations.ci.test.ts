@@ -1,6 +1,6 @@
 /* What correct code does too is no evidence. So we fail its runs at their very end, and read the explanations. */
 import { jobBase, testsOf } from '@lockstep/grader';
-import { ChildKeeper, runJob, type Row } from '@lockstep/test-harness/runner';
+import { ChildKeeper, runJob, type Job, type Row } from '@lockstep/test-harness/runner';
 import { firstMistake } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
 import { afterAll, expect, test } from 'vitest';
@@ -46,21 +46,24 @@ async function expectNoAccusation(design: Design, chosen?: readonly string[]): P
       .digest()
       .readUInt32BE();
   const all = testsOf(loaded.lab).flatMap(({ id }) => (design.only?.test(id) === false ? [] : id));
-  const left = [...(chosen ?? all)].sort((a, b) => rank(a) - rank(b));
+  const shuffled = [...(chosen ?? all)].sort((a, b) => rank(a) - rank(b));
   const wanted = chosen?.length ?? TESTS[design.kind];
-  const passed: Row[] = [];
-  while (passed.length < wanted && left.length > 0) {
-    const runs = left
-      .splice(0, wanted - passed.length)
-      .map((id) => ({ test: id, seed: '1', plantedViolation, maxEvents }));
-    // Only a run with lines records where goroutines wait.
-    const job = { ...jobBase(loaded), runs, record: true, inspect: true, recordLines: design.kind === 'go' };
-    const { rows, internalError } = await runJob(job, () => undefined, { keeper });
+  const run = async (id: string, settings?: Partial<Job>): Promise<Row | undefined> => {
+    const runs = [{ test: id, seed: '1', plantedViolation, maxEvents }];
+    const { rows, internalError } = await runJob({ ...jobBase(loaded), runs, ...settings }, () => undefined, {
+      keeper,
+    });
     expect(internalError).toBeUndefined();
-    passed.push(...rows.filter(({ verdict }) => verdict.status === 'fail' && verdict.property === 'planted'));
+    return rows.find(({ verdict }) => verdict.status === 'fail' && verdict.property === 'planted');
+  };
+  const passing: string[] = [];
+  for (const id of shuffled) if (passing.length < wanted && (await run(id))) passing.push(id);
+  expect(passing).toHaveLength(wanted);
+  for (const id of passing) {
+    // Only a run with lines records where goroutines wait.
+    const row = await run(id, { record: true, inspect: true, recordLines: design.kind === 'go' });
+    expect(row && accusationsIn(row).join('\n')).toBe('');
   }
-  expect(passed.flatMap(accusationsIn).join('\n')).toBe('');
-  expect(passed).toHaveLength(wanted);
 }
 
 test.each(Object.entries(SAMPLE))('no explainer or advisory judge accuses %s', async (id, tests) => {
