@@ -120,6 +120,11 @@ describe('in Chinese', () => {
       'late.csv，第 3 行：“80%”不是有效的分数。请直接写数值，不要写百分比或分数式。',
     ],
     ['late.csv, line 2: "x" isn\'t a number of extra days.', 'late.csv，第 2 行：“x”不是有效的延期天数。'],
+    ['fix.csv, line 2: an override needs a reason.', 'fix.csv，第 2 行：人工改分必须写明原因。'],
+    [
+      'The existing results are for other tests. They will be moved to earlier/1.',
+      '现有结果对应另一组测试，将移到 earlier/1。',
+    ],
     ['3 days late: 70 % of 100 points remain.', '迟交 3 天：原得 100 分，按 70 % 计。'],
   ])("the grader's message is translated as a whole: %s", (english, chinese) => {
     expect(inChinese(english)).toBe(chinese);

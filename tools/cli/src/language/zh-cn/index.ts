@@ -14,6 +14,7 @@ import complaints from './complaints.json';
 import contracts from './contracts.json';
 import counted from './counted.json';
 import faults from './faults.json';
+import grading from './grading.json';
 import help from './help.json';
 import lessons from './lessons.json';
 import measures from './measures.json';
@@ -149,6 +150,7 @@ export const CHINESE: Translations = {
     ...classLists,
     ...commands,
     ...report,
+    ...grading,
     ...complaints,
     ...sentences,
     ...notes,
