@@ -78,6 +78,8 @@ export interface CourseScoring {
   readonly seeds?: number | undefined;
   /** How many runs of a test may hang. Absent for the default of `all-seeds`. */
   readonly lostRuns?: number | undefined;
+  /** The public tests that earn their points even if they fail, and trigger no ceiling. */
+  readonly awarded?: readonly string[];
   /** The points of hidden tests in each part. In Go, they affect how the points of skipped tests are shared. */
   readonly hiddenByPart?: Readonly<Record<string, number>>;
 }

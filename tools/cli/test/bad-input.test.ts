@@ -1,4 +1,5 @@
-import { existsSync } from 'node:fs';
+import { writeWhole } from '@lockstep/grader';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { run } from '../src/run.ts';
@@ -138,6 +139,18 @@ describe('a hostile folder', () => {
     expect(status).toBe(1);
     expect(existsSync(marker)).toBe(false);
   });
+});
+
+test('a write that fails leaves no temporary file', () => {
+  const folder = makeFolder({ 'taken/file': '' });
+  expect(() => writeWhole(join(folder, 'taken'), 'text')).toThrow('rename');
+  expect(readdirSync(folder)).toEqual(['taken']);
+});
+
+test('results in another folder get advice to name it, not to grade again', async () => {
+  expect((await lockstep(['results', 'answer', '--student', 'ann'], { cwd: makeFolder() })).err).toContain(
+    'with --from',
+  );
 });
 
 test('a full disk gets advice instead of a request to report it', async () => {

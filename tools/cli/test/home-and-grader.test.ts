@@ -65,6 +65,7 @@ const settings = fc.constantFrom('raft', 'kv').chain((id) => {
     .map((one) => one.id);
   const lab = fc.record({
     tests: fc.subarray(ids, { minLength: 1, maxLength: 8 }),
+    award: maybe(fc.subarray(ids)),
     weight: maybe(amount),
     parts: maybe(fc.record({ B: amount })),
     points: maybe(fc.dictionary(fc.constantFrom(...ids, `${id}/A/*`), amount, { maxKeys: 2 })),
@@ -107,6 +108,11 @@ describe('grading what submit wrote gives the points that test showed', () => {
       { version: 'lockstep-grading/1', seeds: 4, credit: 'share', safetyCeiling: 60, labs: { kv } },
       1,
     );
+  });
+
+  test('with awarded tests that violate safety', () => {
+    const raft = { tests: ['raft/A/initial-election'], award: ['raft/A/*'] };
+    return agree({ version: 'lockstep-grading/1', seeds: 50, safetyCeiling: 60, labs: { raft } }, 1);
   });
 
   test('for any settings', { tags: 'ci' }, () => fc.assert(property, { ...options, seed: 1, numRuns: 12 }));

@@ -2,7 +2,9 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { exportCommand } from '../src/results/export.ts';
-import { makeFolder, quietIo, ROOT } from './run-cli.ts';
+import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
+
+const SAMPLE = join(ROOT, 'tools/grader/test/fixtures/released-class/out');
 
 /** Runs `results export` on a sample class, after replacing some text in its results. */
 function exported(
@@ -11,10 +13,7 @@ function exported(
   [old, text]: readonly [string, string] = ['', ''],
 ): { readonly out: string; readonly err: string } {
   const folder = makeFolder(files);
-  cpSync(
-    join(ROOT, 'tools/grader/test/fixtures/released-class/out/results.json'),
-    join(folder, 'results.json'),
-  );
+  cpSync(join(SAMPLE, 'results.json'), join(folder, 'results.json'));
   const results = readFileSync(join(folder, 'results.json'), 'utf8').replaceAll(old, text);
   writeFileSync(join(folder, 'results.json'), results);
   const { io, said } = quietIo();
@@ -39,4 +38,27 @@ test('an export shows old and new points, and the cells that it leaves unchanged
   const { out, err } = exported('canvas', { 'gradebook.csv': [header, ...rows].join('\n') });
   expect(err).toMatch(/Doe, Jane +0 +1\n.*Khan, Omar +– +36\n.*Left unchanged: Reza, Ali \(EX\)\./s);
   expect(out).not.toContain('Reza');
+});
+
+test('an export names the file that it wrote', async () => {
+  const { err } = await lockstep(['results', 'export', 'pages', '--from', SAMPLE, '--to', 'pages.zip'], {
+    cwd: makeFolder(),
+  });
+  expect(err).toContain('The export is in pages.zip.');
+});
+
+test('an answer shows the data race that caps a lab, although no test failed', async () => {
+  const results = JSON.parse(readFileSync(join(SAMPLE, 'results.json'), 'utf8'));
+  const [row] = results.submissions;
+  Object.assign(row.labs[0], {
+    tests: [],
+    ceiling: { percent: 90, test: 'raft/B/rejoin', property: 'data race', before: 40 },
+    raceCheck: { runs: 1, races: [{ message: 'Data race on Raft.log', test: 'raft/B/rejoin' }] },
+  });
+  const cwd = makeFolder({ 'results.json': JSON.stringify(results) });
+  const { status, out } = await lockstep(['results', 'answer', '--from', '.', '--student', row.name], {
+    cwd,
+  });
+  expect(out).toMatch(/90 %.*Raft\.log.*--test raft\/B\/rejoin --minutes 10 --bail --impl \. --race/s);
+  expect(status).toBe(0);
 });

@@ -56,10 +56,21 @@ test.each([
 
 test.each([
   [{ drop: ['toy/A/on'] }, 'no test "toy/A/on"'],
+  [{ drop: ['A/one'] }, 'Did you mean toy/A/one?'],
+  [{ award: ['one'] }, 'Did you mean toy/A/one?'],
+  [{ tests: ['A'] }, 'Did you mean toy/A/*?'],
   [{ ...DROP, ...AWARD }, 'Choose one'],
   [{ tests: ['!toy/A/one'] }, '"drop"'],
 ])('%j is refused', async (own, message) => {
   await expect(grade(own)).rejects.toThrow(message);
+});
+
+test.each([
+  [DROP, 'dropped for everyone: toy/A/one.'],
+  [AWARD, 'full points for these tests: toy/A/one.'],
+])('%j is announced even to a student who passed the test', async (remedy, line) => {
+  const graded = await grade(remedy);
+  expect(renderStudentPage(graded.results, rowOf(graded, 'bob'))).toContain(line);
 });
 
 test('a comparison has one cause for all rescaled tests', async () => {
@@ -119,15 +130,25 @@ test.each(['aadler', 'Ann Adler', 'adler, ann', '71', '0071', 'ann'])(
   },
 );
 
-test("a student's page has the upload, the test's id, and more seeds for a rarer failure", async () => {
+test("a student's page has the upload, the test's id, and a command that looks for the failure", async () => {
   const rare = secretSeed('a secret of the course', 'toy/A/one', 3);
   const graded = await grade({}, '', {
     config: { seeds: 20, secret: { env: 'COURSE_SECRET' } },
     script: ({ seed }) => (seed === rare ? 'fail' : 'pass'),
   });
   expect(renderStudentPage(graded.results, rowOf(graded, 'ann'))).toMatch(
-    /Graded upload: ann.*other seeds.*--test toy\/A\/one --seeds 200 --bail/s,
+    /Graded upload: ann.*other seeds.*--test toy\/A\/one --minutes 10 --bail/s,
   );
+});
+
+test("a student's page shows a stack once, with its layout", async () => {
+  const graded = await grade();
+  const row = rowOf(graded, 'ann');
+  const stack = 's1: 1 × [busy loop]\n  at campaign (raft.go:9)';
+  Object.assign(row.labs[0]?.tests[0]?.failure ?? {}, { stack });
+  const page = renderStudentPage(graded.results, row);
+  expect(page).toContain(`${stack}</pre>`);
+  expect(page.match(/at campaign/g)).toHaveLength(1);
 });
 
 test('a test shows the run that caps the lab, even if another failed before it', async () => {

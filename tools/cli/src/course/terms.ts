@@ -5,6 +5,7 @@ import { otherLanguage } from '@lockstep/grader/runs/languages';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { describeAwarded, isAtStake } from '../../../grader/src/points/remedies.ts';
 import { ANY_EDITION } from '../../../grader/src/runs/class-edition.ts';
 import { loadSuites } from '../code/load.ts';
 import { UsageError } from '../shared/exit.ts';
@@ -47,6 +48,9 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
     const hidden = own.filter((test) => isPrivate(test.id));
     return hidden.length === 0 ? [] : [[id, hidden.reduce((sum, { points }) => sum + points, 0)] as const];
   });
+  const awarded = [...new Set([...tests, ...(plan.otherTests ?? [])].map(({ id }) => id))].filter(
+    (id) => !isPrivate(id) && !isAtStake(plan, id),
+  );
   const { lostRuns, lostTests } = grading.limits;
   const late = plan.late ?? grading.late;
   const due = late && `${localTime(late.dueMs, late.zone)} (${late.zone.replace(/^(?:Z|(?=[+-]))/i, 'UTC')})`;
@@ -65,7 +69,7 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
           ]),
       ...(due === undefined ? [] : [`The lab is due on ${due}.`]),
     ],
-    rules: [...lateRules(plan, grading), ...scoringRules(plan, grading)],
+    rules: [...lateRules(plan, grading), ...scoringRules(plan, grading), ...describeAwarded(awarded)],
     scoring: {
       layers: plan.layers,
       credit: grading.credit,
@@ -74,6 +78,7 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
       raceCeiling: plan.raceCeiling,
       goEdition: grading.goEdition === ANY_EDITION ? undefined : grading.goEdition,
       lostRuns: lostTests === Infinity ? lostRuns : undefined,
+      ...(awarded.length > 0 && { awarded }),
       hiddenByPart: Object.fromEntries(hiddenByPart),
     },
   };

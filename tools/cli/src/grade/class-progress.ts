@@ -1,4 +1,4 @@
-import type { GradeProgress, SubmissionResult } from '@lockstep/grader';
+import { fullName, type GradeProgress, type SubmissionResult } from '@lockstep/grader';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { Presets, SingleBar } from 'cli-progress';
 import { said, type Io } from '../shared/io.ts';
@@ -69,7 +69,7 @@ export class ClassProgress implements GradeProgress {
 
   finished(result: SubmissionResult, spentMs: number): void {
     this.#pace.finished(result, spentMs);
-    this.line(`${result.name}: ${scoreLine(this.#io, result)}`);
+    this.line(`${fullName(result)}: ${scoreLine(this.#io, result)}`);
     this.#show();
   }
 

@@ -16,6 +16,7 @@ import {
 } from '@lockstep/grader';
 import { fit, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
+import { describeRemedies } from '../../../grader/src/points/remedies.ts';
 import { describeCoverage, describeGroup } from '../../../grader/src/similarity/describe.ts';
 import { groupsOf } from '../../../grader/src/similarity/rings.ts';
 import { said, type Io } from '../shared/io.ts';
@@ -65,6 +66,7 @@ export function showClass(
   io.out(renderTable(io, columns, rows));
   const others = all.submissions.length - results.submissions.length;
   if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
+  for (const line of describeRemedies(all)) io.out(visibleText(said(io, line)));
   showNotes(io, results.submissions);
   showReviews(io, results.submissions);
   if (similarity !== undefined) showSimilarity(io, similarity, all);

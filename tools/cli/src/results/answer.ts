@@ -16,6 +16,8 @@ import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { basename, join } from 'node:path';
 import { isSearch } from '../../../grader/src/config/search-plan.ts';
 import { pageOf } from '../../../grader/src/output/failure-pages.ts';
+import { describeCeiling } from '../../../grader/src/points/ceiling.ts';
+import { DATA_RACE, describeRace } from '../../../grader/src/runs/races.ts';
 import { prepareGrading } from '../grade/grade.ts';
 import { buildWorked } from '../grade/worked-code.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
@@ -47,6 +49,9 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const rows = readRows(options.from, [options.student]);
   const row = onlyRow(rows, options.student);
   const all = failuresOf(rows, row);
+  const races = options.test === undefined ? row.labs.flatMap((one) => costlyRace(io, one)) : [];
+  for (const line of races) io.out(visibleText(line));
+  if (races.length > 0 && all.length === 0) return EXIT.ok;
   const chosen = choose(row, all, options.test);
   const { lab, test, isHidden } = chosen;
   const { seed, failure } = await runOf(rows, chosen, paths, options);
@@ -78,6 +83,13 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const others = all.filter((one) => one !== chosen).map((one) => one.test.id);
   if (others.length > 0) say(`For another failure, add --test with one of: ${others.join(', ')}`);
   return EXIT.ok;
+}
+
+/** Describes the data race that caps a lab. It costs points without failing a test. */
+function costlyRace(io: Io, { ceiling, raceCheck }: LabResult): string[] {
+  const race = raceCheck?.races[0];
+  if (race === undefined || ceiling?.property !== DATA_RACE) return [];
+  return [said(io, describeCeiling(ceiling)), ...describeRace(race, (text) => said(io, text)).split('\n')];
 }
 
 /** A page shows a student's code, so a name that fits two rows mustn't pick one. */

@@ -47,6 +47,7 @@ export function exportCommand(io: Io, format: string | undefined, options: Expor
   if (options.to !== undefined) write(options.to, content);
   else if (typeof content === 'string') io.out(forTerminal(content));
   else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
+  if (options.to !== undefined) io.err(visibleText(said(io, `The export is in ${options.to}.`)));
   return EXIT.ok;
 }
 

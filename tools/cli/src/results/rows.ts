@@ -15,7 +15,9 @@ export function readRows(from: string, students: readonly string[] | undefined):
   if (folder.results === undefined) {
     throw folder.isUnreadable
       ? new UsageError(`Can't read results.json in ${from}. Run \`lockstep grade\` to write it again.`)
-      : new UsageError(`There is no results.json in ${from}. Run \`lockstep grade\` first.`);
+      : new UsageError(
+          `There is no results.json in ${from}. Name the --out folder of \`lockstep grade\` with --from.`,
+        );
   }
   const results = students === undefined ? folder.results : only(folder.results, students);
   return { folder, results, isExcerpt: results.submissions.length < folder.results.submissions.length };

@@ -8,6 +8,7 @@ import { keyOf } from '@lockstep/grader/runs/run-many';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { failureVerdictSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
+import { AWARDED } from '../../../grader/src/points/remedies.ts';
 import { DATA_RACE, type RaceCheck } from '../../../grader/src/runs/races.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 
@@ -107,7 +108,7 @@ export function makeReport(
   rows: readonly Row[],
   raceCheck?: RaceCheck,
 ): SuiteReport {
-  const { credit } = scoringOf(loaded.lab);
+  const { credit, awarded = [] } = scoringOf(loaded.lab);
   const asked = new Set(seeds);
   const byRun = new Map(rows.map((row) => [keyOf(row), row]));
   const scores = tests.map((test) => {
@@ -122,6 +123,8 @@ export function makeReport(
   });
   const divided = dividePoints(scores, loaded.lab.costs ?? [], credit);
   const reports = scores.map(({ report, points }) => {
+    if (awarded.includes(report.id) && report.status !== 'pass')
+      return { ...report, earned: report.points, note: AWARDED };
     const own = divided.get(report.id);
     if (own !== undefined) return { ...report, earned: own.points, note: own.note };
     return points === earnedBy(report) ? report : { ...report, earned: points };
@@ -158,9 +161,11 @@ function ceilingOf(
   rows: readonly Row[],
   raceCheck: RaceCheck | undefined,
 ): ReturnType<typeof findCeiling> {
-  const { safetyCeiling = 100, raceCeiling = 100 } = scoringOf(lab);
+  const { safetyCeiling = 100, raceCeiling = 100, awarded = [] } = scoringOf(lab);
   const { points = {}, otherSuites = {} } = lab.course ?? {};
-  const graded = [points, ...Object.values(otherSuites)].flatMap((one) => Object.keys(one));
+  const graded = [points, ...Object.values(otherSuites)]
+    .flatMap((one) => Object.keys(one))
+    .filter((id) => !awarded.includes(id));
   const plan = { safetyCeiling, hidden: new Set<string>() };
   const unsafe = findCeiling(
     plan,

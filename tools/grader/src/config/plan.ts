@@ -227,8 +227,19 @@ function remediesOf(
 function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig): void {
   for (const pattern of patternsOf(config)) {
     if (pattern.startsWith('!')) throw new BadGrading('To leave a test out, list its id under "drop".');
-    if (!hasMatch(tests, pattern))
-      throw new BadGrading(`${lab.title} has no test "${pattern}"; \`lockstep labs\` lists them.`);
+    if (hasMatch(tests, pattern)) continue;
+    // `--test` takes part of an id, and the report's columns show only its end.
+    const meant = [
+      `${lab.id}/${pattern}`,
+      `${pattern}/*`,
+      `${lab.id}/${pattern}/*`,
+      ...tests.flatMap(({ id }) => (id.endsWith(`/${pattern}`) ? id : [])),
+    ].filter((one) => hasMatch(tests, one));
+    const advice =
+      meant.length > 0
+        ? `Did you mean ${[...new Set(meant)].join(', ')}?`
+        : '`lockstep labs` lists the tests.';
+    throw new BadGrading(`${lab.title} has no test "${pattern}". ${advice}`);
   }
   const letters = lab.parts.map(({ id }) => id);
   const unknown = Object.keys(config.parts ?? {}).find((part) => !letters.includes(part));

@@ -3,8 +3,8 @@ import { isSearch } from '../config/search-plan.ts';
 import type { LabResult, SubmissionResult } from '../results.ts';
 import type { ReportedTest } from './one-row.ts';
 
-/** At the graded rate, a student should expect this many failures. The real rate may be several times lower. */
-const EXPECTED_FAILURES = 10;
+/** A failure may be much rarer than it was in grading, so the limit is generous. */
+const TIME_LIMIT = '--minutes 10';
 
 /** Says why a test may pass at home. */
 export const OTHER_SEEDS =
@@ -23,19 +23,14 @@ export function homeCommand(
 ): { readonly purpose: string; readonly command: string } | undefined {
   const own = row.labs.find((one) => one.lab === lab);
   if (own === undefined || result?.failure === undefined || result.runs === 0 || isHidden) return undefined;
-  const {
-    failure: { seed },
-    runs,
-    passed,
-  } = result;
+  const { seed } = result.failure;
   const purpose = 'To look for this failure at home';
   if (isSearch(id))
     return {
       purpose,
-      command: `npx lockstep explore ${lab} ${homeOptions({ ...own, below: {} })} --minutes 10`,
+      command: `npx lockstep explore ${lab} ${homeOptions({ ...own, below: {} })} ${TIME_LIMIT}`,
     };
   const test = `npx lockstep test ${lab} ${homeOptions(own)} --test ${id}`;
   if (seed !== undefined) return { purpose: 'To repeat this run', command: `${test} --seed ${seed}` };
-  const seeds = EXPECTED_FAILURES * Math.ceil(runs / Math.max(1, runs - passed - result.void));
-  return { purpose, command: `${test} --seeds ${seeds} --bail` };
+  return { purpose, command: `${test} ${TIME_LIMIT} --bail` };
 }

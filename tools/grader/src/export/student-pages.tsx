@@ -1,4 +1,4 @@
-import { visibleText } from '@lockstep/test-harness/trace';
+import { visibleLines, visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
 import { readExportNames } from '../class/export-names.ts';
@@ -11,7 +11,7 @@ import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { summaryOf } from './gradescope.ts';
 import { explain, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
-import { describeDropped } from '../points/remedies.ts';
+import { describeRemedies } from '../points/remedies.ts';
 import { homeCommand, OTHER_SEEDS } from './home-commands.ts';
 
 /**
@@ -73,11 +73,11 @@ function pageName({ name, exportName }: SubmissionResult): string {
 function renderText(results: Results, row: SubmissionResult, times: Times | undefined): string {
   const tests = reportedTests(results, row).flatMap((test) => {
     if (test.result === undefined) return [];
-    const command = homeCommand(row, test)?.command;
+    const home = homeCommand(row, test);
     const details = [
       test.result.status === 'pass' ? '' : test.id,
       ...explain(row, test).split('\n').map(say),
-      ...(command === undefined ? [] : [command]),
+      ...(home === undefined ? [] : [`${say(home.purpose)}: ${home.command}`]),
     ];
     return [
       `${say(test.title)}: ${outOf(formatPoints(test.possible), formatPoints(test.points))}`,
@@ -105,7 +105,7 @@ function factsOf(results: Results, row: SubmissionResult, times: Times | undefin
   return [
     ...(upload === undefined ? [] : [`Graded upload: ${upload}`]),
     ...describeHandedIn(row),
-    ...describeDropped(results),
+    ...describeRemedies(results),
     ...(tests.some(({ status }) => status === 'fail') ? [OTHER_SEEDS] : []),
   ];
 }
@@ -173,17 +173,20 @@ function StudentPage({ results, row, title, times }: Props): VNode {
 
 function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: ReportedTest }): VNode {
   const home = homeCommand(row, test);
+  const text = explain(row, test);
+  const stack = test.result?.failure?.stack ?? '';
+  // `explain` decides whether the student may see the stack.
+  const hasStack = stack !== '' && text.includes(`\n${stack}`);
   return (
     <div class="failure">
       <h4>
         {say(test.title)} <code class="soft">{test.id}</code>
       </h4>
       {!test.isHidden && <p class="soft">{say(test.about)}</p>}
-      {explain(row, test)
-        .split('\n')
-        .map((line) => (
-          <p>{visibleText(say(line))}</p>
-        ))}
+      {(hasStack ? text.replace(`\n${stack}`, '') : text).split('\n').map((line) => (
+        <p>{visibleText(say(line))}</p>
+      ))}
+      {hasStack && <pre class="stack soft">{visibleLines(stack)}</pre>}
       {home !== undefined && (
         <p class="soft">
           {say(home.purpose)}: <code>{home.command}</code>

@@ -33,8 +33,19 @@ export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): s
     : [];
 }
 
-/** Names the dropped tests, for the report and the students' pages. */
-export function describeDropped({ labs }: Results): string[] {
-  const ids = labs.flatMap(({ droppedTests = [] }) => droppedTests);
-  return ids.length === 0 ? [] : [`These tests were dropped for everyone: ${ids.join(', ')}.`];
+/** Names the dropped and the awarded tests. */
+export function describeRemedies({ labs }: Results): string[] {
+  const dropped = labs.flatMap(({ droppedTests = [] }) => droppedTests);
+  const awarded = labs.flatMap(({ tests }) => tests).flatMap((test) => (test.awarded ? test.id : []));
+  return [
+    ...(dropped.length === 0 ? [] : [`These tests were dropped for everyone: ${dropped.join(', ')}.`]),
+    ...describeAwarded(awarded),
+  ];
+}
+
+/** Names the awarded tests, if there are any. */
+export function describeAwarded(ids: readonly string[]): string[] {
+  return ids.length === 0
+    ? []
+    : [`Any code that builds gets full points for these tests: ${ids.join(', ')}.`];
 }

@@ -16,7 +16,7 @@ import { SimilarCode } from './similar-code.tsx';
 import { SubmissionSection } from './submission.tsx';
 import { Totals } from './totals.tsx';
 import { fullName } from '../class/row-names.ts';
-import { describeDropped } from '../points/remedies.ts';
+import { describeRemedies } from '../points/remedies.ts';
 
 /**
  * Renders the class report as one page that works offline and in print.
@@ -64,7 +64,7 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
           `${count(results.submissions.length, 'submission')}, graded with ${count(results.seeds, 'seed')} per test`,
         )}
       </p>
-      {describeDropped(results).map((line) => (
+      {describeRemedies(results).map((line) => (
         <p class="soft">{say(line)}</p>
       ))}
       {all !== undefined && <SoFar done={results.submissions.length} all={all} />}

@@ -146,7 +146,7 @@ export function describeRace(
   const text = say(worded(message, phrase));
   const command =
     seed === undefined
-      ? `test ${test.split('/')[0]} --test ${test} --seeds 20`
+      ? `test ${test.split('/')[0]} --test ${test} --minutes 10 --bail`
       : `replay ${test} --seed ${seed}`;
-  return `${text}\nlockstep ${command} --impl FOLDER --race`;
+  return `${text}\n${say('Run this in the folder with the code')}: npx lockstep ${command} --impl . --race`;
 }
