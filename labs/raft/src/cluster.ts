@@ -13,6 +13,7 @@ import type { ServerProgress } from './lag.ts';
 import * as N from './numbers.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
 import type { ServerChange, ServerReport } from './report.ts';
+import type { RaftSeen } from './seen.ts';
 import { broken, say, type Property } from './words.ts';
 
 /** A command that a server has accepted, with the index and term that it returned. */
@@ -110,7 +111,11 @@ export class Cluster extends ServerCluster<Driver> {
   }
 
   override milestones(): Milestone[] {
-    const commands = this.servers.flatMap((node) => this.world.driver(node)?.service.commands ?? []);
+    // A server forgets its commands in a crash, but they stay committed.
+    const observed = this.world.observed as readonly RaftSeen[] | undefined;
+    const commands =
+      observed?.flatMap((seen) => (seen.kind === 'applied' ? seen.command : [])) ??
+      this.servers.flatMap((node) => this.world.driver(node)?.service.commands ?? []);
     return [
       ...this.claimants().map((node) => ['elected', node, this.termOf(node)] as const),
       ...[...new Set(commands)].map((command) => ['committed', operationOf(command)] as const),

@@ -26,9 +26,6 @@ export type Task = TaskOf<Client>;
 /** A task that has started on a client machine. */
 export type Begun = BegunOn<Client>;
 
-/** The keys that the playground's clients use. */
-const PLAYED_KEYS = ['x', 's'];
-
 /**
  * Lets a test's script drive the controller, groups, clients and administrators. The judges check safety; this class
  * doesn't.
@@ -141,7 +138,23 @@ export class Cluster extends StoreCluster<Driver, Client> {
     if (misplaced.length > 0) await this.sleep(1_000);
   }
 
-  override milestones(): Milestone[] {
+  override milestones(moves?: readonly Milestone[]): Milestone[] {
+    // A saved test can name the roles of only one group's servers, so it doesn't wait for leaders here.
+    return [...(moves === undefined ? this.#leaders() : this.#placement(moves)), ...super.milestones()];
+  }
+
+  #leaders(): Milestone[] {
+    return [this.controllers, ...this.groups.map(({ servers }) => servers)].flatMap((servers, group) =>
+      servers.flatMap((node): Milestone[] => {
+        const status = this.below(node)?.status;
+        return status?.isLeader === true ? [['elected', node, status.term, group]] : [];
+      }),
+    );
+  }
+
+  /** Returns the call that gives the player's keys to their present groups. */
+  #placement(moves: readonly Milestone[]): Milestone[] {
+    const keys = moves.flatMap(keysOf);
     const [latest, ...earlier] = configurationsIn(this.servers.map((node) => this.below(node)?.recent)).sort(
       (a, b) => b.number - a.number,
     );
@@ -153,9 +166,9 @@ export class Cluster extends StoreCluster<Driver, Client> {
       count(latest) < 2 ||
       (before !== undefined && count(before) === count(latest))
     )
-      return super.milestones();
-    const owners = Object.fromEntries(PLAYED_KEYS.map((key) => [key, latest.shards[shardOf(key)]]));
-    return [['place', owners], ...super.milestones()];
+      return [];
+    const owners = Object.fromEntries(keys.map((key) => [key, latest.shards[shardOf(key)]]));
+    return keys.length === 0 ? [] : [['place', owners]];
   }
 
   /** Returns the groups' servers in the form that `join` takes. */
@@ -255,4 +268,11 @@ function readTopology({ nodes, servers }: ScriptWorld<Driver>): Topology {
     otherControllers: count(/^m\d/),
   };
   return topologyOf(servers, settings);
+}
+
+/** Returns the keys of a clerk's call. */
+function keysOf([method, first, writes]: Milestone): string[] {
+  if (method === 'transact')
+    return [...(first as string[]), ...(writes as { key: string }[]).map(({ key }) => key)];
+  return ['get', 'put', 'append', 'putIf'].includes(method) ? [first as string] : [];
 }

@@ -17,6 +17,12 @@ export interface StatusChanged extends Observation {
   readonly leaderHint?: NodeId;
 }
 
+/** Raft has delivered a command to the service. */
+export interface Delivered extends Observation {
+  readonly kind: 'delivered';
+  readonly command: unknown;
+}
+
 /** How a service uses its Raft. Only the record of a failed run has these observations. */
 export type RaftUse =
   | { readonly kind: 'started'; readonly index: number; readonly term: number }
@@ -31,6 +37,8 @@ const RECENT_COMMANDS = 16;
 /** The part of a server's boot context that {@link RaftBelow} needs. */
 export type RaftContext = Pick<BootContext<StatusChanged>, 'copy' | 'host' | 'layer' | 'observe' | 'show'> & {
   peek?(seen: Observation): void;
+  /** Adds to `ScriptWorld.observed` only, without affecting the hash or counters. */
+  readonly keep?: ((seen: Delivered) => void) | undefined;
 };
 
 /** Wraps and observes the Raft instance under one boot of a replicated service. */
@@ -141,6 +149,7 @@ export class RaftBelow {
   #cameUp(message: ApplyMessage): void {
     if (message.kind === 'command') {
       this.recent[this.#commands++ % RECENT_COMMANDS] = message.command;
+      this.#context.keep?.({ kind: 'delivered', command: message.command });
       this.#states?.applied(message.index, message.command);
       return;
     }

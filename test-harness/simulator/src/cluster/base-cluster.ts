@@ -54,9 +54,11 @@ export abstract class BaseCluster<Driver> {
   /**
    * Describes how far the run has come, in terms that hold for any design. Each milestone is the call with which a
    * test waits for it. The playground saves these calls instead of its own times. A leader's milestone is
-   * `['elected', node, term]`.
+   * `['elected', node, term]`, followed by its group if there are several.
+   *
+   * @param moves all of the player's calls, if the playground asks.
    */
-  milestones?(): Call[];
+  milestones?(moves?: readonly Call[]): Call[];
 
   // Faults.
 

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Call } from '../picture/parts.ts';
+import { rejectInOwnTest } from '../suite/check-log.ts';
 import type { NetworkControl } from '../suite/types.ts';
 import { broken } from '../suite/words.ts';
 import { BaseCluster } from './base-cluster.ts';
@@ -11,7 +12,8 @@ const LIVENESS = { kind: 'liveness' } as const;
 /** A cluster of equal servers that a script crashes and restarts. */
 export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
   abstract readonly servers: readonly NodeId[];
-  #electedTerm = -1;
+  /** By group, because each has its own terms. */
+  readonly #electedTerms = new Map<unknown, number>();
 
   get network(): NetworkControl {
     return this.world.network;
@@ -37,22 +39,26 @@ export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
    * leader swapped to the front.
    */
   async elected<Among extends NodeId[]>(...among: Among): Promise<{ [Place in keyof Among]: NodeId }> {
+    if (this.milestones === undefined) rejectInOwnTest('this lab has no leaders');
     // This throws for an unknown node.
     for (const node of among) this.world.isUp(node);
-    const isNew = ([method, node, term]: Call): boolean =>
-      method === 'elected' && among.includes(node as NodeId) && (term as number) > this.#electedTerm;
-    const [, leader, term] = await this.world.until(() => this.milestones?.().find(isNew), {
+    const isNew = ([method, node, term, group]: Call): boolean =>
+      method === 'elected' &&
+      among.includes(node as NodeId) &&
+      (term as number) > (this.#electedTerms.get(group) ?? -1);
+    const [, leader, term, group] = await this.world.until(() => this.milestones?.().find(isNew), {
       withinMs: MILESTONE_MS,
       everyMs: 1,
       violation: () => broken('not reached/leader', { waited: MILESTONE_MS, servers: among }, LIVENESS),
     });
-    this.#electedTerm = term as number;
+    this.#electedTerms.set(group, term as number);
     const swapped = among.map((node, i) => (i === 0 ? leader : node === leader ? among[0] : node));
     return swapped as { [Place in keyof Among]: NodeId };
   }
 
-  /** True once a server has applied a write of this value. In a store, the value must look like `<a>`. */
+  /** True once a write of this value has committed. In a store, only a value like `<a>` counts before its reply. */
   hasCommitted(value: string): boolean {
+    if (this.milestones === undefined) rejectInOwnTest('this lab has no commits');
     return this.milestones?.().some(([method, one]) => method === 'committed' && one === value) === true;
   }
 

@@ -7,6 +7,7 @@ import { cut } from '../nemesis/cuts.ts';
 import type { Call } from '../picture/parts.ts';
 import type { ScriptWorld } from '../suite/types.ts';
 import { broken } from '../suite/words.ts';
+import { CommittedWrites } from './committed-writes.ts';
 import { nodeAt, ServerCluster } from './server-cluster.ts';
 
 /** A cluster of servers that run on Raft, and the client machines that use them. */
@@ -16,7 +17,7 @@ export abstract class StoreCluster<
 > extends ServerCluster<Driver> {
   abstract readonly clients: readonly NodeId[];
   protected readonly tasks: ClientTasks<Driver, Client>;
-  readonly #committed = new Set<string>();
+  readonly #committed = new CommittedWrites();
 
   constructor(world: ScriptWorld<Driver>, isClient: (driver: Driver) => driver is Client) {
     super(world);
@@ -88,12 +89,13 @@ export abstract class StoreCluster<
     return best?.node;
   }
 
-  /** A command may have any shape, so we look for tokens in its text. */
   override milestones(): Call[] {
-    for (const node of this.servers)
-      for (const command of this.below(node)?.recent ?? [])
-        for (const token of tokensIn(command)) this.#committed.add(token);
-    return [...this.#committed].map((token) => ['committed', token]);
+    const { observed } = this.world;
+    // The playground has no record, but it looks often enough to see each command.
+    if (observed === undefined)
+      this.#committed.addCommand(this.servers.map((node) => this.below(node)?.recent));
+    else this.#committed.catchUp(observed);
+    return this.#committed.values.map((value) => ['committed', value]);
   }
 
   /** The size of the latest snapshot that the service passed to Raft or got from it. */
@@ -105,11 +107,4 @@ export abstract class StoreCluster<
   logBytes(node: NodeId): number {
     return this.world.diskBytes(node, RAFT_SCOPE) - this.snapshotBytes(node);
   }
-}
-
-function tokensIn(data: unknown): string[] {
-  if (typeof data === 'string') return data.match(/<[^<>]*>/g) ?? [];
-  if (data instanceof Uint8Array)
-    return tokensIn(Array.from(data, (code) => String.fromCharCode(code)).join(''));
-  return typeof data === 'object' && data !== null ? Object.values(data).flatMap(tokensIn) : [];
 }

@@ -8,6 +8,8 @@ import type { Occurrence, Stall, Violation } from './verdict.ts';
 
 /** A failed run, as an {@link Explainer} sees it. */
 export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
+  /** The test's id. */
+  readonly test?: string;
   readonly violation: Violation;
   /** When the run failed, in virtual ms. */
   readonly endMs: number;

@@ -375,6 +375,8 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   readonly network: NetworkControl;
   /** The devices that `Test.devices` created for this run, by name. */
   readonly devices: Readonly<Record<string, Device>>;
+  /** All that the judges have seen so far. It takes memory, so only a test from a lab's `test` function has it. */
+  readonly observed?: readonly Observation[] | undefined;
   /** Returns 64 fresh bits in hex, for commands and values. Code can't guess them, even from all earlier ones. */
   nonce(): string;
 
@@ -413,10 +415,7 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
    * unconfirmed writes survive.
    */
   crash(node: NodeId): void;
-  /**
-   * Crashes a node right after `effects` more messages and writes, which can interrupt a broadcast. `Infinity`
-   * cancels an earlier call.
-   */
+  /** Crashes a node after `effects` more messages and writes, even in mid-broadcast. `Infinity` cancels that. */
   crashAfterEffects(node: NodeId, effects: number): void;
   /**
    * Waits for the `count`-th overlap on one of these nodes. An overlap is a message or timer that arrives while the

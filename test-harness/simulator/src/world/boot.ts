@@ -1,11 +1,12 @@
 import type { Implementation } from '../suite/run.ts';
+import type { RaftContext } from '../boot/raft-below.ts';
 import type { BootContext } from '../suite/types.ts';
 import { say } from '../trace/words.ts';
 import { NodeWork, type Incarnation, type SimNode } from './node.ts';
 import { CODE, type World } from './world.ts';
 
 /** A boot's context. `exports` is set once the code has been evaluated. */
-export type OpenContext = BootContext & { exports: BootContext['exports'] };
+export type OpenContext = BootContext & Pick<RaftContext, 'keep'> & { exports: BootContext['exports'] };
 
 /** The first event of a boot. It evaluates the code, and then the lab starts the implementation. */
 export class Boot extends NodeWork {

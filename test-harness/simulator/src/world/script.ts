@@ -40,7 +40,7 @@ const BOOT_US = 1_000;
 const LONGEST_TIMEOUT_MS = 2_000;
 
 /** What a script needs besides the world. */
-export interface ScriptOptions {
+export interface ScriptOptions extends Pick<ScriptWorld, 'observed'> {
   readonly seed: string;
   readonly servers: readonly NodeId[];
   readonly settings: Readonly<Record<string, unknown>>;
@@ -198,6 +198,7 @@ export function makeScriptWorld(
     draw: makeDraw(world.chooser, SITE.script, 0),
     network: makeNetworkControl(world, options.cuts),
     devices: options.devices,
+    observed: options.observed,
     nonce: () => deriveNonce(options.seed, nonces++),
     sleep: (ms) => sleep(options.cuts.pauseMs(ms)),
     until: async (condition, { withinMs, everyMs = 10, violation }) => {

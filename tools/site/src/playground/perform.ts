@@ -8,7 +8,7 @@ interface Cluster {
   readonly world: ScriptWorld;
   readonly mayHoldReplies?: boolean;
   sleepUntil(atMs: number): Promise<void>;
-  milestones?(): Call[];
+  milestones?(moves: readonly Call[]): Call[];
 }
 
 /** Makes a script's moves on a lab's cluster, and adds what happens to `happenings`. */
@@ -19,7 +19,7 @@ export async function perform(given: unknown, script: Script, happenings: Happen
   /** In the order of their elections. */
   let leaders: unknown[] = [];
   const look = (): void => {
-    const all = cluster.milestones?.() ?? [];
+    const all = cluster.milestones?.(script.moves.map(({ call }) => call)) ?? [];
     const claimants = all.flatMap(([method, node]) => (method === 'elected' ? [node] : []));
     leaders = [...new Set([...leaders, ...claimants])].filter((node) => claimants.includes(node));
     const isRival = (node: NodeId): boolean => world.isUp(node) && !leaders.includes(node);
