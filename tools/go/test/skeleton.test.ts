@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { hasBegun } from '../src/source/skeleton.ts';
+import { describeDraft } from '../src/source/drafts.ts';
+import { blanksIn, hasBegun } from '../src/source/skeleton.ts';
 
 const BLANK = `package kvraft
 type Op struct {
@@ -23,4 +24,33 @@ test.each([
   ['belongs to another lab', 'package raft', false],
 ])('tells whether a store that %s is begun', (_, text, isBegun) => {
   expect(hasBegun('kv', new Map([['src/kvraft/server.go', text]]))).toBe(isBegun);
+});
+
+const CALL = 'func (c *Clerk) ask() { c.Call("KVServer.Get") }';
+const APPLY = 'func (s *KVServer) apply() { s.DoOp(1) }';
+const CONTROLLER = 'package shardctrler\nfunc (c *ShardCtrler) InitController() {\n// Later.\n}';
+
+test.each([
+  ['a handler that a clerk calls', BLANK + CALL, 'kv/B/basic', ['KVServer.Get a.go:5']],
+  ['no handler that the design leaves unused', `${BLANK}func f() { c.Get("Get") }`, 'kv/B/basic', []],
+  ['a method that returns nil', BLANK + APPLY, 'kv/B/basic', ['KVServer.DoOp a.go:6']],
+  ['no short method that is written', BLANK.replace('nil', 's.last') + APPLY, 'kv/B/basic', []],
+  ['what the tester calls', CONTROLLER, 'shardkv/B/recovery', ['ShardCtrler.InitController a.go:2']],
+  ["nothing of a later part's work", CONTROLLER, 'shardkv/A/join', []],
+])('the blanks of a test include %s', (_, text, id, expected) => {
+  const needed = blanksIn(new Map([['a.go', text]])).filter(({ tests }) => new RegExp(tests).test(id));
+  expect(needed.map(({ name, place }) => `${name} ${place}`)).toEqual(expected);
+});
+
+test.each([
+  ['kvsrv', 'StartKVServer(g tester.Tgid, p *raft.Persister)', true],
+  ['kvraft', 'StartKVServer(me int, p *raft.Persister)', false],
+  ['raft', 'Make(p *tester.Persister, c chan ApplyMsg)', true],
+  ['raft', 'Make(p *tester.Persister, c chan raftapi.ApplyMsg)', false],
+  ['shardctrler', 'MakeShardCtrler(c *tester.Clnt, leases bool)', true],
+  ['shardctrler', 'MakeShardCtrler(c *tester.Clnt)', false],
+])('tells whether a %s with %s is a draft', (name, head, isDraft) => {
+  const files = new Map([['own/a.go', `package ${name}\nfunc ${head} {}`]]);
+  expect(describeDraft(files, ['own']) !== undefined).toBe(isDraft);
+  expect(describeDraft(files, ['other'])).toBeUndefined();
 });

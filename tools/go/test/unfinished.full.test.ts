@@ -1,9 +1,10 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { inThisTurn } from '@lockstep/test-harness/vitest';
+import { describeFailure } from '@lockstep/test-harness/trace';
 import { beforeEach, expect, it } from 'vitest';
 import { LATEST } from '../src/editions.ts';
 import { rules } from '../src/labs/raft/rules.ts';
-import { needGo, rowsOf, type Edit } from './example.ts';
+import { needGo, rowsIn, rowsOf, type Edit } from './example.ts';
 import { SKELETON, UP_TO_A, UP_TO_B, UP_TO_C } from './unfinished.ts';
 
 beforeEach(needGo);
@@ -27,4 +28,26 @@ it.each<[string, RegExp, Edit[]]>([
     verdict.status === 'pass' ? test.replace('raft/', '') : [],
   );
   expect(passed).toEqual(names.filter((name) => earned.test(name)));
+});
+
+it.each<[string, string, string, Edit]>([
+  [
+    'InitController',
+    'shardkv',
+    'B/recovery',
+    ['c.finish(c.read("next"))', '', 'shardkv1/shardctrler/controller.go'],
+  ],
+  [
+    'DoOp',
+    'kv',
+    'B/basic',
+    ['DoOp(', 'DoOp(any) any { return nil }\nfunc (s *KVServer) _(', 'kvraft1/server.go'],
+  ],
+])('the report names an empty %s', async (name, lab, test, edit) => {
+  const [row] = await rowsIn(lab, [test], [edit], undefined, { record: true, inspect: true });
+  if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
+  const { summary, rows } = describeFailure({ verdict: row.verdict });
+  expect([summary, ...rows.map(({ text }) => text)].join()).toMatch(
+    new RegExp(`${name} \\S+ is still empty`),
+  );
 });

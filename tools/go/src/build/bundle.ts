@@ -4,6 +4,8 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Edition } from '../editions.ts';
 import { doubtAbout } from '../source/blame.ts';
+import { describeDraft } from '../source/drafts.ts';
+import { blanksIn } from '../source/skeleton.ts';
 import { isCompiled, programsOf, type Files, type Solution } from '../source/solution.ts';
 import { Incomplete, makeWorkspace, placeOf, Unbuildable } from '../source/workspace.ts';
 import { CompilerStopped } from './compile.ts';
@@ -39,7 +41,7 @@ export async function buildBundle(
       for (const path of workspace.keys()) compiled.add(path);
       canRun ||= isWanted;
     } catch (error) {
-      const own = refusalOf(error, sources.files);
+      const own = refusalOf(error, sources.files, (typeof solution === 'string' ? whole : solution).packages);
       if (isWanted && isAbsent === true) absence ??= own;
       else if (isWanted) refusal ??= own;
     }
@@ -81,10 +83,11 @@ function bundleOf(
   compiled: ReadonlySet<string>,
   env: readonly string[],
 ): BuildOutcome {
-  const js = `var __lockstepExports = ${JSON.stringify(exports)};`;
   const sources = [...files.keys()].filter(
     (path) => path.endsWith('.go') && compiled.has(`solution/${path}`),
   );
+  const blanks = blanksIn(new Map([...files].filter(([path]) => sources.includes(path))));
+  const js = `var __lockstepExports = ${JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }) })};`;
   const isUsed = inPackagesOf(compiled);
   const own = [...files].filter(([path]) => isUsed(path) || /(?:^|\/)(?:go\.mod|modules\.txt)$/.test(path));
   if (env.length > 0) own.push(['', env.join('\0')]);
@@ -93,10 +96,13 @@ function bundleOf(
 }
 
 /** Throws the error again if the submission isn't its cause. */
-function refusalOf(error: unknown, files: Files): Refusal {
+function refusalOf(error: unknown, files: Files, packages: readonly string[]): Refusal {
   if (error instanceof CompilerStopped) return { ok: false, code: 'build-crashed', message: error.message };
   if (!(error instanceof Unbuildable)) throw error;
   const doubt = doubtAbout(error.message, files);
+  const draft = describeDraft(files, packages);
+  if (draft !== undefined && (doubt !== undefined || error instanceof Incomplete))
+    return { ok: false, code: 'refused-file', message: draft };
   if (doubt !== undefined) return { ok: false, code: 'refused-file', message: `${error.message}\n${doubt}` };
   return {
     ok: false,

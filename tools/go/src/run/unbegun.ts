@@ -1,4 +1,7 @@
-import type { EndedRun, Unbegun } from '@lockstep/test-harness/explain';
+import type { Sentence } from '@lockstep/sentences';
+import type { EndedRun, Unbegun, UnbegunFinder } from '@lockstep/test-harness/explain';
+import type { Lab, Observation } from '@lockstep/test-harness/suite';
+import type { Blank } from '../source/skeleton.ts';
 import type { GoRun } from './judging.ts';
 import { say } from './words.ts';
 
@@ -14,4 +17,38 @@ export function withoutSnapshots(run: GoRun, { violation }: EndedRun, test: stri
   return (
     NEED_SNAPSHOTS.includes(violation.property) && !hasSaved && { sentence: say('no snapshots', {}), test }
   );
+}
+
+/** Makes an adapted lab's reports name an empty function of the skeleton, if the failed test needs it. */
+export function namingBlanks<Driver, Script, Seen extends Observation>(
+  lab: Lab<Driver, Script, Seen>,
+): Lab<Driver, Script, Seen> {
+  let blanks: readonly Blank[] = [];
+  const blankFor = (test: string): Sentence | undefined => {
+    const blank = blanks.find(({ tests }) => new RegExp(tests).test(test));
+    return blank && say('blank', { name: blank.name, place: blank.place });
+  };
+  const unbegun: UnbegunFinder<never, never> = (world) => {
+    const own = lab.traceHints?.unbegun?.(world);
+    return {
+      ...own,
+      find(ended) {
+        const sentence = blankFor(`${lab.id}/${ended.test}`);
+        return own?.find(ended) || (sentence && { sentence, test: ended.test });
+      },
+    };
+  };
+  return {
+    ...lab,
+    traceHints: { ...lab.traceHints, unbegun },
+    // A panic may have another cause, so it stays the headline.
+    explainers: [
+      ({ test = '', violation }) => (violation.kind === 'crash' ? [{ evidence: [blankFor(test)] }] : []),
+      ...(lab.explainers ?? []),
+    ],
+    boot(context) {
+      blanks = (context.exports['blanks'] ?? []) as readonly Blank[];
+      return lab.boot(context);
+    },
+  };
 }

@@ -15,6 +15,7 @@ const ENGLISH = {
     'No server has sent an RPC. Make must start a goroutine that calls an election after a timeout.',
   'not implemented/Start': 'Start() on {node} returned index -1 and true, as the skeleton does',
   'not implemented/clerk': '{operation} on {node} returned without sending an RPC, as the skeleton does',
+  blank: '{name} ({place}) is still empty, as in the skeleton, and this test needs it.',
   'no Save': 'No server has saved anything in its Persister. Begin with persist() and readPersist().',
   'no snapshots': 'No server has saved a snapshot in its Persister, so the log only grows.',
   'no handover': 'No group has sent an RPC to another group, so no shard was handed over.',

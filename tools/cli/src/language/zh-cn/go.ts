@@ -45,6 +45,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'snapshot arrived': '{node} 收到 {from} 的快照。',
   'contract/ErrMaybe': '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的是版本 {found}',
   restarted: '{node} 重启了。',
+  blank: '{name}（{place}）还和框架代码一样是空的，而这个测试需要它。',
   'no Save': '没有任何服务器在 Persister 中保存过内容。请先写 persist() 和 readPersist()。',
   'no snapshots': '没有任何服务器在 Persister 中保存过快照，所以日志只增不减。',
   'no handover': '各组之间没有发送过任何 RPC，所以没有移交过分片。',

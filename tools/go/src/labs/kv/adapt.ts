@@ -10,7 +10,7 @@ import { vocabulary } from '../../run/vocabulary.ts';
 import { editionNamed } from '../../editions.ts';
 import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
-import { withoutSnapshots } from '../../run/unbegun.ts';
+import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
 import { loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { checkBasics } from './basics.ts';
 import { Clerks } from './clerks.ts';
@@ -41,7 +41,7 @@ export function adapt(lab: KvLab): KvLab {
   const [single, replicated] = [singleLab(lab), replicatedLab(lab)];
   let isAlone = false;
   let absence: Violation | undefined;
-  return withRaceJudge({
+  const adapted: KvLab = {
     ...replicated,
     explainers: [
       (failed) => (isAlone ? single.explain(failed) : []),
@@ -66,7 +66,8 @@ export function adapt(lab: KvLab): KvLab {
       context.observe({ kind: 'misused', what: absence.message });
       return new Promise(() => undefined);
     },
-  });
+  };
+  return withRaceJudge(namingBlanks(adapted));
 }
 
 function replicatedLab(lab: KvLab): KvLab {

@@ -16,7 +16,7 @@ import type { Explainer, FailedRun, Finding } from '@lockstep/test-harness/expla
 import { editionNamed } from '../../editions.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
-import { withoutSnapshots } from '../../run/unbegun.ts';
+import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
 import { eventually, loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { say } from '../../run/words.ts';
@@ -51,7 +51,7 @@ const NEEDS_STATUS = /^(?:term monotonicity|leader completeness|election needs a
 
 /** Adapts the lab. */
 export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, Seen> {
-  return withRaceJudge({
+  const adapted: Lab<Driver, Cluster, Seen> = {
     ...lab,
     waitsForHandlers: true,
     traceHints: {
@@ -92,7 +92,8 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
       return lab.boot({ ...context, observe, settings, exports: { default: factory } });
     },
     script: (world) => new CourseCluster(adaptWorld(world), current),
-  });
+  };
+  return withRaceJudge(namingBlanks(adapted));
 }
 
 /**

@@ -8,6 +8,7 @@ import { editionNamed } from '../../editions.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { identityOf, noCrash, NOT_IMPLEMENTED, overriding, recordRemarks } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
+import { namingBlanks } from '../../run/unbegun.ts';
 import { BUDGET, diagnosed } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { rejectedRetry, twoLeaders } from '../kv/explain.ts';
@@ -30,7 +31,7 @@ let run = freshShardRun([]);
 
 /** Adapts the lab. */
 export function adapt(lab: Lab): Lab<Driver, Cluster> {
-  return withRaceJudge({
+  const adapted: Lab<Driver, Cluster> = {
     ...identityOf(lab),
     waitsForHandlers: true,
     traceHints: { vocabulary, unbegun: (world) => findUnbegun(run, world.nodes) },
@@ -63,7 +64,8 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
       return context.role === 'client' ? new Client(own, run) : new Server(own, run);
     },
     script: (world) => new Cluster(world, run),
-  });
+  };
+  return withRaceJudge(namingBlanks(adapted));
 }
 
 function adaptTest(test: ShardTest, servers: number): Test<Cluster> {

@@ -1,4 +1,5 @@
 import { with2024 } from '../../editions.ts';
+import { describeDraft } from '../../source/drafts.ts';
 import { packagesWith, usualFolders } from '../../source/solution.ts';
 import type { Files, Solution } from '../../source/solution.ts';
 import { addTester, useOwnTypes } from '../kv/tester.ts';
@@ -37,7 +38,10 @@ export function findShards(files: Files): Solution | string {
     if (folder !== undefined) folders[role] = folder;
     // Up to 2024, a controller alone earns part A.
     else if (hasVersions || role !== 'kv')
-      return `There is a Raft in Go, but no package ${name} with a function ${declares}.`;
+      return (
+        describeDraft(files, packagesWith(files, clause)) ??
+        `There is a Raft in Go, but no package ${name} with a function ${declares}.`
+      );
   }
   const { controller = '', kv } = folders;
   const whole = solutionOf(files, raft, folders);
