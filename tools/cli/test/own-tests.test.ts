@@ -57,6 +57,15 @@ describe('tests in a work folder', () => {
     expect(replay.out).toContain('the same as when it was recorded');
   });
 
+  test('run from an archive, and replay', { tags: 'ci' }, async () => {
+    const cwd = await storeWith({ 'tests/mine.lockstep.ts': MINE });
+    spawnSync('tar', ['czf', 'kv.tgz', 'kv'], { cwd });
+    const { out } = await lockstep([...TEST, '--impl', 'kv.tgz', '--test', 'T/wrong'], { cwd });
+    expect(out).toContain('The test expected "3", but got "2".');
+    const replay = await lockstep(['replay', '.lockstep/failures/kv-T-wrong-1.json'], { cwd });
+    expect(replay.out).toContain('the same as when it was recorded');
+  });
+
   test('are no part of the submission', async () => {
     const cwd = await storeWith({});
     const read = async (): Promise<unknown> => {

@@ -82,6 +82,8 @@ export class Refusal extends Error {
 }
 
 const SOURCE = /\.(ts|mts|json)$/i;
+/** Asks for a student's own tests too. */
+export const SOURCE_OR_TEST = new RegExp(SOURCE);
 /** The editor's settings for a student's own tests. */
 const TESTS_SETTINGS = /(^|\/)tests\/tsconfig\.json$/;
 /** The files that are read instead, if a submission is in Go. */
@@ -135,7 +137,8 @@ export class SourceCollector {
 
   /** Reports whether the path names a source file. A student's own tests aren't sources. */
   wants(path: string): boolean {
-    return this.#wanted.test(path) && !isOwnTest(path) && !TESTS_SETTINGS.test(path);
+    if (isOwnTest(path)) return this.#wanted === SOURCE_OR_TEST;
+    return this.#wanted.test(path) && !TESTS_SETTINGS.test(path);
   }
 
   /** A repository in Go has packages that no lab uses. A link among its files matters only if it's compiled. */

@@ -10,8 +10,11 @@ import {
 import { basename } from 'node:path';
 
 /** Reads the user's code for a lab. Like the grader, it searches an archive and ignores the entry's letter case. */
-export async function readWork(path: string, lab: LabInfo): Promise<ReadOutcome> {
-  const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
+export async function readWork(path: string, lab: LabInfo, wanted?: RegExp): Promise<ReadOutcome> {
+  const read = await readSubmission(
+    { name: basename(path), path },
+    { isOwn: true, ...(wanted && { wanted }) },
+  );
   if (!read.ok) return read;
   const { sources, folder } = locateEntry(lab, read.sources);
   const isFound = sources !== undefined && (folder === undefined || ARCHIVE_NAME.test(path));

@@ -1,9 +1,11 @@
-import { isIgnored } from '@lockstep/test-harness/load';
+import { writeWhole } from '@lockstep/grader/files';
+import { ARCHIVE_NAME, digestSources, isIgnored, SOURCE_OR_TEST } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { declaresTests, isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { readWork } from '../code/build-work.ts';
 import { loadSuites } from '../code/load.ts';
 import { testIds, type TestChoice } from '../shared/choose.ts';
 import { BrokenWork, UsageError } from '../shared/exit.ts';
@@ -18,17 +20,21 @@ export interface OwnTests {
 }
 
 /**
- * Loads the tests in a work folder, unless the user chose only others. Then even a broken one doesn't get in the way.
+ * Loads the tests in a work folder or an archive, unless the user chose only others. Then even a broken one doesn't
+ * get in the way.
  *
  * @param lab without the tests of any suite files.
  */
 export async function loadOwnTests(
   lab: LabInfo,
-  folder: string,
+  impl: string,
   choice: TestChoice,
   announce?: (sentence: string) => void,
 ): Promise<OwnTests | undefined> {
-  if (!mayChooseOwn(lab, choice) || !existsSync(join(folder, lab.entry))) return undefined;
+  if (!mayChooseOwn(lab, choice)) return undefined;
+  const isArchive = ARCHIVE_NAME.test(impl) && !existsSync(join(impl, lab.entry));
+  const folder = isArchive ? await unpackIfTested(lab, impl) : impl;
+  if (folder === undefined || !existsSync(join(folder, lab.entry))) return undefined;
   const files = filesIn(resolve(folder)).filter(isOwnTest);
   for (const sentence of idleTestsIn(resolve(folder), files)) announce?.(visibleText(sentence));
   if (files.length === 0) return undefined;
@@ -43,6 +49,17 @@ export async function loadOwnTests(
       `The tests in ${shortPath(resolve(folder))} aren't graded, so remove the points of ${graded}.`,
     );
   return part && { files, part: { ...part, tests: part.tests.map((test) => ({ ...test, points: 0 })) } };
+}
+
+/** Tests are bundled from files, and a failure's replay needs them later. Returns their folder, if there are any. */
+async function unpackIfTested(lab: LabInfo, archive: string): Promise<string | undefined> {
+  const read = await readWork(resolve(archive), lab, SOURCE_OR_TEST);
+  if (!read.ok) throw new BrokenWork(read.message);
+  const files = [...read.sources.files];
+  if (!files.some(([path]) => isOwnTest(path))) return undefined;
+  const folder = resolve('.lockstep', 'unpacked', digestSources(files).slice(0, 12));
+  for (const [path, text] of files) writeWhole(join(folder, path), text);
+  return folder;
 }
 
 function mayChooseOwn(lab: LabInfo, { part, pattern }: TestChoice): boolean {
