@@ -10,6 +10,13 @@ test('a stored hang is repeated if the clock decided it, and so is a run that wa
   expect([isRepeated('pass', 4), isRepeated('hang', 5)]).toEqual([false, false]);
 });
 
+test("a stored failure from 1.3.0 is repeated if a restarted Paxos server cost too much, but not Zab's", () => {
+  const verdict = { status: 'fail', kind: 'budget', property: 'bytes to catch up', message: '', atMs: 0 } as const;
+  const isRepeated = (lab: string, release: number): boolean =>
+    isCorrected({ ...makeRow(`${lab}/E/disk-worlds`, '1', 'pass'), verdict }, {} as Job, release);
+  expect([isRepeated('paxos', 8), isRepeated('paxos', 9), isRepeated('zab', 8)]).toEqual([true, false, false]);
+});
+
 test.each([
   ['primary-backup/D/worlds', 'single-machine equivalence', 'no packet twice'],
   ['primary-backup/D/disk-worlds', 'one disk', 'no packet lost'],

@@ -6,6 +6,7 @@ import {
   BURST_CALLS,
   CATCH_UP_BYTES,
   CATCH_UP_CALLS,
+  CATCH_UP_COMMANDS,
   CATCH_UP_MS,
   CATCH_UP_WRITES,
   IDLE_BYTES,
@@ -133,15 +134,20 @@ function boundBurst({ world, size }: Cluster, { commands, miss }: Burst, { calls
 
 function boundCatchingUp(
   { world }: Cluster,
-  { commands, characters }: Burst,
+  { commands, characters, miss }: Burst,
   leader: NodeId,
   { calls, bytes, diskWrites, idle }: Spent,
 ): void {
-  const snapshot = world.driver(leader)?.service.snapshotBytes ?? 0;
-  world.bound('calls to catch up', calls, { atMost: CATCH_UP_CALLS + idle.calls, of: 'calls' });
-  world.bound('disk writes to catch up', diskWrites, { atMost: CATCH_UP_WRITES, of: 'writes' });
+  const { isRaft = true, keepsLog = isRaft } = world.settings as ServiceSettings;
+  const { snapshotBytes = 0, commands: log = [] } = world.driver(leader)?.service ?? {};
+  // A restarted Paxos server needn't remember which values were chosen, so it may need the whole log again.
+  const needsAll = miss === 'crash' && !keepsLog;
+  const missedBytes = needsAll ? log.reduce((sum, { length }) => sum + length, 0) : commands * characters;
+  const shares = needsAll ? 1 + Math.floor(log.length / CATCH_UP_COMMANDS) : 1;
+  world.bound('calls to catch up', calls, { atMost: shares * CATCH_UP_CALLS + idle.calls, of: 'calls' });
+  world.bound('disk writes to catch up', diskWrites, { atMost: shares * CATCH_UP_WRITES, of: 'writes' });
   world.bound('bytes to catch up', bytes, {
-    atMost: 2 * (commands * characters + snapshot) + CATCH_UP_BYTES + idle.bytes,
+    atMost: 2 * (missedBytes + snapshotBytes) + shares * CATCH_UP_BYTES + idle.bytes,
     of: 'bytes',
   });
 }

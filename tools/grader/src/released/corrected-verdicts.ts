@@ -153,6 +153,8 @@ function violations(tests: RegExp, ...properties: readonly string[]): Correction
     tests.test(test) && verdict.status === 'fail' && properties.includes(verdict.property);
 }
 
+const CATCHING_UP = ['calls to catch up', 'disk writes to catch up', 'bytes to catch up'];
+
 const CORRECTIONS: readonly Correction[] = [
   // These releases guessed from its source code whether a student's Raft supports `readIndex`.
   {
@@ -173,15 +175,17 @@ const CORRECTIONS: readonly Correction[] = [
     until: 7,
     affects: violations(
       /^paxos\/\w+\/scale-worlds/,
-      'calls to catch up',
-      'disk writes to catch up',
-      'bytes to catch up',
-    ),
+...CATCHING_UP    ),
   },
   // These releases accused a backup that crashed while it took over.
   { until: 7, affects: violations(/^primary-backup\//, 'single-machine equivalence', 'one disk') },
   // These releases gave a sequence of new clerks the time limit of one operation.
   { until: 7, affects: violations(/^kv\/(?!A\/)\w+\/[\w-]*worlds/, 'progress') },
+  // These releases didn't allow for a restarted server that needs the chosen values again.
+  {
+    until: 8,
+    affects: violations(/^paxos\/\w+\/(?:snapshot-|disk-|clock-|succession-)?worlds/, ...CATCHING_UP),
+  },
 ];
 
 /**
