@@ -1,7 +1,20 @@
 import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 
-const OWN = ['A/rivals', 'B/restarts', 'B/takeover', 'B/overruled', 'B/repeated', 'B/order', 'E/costs'];
+const OWN = [
+  'A/rivals',
+  'A/late-promise',
+  'B/stored-promise',
+  'B/restarts',
+  'B/takeover',
+  'B/overruled',
+  'B/repeated',
+  'B/order',
+  'B/adopted',
+  'B/only-missing',
+  'C/adopted-copy',
+  'E/costs',
+];
 
 // All others are tests of Raft's own suite; its reference is tried on them there.
 test('Raft passes the tests that only this suite has', async () => {

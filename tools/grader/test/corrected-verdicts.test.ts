@@ -11,10 +11,20 @@ test('a stored hang is repeated if the clock decided it, and so is a run that wa
 });
 
 test("a stored failure from 1.3.0 is repeated if a restarted Paxos server cost too much, but not Zab's", () => {
-  const verdict = { status: 'fail', kind: 'budget', property: 'bytes to catch up', message: '', atMs: 0 } as const;
+  const verdict = {
+    status: 'fail',
+    kind: 'budget',
+    property: 'bytes to catch up',
+    message: '',
+    atMs: 0,
+  } as const;
   const isRepeated = (lab: string, release: number): boolean =>
     isCorrected({ ...makeRow(`${lab}/E/disk-worlds`, '1', 'pass'), verdict }, {} as Job, release);
-  expect([isRepeated('paxos', 8), isRepeated('paxos', 9), isRepeated('zab', 8)]).toEqual([true, false, false]);
+  expect([isRepeated('paxos', 8), isRepeated('paxos', 9), isRepeated('zab', 8)]).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });
 
 test.each([

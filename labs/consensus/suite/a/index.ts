@@ -1,4 +1,5 @@
 import type { SharedPart } from '../../src/shared.ts';
+import { latePromise } from '../shared/promises.ts';
 import { rivals } from './rivals.ts';
 
 /** Tests that a connected majority has a leader, and that a term never has two. */
@@ -13,7 +14,7 @@ export const partA: SharedPart = {
         'Three servers start, and one becomes the leader. It must call onLeader, and all servers must agree ' +
         'on the ballot or epoch. Nothing fails, so the leader and its ballot or epoch must stay the same for ' +
         'two seconds.',
-      points: 4,
+      points: 3,
     },
     {
       from: 'raft/A/leader-crash',
@@ -48,6 +49,7 @@ export const partA: SharedPart = {
         "and those requests are lost. The old replies don't count for the new ballot or epoch.",
       points: 1,
     },
+    latePromise,
     {
       from: 'raft/E/later-term',
       title: 'A leader learns from a reply that it was replaced',

@@ -1,4 +1,7 @@
 import type { SharedPart } from '../../src/shared.ts';
+import { adopted } from '../shared/adoption.ts';
+import { storedPromise } from '../shared/promises.ts';
+import { onlyMissing } from './only-missing.ts';
 import { order } from './order.ts';
 import { overruled } from './overruled.ts';
 import { repeated } from './repeated.ts';
@@ -40,7 +43,7 @@ export const partB: SharedPart = {
       about:
         'One of three servers is disconnected while the other two keep committing commands. After it ' +
         'reconnects, it must catch up and apply new commands like the others.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/B/fail-no-agree',
@@ -49,7 +52,7 @@ export const partB: SharedPart = {
         'Three of four followers are disconnected, so the leader must not commit the command that it ' +
         'accepts. After the followers reconnect, the cluster may keep or discard that command, and must ' +
         'commit the next one. All five servers must then agree again.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/B/concurrent-starts',
@@ -65,11 +68,14 @@ export const partB: SharedPart = {
       about:
         'A disconnected leader accepts three commands while the others choose a new leader and commit. When ' +
         'the old leader returns, its commands must not replace committed ones.',
-      points: 2,
+      points: 1,
     },
     restarts,
     takeover,
     overruled,
+    adopted,
+    storedPromise,
+    onlyMissing,
     repeated,
     order,
     {

@@ -1,5 +1,6 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { withEarlySnapshots } from '../released/index.ts';
+import { adoptedCopy } from '../shared/adoption.ts';
 import { ownEntry, plainCommands } from '../shared/durability.ts';
 
 /** Tests that an applied command is never lost. */
@@ -13,7 +14,7 @@ export const partC: SharedPart = {
       about:
         'First all servers crash and restart, then the leader, then a follower. The cluster commits commands ' +
         'between the crashes. Committed commands must survive every restart, and new ones must follow them.',
-      points: 3,
+      points: 2,
     },
     {
       from: 'raft/C/persist-2',
@@ -52,6 +53,7 @@ export const partC: SharedPart = {
       points: 3,
     },
     { ...ownEntry, name: 'own-copy', points: 3, settings: { snapshots: false } },
+    adoptedCopy,
     {
       from: 'raft/E/truncation',
       title: 'Replaced commands stay replaced',

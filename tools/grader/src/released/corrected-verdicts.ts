@@ -173,9 +173,7 @@ const CORRECTIONS: readonly Correction[] = [
   // These releases didn't allow for commands that a new leader proposes again.
   {
     until: 7,
-    affects: violations(
-      /^paxos\/\w+\/scale-worlds/,
-...CATCHING_UP    ),
+    affects: violations(/^paxos\/\w+\/scale-worlds/, ...CATCHING_UP),
   },
   // These releases accused a backup that crashed while it took over.
   { until: 7, affects: violations(/^primary-backup\//, 'single-machine equivalence', 'one disk') },
