@@ -9,6 +9,7 @@ const OWN = [
   'B/takeover',
   'B/overruled',
   'B/repeated',
+  'B/late-takeover',
   'B/order',
   'B/adopted',
   'B/only-missing',

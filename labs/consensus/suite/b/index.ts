@@ -1,6 +1,7 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { adopted } from '../shared/adoption.ts';
 import { storedPromise } from '../shared/promises.ts';
+import { lateTakeover } from './late-takeover.ts';
 import { onlyMissing } from './only-missing.ts';
 import { order } from './order.ts';
 import { overruled } from './overruled.ts';
@@ -77,6 +78,7 @@ export const partB: SharedPart = {
     storedPromise,
     onlyMissing,
     repeated,
+    lateTakeover,
     order,
     {
       from: 'raft/E/even-cluster',
@@ -104,7 +106,7 @@ export const partB: SharedPart = {
         'A disconnected leader accepts the very first command and restarts, still disconnected. No other ' +
         'server has the command on disk, so it must not be applied. The other servers commit a different ' +
         'command at the same index.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/E/prompt',
