@@ -34,7 +34,9 @@ export async function press(tab: Tab, ...names: string[]): Promise<void> {
   for (const name of names) {
     const [label, button] = name.split(': ');
     await tab.page.waitForSelector(READY);
-    if (button === undefined) await tab.page.mouse.click(...(await pointOn(tab, `[aria-label="${label}"]`)));
+    // A message's name ends with the text on it.
+    const selector = `[aria-label="${label}"], .packet[aria-label^="${label}:"]`;
+    if (button === undefined) await tab.page.mouse.click(...(await pointOn(tab, selector)));
     else await tab.click(button, `//*[@aria-label="${label}"]`);
   }
   await tab.page.waitForSelector(READY);
