@@ -34,19 +34,23 @@ export interface CoursePackage {
 
 const KVSRV: CoursePackage = { id: 'kv', name: 'kvsrv', part: 'A' };
 const KVRAFT: CoursePackage = { id: 'kv', name: 'kvraft', part: 'B,C' };
+const LOCK: CoursePackage = { id: 'kv', name: 'lock', isNested: true };
+const RSM: CoursePackage = { ...KVRAFT, name: 'rsm', isNested: true };
 const CONTROLLER: CoursePackage = { id: 'shardkv', name: 'shardctrler', part: 'A' };
 
-/** MIT's packages, by the names of their folders. */
+/** MIT's packages, by the names of their folders and of their targets in the Makefile. */
 export const PACKAGE_LABS: ReadonlyMap<string, CoursePackage> = new Map<string, CoursePackage>([
   ['mr', { id: 'mapreduce', name: 'mr' }],
   ['kvsrv', KVSRV],
   ['kvsrv1', KVSRV],
-  ['lock', { id: 'kv', name: 'lock', isNested: true }],
+  ['lock', LOCK],
+  ['lock1', LOCK],
   ['raft', { id: 'raft', name: 'raft' }],
   ['raft1', { id: 'raft', name: 'raft' }],
   ['kvraft', KVRAFT],
   ['kvraft1', KVRAFT],
-  ['rsm', { ...KVRAFT, name: 'rsm', isNested: true }],
+  ['rsm', RSM],
+  ['rsm1', RSM],
   ['shardmaster', CONTROLLER],
   ['shardctrler', CONTROLLER],
   ['shardkv', { id: 'shardkv', name: 'shardkv' }],

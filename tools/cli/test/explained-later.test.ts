@@ -79,7 +79,7 @@ test('after Ctrl-C, the first failure still gets its timeline', async () => {
       if (text.includes('replay raft/A/initial-election --seed 1 --impl own')) interrupt();
     },
   });
-  expect(out).toMatch(/not run to the end|0 of 2 tests passed/);
+  expect(out).toMatch(/Stopped early, so there is no score/);
   expect(out).toMatch(TIMELINE);
   expect(status).toBe(130);
 });

@@ -1,6 +1,6 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
-import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { describeFailure } from '@lockstep/test-harness/trace';
+import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { beforeEach, expect, it } from 'vitest';
 import { LATEST } from '../src/editions.ts';
 import { rules } from '../src/labs/raft/rules.ts';

@@ -1,6 +1,6 @@
 import { diffOf, workedSteps, type WorkedStep } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
-import { HARDER_FAULTS, stepsOf } from '@lockstep/site/handout/steps';
+import { HARDER_FAULTS, OPTIONAL, stepsOf } from '@lockstep/site/handout/steps';
 import { applyBug, parseBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
@@ -9,7 +9,6 @@ import { readFiles } from '../../../cli/src/shared/read-files.ts';
 import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
 
 const ONLY_HARDER_FAULTS = 'only harder faults';
-const OPTIONAL = '<!-- optional -->';
 
 /** A handout's step with its solution. */
 export interface Lesson extends WorkedStep {

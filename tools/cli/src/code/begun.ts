@@ -33,6 +33,17 @@ export async function findBegun(
   return new Map((chosen.length > 0 ? chosen : begun).map((lab) => [lab.id, inFolders.get(lab) ?? impl]));
 }
 
+/** Finds the lab that has one of MIT's parts, such as 3A, in the edition of this code in Go. */
+export async function labWithPart(
+  labs: readonly LabInfo[],
+  impl: string,
+  part: string,
+): Promise<string | undefined> {
+  const begun = await begunInWhole(labs, impl);
+  const found = begun.filter(({ courseTests }) => courseTests?.some((test) => test.part === part));
+  return found.length === 1 ? found[0]?.id : undefined;
+}
+
 function ownFolder(lab: LabInfo, impl: string): string[] {
   return [join(impl, lab.id), join(impl, workFolder(lab)), impl]
     .filter((folder) => isBegun(lab, folder))

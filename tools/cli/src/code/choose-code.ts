@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findLab, type TestChoice } from '../shared/choose.ts';
 import { UsageError } from '../shared/exit.ts';
-import { findBegun } from './begun.ts';
+import { findBegun, labWithPart } from './begun.ts';
 import type { ImplementationOptions } from './load.ts';
 import { findOwnWork, ownWork, placeAmong, withModule, workAround } from './own-work.ts';
 
@@ -15,7 +15,7 @@ type Named = Pick<ImplementationOptions, 'impl' | 'patch' | 'reference'>;
 /** A lab, and the command's options for it. They have `impl`, unless the code is ours. */
 export interface Chosen<Options> {
   readonly lab: LabInfo;
-  readonly options: Options & Named & { readonly within?: CoursePackage };
+  readonly options: Options & Named & { readonly within?: CoursePackage; readonly part?: string };
   /** Set if the lab was found by looking for work that has been begun. */
   readonly isFound?: true;
 }
@@ -50,15 +50,19 @@ export async function chooseCode<Options extends object>(
     const impl = (given.impl ?? given.patch ?? given.reference) === undefined && defaultFor(lab, code);
     return { lab, options: { ...given, ...(impl && { impl }) } };
   };
-  if (typeof names !== 'object') return [choose(names ?? (await onlyLab(labs, options.impl)))];
-  const [name, ...others] = names;
+  // MIT's Makefile has the target `all`.
+  const typed = [names ?? []].flat().filter((one, _, all) => one !== 'all' || all.length > 1);
+  const [name, ...others] = await Promise.all(typed.map((one) => labOfTarget(labs, one, options.impl)));
+  if (typeof names !== 'object') return [choose(name ?? (await onlyLab(labs, options.impl)))];
   if (name !== undefined && others.length === 0) {
+    const part = name === typed[0] ? undefined : (tests.part ?? partOfTarget(typed[0]));
+    if (part !== undefined) return [choose(name, { part })];
     const within = findLab(labs, name).id === name ? undefined : PACKAGE_LABS.get(name);
     return [choose(name, within && { within })];
   }
   const { impl } = options;
   if (name !== undefined) {
-    const named = [...new Set(names.map((one) => findLab(labs, one)))];
+    const named = [...new Set([name, ...others].map((one) => findLab(labs, one)))];
     return atLeastOne(
       named.map((lab) => choose(lab.id, impl === undefined ? {} : { impl: folderOf(lab, impl) })),
     );
@@ -68,6 +72,26 @@ export async function chooseCode<Options extends object>(
   const isOurs = (options.reference ?? options.patch) !== undefined;
   const begun = place === undefined || isOurs ? [] : [...(await findBegun(labs, place.impl, tests))];
   return atLeastOne(begun.map(([id, folder]) => ({ ...choose(id, { impl: folder }), isFound: true })));
+}
+
+function partOfTarget(name = ''): string | undefined {
+  return /^lab(\d[a-d]?)$/i.exec(name)?.[1]?.toUpperCase();
+}
+
+/** Replaces a target such as that of `make lab3a` with its lab. Any other name stays. */
+async function labOfTarget(
+  labs: readonly LabInfo[],
+  name: string,
+  impl: string | undefined,
+): Promise<string> {
+  const part = partOfTarget(name);
+  if (part === undefined || labs.some(({ id }) => id === name)) return name;
+  const folder = impl ?? placeAmong(labs)?.impl;
+  const id = folder === undefined ? undefined : await labWithPart(labs, folder, part);
+  if (id !== undefined) return id;
+  throw new UsageError(
+    `Can't tell which lab ${name} is, because MIT's numbers differ by year. Name the lab, such as raft.`,
+  );
 }
 
 function atLeastOne<T>([first, ...others]: readonly T[]): [T, ...T[]] {

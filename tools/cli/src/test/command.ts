@@ -15,7 +15,7 @@ import type { TestOptions } from './prepare.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom, RANDOM } from './seed-option.ts';
 
 /** Options that only make sense for one lab. */
-const FOR_ONE = ['patch', 'suite', 'watch'] as const;
+const FOR_ONE = ['patch', 'suite', 'watch', 'step'] as const;
 const FOR_FIXED_SEEDS = ['seed', 'seeds', 'json', 'junit', 'logs', 'reached'];
 
 /** Adds `lockstep test`. */
@@ -51,7 +51,14 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
         'commas',
       join,
     )
-    .option('--run <pattern>', "run the counterparts of MIT's tests that match this, as with go test -run");
+    .option('--run <pattern>', "run the counterparts of MIT's tests that match this, as with go test -run")
+    .addOption(
+      new Option('--step <n>', 'run only the tests of this step of the handout').conflicts([
+        'part',
+        'test',
+        'run',
+      ]),
+    );
   withSeedOptions(command)
     .option('--jobs <n>', 'how many processes to run at once (default: one per core)', parseCount)
     .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
@@ -138,6 +145,8 @@ async function run(io: Io, given: readonly string[], options: TestOptions): Prom
     if (isFound) io.err(said(io, `Found work on these labs: ${ids.join(', ')}`));
     const areSeveral = Math.max(given.length, ids.length) > 1 || (isFound && forOne === undefined);
     early ??= start(ids, areSeveral);
+    if (options.step !== undefined)
+      chosen[0] = (await import('../solution/choose-step.ts')).withTestsOfStep(io, chosen[0], options.step);
     if (looksOnly(options))
       return await (await import('./several.ts')).lookAtEach(io, labs, chosen, options.minutes ?? 0);
     if (areSeveral) return await (await import('./several.ts')).testSeveral(io, labs, chosen, options, early);

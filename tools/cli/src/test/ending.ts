@@ -11,8 +11,9 @@ import { nextCommand, shellWord, shortPath } from '../shared/harness.ts';
 import { outdatedInstallation } from '../shared/installation.ts';
 import { said, type Io } from '../shared/io.ts';
 import { count } from '../shared/table.ts';
+import { readSteps } from './handout-order.ts';
 import { showNextStep } from './next-step.ts';
-import { lookCommand, replayOfRun, type SuiteRun, type TestOptions } from './prepare.ts';
+import { lookCommand, replayOfRun, stepCommand, type SuiteRun, type TestOptions } from './prepare.ts';
 import { showRaceChecks } from './races.ts';
 import type { Tested } from './results.ts';
 import { sameSeedsAgain, type SeedRange } from './seeds.ts';
@@ -20,9 +21,10 @@ import type { SuiteReport } from './suite-report.ts';
 import { summaryLine } from './suite-table.ts';
 
 /** Prints a lab's score. */
-export function showTotals(io: Io, { suite, status, report }: Tested): void {
+export function showTotals(io: Io, { suite, status, report, isPartial }: Tested): void {
   const { unrun = [] } = report;
   io.out('');
+  if (isPartial) return io.out(io.colors.bold(said(io, 'Stopped early, so there is no score.')));
   const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
   for (const note of [...notesOf(report), ...notesOnLayers(suite), ...capped]) io.out(said(io, note));
   const line = said(io, summaryLine(report));
@@ -34,7 +36,12 @@ export function showTotals(io: Io, { suite, status, report }: Tested): void {
 }
 
 /** Prints what the scores of these labs leave open, and what to do next. */
-export function showEnd(io: Io, labs: readonly Tested[], range: SeedRange, signal: AbortSignal): void {
+export async function showEnd(
+  io: Io,
+  labs: readonly Tested[],
+  range: SeedRange,
+  signal: AbortSignal,
+): Promise<void> {
   showRaceChecks(io, labs);
   if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
   if (signal.aborted) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
@@ -50,12 +57,13 @@ export function showEnd(io: Io, labs: readonly Tested[], range: SeedRange, signa
     failed.suite.options.impl !== undefined &&
     !failed.suite.loaded.lab.dialect
   )
-    showNextStep(io, failed.suite.lab, failed.report.tests, failed.failing[0]);
+    await showNextStep(io, failed, signal);
   const [only] = labs;
   if (only === undefined || only.suite.base.together !== undefined) return;
   const { lab, loaded, options } = only.suite;
   if (failed === undefined) {
     showLogHint(io, only.suite);
+    if (options.step !== undefined) return showStepAfter(io, only.suite);
     showNext(io, loaded.lab.dialect === undefined ? lab : loaded.lab, only.report, options);
   }
 }
@@ -79,10 +87,18 @@ function looksFinal({ suite, report }: Tested): boolean {
 function showLogHint(io: Io, suite: SuiteRun): void {
   const { options, loaded, requests, own } = suite;
   const [run] = [...requests, ...own.requests];
-  const isWanted = options.test !== undefined || loaded.bundle.js.includes('console.');
+  const isWanted =
+    (options.test !== undefined && options.step === undefined) || loaded.bundle.js.includes('console.');
   const command = run === undefined ? undefined : replayOfRun(io, suite, run);
   if (!isWanted || options.logs === true || options.impl === undefined || command === undefined) return;
   io.out(`${said(io, 'To see what your code prints:')}\n  ${command} --logs`);
+}
+
+/** After the last step, a run of the whole lab is left. */
+function showStepAfter(io: Io, suite: SuiteRun): void {
+  const steps = readSteps(suite.lab).filter(({ tests }) => tests.length > 0);
+  const next = steps[steps.findIndex(({ id }) => id === suite.options.step) + 1];
+  if (suite.options.impl !== undefined) io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}`));
 }
 
 /** If a whole part passed, suggests the next part, or `submit` after the last one. */

@@ -7,8 +7,12 @@ import { basename, dirname, join } from 'node:path';
 import { FIRST_STEPS } from '../shared/choose.ts';
 import { nextCommand, shortPath } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
+import { whileSaying } from '../shared/progress.ts';
 import { storedSteps } from '../solution/stored.ts';
+import { firstUnfinished } from './earlier-steps.ts';
 import { findHandout, readSteps } from './handout-order.ts';
+import { stepCommand } from './prepare.ts';
+import type { Tested } from './results.ts';
 import type { TestReport } from './suite-report.ts';
 
 type Result = Pick<TestReport, 'id' | 'status'>;
@@ -69,12 +73,11 @@ function isCurrent(steps: readonly Step[], step: Step, results: readonly Measure
   );
 }
 
-/**
- * Names the handout's step that the student should work on, and the help for its failures.
- *
- * @param shown the run whose report was printed. Only a step that isn't written yet comes before its step.
- */
-export function showNextStep(io: Io, lab: LabInfo, results: readonly TestReport[], shown?: Row): void {
+/** Names the first unfinished step of the handout, and the help for its failures. */
+export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<void> {
+  const { lab } = tested.suite;
+  const results = tested.report.tests;
+  const [shown] = tested.failing;
   const isUnwritten = ({ runs }: TestReport): boolean =>
     runs.some(({ verdict }) => verdict.status === 'fail' && verdict.notImplemented === true);
   const steps = readSteps(lab);
@@ -83,12 +86,20 @@ export function showNextStep(io: Io, lab: LabInfo, results: readonly TestReport[
   );
   const first = nextStep(steps, candidates);
   const isShown = shown !== undefined && first?.tests.includes(shown.test) !== false;
-  const step = isShown ? stepOfFailure(lab, steps, results, shown) : first;
+  const own = isShown ? stepOfFailure(lab, steps, results, shown) : first;
   const isBudget = isShown && shown.verdict.status === 'fail' && shown.verdict.kind === 'budget';
   const limits = isBudget ? findLimits(io, lab) : undefined;
   if (limits !== undefined) io.out(said(io, `The limits of this lab are in ${shortPath(limits)}.`));
-  if (step === undefined) return;
+  // If a test passes with some seeds, the steps that it needs are written.
+  const isRare = isShown && results.some(({ id, passed }) => id === shown.test && passed > 0);
+  const last = isRare ? undefined : (own ?? first);
+  const before = steps.slice(0, last === undefined ? 0 : steps.indexOf(last));
+  const earlier = await whileSaying(io, 'checking earlier steps', firstUnfinished(tested, before, signal));
+  const step = before.find(({ tests }) => tests.some((id) => id === earlier)) ?? own;
+  if (step === undefined || signal.aborted) return;
+  if (step !== own) io.out(said(io, `An earlier step isn't finished: ${earlier} fails.`));
   showStep(io, lab, readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step);
+  if (step !== own) return io.out(`  ${stepCommand(io, tested.suite, step.id)}`);
   // A student who hasn't written the step yet isn't stuck.
   const isStuck = isShown && shown.verdict.status === 'fail' && unbegunIn(shown.verdict) === undefined;
   if (isStuck && storedSteps(lab.folder).includes(step.id))

@@ -21,6 +21,8 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
   readonly part?: string;
   readonly test?: string;
   readonly run?: string;
+  /** A step of the handout. Once the lab is known, `test` lists its tests. */
+  readonly step?: string;
   /** The package of MIT's that the user has named or is in. */
   readonly within?: CoursePackage;
   /** Prints what the code has logged. */
@@ -131,9 +133,15 @@ export function lookCommand(
   { lab, options }: Pick<SuiteRun, 'lab' | 'options'>,
   tests?: string,
 ): string {
-  const { part, test, run, minutes } = options;
-  const words = wordsFor(lab, options, tests === undefined ? { part, test, run } : { test: tests });
+  const { part, test, run, step, minutes } = options;
+  const choice = step === undefined ? { part, test, run } : { step };
+  const words = wordsFor(lab, options, tests === undefined ? choice : { test: tests });
   return nextCommand(io, ['test', lab.id, ...words, longerThan(minutes)].join(' '));
+}
+
+/** Returns the command that tests one step of the same code, or else all. */
+export function stepCommand(io: Io, { lab, options }: SuiteRun, step?: string): string {
+  return nextCommand(io, ['test', lab.id, ...wordsFor(lab, options, { step })].join(' '));
 }
 
 /** Formats `first` for the shell, and adds the options that choose the code. */

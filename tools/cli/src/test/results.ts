@@ -22,7 +22,7 @@ import { choiceOf, namesTests, type SuiteRun, type TestOptions } from './prepare
 import { findRaces, showRaces, type HeadStart } from './races.ts';
 import { runSuite, type AwaitRuns } from './run-suite.ts';
 import { DEFAULT_SEEDS } from './seed-option.ts';
-import { makeReport, type SuiteReport } from './suite-report.ts';
+import { makeReport, type SuiteReport, type TestReport } from './suite-report.ts';
 import { showSuite } from './suite-table.ts';
 import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
 import { showUnexecuted } from './unexecuted.ts';
@@ -39,6 +39,8 @@ export interface Tested {
   /** The files of those runs, in the same order. */
   readonly failures: readonly WrittenFailure[];
   readonly rows: readonly Row[];
+  /** `--bail` or Ctrl-C has left out runs, so the points say nothing about the code. */
+  readonly isPartial: boolean;
 }
 
 const MAX_TYPE_ERRORS = 10;
@@ -77,7 +79,10 @@ export async function testOnce(
   writeReports(report, options);
   const isFolded = !namesTests(options) && new Set(report.tests.map(({ part }) => part)).size > 1;
   if (options.logs === true) await showAllLogs(io, suite, rows, failing, signal);
-  showSuite(io, loaded.lab, report.tests.filter(isShown), failing, {
+  const isPartial =
+    (options.bail === true || signal.aborted) && report.tests.some(({ runs }) => runs.length < seeds.length);
+  const listed = isPartial ? report.tests.map(withoutPoints) : report.tests;
+  showSuite(io, loaded.lab, listed.filter(isShown), failing, {
     isFolded,
     isNamed: namesTests(options),
     named,
@@ -91,7 +96,7 @@ export async function testOnce(
   showTypeErrors(io, options, errors);
   const isPass = report.tests.every(({ status }) => status === 'pass');
   const status = isPass ? (unrun.length === 0 ? EXIT.ok : EXIT.unknown) : EXIT.failed;
-  return { suite, status, report, failing, failures, rows };
+  return { suite, status, report, failing, failures, rows, isPartial };
 }
 
 /** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */
@@ -138,6 +143,11 @@ function showUnwritten(io: Io, { part, later }: Unwritten): void {
       `Part ${part} isn't written yet, so the table leaves out ${hidden}. Use --part to see a later part.`,
     ),
   );
+}
+
+function withoutPoints(test: TestReport): TestReport {
+  const { note: _, ...rest } = test;
+  return { ...rest, points: 0, earned: 0 };
 }
 
 function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]): SuiteReport {

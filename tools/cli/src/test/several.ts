@@ -134,7 +134,7 @@ async function showLast(
   const results: Tested[] = [];
   for (const tested of ran) results.push(await withRaces(io, tested, signal));
   showAll(io, [...labs.keys()], results);
-  showEnd(io, results, range, signal);
+  await showEnd(io, results, range, signal);
   if (start !== undefined) showStart(io, start);
   const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
   showIfOurs(io, ours, {});
@@ -207,8 +207,10 @@ function showAll(io: Io, labs: readonly LabInfo[], results: readonly Tested[]): 
     );
     return [
       lab.id,
-      outOf(io, passed, tests.length),
-      points.possible === 0 ? '' : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),
+      tested.isPartial ? said(io, 'stopped early') : outOf(io, passed, tests.length),
+      tested.isPartial || points.possible === 0
+        ? ''
+        : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),
       tested.failing[0]?.test ?? first?.id ?? tested.report.knownFailures?.[0]?.test ?? '',
     ];
   });

@@ -65,7 +65,7 @@ export async function test(
     const whole = await withKnownFailures(io, tested, signal);
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
     if (whole.status === EXIT.ok && options.seed === undefined) passed = suite;
-    showEnd(io, [whole], range, signal);
+    await showEnd(io, [whole], range, signal);
     if (tested.failures.length > 1) showStart(io, tested);
     showIfOurs(io, [lab], options);
     return signal.aborted ? EXIT.interrupted : whole.status;

@@ -32,6 +32,9 @@ export interface Section {
 /** Marks a step that adds tests, but needs no new code. */
 export const HARDER_FAULTS = '<!-- harder faults -->';
 
+/** Marks a step that later steps don't need. */
+export const OPTIONAL = '<!-- optional -->';
+
 /** A step begins with `**7. Title.**`, or with `<!-- step: Title. Tests: … -->` if readers shouldn't see a number. */
 const NUMBERED = /^\*\*(\d+[a-z]?)\. ([^]+?)\*\*/;
 const UNNUMBERED = /^<!-- step: (.+?)(?:[.。].*)?-->/;
