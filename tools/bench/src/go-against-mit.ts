@@ -1,7 +1,7 @@
 import { appendFileSync, cpSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { print, quoted, timed } from './measure.ts';
+import { print, quoted, timed, type Cost } from './measure.ts';
 import { sampled, type Usage } from './process-tree.ts';
 
 interface Bench {
@@ -23,40 +23,44 @@ const BENCHES = new Map<string, Bench>([
   ],
 ]);
 
-const AFTER_EDIT = 'after an edit';
+/** The time of a further seed is the mean of this many. */
+const FURTHER_SEEDS = 3;
 
 const inside = (folder: string, line: string): string => `cd ${quoted(folder)} && ${line}`;
 const filesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
 const shown = ({ wall, cpu, mib }: Usage): string =>
   `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time, ${mib.toFixed(0)} MiB in all processes)`;
 
-/** Compiles MIT's tests with Go's race detector, and returns the command that runs them. */
+/** Compiles MIT's tests with these flags, and returns the command that runs them. */
 async function theirTests(
   src: string,
   lab: string,
   packages: readonly string[],
   run: string,
+  flags: string,
 ): Promise<string> {
   const main = join(src, 'main');
   const apps = join(src, 'mrapps');
   const hasScript = lab === 'mapreduce' && !filesIn(join(src, 'mr')).includes('mr_test.go');
   if (lab === 'mapreduce')
     for (const file of filesIn(apps).filter((name) => name.endsWith('.go')))
-      await timed(inside(apps, `go build -race -buildmode=plugin ${quoted(file)}`));
+      await timed(inside(apps, `go build ${flags} -buildmode=plugin ${quoted(file)}`));
   // From 2026, the tests start each server as a process.
   const programs = lab === 'mapreduce' ? /^mr\w+\.go$/ : /1d\.go$/;
   for (const file of filesIn(main).filter((name) => programs.test(name)))
-    await timed(inside(main, `go build -race ${quoted(file)}`));
-  if (hasScript) return inside(main, 'bash test-mr.sh');
-  for (const path of packages) await timed(inside(path, 'go test -race -vet=off -c -o tests'));
+    await timed(inside(main, `go build ${flags} ${quoted(file)}`));
+  // The script builds the programs again, with the flags in its variable RACE.
+  if (hasScript)
+    return inside(main, `sed '/^#* *RACE=/d' test-mr.sh > bench.sh && RACE=${flags} bash bench.sh`);
+  for (const path of packages) await timed(inside(path, `go test ${flags} -vet=off -c -o tests`));
   return packages
     .map((path) => inside(path, `./tests -test.timeout 20m -test.run ${quoted(run)}`))
     .join(' && ');
 }
 
 /**
- * Compares one seed with MIT's tests on the same solution. Both sides check for races: MIT's in all tests, which needs
- * a C compiler, and Lockstep in its sample. After an edit, the time of both sides includes compiling.
+ * Compares the first and a further seed with MIT's tests on the same solution, with and without the check for races.
+ * MIT's check needs a C compiler. Only the times after an edit include compiling.
  *
  * @param repository has MIT's labs, and passes both.
  * @param lab `raft`, `mapreduce`, `kvsrv`, `kvraft` or `shardkv`.
@@ -94,20 +98,17 @@ export async function againstMit(
     `from a saved file to the first result: ${(await lockstep(...first, '--no-race')).wall.toFixed(1)} s`,
   );
   edit();
-  const ours = new Map([
-    [AFTER_EDIT, await lockstep(...chosen)],
-    ['with a warm cache', await lockstep(...chosen)],
-    ['without the check for races', await lockstep(...chosen, '--no-race')],
-    ['with one job', await lockstep(...chosen, '--jobs', '1')],
-  ]);
-  const theirs = await sampled(await theirTests(src, lab, packages, run ?? '.'));
-  edit();
-  const start = performance.now();
-  await theirTests(src, lab, packages, '.');
-  const compiling = (performance.now() - start) / 1000;
-  print(`MIT's tests with -race: ${shown(theirs)}, and ${compiling.toFixed(1)} s more ${AFTER_EDIT}`);
-  for (const [how, usage] of ours) {
-    const wall = theirs.wall + (how === AFTER_EDIT ? compiling : 0);
-    print(`Lockstep ${how}: ${shown(usage)}, ${(wall / usage.wall).toFixed(1)} times as fast`);
+  print(`one seed after an edit, with a sample checked for races: ${shown(await lockstep(...chosen))}`);
+  for (const flags of ['', '-race']) {
+    const ours = [...chosen, '--jobs', '1', flags === '' ? '--no-race' : '--race'];
+    const one = await lockstep(...ours);
+    const all = await lockstep(...ours, '--seeds', `${1 + FURTHER_SEEDS}`);
+    const further = (clock: keyof Cost): number => (all[clock] - one[clock]) / FURTHER_SEEDS;
+    print(flags === '' ? 'without -race, in one job:' : 'with -race, in one job:');
+    print(`  the first seed  ${shown(one)}`);
+    print(`  a further seed  ${shown({ ...all, wall: further('wall'), cpu: further('cpu') })}`);
+    print(
+      `  go test         ${shown(await sampled(await theirTests(src, lab, packages, run ?? '.', flags)))}`,
+    );
   }
 }

@@ -2,7 +2,7 @@
  * `nx run bench:go` measures what a student waits for, on our example of a Raft: unfinished, and then finished.
  * `--beside FOLDER` also runs the finished one with the version of Lockstep in that folder.
  *
- * `nx run bench:go FOLDER [LAB] [--run PATTERN]` compares one seed with MIT's tests instead; see go-against-mit.ts.
+ * `nx run bench:go FOLDER [LAB] [--run PATTERN]` compares seeds with MIT's tests instead; see go-against-mit.ts.
  */
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { execFileSync, spawn } from 'node:child_process';
