@@ -19,10 +19,11 @@ export interface BuildOptions {
 }
 
 const FIRST_BUILD =
-  "Compiling Go's standard library for WebAssembly. This takes about half a minute, but only once.";
+  "Compiling Go's standard library for WebAssembly. This takes about half a minute. " +
+  'Later builds of this lab reuse it.';
 const FIRST_RACE_BUILD =
-  "Compiling Go's standard library with the check for data races. This takes about half a minute, but only once. " +
-  '--no-race skips the check.';
+  "Compiling Go's standard library with the check for data races. This takes about half a minute. " +
+  'Later builds of this lab reuse it. --no-race skips the check.';
 
 /** Turns a workspace into the text that a `Machine` runs. It throws the errors of {@link compile}. */
 export async function buildProgram(
