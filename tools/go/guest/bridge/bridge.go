@@ -6,6 +6,7 @@ package bridge
 
 import (
 	"log"
+	"math"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -99,17 +100,20 @@ func Bit(is bool) int {
 	return 0
 }
 
+// step returns the result of its last waitUntilIdle.
+//
 //go:wasmexport step
-func step() {
+func step() float64 {
 	steps++
 	locks = 0
 	resetBudget()
 	Receive()
-	waitUntilIdle()
+	due := waitUntilIdle()
 	if Look != nil && wantsLook() != 0 {
 		Look()
-		waitUntilIdle()
+		due = waitUntilIdle()
 	}
+	return due
 }
 
 // Receive handles the inputs that the host has queued. The host may queue some while it handles an output.
@@ -144,8 +148,13 @@ func dispatch(input Input) {
 	}
 }
 
-// The host reports this file as readable only when Go's scheduler is about to sleep. So a read returns exactly when all
-// other goroutines are blocked, and Go's runtime needs no patch.
+// awaitIdle waits until all other goroutines are blocked, and returns the time of the next timer, or 0. It's nil if the
+// runtime lacks glue/step-runtime.go.
+//
+//go:linkname awaitIdle runtime.lockstepAwaitIdle
+var awaitIdle func() int64
+
+// The host reports this file as readable only when Go's scheduler is about to sleep. So a read can replace awaitIdle.
 const idleDescriptor = 100
 
 var (
@@ -172,11 +181,19 @@ func init() {
 	idle, _ = idleFile.SyscallConn()
 }
 
-func waitUntilIdle() {
+// waitUntilIdle returns when the next timer is due, or 0 if the scheduler's poll has passed that to the host.
+func waitUntilIdle() float64 {
+	if awaitIdle != nil {
+		if due := awaitIdle(); due != 0 {
+			return float64(due)
+		}
+		return math.Inf(1)
+	}
 	hasWaited = true
 	if err := idle.Read(waitOnce); err != nil {
 		panic(err)
 	}
+	return 0
 }
 
 func waitOnce(uintptr) bool {

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { FLAGS, Unbuildable } from '../source/workspace.ts';
 import { OVERLAY } from './overlay.ts';
+import { withShortcuts } from './shortcuts.ts';
 import { GO, type Toolchain } from './toolchain.ts';
 
 /** The limits for each of the compiler's processes. */
@@ -13,13 +14,15 @@ const LIMITS = { dataMb: 4096, cpuSeconds: 120, fileMb: 256 };
 type Limits = typeof LIMITS;
 /** A compiler that only waits uses no CPU time. */
 export const WALL_MS = 600_000;
-/** guest/bridge sets one variable of Go's runtime. */
+/** guest/bridge links to variables of Go's runtime. */
 const LINKER_FLAGS = '-ldflags=-s -w -checklinkname=0';
 const MOST_OUTPUT = 100_000;
 const MOST_ERRORS = 12;
 /** How the compiler ends at a limit. Without memory, Go's runtime sometimes crashes before it can say so. */
 const AT_A_LIMIT =
   /^(?:fatal error|runtime): .*(?:memory|allocate)|^SIGSEGV: |signal: (?:killed|CPU|cpu|file size)|SIG(?:KILL|XCPU)$/m;
+/** The runtime doesn't compile, the linker misses our part of it, or the `go` command refuses the overlay. */
+const SHORTCUT_REJECTED = /^# runtime$|runtime\.lockstep|^go: .*overlay/m;
 
 /** A program that every working installation can build. */
 const CONTROL = new Map([
@@ -45,12 +48,23 @@ export function compile(
   limits = LIMITS,
 ): Promise<Buffer> {
   const result = previous.then(async () => {
-    const outcome = await compileNow(workspace, go, limits);
+    const outcome = await compileFastest(workspace, go, limits);
     if (typeof outcome === 'string') throw await failureOf(outcome, go, limits);
     return outcome;
   });
   previous = result.catch(() => undefined);
   return result;
+}
+
+/** A version of Go may have the text that a shortcut edits, and still reject the result. */
+async function compileFastest(
+  workspace: ReadonlyMap<string, string>,
+  go: Toolchain,
+  limits: Limits,
+): Promise<Buffer | string> {
+  const outcome = await compileNow(withShortcuts(workspace, go), go, limits);
+  const isRejected = typeof outcome === 'string' && SHORTCUT_REJECTED.test(outcome);
+  return isRejected ? compileNow(workspace, go, limits) : outcome;
 }
 
 /** Returns the module, or else the compiler's output. */
@@ -124,7 +138,7 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
   if (/^SIGINT$/m.test(output)) return new CompilerStopped('The compiler was interrupted.');
   // If Go got as far as the solution's own packages, it has already built everything that they import.
   const hasWorked = /^# solution/m.test(output) && !output.includes('could not import');
-  const control = hasWorked ? undefined : await compileNow(CONTROL, go, LIMITS);
+  const control = hasWorked ? undefined : await compileFastest(CONTROL, go, LIMITS);
   const closed = typeof control === 'string' ? closedToCompiler(go.root) : undefined;
   if (closed !== undefined)
     return new MissingCompiler(

@@ -4,6 +4,7 @@ import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { glue } from '../source/workspace.ts';
 import { OVERLAY } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -19,7 +20,8 @@ export class KeptProgram {
 
   constructor(workspace: ReadonlyMap<string, string>, go: Toolchain, isForRaces: boolean) {
     const short = (...texts: string[]): string => digestSources([['', texts.join('\0')]]).slice(0, 8);
-    this.#prefix = `go-program-${short(go.version, go.root, `${isForRaces} ${workspace.has(OVERLAY)}`)}-`;
+    const edits = `${isForRaces} ${workspace.has(OVERLAY)} ${glue('step-runtime.go')}`;
+    this.#prefix = `go-program-${short(go.version, go.root, edits)}-`;
     // The first line of a main package's file is the same for all solutions of a lab.
     this.#path = join(
       cacheFolderHere(),
@@ -58,7 +60,9 @@ export function writeWhole(path: string, data: string | Buffer): void {
 function builderSources(): [string, string][] {
   const source = join(REPO_ROOT, 'tools', 'go', 'src');
   const own = readdirSync(join(source, 'build')).map((name) => `build/${name}`);
-  return [...own, 'races/build.ts', '../glue/race-runtime.go', 'run/program.ts', 'run/protocol.ts'].map(
-    (path) => [`_builder/${path}`, readFileSync(join(source, path), 'utf8')],
-  );
+  const runtime = ['../glue/race-runtime.go', '../glue/step-runtime.go'];
+  return [...own, ...runtime, 'races/build.ts', 'run/program.ts', 'run/protocol.ts'].map((path) => [
+    `_builder/${path}`,
+    readFileSync(join(source, path), 'utf8'),
+  ]);
 }

@@ -3,7 +3,7 @@
  * change. So `go build -overlay` replaces three files of the installed standard library with edited copies.
  */
 import { MissingCompiler } from '@lockstep/test-harness/runner';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { GATED_CALLS, NOT_YET } from '../files/gate.ts';
 import type { Toolchain } from './toolchain.ts';
@@ -13,6 +13,16 @@ export const OVERLAY = 'overlay.json';
 
 /** An edit of a file of the standard library. */
 export type Patch = readonly [pattern: RegExp, replace: (...matched: string[]) => string];
+
+/** Inserts a statement after the match, which usually opens a block. */
+export function first(statement: string): Patch[1] {
+  return (start) => `${start} ${statement};`;
+}
+
+/** Inserts a statement before the match. */
+export function before(statement: string): Patch[1] {
+  return (next) => `${statement}; ${next}`;
+}
 
 /** Wraps an imported function, so that it's called again for as long as the host puts it off. */
 function retried(name: string): Patch {
@@ -58,7 +68,7 @@ export function withOverlay(
 }
 
 /**
- * Adds edited files of the standard library to a workspace.
+ * Adds edited files of the standard library to a workspace. A file that Go lacks starts out empty.
  *
  * @param purpose completes "Lockstep can't", for the error if a patch doesn't fit.
  */
@@ -73,7 +83,7 @@ export function overlaid(
   const { Replace: replaced } = JSON.parse(earlier) as { Replace: Record<string, string> };
   for (const [path, patches] of Object.entries(patchesByPath)) {
     const original = join(go.root, 'src', path);
-    let text = readFileSync(original, 'utf8');
+    let text = all.get(`_overlay/${path}`) ?? (existsSync(original) ? readFileSync(original, 'utf8') : '');
     for (const [pattern, replace] of patches) {
       if (!pattern.test(text))
         throw new MissingCompiler(

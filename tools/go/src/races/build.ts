@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runPass } from '../build/instrument.ts';
-import { overlaid, type Patch } from '../build/overlay.ts';
+import { before, first, overlaid, type Patch } from '../build/overlay.ts';
 import type { Toolchain } from '../build/toolchain.ts';
 import { glue, LEAST_LANGUAGE } from '../source/workspace.ts';
 
@@ -13,15 +13,6 @@ type Workspace = ReadonlyMap<string, string>;
 
 /** The rest of the runtime would expect the address space of Go's own detector. */
 const ENABLE: Patch = [/^[^]*\braceenabled\b/, (text = '') => text.replace(/\braceenabled\b/g, 'true')];
-
-const first =
-  (statement: string) =>
-  (start = '') =>
-    `${start} ${statement};`;
-const before =
-  (statement: string) =>
-  (next = '') =>
-    `${statement}; ${next}`;
 
 const IMPORT: Patch = [/^package \w+$/m, first('; import hooks "runtime"')];
 const guards = (lock: string): string => `hooks.LockstepEnter(${lock}); defer hooks.LockstepLeave()`;

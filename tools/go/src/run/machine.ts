@@ -12,7 +12,8 @@ export type Lookup = 'describe' | 'locate' | 'unwind';
 interface Exports extends Record<Lookup, (address: number) => void> {
   readonly memory: { readonly buffer: ArrayBuffer };
   _initialize(): void;
-  step(): void;
+  /** Returns when the next timer is due. With 0 or nothing, the program has passed that to `poll_oneoff`. */
+  step(): number | undefined;
 }
 
 declare const WebAssembly: {
@@ -77,9 +78,11 @@ interface Compiled {
 
 let loaded: (Compiled & { program: string; image?: Buffer; machines: Map<string, Machine> }) | undefined;
 
-function compiled({ wasm, env }: Program): Compiled {
-  // V8 is slow to optimize Go's functions, and gains little. With its default, that's most of a source pass's time.
-  setFlagsFromString('--wasm-tiering-budget=300000000');
+/** How long a function runs before V8 optimizes it. That is slow for Go's functions, and pays only in many runs. */
+const TIERING_BUDGET = { inRuns: 30_000_000, alone: 300_000_000 };
+
+function compiled({ wasm, env }: Program, tieringBudget = TIERING_BUDGET.inRuns): Compiled {
+  setFlagsFromString(`--wasm-tiering-budget=${tieringBudget}`);
   // Most of a program's functions never run. V8 still validates each of the others before its first call.
   setFlagsFromString('--wasm-lazy-validation');
   return { module: new Module(wasm), env: [...FIXED_ENV, ...env, `HOME=${HOME}`] };
@@ -113,11 +116,11 @@ export class Machine {
     const { image } = loaded;
     if (old === undefined || image === undefined || old.isInside || old.size > MOST_REUSED_BYTES) {
       const made = new Machine(loaded, owner);
-      loaded.image ??= Buffer.from(made.#memory);
+      loaded.image ??= Buffer.from(made.bytes);
       loaded.machines.set(server, made);
       return made;
     }
-    image.copy(old.#memory.fill(0, image.length));
+    image.copy(old.bytes.fill(0, image.length));
     old.#owner = owner;
     old.#descriptors = undefined;
     old.#meter = old.inputs.length = 0;
@@ -127,7 +130,7 @@ export class Machine {
 
   /** Returns a machine that takes no part in a run. */
   static alone(program: Program, owner: Owner): Machine {
-    return new Machine(compiled(program), owner);
+    return new Machine(compiled(program, TIERING_BUDGET.alone), owner);
   }
 
   private constructor({ module, env }: Compiled, owner: Owner) {
@@ -143,12 +146,7 @@ export class Machine {
 
   /** The size of the memory, in bytes. */
   get size(): number {
-    return this.#memory.length;
-  }
-
-  /** The memory, for reading between two steps. */
-  get bytes(): Buffer {
-    return this.#memory;
+    return this.bytes.length;
   }
 
   lookUp(lookup: Lookup, address: number): void {
@@ -166,12 +164,12 @@ export class Machine {
   step(): void {
     this.#mayPrint = Infinity;
     this.isInside = true;
-    this.#go.step();
+    this.dueNs = this.#go.step() || this.dueNs;
     this.isInside = false;
   }
 
-  /** Growing the memory empties the old views. */
-  get #memory(): Buffer {
+  /** The memory. Don't keep it during a step, because growing empties the old views. */
+  get bytes(): Buffer {
     if (this.#bytes.length === 0) {
       this.#bytes = Buffer.from(this.#go.memory.buffer);
       this.#view = new DataView(this.#go.memory.buffer);
@@ -181,12 +179,12 @@ export class Machine {
 
   /** Like {@link bytes}, and faster for numbers. */
   get words(): DataView {
-    void this.#memory;
+    void this.bytes;
     return this.#view;
   }
 
   #read(at: number, size: number): string {
-    return size === 0 ? '' : this.#memory.toString('latin1', at, at + size);
+    return size === 0 ? '' : this.bytes.toString('latin1', at, at + size);
   }
 
   #put(at: number, value: number): 0 {
@@ -209,7 +207,10 @@ export class Machine {
         a: number,
         b: number,
         c: number,
-        ...[name = 0, length = 0, at = 0, size = 0]: number[]
+        name: number,
+        length: number,
+        at: number,
+        size: number,
       ) => {
         const packet = { kind, a, b, c, name: this.#read(name, length), data: this.#read(at, size) };
         const output = decodeOutput(packet);
@@ -230,7 +231,7 @@ export class Machine {
         if (input === undefined) return;
         this.#owner.races?.taking(input);
         const { name = '', data = '' } = input;
-        this.#memory.write(name + data, at, 'latin1');
+        this.bytes.write(name + data, at, 'latin1');
       },
       wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
     };
@@ -240,8 +241,8 @@ export class Machine {
     return {
       fork: (parent: number) => this.#owner.races?.fork(parent) ?? 1,
       event: (event: number, goroutine: number, at: number) => this.#owner.races?.event(event, goroutine, at),
-      access: (...values: number[]) => this.#owner.races?.access(this.#memory, ...values) ?? 0,
-      nameLock: (at: number, size: number) => this.#owner.races?.nameLock(this.#memory, at, size),
+      access: (...values: number[]) => this.#owner.races?.access(this.bytes, ...values) ?? 0,
+      nameLock: (at: number, size: number) => this.#owner.races?.nameLock(this.bytes, at, size),
     };
   }
 
@@ -253,7 +254,7 @@ export class Machine {
       [`${name}_get`]: (list: number, text: number) => {
         for (const [i, one] of strings().entries()) {
           this.#put(list + 4 * i, text);
-          text += this.#memory.write(`${one}\0`, text);
+          text += this.bytes.write(`${one}\0`, text);
         }
         return 0;
       },
@@ -318,7 +319,7 @@ export class Machine {
       this.printed += text;
     };
     return fileCalls({
-      memory: () => this.#memory,
+      memory: () => this.bytes,
       descriptors: () => (this.#descriptors ??= new Descriptors(print, this.#owner.files)),
       gate: () => this.#owner.gate,
       charge: (bytes) => this.#charge(COST.call + bytes * COST.fileByte),

@@ -1,0 +1,41 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { overlaid, withOverlay, type Patch } from '../src/build/overlay.ts';
+import { withShortcuts } from '../src/build/shortcuts.ts';
+import { findToolchain } from '../src/build/toolchain.ts';
+import { needGo, outcomes, rowsOf } from './example.ts';
+
+vi.mock('../src/build/overlay.ts', { spy: true });
+beforeEach(needGo);
+
+type Workspace = ReadonlyMap<string, string>;
+
+/** Stands in for a version of Go with another scheduler. */
+const withScheduler = (workspace: Workspace, patch: Patch): Workspace =>
+  overlaid(workspace, findToolchain(), { 'runtime/proc.go': [patch] }, 'run this test');
+
+/** A piece of text from each shortcut. */
+const MARKS = ['lockstepNow', 'if true { return }', 'growMemory(half)'];
+
+function marksIn(workspace: Workspace, go = findToolchain()): string[] {
+  const text = [...withShortcuts(workspace, go).values()].join('\n');
+  return MARKS.filter((mark) => text.includes(mark));
+}
+
+test('the installed Go has the text of every shortcut', () => {
+  expect(marksIn(new Map())).toEqual(MARKS);
+});
+
+test('if Go lacks the text of one edit, its whole shortcut is left out, and the others stay', () => {
+  expect(marksIn(withScheduler(new Map(), [/otherReady/g, () => 'isReady']))).toEqual(MARKS.slice(1));
+});
+
+test('if Go lacks the files, there are no shortcuts', () => {
+  expect(marksIn(new Map(), { ...findToolchain(), root: import.meta.dirname })).toEqual([]);
+});
+
+test("if the shortcuts don't compile, a solution runs without them", { tags: 'full' }, async () => {
+  const clash: Patch = [/$/, () => 'var lockstepWaiter int'];
+  vi.mocked(withOverlay).mockImplementationOnce((workspace) => withScheduler(workspace, clash));
+  expect(outcomes(await rowsOf(['A/re-election', 'C/persist-1']))).toEqual(['pass', 'pass']);
+  expect(withOverlay).toHaveBeenCalledOnce();
+});
