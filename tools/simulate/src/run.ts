@@ -108,6 +108,8 @@ function testOf(simulation: Simulation, clients: readonly string[]): Test<Simula
     servers,
     network: () => network,
     disk: () => disk,
+    // A real Host's clock starts with its process, so code must not rely on a common time.
+    resetsClocks: true,
     ...(timeLimitMs !== undefined && { timeLimitMs }),
     plan: (draw) =>
       faults === false

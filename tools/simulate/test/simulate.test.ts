@@ -147,7 +147,7 @@ describe('the script', () => {
       cluster.crash('n3');
       await cluster.server('n1').wait(100);
     };
-    const invariants: Toy['invariants'] = { early: ({ servers }) => servers.every((one) => one.now() < 50) };
+    const invariants: Toy['invariants'] = { early: (nodes) => (nodes.server('n1')?.now() ?? 0) < 50 };
     expect((await failureOf(scripted(script, { invariants, shrink: true }))).message).toMatch(
       /\n\nn3: down|returned\nn3: down/,
     );
@@ -173,6 +173,16 @@ test.each<[string, (host: Host) => unknown, RegExp]>([
 ])('a run fails if a node %s', async (_, start, message) => {
   expect((await failureOf(simulate({ ...idle, server: start }))).message).toMatch(message);
 });
+
+test("nodes' clocks disagree, and start over after a crash, as those of real processes do", () =>
+  scripted(async (cluster) => {
+    await cluster.sleep(1000);
+    const before = await cluster.server('n1').now();
+    expect(Math.abs((await cluster.server('n2').now()) - before)).toBeGreaterThan(60_000);
+    cluster.crash('n1');
+    cluster.restart('n1');
+    expect(await cluster.server('n1').now()).toBeLessThan(before);
+  }));
 
 describe('random faults', () => {
   test.each(['crashes', 'partitions', 'loss', 'none'])(
