@@ -3,6 +3,7 @@ import { BaseCluster } from '@lockstep/simulator/cluster';
 import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/simulator/suite';
 import { brief, type Boot } from './boot.ts';
 import type { BadPrefix, Entry } from './history.ts';
+import { outputRule } from './outputs.ts';
 import type { Cluster, Condition, RunningNodes, Simulation } from './types.ts';
 
 const WAIT_MS = 10_000;
@@ -25,7 +26,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   /** The node that the script called last. */
   callee: NodeId | undefined;
   readonly #invariants: [name: string, holds: Condition][];
-  readonly #hasModel: boolean;
+  readonly #model: Simulation['model'];
   readonly #badPrefix: BadPrefix | undefined;
   #tokens = 0;
 
@@ -35,7 +36,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     this.servers = world.servers;
     this.clients = world.nodes.slice(world.servers.length);
     this.#invariants = Object.entries(invariants);
-    this.#hasModel = model !== undefined;
+    this.#model = model;
     this.#badPrefix = badPrefix;
   }
 
@@ -92,9 +93,11 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   async record<Result>(input: unknown, operation: () => Promise<Result>): Promise<Result> {
-    if (!this.#hasModel) this.#abort('check', 'cluster.record() needs the option model.');
+    if (this.#model === undefined) this.#abort('check', 'cluster.record() needs the option model.');
     if (typeof operation !== 'function')
       this.#abort('check', 'cluster.record() takes an input, and then a function.');
+    const rule = outputRule(this.#model, input);
+    if (typeof rule === 'string') this.#abort('check', rule);
     const copied = copyOf(input, 'the input');
     this.callee = undefined;
     const running = operation();
@@ -107,6 +110,9 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
       input: copied,
     });
     const output = await running;
+    const [expected, accepts] = rule;
+    if (!accepts(output))
+      this.#abort('output', `${brief(input)} returned ${brief(output)}, but the model expects ${expected}.`);
     this.history.push({ ...place, atMs: this.now, kind: 'return', output: copyOf(output, 'the output') });
     const bad = this.#badPrefix;
     if (this.history.length === bad?.length) this.#fail(bad.violation);

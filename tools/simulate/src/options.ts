@@ -1,10 +1,12 @@
 import { inspect } from 'node:util';
 import type { Faults, Simulation } from './types.ts';
 
-type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
+/** Describes and tests the values that are allowed. */
+export type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
 
 const isFunction = (value: unknown): boolean => typeof value === 'function';
-const isRecord = (value: unknown): value is Record<string, unknown> =>
+/** True for an object that isn't an array. */
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const having =
   (method: string) =>
@@ -12,7 +14,10 @@ const having =
     isRecord(value) && isFunction(value[method]);
 
 const FUNCTION: Rule = ['a function', isFunction];
-const BOOLEAN: Rule = ['true or false', (value) => typeof value === 'boolean'];
+/** Accepts any string. */
+export const STRING: Rule = ['a string', (value) => typeof value === 'string'];
+/** Accepts both booleans. */
+export const BOOLEAN: Rule = ['true or false', (value) => typeof value === 'boolean'];
 const COUNT: Rule = ['a positive integer', (value) => Number.isSafeInteger(value) && Number(value) > 0];
 
 const OPTIONS: Record<keyof Simulation, Rule> = {
@@ -33,7 +38,7 @@ const OPTIONS: Record<keyof Simulation, Rule> = {
   seeds: COUNT,
   seed: ['a number or a string', (value) => Number.isFinite(value) || typeof value === 'string'],
   shrink: BOOLEAN,
-  name: ['a string', (value) => typeof value === 'string'],
+  name: STRING,
 };
 
 const FAULTS: Record<keyof Faults, Rule> = {

@@ -109,8 +109,8 @@ export interface Cluster<Server = unknown, Client = unknown, Input = unknown, Ou
   /** Returns a client's methods. */
   client(id: NodeId): Remote<Client>;
   /**
-   * Runs an operation, and records it for the `model`. If it throws, it may still take effect at any later time. The
-   * result `undefined` matches any output.
+   * Runs an operation, and records it for the `model`. If it throws, it may still take effect at any later time, and
+   * the error is rethrown. Under a built-in model, a result that is missing or has the wrong type fails the run.
    */
   record<Result extends Output | void>(input: Input, operation: () => Promise<Result>): Promise<Result>;
   /** Adds an invariant for the rest of this run. It can remember earlier states in the script's variables. */

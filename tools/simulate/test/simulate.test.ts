@@ -1,5 +1,5 @@
 import type { Host } from '@lockstep/api';
-import type { Model } from '@lockstep/linearizability';
+import { formats, kv, lease, queue, store, transactions, type Model } from '@lockstep/linearizability';
 import assert from 'node:assert';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -247,6 +247,28 @@ describe('recorded operations', () => {
       true,
       false,
     ]);
+  });
+
+  const recording = (given: object, input: object, output?: unknown) =>
+    scripted((c) => c.record({ key: 'x', ...input }, () => c.sleep(1).then(() => output)).catch(() => 0), {
+      model: given as never,
+    });
+
+  test.each([
+    [{ op: 'get' }, undefined, '', kv],
+    [{ op: 'dequeue' }, undefined, 'empty', queue],
+    [{ op: 'acquire' }, 7, { token: 1 }, lease],
+    [{ op: 'acquire' }, null, { token: 1 }, lease],
+    [{ op: 'release', token: 1 }, 'ok', false, lease],
+  ])('such as %o must not return %o instead of %o', async (input, wrong, right, given) => {
+    await expect(recording(given, input, wrong)).rejects.toThrow('but the model expects');
+    expect(await recording(given, input, right)).toMatchObject({ operations: 2 });
+  });
+
+  test('must be inputs of the built-in model', async () => {
+    for (const given of [store, transactions, ...Object.values(formats).map((format) => format.model)])
+      await expect(recording(given, { op: 'fly' })).rejects.toThrow(`${given.name} has no input`);
+    await expect(recording(kv, { op: 'get', key: 1 }, '')).rejects.toThrow('a string as key');
   });
 
   test('must exist', async () => {
