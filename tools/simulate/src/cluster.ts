@@ -29,6 +29,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   readonly #model: Simulation['model'];
   readonly #badPrefix: BadPrefix | undefined;
   #tokens = 0;
+  #isInCondition = false;
 
   /** @param badPrefix ends the run where an earlier execution of it stopped being linearizable. */
   constructor(world: ScriptWorld<Boot>, { invariants = {}, model }: Simulation, badPrefix?: BadPrefix) {
@@ -57,11 +58,14 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   #remote(id: NodeId): object {
-    // With a method `then`, an `await` would mistake the node for a promise.
-    const get = (_: object, name: string | symbol): unknown =>
-      typeof name === 'symbol' || name === 'then'
-        ? undefined
-        : (...args: unknown[]) => this.#call(id, name, args);
+    const get = (_: object, name: string | symbol): unknown => {
+      // With a method `then`, an `await` would mistake the node for a promise.
+      if (typeof name === 'symbol' || name === 'then') return undefined;
+      // The condition would compare a promise, and might hold forever.
+      if (this.#isInCondition)
+        throw new Error(`It can't call ${id} through cluster. Use the nodes in the condition's argument.`);
+      return (...args: unknown[]) => this.#call(id, name, args);
+    };
     return new Proxy({}, { get });
   }
 
@@ -149,9 +153,17 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     if (typeof holds !== 'function') this.#abort('check', 'A condition needs a name, and then a function.');
     let result: unknown;
     try {
+      this.#isInCondition = true;
       result = holds(this.#running());
     } catch (error) {
-      this.#abort(name, `The condition "${name}" threw ${brief(error)}`);
+      const missing = this.world.nodes.filter((id) => this.world.driver(id) === undefined).join(', ');
+      const hint =
+        missing && error instanceof TypeError
+          ? `. It doesn't get the nodes that are down or starting: ${missing}`
+          : '';
+      this.#abort(name, `The condition "${name}" threw ${brief(error)}${hint}`);
+    } finally {
+      this.#isInCondition = false;
     }
     if (typeof result === 'boolean') return result;
     const given = result instanceof Promise ? 'a promise' : brief(result);

@@ -127,6 +127,16 @@ describe('the script', () => {
       async (c) => c.invariant('late', (async () => false) as never),
       /not a promise/,
     ],
+    [
+      'an invariant calls a node through the cluster',
+      (c) => (c.invariant('ticks', () => Boolean(c.server('n1').now())), c.sleep(0.01)),
+      /can't call n1 through cluster/,
+    ],
+    [
+      'a condition reads a node that is down',
+      (c) => (c.crash('n3'), c.until('ticks', ({ servers }) => Object(servers[2]).now() > 0)),
+      /TypeError.*\s.*down or starting: n3/,
+    ],
     ['it names no server', (c) => c.server('n4').now(), /no server 'n4'.\sUse n1, n2, n3/],
     [
       'it ignores that a method is missing',
