@@ -17,7 +17,7 @@ export class Boot {
   readonly node: unknown;
   readonly #context: BootContext;
   /** The last result of the node's `inspect()`, if the run is recorded. */
-  state: string | undefined;
+  #shown: string | undefined;
 
   constructor(node: unknown, context: BootContext) {
     this.node = node;
@@ -49,21 +49,26 @@ export class Boot {
     }
   }
 
+  /** Formats what the node's `inspect()` returns now. */
+  state(): string | undefined {
+    try {
+      const value = this.#method('inspect')?.();
+      return value === undefined ? undefined : brief(value);
+    } catch (error) {
+      return brief(error);
+    }
+  }
+
   /** Records the node's state for the report. */
   showState(): void {
     const { show, peek, boot } = this.#context;
     if (show === undefined) return;
-    let value: unknown;
-    try {
-      value = this.#method('inspect')?.();
-    } catch (error) {
-      value = error;
-    }
-    if (value === undefined || brief(value) === this.state) return;
-    const verb = this.state === undefined && boot > 1 ? 'restarts after a crash with' : 'has';
-    this.state = brief(value);
-    show('state', this.state, `${verb} the state ${this.state}`);
-    peek?.({ kind: 'state', text: this.state });
+    const state = this.state();
+    if (state === undefined || state === this.#shown) return;
+    const verb = this.#shown === undefined && boot > 1 ? 'restarts after a crash with' : 'has';
+    this.#shown = state;
+    show('state', state, `${verb} the state ${state}`);
+    peek?.({ kind: 'state', text: state });
   }
 
   #method(name: string): ((...args: readonly unknown[]) => unknown) | undefined {

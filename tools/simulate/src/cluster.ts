@@ -21,6 +21,8 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   readonly clients: readonly NodeId[];
   readonly history: Entry[] = [];
   readonly pending = new Set<PendingCall>();
+  /** The total shift and the current rate of each clock that the script has bent. */
+  readonly bends = new Map<NodeId, { skewMs: number; rate: number }>();
   /** Resolves when the random faults have healed. */
   faults: Promise<void> | undefined;
   /** The node that the script called last. */
@@ -75,6 +77,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     const label = `${name}(${args.map(brief).join(', ')})`;
     if (this.#isStarting(id)) await this.started([id]);
     let call: PendingCall | undefined;
+    const end = (): void => void (call && this.pending.delete(call));
     try {
       return await new Promise((resolve, reject) => {
         this.pending.add((call = { id, label, reject }));
@@ -82,6 +85,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
         const begin = (boot: Boot): void =>
           void boot
             .call(name, args, label)
+            .finally(end)
             .finally(() => this.sleep(0))
             .then(resolve, reject);
         this.world.invoke(id, label, begin).catch(reject);
@@ -92,7 +96,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
         `${id} was down or crashed during ${label}. Catch this error, or call a client that retries.`,
       );
     } finally {
-      if (call !== undefined) this.pending.delete(call);
+      end();
     }
   }
 
@@ -187,6 +191,8 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
 
   /** Fails the run in a thread of its own too, so that the script can't catch the failure. */
   #fail(violation: Violation): never {
+    // A state that depends on the clock, such as a lease, has changed since its node's last event.
+    for (const id of this.world.nodes) this.world.driver(id)?.showState();
     const fail = (): never => this.world.fail(violation);
     void this.world.spawn(fail);
     return fail();
@@ -232,7 +238,12 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
 
   readonly pause = this.world.pause;
   readonly resume = this.world.resume;
-  readonly bendClock = this.world.bendClock;
+
+  bendClock(id: NodeId, bend: Parameters<Cluster['bendClock']>[1]): void {
+    this.world.bendClock(id, bend);
+    const { skewMs = 0, rate = 1 } = this.bends.get(id) ?? {};
+    this.bends.set(id, { skewMs: skewMs + (bend.skewMs ?? 0), rate: bend.rate ?? rate });
+  }
 
   protected override get peers(): readonly NodeId[] {
     return this.servers;

@@ -9,7 +9,7 @@ import {
   type RunResult,
   type Test,
 } from '@lockstep/simulator/suite';
-import { Boot } from './boot.ts';
+import { Boot, brief } from './boot.ts';
 import { SimulatedCluster } from './cluster.ts';
 import { guarded } from './guard.ts';
 import { findBadPrefix, type BadPrefix } from './history.ts';
@@ -88,7 +88,7 @@ export async function run(simulation: Simulation, choice: RunChoice, badPrefix?:
   }
   const operations = history.filter(({ kind }) => kind === 'return').length;
   // An unhandled rejection is noticed seconds later, when the states have changed.
-  const hasStates = result.verdict.status === 'fail' && result.verdict.kind !== 'crash';
+  const hasStates = choice.record && result.verdict.status === 'fail' && result.verdict.kind !== 'crash';
   return { ...result, operations, thrown, lastStates: cluster && hasStates ? statesOf(cluster) : [] };
 }
 
@@ -132,13 +132,14 @@ function named(prefix: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
 }
 
-function statesOf({ world, pending }: SimulatedCluster): string[] {
+function statesOf({ world, pending, bends }: SimulatedCluster): string[] {
   return world.nodes.flatMap((id) => {
-    const state = world.isUp(id) ? world.driver(id)?.state : 'down';
+    const state = world.isUp(id) ? world.driver(id)?.state() : 'down';
+    const clock = bends.has(id) ? `its clock is bent by ${brief(bends.get(id))}` : undefined;
     const calls = [...pending]
       .filter((call) => call.id === id)
       .map(({ label }) => `${label} hasn't returned`);
-    return [...(state === undefined ? [] : [state]), ...new Set(calls)].map((text) => `${id}: ${text}`);
+    return [state, clock, ...new Set(calls)].filter(Boolean).map((text) => `${id}: ${text}`);
   });
 }
 

@@ -163,6 +163,25 @@ describe('the script', () => {
     );
   });
 
+  test('is reported with the states, clocks and open calls at the moment of the failure', async () => {
+    const running = simulate({
+      ...idle,
+      server(host) {
+        const bootMs = host.clock.now();
+        return { ...server(host), inspect: () => Math.round((host.clock.now() - bootMs) / 1000) };
+      },
+      async script(cluster) {
+        cluster.bendClock('n2', { rate: 0.5 });
+        cluster.bendClock('n2', { skewMs: 1000 });
+        cluster.invariant('early', () => cluster.now < 8000);
+        await cluster.server('n1').wait(8000);
+      },
+    });
+    expect((await failureOf(running)).message).toContain(
+      '\n\nn1: 8\nn2: 5\nn2: its clock is bent by { skewMs: 1000, rate: 0.5 }\nn3: 8\n\n',
+    );
+  });
+
   test("is reported even if the page can't be written", async () => {
     writeFileSync('.lockstep', '');
     expect(await failureOf(scripted(async () => assert.fail('oh')))).toMatchObject({
