@@ -137,6 +137,7 @@ describe('the script', () => {
       (c) => (c.crash('n3'), c.until('ticks', ({ servers }) => Object(servers[2]).now() > 0)),
       /TypeError.*\s.*down or starting: n3/,
     ],
+    ['it passes a list as a node', async (c) => c.partition(['n1'] as never), /no node \["n1"\]/],
     ['it names no server', (c) => c.server('n4').now(), /no server 'n4'.\sUse n1, n2, n3/],
     [
       'it ignores that a method is missing',

@@ -215,7 +215,8 @@ export class World {
   node(id: NodeId): SimNode {
     const node = this.#byId.get(id);
     if (node === undefined) {
-      throw new RangeError(`there is no node "${id}"; the nodes are ${[...this.#byId.keys()].join(', ')}`);
+      const nodes = [...this.#byId.keys()].join(', ');
+      throw new RangeError(`there is no node ${JSON.stringify(id)}; the nodes are ${nodes}`);
     }
     return node;
   }
