@@ -13,7 +13,7 @@ import { LIBRARIES, runSamples, samplesIn } from './samples.ts';
 
 const project = emptyFolder();
 const installed = join(project, 'node_modules/lockstep');
-const [first = '', fix = '', queueTest, model = ''] = samplesIn('docs/own-system.md');
+const [first = '', fix = '', queueTest, model = '', roles = ''] = samplesIn('docs/own-system.md');
 const write = (name: string, text: string): void => writeFileSync(join(project, name), text);
 const read = (name: string): string => readFileSync(join(project, name), 'utf8');
 const node = (args: string[], env = {}) => run(project, process.execPath, args, env);
@@ -54,7 +54,8 @@ test("the libraries' types, the example and the guide pass a strict compiler", a
     "// @ts-expect-error\nsimulate({ server: () => ({ add(n: number) {} }), script: (c) => c.server('n1').add('1') });";
   write('guide.ts', `${first}${model}${wrong}`.replace("'vitest'", "'node:test'"));
   write('guide-queue.ts', read('queue.test.ts').replace("'vitest'", "'node:test'"));
-  const files = ['all.ts', 'guide.ts', 'guide-queue.ts', 'main.ts'];
+  write('roles.ts', roles);
+  const files = ['all.ts', 'roles.ts', 'guide.ts', 'guide-queue.ts', 'main.ts'];
   write(
     'strict.json',
     JSON.stringify({
@@ -71,6 +72,10 @@ test("the guide's first test has at most 25 lines, finds its bug, and passes wit
   expect(first.trim().split('\n').length).toBeLessThanOrEqual(25);
   expect((await runTest(first)).output).toMatch(/"one leader" doesn't hold[^]*Page: .*\.html/);
   expect(await runTest(first.replace(/let votedFor(.*\n){3}/, fix))).toMatchObject({ status: 0 });
+});
+
+test("the guide's servers with different roles run", async () => {
+  expect(await runTest(roles)).toEqual({ status: 0, output: '' });
 });
 
 test('the queue passes its test, unless it executes retries twice', async () => {
