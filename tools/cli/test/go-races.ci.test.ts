@@ -26,6 +26,17 @@ test('a race is found even in one short test. It is advice, and its command repl
   });
 });
 
+test('--fail-on-race exits with 1 for a race, and with 0 after the fix', async () => {
+  const run = async (code: string, ...flags: string[]) =>
+    lockstep([...TEST, '--fail-on-race', ...flags], { cwd: makeFolder({ 'own/raft.go': code }) });
+  expect(await run(await raft(UNLOCKED))).toMatchObject({
+    status: 1,
+    out: expect.stringContaining('Data race on'),
+  });
+  expect(await run(await raft(), '-race')).toMatchObject({ status: 0 });
+  expect(await run(await raft(), '-race=false')).toMatchObject({ status: 2 });
+});
+
 test("code that can't be checked is still tested, and the last lines say so", async () => {
   const cwd = makeFolder({ 'own/raft.go': await raft(CLASH) });
   expect(await lockstep([...TEST, '--no-race'], { cwd })).toMatchObject({
@@ -36,6 +47,7 @@ test("code that can't be checked is still tested, and the last lines say so", as
     status: 0,
     out: expect.stringContaining("Data races couldn't be checked"),
   });
+  expect(await lockstep([...TEST, '--fail-on-race'], { cwd })).toMatchObject({ status: 1 });
 });
 
 test('`raceCeiling` caps the points of code with a race, and the class report shows the race', async () => {

@@ -66,12 +66,8 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--reached', 'also list the lines of the implementation that no run executed')
     .option('--logs', 'print what your code logs in one run of each test: one that failed, or else the first')
     .option('--bail', 'stop at the first failure')
-    .option('--watch', 'run again whenever your code changes')
-    .option(
-      '--race',
-      'for Go: check every run for data races (default: a few runs, unless the tests are short)',
-    )
-    .option('--no-race', "for Go: don't check for data races")
+    .option('--watch', 'run again whenever your code changes');
+  withRaceOptions(command)
     .addOption(envOption())
     .addHelpText(
       'after',
@@ -104,6 +100,20 @@ function withSeedOptions(command: Command): Command {
     );
 }
 
+function withRaceOptions(command: Command): Command {
+  const failOnRace = new Option(
+    '--fail-on-race',
+    'for Go: like --race, but exit with 1 if there is a data race',
+  );
+  return command
+    .option(
+      '--race',
+      'for Go: check every run for data races (default: a few runs, unless the tests are short)',
+    )
+    .option('--no-race', "for Go: don't check for data races")
+    .addOption(failOnRace.implies({ race: true }));
+}
+
 function looksOnly({ minutes = 0, watch }: TestOptions): boolean {
   return minutes > 0 && watch !== true;
 }
@@ -120,6 +130,8 @@ function withSeedsChecked(options: TestOptions, command: Command): TestOptions {
 }
 
 async function run(io: Io, given: readonly string[], options: TestOptions): Promise<number> {
+  if (options.failOnRace === true && options.race === false)
+    throw new UsageError("You can't combine --fail-on-race with --no-race.");
   const { startEarly } = await import('@lockstep/test-harness/early');
   const { PACKAGE_LABS } = await import('../../../../test-harness/runner/src/language-files.ts');
   const forOne = FOR_ONE.find((name) => options[name] !== undefined);

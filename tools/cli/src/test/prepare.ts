@@ -39,6 +39,7 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
   readonly watch?: true;
   /** Whether to check all runs of code in Go for data races, or none. Default: a sample. */
   readonly race?: boolean;
+  readonly failOnRace?: true;
 }
 
 /** One run of a lab's suite, ready to start. */

@@ -94,9 +94,14 @@ export function showRaceChecks(io: Io, labs: readonly Tested[]): void {
   }
 }
 
-function nextStep({ runs, races, problem }: RaceCheck, { race, env = [] }: TestOptions): string[] {
+function nextStep(
+  { runs, races, problem }: RaceCheck,
+  { race, failOnRace, env = [] }: TestOptions,
+): string[] {
   if (problem !== undefined) return ['Run "go test -race" too.'];
-  if (races.length > 0) return ['A run stops at its first race, so check again after a fix.'];
+  // With -race, go test would have failed.
+  const hint = race === true && failOnRace !== true ? ['To exit with 1, add --fail-on-race.'] : [];
+  if (races.length > 0) return ['A run stops at its first race, so check again after a fix.', ...hint];
   if (race === true || env.includes(RACE_VARIABLE)) return [];
   return [runs === 0 ? 'Add --race to check them.' : 'Add --race to check all runs.'];
 }

@@ -116,7 +116,9 @@ export async function withRaces(
   );
   writeReports(report, suite.options);
   showRaces(io, suite, check);
-  return { ...tested, report };
+  // A check that examined nothing is no pass.
+  const fails = suite.options.failOnRace === true && (check.races.length > 0 || check.runs === 0);
+  return { ...tested, report, status: fails ? EXIT.failed : tested.status };
 }
 
 /** Machine-readable reports always cover every test, and so does an explicit choice of tests. */

@@ -160,8 +160,9 @@ async function showStep(
   if (tested === undefined) return undefined;
   const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);
   showCauses(io, tested.failures, isFirstToFail);
-  // The totals have to wait for a check that may cost points.
-  const scored = scoringOf(lab).raceCeiling === undefined ? tested : await withRaces(io, tested, signal);
+  // The totals have to wait for a check that may cost points or fail the command.
+  const racesCount = scoringOf(lab).raceCeiling !== undefined || step.suite.options.failOnRace === true;
+  const scored = racesCount ? await withRaces(io, tested, signal) : tested;
   showTotals(io, scored);
   return withKnownFailures(io, scored, signal);
 }
