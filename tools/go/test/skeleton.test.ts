@@ -35,6 +35,7 @@ test.each([
   ['no handler that the design leaves unused', `${BLANK}func f() { c.Get("Get") }`, 'kv/B/basic', []],
   ['a method that returns nil', BLANK + APPLY, 'kv/B/basic', ['KVServer.DoOp a.go:6']],
   ['no short method that is written', BLANK.replace('nil', 's.last') + APPLY, 'kv/B/basic', []],
+  ["a clerk's method", BLANK.replace('c.ask(key)', '""'), 'kv/B/basic', ['Clerk.Get a.go:9']],
   ['what the tester calls', CONTROLLER, 'shardkv/B/recovery', ['ShardCtrler.InitController a.go:2']],
   ["nothing of a later part's work", CONTROLLER, 'shardkv/A/join', []],
 ])('the blanks of a test include %s', (_, text, id, expected) => {

@@ -34,13 +34,14 @@ const NEEDED: readonly (readonly [blank: RegExp, tests: string])[] = [
   [/^raft\.Raft\.(?:RequestVote|Start)$/, `^kv/[BC]|${USES_GROUPS}`],
   [/^raft\.Raft\.RequestVote$/, '^raft/'],
   [/^raft\.Raft\.(?:persist|readPersist)$/, `^raft/(?:C/(?!.*unreliable)|D/.*(?:crash|init))|${RESTARTS}`],
-  [/^kvsrv\.KVServer\.(?:Get|Put|Append)$/, '^kv/A|^shardkv/'],
+  [/^kvsrv\.(?:Clerk|KVServer)\.(?:Get|Put|Append)$/, '^kv/A|^shardkv/'],
   [/^rsm\.RSM\.Submit$/, `^kv/[BC]|${USES_GROUPS}`],
-  [/^(?:kvraft|raftkv)\.(?:KVServer|RaftKV)\.(?:DoOp|Get|Put|Append|PutAppend)$/, '^kv/[BC]'],
+  [/^(?:kvraft|raftkv)\.(?:Clerk|KVServer|RaftKV)\.(?:DoOp|Get|Put|Append|PutAppend)$/, '^kv/[BC]'],
   [/^kvraft\.KVServer\.(?:Snapshot|Restore)$/, '^kv/C/(?!speed|snapshot-size)'],
   [/^shard(?:master|ctrler)\.Shard\w+\.(?:InitConfig|Query|Join|Leave)$/, '^shardkv/'],
   [/^shard(?:master|ctrler)\.Shard\w+\.Move$/, '^shardkv/A/move'],
   [/^shardkv\.ShardKV\.(?:Get|PutAppend)$/, '^shardkv/B'],
+  [/^shardkv\.Clerk\.(?:Get|Put)$/, USES_GROUPS],
   [/^shardgrp\.\w+\.(?:DoOp|Get|Put)$/, USES_GROUPS],
   [/^shardgrp\.\w+\.(?:Freeze|Install|Delete)Shard$/, `${USES_GROUPS}(?!A/one-group)`],
   [/^shardgrp\.KVServer\.(?:Snapshot|Restore)$/, '^shardkv/.*(?:snapshot|(?:move|handover)-worlds)'],
@@ -48,11 +49,11 @@ const NEEDED: readonly (readonly [blank: RegExp, tests: string])[] = [
 ];
 
 /** The tester calls these. A design may leave any other blank unused, such as `Get` if it has only one kind of RPC. */
-const CALLED_BY_TESTER = /\.(?:GetState|InitConfig|InitController)$/;
+const CALLED_BY_TESTER = /\.(?:GetState|InitConfig|InitController)$|kv\w*\.Clerk\.(?:Get|Put)$/;
 
 /** All that the skeleton's empty functions contain. With any other word, the student has begun. */
 const FILLER =
-  /^(?:[^\w"]|""|[01]|return|var|if|len|nil|true|int|bool|data|index|term|is[lL]eader|rpc|ErrWrongLeader)$/;
+  /^(?:[^\w"]|""|[01]|return|var|if|len|nil|true|int|bool|data|index|term|is[lL]eader|rpc|ErrWrongLeader|ErrNoKey)$/;
 
 /** A function that the code needs, and that is still as the skeleton left it. */
 export interface Blank {
@@ -77,7 +78,9 @@ export function blanksIn(files: Files): Blank[] {
         (one) =>
           one.clause === clause && one.words?.some((word) => [`"${name}"`, `"${type}."`].includes(word)),
       );
-    return CALLED_BY_TESTER.test(name) || bodies.some(({ words }) => words?.includes(method ?? ''));
+    return (
+      CALLED_BY_TESTER.test(`${clause}.${name}`) || bodies.some(({ words }) => words?.includes(method ?? ''))
+    );
   };
   const empty = bodies.filter(({ words }) => words?.every((word) => FILLER.test(word)));
   return NEEDED.flatMap(([blank, tests]) => {
