@@ -22,7 +22,7 @@ const SAMPLE: Readonly<Record<string, readonly string[]>> = {
 const TESTS = { worked: 6, example: 3, go: 3, reference: 2, variant: 2, timing: 1, stack: 1 };
 
 /** Recording is slow, so a longer run is skipped for another test's. */
-const maxEvents = 8_000;
+const MAX_EVENTS = 8_000;
 
 const designs = await correctDesigns(await engine.discoverLabs());
 const keeper = new ChildKeeper();
@@ -48,6 +48,8 @@ async function expectNoAccusation(design: Design, chosen?: readonly string[]): P
   const all = testsOf(loaded.lab).flatMap(({ id }) => (design.only?.test(id) === false ? [] : id));
   const shuffled = [...(chosen ?? all)].sort((a, b) => rank(a) - rank(b));
   const wanted = chosen?.length ?? TESTS[design.kind];
+  // Each of a sharded store's groups runs its own Raft.
+  const maxEvents = loaded.lab.id === 'shardkv' ? 4 * MAX_EVENTS : MAX_EVENTS;
   const run = async (id: string, settings?: Partial<Job>): Promise<Row | undefined> => {
     const runs = [{ test: id, seed: '1', plantedViolation, maxEvents }];
     const { rows, internalError } = await runJob({ ...jobBase(loaded), runs, ...settings }, () => undefined, {
