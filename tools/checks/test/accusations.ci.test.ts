@@ -2,6 +2,7 @@
 import { jobBase, testsOf } from '@lockstep/grader';
 import { ChildKeeper, runJob, type Job, type Row } from '@lockstep/test-harness/runner';
 import { firstMistake } from '@lockstep/test-harness/trace';
+import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { createHash } from 'node:crypto';
 import { afterAll, expect, test } from 'vitest';
 import { engine } from '../../cli/src/shared/harness.ts';
@@ -74,7 +75,7 @@ test.each(Object.entries(SAMPLE))('no explainer or advisory judge accuses %s', a
   await expectNoAccusation(design, tests);
 });
 
-for (const design of designs)
+for (const design of inThisTurn(designs))
   test(`nothing accuses ${design.id} in other tests`, { tags: 'full' }, async (context) => {
     if (design.kind === 'go') needGo(context);
     await expectNoAccusation(design);

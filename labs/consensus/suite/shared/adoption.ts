@@ -33,7 +33,7 @@ export const adopted = defineTest<Cluster>({
   run: (cluster) => playRounds(cluster, false),
 });
 
-export const adoptedCopy = defineTest<Cluster>({
+export const adoptedCopy = defineTest<Cluster, unknown>({
   ...adopted,
   id: 'adopted-copy',
   title: 'An old command counts only once its new ballot or epoch is durable',

@@ -44,7 +44,7 @@ export const latePromise = defineTest<Cluster>({
   },
 });
 
-export const storedPromise = defineTest<Cluster>({
+export const storedPromise = defineTest<Cluster, unknown>({
   ...latePromise,
   id: 'stored-promise',
   title: 'A server persists its promise before it replies',
