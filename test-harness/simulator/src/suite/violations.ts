@@ -8,9 +8,7 @@ import type { Properties, Violation } from './verdict.ts';
  * The fields of a violation other than its sentence. They default to `safety`, the first part of the id, and
  * `{node}`.
  */
-type Facts<Name> = Partial<Pick<Violation, 'kind' | 'node' | 'events' | 'lead'>> & {
-  readonly property?: Name;
-};
+type Facts = Partial<Pick<Violation, 'kind' | 'property' | 'node' | 'events' | 'lead'>>;
 
 declare global {
   /**
@@ -28,10 +26,10 @@ export type Broken<English extends Readonly<Record<string, Words>>, Name extends
   values: ValuesFor<English[Id]> & { readonly node?: NodeId },
   // The first condition doesn't depend on `Id`, so a generic wrapper can take `facts` as a plain parameter.
   ...facts: string extends Name
-    ? [facts?: Facts<Name>]
+    ? [facts?: Facts]
     : [Id] extends [Name | `${Name}/${string}`]
-      ? [facts?: Facts<Name>]
-      : [facts: Facts<Name> & { readonly property: Name }]
+      ? [facts?: Facts & { readonly property?: Name }]
+      : [facts: Facts & { readonly property: Name }]
 ) => Violation;
 
 /** A lab's sentences, by ids such as `apply order/twice`. The first part of an id is the broken property. */
