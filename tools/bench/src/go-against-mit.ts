@@ -106,7 +106,8 @@ export async function againstMit(
     const further = (clock: keyof Cost): number => (all[clock] - one[clock]) / FURTHER_SEEDS;
     print(flags === '' ? 'without -race, in one job:' : 'with -race, in one job:');
     print(`  the first seed  ${shown(one)}`);
-    print(`  a further seed  ${shown({ ...all, wall: further('wall'), cpu: further('cpu') })}`);
+    const [wall, cpu] = [further('wall'), further('cpu')];
+    print(`  a further seed  ${wall > 0 && cpu > 0 ? shown({ ...all, wall, cpu }) : 'too short to measure'}`);
     print(
       `  go test         ${shown(await sampled(await theirTests(src, lab, packages, run ?? '.', flags)))}`,
     );
