@@ -90,7 +90,9 @@ function show(output: Administered): Sentence {
 
 function readNumber(answer: unknown, operation: string): number {
   if (Number.isSafeInteger(answer) && (answer as number) >= 1) return answer as number;
-  throw refused(say('no number', { operation, given: typeof answer }));
+  throw refused(
+    say('no number', { operation, given: typeof answer === 'number' ? String(answer) : typeof answer }),
+  );
 }
 
 function readConfiguration(answer: unknown): ShardConfiguration {

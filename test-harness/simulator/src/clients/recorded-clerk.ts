@@ -46,7 +46,12 @@ export class RecordedClerk implements KvClerk {
 
 function readVersion(answer: unknown, operation: string): number {
   if (Number.isSafeInteger(answer) && (answer as number) >= 1) return answer as number;
-  throw refused(say('contract/version', { operation, given: typeof answer }));
+  throw refused(
+    say('contract/version', {
+      operation,
+      given: typeof answer === 'number' ? String(answer) : typeof answer,
+    }),
+  );
 }
 
 /** Validates a result that should be a value and a version. */
