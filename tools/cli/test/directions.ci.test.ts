@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { chooseCode } from '../src/code/choose-code.ts';
-import { lockstep, makeFolder, ROOT, type Outcome } from './run-cli.ts';
+import { lookCommand, type TestOptions } from '../src/test/prepare.ts';
+import { lockstep, makeFolder, quietIo, ROOT, type Outcome } from './run-cli.ts';
 
 /** Returns a function that tests a Zab with steps 1 to 3. Its part A also has tests of step 6. */
 async function zabBeforeStep4(): Promise<(...args: string[]) => Promise<Outcome>> {
@@ -44,6 +45,12 @@ test.each([
 ])("in 2025, MIT's target %s is the lab %s", async (target, id, options) => {
   const chosen = await chooseCode(await discoverLabs(), [target], { impl: join(ROOT, 'tools/go/example') });
   expect(chosen).toMatchObject([{ lab: { id }, options }]);
+});
+
+test('the command that tries new seeds keeps to the chosen package', async () => {
+  const options: TestOptions = { impl: join(ROOT, 'tools/go/example'), seeds: 1, firstSeed: 1 };
+  const [chosen] = await chooseCode(await discoverLabs(), ['kvsrv1'], options);
+  expect(lookCommand(quietIo().io, chosen)).toContain(' test kvsrv --impl ');
 });
 
 test("a target that the code's edition doesn't have is refused", async () => {

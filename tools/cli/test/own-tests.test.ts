@@ -33,6 +33,11 @@ async function storeWith(files: Readonly<Record<string, string>>): Promise<strin
 }
 
 describe('tests in a work folder', () => {
+  test('can be added from inside that folder', async () => {
+    const { out } = await lockstep(['new', 'kv', '--test'], { cwd: join(await storeWith({}), 'kv') });
+    expect(out).toContain('Added to .: tests/first.lockstep.ts');
+  });
+
   test('run beside the lab’s, fail at their own lines, and cost no points', async () => {
     const cwd = await storeWith({ 'mine.lockstep.ts': MINE });
     await lockstep(['new', 'kv', 'kv', '--test'], { cwd });

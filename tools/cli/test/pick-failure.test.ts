@@ -291,6 +291,7 @@ describe('the table', () => {
       '',
       'not implemented: no',
     ]);
+    expect(rowsOf(results.slice(0, 1), true).join()).toContain('raft/B/three');
   });
 
   test("folds a part that isn't begun into one line, unless the user has named its tests", () => {

@@ -81,6 +81,15 @@ describe('a failure that the usual seeds miss', () => {
   });
 });
 
+test('submit warns about a known failure of a graded test', async () => {
+  const cwd = makeFolder(raft(1));
+  const submit = async () => (await lockstep(['submit', 'raft', 'impl'], { cwd })).out;
+  await run(cwd, '--seed', '7');
+  expect(await submit()).not.toContain('failed with');
+  await run(cwd, '--seed', '7', '--test', 'raft/A/re-election');
+  expect(await submit()).toContain('! raft/A/re-election failed with seed 7 before');
+});
+
 test('a search that ran nothing is no pass', async () => {
   const { out } = await lockstep(['test', 'raft', '--test', TEST, '--minutes', '60'], {
     cwd: makeFolder(),

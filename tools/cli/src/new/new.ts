@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path';
 import { toJson, workFolder } from '@lockstep/grader';
 import { API_FOLDER, type Files } from '@lockstep/site/formats';
+import { workAround } from '../code/own-work.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, isInside, nextCommand, REPO_ROOT, shortPath, shellWord } from '../shared/harness.ts';
@@ -61,9 +62,8 @@ export async function startAtStep(
       ),
     );
   showStep(io, lab, step);
-  io.out(
-    `  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} --part ${step.part} --watch`)}`,
-  );
+  const tests = step.tests.length === 0 ? `--part ${step.part}` : `--step ${step.id}`;
+  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests} --watch`)}`);
   return EXIT.ok;
 }
 
@@ -83,7 +83,7 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
   showWritten(io, target, { added, kept });
   io.out(said(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
   const file = shellWord(join(shortPath(target), 'hidden.ts'));
-  const work = resolve(workRoot(), workFolder(lab));
+  const work = resolve(begunWork(lab));
   const impl = existsSync(join(work, lab.entry)) ? ` --impl ${shellWord(shortPath(work))}` : '';
   io.out(`  ${nextCommand(io, `test ${lab.id}${impl} --suite ${file} --part H`)}`);
   return EXIT.ok;
@@ -92,7 +92,7 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
 /** Adds a sample test to a work folder. */
 export async function addOwnTest(io: Io, labId: string, folder: string | undefined): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
-  const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
+  const target = resolve(folder ?? begunWork(lab));
   const shown = shellWord(shortPath(target));
   if (!existsSync(join(target, lab.entry)))
     throw new UsageError(
@@ -108,6 +108,12 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
   io.out(said(io, `Next: write tests in ${join(shortPath(target), sample)}, and run`));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shown} --part ${OWN_PART}`)}`);
   return EXIT.ok;
+}
+
+/** Returns the usual work folder, unless only the solution around the current folder has the lab's code. */
+function begunWork(lab: LabInfo): string {
+  const usual = join(workRoot(), workFolder(lab));
+  return [usual, workAround(lab) ?? usual].find((folder) => existsSync(join(folder, lab.entry))) ?? usual;
 }
 
 function sampleFor(io: Speech, lab: LabInfo): string {

@@ -37,6 +37,8 @@ export interface KnownFailure extends z.infer<typeof noteSchema> {
   readonly path?: string;
 }
 
+type Solution = Pick<Loaded, 'lab' | 'source' | 'layers'>;
+
 /** Describes a failure's file in the same way as a stored note. */
 export function asKnown(failure: Failure, file: string): KnownFailure {
   const { test, seed, overrides, verdict, implementation, layers } = failure;
@@ -45,7 +47,7 @@ export function asKnown(failure: Failure, file: string): KnownFailure {
 }
 
 /** Lists the known failures of a solution on these layers, oldest first. Our own code has none. */
-export function knownFailures(loaded: Loaded): KnownFailure[] {
+export function knownFailures(loaded: Solution): KnownFailure[] {
   if (loaded.source.kind !== 'folder') return [];
   const seesRaces = loaded.source.env?.includes(RACE_VARIABLE) === true;
   return outputFoldersOf(loaded)
@@ -85,7 +87,7 @@ export function saveNote(known: KnownFailure): void {
 }
 
 /** Paths are relative, so that the notes survive when the project moves. */
-function notesFolder(output: string, { lab, source, layers }: Loaded): string {
+function notesFolder(output: string, { lab, source, layers }: Solution): string {
   const place = (path: string): string => relative(output, rootOf(path));
   const solution = [
     place(source.path ?? '.'),

@@ -8,9 +8,10 @@ import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../code/choose-code.ts';
-import { layersToHandIn } from '../code/layers.ts';
+import { layersToHandIn, loadLayers } from '../code/layers.ts';
 import { loadOtherLanguage } from '../code/other-language.ts';
 import { isStarter } from '../code/own-work.ts';
+import { knownFailures } from '../rare/known-failures.ts';
 import { suggestLooking } from '../shared/course-scoring.ts';
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
 import { engine, ownCommand, shortPath, shellWord } from '../shared/harness.ts';
@@ -38,6 +39,8 @@ interface Packed {
   readonly notes: readonly string[];
   /** Reasons to think that the student meant other code. */
   readonly doubts: readonly string[];
+  /** For code in Go, the lab with its edition's tests. */
+  readonly adapted?: LabInfo;
 }
 
 /** Writes the archive to hand in, and checks it the way the grader will. */
@@ -60,9 +63,15 @@ export async function submit(
     const read = await readSubmission({ name: basename(target), path: target });
     if (!read.ok) rmSync(target);
     if (!read.ok) throw new BrokenWork(read.message);
-    const code = shellWord(shortPath(existsSync(join(path, lab.entry)) ? path : target));
+    const code = existsSync(join(path, lab.entry)) ? path : target;
     const layers = (options.with ?? []).map((choice) => ` --with ${shellWord(choice)}`);
-    showPacked(io, lab, packed, `--impl ${code}${layers.join('')}`, target);
+    const command = (impl: string): string =>
+      `${ownCommand()} test ${lab.id} --impl ${shellWord(shortPath(impl))}${layers.join('')}`;
+    showPacked(io, lab, packed, command(code), target);
+    await showOpenFailure(io, labs, packed.adapted ?? lab, { ...options, impl: path });
+    // A failure in the archive wouldn't be remembered for the folder in which the student fixes it.
+    const look = command(packed.adapted === undefined ? code : path);
+    io.out(`${suggestLooking(io, lab)}\n  ${look} --minutes ${LOOK_MINUTES}`);
     return EXIT.ok;
   } catch (error) {
     if (!(error instanceof BrokenWork)) throw error;
@@ -80,7 +89,14 @@ async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
   if (other === undefined) return undefined;
   const isBegun = (await otherLanguage()).hasBegun(lab, other.sources);
   const doubts = isBegun ? [] : [`${shortPath(path)} has only the starter code of ${lab.id}.`];
-  return { files: other.sources.files, listed: GO_FILES, entries: [], notes: other.found, doubts };
+  return {
+    files: other.sources.files,
+    listed: GO_FILES,
+    entries: [],
+    notes: other.found,
+    doubts,
+    adapted: other.lab,
+  };
 }
 
 async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): Promise<Packed> {
@@ -125,7 +141,7 @@ async function build(lab: LabInfo, path: string): Promise<{ sources: Sources; ve
   return { sources, versions: others };
 }
 
-function showPacked(io: Io, lab: LabInfo, packed: Packed, code: string, target: string): void {
+function showPacked(io: Io, lab: LabInfo, packed: Packed, command: string, target: string): void {
   const { listed, entries, notes, doubts } = packed;
   for (const note of notes) io.out(said(io, note));
   for (const doubt of doubts) io.out(io.colors.yellow(`! ${said(io, doubt)}`));
@@ -138,9 +154,24 @@ function showPacked(io: Io, lab: LabInfo, packed: Packed, code: string, target: 
   // Only a course's terms say what the grader runs the lab on.
   for (const id of entries.length === 1 && lab.course === undefined ? lab.layers : [])
     io.out(said(io, `If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
-  const command = `${ownCommand()} test ${lab.id} ${code}`;
   io.out(said(io, `This didn't run any tests. To see your points, run "${command}".`));
-  io.out(`${suggestLooking(io, lab)}\n  ${command} --minutes ${LOOK_MINUTES}`);
+}
+
+/** Names the oldest open failure. A student who tests step by step may not have run its test since. */
+async function showOpenFailure(
+  io: Io,
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  options: SubmitOptions & { readonly impl: string },
+): Promise<void> {
+  // A lower layer that isn't handed in may be missing or broken.
+  const layers = lab.dialect === undefined ? await loadLayers(labs, lab, options).catch(() => ({})) : {};
+  const open = knownFailures({ lab, layers, source: { kind: 'folder', path: options.impl } }).find(
+    ({ test, isSettled }) => !isSettled && testsOf(lab).some(({ id }) => id === test),
+  );
+  if (open === undefined) return;
+  const text = said(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`);
+  io.out(io.colors.yellow(`! ${visibleText(text)}`));
 }
 
 function writeArchive(target: string, archive: Uint8Array): void {

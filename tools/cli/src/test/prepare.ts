@@ -134,10 +134,11 @@ export function lookCommand(
   { lab, options }: Pick<SuiteRun, 'lab' | 'options'>,
   tests?: string,
 ): string {
-  const { part, test, run, step, minutes } = options;
+  const { part, test, run, step, within, minutes } = options;
   const choice = step === undefined ? { part, test, run } : { step };
   const words = wordsFor(lab, options, tests === undefined ? choice : { test: tests });
-  return nextCommand(io, ['test', lab.id, ...words, longerThan(minutes)].join(' '));
+  // The lab's own name would add the tests of its other packages.
+  return nextCommand(io, ['test', within?.name ?? lab.id, ...words, longerThan(minutes)].join(' '));
 }
 
 /** Returns the command that tests one step of the same code, or else all. */

@@ -109,7 +109,9 @@ function linesOf(
     return [{ cells: [head, '', pointsOf(io, tests)], result }];
   }
   const passed = isFolded ? tests.filter(({ status }) => status === 'pass') : [];
-  const unwritten = isFolded ? tests.filter((test) => unwrittenIn(io, test) !== undefined) : [];
+  const missing = tests.filter((test) => unwrittenIn(io, test) !== undefined);
+  // Folding one test would hide its name and save no line.
+  const unwritten = isFolded && missing.length > 1 ? missing : [];
   // The summary line counts the tests that weren't run.
   const listed = tests.filter(
     (test) => test.status !== 'not-run' && ![...passed, ...unwritten].includes(test),
