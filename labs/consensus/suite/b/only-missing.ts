@@ -23,7 +23,7 @@ export const onlyMissing = defineTest<Cluster>({
   network: reliable,
   async run(cluster) {
     for (let i = 0; i < COMMANDS; i++) await cluster.agree(`${i} `.padEnd(CHARACTERS, 'x'));
-    for (const how of ['paused', 'down', 'paused', 'down'] as const) {
+    for (const how of ['down', 'paused', 'down', 'paused'] as const) {
       const leader = await cluster.checkOneLeader();
       cluster.disconnect(leader);
       await cluster.start(leader, 'lost');
