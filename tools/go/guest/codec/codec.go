@@ -52,7 +52,7 @@ func DecodeShaped(shape string, text []byte, target any) error {
 	defer OnDecoded(target)
 	if shape == opaque {
 		var data []byte
-		if !decodes(text, reflect.ValueOf(&data)) {
+		if decode(text, reflect.ValueOf(&data)) != nil {
 			return ErrForeign
 		}
 		return gob.NewDecoder(bytes.NewReader(data)).Decode(target)
@@ -63,8 +63,11 @@ func DecodeShaped(shape string, text []byte, target any) error {
 	}
 	// Rebuild the sender's value, and let gob convert it, merge it into the target, or reject it.
 	var sent reflect.Value
-	if !succeeds(func() { sent = reflect.New(typeOf(shape)) }) || !decodes(text, sent) {
+	if !succeeds(func() { sent = reflect.New(typeOf(shape)) }) {
 		return ErrForeign
+	}
+	if err := decode(text, sent); err != nil {
+		return err
 	}
 	var data bytes.Buffer
 	if err := gob.NewEncoder(&data).EncodeValue(sent); err != nil {
@@ -77,10 +80,10 @@ func DecodeShaped(shape string, text []byte, target any) error {
 func decodesOver(text []byte, to reflect.Value) bool {
 	old := to.Elem()
 	if planOf(old.Type()).isFlat || old.IsZero() {
-		return decodes(text, to)
+		return decode(text, to) == nil
 	}
 	fresh := reflect.New(old.Type())
-	if old.Kind() != reflect.Slice || !decodes(text, fresh) || fresh.Elem().Len() <= old.Cap() {
+	if old.Kind() != reflect.Slice || decode(text, fresh) != nil || fresh.Elem().Len() <= old.Cap() {
 		return false
 	}
 	old.Set(fresh.Elem())

@@ -18,6 +18,7 @@ type (
 	private  struct{ term int }
 	stranger struct{ Key string }
 	Common   struct{ A int }
+	query    struct{ Num int }
 	packed   []bool
 	embeds   struct {
 		Common
@@ -35,6 +36,7 @@ type (
 )
 
 func (r role) String() string                 { return "role" }
+func (q *query) String() string               { return "query" }
 func (p packed) GobEncode() ([]byte, error)   { return []byte{byte(len(p))}, nil }
 func (p *packed) GobDecode(data []byte) error { *p = make(packed, data[0]); return nil }
 
@@ -170,6 +172,20 @@ func TestAnyValueArrivesInAnyVariableAsItDoesThroughGob(t *testing.T) {
 	}
 	if seen["worksfalse"] < 2000 || seen["workstrue"] < 200 || seen["can't decodefalse"] < 200 || seen["can't encodetrue"] < 200 {
 		t.Errorf("the values don't cover both paths and both errors: %v", seen)
+	}
+}
+
+func TestAValueThatWasRegisteredInsteadOfItsPointerGetsGobsError(t *testing.T) {
+	type command struct{ Args fmt.Stringer }
+	Register("", command{})
+	Register("", query{})
+	sent := []any{command{&query{1}}}
+	var data bytes.Buffer
+	gob.NewEncoder(&data).Encode(sent)
+	want := gob.NewDecoder(&data).Decode(new([]any))
+	text, _ := AppendMarked(nil, sent)
+	if got := Decode(text, new([]any)); want == nil || fmt.Sprint(got) != want.Error() {
+		t.Errorf("gob returns %v, and the codec %v", want, got)
 	}
 }
 

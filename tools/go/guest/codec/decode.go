@@ -1,6 +1,7 @@
 package codec
 
 import (
+	"fmt"
 	"reflect"
 	"strconv"
 	"strings"
@@ -12,12 +13,16 @@ import (
 type decoder struct {
 	text string
 	at   int
+	err  error // What to report if the decoder gives up.
 }
 
-// decodes reads JSON into a variable that has the sender's shape. The variable must be flat or zero.
-func decodes(text []byte, pointer reflect.Value) bool {
-	d := decoder{text: unsafe.String(unsafe.SliceData(text), len(text))}
-	return succeeds(func() { d.value(planOf(pointer.Type().Elem()), pointer.UnsafePointer()) })
+// decode reads JSON into a variable that has the sender's shape. The variable must be flat or zero.
+func decode(text []byte, pointer reflect.Value) error {
+	d := decoder{text: unsafe.String(unsafe.SliceData(text), len(text)), err: ErrForeign}
+	if succeeds(func() { d.value(planOf(pointer.Type().Elem()), pointer.UnsafePointer()) }) {
+		return nil
+	}
+	return d.err
 }
 
 // next returns the next byte that isn't a mark, or 0 at the end.
@@ -264,6 +269,7 @@ func (d *decoder) dynamic(p *plan, at unsafe.Pointer) {
 	d.expect('{')
 	t := registeredType(d.string())
 	if !t.AssignableTo(p.typ) {
+		d.err = fmt.Errorf("gob: %s is not assignable to type %s", t, p.typ)
 		panic(giveUp{})
 	}
 	d.expect(':')
