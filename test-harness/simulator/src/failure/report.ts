@@ -42,7 +42,7 @@ export interface ReportRow {
 /** A failure in words, for the terminal and all pages. Its texts are translated, and safe to print. */
 export interface FailureReport {
   readonly name: string;
-  /** One sentence of at most {@link MAX_SUMMARY_WORDS} words. */
+  /** One sentence of at most {@link MAX_SUMMARY_WORDS} words. A short value in braces may count as one. */
   readonly summary: string;
   /** For a missed limit: what used it up. The first row may say what stands out. */
   readonly profile?: Profile | undefined;
@@ -193,6 +193,7 @@ function withinLimit(sentence: string): [first: string, ...rest: string[]] {
   const clause = words.slice(0, end).join(' ').slice(0, -1);
   const isOpen = clause.split(/[({[]/).length > clause.split(/[)}\]]/).length;
   if (end >= MIN_CLAUSE_WORDS && !isOpen) return [asSentence(clause), asSentence(words.slice(end).join(' '))];
+  if (sentence.replaceAll(/\{[^{}]{1,80}\}/g, '{}').split(' ').length <= MAX_SUMMARY_WORDS) return [sentence];
   return [`${words.slice(0, MAX_SUMMARY_WORDS).join(' ')}…`, `…${words.slice(MAX_SUMMARY_WORDS).join(' ')}`];
 }
 

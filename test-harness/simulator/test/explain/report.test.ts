@@ -117,6 +117,12 @@ describe('a report', () => {
     expect(report.rows).toEqual([{ text: report.summary }]);
   });
 
+  test('keeps a sentence whole if only its values make it long', () => {
+    const value = `{Shards: [${'1 '.repeat(15)}2]}`;
+    const message = `Query returned ${value} instead of ${value}.`;
+    expect(describeFailure({ verdict: { ...VIOLATION, message } }).summary).toBe(message);
+  });
+
   test('cuts a longer first sentence to thirty words, and shows the rest below', () => {
     const message = `n1 crashed: ${'word '.repeat(40)}end.`;
     const { summary, rows } = describeFailure({ verdict: { ...VIOLATION, message } });

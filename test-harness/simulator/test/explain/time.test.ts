@@ -17,9 +17,11 @@ interface Scene {
   /** Runs on n1. If it ends, the test calls it too slow. Otherwise the test times out after 5 s. */
   readonly act: (host: Host, context: BootContext, calls: CallStack) => Promise<unknown>;
   readonly fault?: (world: ScriptWorld<ToyNode>) => void;
+  /** How long the test waits before it starts its timeout. */
+  readonly leadMs?: number;
 }
 
-function run({ act, fault }: Scene, isRecorded = true): Promise<RunResult> {
+function run({ act, fault, leadMs }: Scene, isRecorded = true): Promise<RunResult> {
   const calls = new CallStack({
     files: [{ path: 'a.ts', text: '' }],
     statements: [{ line: 10 }, { line: 20 }],
@@ -38,6 +40,7 @@ function run({ act, fault }: Scene, isRecorded = true): Promise<RunResult> {
   const script = async (world: ScriptWorld<ToyNode>): Promise<void> => {
     fault?.(world);
     await world.invoke('n1', 'start', ({ start }) => void (start as () => unknown)());
+    if (leadMs !== undefined) await world.sleep(leadMs);
     const violation = { kind: 'liveness', property: 'progress', message: '' } as const;
     await world.until(() => isDone, { withinMs: 5_000, everyMs: 1_000, violation: () => violation });
     world.fail({ ...violation, kind: 'budget', lead: { kind: 'slow', measured: 0 } });
@@ -144,6 +147,27 @@ describe('code with its own scheduler', () => {
     });
     expect(rows).toEqual(['A goroutine on n1 waited in time.Sleep for 30.0 ms (a.ts:10).']);
   });
+
+  it.each([
+    ['the same', 20, false],
+    ['another', 10, true],
+  ])(
+    'suspects a late sender of holding a lock, unless n2 waits for it too: %s line',
+    async (_, line, isListed) => {
+      const rows = await rowsOf({
+        leadMs: 100,
+        fault: (world) => void world.invoke('n2', 'start', ({ start }) => void (start as () => unknown)()),
+        act: async (host, { switched }) => {
+          const sender = { ...at('send', 10), isAfterCall: true };
+          switched?.([], host.id === 'n1' ? [sender, at('lock', 20)] : [at('lock', line)]);
+          await host.clock.sleep(1_000);
+          await host.peer<Peer>('n3').ping('');
+          await forever();
+        },
+      });
+      expect(rows.join().includes('to send on a channel')).toBe(isListed);
+    },
+  );
 
   it("follows a ticker, and not the handler's select or the loop that the tick woke", async () => {
     const all = [

@@ -144,9 +144,16 @@ function leakedSenders(run: FailedRun<unknown>, waits: readonly Wait[]): (wait: 
   const activeMs = new Map<string, number>();
   for (const { kind, node, atMs } of run.facts)
     if (kind === 'sent' || kind === 'replied') activeMs.set(node, atMs);
-  // The sender may hold a lock, so work that didn't need that lock proves nothing.
-  for (const { on, node, atMs, ended } of waits)
-    if (on === 'lock' && ended === undefined) activeMs.set(node, Math.min(atMs, activeMs.get(node) ?? 0));
+  const open = waits.filter(({ ended }) => ended === undefined).sort((a, b) => a.atMs - b.atMs);
+  const senders = new Set(
+    open.flatMap(({ on, isAfterCall, node }) => (on === 'send' && isAfterCall ? node : [])),
+  );
+  const locks = open.filter(({ on }) => on === 'lock');
+  // The sender may hold a lock, so work that didn't need that lock proves nothing. But it isn't the holder if a node
+  // without such a sender is stuck at the same line.
+  for (const [{ node, atMs, lines }] of groupBy(locks, (lock) => lock.node))
+    if (!locks.some((other) => !senders.has(other.node) && other.lines[0]?.name === lines[0]?.name))
+      activeMs.set(node, Math.min(atMs, activeMs.get(node) ?? 0));
   return ({ on, isAfterCall, isNil, node, atMs }) =>
     on === 'send' &&
     isAfterCall === true &&
