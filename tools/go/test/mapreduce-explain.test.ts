@@ -57,6 +57,11 @@ describe('the report on a wrong key of a MapReduce in Go', () => {
       [...MAPS, map('b'), ...write('mr-b2'), read('mr-b'), read('mr-b2'), reduce('a', 'b', 'b')],
       /^Two attempts at mapping b wrote mr-b and mr-b2/,
     ],
+    [
+      "a killed worker's file",
+      [map('a'), ...write('tmp'), { step: 'crash' }, ...MAPS, read('tmp'), reduce('a')],
+      /^w1 read tmp, which a killed worker had left behind/,
+    ],
     ['a foreign value', [...MAPS, reduce('a', 'b', 'c')], /which aren't the 2 that Map returned/],
     ['an unwritten pair', [map('a'), ...write('mr-a'), map('b'), reduce('a')], /wrote it to no file/],
     ['an unwritten result', [...MAPS, reduce('a', 'b')], /no worker wrote the result/],
@@ -79,6 +84,15 @@ describe('the report on a wrong key of a MapReduce in Go', () => {
     ]);
   });
 
+  it("doesn't blame a process that failed after Reduce got the wrong values", () => {
+    expect(reportOn([...MAPS, reduce('a'), { step: 'exit', isSuspect: true }])).not.toContain('exit');
+  });
+
+  it("doesn't blame a killed worker's file if the next attempt wrote it again", () => {
+    const killed: Story = [map('a'), ...write('mr-a'), { step: 'crash' }];
+    expect(reportOn([...killed, ...MAPS, read('mr-a'), reduce('a')])).not.toContain('left behind');
+  });
+
   it("doesn't blame a truncation if the file was written again", () => {
     expect(reportOn([...MAPS, truncate, ...write('mr-a'), reduce('b')])).not.toContain('loses data');
   });
@@ -86,14 +100,14 @@ describe('the report on a wrong key of a MapReduce in Go', () => {
 
 describe('the report on a stuck MapReduce in Go', () => {
   /** A string is the reply to a request for a task. */
-  function summaryOn(story: readonly (Step | string)[]): string {
+  function summaryOn(story: readonly (Step | string)[], lead = { kind: 'none' }): string {
     const facts = story.map((one, i) => {
       const stamp = { node: 'w1', atMs: i, event: i };
       if (typeof one === 'string')
         return { ...stamp, kind: 'sent', to: 'coordinator', scope: '', method: 'Ask', reply: { value: one } };
       return { ...stamp, kind: 'seen', seen: { kind: 'deed', text: say('continues', {}), ...one } };
     }) as Fact<Seen>[];
-    const violation = { kind: 'liveness', property: 'job completion', message: '' } as const;
+    const violation = { kind: 'liveness', property: 'job completion', message: '', lead } as const;
     const rest = { endMs: 100, timers: [], disks: new Map(), servers: [], settings: {} };
     return explainJob({ facts, violation, ...rest })
       .flatMap(({ summary }) => (summary ? String(summary) : []))
@@ -108,5 +122,34 @@ describe('the report on a stuck MapReduce in Go', () => {
     ['no task that was redone', [...crashed, 'a, attempt 2', map('a'), 'wait', 'wait'], /^$/],
   ])('names %s', (_, story, summary) => {
     expect(summaryOn(story)).toMatch(summary);
+  });
+
+  it('opens with the stuck map, and not with the reduces that wait for it', () => {
+    const lead = { kind: 'key', key: 'k', paths: [], group: [{ input: 'a', value: 'a' }] };
+    expect(summaryOn(['a', { step: 'Map', subject: 'a' }], lead)).toMatch(/^The job is stuck/);
+  });
+});
+
+it("shows the idle worker's last call if a MapReduce in Go has no parallelism", () => {
+  const seen = { kind: 'deed', text: say('continues', {}), ...reduce('a') };
+  const facts = [
+    { kind: 'sent', node: 'w2', atMs: 1, event: 1, to: 'coordinator', scope: '', method: 'Ask' },
+    { kind: 'seen', node: 'w1', atMs: 2, event: 2, seen },
+  ] as Fact<Seen>[];
+  const lead = { kind: 'phase', name: 'Reduce' };
+  const violation = { kind: 'budget', property: 'no parallelism', message: '', lead } as const;
+  const [found] = explainJob({
+    facts,
+    violation,
+    endMs: 3,
+    timers: [],
+    disks: new Map(),
+    servers: [],
+    settings: {},
+  });
+  expect(String(found?.summary)).toMatch(/^w1 made every call of Reduce/);
+  expect(found?.evidence).toContainEqual({
+    at: facts[0],
+    sentence: say('call held', { node: 'w2', method: 'Ask' }),
   });
 });

@@ -66,6 +66,7 @@ export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
   'call failed': '对 {method} 的调用返回了错误 {error}。',
   deed: '{node} {what}',
   'call closed': '{node} 调用了 {method}，但对方进程已经结束。',
+  'call held': '{node} 调用了 {method}，但处理函数在这个阶段余下的时间里一直没有返回。',
   'ended early': '作业还没有结束，{node} 就{what}。',
   'never redone': '测试在 {name}({argument}) 期间停止了 {node}，此后再没有 worker 进行这次调用。',
   'data lost': '有个文件丢失了仍然需要的数据：{node} {what}。',
@@ -81,6 +82,8 @@ export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {
   'value repeated':
     'Reduce 得到了 {key} 的 {count} 个值，而不是 {expected} 个，来自 {name} 的值出现了不止一次。',
   'read twice': '对 {name} 的两次 map 尝试分别写了 {files、}，而 Reduce 收到了这两个文件里的值。',
+  'read leftover': '{node} 读取了被终止的 worker 留下的 {name}，随后 Reduce 收到了错误的值。',
+  'one worker': '所有 {name} 调用都由 {node} 执行，另一个 worker 一次也没有执行。',
   'task repeated': '任务 {task} 被分配了 {count} 次，作业仍然卡住。',
   'task kept': '作业卡住了，而任务 {task} 只分配给过 {node}。',
   'result not written': 'Reduce 得到了 {key} 的正确值，但没有 worker 把结果写入文件。',

@@ -20,7 +20,8 @@ export function explainJob(whole: Run): Finding[] {
   const warnings = { evidence: observationsOf(run, 'warning').map(({ seen }) => seen.text) };
   const phase = leadOf(run, 'phase');
   const listed = (some: readonly Deed[]): Finding[] => [{ evidence: some.map(rowOf) }];
-  if (phase !== undefined) return listed(calls.filter(({ seen }) => seen.step === phase['name']).slice(0, 4));
+  const ofPhase = calls.filter(({ seen }) => seen.step === phase?.['name']);
+  if (phase !== undefined) return idleWorker(run, ofPhase) ?? listed(ofPhase.slice(0, 4));
   if (isAbout(violation, 'full disk')) return listed(deeds.filter(({ seen }) => seen.path).slice(-2));
   if (isAbout(violation, 'repeated work') || leadOf(run, 'circles') !== undefined) {
     const [most = []] = groupBy(calls, ({ seen }) => seen.subject).sort((a, b) => b.length - a.length);
@@ -35,14 +36,31 @@ export function explainJob(whole: Run): Finding[] {
   const isFed = cause.some(({ summary }) => summary?.id === say('result damaged', { key: '' }).id);
   // Many workers fail harmlessly once they run out of tasks, so a step that damaged the key comes first.
   const isProven = cause.some(({ wrong }) => wrong !== undefined);
-  const exit = earlyExit(run).map((found) => (isProven ? { evidence: found.evidence ?? [] } : found));
-  return [
-    ...exit,
-    ...cause,
-    ...(isAbout(violation, 'job completion') && !isProven ? stuckTask(run) : []),
-    { evidence: end },
-    isFed ? {} : warnings,
-  ];
+  const damagedMs = (lead && wrongReduce(run, lead))?.atMs ?? Infinity;
+  const exit = earlyExit(run)
+    .filter(({ wrong }) => isStuck || (wrong?.at.atMs ?? 0) < damagedMs)
+    .map((found) => (isProven ? { evidence: found.evidence ?? [] } : found));
+  const stuck = isAbout(violation, 'job completion') && !isProven ? stuckTask(run) : [];
+  // A stuck map is the reason why the reduces never began.
+  const isSymptom = stuck.length > 0 && cause[0]?.summary?.id === say('no reduces', {}).id;
+  return [...exit, ...(isSymptom ? [] : cause), ...stuck, { evidence: end }, isFed ? {} : warnings];
+}
+
+/** If one worker made all of a phase's calls, shows what the other did instead. */
+function idleWorker(run: Run, calls: readonly Deed[]): Finding[] | undefined {
+  const [first, last] = [calls[0], calls.at(-1)];
+  if (!first || !last || calls.some(({ node }) => node !== first.node)) return undefined;
+  const isOthers = ({ node, atMs }: Deed | Sent): boolean =>
+    node !== first.node && node !== COORDINATOR && atMs < last.atMs;
+  const call = factsOf(run, 'sent').findLast(isOthers);
+  const exit = observationsOf(run, 'deed').find((one) => isOthers(one) && one.seen.step === 'exit');
+  const summary = say('one worker', { node: first.node, name: first.seen.step });
+  const isHeld =
+    call && call.atMs < (calls.at(-2) ?? last).atMs && (call.reply?.atMs ?? Infinity) > last.atMs;
+  const row = isHeld
+    ? { at: call, sentence: say('call held', { node: call.node, method: call.method }) }
+    : call && callRow(call);
+  return [{ summary, evidence: [callBefore(run, first), rowOf(first), row, exit && rowOf(exit)] }];
 }
 
 /** Finds the first process that failed or exited before the job was over. */
@@ -167,7 +185,17 @@ function wrongMap(run: Run): Finding[] | undefined {
   return [{ summary, evidence: [callBefore(run, wrong), rowOf(wrong)] }];
 }
 
-function wrongKey(run: Run, { key, paths, group }: WrongKey): Finding[] {
+/** Finds the last call of Reduce for the key with other values than Map returned. */
+function wrongReduce(run: Run, { key, group }: WrongKey): Deed | undefined {
+  const right = group.map(({ value }) => value).sort();
+  return observationsOf(run, 'deed').findLast(
+    ({ seen }) =>
+      seen.step === 'Reduce' && seen.subject === key && seen.values?.toSorted().join() !== right.join(),
+  );
+}
+
+function wrongKey(run: Run, lead: WrongKey): Finding[] {
+  const { key, paths, group } = lead;
   const deeds = observationsOf(run, 'deed');
   // A worker that dies of a damaged file loses all of its task's keys, including those from other files.
   const exit = deeds.find(({ seen }) => seen.step === 'exit' && seen.isSuspect === true);
@@ -182,8 +210,7 @@ function wrongKey(run: Run, { key, paths, group }: WrongKey): Finding[] {
       return { task: deeds[seen.task]?.seen, path: rename?.seen.to ?? seen.file };
     });
   const reduces = deeds.filter(({ seen }) => seen.step === 'Reduce' && seen.subject === key);
-  const right = group.map(({ value }) => value).sort();
-  const wrong = reduces.findLast(({ seen }) => seen.values?.toSorted().join() !== right.join());
+  const wrong = wrongReduce(run, lead);
   const values = { key: quoted(key), expected: group.length, count: wrong?.seen.values?.length ?? 0 };
   if (reduces.length > 0 && wrong === undefined) {
     const path = paths.at(-1) ?? writes.findLast(({ task }) => task?.step === 'Reduce')?.path;
@@ -207,12 +234,15 @@ function wrongKey(run: Run, { key, paths, group }: WrongKey): Finding[] {
   const [twice] =
     wrong && values.count > values.expected ? bySource.flatMap((files) => readTwice(run, files, wrong)) : [];
   if (twice !== undefined) return [twice];
+  const [leftover] = wrong ? writes.flatMap((write) => readLeftover(run, write.path, wrong)) : [];
   const fault = !odd ? 'other values' : timesOf(odd.value) === 0 ? 'value missing' : 'value repeated';
   const summary = say(wrong === undefined ? 'key not reduced' : fault, { ...values, name: odd?.input ?? '' });
   const isUnwritten = odd !== undefined && sources.length === 0 && writes.length > 0;
   const unwritten = isUnwritten && say('key not written', { key: values.key, name: odd.input });
   const rows = wrong === undefined ? [] : [callBefore(run, wrong), rowOf(wrong)];
-  return [...fileHistory(run, path, wrong), { summary, evidence: [unwritten, ...rows] }];
+  const history = fileHistory(run, path, wrong);
+  const isLoss = history.some((found) => found.wrong !== undefined);
+  return [...(leftover && !isLoss ? [leftover] : history), { summary, evidence: [unwritten, ...rows] }];
 }
 
 /** Finds two files with one input's values for a key, both of which were read for a call of Reduce. */
@@ -237,6 +267,26 @@ function readTwice(run: Run, files: readonly string[], reduce: Deed): Finding[] 
   });
   const steps = [first.write, fault, second.write, first.read, second.read, reduce];
   return [{ summary, evidence: steps.map((deed) => deed && rowOf(deed)) }];
+}
+
+/** Finds a read, for a call of Reduce, of a file that only a killed attempt at a map had touched. */
+function readLeftover(run: Run, path: string, reduce: Deed): Finding[] {
+  const deeds = observationsOf(run, 'deed').filter(({ atMs }) => atMs <= reduce.atMs);
+  const read = deeds.findLast(
+    ({ seen }) => seen.isRead && seen.path === path && seen.pid === reduce.seen.pid,
+  );
+  const changes = changesOf(deeds, path);
+  const write = changes.at(-1);
+  if (!read || !write || changes.some(({ seen }) => seen.to || seen.task !== write.seen.task)) return [];
+  const { task } = write.seen;
+  const crash = deeds.find(({ seen }) => seen.step === 'crash' && seen.task === task);
+  // Only a later attempt shows that the killed one didn't count.
+  const isRedone = deeds.some(
+    ({ seen }, i) => i > task && seen.step === 'Map' && seen.subject === deeds[task]?.seen.subject,
+  );
+  if (crash === undefined || !isRedone) return [];
+  const summary = say('read leftover', { node: read.node, name: path });
+  return [{ summary, evidence: [write, crash, read].map(rowOf) }];
 }
 
 /** Lists a file's history. If a step discarded data for good, or until `reader` needed it, that step is the mistake. */

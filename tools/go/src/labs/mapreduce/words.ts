@@ -83,6 +83,7 @@ const ENGLISH = {
   'call failed': 'A call of {method} returned the error {error}.',
   deed: '{node} {what}',
   'call closed': '{node} called {method}, but the other process had ended.',
+  'call held': "{node} called {method}, and the handler didn't return for the rest of the phase.",
   'ended early': 'Before the job is over, {node} {what}.',
   'never redone': 'The test stopped {node} during {name}({argument}), and nobody made that call again.',
   'data lost': 'A file loses data that is still needed: {node} {what}.',
@@ -98,6 +99,9 @@ const ENGLISH = {
   'value repeated': 'Reduce got {count} values for {key} instead of {expected}, with duplicates from {name}.',
   'read twice':
     'Two attempts at mapping {name} wrote {files and }, and Reduce got the values from both files.',
+  'read leftover':
+    '{node} read {name}, which a killed worker had left behind, and Reduce got the wrong values.',
+  'one worker': '{node} made every call of {name}, and the other worker made none.',
   'task repeated': 'The job is stuck after {count} assignments of the task {task}.',
   'task kept': 'The job is stuck, and only {node} ever got the task {task}.',
   'result not written': 'Reduce got the right values for {key}, but no worker wrote the result to a file.',
