@@ -192,8 +192,8 @@ function describeMissing(files: Files, file: string, path: string): string {
     return `${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;
   return (
     `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no "replace" out ` +
-    'of the folder. If the package comes from another module, run "go mod download", and hand it in with ' +
-    '"lockstep submit".'
+    'of the folder. If the package comes from another module, run "go mod download", or "go get" if go.mod ' +
+    'lacks it. Then hand it in with "lockstep submit".'
   );
 }
 
