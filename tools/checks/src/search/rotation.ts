@@ -1,4 +1,4 @@
-/* `npm run search -- --rotation` does the repeated work of which the release gate has only a sample. */
+/* `npm run search -- --rotation` runs the repeated work that the release gate only samples. */
 import { TURNS } from '@lockstep/test-harness/vitest';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

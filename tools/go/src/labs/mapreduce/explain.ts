@@ -111,7 +111,7 @@ interface Assignment {
   readonly isKept: boolean;
 }
 
-/** Methods can have any name. Unlike a ping or a report, the one that assigns tasks has many different replies. */
+/** Methods can have any name. Unlike a ping or a report, a request for a task gets many different replies. */
 function assignmentsOf(run: Run): Assignment[] {
   const replyOf = ({ reply }: Sent): string => quote(reply?.value, 400);
   const variety = (calls: readonly Sent[]): number => new Set(calls.map(replyOf)).size;
@@ -363,7 +363,7 @@ function lastCallBefore(run: Run, { node, atMs }: Deed): Sent | undefined {
   );
 }
 
-/** Shows the RPC that led to a deed, such as the one that assigned a task. */
+/** Shows the RPC that led to a worker's action, such as a task's assignment. */
 function callBefore(run: Run, deed: Deed): Evidence | undefined {
   const call = lastCallBefore(run, deed);
   return call && callRow(call);
