@@ -2,7 +2,7 @@ import type { KvClerk } from '@lockstep/api';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { Cluster } from '../../src/cluster.ts';
 import type { KvSettings } from '../../src/settings.ts';
-import { HEARTBEAT_CALLS } from '../shared/choices.ts';
+import { ELECTION_MS, HEARTBEAT_CALLS } from '../shared/choices.ts';
 import {
   BATCHED_GET_CALLS,
   BATCHED_PUT_CALLS,
@@ -113,11 +113,11 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   await meter.put(WIDTH, 80);
   // Force another snapshot. Both snapshots hold equally few unacknowledged results, so we can compare their sizes.
   await meter.put(1, 20);
-  const growth = cluster.largestSnapshot - before;
-  world.bound('bytes of the snapshot for 100 more puts', growth, {
-    atMost: 100 * PUT_GROWTH_BYTES,
-    of: 'disk',
-  });
+  const growth = (): number => cluster.largestSnapshot - before;
+  const atMost = 100 * PUT_GROWTH_BYTES;
+  // A put needs only a majority, so a follower may still have a snapshot from the middle of the concurrent puts.
+  if (growth() > atMost) await cluster.sleep(3 * ELECTION_MS);
+  world.bound('bytes of the snapshot for 100 more puts', growth(), { atMost, of: 'disk' });
 }
 
 async function checkGets(cluster: Cluster, meter: Meter, reads: 'index' | 'lease'): Promise<void> {

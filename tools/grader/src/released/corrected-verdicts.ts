@@ -184,6 +184,8 @@ const CORRECTIONS: readonly Correction[] = [
     until: 8,
     affects: violations(/^paxos\/\w+\/(?:snapshot-|disk-|clock-|succession-)?worlds/, ...CATCHING_UP),
   },
+  // These releases measured the snapshot of a follower that hadn't caught up.
+  { until: 8, affects: violations(/^kv\//, 'bytes of the snapshot for 100 more puts') },
 ];
 
 /**
