@@ -6,26 +6,12 @@ import { repeatRuns, tryNewSeeds, type RunOrder } from '../other-seeds.ts';
 import type { Subject } from '../runner.ts';
 import { firstFailure, seedAt, testsIn } from '../testing.ts';
 import { useBench } from './bench.ts';
+import { afterOutcome, seedsToSettle, type KnownFailure } from './failure-status.ts';
 import { useMemory } from './memory.ts';
 import { COUNTING_SEEDS, fingerprint } from './scores.ts';
 
 /** How long the button tries new seeds. */
 export const LOOK_MINUTES = 5;
-/** After this many new seeds, the page stops doubting the pass of a known failure. */
-const SETTLING_SEEDS = 100;
-/** A rarer failure needs this many times the seeds that it took to find. An unfixed bug then slips by once in 21. */
-const SETTLING_FACTOR = 20;
-
-/** A seed with which a test has failed, although others passed. */
-export interface KnownFailure {
-  readonly seed: string;
-  readonly headline: string;
-  readonly isUnsafe: boolean;
-  /** How many new seeds had passed when it was found. */
-  readonly foundAfter?: number;
-  /** The seed's latest result. It's `settled` once new seeds have been tried after the pass. */
-  readonly status: 'fail' | 'pass' | 'settled';
-}
 
 /** The state of the runs beyond the usual seeds. */
 export interface OtherSeeds {
@@ -103,28 +89,6 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
     stop,
     forget: (test) => known.set({ [test]: undefined }),
   };
-}
-
-/** Returns how many new seeds must pass before a known failure counts as fixed. */
-export function seedsToSettle({ foundAfter = 0 }: KnownFailure): number {
-  return Math.max(SETTLING_SEEDS, SETTLING_FACTOR * foundAfter);
-}
-
-/** A test keeps one known failure. While that still fails, only a worse one replaces it. */
-function afterOutcome(
-  known: KnownFailure | undefined,
-  seed: string,
-  { verdict, headline = '' }: Outcome,
-  passes: number,
-): KnownFailure | undefined {
-  if (verdict.status === 'pass')
-    return known?.seed === seed && known.status === 'fail' ? { ...known, status: 'pass' } : known;
-  const isUnsafe = verdict.kind === 'safety';
-  const stays = known?.status === 'fail' && known.seed !== seed && (known.isUnsafe || !isUnsafe);
-  const foundAfter = Math.max(passes, known?.foundAfter ?? 0);
-  return stays || verdict.notImplemented === true
-    ? known
-    : { seed, headline, isUnsafe, foundAfter, status: 'fail' };
 }
 
 interface BackgroundRuns extends Pick<OtherSeeds, 'doing' | 'error' | 'stop'> {

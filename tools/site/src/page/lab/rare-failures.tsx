@@ -2,7 +2,8 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { useBench } from './bench.ts';
-import { LOOK_MINUTES, seedsToSettle, useOtherSeeds } from './known-failures.ts';
+import { seedsToSettle } from './failure-status.ts';
+import { LOOK_MINUTES, useOtherSeeds } from './known-failures.ts';
 
 interface Props {
   readonly tests: readonly TestSummary[];
