@@ -19,9 +19,10 @@ interface Scene {
   readonly fault?: (world: ScriptWorld<ToyNode>) => void;
   /** How long the test waits before it starts its timeout. */
   readonly leadMs?: number;
+  readonly slow?: { readonly measured: number; readonly limit?: number };
 }
 
-function run({ act, fault, leadMs }: Scene, isRecorded = true): Promise<RunResult> {
+function run({ act, fault, leadMs, slow = { measured: 0 } }: Scene, isRecorded = true): Promise<RunResult> {
   const calls = new CallStack({
     files: [{ path: 'a.ts', text: '' }],
     statements: [{ line: 10 }, { line: 20 }],
@@ -43,9 +44,13 @@ function run({ act, fault, leadMs }: Scene, isRecorded = true): Promise<RunResul
     if (leadMs !== undefined) await world.sleep(leadMs);
     const violation = { kind: 'liveness', property: 'progress', message: '' } as const;
     await world.until(() => isDone, { withinMs: 5_000, everyMs: 1_000, violation: () => violation });
-    world.fail({ ...violation, kind: 'budget', lead: { kind: 'slow', measured: 0 } });
+    world.fail({ ...violation, kind: 'budget', lead: { kind: 'slow', ...slow } });
   };
-  const explainers = [slowRequest((failed) => factsOf(failed, 'seen').map((end) => ({ fromMs: 1, end })))];
+  const explainers = [
+    slowRequest((failed) =>
+      factsOf(failed, 'seen').map((end, i, all) => ({ fromMs: all[i - 1]?.atMs ?? 1, end })),
+    ),
+  ];
   const print = (): never => {
     throw new Error('out of paper');
   };
@@ -77,6 +82,16 @@ async function rowsOf(scene: Scene): Promise<string[]> {
 const forever = (): Promise<never> => new Promise(() => undefined);
 
 describe('a slow request', () => {
+  it("is the latest that fits the test's figure, even if an earlier one fits better", async () => {
+    const rows = await rowsOf({
+      slow: { measured: 251, limit: 250 },
+      async act({ clock }, { observe }) {
+        for (const ms of [10, 251, 247, 900, 10]) await clock.sleep(ms).then(() => observe({ kind: 'done' }));
+      },
+    });
+    expect(rows).toEqual([expect.stringContaining('247 ms timer')]);
+  });
+
   it("doesn't blame a loop that polls, and lists the sleep beside it", async () => {
     const { summary, rows } = await reportOn({
       async act({ clock }, _, calls) {

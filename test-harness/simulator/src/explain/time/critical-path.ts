@@ -32,14 +32,15 @@ export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly Ti
     const slow = leadOf<Slow>(run, 'slow');
     if (slow === undefined) return [];
     const { measured, endMs = Infinity } = slow;
-    const all = timedIn(run).filter(({ end }) => end.atMs <= endMs);
+    // One of the measured requests took at least their average. The test's figure includes some polling, so an exact
+    // match may be a coincidence from an earlier phase.
+    const long = timedIn(run).filter(
+      ({ fromMs, end }) => end.atMs <= endMs && end.atMs - fromMs >= 0.9 * measured - 1,
+    );
+    // If the figure is a maximum, the test didn't measure the requests that took longer.
     const timed =
-      // If the figure is a maximum, the test didn't measure the requests that took longer.
-      all.findLast(
-        ({ fromMs, end }) => Math.abs(end.atMs - fromMs - measured) <= 1 && slow.limit !== undefined,
-      ) ??
-      // One of the measured requests took at least their average. The test's figure includes some polling.
-      all.findLast(({ fromMs, end }) => end.atMs - fromMs >= 0.9 * measured - 1);
+      long.findLast(({ fromMs, end }) => end.atMs - fromMs <= measured + 1 && slow.limit !== undefined) ??
+      long.at(-1);
     return timed === undefined ? [] : criticalPath(run, timed, slow.limit);
   };
 }
