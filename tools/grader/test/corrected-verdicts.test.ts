@@ -10,10 +10,12 @@ test('a stored hang is repeated if the clock decided it, and so is a run that wa
   expect([isRepeated('pass', 4), isRepeated('hang', 5)]).toEqual([false, false]);
 });
 
-test("a stored failure from 1.3.0 is repeated if a store's snapshot grew too much", () => {
-  const property = 'bytes of the snapshot for 100 more puts';
+test.each([
+  ['kv/C/worlds', 'bytes of the snapshot for 100 more puts'],
+  ['primary-backup/D/worlds', 'ms that a client waited during the copy'],
+])('a stored failure of %s from 1.3.0 is repeated if it exceeded the %s', (id, property) => {
   const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
-  const row = { ...makeRow('kv/C/worlds', '1', 'pass'), verdict };
+  const row = { ...makeRow(id, '1', 'pass'), verdict };
   expect([8, 9].map((release) => isCorrected(row, {} as Job, release))).toEqual([true, false]);
 });
 

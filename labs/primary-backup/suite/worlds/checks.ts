@@ -75,19 +75,25 @@ const JOINING_MS = [30, 400] as const;
 const ABSENT_MS = [1, 900] as const;
 const LATEST_MS = 1_500;
 
-/** Crashes or disconnects a server in the middle of its copy. Old pieces may arrive after it returns. */
-async function interruptCopy(cluster: Cluster, server: NodeId): Promise<void> {
+/**
+ * Crashes or disconnects a server during or just after its copy. Old pieces may arrive after it returns.
+ *
+ * @returns whether the copy was complete.
+ */
+async function interruptCopy(cluster: Cluster, server: NodeId): Promise<boolean> {
   const { world } = cluster;
   const slow = limitedBandwidth(LINK_BYTES_PER_MS);
   world.network.use(compose(labrpc(), duplication(0.3, LATEST_MS), slow));
   world.restart(server);
   await world.sleep(world.draw.integer(...JOINING_MS));
+  const isComplete = cluster.countOf(server) > 0;
   // Disconnect the server only if its copy is incomplete. Otherwise it might go live.
-  const isCut = world.draw.chance(0.5) && cluster.countOf(server) <= 0;
+  const isCut = world.draw.chance(0.5) && !isComplete;
   if (isCut) world.network.disconnect(server);
   else world.crash(server);
   await world.sleep(world.draw.integer(...ABSENT_MS));
   if (isCut) world.network.connect(server);
+  return isComplete;
 }
 
 /**
@@ -98,7 +104,8 @@ async function rejoin(cluster: Cluster, clients: Clients, guest: GuestName): Pro
   const { world, live } = cluster;
   const others = world.servers.filter((server) => server !== live);
   const isSlow = world.draw.chance(0.5);
-  if (isSlow) await interruptCopy(cluster, others[0] ?? live);
+  // If a backup has crashed, the Output Rule holds the first answer until the primary notices that.
+  let mayAwaitBackup = isSlow && (await interruptCopy(cluster, others[0] ?? live));
   world.network.use(isSlow ? compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)) : labrpc());
   if (guest === 'kv') cluster.kv.remind(1);
   let isBackup = false;
@@ -114,7 +121,8 @@ async function rejoin(cluster: Cluster, clients: Clients, guest: GuestName): Pro
   while (!isBackup) {
     const asked = world.now;
     await ask(cluster, clients, guest);
-    longest = Math.max(longest, world.now - asked);
+    if (!mayAwaitBackup) longest = Math.max(longest, world.now - asked);
+    mayAwaitBackup = false;
     await world.sleep(50);
   }
   await Promise.all(joining);

@@ -186,6 +186,8 @@ const CORRECTIONS: readonly Correction[] = [
   },
   // These releases measured the snapshot of a follower that hadn't caught up.
   { until: 8, affects: violations(/^kv\//, 'bytes of the snapshot for 100 more puts') },
+  // These releases counted the wait for a crashed backup as a wait for a copy.
+  { until: 8, affects: violations(/^primary-backup\/.*worlds/, 'ms that a client waited during the copy') },
 ];
 
 /**
