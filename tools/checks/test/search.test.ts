@@ -52,7 +52,8 @@ describe('the search for unfair seeds', () => {
     const ratios = ['cheap', 'close', 'steady', 'capped'].map(
       (id) => runsOf(tallies, id) / runsOf(tallies, 'plain'),
     );
-    expect(ratios.map(Math.round)).toEqual([10, 10, 1, 1]);
+    // Seeds go by the square root of the cost.
+    expect(ratios.map(Math.round)).toEqual([3, 10, 1, 1]);
   });
 
   test('reports the closest run, and a command for each failure', async () => {

@@ -26,7 +26,7 @@ export interface SeedTaker extends Contender {
 }
 
 /** A general test's runs differ much more than those of a targeted test. */
-const GENERAL_WEIGHT = 4;
+const GENERAL_WEIGHT = 2;
 
 /** Returns a test's share of the time. After a missed limit it keeps half, because a worse failure may be next. */
 export function weightOf(
@@ -55,7 +55,8 @@ export class SeedTurns {
   /** Returns the next test and its seeds. Every test gets a seed before any gets a second. */
   next<T extends SeedTaker>(tests: readonly T[]): [test: T, seeds: string[]] | undefined {
     const open = tests.filter((one) => one.weight > 0 && this.#drawn.get(one) !== this.#most);
-    const test = open.find((one) => !this.#drawn.has(one)) ?? nextTurn(open, this.#turnMs);
+    const test =
+      open.find((one) => !this.#drawn.has(one)) ?? nextTurn(open.map(contenderOf), this.#turnMs)?.test;
     if (test === undefined) return undefined;
     const drawn = this.#drawn.get(test) ?? 0;
     const fitting = Math.floor((this.#turnMs * test.runs) / Math.max(1, test.spentMs));
@@ -64,4 +65,13 @@ export class SeedTurns {
     this.#drawn.set(test, drawn + length);
     return [test, Array.from({ length }, (_, i) => String(this.#firstSeed + drawn + i))];
   }
+}
+
+/**
+ * A test that costs 100 times as much gets ten times the time, and so a tenth of the seeds. With equal time, the
+ * longest tests would get only a few seeds in five minutes, far fewer than the grader gives them.
+ */
+function contenderOf<T extends SeedTaker>(test: T): Contender & { readonly test: T } {
+  const { spentMs, runs, weight } = test;
+  return { test, spentMs, weight: weight * Math.sqrt(Math.max(1, spentMs / Math.max(1, runs))) };
 }
