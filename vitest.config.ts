@@ -52,11 +52,7 @@ const LONGEST = [
 const ALONE = '**/losses.full.test.ts';
 
 /** These reset the module cache, so any later file would have to load and optimize its imports again. */
-const LAST = [
-  'libs/host/test/files/folders',
-  'test-harness/runner/test/run/believed-hang',
-  'tools/cli/test/teacher/',
-];
+const LAST = ['libs/host/test/files/folders', 'tools/go/test/shortcuts', 'tools/cli/test/teacher/'];
 
 /** Sorts the other files by path, because neighbours share warm code and idle children. Large projects go first. */
 class LongestFirst extends BaseSequencer {

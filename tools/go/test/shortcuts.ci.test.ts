@@ -1,10 +1,16 @@
-import { beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { overlaid, withOverlay, type Patch } from '../src/build/overlay.ts';
 import { withShortcuts } from '../src/build/shortcuts.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
 import { needGo, outcomes, rowsOf } from './example.ts';
 
 vi.mock('../src/build/overlay.ts', { spy: true });
+// An earlier file in this process may have loaded the builder without the spy.
+vi.hoisted(() => vi.resetModules());
+afterAll(() => {
+  vi.doUnmock('../src/build/overlay.ts');
+  vi.resetModules();
+});
 beforeEach(needGo);
 
 type Workspace = ReadonlyMap<string, string>;
