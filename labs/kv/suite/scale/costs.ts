@@ -1,9 +1,9 @@
 import type { KvClerk } from '@lockstep/api';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
-import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { forgiving } from '../../src/load.ts';
 import { STORE_SCOPE } from '../../src/scopes.ts';
-import { ELECTION_MS, HEARTBEAT_CALLS } from '../shared/choices.ts';
+import { boundLowest, type Measured } from '../shared/bound-lowest.ts';
+import { HEARTBEAT_CALLS } from '../shared/choices.ts';
 import {
   GET_CALLS,
   GET_WRITES,
@@ -18,29 +18,11 @@ import {
 import { QUIET_MS, WORKING_DRIFT } from './stage.ts';
 import type { Stage } from './stage.ts';
 
-/** The arguments of `world.bound`. */
-type Measured = Parameters<ScriptWorld['bound']>;
-
 const OPERATIONS = 12;
-const ATTEMPTS = 3;
 /** The maximum number of calls that Raft makes to each peer per second. */
 const HEARTBEATS = 20;
 /** A version that no key reaches. */
 export const NO_VERSION = 1_000_000;
-
-/**
- * Checks bounds on a healthy cluster. A bound fails only if several measurements exceed it, because an election or a
- * lagging server can spoil a single one.
- */
-async function boundLowest(stage: Stage, measure: () => Promise<readonly Measured[]>): Promise<void> {
-  let measured = await measure();
-  const isExceeded = ([, value, { atMost = Infinity }]: Measured): boolean => value > atMost;
-  for (let attempt = 1; attempt < ATTEMPTS && measured.some(isExceeded); attempt++) {
-    await stage.cluster.sleep(2 * ELECTION_MS);
-    measured = await measure();
-  }
-  for (const one of measured) stage.cluster.world.bound(...one);
-}
 
 type Cost = Readonly<Record<'ms' | 'calls' | 'raftCalls' | 'diskWrites' | 'bytes', number>>;
 
@@ -84,7 +66,7 @@ export function boundOperation(
   const { reads = 'log', clockDriftBound = 0 } = stage.settings;
   const { length: servers } = stage.cluster.servers;
   const peers = servers - 1;
-  return boundLowest(stage, async () => {
+  return boundLowest(stage.cluster, async () => {
     const cost = await costOf(stage, operate);
     const heartbeats = peers * (2 / OPERATIONS + (HEARTBEATS * cost.ms) / 1000);
     const calls = rounded(1 + PUT_CALLS * Math.max(2, peers) + heartbeats);
@@ -110,7 +92,7 @@ export function boundOperation(
 export function boundIdleTimers(stage: Stage): Promise<void> {
   const { world, servers } = stage.cluster;
   const started = (): number[] => servers.map((server) => world.counters(server, STORE_SCOPE).timers);
-  return boundLowest(stage, async () => {
+  return boundLowest(stage.cluster, async () => {
     const before = started();
     await world.sleep(QUIET_MS);
     const most = Math.max(...started().map((timers, i) => timers - (before[i] ?? 0)));
@@ -127,7 +109,7 @@ export async function boundLog(stage: Stage): Promise<void> {
   if (maxLogBytes === undefined || stage.isAlone || (reads !== 'log' && cluster.largestSnapshot === 0))
     return;
   const atMost = LOG_FACTOR * maxLogBytes + LOG_BASE_BYTES;
-  await boundLowest(stage, () => {
+  await boundLowest(stage.cluster, () => {
     const largest = Math.max(...cluster.servers.map((server) => cluster.logBytes(server)));
     return Promise.resolve([['bytes of Raft state on disk', largest, { atMost, of: 'disk' }]]);
   });

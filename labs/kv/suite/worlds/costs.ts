@@ -2,7 +2,8 @@ import type { KvClerk } from '@lockstep/api';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import type { Cluster } from '../../src/cluster.ts';
 import type { KvSettings } from '../../src/settings.ts';
-import { ELECTION_MS, HEARTBEAT_CALLS } from '../shared/choices.ts';
+import { boundLowest } from '../shared/bound-lowest.ts';
+import { HEARTBEAT_CALLS } from '../shared/choices.ts';
 import {
   BATCHED_GET_CALLS,
   BATCHED_PUT_CALLS,
@@ -113,11 +114,11 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   await meter.put(WIDTH, 80);
   // Force another snapshot. Both snapshots hold equally few unacknowledged results, so we can compare their sizes.
   await meter.put(1, 20);
-  const growth = (): number => cluster.largestSnapshot - before;
-  const atMost = 100 * PUT_GROWTH_BYTES;
+  const limit = { atMost: 100 * PUT_GROWTH_BYTES, of: 'disk' } as const;
   // A put needs only a majority, so a follower may still have a snapshot from the middle of the concurrent puts.
-  if (growth() > atMost) await cluster.sleep(3 * ELECTION_MS);
-  world.bound('bytes of the snapshot for 100 more puts', growth(), { atMost, of: 'disk' });
+  await boundLowest(cluster, () =>
+    Promise.resolve([['bytes of the snapshot for 100 more puts', cluster.largestSnapshot - before, limit]]),
+  );
 }
 
 async function checkGets(cluster: Cluster, meter: Meter, reads: 'index' | 'lease'): Promise<void> {
