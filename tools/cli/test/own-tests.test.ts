@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { discoverLabs, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
@@ -36,6 +36,16 @@ describe('tests in a work folder', () => {
   test('can be added from inside that folder', async () => {
     const { out } = await lockstep(['new', 'kv', '--test'], { cwd: join(await storeWith({}), 'kv') });
     expect(out).toContain('Added to .: tests/first.lockstep.ts');
+  });
+
+  test('run in a CommonJS project, as `npm init` makes one, and so do hidden tests', async () => {
+    const cwd = await storeWith({ '../package.json': '{ "type": "commonjs" }', 'mine.lockstep.ts': MINE });
+    await lockstep(['new', 'kv', 'hidden', '--suite'], { cwd });
+    const suite = readdirSync(join(cwd, 'hidden')).find((name) => name.endsWith('.ts'));
+    const { out, err } = await lockstep([...TEST, '--suite', `hidden/${suite}`, '--test', 'T/wrong,H/'], {
+      cwd,
+    });
+    expect(out, err).toMatch(/Part H[^]*The test failed here: kv.mine\.lockstep\.ts:5\n/i);
   });
 
   test('run beside the lab’s, fail at their own lines, and cost no points', async () => {
