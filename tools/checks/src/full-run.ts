@@ -55,6 +55,11 @@ export function record(ran: readonly string[], outcomes: readonly Outcome[], roo
   ];
 }
 
+/** Returns those of these parts that have no outcome. Each is a failure. */
+export function emptyParts(parts: readonly string[], outcomes: readonly Outcome[]): string[] {
+  return parts.filter((part) => !outcomes.some(({ path }) => partOf(path) === part));
+}
+
 function partOf(path: string): string {
   const has = (part: string): boolean =>
     FOLDERS[part]?.some((folder) => path.startsWith(`${folder}/`)) ?? part === path;

@@ -1,24 +1,18 @@
 /**
  * `npm test` has Nx run every check and every package's tests, or reuse cached results. It prints a line for each
  * step, and the output of a step that fails. The last line, `N passed, N failed`, counts all tests including cached
- * ones. A failed check counts as one failure. With LOCKSTEP_CI=1, so does a file with skipped tests.
- *
- *   npm test                      the checks and the quick tests; LOCKSTEP_CI=1 adds the tests of CI
- *   npm test -- boundaries types  only these steps
- *   npm run check                 everything but the tests
- *   npm run test:full             the release gate: all tiers, the translations and each package's `test:full`
- *   npm run test:full -- go site  only these parts of it
+ * ones. A failed check counts as one failure. In CI and the gate, so does a file with skipped tests.
  */
+import { Command } from 'commander';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
-import { packagesOf, PARTS, record, type Outcome } from './full-run.ts';
+import { emptyParts, packagesOf, PARTS, record, type Outcome } from './full-run.ts';
 import { missingPrograms } from './programs.ts';
 
 /** The root project's target for each static check. */
@@ -33,19 +27,32 @@ const STEPS = [...Object.keys(CHECKS), 'tests', 'tidy'];
 /** The gate has turn 0 of the repeated work. The search asks for the others. */
 const TURN = process.env['LOCKSTEP_TURN'] || '0';
 
-const { values, positionals } = parseArgs({
-  options: { full: { type: 'boolean', default: false }, static: { type: 'boolean', default: false } },
-  allowPositionals: true,
-});
+const USAGE = `\
+npm test                      the checks and the quick tests; LOCKSTEP_CI=1 adds the tests of CI
+npm test -- STEPS             only these steps: ${STEPS.join(', ')}
+npm run check                 everything but the tests
+npm run test:full             the release gate: all tiers, the translations and each package's test:full
+npm run test:full -- PARTS    only these parts: ${PARTS.join(', ')}
+`;
+
+const command = new Command()
+  .argument('[names...]')
+  .option('--full')
+  .option('--static')
+  .configureHelp({ formatHelp: () => USAGE })
+  .showHelpAfterError()
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse();
+const values = { full: false, static: false, ...command.opts<{ full?: true; static?: true }>() };
 
 async function main(): Promise<number> {
   const known = values.full ? PARTS : STEPS;
-  const unknown = positionals.find((name) => !known.includes(name));
+  const unknown = command.args.find((name) => !known.includes(name));
   if (unknown !== undefined) {
     print(`There is no ${values.full ? 'part' : 'step'} "${unknown}": choose from ${known.join(', ')}.`);
     return 2;
   }
-  const named = positionals.flatMap((name) => (name === 'tidy' ? ['documents', 'lint'] : name));
+  const named = command.args.flatMap((name) => (name === 'tidy' ? ['documents', 'lint'] : name));
   const isChosen = (name: string): boolean => named.length === 0 || named.includes(name);
   const packages = values.full ? packagesOf(known.filter(isChosen)) : [];
   const hasTests = values.full ? packages !== undefined : isChosen('tests') && !values.static;
@@ -57,6 +64,8 @@ async function main(): Promise<number> {
     print(`CI skips no tests, so install these programs: ${missing}.\n0 passed, 1 failed`);
     return 1;
   }
+  if (missing !== '' && values.full)
+    print(`The tests that need these missing programs will fail: ${missing}.`);
   // This is an input of the tests, so a cached run that skipped some is repeated once their program is installed.
   process.env['LOCKSTEP_MISSING'] = missing;
   // Delete old counts, in case this run stops before it writes new ones.
@@ -70,11 +79,13 @@ async function main(): Promise<number> {
     tests?.isOk,
     others.map(({ isOk }) => isOk),
   );
-  const parts = values.full && TURN === '0' ? record(known.filter(isChosen), [...files, ...others]) : [];
-  for (const line of [...parts, ...skipped]) print(line);
+  const [parts, outcomes] = [values.full ? known.filter(isChosen) : [], [...files, ...others]];
+  const empty = emptyParts(parts, outcomes).map((part) => `Nothing ran in the part ${part}.`);
+  const records = values.full && TURN === '0' ? record(parts, outcomes) : [];
+  for (const line of [...records, ...skipped, ...empty]) print(line);
   if (missing !== '') print(`These programs are missing: ${missing}.`);
-  print(`${passed} passed, ${failed} failed`);
-  return failed > 0 || passed === 0 ? 1 : 0;
+  print(`${passed} passed, ${failed + empty.length} failed`);
+  return failed + empty.length > 0 || passed === 0 ? 1 : 0;
 }
 
 /** Runs the checks one at a time, since two at once would slow the tests down. */
@@ -101,7 +112,7 @@ async function step(name: string, ...args: readonly string[]): Promise<Outcome> 
     // esbuild, tsc and the linter are written in Go. They run faster if they collect garbage less often.
     GOGC: '400',
     ...process.env,
-    ...(values.full ? { LOCKSTEP_FULL: '1', LOCKSTEP_TURN: TURN } : {}),
+    ...(values.full ? { LOCKSTEP_CI: '1', LOCKSTEP_FULL: '1', LOCKSTEP_TURN: TURN } : {}),
   };
   // Not node_modules/.bin/nx, which is a shell script on Windows.
   const nx = createRequire(import.meta.url).resolve('nx/bin/nx');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../src/files.ts';
-import { packagesOf, PARTS, record } from '../src/full-run.ts';
+import { emptyParts, packagesOf, PARTS, record } from '../src/full-run.ts';
 
 test('the weekly workflow runs every part of the full run', () => {
   const workflow = readFileSync(join(ROOT, '.github/workflows/test.yml'), 'utf8');
@@ -31,4 +31,10 @@ test("a failed part's record stays until that part passes", () => {
   expect(readFileSync(join(root, 'dist/full-run/go.tsv'), 'utf8')).toContain(`failed\t6\t${go.path}`);
   expect(linesOf(['go']), 'a part in which nothing ran').toMatch(/^✗ go/);
   expect(linesOf(['go'], go) + linesOf(['site'], site)).not.toContain('✗');
+});
+
+test("one part's tests don't hide that nothing ran in another", () => {
+  expect(emptyParts(['labs', 'go'], [{ path: 'tools/go/test/a.test.ts', seconds: 1, isOk: true }])).toEqual([
+    'labs',
+  ]);
 });

@@ -1,6 +1,8 @@
 import { inThisTurn, TURNS } from '@lockstep/test-harness/vitest';
 import fc from 'fast-check';
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { filesIn, ROOT } from '../src/files.ts';
@@ -61,4 +63,20 @@ test.each([
   };
   expect(await rotate({ out }, { firstTurn: 9, firstSeed: 100, signal: end.signal }, run)).toBe(isOk);
   expect(out).toHaveBeenCalledWith(expect.stringMatching(said));
+});
+
+test("the job that Ctrl-C stops hasn't failed", async () => {
+  const [end, out] = [new AbortController(), vi.fn<(text: string) => void>()];
+  const options = { firstTurn: 9, firstSeed: 100, signal: end.signal, interrupt: end.signal };
+  await rotate({ out }, options, async () => (end.abort(), false));
+  expect(out).toHaveBeenCalledWith('0 of 10 turns ran to their end. To go on, pass --rotation 9.');
+});
+
+test('a job with a skipped test fails', { tags: 'ci' }, () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'skips-'));
+  writeFileSync(join(cwd, 'a.test.js'), "test('runs', () => {}); test.runIf(false)('needs Wine', () => {});");
+  const reporter = join(ROOT, 'tools/nx-plugin/src/executors/test/no-skips.ts');
+  const args = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run', '--globals', `--reporter=${reporter}`];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+  expect([status, stderr]).toEqual([1, expect.stringContaining('a.test.js: skipped 1 (needs Wine)')]);
 });

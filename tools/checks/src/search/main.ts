@@ -86,7 +86,7 @@ async function searchAndReport(
 async function searchInRotation(options: Options, interrupt: AbortSignal): Promise<number> {
   const { rotation, firstSeed = randomInt(1e6, 1e9), minutes = ROTATION_MINUTES } = options;
   const firstTurn = rotation === true ? turnOfWeek(Date.now()) : Number(rotation);
-  const isOk = await rotate(io, { firstTurn, firstSeed, signal: endingAfter(minutes, interrupt) });
+  const isOk = await rotate(io, { firstTurn, firstSeed, signal: endingAfter(minutes, interrupt), interrupt });
   if (interrupt.aborted) return EXIT.interrupted;
   return isOk ? 0 : EXIT.failed;
 }

@@ -20,11 +20,16 @@ export const ROTATING: Readonly<Record<string, readonly string[]>> = {
   'real processes': ['test/chaos.full', 'test/losses.full'],
 };
 
+const VITEST = [
+  'node_modules/vitest/vitest.mjs',
+  '--mode=together',
+  '--reporter=default',
+  '--reporter=./tools/nx-plugin/src/executors/test/no-skips.ts',
+];
+
 /** Each job's arguments for Node. */
 const JOBS: readonly (readonly [name: string, args: readonly string[]])[] = [
-  ...Object.entries(ROTATING).map(
-    ([name, filters]) => [name, ['node_modules/vitest/vitest.mjs', '--mode=together', ...filters]] as const,
-  ),
+  ...Object.entries(ROTATING).map(([name, filters]) => [name, [...VITEST, ...filters]] as const),
   ['mutants and long searches', ['--import=tsx', 'tools/checks/src/verify.ts', '--full', 'searches']],
 ];
 
@@ -36,6 +41,8 @@ export interface RotationOptions {
   readonly firstSeed: number;
   /** After this, no other job starts. */
   readonly signal: AbortSignal;
+  /** Ctrl-C, which also stops the current job. That job has no result. */
+  readonly interrupt?: AbortSignal;
 }
 
 /** Returns the turn with which a search starts at this time. The gate has turn 0, and the weeks share the others. */
@@ -46,7 +53,7 @@ export function turnOfWeek(nowMs: number): number {
 /** Runs one turn after another, and prints what it covered. It passes only if a whole turn ran, and no job failed. */
 export async function rotate(
   io: Pick<Io, 'out'>,
-  { firstTurn, firstSeed, signal }: RotationOptions,
+  { firstTurn, firstSeed, signal, interrupt }: RotationOptions,
   run: typeof runNode = runNode,
 ): Promise<boolean> {
   const turns = Array.from({ length: TURNS }, (_, i) => (firstTurn + i) % TURNS);
@@ -57,16 +64,15 @@ export async function rotate(
     for (const [name, args] of JOBS) {
       if (signal.aborted) break;
       const isOk = await run(args, env);
+      if (interrupt?.aborted === true) break;
       const command = [...Object.entries(env).map((pair) => pair.join('=')), 'node', ...args].join(' ');
       lines.push(isOk ? `✓ turn ${turn}: ${name}` : `✗ turn ${turn}: ${name}\n  ${command}`);
       hasFailed ||= !isOk;
     }
   }
   const whole = Math.floor(lines.length / JOBS.length);
-  const rest =
-    whole < TURNS
-      ? ` To go on, pass --rotation ${turns[whole]}${whole > 0 ? '' : ' with more --minutes'}.`
-      : '';
+  const advice = whole > 0 || interrupt?.aborted === true ? '' : ' with more --minutes';
+  const rest = whole < TURNS ? ` To go on, pass --rotation ${turns[whole]}${advice}.` : '';
   io.out([...lines, `${whole} of ${TURNS} turns ran to their end.${rest}`].join('\n'));
   return whole > 0 && !hasFailed;
 }

@@ -76,7 +76,7 @@ async function runVitest(
       files: own.map((module) => ({
         path: relative(root, module.moduleId).replaceAll(sep, '/'),
         seconds: Math.round((module.diagnostic().collectDuration + module.diagnostic().duration) / 1000),
-        isOk: module.ok() && !unsound.includes(module),
+        isOk: module.ok() && !unsound.includes(module) && !(mustRunAll && skipsIn([module], root).length > 0),
       })),
     };
     const file = join(root, countsFile(name));
