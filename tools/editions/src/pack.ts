@@ -29,7 +29,8 @@ export function packLinearizability(root: string, target: string): string {
   try {
     // The dependency isn't published, so the tarball carries it.
     compileLibrary(root, 'sentences', join(stage, 'node_modules/@lockstep/sentences'));
-    compileLibrary(root, 'linearizability', stage, { bundleDependencies: ['@lockstep/sentences'] });
+    const { version } = readManifest(root);
+    compileLibrary(root, 'linearizability', stage, { version, bundleDependencies: ['@lockstep/sentences'] });
     return pack(stage, target);
   } finally {
     rmSync(stage, { recursive: true, force: true });
