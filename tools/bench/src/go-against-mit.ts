@@ -76,6 +76,7 @@ export async function againstMit(
   const bench = BENCHES.get(lab);
   if (bench === undefined)
     throw new Error(`Name a folder, and then one of ${[...BENCHES.keys()].join(', ')}.`);
+  if (!existsSync(join(repository, 'src'))) throw new Error(`${repository} must have MIT's folder src.`);
   const src = join(folder, 'src');
   cpSync(join(repository, 'src'), src, { recursive: true });
   const packages = bench.packages.map((name) => join(src, name)).filter((path) => existsSync(path));

@@ -9,7 +9,7 @@ import { test } from '../test/test.ts';
 /** Shows a newcomer a passing run and a failing one. The expected failure counts as success. */
 export async function tour(io: Io): Promise<number> {
   const heading = (text: string): void => io.out(`\n${io.colors.bold(text)}\n`);
-  heading(said(io, '1. Our Raft takes the tests of leader election'));
+  heading(said(io, '1. Testing leader election in our Raft'));
   const labs = await engine.discoverLabs('raft');
   const options = { part: 'A', seeds: DEFAULT_SEEDS, firstSeed: 1, reference: true } as const;
   const tested = await test(io, labs, { lab: findLab(labs, 'raft'), options }, Promise.resolve([]));
