@@ -47,7 +47,8 @@ export function run(cwd: string, command: string, args: readonly string[], env =
   const { PATH, HOME, NODE_EXTRA_CA_CERTS } = process.env;
   const child = spawn(command, args, {
     cwd,
-    env: { PATH, HOME, NODE_EXTRA_CA_CERTS, ...env },
+    // npm's warnings and notices depend on its version and the user's settings.
+    env: { PATH, HOME, NODE_EXTRA_CA_CERTS, npm_config_loglevel: 'error', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
