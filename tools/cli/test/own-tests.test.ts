@@ -48,6 +48,12 @@ describe('tests in a work folder', () => {
     expect(out, err).toMatch(/Part H[^]*The test failed here: kv.mine\.lockstep\.ts:5\n/i);
   });
 
+  test('are refused if their default export is a function, whose tests would never run', async () => {
+    const cwd = await storeWith({ 'mine.lockstep.ts': `${MINE}\nexport default () => [];` });
+    const { out, err } = await lockstep([...TEST, '--test', 'T/wrong'], { cwd });
+    expect(out + err).toContain('must be a part made by definePart');
+  });
+
   test('run beside the lab’s, fail at their own lines, and cost no points', async () => {
     const cwd = await storeWith({ 'mine.lockstep.ts': MINE });
     await lockstep(['new', 'kv', 'kv', '--test'], { cwd });

@@ -64,7 +64,8 @@ const DECLARES_TESTS = /['"]@lockstep\/lab-[\w-]+\/test['"]|\btestsOf\b/;
 function importOf(path: string, index: number): { line: string; parts: string } {
   const name = `suite${index}`;
   // In a CommonJS project, the bundler gives a file without exports an empty object as its default.
-  const optional = `Object.keys(${name}.default ?? {}).length === 0 ? [] : ${name}.default`;
+  const given = `(${name}.default ?? {})`;
+  const optional = `${given}.constructor === Object && Object.keys(${given}).length === 0 ? [] : ${given}`;
   return isOwnTest(path) || (existsSync(path) && DECLARES_TESTS.test(readFileSync(path, 'utf8')))
     ? { line: `import * as ${name} from ${quote(path)};`, parts: optional }
     : { line: `import ${name} from ${quote(path)};`, parts: name };
