@@ -7,7 +7,7 @@ import { tarballManifest } from '../../cli/src/shared/manifest.ts';
 
 /** Writes the `lockstep` tarball into a folder, and returns its path. */
 export async function packLockstep(root: string, target: string): Promise<string> {
-  // Build in a new process, because this one may already have chosen its cache folder.
+  // Build in a new process, because `root` may be another checkout.
   const script = join(root, 'tools/editions/src/prepare.ts');
   await promisify(execFile)(process.execPath, ['--import', 'tsx', script], { cwd: root });
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));

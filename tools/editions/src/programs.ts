@@ -1,12 +1,37 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
-import { replaceFile } from '@lockstep/test-harness/runner';
+import { basename, dirname, join, relative } from 'node:path';
+import { CLUSTER_PROGRAM, LOG_PROGRAM } from '@lockstep/cluster';
+import { MR_PROGRAM } from '@lockstep/mr';
+import {
+  buildReference,
+  bundleOf,
+  discoverLabs,
+  prebuiltReference,
+  replaceFile,
+} from '@lockstep/test-harness/runner';
+import { PAGE_PROGRAM } from '@lockstep/viewer';
+import { readIndex } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
+import { BUILD_PROGRAM, labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
 import { bundleCommandLine } from '../../cli/bin/checkout.mjs';
+import { sitePrograms } from '../../cli/src/site/programs.ts';
+import { TYPES_PROGRAM } from '../../cli/src/test/typecheck.ts';
+import { lessonAsset, recordedLessons } from '../../site/src/index.ts';
 import { compileLibraries } from './libraries.ts';
 
 /** The folder of the prebuilt programs, relative to the package's root. */
 export const PROGRAMS = 'dist/programs';
+
+const TOOLS = [BUILD_PROGRAM, MR_PROGRAM, CLUSTER_PROGRAM, LOG_PROGRAM, PAGE_PROGRAM, TYPES_PROGRAM];
 
 /**
  * Builds every program that the package ships: the command line, each lab's run child, the bundler, MapReduce jobs,
@@ -18,8 +43,7 @@ export const PROGRAMS = 'dist/programs';
 export async function makePrograms(root: string, ids?: readonly string[]): Promise<void> {
   const made = mkdtempSync(join(tmpdir(), 'lockstep-programs-'));
   try {
-    await fillCache(made, ids);
-    for (const name of readdirSync(made)) settle(made, name);
+    await collect(made, ids);
     const { files } = await bundleCommandLine({ minifyWhitespace: true, legalComments: 'none' });
     mkdirSync(join(made, 'cli'));
     for (const [name, text] of files) writeFileSync(join(made, 'cli', name), text);
@@ -57,25 +81,17 @@ function filesBelow(folder: string): string[] {
     .map((item) => relative(folder, join(item.parentPath, item.name)));
 }
 
-/** Makes the runner build all its programs now, with `folder` as its cache. */
-async function fillCache(folder: string, ids: readonly string[] | undefined): Promise<void> {
-  process.env['LOCKSTEP_CACHE'] = folder;
-  const { buildReference, bundleOf, discoverLabs, prebuiltReference } =
-    await import('@lockstep/test-harness/runner');
-  const { MR_PROGRAM } = await import('@lockstep/mr');
-  await bundleOf(MR_PROGRAM);
-  const { CLUSTER_PROGRAM, LOG_PROGRAM } = await import('@lockstep/cluster');
-  await bundleOf(CLUSTER_PROGRAM);
-  await bundleOf(LOG_PROGRAM);
-  const { PAGE_PROGRAM } = await import('@lockstep/viewer');
-  await bundleOf(PAGE_PROGRAM);
-  const { TYPES_PROGRAM } = await import('../../cli/src/test/typecheck.ts');
-  await bundleOf(TYPES_PROGRAM);
-  const labs = (await discoverLabs()).filter(({ id }) => ids?.includes(id) !== false);
-  const { sitePrograms } = await import('../../cli/src/site/programs.ts');
-  await Promise.all(Object.values(sitePrograms(labs)).map(bundleOf));
-  const { lessonAsset, recordedLessons } = await import('../../site/src/index.ts');
-  for (const lesson of await recordedLessons(await discoverLabs(), labs))
+/** Builds what the cache lacks. It may also hold hidden tests, so only the programs named here leave it. */
+async function collect(folder: string, ids: readonly string[] | undefined): Promise<void> {
+  const all = await discoverLabs();
+  const labs = all.filter(({ id }) => ids?.includes(id) !== false);
+  const programs = [
+    ...TOOLS,
+    ...all.map((lab) => labProgram(lab.id, lab.folder, [])),
+    ...Object.values(sitePrograms(labs)),
+  ];
+  for (const bundle of await Promise.all(programs.map(bundleOf))) copyProgram(bundle, folder);
+  for (const lesson of await recordedLessons(all, labs))
     writeFileSync(join(folder, lessonAsset(lesson.id)), JSON.stringify(lesson));
   for (const lab of labs) {
     const built = await buildReference(lab);
@@ -85,17 +101,17 @@ async function fillCache(folder: string, ids: readonly string[] | undefined): Pr
 }
 
 /**
- * Removes the sources' hashes from a program's index, because an installed package never changes. `lockstep course`
- * needs the names of those that might be solutions.
+ * Copies a bundle with its index and its lab's description. The index loses the sources' hashes, because an installed
+ * package never changes. `lockstep course` needs the names of the sources that might be solutions.
  */
-function settle(folder: string, name: string): void {
-  const path = join(folder, name);
-  // These were needed only to build the references and the lessons.
-  if (/^(reference-[0-9a-f]{16}\.json$|recorde[dr]-)/.test(name)) return rmSync(path);
-  if (!/^\w.*-[0-9a-f]{16}\.json$/.test(name)) return;
-  const { inputs, output } = JSON.parse(readFileSync(path, 'utf8')) as { inputs: object; output: string };
-  const sources = Object.keys(inputs)
+function copyProgram(bundle: string, folder: string): void {
+  const [indexFile, output] = [bundle.replace(/-\w+\.cjs$/, '.json'), basename(bundle)];
+  const index = readIndex(indexFile);
+  if (index?.output !== output) throw new Error(`a source of ${output} changed during the build. Try again.`);
+  const sources = Object.keys(index.inputs)
     .map((input) => input.replaceAll('\\', '/'))
     .filter((input) => !/^(test-harness|tools)\/|node_modules\//.test(input));
-  writeFileSync(path, JSON.stringify({ inputs: {}, output, sources }));
+  writeFileSync(join(folder, basename(indexFile)), JSON.stringify({ inputs: {}, output, sources }));
+  for (const file of [bundle, bundle.replace(/cjs$/, 'lab.json')].filter(existsSync))
+    copyFileSync(file, join(folder, basename(file)));
 }
