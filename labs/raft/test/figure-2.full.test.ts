@@ -10,6 +10,7 @@ import {
   runJob,
 } from '@lockstep/test-harness/runner';
 import type { BuildOutcome } from '@lockstep/test-harness/runner';
+import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { afterAll, expect, test } from 'vitest';
 
 const [found] = await discoverLabs('raft');
@@ -59,14 +60,13 @@ test('the check against Figure 2 names the rule that a bug breaks', async () => 
   ]);
 });
 
-test.each(['async-loops', 'prevote-whole-log', 'ticks-and-messages'])(
-  'it is silent on the example %s',
-  async (name) => {
+for (const [i, name] of ['async-loops', 'prevote-whole-log', 'ticks-and-messages'].entries())
+  test(`it is silent on the example ${name}`, async () => {
     const built = await buildFolder(join(REPO_ROOT, 'examples/submissions/raft', name), lab);
-    expect(await findingsOf(built, ALL)).toEqual([]);
-  },
-);
+    expect(await findingsOf(built, inThisTurn(ALL, i))).toEqual([]);
+  });
 
-test.each(readdirSync(join(lab.folder, 'test/variants')))('it is silent on the variant %s', async (name) => {
-  expect(await findingsOf(await patched(`test/variants/${name}`), ALL)).toEqual([]);
-});
+for (const [i, name] of readdirSync(join(lab.folder, 'test/variants')).entries())
+  test(`it is silent on the variant ${name}`, async () => {
+    expect(await findingsOf(await patched(`test/variants/${name}`), inThisTurn(ALL, i))).toEqual([]);
+  });

@@ -7,7 +7,8 @@ import { judge } from './judge.ts';
 
 type Chaos = Parameters<typeof runChaos>[0];
 
-interface Disturbance extends Pick<Chaos, 'seed' | 'seconds'>, Partial<Pick<Chaos, 'faults'>> {
+interface Disturbance
+  extends Pick<Chaos, 'seed' | 'seconds'>, Partial<Pick<Chaos, 'faults' | 'signal' | 'events'>> {
   readonly groups?: number;
   readonly target?: object;
 }

@@ -10,6 +10,7 @@ import {
   runJob,
 } from '@lockstep/test-harness/runner';
 import type { LabInfo } from '@lockstep/test-harness/runner';
+import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { bundleOwnSources } from '../../../test-harness/runner/src/bundle/bundle.ts';
 import { shareChildren } from '../../../test-harness/runner/src/process/child-keeper.ts';
@@ -59,7 +60,7 @@ function testsFor(expected: OfOne, { id, parts }: LabInfo): string[] {
 beforeAll(() => shareChildren());
 
 describe('the examples in examples/submissions', () => {
-  // A full run grades them on all tests, as `lockstep grade --expect` does.
+  // A full run grades this turn's examples on all tests, as `lockstep grade --expect` does.
   test.each(classes)('get what expected.json says: %s', async (name) => {
     const folder = join(EXAMPLES, name);
     const expected = expectedSchema.parse(JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')));
@@ -68,13 +69,15 @@ describe('the examples in examples/submissions', () => {
     const names = submissions.map((submission) => submission.name);
     expect(names.toSorted()).toEqual(Object.keys(expected.submissions).toSorted());
     const differences: Difference[] = [];
+    const whole = isFull ? inThisTurn(names) : [];
     // Run in sequence so that they can share child processes.
     for (const submission of submissions) {
       if (!isFull && LONG.includes(submission.name)) continue;
       const all = expected.submissions[submission.name] ?? {};
       const own = isFull ? all : shortened(all);
       const tests = Object.fromEntries(labs.map((lab) => [lab.id, { tests: testsFor(own, lab) }]));
-      const grading = await makeToyGrading(labs, { seeds: 1, ...(isFull ? {} : { labs: tests }) });
+      const chosen = whole.includes(submission.name) ? {} : { labs: tests };
+      const grading = await makeToyGrading(labs, { seeds: 1, ...chosen });
       const { results } = await gradeClass(engine, known, [submission], grading, { jobs: 1 });
       const itself = { ...expected, submissions: { [submission.name]: own } };
       differences.push(...compareWithExpected(results, itself));

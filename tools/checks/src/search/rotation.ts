@@ -8,7 +8,13 @@ import { ROOT } from '../files.ts';
 /** vitest's filters for the test files that depend on the turn or the first seed, by what they repeat. */
 export const ROTATING: Readonly<Record<string, readonly string[]>> = {
   'seeds of the references': ['test/suite.test.ts', 'behaviors.'],
-  'variants, timings and reports': ['test/bugs.test.ts', 'test/sweep.full', 'test/accusations.ci'],
+  'variants, timings and reports': [
+    'test/bugs.test.ts',
+    'test/sweep.full',
+    'test/accusations.ci',
+    'test/figure-2.full',
+    'tools/grader/test/examples',
+  ],
   'unfinished code': ['tools/checks/test/solutions.ci', 'tools/go/test/unfinished.full'],
   'hashes in other engines': ['test/node-versions.full', 'test/same-runs.full', 'test/webkit.full'],
   'property tests': [
