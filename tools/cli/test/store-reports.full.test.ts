@@ -13,7 +13,11 @@ test.each([
     /executed again after shard \d+ reached group \d without that clerk's id/,
   ],
   ['shardkv', 'both-owners-serve', /g1. served "k2" for group 1, although .* assigned its shard to group 2/],
-  ['shardkv', 'changes-made-again', /controller applied index 11: .*controller applied index 26: /],
+  [
+    'shardkv',
+    'changes-made-again',
+    /controller applied index (\d+:) (\[.*?\]).*controller applied index (?!\1)\d+: \2/,
+  ],
   [
     'shardkv',
     'locks-kept-on-abort',

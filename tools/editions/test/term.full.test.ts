@@ -3,6 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
+import { unmarked } from '../../cli/src/course/values.ts';
 import { suiteWith } from '../../cli/test/own-suite.ts';
 import { copyExample, install, lockstep, packed, projectWith } from './installed.ts';
 
@@ -77,7 +78,7 @@ it("keeps a teacher's edits through a term, and their private files out of it", 
   commit(course);
   await lockstep(teacher, 'course', 'course', '--update', '--solutions', 'raft:A');
   commit(course);
-  expect(readFileSync(handout, 'utf8')).toMatch(/\(60 points\)[^]*Work alone/);
+  expect(unmarked(readFileSync(handout, 'utf8'))).toMatch(/\(60 points\)[^]*Work alone/);
   expect(readFileSync(starter, 'utf8')).toContain('Our note');
   const history = historyOf(course);
   expect(history.filter((text) => text.includes('"hiddenPoints"'))).toHaveLength(3);
