@@ -84,7 +84,8 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
     'shardkv',
     'both-owners-serve',
     // The server that took the write also sent the shard, which may have arrived first.
-    /(?=[^]*^c\d→(g\w+): shardkv\.write: stores)[^]*^\1→g\w+: shardkv\.install: [^]*→c\d: shardkv\.get reply/m,
+    // Then another server answers without that write: with an old value, or with the same version again.
+    /(?=[^]*^c\d→(g\w+): shardkv\.write: stores)[^]*^\1→g\w+: shardkv\.install: [^]*^(?!\1)g\w+→c\d: shardkv\.(?:get|write) reply/m,
   ],
   [
     'shardkv',
