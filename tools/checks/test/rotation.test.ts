@@ -38,7 +38,8 @@ test('without a turn, nothing is left out', () => {
 });
 
 test('the rotation has every test file that takes a sample, and no filter without a file', () => {
-  const samples = /inThisTurn|^await \w+Tests\(|checkBehaviors|expectHashesOfNode|_FIRST_SEED/m;
+  const samples =
+    /inThisTurn|^await \w+Tests\(|checkBehaviors|expectHashesOfNode|testWithFirefox|_FIRST_SEED/m;
   const files = ['libs', 'labs', 'tools']
     .flatMap((group) => filesIn(join(ROOT, group)))
     .filter((file) => file.endsWith('.test.ts') && file !== import.meta.filename)

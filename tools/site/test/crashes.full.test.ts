@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { CRASHES } from './student.ts';
 import { sourcesIn } from './tab.ts';
-import { RAFTS, testIn } from './visit.ts';
+import { RAFTS, testWithFirefox } from './visit.ts';
 
-const test = testIn('chromium', 'firefox');
+const test = testWithFirefox();
 
 for (const [example, shown] of CRASHES)
   test(`${example} is reported with its line, and the page keeps working`, async ({ openLab }) => {

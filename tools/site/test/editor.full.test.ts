@@ -2,10 +2,10 @@ import { expect } from 'vitest';
 import type { Files, LabContent } from '../src/formats.ts';
 import { chord, find, write } from './student.ts';
 import type { Tab } from './tab.ts';
-import { testIn } from './visit.ts';
+import { testIn, testWithFirefox } from './visit.ts';
 
 const test = testIn('chromium');
-const testInBoth = testIn('chromium', 'firefox');
+const testInBoth = testWithFirefox();
 const saved = (tab: Tab) => tab.read<Files>(`lockstepVersions.list('raft')[0].files`);
 
 testInBoth("the editor completes, explains and checks with the contract's types", async ({ open }) => {

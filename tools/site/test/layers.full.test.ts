@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { sourcesIn } from './tab.ts';
-import { testIn } from './visit.ts';
+import { testWithFirefox } from './visit.ts';
 
-const test = testIn('chromium', 'firefox');
+const test = testWithFirefox();
 
 test('a store on one server needs no Raft, even if the student has written none', async ({ open }) => {
   const tab = await open('#/lab/kv');

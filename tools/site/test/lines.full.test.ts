@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { whyNot } from '../../viewer/test/browser.ts';
 import { sourcesIn } from './tab.ts';
-import { hostSite, RAFTS, testIn } from './visit.ts';
+import { hostSite, RAFTS, testWithFirefox } from './visit.ts';
 import { WebKit } from './webkit.ts';
 
 const [ROUTE, EXAMPLE] = ['#/lab/raft/step-1', 'any-answer'];
@@ -9,7 +9,7 @@ const TITLE = "the steps that led to a failure name the student's lines";
 /** The return of a handler, a line after an `await`, and a call. */
 const LINES = /raft\.ts:32\b.*raft\.ts:44\b.*raft\.ts:63\b/s;
 
-testIn('chromium', 'firefox')(TITLE, async ({ openLab }) => {
+testWithFirefox()(TITLE, async ({ openLab }) => {
   const tab = await openLab(ROUTE, EXAMPLE);
   await tab.run('raft/A/initial-election');
   const why = await tab.text('.why', '', await tab.timeline());

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { sourcesIn } from './tab.ts';
-import { RAFTS, testIn } from './visit.ts';
+import { RAFTS, testWithFirefox } from './visit.ts';
 
-const test = testIn('chromium', 'firefox');
+const test = testWithFirefox();
 
 test('after a visit to the first page, a lab works without the server', async ({ open, site }) => {
   const first = await open();

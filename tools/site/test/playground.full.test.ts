@@ -3,10 +3,10 @@ import { textsOf } from '../../viewer/test/browser.ts';
 import { pointOn, press, READY, seek, SLIDER } from './controls.ts';
 import { pasteAll, RAFT_STEPS, write } from './student.ts';
 import type { Tab } from './tab.ts';
-import { testIn } from './visit.ts';
+import { testIn, testWithFirefox } from './visit.ts';
 
 const test = testIn('chromium');
-const testInBoth = testIn('chromium', 'firefox');
+const testInBoth = testWithFirefox();
 
 const now = (tab: Tab): Promise<number> => tab.read(`${SLIDER}.valueAsNumber`);
 

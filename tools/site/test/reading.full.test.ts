@@ -2,9 +2,9 @@ import { discoverLabs } from '@lockstep/runner';
 import { expect } from 'vitest';
 import type { Document, LabContent } from '../src/formats.ts';
 import { sourcesIn } from './tab.ts';
-import { RAFTS, testIn } from './visit.ts';
+import { RAFTS, testIn, testWithFirefox } from './visit.ts';
 
-const test = testIn('chromium', 'firefox');
+const test = testWithFirefox();
 
 // This checks the handouts, and not the browser.
 testIn('chromium')(

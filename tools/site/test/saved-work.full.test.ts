@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { testIn } from './visit.ts';
+import { testWithFirefox } from './visit.ts';
 
-const test = testIn('chromium', 'firefox');
+const test = testWithFirefox();
 
 test('edits survive a closed tab and reach a second tab, and the passing version can be restored', async ({
   open,

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { linkTo, type SharedRun } from '../src/shared-run.ts';
 import { lockstep } from './tab.ts';
-import { testIn } from './visit.ts';
+import { testWithFirefox } from './visit.ts';
 
-const test = testIn('chromium', 'firefox');
+const test = testWithFirefox();
 
 test('a failure shows its timeline, and a "what if" run opens from a link and replays in a terminal', async ({
   open,

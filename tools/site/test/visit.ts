@@ -1,3 +1,4 @@
+import { inThisTurn } from '@lockstep/runner/vitest';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -54,6 +55,16 @@ export function testIn(...names: BrowserName[]): (title: string, journey: Journe
         const [site, browser] = await Promise.all([hostSite(), (browsers[name] ??= startBrowser(name))]);
         await visit(site, await browser.createBrowserContext(), journey);
       });
+  };
+}
+
+/** Like {@link testIn}, for Chromium. Firefox repeats every third test of the file, and the turn decides which. */
+export function testWithFirefox(): ReturnType<typeof testIn> {
+  const [inChromium, inFirefox] = [testIn('chromium'), testIn('firefox')];
+  let count = 0;
+  return (title, journey) => {
+    inChromium(title, journey);
+    if (inThisTurn([0, 1, 2]).includes(++count % 3)) inFirefox(title, journey);
   };
 }
 

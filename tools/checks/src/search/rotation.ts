@@ -16,13 +16,8 @@ export const ROTATING: Readonly<Record<string, readonly string[]>> = {
     'tools/grader/test/examples',
   ],
   'unfinished code': ['tools/checks/test/solutions.ci', 'tools/go/test/unfinished.full'],
-  'hashes in other engines': ['test/node-versions.full', 'test/same-runs.full', 'test/webkit.full'],
-  'property tests': [
-    'libs/linearizability',
-    'test/fuzz.test',
-    'test/home-and-grader',
-    'test/playground.test',
-  ],
+  'other engines and browsers': ['test/node-versions.full', 'tools/site/test/'],
+  'property tests': ['libs/linearizability', 'test/fuzz.test', 'test/home-and-grader'],
   'real processes': ['test/chaos.full', 'test/losses.full'],
 };
 

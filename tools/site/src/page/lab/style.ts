@@ -36,7 +36,7 @@ const LAYOUT = `
 .mark.is-pass { background: var(--good); border: 0; } .mark.is-fail { background: var(--bad); border: 0; }
 .mark.is-void { background: var(--some); border: 0; }
 .mark.is-text { border: 0; background: var(--down); scale: .35; }
-.mark.is-running { border-top-color: var(--link); animation: lab-spin .8s linear infinite; }
+.mark.is-running { border-top-color: var(--link); animation: lab-spin .8s steps(8) infinite; }
 
 .lab-tabs { display: flex; align-items: center; min-width: 0; height: 2.5rem; padding: 0 .5rem; font-size: 14px; }
 .lab-tabs > button { display: inline-flex; align-items: center; gap: .4rem; flex: none; height: 100%; padding: 0 .7rem;
