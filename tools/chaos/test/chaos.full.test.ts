@@ -23,7 +23,7 @@ describe('a sound store', () => {
     expect([...missing]).toEqual([]);
   });
 
-  test.concurrent.each(process.env['LOCKSTEP_TURN'] === '0' ? [] : inThisTurn(SYSTEMS))(
+  test.concurrent.each(process.env['LOCKSTEP_TURN'] === 'gate' ? [] : inThisTurn(SYSTEMS))(
     '%s is linearizable after ten minutes of all faults',
     async (system) => {
       const seen = await disturb(system, { seed, seconds: 600, groups: 2 });

@@ -14,7 +14,7 @@ const RARE = [
 // These stop at the first violation. They run one at a time, because a busy machine rarely produces the right
 // elections.
 describe('a store that loses data', () => {
-  test.each(process.env['LOCKSTEP_TURN'] === '0' ? [] : inThisTurn(RARE))(
+  test.each(process.env['LOCKSTEP_TURN'] === 'gate' ? [] : inThisTurn(RARE))(
     '%s are found',
     async (_, bug, reads) => {
       const raft = (await discoverLabs()).find(({ id }) => id === 'raft');

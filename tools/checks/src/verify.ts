@@ -24,8 +24,8 @@ const CHECKS = {
   boundaries: 'boundaries',
 };
 const STEPS = [...Object.keys(CHECKS), 'tests', 'tidy'];
-/** The gate has turn 0 of the repeated work. The search asks for the others. */
-const TURN = process.env['LOCKSTEP_TURN'] || '0';
+/** The gate has a sample of the repeated work. The search asks for whole turns. */
+const TURN = process.env['LOCKSTEP_TURN'] || 'gate';
 
 const USAGE = `\
 npm test                      the checks and the quick tests; LOCKSTEP_CI=1 adds the tests of CI
@@ -81,7 +81,7 @@ async function main(): Promise<number> {
   );
   const [parts, outcomes] = [values.full ? known.filter(isChosen) : [], [...files, ...others]];
   const empty = emptyParts(parts, outcomes).map((part) => `Nothing ran in the part ${part}.`);
-  const records = values.full && TURN === '0' ? record(parts, outcomes) : [];
+  const records = values.full && TURN === 'gate' ? record(parts, outcomes) : [];
   for (const line of [...records, ...skipped, ...empty]) print(line);
   if (missing !== '') print(`These programs are missing: ${missing}.`);
   print(`${passed} passed, ${failed + empty.length} failed`);

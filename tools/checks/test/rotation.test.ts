@@ -12,15 +12,15 @@ afterEach(() => vi.unstubAllEnvs());
 
 const JOBS = Object.keys(ROTATING).length + 1;
 
-test('the gate and any nine weeks in a row reach every item, and no turn is empty', () => {
+test('any ten weeks in a row reach every item, and no turn is empty', () => {
   const property = fc.property(
     fc.integer({ min: 1, max: 200 }),
     fc.nat(50),
     fc.nat(9999),
     (length, offset, day) => {
       const items = [...Array(length).keys()];
-      const weeks = Array.from({ length: 9 }, (_, week) => turnOfWeek(Date.UTC(2020, 0, day + 7 * week)));
-      const shares = [0, ...weeks].map((turn) => {
+      const weeks = Array.from({ length: 10 }, (_, week) => turnOfWeek(Date.UTC(2020, 0, day + 7 * week)));
+      const shares = weeks.map((turn) => {
         vi.stubEnv('LOCKSTEP_TURN', String(turn));
         return inThisTurn(items, offset);
       });
@@ -30,6 +30,11 @@ test('the gate and any nine weeks in a row reach every item, and no turn is empt
     },
   );
   fc.assert(property, { seed: 1 });
+});
+
+test('the gate takes every thirtieth item, and one of a short list', () => {
+  vi.stubEnv('LOCKSTEP_TURN', 'gate');
+  expect([inThisTurn([...Array(70).keys()], 1), inThisTurn([0, 1, 2], 4)]).toEqual([[1, 31, 61], [1]]);
 });
 
 test('without a turn, nothing is left out', () => {

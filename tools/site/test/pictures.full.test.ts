@@ -1,3 +1,4 @@
+import { inThisTurn } from '@lockstep/runner/vitest';
 import { runSimulation } from '@lockstep/simulator/node';
 import { makeFailure } from '@lockstep/simulator/failure';
 import type { Lab, RunOptions, RunResult } from '@lockstep/simulator/suite';
@@ -85,7 +86,7 @@ async function overlapsAlong(tab: Tab, { id, contract, layers }: Lab, row: RunRe
   return [...found];
 }
 
-for (const [id, bug] of Object.entries(BUGS)) {
+for (const [id, bug] of inThisTurn(Object.entries(BUGS), 1)) {
   test(`no label covers another on the page of a failure in ${id}`, async ({ open }) => {
     const { caughtBy } = JSON.parse(readFileSync(join(labOf(id).folder, 'bugs', `${bug}.json`), 'utf8')) as {
       caughtBy: string;

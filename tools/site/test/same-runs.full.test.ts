@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { expectHashesOfNode } from './hashes.ts';
 import { lockstep } from './tab.ts';
-import { RAFTS, testIn } from './visit.ts';
+import { RAFTS, testIn, testWithFirefox } from './visit.ts';
 
 const test = testIn('chromium', 'firefox');
 
@@ -13,25 +13,27 @@ for (const lab of await discoverLabs())
     await expectHashesOfNode((await open('#/course')).page, lab);
   });
 
-test('the download is the archive that `submit` makes, and has the same hashes on the command line', async ({
-  open,
-  folder,
-}) => {
-  const submitted = join(folder, 'raft-submission.zip');
-  const [tab] = await Promise.all([
-    open('#/lab/raft'),
-    lockstep(folder, 'submit', 'raft', join(REPO_ROOT, RAFTS, 'async-loops')),
-  ]);
-  await tab.upload(submitted);
-  expect(await tab.run('*')).toContain(' passed, 0 failed');
-  const download = await tab.download('Download');
-  expect(download.equals(readFileSync(submitted))).toBe(true);
-  writeFileSync(join(folder, 'download.zip'), download);
-  await lockstep(folder, ...'test raft --impl download.zip --seeds 1 --json runs.json'.split(' '));
-  const { tests } = JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) as {
-    tests: { id: string; runs: { traceHash: string }[] }[];
-  };
-  expect(await tab.hashes()).toEqual(
-    Object.fromEntries(tests.map(({ id, runs }) => [id, runs[0]?.traceHash])),
-  );
-});
+const testOfDownload = testWithFirefox();
+
+testOfDownload(
+  'the download is the archive that `submit` makes, and has the same hashes on the command line',
+  async ({ open, folder }) => {
+    const submitted = join(folder, 'raft-submission.zip');
+    const [tab] = await Promise.all([
+      open('#/lab/raft'),
+      lockstep(folder, 'submit', 'raft', join(REPO_ROOT, RAFTS, 'async-loops')),
+    ]);
+    await tab.upload(submitted);
+    expect(await tab.run('*')).toContain(' passed, 0 failed');
+    const download = await tab.download('Download');
+    expect(download.equals(readFileSync(submitted))).toBe(true);
+    writeFileSync(join(folder, 'download.zip'), download);
+    await lockstep(folder, ...'test raft --impl download.zip --seeds 1 --json runs.json'.split(' '));
+    const { tests } = JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) as {
+      tests: { id: string; runs: { traceHash: string }[] }[];
+    };
+    expect(await tab.hashes()).toEqual(
+      Object.fromEntries(tests.map(({ id, runs }) => [id, runs[0]?.traceHash])),
+    );
+  },
+);

@@ -1,3 +1,4 @@
+import { inThisTurn } from '@lockstep/runner/vitest';
 import { unzipSync } from 'fflate';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -39,7 +40,7 @@ async function make(tab: Tab, [atMs, name]: Click): Promise<void> {
   if (isDrop) await pressByKeys(tab, isButton('Drop this message'));
 }
 
-for (const [lab, id, bug] of JOURNEYS)
+for (const [lab, id, bug] of inThisTurn(JOURNEYS))
   test(`a challenge of ${lab} is solved by keyboard, and becomes a test that finds a bug`, async ({
     open,
     folder,

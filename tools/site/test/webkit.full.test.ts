@@ -1,3 +1,4 @@
+import { inThisTurn } from '@lockstep/runner/vitest';
 import { discoverLabs } from '@lockstep/runner';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNot } from '../../viewer/test/browser.ts';
@@ -31,7 +32,7 @@ describe.runIf(whyNot('webkit') === '')(`in WebKit${whyNot('webkit')}`, () => {
     await expectHashesOfNode(await open('#/course'), lab);
   });
 
-  test.each(CRASHES)('%s is reported with its line', async (example, shown) => {
+  test.each(inThisTurn(CRASHES, 2))('%s is reported with its line', async (example, shown) => {
     expect(await (await failWith(example)).text('.failure')).toMatch(shown);
   });
 

@@ -31,7 +31,7 @@ const SHRUNK = [
   'any-log-wins',
   'figure-8-commit',
 ];
-const MUTANTS_PER_TURN = 400 / TURNS;
+const MUTANTS_PER_TURN = process.env['LOCKSTEP_TURN'] === 'gate' ? 12 : 400 / TURNS;
 const LOCKSTEP = 'tools/cli/bin/lockstep.mjs';
 
 const SEARCHES: Readonly<Record<string, () => boolean>> = {

@@ -46,9 +46,9 @@ export interface RotationOptions {
   readonly interrupt?: AbortSignal;
 }
 
-/** Returns the turn with which a search starts at this time. The gate has turn 0, and the weeks share the others. */
+/** Returns the turn with which a search starts at this time. */
 export function turnOfWeek(nowMs: number): number {
-  return 1 + (Math.floor(nowMs / WEEK_MS) % (TURNS - 1));
+  return Math.floor(nowMs / WEEK_MS) % TURNS;
 }
 
 /** Runs one turn after another, and prints what it covered. It passes only if a whole turn ran, and no job failed. */
