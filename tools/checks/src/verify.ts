@@ -71,9 +71,10 @@ async function main(): Promise<number> {
   // Delete old counts, in case this run stops before it writes new ones.
   rmSync(join(ROOT, COUNTS_FOLDER), { recursive: true, force: true });
   // Tests often wait, so the checks run alongside them.
-  const [others, tests] = await Promise.all([runChecks(checks), hasTests ? runTests(packages) : undefined]);
-  if (values.full && isChosen('searches'))
-    others.push(await step('searches', 'run-many', '-t', 'test:full', '--outputStyle', 'stream'));
+  const [others, tests] = await Promise.all([
+    runChecks(checks, values.full && isChosen('searches')),
+    hasTests ? runTests(packages) : undefined,
+  ]);
   const { passed, failed, skipped, files } = addUp(
     join(ROOT, COUNTS_FOLDER),
     tests?.isOk,
@@ -89,9 +90,15 @@ async function main(): Promise<number> {
 }
 
 /** Runs the checks one at a time, since two at once would slow the tests down. */
-async function runChecks(checks: readonly (readonly [name: string, target: string])[]): Promise<Outcome[]> {
+async function runChecks(
+  checks: readonly (readonly [name: string, target: string])[],
+  hasSearches: boolean,
+): Promise<Outcome[]> {
   const results: Outcome[] = [];
   for (const [name, target] of checks) results.push(await step(name, 'run', `lockstep:${target}`));
+  // Shrinking uses one core, so after the tests it would leave the others idle.
+  if (hasSearches)
+    results.push(await step('searches', 'run-many', '-t', 'test:full', '--outputStyle', 'stream'));
   return results;
 }
 
