@@ -85,7 +85,11 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
     'both-owners-serve',
     // The server that took the write also sent the shard, which may have arrived first.
     // Then another server answers without that write: with an old value, or with the same version again.
-    /(?=[^]*^c\d→(g\w+): shardkv\.write: stores)[^]*^\1→g\w+: shardkv\.install: [^]*^(?!\1)g\w+→c\d: shardkv\.(?:get|write) reply/m,
+    new RegExp(
+      String.raw`^(g\w+)→g\w+: shardkv\.install: [^]*^(?!\1)g\w+→c\d: shardkv\.(?:get|write) reply` +
+        String.raw`(?<=^c\d→\1: shardkv\.write: stores[^]*)`,
+      'm',
+    ),
   ],
   [
     'shardkv',
