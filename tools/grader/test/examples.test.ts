@@ -37,6 +37,12 @@ const isFull = process.env['LOCKSTEP_FULL'] === '1';
 const LONG = ['never-yields', 'memory-hog'];
 
 const classes = readdirSync(EXAMPLES).filter((name) => existsSync(join(EXAMPLES, name, 'expected.json')));
+const expectedOf = (name: string): Expected =>
+  expectedSchema.parse(JSON.parse(readFileSync(join(EXAMPLES, name, 'expected.json'), 'utf8')));
+const examples = classes.flatMap((name) =>
+  Object.keys(expectedOf(name).submissions).map((one) => `${name}/${one}`),
+);
+const whole = isFull ? inThisTurn(examples) : [];
 
 /** One submission's expected scores, by lab. */
 type OfOne = Expected['submissions'][string];
@@ -63,20 +69,19 @@ describe('the examples in examples/submissions', () => {
   // A full run grades this turn's examples on all tests, as `lockstep grade --expect` does.
   test.each(classes)('get what expected.json says: %s', async (name) => {
     const folder = join(EXAMPLES, name);
-    const expected = expectedSchema.parse(JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')));
+    const expected = expectedOf(name);
     const known = await discoverLabs();
     const { submissions, labs } = await findSubmissions(engine, [folder], known, undefined);
     const names = submissions.map((submission) => submission.name);
     expect(names.toSorted()).toEqual(Object.keys(expected.submissions).toSorted());
     const differences: Difference[] = [];
-    const whole = isFull ? inThisTurn(names) : [];
     // Run in sequence so that they can share child processes.
     for (const submission of submissions) {
       if (!isFull && LONG.includes(submission.name)) continue;
       const all = expected.submissions[submission.name] ?? {};
       const own = isFull ? all : shortened(all);
       const tests = Object.fromEntries(labs.map((lab) => [lab.id, { tests: testsFor(own, lab) }]));
-      const chosen = whole.includes(submission.name) ? {} : { labs: tests };
+      const chosen = whole.includes(`${name}/${submission.name}`) ? {} : { labs: tests };
       const grading = await makeToyGrading(labs, { seeds: 1, ...chosen });
       const { results } = await gradeClass(engine, known, [submission], grading, { jobs: 1 });
       const itself = { ...expected, submissions: { [submission.name]: own } };
