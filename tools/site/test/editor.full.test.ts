@@ -86,4 +86,6 @@ test('the first Tab and Ctrl+E each reach the editor', async ({ openLab }) => {
   await chord(tab, 'Control', 'e');
   await tab.page.waitForSelector('.cm-content:focus');
   expect(await tab.read('String(getSelection())')).toBe('');
+  await tab.page.click('.brand');
+  await tab.page.waitForSelector('.skip', { hidden: true });
 });

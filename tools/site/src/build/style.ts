@@ -17,6 +17,7 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 .bar .last { margin-left: auto; } .bar h2 { margin: 0; }
 .top { border-bottom: 1px solid var(--line); gap: .3rem .9rem; } .top a { text-decoration: none; color: var(--soft); }
 .top a:hover { color: var(--link); } a.primary:hover { filter: brightness(1.1); }
+.skip-slot { display: contents; }
 .brand svg { width: 1.25rem; margin-right: .4rem; vertical-align: -.25rem; fill: var(--link); }
 .top .brand { font-weight: 700; font-size: 1.05rem; color: var(--ink); }
 .top [aria-current] { color: var(--ink); font-weight: 600; }

@@ -49,6 +49,7 @@ function App(): VNode {
   return (
     <SiteContext.Provider value={site}>
       <nav class="bar top">
+        <span class="skip-slot" />
         <Links hash={hash} />
         <span class="last" />
         <Picker

@@ -25,6 +25,7 @@ import { usePanes, type Panes } from './panes.ts';
 import { startOfWork, type Opened } from './places.ts';
 import { Results } from './results.tsx';
 import { useRunLines } from './run-lines.ts';
+import { useSkipLink } from './skip-link.tsx';
 import { Splitter } from './splitter.tsx';
 import { useTrials, type Choice, type Trials } from './trials.ts';
 
@@ -140,6 +141,7 @@ function Layout(props: {
   const toEditor = (): void => open({ path: opened.path });
   const shortcuts = { Enter: () => run(), e: toEditor };
   useShortcuts(shortcuts);
+  useSkipLink(toEditor);
   // The playground leaves this note when it adds a test.
   useEffect(() => {
     const path = VERSIONS.note(`new-test/${lab.id}`);
@@ -154,9 +156,6 @@ function Layout(props: {
       class={`workbench side-${panes.side} ${panes.isOnCode ? 'on-code' : ''}`}
       style={`--side: ${sizes.get()[left]}%; --results: ${sizes.get()[lower.current]}%`}
     >
-      <button type="button" class="skip" onClick={toEditor}>
-        {say('Skip to the editor')}
-      </button>
       <h1 class="unseen">{lab.title}</h1>
       <Header panes={panes} />
       <Page destination={destination} />
