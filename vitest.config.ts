@@ -129,8 +129,8 @@ export default defineConfig(({ mode }) => ({
     // Tests create a lot of garbage. A larger young generation saves a twentieth of the time.
     execArgv: ['--max-semi-space-size=64'],
     // Run children and checks keep the cores busy while a test waits, and each extra worker loads all modules again.
-    // A full run gets one more worker, because its tests of browsers and real processes wait longer.
-    maxWorkers: availableParallelism() + (full ? 1 : 0),
+    // The slower tiers get one more worker, because their tests of browsers and real processes wait longer.
+    maxWorkers: availableParallelism() + (ci ? 1 : 0),
     sequence: { sequencer: LongestFirst },
     testTimeout: STUCK_MS,
     hookTimeout: STUCK_MS,
