@@ -75,6 +75,18 @@ test("the cards follow the course's order, and the links lead to their pages", a
   }
 });
 
+test("a lab that finishes loading just after Back doesn't change the address", async ({ open }) => {
+  const tab = await open();
+  await tab.text('.lab-card');
+  // This prolongs the moment in which the address has changed, but the page hasn't had its event yet.
+  await tab.read(
+    `addEventListener('hashchange', () => history.replaceState(null, '', '#/'), { once: true })`,
+  );
+  await tab.click('Start with Raft');
+  await tab.text('.cm-content');
+  expect(await tab.read('location.hash')).toBe('#/');
+});
+
 test('the front page shows progress, and continues at the last step', async ({ open }) => {
   const tab = await open();
   await tab.click('Start with Raft');

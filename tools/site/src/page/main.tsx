@@ -1,5 +1,5 @@
 import { render, type VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { Catalogue, Document, ShownRun } from '../formats.ts';
 import { COURSE_LESSON } from '../lesson/lesson.ts';
 import { hasAsset, loadJson } from './assets.ts';
@@ -33,7 +33,11 @@ function App(): VNode {
   const [hash, setHash] = useState(location.hash);
   const [shown, setShown] = useState<ShownRun>();
   const [file, setFile] = useState<File>();
-  useEffect(() => addEventListener('hashchange', () => (setHash(location.hash), setShown(undefined))), []);
+  // A plain effect would start listening a frame later, and miss a change before that.
+  useLayoutEffect(
+    () => addEventListener('hashchange', () => (setHash(location.hash), setShown(undefined))),
+    [],
+  );
   const { value: site, error } = useLoaded(async () => {
     const catalogue = await loadJson<Catalogue>(`${language}/catalogue.json`);
     setWords(catalogue.words);

@@ -67,7 +67,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     // A step's text stays in view, unless the student has the timeline open anyway.
     const failed = scope !== STEP || panes.sideNow() === 'run' ? failureToShow(finished.run) : undefined;
     panes.setRun(failed);
-    if (finished.parts.length > 0 && failed === undefined)
+    if (finished.parts.length > 0 && failed === undefined && isInAddress(lab))
       location.hash = href(`done-${finished.parts.at(-1)}`);
     else if (finished.steps.length > 0 && failureToShow(finished.run) === undefined) panes.turnTo('page');
   };
@@ -82,7 +82,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
         : startOfWork(current, work.files());
       if (start !== undefined) open({ ...start, isQuiet: true });
     }
-    if (anchor === destination.page) return;
+    if (anchor === destination.page || !isInAddress(lab)) return;
     // A link to a heading or to the hints has done its job. From here on, Back and reload restore the scroll position.
     if (destination.target !== undefined) panes.turnTo('page');
     location.replace(href(destination.page));
@@ -106,6 +106,11 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
       <Layout panes={panes} destination={destination} opened={opened} />
     </BenchContext.Provider>
   );
+}
+
+/** After Back, the address changes a moment before the lab closes. A redirect in that moment would undo Back. */
+function isInAddress(lab: LabSummary): boolean {
+  return `${location.hash}/`.startsWith(`#/lab/${lab.id}/`);
 }
 
 /** Returns the open step. On any other page, it's the last step that was open, or the next one if that is done. */
