@@ -141,7 +141,8 @@ async function emptyFolder(folder: string): Promise<void> {
   const isOurs = names.length === 0 || names.includes(HISTORY);
   if (!isOurs || names.some((name) => !OUTPUT_FILES.has(name)))
     throw new ChaosRefused(`${folder} contains other files: choose a separate folder for chaos runs`);
-  for (const name of names) await rm(join(folder, name), { recursive: true, force: true });
+  // If that run was just killed, its servers may still be writing.
+  for (const name of names) await rm(join(folder, name), { recursive: true, force: true, maxRetries: 10 });
 }
 
 async function seeThatItAnswers(address: RedisAddress, history: History): Promise<void> {

@@ -19,6 +19,8 @@ const SCRATCH = 'outputs';
 const CODE = ['app.mjs', 'mapreduce.cjs'] as const;
 /** The name of a committed output. */
 const COMMITTED = /^part-\d+$/;
+/** A killed command's processes outlive it for a moment, and may still add files to a folder that is being removed. */
+const REMOVAL = { recursive: true, force: true, maxRetries: 10 } as const;
 
 interface Manifest {
   readonly version: string;
@@ -145,7 +147,7 @@ export class Workspace {
   /** Creates an empty folder for a node. A restarted node loses its disk. */
   makeFolder(id: string): string {
     const folder = join(this.#control, NODES, id);
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(folder, REMOVAL);
     mkdirSync(folder, { recursive: true });
     return folder;
   }
@@ -162,7 +164,7 @@ export class Workspace {
     }
     for (const name of await namesIn(this.#control)) {
       if (name === NODES || CODE.some((code) => code === name) || name.endsWith('.sock'))
-        await rm(join(this.#control, name), { recursive: true, force: true });
+        await rm(join(this.#control, name), REMOVAL);
     }
     this.#sockets.clean();
   }
