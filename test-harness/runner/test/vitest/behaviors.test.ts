@@ -18,7 +18,7 @@ async function check(code: string, ...excused: string[]): Promise<void> {
   return checkBehaviors(await jobFor(code, { record: false }), { list, readme });
 }
 
-beforeEach(() => void vi.stubEnv('LOCKSTEP_SEEDS', ''));
+beforeEach(() => void vi.stubEnv('LOCKSTEP_SEEDS', '').stubEnv('LOCKSTEP_TURN', ''));
 afterEach(() => void vi.unstubAllEnvs());
 
 test("counting doesn't change a run", { tags: 'ci' }, async () => {
