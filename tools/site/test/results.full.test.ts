@@ -28,7 +28,7 @@ test('a failure leads to its timeline and its hints, and runs again alone with a
   const tab = await openLab('#/lab/raft/step-3', 'any-answer');
   await testStep(tab);
   await tab.click('Show the timeline');
-  await tab.text('.origin', 'raft/A/many-elections', await tab.timeline());
+  await tab.timeline('raft/A/many-elections');
   await tab.click('Hints for step 3');
   await tab.page.waitForSelector('.text details[open]', { visible: true });
   const [, , third] = (await tab.hashes())['raft/A/many-elections']?.split(' ') ?? [];
@@ -39,7 +39,7 @@ test('a failure leads to its timeline and its hints, and runs again alone with a
   await tab.page.keyboard.press('Enter');
   await tab.page.waitForSelector(`[data-hashes="${third}"]`);
   await tab.click('Timeline');
-  await tab.text('.origin', 'seed 3', await tab.timeline());
+  await tab.timeline('seed 3');
 });
 
 test('a rare failure is found on request, repeated after a reload, and doubted when it passes', async ({

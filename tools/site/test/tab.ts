@@ -145,12 +145,18 @@ export class Tab {
     return (await this.read<string>(`document.querySelector('.run-pane .bar').title`)).slice(-16);
   }
 
-  /** The frame that shows a run. */
-  async timeline(): Promise<Frame> {
+  /** The frame that shows a run. If an earlier run may still be open, pass a part of the new one's test or seed. */
+  async timeline(origin?: string): Promise<Frame> {
     const frame = await (await this.page.waitForSelector('.viewer iframe'))?.contentFrame();
     // The frame isn't attached yet, or the page has just replaced it.
-    if (!frame) return this.timeline();
-    await frame.waitForSelector('.verdict');
-    return frame;
+    if (!frame) return this.timeline(origin);
+    try {
+      await frame.waitForSelector('.verdict');
+      if (origin !== undefined) await this.text('.origin', origin, frame);
+      return frame;
+    } catch (error) {
+      if (!frame.detached) throw error;
+      return this.timeline(origin);
+    }
   }
 }
