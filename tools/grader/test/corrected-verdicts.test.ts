@@ -49,3 +49,17 @@ test.each([
   };
   expect([isRepeated(wrong, 7), isRepeated(wrong, 8), isRepeated(right, 7)]).toEqual([true, false, false]);
 });
+
+test.each([
+  ['paxos/A/deaf-candidate', 'leader election', true],
+  ['zab/A/stale-leader', 'leader election', true],
+  ['raft/E/deaf-candidate', 'leader election', false],
+  ['raft/E/deaf-candidate', 'agreement', true],
+  ['paxos/E/worlds', 'agreement', true],
+  ['zab/E/disk-worlds', 'agreement', true],
+  ['zab/E/scale-worlds', 'agreement', false],
+])('a stored failure of %s from 1.3.0 that broke "%s" is repeated: %s', (id, property, isRepeated) => {
+  const verdict = { status: 'fail', kind: 'liveness', property, message: '', atMs: 0 } as const;
+  const row = { ...makeRow(id, '1', 'pass'), verdict };
+  expect([8, 9].map((release) => isCorrected(row, {} as Job, release))).toEqual([isRepeated, false]);
+});

@@ -1,7 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { deafen, waitForSuccessor } from '../shared/elections.ts';
+import { deafen, disturbedElectionMs, waitForSuccessor } from '../shared/elections.ts';
+import { PATIENCE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 export const deafCandidate = defineTest<Cluster>({
@@ -34,7 +35,7 @@ export const deafCandidate = defineTest<Cluster>({
     }
     if (cluster.world.counters(deaf).calls > callsBefore)
       cluster.reached('an outdated server campaigned while the others elected a leader');
-    await cluster.agree('disturbed', cluster.size - 1, { retry: true });
+    await cluster.agree('disturbed', cluster.size - 1, { retry: true, withinMs: PATIENCE_MS });
     cluster.network.heal();
     await cluster.agree('last', cluster.size, { retry: true });
   },
@@ -42,5 +43,6 @@ export const deafCandidate = defineTest<Cluster>({
 
 function electedAmong(cluster: Cluster, deaf: NodeId): Promise<NodeId> {
   const others = cluster.servers.filter((node) => node !== deaf);
-  return waitForSuccessor(cluster, others, Math.max(...others.map((node) => cluster.termOf(node))) - 1);
+  const term = Math.max(...others.map((node) => cluster.termOf(node)));
+  return waitForSuccessor(cluster, others, term - 1, disturbedElectionMs(cluster));
 }

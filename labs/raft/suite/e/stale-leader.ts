@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { deafen, waitForSuccessor } from '../shared/elections.ts';
+import { deafen, disturbedElectionMs, waitForSuccessor } from '../shared/elections.ts';
 import { reliable } from '../shared/networks.ts';
 
 export const staleLeader = defineTest<Cluster>({
@@ -29,7 +29,8 @@ export const staleLeader = defineTest<Cluster>({
       const isLeading = cluster.claimants().includes(old);
       cluster.crash(successor);
       const rest = others.filter((node) => node !== successor);
-      await waitForSuccessor(cluster, rest, term);
+      // The old leader may have stepped down by itself, and then it campaigns.
+      await waitForSuccessor(cluster, rest, term, disturbedElectionMs(cluster));
       if (isLeading) cluster.reached('a leader was elected while a deposed one could be heard');
       cluster.network.heal();
       cluster.restart(successor);

@@ -1,21 +1,36 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import type { ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
-import { LEADER_MS } from './limits.ts';
+import { LEADER_MS, PATIENCE_MS } from './limits.ts';
 
 /** Blocks all messages to `node`. It can still send. */
 export function deafen(cluster: Cluster, node: NodeId): void {
   for (const other of cluster.servers) if (other !== node) cluster.network.block(other, node);
 }
 
+/**
+ * The time for an election while an outdated server campaigns but can't receive. Raft denies it every vote. In Paxos
+ * and Zab it gets promises, and each one resets a timer, so it can delay the election many times in a row.
+ */
+export function disturbedElectionMs(cluster: Cluster): number {
+  const { isRaft = true } = cluster.world.settings as ServiceSettings;
+  return isRaft ? LEADER_MS : PATIENCE_MS;
+}
+
 /** Waits until one of `nodes` is the leader of a term higher than `term`. */
-export function waitForSuccessor(cluster: Cluster, nodes: readonly NodeId[], term: number): Promise<NodeId> {
+export function waitForSuccessor(
+  cluster: Cluster,
+  nodes: readonly NodeId[],
+  term: number,
+  withinMs = LEADER_MS,
+): Promise<NodeId> {
   const from = cluster.world.now;
   return cluster.world.until(
     () => cluster.claimants().find((node) => nodes.includes(node) && cluster.termOf(node) > term),
     {
-      withinMs: LEADER_MS,
+      withinMs,
       violation: () => cluster.liveness('leader election', say('one to lead', { nodes }), from),
     },
   );

@@ -1,13 +1,13 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from '@lockstep/test-harness/services';
-import type { Cluster } from '../../src/cluster.ts';
+import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS, NO_LEADER_PAUSE_MS } from '../../src/numbers.ts';
 import type { ServiceSettings } from '../../src/service.ts';
 import { waitShortly } from '../../src/wait-shortly.ts';
 import { say } from '../../src/words.ts';
-import { steppedDown } from '../shared/elections.ts';
+import { disturbedElectionMs, steppedDown } from '../shared/elections.ts';
 import { recover } from '../shared/faults.ts';
-import { AGREE_MS } from '../shared/limits.ts';
+import { AGREE_MS, PATIENCE_MS } from '../shared/limits.ts';
 
 /**
  * How the servers outside the majority rejoin. In one case, the old leader can reach only the new leader's followers,
@@ -53,16 +53,24 @@ function leaderOf(cluster: Cluster, nodes: readonly NodeId[]): NodeId | undefine
 async function agreeAmong(cluster: Cluster, nodes: readonly NodeId[]): Promise<void> {
   const { world } = cluster;
   const from = world.now;
-  while (world.now - from < AGREE_MS) {
+  const operation = 'heard one way';
+  const starts: Start[] = [];
+  const isApplied = ({ index, command }: Start): boolean =>
+    nodes.every((node) => world.driver(node)?.appliedAt(index) === command);
+  const leaderMs = Math.max(AGREE_MS, disturbedElectionMs(cluster));
+  while (world.now - from < (starts.length === 0 ? leaderMs : PATIENCE_MS)) {
     const leader = leaderOf(cluster, nodes);
-    const started = leader === undefined ? undefined : await cluster.start(leader, 'heard one way');
+    const started = leader === undefined ? undefined : await cluster.start(leader, operation);
     if (started === undefined) {
       await cluster.sleep(NO_LEADER_PAUSE_MS);
       continue;
     }
-    const { index, command } = started;
-    const isApplied = (): boolean => nodes.every((node) => world.driver(node)?.appliedAt(index) === command);
-    if (await waitShortly(cluster, isApplied, ELECTION_MS)) return;
+    starts.push(started);
+    if (await waitShortly(cluster, () => isApplied(started), ELECTION_MS)) return;
   }
-  cluster.notLive('agreement', say('one to lead', { nodes }), from, []);
+  // If no leader lasts until its next heartbeat, followers learn of each commit only from the next leader.
+  if (starts.some(isApplied)) return;
+  if (starts.length === 0) cluster.notLive('agreement', say('one to lead', { nodes }), from, []);
+  const awaited = say('to commit', { count: nodes.length, nodes, command: `"${operation}"` });
+  cluster.notLive('agreement', awaited, from, nodes);
 }

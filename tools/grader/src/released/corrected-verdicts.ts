@@ -188,6 +188,18 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 8, affects: violations(/^kv\//, 'bytes of the snapshot for 100 more puts') },
   // These releases counted the wait for a crashed backup as a wait for a copy.
   { until: 8, affects: violations(/^primary-backup\/.*worlds/, 'ms that a client waited during the copy') },
+  // These releases kept the usual deadlines while a server that can't receive disturbed the others.
+  {
+    until: 8,
+    affects: violations(/^(?:paxos|zab)\/A\/(?:deaf-candidate|stale-leader)/, 'leader election'),
+  },
+  {
+    until: 8,
+    affects: violations(
+      /^(?:raft|paxos|zab)\/\w+\/(?:deaf-candidate|(?:snapshot-|disk-|clock-|succession-)?worlds)/,
+      'agreement',
+    ),
+  },
 ];
 
 /**
