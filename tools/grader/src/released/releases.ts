@@ -3,6 +3,7 @@ import RELEASE_663D50AF from './release-1.0.0.json';
 import RELEASE_56DDA278 from './release-1.1.0.json';
 import RELEASE_5D3E282A from './release-1.2.0.json';
 import RELEASE_6AB7C56D from './release-1.3.0.json';
+import RELEASE_AD442E77 from './release-1.4.0.json';
 import TESTS_6D09C285 from './tests-6d09c285.json';
 
 /*
@@ -43,6 +44,7 @@ const RECORDS: readonly Readonly<Record<string, LabRecord>>[] = [
   RELEASE_56DDA278,
   RELEASE_5D3E282A,
   RELEASE_6AB7C56D,
+  RELEASE_AD442E77,
 ];
 
 /** All released versions, oldest first. */
