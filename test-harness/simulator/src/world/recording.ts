@@ -1,12 +1,20 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence } from '@lockstep/sentences';
+import type { Filmable } from '../picture/with-film.ts';
 import type { Behaviors, CountedRun } from '../suite/behaviors.ts';
-import type { RunResult } from '../suite/run.ts';
+import type { FailedRun } from '../suite/explainer.ts';
+import type { BoundResult, Exploration, RunPosition, RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
+import type { Verdict } from '../suite/verdict.ts';
+import { cutPhrase } from '../trace/bounded.ts';
 import { groupBy } from '../trace/group-by.ts';
+import type { Fact, RunRecord } from '../trace/record.ts';
+import { Account } from './accounts.ts';
+import { RecordingChooser, type Choice } from './chooser.ts';
 import { isCodeFree } from './code-free.ts';
 import { previewOf } from './host.ts';
 import { reworded } from './reworded.ts';
+import type { Setup } from './setup.ts';
 import type { World } from './world.ts';
 
 /** Records a state without running any code of the implementation. */
@@ -23,8 +31,86 @@ export function showState(
   states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
 }
 
+/** Returns how far a run has come. */
+export function positionOf(world: World | undefined): RunPosition {
+  return {
+    atMs: (world?.nowUs ?? 0) / 1000,
+    ...(world?.running === undefined ? {} : { node: world.running.node.id }),
+    ...(world?.scales === undefined ? {} : { phrases: [[String(world.scales), cutPhrase(world.scales)]] }),
+    ...(world?.recorder === undefined
+      ? {}
+      : { trace: world.recorder.events, phrases: world.recorder.phrases.entries() }),
+  };
+}
+
+/** Collects the result of a run that has ended. */
+export function resultOf(world: World, setup: Setup, verdict: Verdict, bounds: BoundResult[]): RunResult {
+  const { options, test, chooser, plan, drawn, servers } = setup;
+  return {
+    test: test.id,
+    seed: options.seed,
+    verdict,
+    reached: [...world.reached].sort(),
+    traceHash: world.hash.hex,
+    simulatedMs: world.nowUs / 1000,
+    // The total includes the events of the script and the devices.
+    counters: { ...Account.sum(world.nodes.map(({ account }) => account)), events: world.sequence },
+    faults: Object.fromEntries([...world.faults].sort(([a], [b]) => (a < b ? -1 : 1))),
+    bounds: [...bounds],
+    plan,
+    ...(options.explore === true ? { exploration: explorationOf(world, drawn) } : {}),
+    ...recordingOf(world, options.lab),
+    ...behaviorsOf(world, options.behaviors, servers, test.settings),
+    ...(chooser instanceof RecordingChooser ? { choices: [...chooser.choices] } : {}),
+  };
+}
+
+/** Returns what painters need. */
+export function filmableOf(world: World, { options, test, servers }: Setup, { facts }: RunRecord): Filmable {
+  const nodes = world.nodes.map(({ id }) => id);
+  const { settings = {} } = test;
+  const isPlayed = options.isPlayed === true;
+  return { facts, violation: world.ending?.reported, nodes, servers, settings, isPlayed };
+}
+
+/** Returns what explainers need, if the run has failed. */
+export function failedRunOf(
+  world: World,
+  { options, test, servers }: Setup,
+  record: RunRecord,
+  { verdict, lines, states }: RunResult,
+  uncaught: Fact | undefined,
+): FailedRun | undefined {
+  if (verdict.status === 'pass') return undefined;
+  const reported = world.ending?.reported;
+  const facts = record.facts.filter(({ atMs }) => atMs <= verdict.atMs);
+  if (uncaught !== undefined)
+    facts.splice(facts.findLastIndex(({ atMs }) => atMs <= uncaught.atMs) + 1, 0, uncaught);
+  return {
+    ...record,
+    test: test.id,
+    facts,
+    lines,
+    states,
+    replicationScopes: options.lab.traceHints?.replicationScopes ?? options.lab.layers,
+    violation: reported?.property === verdict.property ? reported : verdict,
+    endMs: verdict.atMs,
+    servers,
+    settings: test.settings ?? {},
+  };
+}
+
+function explorationOf(world: World, drawn: readonly Choice[]): Exploration {
+  return {
+    effects: Object.fromEntries(world.nodes.map((node) => [node.id, node.effects])),
+    orderHash: world.nodes.map((node) => node.orderHash?.hex ?? '').join(''),
+    features: world.novelty?.features ?? [],
+    drawn,
+  };
+}
+
 /** Returns the fields of a result that only a recorded run has. */
-export function recordingOf(
+function recordingOf(
   { recorder, states }: World,
   lab: Lab,
 ): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints' | 'lines'> {
@@ -47,7 +133,7 @@ export function recordingOf(
 }
 
 /** Counts the behaviors in the record of a run that has ended. */
-export function behaviorsOf(
+function behaviorsOf(
   world: World,
   behaviors: Behaviors | undefined,
   servers: readonly NodeId[],

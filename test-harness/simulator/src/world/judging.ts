@@ -1,0 +1,114 @@
+import { worded } from '@lockstep/sentences';
+import { propertyOf } from '../suite/properties.ts';
+import type { Judge, Moment, Observation, ScriptWorld } from '../suite/types.ts';
+import { boundedViolation, type Explanation, type Verdict, type Violation } from '../suite/verdict.ts';
+import { textOf } from '../suite/words.ts';
+import { say } from '../trace/words.ts';
+import { copyValue } from './copy.ts';
+import type { Incarnation } from './node.ts';
+import { toVerdict } from './outcome.ts';
+import { reworded, rewordedViolation } from './reworded.ts';
+import type { Setup } from './setup.ts';
+import { watchUnbegun, type UnbegunWatch } from './unbegun.ts';
+import { CODE, type World } from './world.ts';
+
+/** Passes a run's observations to the lab's judges, and reaches the verdict. */
+export class Judging {
+  /** The observations so far, if the test's own checks may read them. */
+  readonly observed: Observation[] | undefined;
+  /** The first violation that an advisory judge found. */
+  explanation: Explanation | undefined;
+  readonly #setup: Setup;
+  #judges: readonly Judge[] = [];
+  #unbegun: UnbegunWatch | undefined;
+  #isFinished = false;
+
+  constructor(setup: Setup) {
+    this.#setup = setup;
+    this.observed = 'hasChecks' in setup.test ? [] : undefined;
+  }
+
+  start(world: World, scriptWorld: ScriptWorld): void {
+    const { options, test } = this.#setup;
+    const judges = options.lab.judges(scriptWorld);
+    this.#unbegun = watchUnbegun(options.lab, test.id, world, scriptWorld);
+    this.#judges = [...judges, this.#unbegun];
+  }
+
+  /** Returns the verdict of a run that has ended. The judges see nothing after this. */
+  finish(world: World, isScriptDone: boolean): Verdict {
+    const lastViolation = isScriptDone ? this.#lastViolation(world) : undefined;
+    if (lastViolation !== undefined) world.judge(lastViolation);
+    this.#isFinished = true;
+    return toVerdict(world, this.#unbegun?.explain() ?? this.explanation);
+  }
+
+  /**
+   * Runs the judges' final checks after the script has finished. The watchdog is off, so a slow judge doesn't count
+   * as a hang in the code under test.
+   */
+  #lastViolation(world: World): Violation | undefined {
+    if (world.ending?.violation !== undefined) return undefined;
+    const moment = momentAt(world, undefined);
+    for (const judge of this.#judges) {
+      const violation = judge.finish?.(moment);
+      if (violation === undefined) continue;
+      if (judge.advisory !== true) return violation;
+      this.explanation ??= { ...boundedViolation(violation), atMs: moment.atMs };
+    }
+    return this.#setup.options.plantedViolation;
+  }
+
+  /** @param incarnation the boot that made the observation, or `undefined` for a device. */
+  observe(world: World, incarnation: Incarnation | undefined, seen: Observation): void {
+    if (incarnation?.alive === false) return;
+    const copied = copyValue(seen, 'the observation');
+    const copy = copied.value as Observation;
+    world.hash.add(incarnation?.node.index ?? -1, CODE.observe, copied.hash);
+    if (this.#isFinished) return;
+    this.observed?.push(copy);
+    if (incarnation !== undefined) world.novelty?.observed(incarnation.node.id, copy);
+    if (copy.text !== undefined && world.recorder !== undefined) {
+      const text = reworded(copy.text, world.vocabulary);
+      world.trace('observe', incarnation?.node.id, text);
+    }
+    world.facts?.add(incarnation?.node.id ?? '', { kind: 'seen', seen: copy });
+    const moment = momentAt(world, incarnation);
+    for (const judge of this.#judges) {
+      // Only the first violation counts. One event can apply thousands of wrong entries, and wording each is slow.
+      if (world.ending?.violation === undefined || judge.advisory === true)
+        this.#applyJudgment(world, judge, judge.observe(copy, moment));
+    }
+  }
+
+  /** Passes an observation to the advisory judges only. It must not affect the verdict or the trace hash. */
+  peek(world: World, incarnation: Incarnation, seen: Observation): void {
+    if (this.#isFinished) return;
+    const copy = copyValue(seen, 'the inspection').value as Observation;
+    world.facts?.add(incarnation.node.id, { kind: 'seen', seen: copy });
+    const moment = momentAt(world, incarnation);
+    for (const judge of this.#judges) {
+      if (judge.advisory === true) this.#applyJudgment(world, judge, judge.observe(copy, moment));
+    }
+  }
+
+  #applyJudgment(world: World, judge: Judge, broken: Violation | undefined): void {
+    if (broken === undefined) return;
+    if (judge.advisory !== true) return world.fail(broken);
+    if (this.explanation !== undefined) return;
+    const violation = boundedViolation(rewordedViolation(broken, world.vocabulary));
+    this.explanation = { ...violation, atMs: world.nowUs / 1000 };
+    const what = worded(violation.message, violation.phrase);
+    const text = say('broken', { property: textOf(propertyOf(violation).headline), what });
+    world.trace('note', violation.node, text);
+  }
+}
+
+function momentAt(world: World, incarnation: Incarnation | undefined): Moment {
+  return {
+    node: incarnation?.node.id,
+    boot: incarnation?.boot ?? 0,
+    atMs: world.nowUs / 1000,
+    sequence: world.sequence,
+  };
+}
