@@ -59,6 +59,7 @@ test.each([
   { release: '56dda278', fixture: 'released-class-56dda278', students: ['ali', 'okhan'] },
   { release: '5d3e282a', fixture: 'released-class-5d3e282a', students: ['ali', 'jdoe', 'okhan'] },
   { release: '6ab7c56d', fixture: 'released-class-6ab7c56d', students: ['jdoe', 'okhan'] },
+  { release: 'ad442e77', fixture: 'released-class-ad442e77', students: ['jdoe', 'okhan'] },
 ])(
   'a class graded by $release keeps its tests and points, and only corrected failures are run again',
   async ({ fixture, students }) => {
@@ -82,7 +83,7 @@ test.each([
   },
 );
 
-test.each(['class-5d3e282a/out', 'class-6ab7c56d/out', 'term-5d3e282a/results/second'])(
+test.each(['class-5d3e282a/out', 'class-6ab7c56d/out', 'class-ad442e77/out', 'term-5d3e282a/results/second'])(
   'the results in released-%s open whole',
   (folder) => {
     const file = join(FIXTURES, `released-${folder}/results.json`);
@@ -224,4 +225,16 @@ test('a complaint in a class of 6ab7c56d gets a page and a replay, and changes n
   expect([grades(cwd), storedRuns(cwd)]).toEqual([grades(released), storedRuns(released)]);
   writeFileSync(join(cwd, 'class/jdoe/raft.ts'), 'export default () => ({});');
   expect((await lockstep(ask, { cwd })).err).toContain("isn't the code that was graded");
+});
+
+test('a complaint in a class of ad442e77 gets the same answer from the results alone, and it replays', async () => {
+  const cwd = makeFolder();
+  cpSync(join(FIXTURES, 'released-class-ad442e77/out'), join(cwd, 'out'), { recursive: true });
+  const { out, err } = await lockstep(['results', 'answer', '--from', 'out', '--student', 'jdoe'], { cwd });
+  const replay = 'replay raft/A/re-election --seed 59992b62925fcd4c --impl work/raft';
+  expect(out, err).toContain(replay);
+  expect(readdirSync(join(cwd, 'out/answers/jdoe'))).toEqual(['raft-A-re-election-59992b62925fcd4c.html']);
+  cpSync(join(FIXTURES, 'handed-in/jdoe'), join(cwd, 'work/raft'), { recursive: true });
+  const replayed = await lockstep(replay.split(' '), { cwd });
+  expect([replayed.status, replayed.out]).toEqual([1, expect.stringContaining('59992b62925fcd4c: crash')]);
 });

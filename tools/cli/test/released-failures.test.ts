@@ -2,6 +2,7 @@ import { parseFailure } from '@lockstep/test-harness/trace';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
+import { extract } from 'tar';
 import { describe, expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
@@ -128,4 +129,15 @@ test('a failure that 6ab7c56d stored replays on the clerk and the Raft of that r
   writeFileSync(join(cwd, 'kv.json'), gunzipSync(readFileSync(join(cwd, '6ab7c56d-kv-references.json.gz'))));
   const { status, out } = await lockstep(['replay', 'kv.json'], { cwd });
   expect([status, out]).toEqual([1, expect.stringContaining('Trace hash: 686ba8171bc2b97f, the same')]);
+});
+
+test('a failure that ad442e77 remembered is repeated after a fix, and replays on its stored code', async () => {
+  const cwd = makeFolder();
+  await extract({ file: join(RELEASED, 'ad442e77-remembered.tgz'), cwd });
+  cpSync(join(ROOT, 'tools/grader/test/fixtures/handed-in/okhan'), join(cwd, 'mine'), { recursive: true });
+  const args = ['test', 'raft', '--impl', 'mine', '--test', 'A/many-elections', '--minutes', '0'];
+  expect((await lockstep(args, { cwd })).out).toMatch(/seed 133.*That pass may be luck/s);
+  const file = '.lockstep/failures/raft-A-many-elections-133.json';
+  const { status, out } = await lockstep(['replay', file, '--recorded'], { cwd });
+  expect([status, out]).toEqual([1, expect.stringMatching(/Trace hash: \w+, the same/)]);
 });

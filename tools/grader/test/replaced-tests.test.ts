@@ -10,6 +10,7 @@ import {
 } from '../src/index.ts';
 import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '../src/released/corrected-verdicts.ts';
 import { classTests } from '../src/released/class-tests.ts';
+import RELEASE_1_4_0 from '../src/released/release-1.4.0.json';
 import { CURRENT_RELEASE, RELEASED_TESTS, RELEASES } from '../src/released/releases.ts';
 import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass } from './helpers.ts';
 
@@ -153,6 +154,17 @@ test.each([
   expect(Object.keys(points).filter((one) => RELEASED_TESTS.has(one))).toHaveLength(then.length);
   expect(Object.values(points)).not.toContain(0);
 });
+
+test.each(Object.entries(RELEASE_1_4_0))(
+  'a class of 1.4.0 keeps each test of %s with its points',
+  async (id, { tests, scoring }) => {
+    const lab = (await discoverLabs()).find((one) => one.id === id);
+    const graded = Object.entries<readonly unknown[]>(scoring).filter(([name]) => tests.includes(name));
+    expect(pointsOf({}, 9, lab)).toEqual(
+      Object.fromEntries(graded.map(([name, [points]]) => [name, points])),
+    );
+  },
+);
 
 test('a class keeps the points that its own release gave to a test', async () => {
   const [kv] = (await discoverLabs()).filter(({ id }) => id === 'kv');

@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { formats, kv, lease, queue, store, transactions, type Model } from '@lockstep/linearizability';
 import assert from 'node:assert';
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Interrupted, simulate, SimulationFailure, type Cluster, type Simulation } from '../src/index.ts';
+import { testStore } from './released-program.ts';
 import { twoPhaseCommit } from './two-phase-commit.ts';
 
 const home = process.cwd();
@@ -357,4 +358,23 @@ test.each([
   [{ script: undefined }, 'server and script'],
 ])('the options %o are rejected', async (options, message) => {
   await expect(simulate({ ...idle, ...options } as never)).rejects.toThrow(message);
+});
+
+describe('a program for 1.4.0', () => {
+  test.each([
+    [true, 7264, 955, 'e8aa8fa5405ba8b3'],
+    [{ forMs: 3000, maxDown: 1, loss: false }, 14_517, 2056, '4798c19218325f16'],
+  ] as const)('has the runs of that release with `faults: %j`', async (faults, events, operations, hash) => {
+    const history = createHash('sha256');
+    const summary = await testStore({ faults, isDurable: true }, (line) => history.update(line));
+    expect(summary).toMatchObject({ seeds: 10, events, operations });
+    expect(history.digest('hex').slice(0, 16)).toBe(hash);
+  });
+
+  test('finds its bug with the same seed', async () => {
+    await expect(testStore({ faults: true, isDurable: false })).rejects.toMatchObject({
+      seed: '9',
+      property: 'linearizability',
+    });
+  });
 });
