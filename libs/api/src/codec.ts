@@ -1,4 +1,4 @@
-import { describeKind, MAX_VALUE_DEPTH, NotPlainData, TAG } from './value.ts';
+import { describeKind, isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData, TAG } from './value.ts';
 import type { Value } from './value.ts';
 
 /** Returns the size in bytes of a non-negative safe integer, encoded as a base-128 varint. */
@@ -118,13 +118,12 @@ function writeObject(out: Writer, value: object | null, path: string, depth: num
     for (let i = 0; i < value.length; i++) write(out, value[i], `${path}[${i}]`, depth + 1);
     return;
   }
-  if (value instanceof Uint8Array) {
+  if (isBytes(value)) {
     out.byte(TAG.bytes);
     out.varint(value.length);
     return out.bytes(value);
   }
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) {
+  if (!isPlainPrototype(Object.getPrototypeOf(value))) {
     throw new NotPlainData(`${path} is ${describeKind(value)}; only plain data can be sent or stored`);
   }
   const record = value as Record<string, unknown>;

@@ -1,5 +1,5 @@
 import { encode } from './codec.ts';
-import { MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
+import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
 import type { Value } from './value.ts';
 
 /** Names inherited from `Object.prototype`. A plain assignment to such a name can fail to create an own property. */
@@ -33,9 +33,8 @@ function copy(value: unknown, depth: number): Value {
 
 function copyObject(value: object, depth: number): Value {
   if (Array.isArray(value)) return copyArray(value, depth + 1);
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) {
-    if (value instanceof Uint8Array) return new Uint8Array(value);
+  if (!isPlainPrototype(Object.getPrototypeOf(value))) {
+    if (isBytes(value)) return new Uint8Array(value);
     throw REFUSED;
   }
   const source = value as Record<string, unknown>;

@@ -1,5 +1,5 @@
 import { encode, integerSize, utf8Size, varintSize } from './codec.ts';
-import { MAX_VALUE_DEPTH } from './value.ts';
+import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH } from './value.ts';
 
 /**
  * Returns the size of plain data in a message or on disk. It equals `encode(value).length`, but is much faster.
@@ -43,9 +43,8 @@ function measureObject(value: object, depth: number): number {
     for (let i = 0; i < value.length; i++) size += measure(value[i], depth + 1);
     return size;
   }
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null)
-    return value instanceof Uint8Array ? 1 + varintSize(value.length) + value.length : NaN;
+  if (!isPlainPrototype(Object.getPrototypeOf(value)))
+    return isBytes(value) ? 1 + varintSize(value.length) + value.length : NaN;
   const source = value as Record<string, unknown>;
   let size = 0;
   let count = 0;

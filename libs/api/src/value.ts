@@ -50,6 +50,26 @@ export class NotPlainData extends TypeError {
   override readonly name = 'NotPlainData';
 }
 
+/** True for the prototype of a plain object. Test runners such as Jest mix objects from several realms. */
+export function isPlainPrototype(prototype: unknown): boolean {
+  if (prototype === Object.prototype || prototype === null) return true;
+  const other = prototype as object;
+  return (
+    Object.getPrototypeOf(other) === null &&
+    Object.hasOwn(other, 'isPrototypeOf') &&
+    Object.keys(other).length === 0
+  );
+}
+
+/** True for a `Uint8Array` from any realm. */
+export function isBytes(value: object): value is Uint8Array {
+  return (
+    value instanceof Uint8Array ||
+    (ArrayBuffer.isView(value) &&
+      Reflect.get(Uint8Array.prototype, Symbol.toStringTag, value) === 'Uint8Array')
+  );
+}
+
 /** Describes a value that isn't plain data, for an error message. Never runs the value's getters or methods. */
 export function describeKind(value: unknown): string {
   if (typeof value === 'function') return 'a function';

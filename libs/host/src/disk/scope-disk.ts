@@ -27,7 +27,8 @@ export function makeDisk(storage: Storage, scope: string, life: Life): Disk {
 function toChanges(batch: Readonly<Record<string, unknown>>): Change[] {
   const isObject = typeof batch === 'object' && batch !== null && !Array.isArray(batch);
   const prototype: unknown = isObject ? Object.getPrototypeOf(batch) : undefined;
-  if (!isObject || (prototype !== null && prototype !== Object.prototype))
+  // Each realm has its own `Object.prototype`.
+  if (!isObject || (prototype !== null && !Object.hasOwn(prototype as object, 'isPrototypeOf')))
     throw new TypeError('write() needs a plain object that maps names to values');
   return Object.keys(batch).map((name) => {
     const value = batch[name];

@@ -87,7 +87,8 @@ export function plainText(value: unknown): string | undefined {
 function objectText(value: object): string | undefined {
   if (Array.isArray(value)) return join('[', value.map(plainText), ']');
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return undefined;
+  // Each realm has its own `Object.prototype`.
+  if (prototype !== null && !Object.hasOwn(prototype as object, 'isPrototypeOf')) return undefined;
   const parts = Object.entries(value)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, part]) => {

@@ -1,4 +1,4 @@
-import { encode, MAX_VALUE_DEPTH, NotPlainData } from '@lockstep/api';
+import { copyOf, encode, MAX_VALUE_DEPTH, NotPlainData } from '@lockstep/api';
 import { Sentence } from '@lockstep/sentences';
 
 /**
@@ -205,7 +205,7 @@ function walkObject(value: object, depth: number): unknown {
   if (Array.isArray(value)) return walkArray(value, depth);
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null)
-    return value instanceof Uint8Array ? walkBytes(value) : walkSentence(value);
+    return value instanceof Uint8Array ? walkBytes(value) : walkOther(value, depth);
   const source = value as Record<string, unknown>;
   const copy: Record<string, unknown> = {};
   let count = 0;
@@ -224,9 +224,18 @@ function walkObject(value: object, depth: number): unknown {
   return copy;
 }
 
-/** Hash a sentence by its original wording, so that rewording a message doesn't change any hash. */
-function walkSentence(value: object): Sentence {
-  if (!Sentence.isOne(value)) throw REFUSED;
+/** Copies plain data from another realm into ours. */
+function intoThisRealm(value: object): unknown {
+  try {
+    return copyOf(value);
+  } catch (error) {
+    throw error instanceof NotPlainData ? REFUSED : error;
+  }
+}
+
+function walkOther(value: object, depth: number): unknown {
+  if (!Sentence.isOne(value)) return walk(intoThisRealm(value), depth);
+  // Hash a sentence by its original wording, so that rewording a message doesn't change any hash.
   walk(value.hashedText, 0);
   return value;
 }
