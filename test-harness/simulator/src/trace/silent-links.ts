@@ -27,7 +27,8 @@ export function representatives(
     if (event.sequence < sequence || (event.kind !== 'deliver' && event.kind !== 'lost')) continue;
     const part = readMessage(event);
     if (part === undefined) continue;
-    const link = `${part.from}>${part.to}`;
+    // A delivered message is no repetition of a lost one.
+    const link = `${event.kind} ${part.from}>${part.to}`;
     const known = byLink.get(link);
     if (known === 'shown') continue;
     if (isShown(event)) byLink.set(link, 'shown');

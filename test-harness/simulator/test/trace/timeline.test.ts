@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { displayWidth, renderTimeline, selectNews, type TraceEvent } from '../../src/trace/index.ts';
+import { representatives } from '../../src/trace/silent-links.ts';
 import { foldRepeats, type Row } from '../../src/trace/timeline-rows.ts';
 import { TraceWriter, twoLeaders } from './sample-trace.ts';
 
@@ -107,6 +108,18 @@ describe('a timeline', () => {
     expect(drawn).toMatch(/n2→n1 append reply \{ok: false\} \(repeated \d+ times until 78\.1 ms\)/);
     expect(drawn).toContain('earlier rows omit messages and logs');
     expect(drawn).not.toContain('n1→n2');
+  });
+
+  test("doesn't count a delivered message as a repetition of a lost one", () => {
+    const trace = new TraceWriter();
+    for (let i = 1; i <= 4; i++) trace.at(i).message('n2', 'n1', 'append reply {ok: true}');
+    const arrivals = trace.events
+      .filter(({ kind }) => kind === 'deliver')
+      .map((event, i): TraceEvent => (i < 3 ? { ...event, kind: 'lost' } : event));
+    expect(representatives(arrivals, () => false, 0).map(({ event, more }) => [event.kind, more])).toEqual([
+      ['lost', 2],
+      ['deliver', 0],
+    ]);
   });
 
   test('ends at the events that the violation is about, even if the run went on', () => {
