@@ -1,4 +1,5 @@
 import { startHost } from 'lockstep/host';
+import { createWriteStream } from 'node:fs';
 import { startClient, startServer } from './queue.ts';
 
 const servers = ['n1', 'n2', 'n3'];
@@ -19,7 +20,9 @@ if (servers.includes(command)) {
   await startServer(host, servers);
 } else if (command === 'dequeue' || (command === 'enqueue' && value !== undefined)) {
   const address = { host: '127.0.0.1', port: 0 };
-  const { host, close } = await startHost({ id: 'c1', address, peers, directory: 'data/c1' });
+  // On the terminal, the log would bury the answer.
+  const log = createWriteStream('client.log');
+  const { host, close } = await startHost({ id: 'c1', address, peers, directory: 'data/c1', log });
   const client = startClient(host, servers);
   if (command === 'enqueue') await client.enqueue(value);
   else console.log(await client.dequeue());

@@ -1,15 +1,6 @@
 import { copyOf } from '@lockstep/api';
 import type { BootContext } from '@lockstep/simulator/suite';
-import { fit } from '@lockstep/simulator/text';
-import { inspect } from 'node:util';
-
-const MAX_COLUMNS = 160;
-
-/** Formats a value for one line of a report. */
-export function brief(value: unknown): string {
-  const options = { breakLength: Infinity, compact: true, depth: 3, maxArrayLength: 10 };
-  return fit(value instanceof Error ? String(value) : inspect(value, options), MAX_COLUMNS);
-}
+import { brief } from './brief.ts';
 
 /** One boot of a node that has started. */
 export class Boot {
@@ -61,13 +52,17 @@ export class Boot {
 
   /** Records the node's state for the report. */
   showState(): void {
-    const { show, peek, boot } = this.#context;
+    const { show, peek, boot, host } = this.#context;
     if (show === undefined) return;
     const state = this.state();
     if (state === undefined || state === this.#shown) return;
-    const verb = this.#shown === undefined && boot > 1 ? 'restarts after a crash with' : 'has';
+    // The page puts this after the message that caused it, which names two nodes.
+    const news =
+      this.#shown === undefined && boot > 1
+        ? 'restarts after a crash with the state'
+        : `the state of ${host.id} is`;
     this.#shown = state;
-    show('state', state, `${verb} the state ${state}`);
+    show('state', state, `${news} ${state}`);
     peek?.({ kind: 'state', text: state });
   }
 

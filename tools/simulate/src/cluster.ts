@@ -1,12 +1,27 @@
 import { copyOf, type NodeId } from '@lockstep/api';
 import { BaseCluster } from '@lockstep/simulator/cluster';
 import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/simulator/suite';
-import { brief, type Boot } from './boot.ts';
-import type { BadPrefix, Entry } from './history.ts';
+import { violationOf, type Audit, type Problem } from './audit.ts';
+import type { Boot } from './boot.ts';
+import { brief } from './brief.ts';
+import { kindOf, type BadPrefix, type Entry } from './history.ts';
+import type { OpenRejections } from './open-rejections.ts';
 import { outputRule } from './outputs.ts';
-import type { Cluster, Condition, RunningNodes, Simulation } from './types.ts';
+import { among, runningNodes } from './running-nodes.ts';
+import type { Cluster, Condition, Simulation } from './types.ts';
 
 const WAIT_MS = 10_000;
+const ENDLESS_RESTART = 'endless restart';
+
+/** What a cluster needs from its run. */
+interface RunContext {
+  readonly audit: Audit;
+  readonly rejections: OpenRejections;
+  /** Ends the run where an earlier execution of it stopped being linearizable. */
+  readonly badPrefix: BadPrefix | undefined;
+  /** Called when a node's method has ended. */
+  readonly noteActivity: (node: NodeId) => void;
+}
 
 /** A call from the script that hasn't returned. */
 interface PendingCall {
@@ -25,22 +40,24 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   readonly bends = new Map<NodeId, { skewMs: number; rate: number }>();
   /** Resolves when the random faults have healed. */
   faults: Promise<void> | undefined;
-  /** The node that the script called last. */
-  callee: NodeId | undefined;
+  /** The script's last call. */
+  callee: { readonly id: NodeId; readonly method: string } | undefined;
   readonly #invariants: [name: string, holds: Condition][];
   readonly #model: Simulation['model'];
-  readonly #badPrefix: BadPrefix | undefined;
+  readonly #run: RunContext;
+  readonly #audit: Audit;
+  readonly #paused = new Set<NodeId>();
   #tokens = 0;
   #isInCondition = false;
 
-  /** @param badPrefix ends the run where an earlier execution of it stopped being linearizable. */
-  constructor(world: ScriptWorld<Boot>, { invariants = {}, model }: Simulation, badPrefix?: BadPrefix) {
+  constructor(world: ScriptWorld<Boot>, { invariants = {}, model }: Simulation, run: RunContext) {
     super(world);
     this.servers = world.servers;
     this.clients = world.nodes.slice(world.servers.length);
     this.#invariants = Object.entries(invariants);
     this.#model = model;
-    this.#badPrefix = badPrefix;
+    this.#run = run;
+    this.#audit = run.audit;
   }
 
   get now(): number {
@@ -72,10 +89,11 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   async #call(id: NodeId, name: string, given: readonly unknown[]): Promise<unknown> {
-    this.callee = id;
-    const args = given.map((value) => copyOf(value, `an argument of ${name}()`));
+    this.callee = { id, method: name };
+    const origin = this.#audit.here();
+    const args = given.map((value) => this.#copy(value, `an argument of ${name}()`, name));
     const label = `${name}(${args.map(brief).join(', ')})`;
-    if (this.#isStarting(id)) await this.started([id]);
+    if (this.#starting([id]).length > 0) await this.started([id]);
     let call: PendingCall | undefined;
     const end = (): void => void (call && this.pending.delete(call));
     try {
@@ -85,12 +103,16 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
         const begin = (boot: Boot): void =>
           void boot
             .call(name, args, label)
-            .finally(end)
+            .finally(() => {
+              end();
+              this.#run.noteActivity(id);
+            })
             .finally(() => this.sleep(0))
             .then(resolve, reject);
         this.world.invoke(id, label, begin).catch(reject);
       });
     } catch (error) {
+      this.#audit.threw(error, name, id, origin);
       if (!(error instanceof Interrupted)) throw error;
       throw new Interrupted(
         `${id} was down or crashed during ${label}. Catch this error, or call a client that retries.`,
@@ -100,65 +122,110 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     }
   }
 
+  #copy(value: unknown, what: string, method: string): unknown {
+    try {
+      return copyOf(value, what);
+    } catch (error) {
+      this.#audit.threw(error, method, undefined);
+      throw error;
+    }
+  }
+
   async record<Result>(input: unknown, operation: () => Promise<Result>): Promise<Result> {
     if (this.#model === undefined) this.#abort('check', 'cluster.record() needs the option model.');
     if (typeof operation !== 'function')
       this.#abort('check', 'cluster.record() takes an input, and then a function.');
     const rule = outputRule(this.#model, input);
     if (typeof rule === 'string') this.#abort('check', rule);
-    const copied = copyOf(input, 'the input');
-    this.callee = undefined;
-    const running = operation();
-    const place = { id: String(this.history.length), node: this.callee };
-    this.history.push({
-      ...place,
-      atMs: this.now,
-      kind: 'call',
-      client: place.node ?? 'test',
-      input: copied,
-    });
-    const output = await running;
+    const copied = this.#copy(input, 'the input', 'record');
+    let place: Pick<Entry, 'id' | 'node'>;
+    let output: Result;
+    try {
+      this.callee = undefined;
+      const running = operation();
+      const { kind, ...called } = this.#recordCall(copied);
+      place = called;
+      output = await running;
+      this.#audit.cleared.add(`no result of ${kind}`);
+    } catch (error) {
+      this.#audit.threw(error, 'record', undefined);
+      throw error;
+    }
     const [expected, accepts] = rule;
     if (!accepts(output))
       this.#abort('output', `${brief(input)} returned ${brief(output)}, but the model expects ${expected}.`);
-    this.history.push({ ...place, atMs: this.now, kind: 'return', output: copyOf(output, 'the output') });
-    const bad = this.#badPrefix;
+    this.history.push({
+      ...place,
+      atMs: this.now,
+      kind: 'return',
+      output: this.#copy(output, 'the output', 'record'),
+    });
+    const bad = this.#run.badPrefix;
     if (this.history.length === bad?.length) this.#fail(bad.violation);
     return output;
   }
 
+  #recordCall(input: unknown): Pick<Entry, 'id' | 'node'> & { readonly kind: string } {
+    const { id: node, method = 'record' } = this.callee ?? {};
+    const place = { id: String(this.history.length), node };
+    this.history.push({ ...place, atMs: this.now, kind: 'call', client: node ?? 'test', input });
+    const kind = kindOf(input) ?? method;
+    const where = node === undefined ? '' : `on ${node} or elsewhere, `;
+    const message = `The model checked nothing about ${kind}, because it never returned ${where}in any seed.`;
+    this.#audit.suspect({
+      name: `no result of ${kind}`,
+      message,
+      node,
+      origin: this.#audit.here(),
+    });
+    return { ...place, kind };
+  }
+
   invariant(name: string, holds: Condition): void {
     this.#invariants.push([name, holds]);
+    this.#audit.suspect(withoutNodes(name, this.#audit.here()));
     this.checkInvariants();
   }
 
   checkInvariants(): void {
-    for (const [name, holds] of this.#invariants)
-      if (!this.#evaluate(name, holds)) this.#abort(name, `The invariant "${name}" doesn't hold.`);
+    for (const [name, holds] of this.#invariants) {
+      const result = this.#evaluate(name, holds);
+      if (result === false) this.#abort(name, `The invariant "${name}" doesn't hold.`);
+      if (result === true) this.#audit.cleared.add(`no node for ${name}`);
+    }
   }
 
   async until(name: string, holds: Condition, { withinMs = WAIT_MS } = {}): Promise<void> {
     const message = `The test waited ${withinMs} ms for "${name}", but it didn't happen.`;
-    await this.world.until(
-      () => !this.world.nodes.some((id) => this.#isStarting(id)) && this.#evaluate(name, holds),
-      {
-        withinMs,
-        violation: () => ({
-          kind: 'liveness',
-          property: name,
-          message,
-          declared: { headline: 'no progress' },
-        }),
-      },
-    );
+    const problem = withoutNodes(name, this.#audit.here());
+    let result: boolean | 'vacuous' = false;
+    const isMet = (): boolean => {
+      result = this.#starting().length === 0 && this.#evaluate(name, holds);
+      return result === 'vacuous' ? this.#audit.isIntended(problem.name) : result;
+    };
+    const violation = (): Violation => {
+      if (result === 'vacuous') this.#audit.report(problem);
+      const starting = this.#starting()
+        .map((id) => ` ${id} is still starting.`)
+        .join('');
+      return {
+        kind: 'liveness',
+        property: name,
+        message: message + starting,
+        declared: { headline: 'no progress' },
+      };
+    };
+    await this.world.until(isMet, { withinMs, violation });
   }
 
-  #evaluate(name: string, holds: Condition): boolean {
+  /** Returns `vacuous` if the condition holds for an empty list of nodes. */
+  #evaluate(name: string, holds: Condition): boolean | 'vacuous' {
     if (typeof holds !== 'function') this.#abort('check', 'A condition needs a name, and then a function.');
     let result: unknown;
+    let isVacuous = false;
     try {
       this.#isInCondition = true;
-      result = holds(this.#running());
+      result = holds(runningNodes(this.world, this.clients, () => (isVacuous = true)));
     } catch (error) {
       const missing = this.world.nodes.filter((id) => this.world.driver(id) === undefined).join(', ');
       const hint =
@@ -169,20 +236,9 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     } finally {
       this.#isInCondition = false;
     }
-    if (typeof result === 'boolean') return result;
+    if (typeof result === 'boolean') return result && isVacuous ? 'vacuous' : result;
     const given = result instanceof Promise ? 'a promise' : brief(result);
     return this.#abort('check', `The condition "${name}" must return true or false, not ${given}.`);
-  }
-
-  #running(): RunningNodes {
-    const nodesOf = (ids: readonly NodeId[]): unknown[] =>
-      ids.flatMap((id) => this.world.driver(id) ?? []).map(({ node }) => node);
-    return {
-      servers: nodesOf(this.servers),
-      clients: nodesOf(this.clients),
-      server: (id) => this.world.driver(among(this.servers, 'server', id))?.node,
-      client: (id) => this.world.driver(among(this.clients, 'client', id))?.node,
-    };
   }
 
   #abort(property: string, message: string): never {
@@ -193,9 +249,8 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   #fail(violation: Violation): never {
     // A state that depends on the clock, such as a lease, has changed since its node's last event.
     for (const id of this.world.nodes) this.world.driver(id)?.showState();
-    const fail = (): never => this.world.fail(violation);
-    void this.world.spawn(fail);
-    return fail();
+    this.#audit.end(violation);
+    return this.world.fail(violation);
   }
 
   async healed(): Promise<void> {
@@ -205,22 +260,45 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
 
   /** Waits until each of these nodes is either running or down. */
   async started(ids = this.world.nodes): Promise<void> {
-    const starting = (): NodeId[] => ids.filter((id) => this.#isStarting(id));
-    await this.world.until(() => starting().length === 0, {
+    await this.world.until(() => this.#starting(ids).length === 0, {
       withinMs: WAIT_MS,
       everyMs: 1,
-      violation: () => ({
-        kind: 'liveness',
-        property: 'progress',
-        message:
-          `The function that starts ${starting().join(', ')} didn't return within ${WAIT_MS} ms. ` +
-          'Start long tasks without awaiting them.',
-      }),
+      violation: () => {
+        const { message, origin } = this.#endlessStart(ids);
+        return this.#audit.at(origin, { kind: 'liveness', property: 'progress', message });
+      },
     });
   }
 
-  #isStarting(id: NodeId): boolean {
-    return this.isUp(id) && this.world.driver(id) === undefined;
+  /** Called after the script. Invariants skip a node that is starting, so it must not stay that way. */
+  async finishRestarts(): Promise<void> {
+    const ids = this.#starting();
+    if (ids.length === 0 || this.#audit.isIntended(ENDLESS_RESTART)) return;
+    // The node may be waiting for another one. We undo the script's faults, on which its invariants may depend.
+    this.#invariants.length = 0;
+    this.heal();
+    for (const id of this.#paused) this.resume(id);
+    this.restart(...this.world.nodes);
+    await this.world.until(() => this.#starting(ids).length === 0, {
+      withinMs: WAIT_MS,
+      violation: () => {
+        const problem = this.#endlessStart(ids);
+        return this.#audit.at(problem.origin, { ...violationOf(problem), kind: 'liveness' });
+      },
+    });
+  }
+
+  #endlessStart(ids: readonly NodeId[]): Problem {
+    const starting = this.#starting(ids);
+    const [node = ''] = starting;
+    const message =
+      `The function that starts ${starting.join(', ')} didn't return within ${WAIT_MS} ms. ` +
+      'Start long tasks without awaiting them.';
+    return { name: ENDLESS_RESTART, message, node, origin: this.#audit.lastHostUse.get(node) };
+  }
+
+  #starting(ids = this.world.nodes): NodeId[] {
+    return ids.filter((id) => this.isUp(id) && this.world.driver(id) === undefined);
   }
 
   isUp(id: NodeId): boolean {
@@ -228,7 +306,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   override crash(...ids: readonly NodeId[]): void {
-    for (const id of ids) super.crash(id);
+    for (const id of ids) if (this.#run.rejections.allowsCrash(id)) super.crash(id);
     for (const call of this.pending) if (ids.includes(call.id)) call.reject(new Interrupted());
   }
 
@@ -236,8 +314,15 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     for (const id of ids) super.restart(id);
   }
 
-  readonly pause = this.world.pause;
-  readonly resume = this.world.resume;
+  readonly pause = (id: NodeId): void => {
+    this.world.pause(id);
+    this.#paused.add(id);
+  };
+
+  readonly resume = (id: NodeId): void => {
+    this.world.resume(id);
+    this.#paused.delete(id);
+  };
 
   bendClock(id: NodeId, bend: Parameters<Cluster['bendClock']>[1]): void {
     this.world.bendClock(id, bend);
@@ -250,7 +335,10 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 }
 
-function among(ids: readonly NodeId[], role: string, id: NodeId): NodeId {
-  if (ids.includes(id)) return id;
-  throw new RangeError(`There is no ${role} ${brief(id)}. Use ${ids.join(', ') || `the option ${role}`}.`);
+function withoutNodes(name: string, origin: unknown): Problem {
+  return {
+    name: `no node for ${name}`,
+    message: `"${name}" held only because none of its nodes was up.`,
+    origin,
+  };
 }

@@ -52,8 +52,8 @@ const FORBIDDEN: readonly (readonly [prefix: string, owner: object, names: strin
 ];
 
 /** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
-const TOOLING =
-  /[( ]node:|node_modules[\\/](@?vitest|vite|vite-node|tsx|@jest|(@cspotcode[\\/])?source-map-support)[\\/]/;
+export const TOOLING =
+  /[( ]node:|node_modules[\\/](@?vitest|vite|vite-node|tsx|@jest|jest-[a-z-]+|(@cspotcode[\\/])?source-map-support)[\\/]/;
 
 /** Receives the error for a forbidden call, which the caller might catch. It's set only while simulated code runs. */
 let report: ((error: Error) => void) | undefined;
@@ -89,6 +89,11 @@ export function guarded(body: () => void, listener: (error: Error) => void): voi
   } finally {
     report = undefined;
   }
+}
+
+/** False between the slices of a run, when only real asynchronous work can resume the user's code. */
+export function isSimulating(): boolean {
+  return report !== undefined;
 }
 
 /** Wraps a function, and returns a way to undo that. */

@@ -14,6 +14,12 @@ export interface BadPrefix {
   readonly violation: Violation;
 }
 
+/** Returns the name of an operation, if its input has one. */
+export function kindOf(input: unknown): string | undefined {
+  const { op, type, kind }: Record<string, unknown> = Object(input);
+  return [op, type, kind].find((name) => typeof name === 'string');
+}
+
 /** Finds the first impossible result by bisection. Every prefix of a linearizable history is linearizable. */
 export function findBadPrefix(model: SomeModel, history: readonly Entry[]): BadPrefix | undefined {
   if (isLinearizable(model, history)) return undefined;

@@ -32,6 +32,7 @@ const OPTIONS: Record<keyof Simulation, Rule> = {
   model: ['a model with a step function', having('step')],
   faults: ['true, false or an object', (value) => typeof value === 'boolean' || isRecord(value)],
   script: FUNCTION,
+  intended: ['a list of strings', (value) => Array.isArray(value) && value.every(STRING[1])],
   network: ['a network such as uniformDelay(1, 10)', having('request')],
   disk: ['a disk such as disk({ writeMs: [2, 20] })', having('survives')],
   timeLimitMs: COUNT,

@@ -1,6 +1,6 @@
 /* Test runners don't check types, and a model may accept an output that is missing or has the wrong type. */
 import * as models from '@lockstep/linearizability';
-import { brief } from './boot.ts';
+import { brief } from './brief.ts';
 import { BOOLEAN, isRecord, STRING, type Rule } from './options.ts';
 
 const ANY: Rule = ['anything', () => true];

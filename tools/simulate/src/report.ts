@@ -4,7 +4,7 @@ import { Phrases, renderTimeline } from '@lockstep/simulator/trace';
 import { renderRunPage, viewOf } from '@lockstep/viewer';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { Run } from './run.ts';
+import { REAL_MACHINE, type Run } from './run.ts';
 import { SimulationFailure } from './simulation-failure.ts';
 
 const TIMELINE = { rows: 25, width: 110 };
@@ -37,15 +37,16 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
   if (failure === undefined) throw new Error('a passing run has no report');
   const { summary, rows, stack = '' } = describeFailure(failure);
   const page = await writePage(shown, failure).catch((error: Error) => error);
+  const { property, phrase } = failure.verdict;
+  const sentences = [
+    `Seed ${seed} failed: ${summary}`,
+    ...rows.map(({ atMs, text }) => (atMs === undefined ? text : `${formatMs(atMs)}: ${text}`)),
+  ];
   const paragraphs = [
-    [
-      `Seed ${seed} failed: ${summary}`,
-      ...rows.map(({ atMs, text }) => (atMs === undefined ? text : `${formatMs(atMs)}: ${text}`)),
-      ...stack.split('\n').filter(Boolean),
-    ],
+    [sentences.join(property === REAL_MACHINE ? ' ' : '\n'), ...stack.split('\n').filter(Boolean)],
     shown.lastStates,
     [
-      ...(shown.traceHash === first.traceHash
+      ...(shown.counters.events >= first.counters.events
         ? []
         : [`Shrunk the run from ${first.counters.events} events to ${shown.counters.events}.`]),
       'The last events, with each message at its arrival:',
@@ -60,9 +61,9 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n');
-  const { property, phrase } = failure.verdict;
+  const [mistake] = [...shown.audit.mistakes].find(([, problem]) => problem === property) ?? [];
   // With the assertion as the cause, a test runner can show its diff.
-  const cause = phrase?.id === 'world/check/threw' ? shown.thrown : undefined;
+  const cause = phrase?.id === 'world/check/threw' ? shown.thrown : mistake;
   return new SimulationFailure(
     text,
     { seed, property, page: page instanceof Error ? undefined : page },

@@ -1,18 +1,26 @@
 /* Presents a user's system to the simulator as a lab with one test. */
+import type { Host, NodeId } from '@lockstep/api';
 import { slowDisk, uniformDelay } from '@lockstep/simulator/faults';
 import { runSimulation } from '@lockstep/simulator/node';
 import {
   defineTest,
   OWN_PART,
+  type BootContext,
   type Lab,
   type RunOptions,
   type RunResult,
   type Test,
 } from '@lockstep/simulator/suite';
-import { Boot, brief } from './boot.ts';
+import { Audit, type Problem } from './audit.ts';
+import { auditedHost } from './audited-host.ts';
+import { Boot } from './boot.ts';
+import { brief } from './brief.ts';
 import { SimulatedCluster } from './cluster.ts';
-import { guarded } from './guard.ts';
-import { findBadPrefix, type BadPrefix } from './history.ts';
+import { usersFrames } from './errors.ts';
+import { guarded, isSimulating } from './guard.ts';
+import { OpenRejections } from './open-rejections.ts';
+import { REAL_WORK, realWork, takeRealWork, watchingRealWork } from './real-work.ts';
+import { findBadPrefix, type BadPrefix, type Entry } from './history.ts';
 import { drawFaults, injectFaults, type FaultPlan } from './random-faults.ts';
 import type { Simulation } from './types.ts';
 
@@ -23,7 +31,23 @@ const LAB = { id: 'simulation', title: '', entry: '', contract: '', reference: '
 /** How long the invariants watch the recovery from the last random fault. */
 const RECOVERY_MS = 1_000;
 
-const NOT_THE_USERS = /[( ]node:|node_modules|[\\/](simulator|tools[\\/]simulate)[\\/]src[\\/]/;
+/** The property of a call such as `Date.now()`. */
+export const REAL_MACHINE = 'real machine';
+
+/** A user's test, and what its runs share. */
+export interface Subject extends Simulation {
+  /** Called if real work resumes a node's code. That can happen after its run has ended. */
+  readonly onEscape: (seed: string, problem: Problem) => void;
+  /** A suspicion that no seed has cleared. It fails the run at its end. */
+  readonly confirmed?: string;
+}
+
+/** Changes a run, based on an earlier execution of it. */
+interface Hindsight {
+  readonly badPrefix?: BadPrefix;
+  /** See {@link OpenRejections}. */
+  readonly skippedCrash?: number;
+}
 
 /** Selects a run, and what to keep of it. */
 export type RunChoice = Pick<
@@ -33,8 +57,9 @@ export type RunChoice = Pick<
 
 /** A finished run. */
 export interface Run extends RunResult {
-  /** The number of recorded operations that returned. */
-  readonly operations: number;
+  readonly history: readonly Entry[];
+  readonly audit: Audit;
+  readonly suspectCrashes: number;
   /** Lines about the nodes' last states, and the calls that hadn't returned. */
   readonly lastStates: readonly string[];
   /** The first exception of the script or a node that nothing caught. */
@@ -42,30 +67,52 @@ export interface Run extends RunResult {
 }
 
 /** Executes one run. If its history isn't linearizable, the run ends at the first impossible result. */
-export async function run(simulation: Simulation, choice: RunChoice, badPrefix?: BadPrefix): Promise<Run> {
+export async function run(subject: Subject, choice: RunChoice): Promise<Run> {
+  const whole = await execute(subject, choice, {});
+  for (let skippedCrash = 1; skippedCrash <= whole.suspectCrashes; skippedCrash++) {
+    const spared = await execute(subject, choice, { skippedCrash });
+    if (spared.verdict.status === 'fail' && spared.verdict.kind === 'crash') return spared;
+  }
+  const badPrefix = subject.model && findBadPrefix(subject.model, whole.history);
+  if (badPrefix === undefined) return whole;
+  const shorter = await execute(subject, choice, { badPrefix });
+  if (shorter.verdict.status === 'fail') return shorter;
+  // The operation returned after the script had ended.
+  return { ...shorter, verdict: { ...badPrefix.violation, status: 'fail', atMs: shorter.simulatedMs } };
+}
+
+async function execute(
+  subject: Subject,
+  choice: RunChoice,
+  { badPrefix, skippedCrash }: Hindsight,
+): Promise<Run> {
   let cluster: SimulatedCluster | undefined;
-  let forbiddenCall: Error | undefined;
   let thrown: unknown;
-  const { server, client = server, model } = simulation;
-  const clients = named('c', simulation.clients ?? (simulation.client === undefined ? 0 : 2));
+  const audit = new Audit(subject.intended ?? [], choice.record === true);
+  const rejections = new OpenRejections(audit, skippedCrash);
+  const noteActivity = (node: NodeId, origin?: Error): void => {
+    if (!isSimulating() && !audit.isIntended(REAL_WORK))
+      subject.onEscape(choice.seed, realWork(node, origin ?? new Error('resumed')));
+  };
+  const clients = named('c', subject.clients ?? (subject.client === undefined ? 0 : 2));
   const lab: Lab<Boot, SimulatedCluster> = {
     ...LAB,
-    parts: [{ id: OWN_PART, title: '', tests: [testOf(simulation, clients)] }],
+    parts: [{ id: OWN_PART, title: '', tests: [testOf(subject, clients, audit)] }],
     extraNodes: () => clients.map((id) => ({ id, role: 'client' })),
-    async boot(context) {
-      const start = context.role === 'server' ? server : client;
-      return new Boot(await start(context.host, context.servers), context);
-    },
+    boot: (context) => start(subject, context, audit, (origin) => noteActivity(context.host.id, origin)),
     sample(boot) {
-      if (forbiddenCall !== undefined) throw forbiddenCall;
       boot.showState();
       cluster?.checkInvariants();
     },
     judges: () => [],
-    script: (world) => (cluster = new SimulatedCluster(world, simulation, badPrefix)),
+    script(world) {
+      audit.world = world;
+      return (cluster = new SimulatedCluster(world, subject, { audit, rejections, badPrefix, noteActivity }));
+    },
   };
   const result = await runSimulation({
     ...choice,
+    ...watchers(audit, rejections),
     lab: lab as Lab,
     test: TEST,
     inspect: choice.record === true,
@@ -75,24 +122,58 @@ export async function run(simulation: Simulation, choice: RunChoice, badPrefix?:
       // Only a report needs the lines, and source maps are slow.
       return { stack: choice.record ? usersFrames(error) : '', isThrower: false };
     },
-    guard: (slice) => guarded(slice, (error) => (forbiddenCall ??= error)),
   });
-  if (forbiddenCall !== undefined) throw forbiddenCall;
-  const history = cluster?.history ?? [];
-  const found = model && badPrefix === undefined ? findBadPrefix(model, history) : undefined;
-  if (found !== undefined) {
-    const shorter = await run(simulation, choice, found);
-    if (shorter.verdict.status === 'fail') return shorter;
-    // The operation returned after the script had ended.
-    return { ...shorter, verdict: { ...found.violation, status: 'fail', atMs: shorter.simulatedMs } };
-  }
-  const operations = history.filter(({ kind }) => kind === 'return').length;
   // An unhandled rejection is noticed seconds later, when the states have changed.
   const hasStates = choice.record && result.verdict.status === 'fail' && result.verdict.kind !== 'crash';
-  return { ...result, operations, thrown, lastStates: cluster && hasStates ? statesOf(cluster) : [] };
+  const lastStates = cluster && hasStates ? statesOf(cluster) : [];
+  const { suspectCrashes } = rejections;
+  return { ...result, history: cluster?.history ?? [], audit, suspectCrashes, thrown, lastStates };
 }
 
-function testOf(simulation: Simulation, clients: readonly string[]): Test<SimulatedCluster> {
+async function start(
+  { server, client = server, faults }: Simulation,
+  context: BootContext,
+  audit: Audit,
+  noteActivity: (origin?: Error) => void,
+): Promise<Boot> {
+  let isStarting = true;
+  const host = auditedHost(context.host, { audit, needsAnswers: Boolean(faults), noteActivity });
+  const get = (_: Host, key: keyof Host): unknown => {
+    if (isStarting) audit.lastHostUse.set(host.id, audit.here());
+    return host[key];
+  };
+  const given = audit.isRecorded ? new Proxy(host, { get }) : host;
+  const node = await (context.role === 'server' ? server : client)(given, context.servers);
+  isStarting = false;
+  noteActivity();
+  return new Boot(node, context);
+}
+
+/** Reports any use of the real machine, with the node whose event it was. */
+function watchers(
+  audit: Audit,
+  rejections: OpenRejections,
+): Pick<RunOptions, 'guard' | 'onNodeEvent' | 'afterEvent'> {
+  const refused = (error: Error): void => {
+    const message = `${audit.node === undefined ? 'In the script' : `On ${audit.node}`}, ${error.message}`;
+    audit.end({ kind: 'crash', property: REAL_MACHINE, message }, error);
+  };
+  return {
+    guard(slice) {
+      rejections.listen();
+      guarded(() => watchingRealWork(slice), refused);
+    },
+    onNodeEvent: (node) => (audit.node = node),
+    afterEvent() {
+      const origin = takeRealWork();
+      if (origin !== undefined) audit.report(realWork(audit.node, origin));
+      audit.node = undefined;
+      return true;
+    },
+  };
+}
+
+function testOf(simulation: Subject, clients: readonly string[], audit: Audit): Test<SimulatedCluster> {
   const {
     servers = 3,
     network = uniformDelay(1, 10),
@@ -124,6 +205,10 @@ function testOf(simulation: Simulation, clients: readonly string[]): Test<Simula
       await recovered;
       if (cluster.now === fromMs && cluster.callee === undefined)
         throw new Error('The script neither called a node nor let time pass. Is an `await` missing?');
+      await cluster.finishRestarts();
+      audit.isOver = true;
+      const confirmed = audit.suspicions.get(simulation.confirmed ?? '');
+      if (confirmed !== undefined) audit.report(confirmed);
     },
   });
 }
@@ -141,12 +226,4 @@ function statesOf({ world, pending, bends }: SimulatedCluster): string[] {
       .map(({ label }) => `${label} hasn't returned`);
     return [state, clock, ...new Set(calls)].filter(Boolean).map((text) => `${id}: ${text}`);
   });
-}
-
-function usersFrames(error: unknown): string {
-  const lines = error instanceof Error ? (error.stack ?? '').split('\n') : [];
-  return lines
-    .filter((line) => /^\s+at .*:\d+/.test(line) && !NOT_THE_USERS.test(line))
-    .map((line) => line.trim())
-    .join('\n');
 }

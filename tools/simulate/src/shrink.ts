@@ -1,7 +1,6 @@
 import { shrink, type Candidate, type Shrunk } from '@lockstep/simulator/shrink';
 import type { Violation } from '@lockstep/simulator/suite';
-import { run, type Run } from './run.ts';
-import type { Simulation } from './types.ts';
+import { run, type Run, type Subject } from './run.ts';
 
 /** We limit work and not time, so that a seed gives the same report on any machine. */
 const MAX_EVENTS = 100_000;
@@ -11,7 +10,7 @@ const NEW_SEEDS_UNTIL = MAX_EVENTS / 3;
 
 /** Looks for a smaller run that breaks the same property. */
 export async function shrinkRun(
-  simulation: Simulation,
+  simulation: Subject,
   first: Run,
   violation: Violation,
 ): Promise<Shrunk | undefined> {
@@ -39,7 +38,5 @@ export async function shrinkRun(
       return results;
     },
   });
-  const isSmaller =
-    shrunk && (shrunk.after.events < shrunk.before.events || shrunk.after.faults < shrunk.before.faults);
-  return isSmaller ? shrunk : undefined;
+  return shrunk && shrunk.result.counters.events < first.counters.events ? shrunk : undefined;
 }

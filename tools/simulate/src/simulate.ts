@@ -1,8 +1,12 @@
 import type { Violation } from '@lockstep/simulator/suite';
+import { violationOf, type Problem } from './audit.ts';
+import { usersFrames } from './errors.ts';
 import { withTraps } from './guard.ts';
 import { checkOptions, seedsOf } from './options.ts';
-import { run, type Run, type RunChoice } from './run.ts';
+import { REAL_WORK } from './real-work.ts';
+import { REAL_MACHINE, run, type Run, type RunChoice, type Subject } from './run.ts';
 import { shrinkRun } from './shrink.ts';
+import { SimulationFailure } from './simulation-failure.ts';
 import type { Simulation, Summary } from './types.ts';
 
 /**
@@ -16,28 +20,60 @@ export async function simulate<Server, Client = never, Input = never, Output = n
 ): Promise<Summary> {
   const simulation = options as unknown as Simulation;
   checkOptions(simulation);
-  return withTraps(async () => {
-    const summary = { seeds: 0, events: 0, operations: 0 };
-    for (const seed of seedsOf(simulation)) {
-      const result = await run(simulation, { seed });
-      if (result.verdict.status === 'fail') throw await failureOf(simulation, result, result.verdict);
-      if (summary.seeds++ === 0) await repeat(simulation, { seed }, result);
-      summary.events += result.counters.events;
-      summary.operations += result.operations;
-    }
-    if (simulation.model !== undefined && summary.operations === 0)
-      throw new Error('The model checked nothing, because no operation in cluster.record() returned.');
-    return summary;
-  });
+  let escape: SimulationFailure | undefined;
+  const onEscape = (seed: string, problem: Problem): void => void (escape ??= unrepeatable(seed, problem));
+  try {
+    const summary = await withTraps(() => runSeeds({ ...simulation, onEscape }));
+    if (escape === undefined) return summary;
+  } catch (error) {
+    // Real work explains any other failure, but a report that caught it starting has the better line.
+    if (escape === undefined || (error instanceof SimulationFailure && error.property === REAL_WORK))
+      throw error;
+  }
+  throw escape;
+}
+
+async function runSeeds(subject: Subject): Promise<Summary> {
+  const summary = { seeds: 0, events: 0, operations: 0 };
+  const firstSeeds = new Map<string, string>();
+  const cleared = new Set<string>();
+  for (const seed of seedsOf(subject)) {
+    const result = await passingRun(subject, seed);
+    if (summary.seeds++ === 0) await repeat(subject, { seed }, result);
+    summary.events += result.counters.events;
+    summary.operations += result.history.filter(({ kind }) => kind === 'return').length;
+    for (const name of result.audit.suspicions.keys()) if (!firstSeeds.has(name)) firstSeeds.set(name, seed);
+    for (const name of result.audit.cleared) cleared.add(name);
+  }
+  for (const [confirmed, seed] of firstSeeds)
+    if (!cleared.has(confirmed)) await passingRun({ ...subject, confirmed, shrink: false }, seed);
+  if (subject.model !== undefined && summary.operations === 0)
+    throw new Error('The model checked nothing, because no operation in cluster.record() returned.');
+  return summary;
+}
+
+async function passingRun(subject: Subject, seed: string): Promise<Run> {
+  const result = await run(subject, { seed });
+  if (result.verdict.status === 'fail') throw await failureOf(subject, result, result.verdict);
+  return result;
+}
+
+/** The run depends on real time, so it has no recording and no page. */
+function unrepeatable(seed: string, problem: Problem): SimulationFailure {
+  const text = `Seed ${seed} failed: ${violationOf(problem).message}\n${usersFrames(problem.origin)}`;
+  return new SimulationFailure(text.trim(), { seed, property: problem.name, page: undefined });
 }
 
 async function repeat(
-  simulation: Simulation,
+  simulation: Subject,
   choice: RunChoice,
   first: Pick<Run, 'traceHash' | 'verdict'>,
 ): Promise<Run> {
   const again = await run(simulation, choice);
   if (again.traceHash === first.traceHash && again.verdict.status === first.verdict.status) return again;
+  // Only a recorded run calls `inspect()`.
+  if (choice.record && again.verdict.status === 'fail' && again.verdict.property === REAL_MACHINE)
+    return again;
   throw new Error(
     'The same seed gave two different runs. Does a variable outlive a run? Keep all state inside the functions ' +
       'server, client and script, and take time and randomness only from the host or the cluster.' +
@@ -45,9 +81,13 @@ async function repeat(
   );
 }
 
-async function failureOf(simulation: Simulation, first: Run, violation: Violation): Promise<Error> {
+async function failureOf(simulation: Subject, first: Run, violation: Violation): Promise<Error> {
   const { seed } = first;
-  const shrunk = simulation.shrink === false ? undefined : await shrinkRun(simulation, first, violation);
+  // Each further run would start the real work again.
+  const shrunk =
+    simulation.shrink === false || violation.property === REAL_WORK
+      ? undefined
+      : await shrinkRun(simulation, first, violation);
   const recorded = await repeat(simulation, { seed, ...shrunk?.run, record: true }, shrunk?.result ?? first);
   // A passing test needn't load the viewer.
   const { report } = await import('./report.ts');

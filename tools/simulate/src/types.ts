@@ -31,6 +31,8 @@ export interface Simulation<
   readonly faults?: boolean | Faults;
   /** Drives one run, once all nodes have started. If it throws, the run fails. */
   readonly script: (cluster: Cluster<Server, Client, Input, Output>) => Promise<unknown>;
+  /** Problems that shouldn't fail this test, by the names that their failures give, such as `TypeError in vote`. */
+  readonly intended?: readonly string[];
   /** Default: a message takes 1 to 10 ms, so messages can overtake each other. */
   readonly network?: NetworkModel;
   /** Default: a write takes 2 to 20 ms, and a crash loses most unfinished writes. */

@@ -2,28 +2,18 @@ import type { Host } from '@lockstep/api';
 import { formats, kv, lease, queue, store, transactions, type Model } from '@lockstep/linearizability';
 import assert from 'node:assert';
 import { createHash, randomUUID } from 'node:crypto';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Interrupted, simulate, SimulationFailure, type Cluster, type Simulation } from '../src/index.ts';
+import { describe, expect, test, vi } from 'vitest';
+import { Interrupted, simulate, type Cluster, type Simulation } from '../src/index.ts';
+import { failureOf, isolateTests } from './failure-of.ts';
 import { testStore } from './released-program.ts';
 import { twoPhaseCommit } from './two-phase-commit.ts';
 
-const home = process.cwd();
-
-beforeEach(() => {
-  process.chdir(mkdtempSync(join(tmpdir(), 'simulate-')));
-  vi.stubEnv('LOCKSTEP_SEED', '').stubEnv('LOCKSTEP_SEEDS', '');
-});
-
-afterEach(() => {
-  process.chdir(home);
-  vi.unstubAllEnvs();
-});
+isolateTests();
 
 function server(host: Host) {
   const items: string[][] = [];
@@ -45,12 +35,6 @@ type Toy = Simulation<ReturnType<typeof server>>;
 const idle = { server, seeds: 2, shrink: false, script: (cluster: Cluster) => cluster.sleep(10) };
 const scripted = (script: Toy['script'], options: Partial<Toy> = {}) =>
   simulate({ ...idle, script, ...options });
-
-async function failureOf(running: Promise<unknown>): Promise<SimulationFailure> {
-  const error = await running.catch((thrown: unknown) => thrown);
-  assert(error instanceof SimulationFailure, String(error));
-  return error;
-}
 
 describe('a two-phase commit', () => {
   test('passes when it is correct, and the result says what was covered', async () => {
@@ -258,7 +242,10 @@ describe('recorded operations', () => {
   const taking = (...tickets: (number | 'throws')[]) =>
     simulate({
       ...idle,
-      server: () => ({ take: (ticket: number | 'throws') => (ticket === 'throws' ? assert.fail() : ticket) }),
+      server: () => ({
+        take: async (ticket: number | 'throws') =>
+          ticket === 'throws' ? Promise.reject(new Error('busy')) : ticket,
+      }),
       model,
       async script(cluster) {
         await cluster.sleep(1);
@@ -329,7 +316,7 @@ describe('the real machine', () => {
         .then(use)
         .catch(() => 0);
     await expect(simulate({ ...idle, server: start })).rejects.toThrow(
-      `${name}() isn't simulated. Use host.`,
+      `Seed 1 failed: On n2, ${name}() isn't simulated. Use host.`,
     );
   });
 

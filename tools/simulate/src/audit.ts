@@ -1,0 +1,91 @@
+import type { NodeId } from '@lockstep/api';
+import type { ScriptWorld, Violation } from '@lockstep/simulator/suite';
+import { brief } from './brief.ts';
+import { mistakeIn, usersFrames } from './errors.ts';
+
+/** A sign of broken code that the user's own checks would miss. */
+export interface Problem {
+  /** The failure's property, and the text for the option `intended`. Tests depend on it, so never reword it. */
+  readonly name: string;
+  readonly message: string;
+  readonly node?: NodeId | undefined;
+  /** An error whose stack has the user's line. */
+  readonly origin?: unknown;
+}
+
+/** Collects the problems of one run. */
+export class Audit {
+  /** A suspicion fails the test unless some seed clears it. */
+  readonly suspicions = new Map<string, Problem>();
+  readonly cleared = new Set<string>();
+  /** Where each node last used its Host while it was starting, if the run is recorded. */
+  readonly lastHostUse = new Map<NodeId, Error | undefined>();
+  readonly isRecorded: boolean;
+  /** Set before any of the user's code runs. */
+  world: Pick<ScriptWorld, 'spawn' | 'fail'> | undefined;
+  /** The node whose event is running. */
+  node: NodeId | undefined;
+  /** Each programming error, with its problem's name. An error counts only for the first call that it ends. */
+  readonly mistakes = new Map<unknown, string>();
+  /** Set when the script has ended. Work that it left behind may run on, but has no time to finish. */
+  isOver = false;
+  readonly #intended: readonly string[];
+
+  constructor(intended: readonly string[], isRecorded: boolean) {
+    this.#intended = intended;
+    this.isRecorded = isRecorded;
+  }
+
+  isIntended(name: string): boolean {
+    return this.#intended.includes(name);
+  }
+
+  /** Captures the current stack. That's slow, and only a report needs it. */
+  here(): Error | undefined {
+    return this.isRecorded ? new Error('here') : undefined;
+  }
+
+  /** Adds the user's lines to a violation. */
+  at(origin: unknown, violation: Violation): Violation {
+    const stack = this.isRecorded ? usersFrames(origin) : '';
+    return { ...violation, ...(stack !== '' && { stack }) };
+  }
+
+  /** Fails the run in a thread of its own, so that the user's code can't catch the failure. */
+  end(violation: Violation, origin?: unknown): void {
+    const { world } = this;
+    void world?.spawn(() => world.fail(this.at(origin, violation)));
+  }
+
+  /** Fails the run, unless the problem is intended. */
+  report(problem: Problem): void {
+    if (!this.isIntended(problem.name)) this.end(violationOf(problem), problem.origin);
+  }
+
+  /** Fails the run if a method threw because of a programming error. */
+  threw(error: unknown, method: string, node: NodeId | undefined, caller?: Error): void {
+    const mistake = mistakeIn(error);
+    const name = `${mistake} in ${method}`;
+    if (mistake === undefined || this.mistakes.has(error)) return;
+    this.mistakes.set(error, name);
+    const message = `${method}() failed ${node === undefined ? 'in the script' : `on ${node}`} with ${brief(error)}`;
+    this.report({ name, message, node, origin: caller && usersFrames(error) === '' ? caller : error });
+  }
+
+  suspect(problem: Problem): void {
+    const { name } = problem;
+    if (!this.isOver && !this.suspicions.has(name) && !this.isIntended(name))
+      this.suspicions.set(name, problem);
+  }
+}
+
+/** Words a problem, with the way to accept it. */
+export function violationOf({ name, message, node }: Problem): Violation {
+  return {
+    kind: 'safety',
+    property: name,
+    message: `${message.trim().replace(/(?<![.?])$/, '.')} To accept this, add the option intended: [${brief(name)}].`,
+    declared: { headline: 'failed check' },
+    ...(node !== undefined && { node }),
+  };
+}

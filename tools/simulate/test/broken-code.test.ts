@@ -1,0 +1,214 @@
+import { encode, sizeOf, type Host } from '@lockstep/api';
+import { kv } from '@lockstep/linearizability';
+import assert from 'node:assert';
+import { generateKeyPairSync, pbkdf2, pbkdf2Sync, sign } from 'node:crypto';
+import { promisify } from 'node:util';
+import { runInNewContext } from 'node:vm';
+import { gzip, gzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { simulate, type Cluster, type Simulation } from '../src/index.ts';
+import { failureOf, isolateTests } from './failure-of.ts';
+
+isolateTests();
+
+const QUICK = { seeds: 2, shrink: false, script: (cluster: Cluster) => cluster.sleep(2000) };
+const ignore = (): void => undefined;
+const never = () => new Promise(ignore);
+const peer = (host: Host, id = 'n2') => host.peer<Record<'vote' | 'veto', (value: unknown) => unknown>>(id);
+
+/** n1 calls n2 once, and swallows any error. */
+function calling(vote: () => unknown, call = (host: Host) => peer(host).vote(1)): Simulation {
+  const server = (host: Host): void => {
+    host.serve({ vote });
+    if (host.id === 'n1') host.clock.after(1, () => void call(host).catch(ignore));
+  };
+  return { ...QUICK, server };
+}
+
+async function expectProblem(simulation: Simulation, property: string, node: string): Promise<void> {
+  const failure = await failureOf(simulate(simulation));
+  expect(failure.property).toBe(property);
+  expect(failure.message.split('\n\n')[0]).toMatch(
+    new RegExp(
+      `^Seed \\d+ failed: .*${node}[^]*intended: \\['${property}'\\][^]*broken-code\\.test\\.ts:\\d+`,
+    ),
+  );
+  await simulate({ ...simulation, intended: [property] });
+}
+
+describe('a programming error fails the run, unless it is intended', () => {
+  test.each<[string, () => unknown]>([
+    ['TypeError', () => Object(1).a.b],
+    ['AssertionError', async () => assert.equal(1, 2)],
+    ['AssertionError', () => expect(1).toBe(2)],
+    ['SyntaxError', () => JSON.parse('{')],
+    ['RangeError', () => (Object([]).length = -1)],
+    ['NotPlainData', async () => new Map()],
+  ])('%s in a handler or in a method', async (error, vote) => {
+    await expectProblem(calling(vote), `${error} in vote`, 'n2');
+    const script = (cluster: Cluster) => Object(cluster.server('n3')).vote().catch(ignore);
+    await expectProblem({ ...QUICK, server: () => ({ vote }), script }, `${error} in vote`, 'n3');
+  });
+
+  test.each<[string, (host: Host) => Promise<unknown>]>([
+    ['unknown-method in veto', (host) => peer(host).veto(1)],
+    ['invalid-argument in vote', (host) => peer(host).vote(new Set())],
+    ['invalid-argument in vote', (host) => peer(host, 'n0').vote(1)],
+    ['no answer to log.vote', (host) => peer(host.scope('log')).vote(1)],
+  ])('%s', (property, call) => expectProblem(calling(ignore, call), property, 'n1'));
+
+  test('a handler that never returns, unless the test has no random faults', async () => {
+    await expectProblem({ ...calling(never), faults: true }, 'no answer to vote', 'n2');
+    await simulate(calling(never));
+  });
+});
+
+test.each([Error, RangeError, SyntaxError])('a %o that is thrown on purpose only rejects the call', (Kind) =>
+  simulate({ ...calling(() => Promise.reject(new Kind('not the leader'))), faults: true }),
+);
+
+describe('real work', () => {
+  const savedTimer = setTimeout;
+  const { privateKey } = generateKeyPairSync('ed25519');
+
+  test.each<[string, () => Promise<unknown>]>([
+    ['WebCrypto', () => crypto.subtle.digest('SHA-256', new Uint8Array(1))],
+    ['the thread pool', () => promisify(pbkdf2)('a', 'b', 1, 8, 'sha1')],
+    ['zlib', () => promisify(gzip)('a')],
+    ['a saved timer', () => new Promise((resolve) => savedTimer(resolve, 1))],
+  ])('in %s fails the run', (_, work) =>
+    expectProblem(
+      calling(() => void work()),
+      'real async work',
+      'n2',
+    ),
+  );
+
+  test("that Node doesn't announce fails the test when it resumes a node", async () => {
+    let resume = ignore;
+    const outside = new Promise<void>((resolve) => (resume = resolve));
+    const running = simulate(calling(() => outside));
+    setImmediate(resume);
+    expect((await failureOf(running)).message).toMatch(/^Seed 1 failed: n2 started real[^]*test\.ts:\d+/);
+  });
+
+  test('is fine if it is synchronous, or only prints', () =>
+    simulate(
+      calling(() => {
+        process.stdout.write('');
+        return [gzipSync('a'), pbkdf2Sync('a', 'b', 1, 8, 'sha1'), sign(null, new Uint8Array(1), privateKey)];
+      }),
+    ));
+});
+
+describe('a restart', () => {
+  const restarting = (recover: (host: Host) => Promise<unknown>): Simulation => ({
+    ...QUICK,
+    async server(host) {
+      host.serve({ vote: ignore });
+      if (await host.disk.read('started')) await recover(host);
+      await host.disk.write({ started: true });
+    },
+    async script(cluster) {
+      cluster.crash('n1', 'n2');
+      cluster.restart('n1');
+      await cluster.sleep(100);
+    },
+  });
+
+  test('must finish', () => expectProblem(restarting(never), 'endless restart', 'n1'));
+
+  test('may wait for a node that the script left down', async () => {
+    const ask = (host: Host): Promise<unknown> =>
+      peer(host)
+        .vote(1)
+        .catch(() => ask(host));
+    await simulate(restarting(ask));
+  });
+});
+
+describe('a rejection before a crash', () => {
+  const rejecting = (isHandled: boolean): Simulation => ({
+    ...QUICK,
+    servers: 1,
+    server(host) {
+      const refusal = Promise.reject(new Error('refused'));
+      if (isHandled) host.clock.after(500, () => void refusal.catch(ignore));
+    },
+    async script(cluster) {
+      await cluster.sleep(100);
+      cluster.crash('n1');
+      assert(!cluster.isUp('n1'));
+    },
+  });
+
+  test('fails the run, unless it is intended', async () => {
+    expect((await failureOf(simulate(rejecting(false)))).message).toMatch(
+      /n1 .*unhandled.*refused.*\n.*test\.ts:\d+/,
+    );
+    await simulate({ ...rejecting(false), intended: ['rejection before a crash'] });
+  });
+
+  test('is fine if the node was going to handle it', () => simulate(rejecting(true)));
+});
+
+describe('a check needs something to look at', () => {
+  const reading = (isAnswered: (cluster: Cluster) => boolean): Simulation => ({
+    ...QUICK,
+    seeds: 8,
+    model: kv as never,
+    server: () => ({ run: (ok: boolean) => (ok ? 'a' : Promise.reject(new Error('busy'))) }),
+    async script(cluster) {
+      const { run } = Object(cluster.server('n1'));
+      await cluster.record({ op: 'put', key: 'x', value: 'a' }, () => run(true));
+      await cluster.record({ op: 'get', key: 'x' }, () => run(isAnswered(cluster))).catch(ignore);
+    },
+  });
+  const allDown = (check: (cluster: Cluster) => unknown): Simulation => ({
+    ...QUICK,
+    server: ignore,
+    async script(cluster) {
+      cluster.crash(...cluster.servers);
+      await cluster.sleep(1);
+      await check(cluster);
+    },
+  });
+
+  test('each kind of operation must return in some seed', async () => {
+    await expectProblem(
+      reading(() => false),
+      'no result of get',
+      'n1',
+    );
+    expect((await simulate(reading(({ draw }) => draw.chance(0.5)))).operations).toBeLessThan(16);
+  });
+
+  test.each(['until', 'invariant'] as const)('%s needs a node', (check) =>
+    expectProblem(
+      allDown((cluster) => cluster[check]('ready', ({ servers }) => servers.every(Boolean))),
+      'no node for ready',
+      '',
+    ),
+  );
+
+  test('a condition may count the nodes', () =>
+    simulate(allDown((cluster) => cluster.until('all down', ({ servers }) => servers.length === 0))));
+});
+
+test('plain data from another realm is plain data, and its classes are not', async () => {
+  const ours = { list: [{ bytes: new Uint8Array(2) }] };
+  const theirs: unknown = runInNewContext('({ list: [{ bytes: new Uint8Array(2) }] })');
+  expect([encode(theirs), sizeOf(theirs)]).toEqual([encode(ours), sizeOf(ours)]);
+  await simulate(
+    calling(
+      () => theirs,
+      (host) => peer(host).vote(theirs),
+    ),
+  );
+  for (const code of ['new Map()', 'new (class A {})()', 'new Int8Array(1)', 'Object.create({ a: 1 })']) {
+    const value: unknown = runInNewContext(`({ inner: ${code} })`);
+    await expect(simulate(calling(ignore, (host) => peer(host).vote(value)))).rejects.toThrow(
+      'argument.inner is',
+    );
+  }
+});
