@@ -33,12 +33,14 @@ describe('a usage error is one sentence that suggests similar names', () => {
       ['replay', '.lockstep/failures/raft-A-1.html'],
       'failure file instead: .lockstep/failures/raft-A-1.json',
     ],
+    [['replay', 'simulation.html'], 'run its test with LOCKSTEP_SEED'],
     [['replay', 'package.json'], 'package.json is not a failure file.'],
     [['replay', 'package.json', '--node', 'n1'], 'so it needs --inspect-brk'],
     [['tset'], "unknown command 'tset'"],
   ])('lockstep %j', async (args, sentence) => {
     const cwd = makeFolder({
       'package.json': '{}',
+      'simulation.html': '<p>',
       '.lockstep/failures/raft-A-1.json': '{}',
       '.lockstep/failures/raft-A-1.html': '<p>',
     });

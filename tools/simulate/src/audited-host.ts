@@ -114,7 +114,9 @@ function auditedPeer(host: Host, id: NodeId, { audit, noteActivity }: HostWatch,
         name: `no answer to ${method}`,
         node,
         origin,
-        message: `${node} called ${method}() on ${id}, but no node answered it in any seed. Is host.serve() missing, or in another scope?`,
+        message:
+          `${node} called ${method}() on ${id}, but no node answered it in any seed. ` +
+          'Is host.serve() missing, or in another scope?',
       });
   };
   const get = (_: object, method: string): Method | undefined => {

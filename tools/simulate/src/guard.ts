@@ -53,7 +53,7 @@ const FORBIDDEN: readonly (readonly [prefix: string, owner: object, names: strin
 
 /** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
 export const TOOLING =
-  /[( ]node:|node_modules[\\/](@?vitest|vite|vite-node|tsx|@jest|jest-[a-z-]+|(@cspotcode[\\/])?source-map-support)[\\/]/;
+  /[( ]node:|node_modules[\\/](@?vitest|vite|vite-node|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support)[\\/]/;
 
 /** Receives the error for a forbidden call, which the caller might catch. It's set only while simulated code runs. */
 let report: ((error: Error) => void) | undefined;

@@ -63,8 +63,11 @@ describe('a programming error fails the run, unless it is intended', () => {
   });
 });
 
-test.each([Error, RangeError, SyntaxError])('a %o that is thrown on purpose only rejects the call', (Kind) =>
-  simulate({ ...calling(() => Promise.reject(new Kind('not the leader'))), faults: true }),
+test.each([Error, RangeError, SyntaxError])(
+  'a %o that is thrown on purpose only rejects the call',
+  async (Kind) => {
+    await simulate({ ...calling(() => Promise.reject(new Kind('not the leader'))), faults: true });
+  },
 );
 
 describe('real work', () => {

@@ -24,6 +24,10 @@ export function readFailure(file: string): Failure {
     const besidePage = file.replace(/\.html$/, '.json');
     if (besidePage !== file && existsSync(besidePage))
       throw new UsageError(`${file} is the page for a failure. Use the failure file instead: ${besidePage}.`);
+    if (besidePage !== file)
+      throw new UsageError(
+        `${file} is a page, so open it in a browser. To repeat a run of simulate(), run its test with LOCKSTEP_SEED.`,
+      );
     const why: string = `${file} ${error instanceof Error ? error.message : ''}.`;
     if (error instanceof NotAFailureFile) throw new UsageError(why);
     throw error;
