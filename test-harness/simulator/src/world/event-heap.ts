@@ -41,11 +41,15 @@ export class EventHeap<T> {
     this.#size++;
   }
 
-  /** Returns all payloads, in no particular order. This is slow. */
-  all(): T[] {
-    const entries = this.#first === undefined ? [] : [this.#first];
-    for (const { child, next } of entries) entries.push(...[child, next].flatMap((entry) => entry ?? []));
-    return entries.map(({ payload }) => payload);
+  /** Calls `visit` with every payload, in no particular order. */
+  forEach(visit: (payload: T) => void): void {
+    const lists = [this.#first];
+    while (lists.length > 0) {
+      for (let entry = lists.pop(); entry !== undefined; entry = entry.next) {
+        visit(entry.payload);
+        if (entry.child !== undefined) lists.push(entry.child);
+      }
+    }
   }
 
   /** Removes and returns the first event's payload. */

@@ -267,10 +267,10 @@ const SHORTEST_TIMEOUT_MS = 150;
 
 /** Makes a node's latest long timer fire now. Code doesn't label its timers, so that's our guess at its timeout. */
 export function fireTimeout(world: World, node: SimNode): void {
-  const timers = world.scheduled
-    .filter((event) => event instanceof TimerWork)
-    .filter((one) => one.node === node);
-  const [latest] = timers.filter(({ rank }) => rank > 0).sort((a, b) => b.rank - a.rank);
+  let latest: TimerWork | undefined;
+  world.forEachScheduled((event) => {
+    if (event instanceof TimerWork && event.node === node && event.rank > (latest?.rank ?? 0)) latest = event;
+  });
   if (latest !== undefined) world.schedule(world.nowUs, node.index, latest);
 }
 

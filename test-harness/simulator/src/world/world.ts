@@ -233,9 +233,9 @@ export class World {
     this.#heap.push(atUs, tie, event);
   }
 
-  /** The events that haven't run yet. This is slow. */
-  get scheduled(): Scheduled[] {
-    return this.#heap.all();
+  /** Visits the events that haven't run yet. This is slow. */
+  forEachScheduled(visit: (event: Scheduled) => void): void {
+    this.#heap.forEach(visit);
   }
 
   /**
