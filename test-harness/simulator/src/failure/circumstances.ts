@@ -4,8 +4,24 @@ import type { TraceEvent } from '../trace/event.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { upToStory } from '../trace/news.ts';
 
-/** Returns the sizes that the test picked, from its last note of `noteScales`. */
-export function circumstancesOf({ trace = [], phrases = [] }: Pick<RunResult, 'trace' | 'phrases'>): Told[] {
+type Recording = Pick<RunResult, 'trace' | 'phrases'>;
+
+/** A report lists all rounds of a short run, such as a shrunk one, and otherwise only the last few. */
+const ROUNDS = { all: 8, last: 4 };
+
+/** Returns what the test picked for a failed run: its sizes, or its last short rounds. */
+export function circumstancesOf(recording: Recording): Told[] {
+  return [...scalesOf(recording), ...roundsOf(recording)];
+}
+
+function roundsOf({ trace = [] }: Recording): Told[] {
+  const notes = (upToStory(trace) ?? trace).flatMap(({ text, phrase }) =>
+    phrase?.id === 'world/round' || phrase?.id === 'world/rounds end' ? [{ message: text, phrase }] : [],
+  );
+  return notes.length <= ROUNDS.all ? notes : notes.slice(-ROUNDS.last);
+}
+
+function scalesOf({ trace = [], phrases = [] }: Recording): Told[] {
   const isNote = ({ phrase }: TraceEvent): boolean => isScalesNote(phrase);
   // Use the note from the round in which the violation happened, because a judge may not report it until the end of
   // the run.

@@ -13,3 +13,7 @@ export { AIMED, aimFaults } from './aimed-faults.ts';
 export type { AimOptions, Performance } from './aimed-faults.ts';
 export { SINGLE_FAULTS } from './single-faults.ts';
 export type { Scene, SingleFault } from './single-faults.ts';
+export { drawShortRounds, ROUND_FAULTS } from './round-plan.ts';
+export type { RoundFaultKind, ShortRound } from './round-plan.ts';
+export { playShortRounds } from './short-rounds.ts';
+export type { RoundsOptions } from './short-rounds.ts';

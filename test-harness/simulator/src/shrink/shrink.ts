@@ -4,6 +4,7 @@ import { cutFamily, cutsProtectedPart } from '../world/cuts.ts';
 import type { Cut } from '../world/cuts.ts';
 import { reduceList } from './reduce-list.ts';
 import { reducePlan } from './reduce-plan.ts';
+import { reduceRounds, shortRoundsOf } from './reduce-rounds.ts';
 import { sizeOf, weightOf } from './size.ts';
 import type { RunSize } from './size.ts';
 
@@ -121,14 +122,20 @@ class Shrinking {
     this.#step = 'cutting the script';
     this.#control = this.#options.control;
     if (!(await this.#isFair(this.#run))) this.#control = undefined;
-    this.#mayCut = !this.#isTimed && (await this.#findFirst([this.#with({ [cutFamily('fault')]: 0 })])) >= 0;
+    // A report lists the faults of each short round, so only the plan may remove them.
+    this.#mayCut =
+      !this.#isTimed &&
+      shortRoundsOf(first.plan) === undefined &&
+      (await this.#findFirst([this.#with({ [cutFamily('fault')]: 0 })])) >= 0;
     // Start with the steps that shrink the run fastest, so that trying other seeds is cheaper.
+    await this.#shortenRounds();
     await this.#calmFamilies();
     await this.#cutScript();
     for (let turn = 0; turn < MAX_TURNS && !this.#isSpent; turn++) {
       const before = this.#weight;
       const length = JSON.stringify(this.#run).length;
       await this.#reseed();
+      await this.#shortenRounds();
       await this.#calmFamilies();
       await this.#cutScript();
       await this.#shortenPauses();
@@ -236,6 +243,23 @@ class Shrinking {
     this.#step = 'shortening single pauses';
     const isPause = this.#sites('sleep', () => true);
     for (const site of isPause) await this.#findFirst([this.#with({ [site]: 99 })]);
+  }
+
+  async #shortenRounds(): Promise<void> {
+    const plan = this.#run.plan ?? this.#result?.plan;
+    const rounds = shortRoundsOf(plan);
+    if (rounds === undefined) return;
+    this.#step = 'shortening the plan';
+    const findWith =
+      (others: number) =>
+      async (lists: readonly (readonly unknown[])[]): Promise<number> => {
+        const seeds = [this.#run.seed, ...Array.from({ length: others }, () => `shrink-${++this.#seeds}`)];
+        const runs = lists.flatMap((shortRounds) =>
+          seeds.map((seed) => ({ ...this.#run, seed, plan: { ...(plan as object), shortRounds } })),
+        );
+        return Math.floor((await this.#findFirst(runs)) / seeds.length);
+      };
+    await reduceRounds(rounds, findWith(0), findWith(SEEDS.atLeast));
   }
 
   async #shortenPlan(): Promise<void> {
