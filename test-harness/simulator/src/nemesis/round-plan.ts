@@ -117,6 +117,18 @@ const CRASHES: Mix = {
   bridge: ['none'],
 };
 
+/** Two leaders take turns with one server, which must remember in each crash whom it last backed. */
+const RIVALS: Mix = {
+  ...CRASHES,
+  majority: ['without last'],
+  awaits: ['election', 'progress', 'progress'],
+  requests: [0, 1],
+  requestsAfterMs: [[0]],
+  crash: ['kept'],
+  'slow disk': ['kept'],
+  writeMs: [10],
+};
+
 /** Without new work, any server can win, so the elections overlap. */
 const ELECTIONS: Mix = {
   ...ANY,
@@ -151,7 +163,7 @@ const HALF_WRITTEN: Partial<Mix> = {
 };
 
 /** The number of rounds that share one mix. */
-const SERIES = 10;
+const SERIES = 9;
 
 /**
  * Draws a plan for `playShortRounds`. A deep bug needs the same few steps several times in a row, and other faults
@@ -163,7 +175,7 @@ const SERIES = 10;
 export function drawShortRounds(draw: Draw, count: number, allowed: readonly RoundFaultKind[]): ShortRound[] {
   const rounds: ShortRound[] = [];
   while (rounds.length < count) {
-    const mixes = [TAKEOVERS, TAKEOVERS, CRASHES, ELECTIONS, STALLS, drawMix(draw), drawMix(draw)];
+    const mixes = [TAKEOVERS, TAKEOVERS, CRASHES, ELECTIONS, RIVALS, STALLS, drawMix(draw), drawMix(draw)];
     for (const mix of draw.sample(mixes, mixes.length))
       for (let i = 0; i < SERIES && rounds.length < count; i++) {
         const isHalfWritten = rounds.at(-1)?.awaits === 'next write';

@@ -70,7 +70,9 @@ export class RoundWork {
   async run(withinMs: number, candidates: readonly NodeId[]): Promise<void> {
     const ended = new Promise<void>((end) => (this.#end = end));
     this.#look();
-    if (candidates.length > 0) void this.#world.spawn(() => this.#timeOut(candidates));
+    // A crash may have undone the later term, so that a deposed leader can go on.
+    const isLed = this.#hasLeader && this.#workload.statusOf !== undefined;
+    if (candidates.length > 0 && !isLed) void this.#world.spawn(() => this.#timeOut(candidates));
     await Promise.race([ended, this.#world.sleep(withinMs)]);
     this.#end = undefined;
   }
