@@ -15,6 +15,7 @@ export type Role = 'last' | 'kept' | 'joined' | 'writing' | 'majority' | 'minori
  *
  * - After a `crash`, the server restarts at once.
  * - `timeout` is `ScriptWorld.timeOut`. A contract with leases forbids it, because the clock jumps.
+ * - A `pause` of a member leaves no majority at all. A `slow disk` also slows down a restart.
  * - `delay` holds back the messages in flight, and `duplicate` repeats the round's requests in a later round.
  * - A `bridge` reaches both sides of the partition.
  */
@@ -78,7 +79,7 @@ const ANY: Mix = {
   requestsAfterMs: [[0], [5], [0, 0.2], [0, 1, 1]],
   crash: ['none', 'none', 'none', 'none', 'last', 'kept', 'writing', 'majority'],
   timeout: ['none', 'last', 'kept', 'joined', 'joined', 'joined', 'majority'],
-  pause: ['none', 'minority'],
+  pause: ['none', 'none', 'none', 'minority', 'minority', 'minority', 'minority', 'kept'],
   'slow disk': ['none', 'none', 'none', 'none', 'none', 'last', 'kept', 'majority'],
   writeMs: [3, 3, 240, 4000],
   slowRounds: [0, 1, 2, 3],

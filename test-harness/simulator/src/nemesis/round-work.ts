@@ -125,6 +125,7 @@ export class RoundWork {
     const isDeposed = (node: NodeId): boolean =>
       this.#workload.statusOf?.(node)?.isLeader === true &&
       leaderAmong(this.#majority, this.#workload) !== node;
+    const isBusy = (node: NodeId): boolean => this.#isWriting(node) || world.driver(node) === undefined;
     const isWaiting = (): boolean => this.#end !== undefined && !this.#hasLeader;
     if (this.#round.awaits !== 'nothing' && candidates.some(isDeposed)) {
       await world.sleep(STEP_DOWN_MS);
@@ -138,8 +139,7 @@ export class RoundWork {
         await world.sleep(QUIET_MS);
       }
       // A slow disk would fall further behind with each election.
-      while (isWaiting() && this.#majority.some((node) => this.#isWriting(node)))
-        await world.sleep(WRITE_POLL_MS);
+      while (isWaiting() && this.#majority.some(isBusy)) await world.sleep(WRITE_POLL_MS);
       if (!isWaiting() || this.#lastArrival !== undefined) return;
     }
   }

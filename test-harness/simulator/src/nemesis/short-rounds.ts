@@ -31,9 +31,10 @@ const IN_FLIGHT_MS = 1;
 const ACCEPT_MS = 0.04;
 /** The most messages that are late at a time. */
 const MOST_LATE = 12;
-/** If a member's write takes longer than `STALL_MS`, a round lasts at most `SHORT_MS`. */
+/** If a member is paused or its write takes longer than `STALL_MS`, a round lasts at most `SHORT_MS`. */
 const STALL_MS = 1000;
 const SHORT_MS = 160;
+const SLOWEST_READ_MS = 20;
 
 /** A message that arrives at the start of this round, or later when its link is up. */
 interface LateMessage {
@@ -109,7 +110,9 @@ class Player {
       if (hits.duplicate !== undefined && arrival.type === 'request') this.#keep(arrival, hits.duplicate);
       void work.count(arrival);
     });
-    const isStalled = majority.some((node) => (this.#slowDisks.get(node)?.writeMs ?? 0) > STALL_MS);
+    const isStalled = majority.some(
+      (node) => this.#paused.includes(node) || (this.#slowDisks.get(node)?.writeMs ?? 0) > STALL_MS,
+    );
     const withinMs = isStalled ? Math.min(SHORT_MS, round.withinMs) : round.withinMs;
     const ended = work.run(withinMs, hits.timeout?.nodes ?? []);
     this.#deliverLate();
@@ -177,7 +180,11 @@ class Player {
     }
     const { nodes = [], writeMs = 0, rounds = 0 } = slow ?? {};
     for (const node of nodes) {
-      this.#world.useDisk(node, disk({ writeMs: [writeMs / 2, writeMs], survival: 0.3, order: usual.order }));
+      const readMs = [0, Math.min(writeMs, SLOWEST_READ_MS)] as const;
+      this.#world.useDisk(
+        node,
+        disk({ writeMs: [writeMs / 2, writeMs], readMs, survival: 0.3, order: usual.order }),
+      );
       this.#slowDisks.set(node, { lastRound: this.#number + rounds, writeMs });
     }
   }
