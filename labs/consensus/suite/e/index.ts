@@ -10,7 +10,7 @@ import {
   writeCosts,
 } from '../released/index.ts';
 import { scaledWorlds } from '../scale/tests.ts';
-import { drawnWorlds } from '../worlds/tests.ts';
+import { drawnWorlds, roundWorlds } from '../worlds/tests.ts';
 import { costs } from './costs.ts';
 
 /** Tests with mixed faults on bad networks, and tests of costs. */
@@ -31,6 +31,7 @@ export const partE: SharedPart = {
         'leader and commit commands, also after a restart.',
       points: 0.5,
     },
+    ...roundWorlds,
     ...drawnWorlds,
     ...scaledWorlds,
     idleCosts,

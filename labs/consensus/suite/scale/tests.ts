@@ -11,7 +11,7 @@ export const scaledWorlds: readonly Shared[] = [
       'and one command can take up to 1.4 MB. The cluster may be idle or under load when the minority ' +
       'returns. One of the returning servers may also start an election. Every server must apply every ' +
       'command unchanged.',
-    points: 2,
+    points: 1,
   },
   {
     from: 'raft/E/large-snapshot-worlds',
@@ -40,7 +40,7 @@ export const scaledWorlds: readonly Shared[] = [
       'only a bare majority of the servers can all reach each other, and the old leader can reach only a ' +
       'few of them. The cluster must keep committing commands. If you implement reads, they must be ' +
       'linearizable.',
-    points: 2,
+    points: 1,
   },
   {
     from: 'raft/E/small-cluster-worlds',

@@ -47,3 +47,23 @@ export const repairWorlds: Shared = {
     'entries.',
   points: 1,
 };
+
+/** The Raft lab's tests in which the cluster never recovers between faults. */
+export const roundWorlds: readonly Shared[] = [
+  {
+    from: 'raft/E/round-worlds',
+    title: 'Short rounds of bare majorities',
+    about:
+      'In each round, a bare majority is cut off from the other servers. A round lasts only a few messages, ' +
+      'so it often ends in the middle of an election or a write. Servers also crash, pause and time out ' +
+      'early, disks stall, and old messages arrive late. The cluster gets no time to recover, and must ' +
+      'never lose a committed command.',
+    points: 1,
+  },
+  {
+    from: 'raft/E/snapshot-round-worlds',
+    title: 'Short rounds, with snapshots',
+    about: 'Like E/round-worlds, but with three servers, each of which takes a snapshot every ten commands.',
+    points: 1,
+  },
+];

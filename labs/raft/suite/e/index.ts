@@ -12,6 +12,7 @@ import {
   swarmSnapshots,
 } from '../released/index.ts';
 import { scaledWorlds } from '../scale/tests.ts';
+import { roundWorlds } from '../worlds/rounds.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { drawnWorlds, repairWorlds, swarm } from '../worlds/tests.ts';
 import { unevenSnapshotWorlds } from '../worlds/uneven-snapshots.ts';
@@ -87,6 +88,7 @@ export const partE = definePart<Cluster>({
     replacedEnd,
     sentAgain,
     duplicates,
+    ...roundWorlds,
     swarm,
     swarmSnapshots,
     idleCosts,

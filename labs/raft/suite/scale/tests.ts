@@ -130,7 +130,7 @@ const TESTS = [
       'only a bare majority of the servers is fully connected, and the old leader can reach only a few of ' +
       'them. The cluster must keep committing commands. If you implement reads, they must be linearizable ' +
       '(Raft §5.6, §8).',
-    points: 1,
+    points: 0.5,
     servers: [4, 4, 5, 5, 5, 6, 7, 11, 11, 12],
     ...CLUSTERS,
   }),
@@ -141,7 +141,7 @@ const TESTS = [
       'Like E/cluster-worlds, but with at most three servers and even slower links. A single server is a ' +
       'majority by itself, and must commit without any replies. In a cluster of two, a majority needs both ' +
       'servers (Raft §5.2, §5.3).',
-    points: 1,
+    points: 0.5,
     servers: [1, 1, 2, 2, 3, 3],
     draw: drawSmallClusterPlan,
     clockDriftBound: ({ conditions }) => CLUSTERS.clockDriftBound(conditions),

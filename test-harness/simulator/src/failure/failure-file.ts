@@ -182,7 +182,7 @@ export const failureSchema = z.strictObject({
     .array(told)
     .exactOptional()
     .describe(
-      'Facts that may explain the failure: a recent restart, or the random sizes that the test chose.',
+      'Facts that may explain the failure: a recent restart, or the random sizes or rounds that the test chose.',
     ),
   why: z
     .array(

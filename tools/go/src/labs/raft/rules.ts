@@ -37,13 +37,15 @@ const listed = rulesFrom('raft', [
       E/figure-8-exact E/cut-broadcast E/paused-leader E/even-cluster E/first-entry E/deaf-candidate E/stale-leader
       E/later-term E/last-entry E/late-answers E/replaced-end E/sent-again E/swarm E/write-costs E/prompt E/busy-costs
       E/worlds E/succession-worlds E/disk-worlds E/repair-worlds search/repair-worlds search/worlds
-      search/succession-worlds search/disk-worlds search/events C/overlapping-writes E/single-fault-worlds`,
+      search/succession-worlds search/disk-worlds search/events C/overlapping-writes E/single-fault-worlds
+      E/round-worlds`,
   },
   {
     use: 'safety',
     needs: 'snapshot',
     tests: `E/snapshot-in-pieces E/late-snapshots E/old-snapshot E/conflicting-snapshot E/snapshot-worlds
-      E/uneven-snapshot-worlds E/snapshot-fault-worlds search/snapshot-worlds scenario/snapshot-installation`,
+      E/uneven-snapshot-worlds E/snapshot-fault-worlds search/snapshot-worlds scenario/snapshot-installation
+      E/snapshot-round-worlds`,
   },
   {
     use: 'skipped',
