@@ -5,6 +5,7 @@ import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { PATIENCE_MS } from '../shared/limits.ts';
+import { reliable } from '../shared/networks.ts';
 
 const COMMITTED = 'commands were committed in several short rounds';
 /** A run in which fewer rounds commit a command has shown too little. */
@@ -30,7 +31,7 @@ function roundsTest({ rounds, snapshots, ...test }: RoundsTest): Test<Cluster> {
       'early, disks stall, and old messages arrive late. The cluster gets no time to recover, and must ' +
       'never lose a committed command (Raft §5.4).',
     points: 0.5,
-    network: () => labrpc(),
+    network: reliable,
     disk: () => DISK,
     settings: { snapshots: snapshots === true },
     situations: { [COMMITTED]: 'always' },
@@ -43,11 +44,14 @@ function roundsTest({ rounds, snapshots, ...test }: RoundsTest): Test<Cluster> {
   });
 }
 
+/** @param batch the number of commands in a request. Snapshots need more. */
 async function play(cluster: Cluster, { shortRounds }: Plan, batch: number): Promise<void> {
   const { world } = cluster;
   await cluster.agree('first');
   const leader = await cluster.waitForLeader();
   const servers = cluster.servers.map((_, i) => cluster.after(leader, i));
+  // If calls to the minority took seconds to fail, some designs would sit out the next rounds.
+  cluster.network.use(labrpc());
   // A crash resets what a server reports, so `applied` keeps the highest index so far.
   let [applied, commands] = [0, 0];
   const productive = await playShortRounds(world, shortRounds, {

@@ -1,0 +1,35 @@
+import { join } from 'node:path';
+import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
+import type { AskedRun } from '@lockstep/test-harness/runner';
+import { expect, test } from 'vitest';
+import { builtOrThrow, labById } from '../../../test-harness/runner/src/bundle/reference-bundles.ts';
+
+const TESTS = ['raft/E/round-worlds', 'raft/E/snapshot-round-worlds'];
+
+async function lastRow(runs: AskedRun[], bug?: string) {
+  const lab = labById(await discoverLabs(), 'raft');
+  const implementation = builtOrThrow(
+    await buildReference(lab, bug && join(lab.folder, 'bugs', `${bug}.json`)),
+  );
+  const { rows } = await runJob(
+    { lab, implementation, layers: {}, runs, untilFailure: true },
+    () => undefined,
+  );
+  return rows.at(-1);
+}
+
+test.each([
+  'figure-8-commit',
+  'old-votes-counted',
+  'serves-before-its-state-is-read',
+  'snapshot-and-log-in-two-writes',
+  'vote-before-fsync',
+])('short rounds find %s with the default seeds', async (bug) => {
+  const runs = ['1', '2', '3', '4', '5'].flatMap((seed) => TESTS.map((id) => ({ test: id, seed })));
+  expect((await lastRow(runs, bug))?.verdict).toMatchObject({ status: 'fail', kind: 'safety' });
+});
+
+test("a run whose rounds commit nothing doesn't count", async () => {
+  const row = await lastRow([{ test: 'raft/E/round-worlds', seed: '1', plan: { shortRounds: [] } }]);
+  expect(row).toMatchObject({ verdict: { status: 'pass' }, reached: [] });
+});
