@@ -1,10 +1,10 @@
 import {
   MAX_BLOCKING_CALL_MS,
-  MAX_HEARTBEAT_MS,
-  MAX_TIMEOUT_MS,
   MIN_CALL_TIMEOUT_MS,
   MIN_HEARTBEAT_MS,
   MIN_TIMEOUT_MS,
+  SLOWEST_HEARTBEAT_MS,
+  SLOWEST_TIMEOUT_MS,
 } from '@lockstep/lab-raft/limits';
 import type { SweepPoint } from '@lockstep/test-harness/vitest-sweep';
 
@@ -19,20 +19,34 @@ const AT_BOOT = {
 
 const impl = 'examples/submissions/consensus/plain';
 
+function slowReference(heartbeatMs: number, timeoutMs: number): Record<string, number> {
+  return {
+    HEARTBEAT_MS: heartbeatMs,
+    ELECTION_TIMEOUT_MIN_MS: timeoutMs / 1.5,
+    ELECTION_TIMEOUT_MAX_MS: timeoutMs,
+    COMMIT_NOTICE_MS: heartbeatMs,
+    SEND_TIMEOUT_MS: 3000,
+    REPAIR_TIMEOUT_MS: 5000,
+    MAX_BATCH_BYTES: 4096,
+    MAX_IN_FLIGHT: 1,
+  };
+}
+
+function slowExample(heartbeatMs: number, timeoutMs: number): Record<string, number> {
+  return {
+    HEARTBEAT_MS: heartbeatMs,
+    TIMEOUT_MIN_MS: 2.2 * heartbeatMs,
+    TIMEOUT_MAX_MS: timeoutMs,
+    RETRY_MS: 1000,
+    CALL_TIMEOUT_MS: MAX_BLOCKING_CALL_MS,
+  };
+}
+
 /** Correct designs with their constants at the ends of the ranges that the handout allows. */
 export const TIMINGS: readonly SweepPoint[] = [
   {
     name: 'the slowest timers, and small messages sent one at a time',
-    constants: {
-      HEARTBEAT_MS: MAX_HEARTBEAT_MS,
-      ELECTION_TIMEOUT_MIN_MS: MAX_TIMEOUT_MS / 1.5,
-      ELECTION_TIMEOUT_MAX_MS: MAX_TIMEOUT_MS,
-      COMMIT_NOTICE_MS: MAX_HEARTBEAT_MS,
-      SEND_TIMEOUT_MS: 3000,
-      REPAIR_TIMEOUT_MS: 5000,
-      MAX_BATCH_BYTES: 4096,
-      MAX_IN_FLIGHT: 1,
-    },
+    constants: slowReference(SLOWEST_HEARTBEAT_MS, SLOWEST_TIMEOUT_MS),
   },
   {
     name: 'the quickest timers, and large messages',
@@ -47,19 +61,13 @@ export const TIMINGS: readonly SweepPoint[] = [
   },
   {
     name: 'an election at every boot',
-    constants: { HEARTBEAT_MS: 300, ELECTION_TIMEOUT_MIN_MS: 700, ELECTION_TIMEOUT_MAX_MS: 1200 },
+    constants: { HEARTBEAT_MS: 250, ELECTION_TIMEOUT_MIN_MS: 600, ELECTION_TIMEOUT_MAX_MS: 1000 },
     changes: [AT_BOOT],
   },
   {
     name: 'the slowest timers',
     impl,
-    constants: {
-      HEARTBEAT_MS: MAX_HEARTBEAT_MS,
-      TIMEOUT_MIN_MS: 1100,
-      TIMEOUT_MAX_MS: MAX_TIMEOUT_MS,
-      RETRY_MS: 1000,
-      CALL_TIMEOUT_MS: MAX_BLOCKING_CALL_MS,
-    },
+    constants: slowExample(SLOWEST_HEARTBEAT_MS, SLOWEST_TIMEOUT_MS),
   },
   {
     name: 'the quickest timers',
@@ -72,4 +80,7 @@ export const TIMINGS: readonly SweepPoint[] = [
       CALL_TIMEOUT_MS: MIN_CALL_TIMEOUT_MS,
     },
   },
+  // These timers are beyond the ranges. Their seeds in failed-seeds.tsv guard the deadlines beside a deaf server.
+  { name: 'overlong timers', constants: slowReference(500, 2000), only: /deaf-candidate/ },
+  { name: 'overlong timers', impl, constants: slowExample(500, 2000), only: /deaf-candidate/ },
 ];

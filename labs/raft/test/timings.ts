@@ -1,10 +1,10 @@
 import type { SweepPoint } from '@lockstep/test-harness/vitest-sweep';
 import {
-  MAX_HEARTBEAT_MS,
-  MAX_TIMEOUT_MS,
   MIN_CALL_TIMEOUT_MS,
   MIN_HEARTBEAT_MS,
   MIN_TIMEOUT_MS,
+  SLOWEST_HEARTBEAT_MS,
+  SLOWEST_TIMEOUT_MS,
 } from '../suite/shared/limits.ts';
 
 const impl = 'examples/submissions/raft/async-loops';
@@ -38,8 +38,8 @@ export const TIMINGS: readonly SweepPoint[] = [
   {
     name: 'the slowest timers, and small messages sent one at a time',
     constants: {
-      ...timers(MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS / 1.5, MAX_TIMEOUT_MS),
-      COMMIT_NOTICE_MS: MAX_HEARTBEAT_MS,
+      ...timers(SLOWEST_HEARTBEAT_MS, SLOWEST_TIMEOUT_MS / 1.5, SLOWEST_TIMEOUT_MS),
+      COMMIT_NOTICE_MS: SLOWEST_HEARTBEAT_MS,
       APPEND_TIMEOUT_MS: 3000,
       SNAPSHOT_TIMEOUT_MS: 5000,
       MAX_BATCH_BYTES: 4096,
@@ -58,15 +58,15 @@ export const TIMINGS: readonly SweepPoint[] = [
   },
   {
     name: 'the widest range of timeouts, and an election soon after every boot',
-    constants: timers(MIN_HEARTBEAT_MS, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS),
+    constants: timers(MIN_HEARTBEAT_MS, MIN_TIMEOUT_MS, SLOWEST_TIMEOUT_MS),
     changes: firstTimeout('random.integer(0, 20)'),
   },
-  { name: 'an election at every boot', constants: timers(300, 700, 1200), changes: firstTimeout('0') },
+  { name: 'an election at every boot', constants: timers(250, 600, 1000), changes: firstTimeout('0') },
   {
     name: 'the slowest timers',
     impl,
     constants: {
-      ...exampleTimers(MAX_HEARTBEAT_MS, 1100, MAX_TIMEOUT_MS),
+      ...exampleTimers(SLOWEST_HEARTBEAT_MS, 2.2 * SLOWEST_HEARTBEAT_MS, SLOWEST_TIMEOUT_MS),
       VOTE_RETRY_MS: 1000,
       CALL_TIMEOUT_MS: 5000,
       UNANSWERED_LIMIT: 1,

@@ -7,9 +7,15 @@
 
 /** The shortest and the longest interval between heartbeats. */
 export const MIN_HEARTBEAT_MS = 100;
-export const MAX_HEARTBEAT_MS = 500;
-/** The shortest and the longest election timeout. */
+export const SLOWEST_HEARTBEAT_MS = 300;
+/**
+ * The shortest and the longest election timeout. On a lossy network, a bare majority may need five or six timeouts to
+ * elect a leader and commit. So ten must fit into {@link AGREE_MS}.
+ */
 export const MIN_TIMEOUT_MS = 250;
+export const SLOWEST_TIMEOUT_MS = 1000;
+/** How long scripts and explainers wait for a heartbeat, and for a timeout. They tolerate timers beyond the ranges. */
+export const MAX_HEARTBEAT_MS = 500;
 export const MAX_TIMEOUT_MS = 2000;
 /** A shorter timeout for calls loses every reply of a slow follower. */
 export const MIN_CALL_TIMEOUT_MS = 1000;
