@@ -63,3 +63,10 @@ test.each([
   const row = { ...makeRow(id, '1', 'pass'), verdict };
   expect([8, 9].map((release) => isCorrected(row, {} as Job, release))).toEqual([isRepeated, false]);
 });
+
+test("a stored failure from 1.4.0 is repeated if it exceeded Dynamo's idle traffic", () => {
+  const property = 'bytes sent by equal copies';
+  const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
+  const row = { ...makeRow('dynamo/B/scale-worlds', '1', 'pass'), verdict };
+  expect([9, 10].map((release) => isCorrected(row, {} as Job, release))).toEqual([true, false]);
+});

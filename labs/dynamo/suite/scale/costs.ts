@@ -5,9 +5,11 @@ import { describeChanges, explainWithChanges } from '../../src/changes.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { lengthOf } from '../../src/values.ts';
 import { broken, say, withHints } from '../../src/words.ts';
+import { idleBytes } from '../shared/costs.ts';
 import {
   ANSWER_MS,
   EMPTY_BYTES,
+  FORGET_MS,
   FULLEST_SHARE_AT_SCALE,
   IDLE_BYTES,
   IDLE_WRITES,
@@ -55,10 +57,9 @@ export async function boundRest(cluster: Cluster): Promise<void> {
   const { world } = cluster;
   // Wait first, because slow replicas may still be replying to the last reads.
   await world.sleep(ANSWER_MS);
-  const before = world.counters().bytes;
-  await world.sleep(REST_MS);
-  world.bound('bytes sent by equal copies', world.counters().bytes - before, {
-    atMost: restBytes(cluster, REST_MS),
+  const atMost = restBytes(cluster, REST_MS);
+  world.bound('bytes sent by equal copies', await idleBytes(cluster, REST_MS, atMost, [FORGET_MS]), {
+    atMost,
     of: 'bytes',
     ...explainWithChanges(cluster.changes, []),
   });

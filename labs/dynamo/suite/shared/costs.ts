@@ -56,18 +56,33 @@ export async function boundDifference(cluster: Cluster, filling: Filling): Promi
   await boundIdle(cluster, SETTLE_MS, IDLE_SHARE * bytesOf(filling));
 }
 
-/** Replies to the last reads may still be on their way, so a period with too much traffic is measured once more. */
-async function boundIdle({ world }: Cluster, ms: number, atMost: number): Promise<void> {
-  const measure = async (): Promise<number> => {
+/**
+ * Measures the traffic of converged replicas for `ms`. While it exceeds `atMost`, measures again after each pause.
+ *
+ * If keys were removed, one pause must be {@link FORGET_MS}. Each server deletes its tombstones in its own time, so
+ * replicas that give the same answers may differ until then.
+ */
+export async function idleBytes(
+  { world }: Cluster,
+  ms: number,
+  atMost: number,
+  pauses: readonly number[],
+): Promise<number> {
+  let bytes = 0;
+  for (const pauseMs of [0, ...pauses]) {
+    if (pauseMs > 0) await world.sleep(pauseMs);
     const before = world.counters().bytes;
     await world.sleep(ms);
-    return world.counters().bytes - before;
-  };
-  const first = await measure();
-  world.bound('bytes sent by equal copies', first <= atMost ? first : await measure(), {
-    atMost,
-    of: 'bytes',
-  });
+    bytes = world.counters().bytes - before;
+    if (bytes <= atMost) break;
+  }
+  return bytes;
+}
+
+/** Replies to the last reads may still be on their way, so the second measurement follows at once. */
+async function boundIdle(cluster: Cluster, ms: number, atMost: number): Promise<void> {
+  const bytes = await idleBytes(cluster, ms, atMost, [0, FORGET_MS]);
+  cluster.world.bound('bytes sent by equal copies', bytes, { atMost, of: 'bytes' });
 }
 
 /** Each key must be on no more than three disks. Metadata may add to that. */

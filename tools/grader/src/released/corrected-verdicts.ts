@@ -200,6 +200,8 @@ const CORRECTIONS: readonly Correction[] = [
       'agreement',
     ),
   },
+  // These releases measured idle traffic while only some servers had deleted a tombstone.
+  { until: 9, affects: violations(/^dynamo\//, 'bytes sent by equal copies') },
 ];
 
 /**
