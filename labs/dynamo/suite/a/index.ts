@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { crashWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
 import { alone } from './alone.ts';
 import { backgroundSync } from './background-sync.ts';
 import { concurrentVersions } from './concurrent-versions.ts';
@@ -23,6 +23,7 @@ export const partA = definePart<Cluster>({
     released.manyClients,
     storms.A,
     crashWorlds.A,
+    mergeWorlds.A,
     scaleWorlds.A,
   ],
 });

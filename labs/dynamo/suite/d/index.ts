@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { crashWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
 import { assignments } from './assignments.ts';
 import { counter } from './counter.ts';
 import { leavingServers } from './leaving-servers.ts';
@@ -20,6 +20,7 @@ export const partD = definePart<Cluster>({
     leavingServers,
     storms.D,
     crashWorlds.D,
+    mergeWorlds.D,
     scaleWorlds.D,
   ],
 });

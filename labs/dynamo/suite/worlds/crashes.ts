@@ -74,8 +74,8 @@ export async function playCrashes(cluster: Cluster, rounds: Rounds, { does, forg
   await (does.includes('update') ? cluster.settleData(keys) : cluster.settle(keys));
 }
 
-/** Each key has one data type. */
-function updateOf(cluster: Cluster, key: string): Parameters<Cluster['update']>[2] {
+/** Draws an update. The number in the key decides its data type. */
+export function updateOf(cluster: Cluster, key: string): Parameters<Cluster['update']>[2] {
   const type = Number(key.slice(1)) % 4;
   if (type === 0) return { kind: 'assign', value: cluster.world.nonce() };
   if (type > 1) return { kind: 'add', amount: cluster.draw.integer(1, 9) };

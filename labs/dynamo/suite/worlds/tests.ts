@@ -6,6 +6,7 @@ import type { DynamoSettings } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { drawRounds, playCrashes, type Rounds, type Work } from './crashes.ts';
 import * as many from './many-keys.ts';
+import { drawMerges, OVERLAP, playMerges, type Merges } from './merges.ts';
 import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
 import type { Plan, Storm } from './storm.ts';
 import * as transitions from './transitions.ts';
@@ -118,11 +119,31 @@ const WRITES = ['put', 'put', 'replace', 'remove'] as const;
 
 /** The tests on disks and clocks that do all that `Host` allows, by part. */
 export const crashWorlds = {
-  A: crashTest('A', 1, { does: WRITES, rounds: 6 }),
+  A: crashTest('A', 0.5, { does: WRITES, rounds: 6 }),
   B: crashTest('B', 0.5, { does: ['put', 'put', 'put with an old context'], rounds: 2, forgets: true }),
   C: crashTest('C', 0.5, { does: WRITES, rounds: 3 }, { copies: 2, quorum: 2 }),
-  D: crashTest('D', 1, { does: ['update'], rounds: 4 }),
+  D: crashTest('D', 0.5, { does: ['update'], rounds: 4 }),
 };
+
+function mergeTest(part: 'A' | 'D'): Test<Cluster> {
+  return defineGeneralTest<Cluster, Merges>({
+    id: `dynamo/${part}/merge-worlds`,
+    title: 'Crashes between a write and a merge',
+    about:
+      "A client writes a key just as a peer's change to that key arrives. The server crashes before either is " +
+      'durable, and the disk may keep any of the batches in flight. Later, the server writes the key again. ' +
+      'If only this test fails, check whether a version can reach the disk without the counter that numbered it.',
+    points: 0.5,
+    servers: 2,
+    situations: { [OVERLAP]: 'always' },
+    avoidable: true,
+    plan: drawMerges,
+    run: (cluster, rounds) => playMerges(cluster, rounds, part === 'D'),
+  });
+}
+
+/** The tests of batches from different sources that depend on each other, by part. */
+export const mergeWorlds = { A: mergeTest('A'), D: mergeTest('D') };
 
 /** Tests the cost of many keys under random faults. */
 export const manyKeys = defineGeneralTest<Cluster, many.World>({
